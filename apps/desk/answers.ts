@@ -4,26 +4,23 @@
  * the form's fields, because the browser's history must hold no name and no code.
  */
 import { randomUUID } from 'node:crypto'
-import { ANSWERS_MAX, KEYS_OPEN_MS } from './limits.ts'
-import type { SubmittedForm } from './pages/forms.ts'
+import { ANSWERS_MAX } from './limits.ts'
+import { type SubmittedForm, withFields } from './pages/forms.ts'
 import { type DeskScreen, linkTo } from './pages/page.ts'
 
 /** The screen that has answered a form, or a form that only reads, and that the page answers anew at each visit. */
 export type FormAnswer = { readonly screen: DeskScreen } | { readonly form: SubmittedForm }
 
 /** The fields that say which page a form belongs to. They lead to that page once the answer is forgotten. */
-const PAGE_FIELDS: readonly string[] = ['election', 'act', 'mailing']
+const PAGE_FIELDS: readonly string[] = ['election', 'act', 'mailing', 'request', 'what']
 
 export class FormAnswers {
-  readonly #kept = new Map<
-    string,
-    { readonly answer: FormAnswer; readonly until: number; isShown: boolean }
-  >()
+  readonly #kept = new Map<string, { answer: FormAnswer; readonly until: number; isShown: boolean }>()
 
-  /** Keeps an answer to a form of the page `path`, and returns its address. */
-  keep(path: string, form: SubmittedForm, answer: FormAnswer, now: number): string {
+  /** Keeps an answer to a form of the page `path`, at most until the time `until`, and returns its address. */
+  keep(path: string, form: SubmittedForm, answer: FormAnswer, until: number): string {
     const id = randomUUID()
-    this.#kept.set(id, { answer, until: now + KEYS_OPEN_MS, isShown: false })
+    this.#kept.set(id, { answer, until, isShown: false })
     if (this.#kept.size > ANSWERS_MAX) this.#kept.delete(this.#kept.keys().next().value!)
 
     const fields = PAGE_FIELDS.map((name) => [name, form.text(name)] as const)
@@ -35,8 +32,13 @@ export class FormAnswers {
   visit(id: string, now: number): FormAnswer | undefined {
     for (const [other, { until }] of this.#kept) if (now >= until) this.#kept.delete(other)
     const kept = this.#kept.get(id)
-    if (kept !== undefined) kept.isShown = true
-    return kept?.answer
+    if (kept === undefined) return undefined
+
+    const { answer } = kept
+    kept.isShown = true
+    // Only a click repeats a button's action, such as the look-up of whether a person has voted.
+    if ('form' in answer) kept.answer = { form: withFields(answer.form, { does: '' }) }
+    return answer
   }
 
   /** Forgets the screens that the clerk has seen. After a change they can be wrong, or show locked or deleted names. */

@@ -20,7 +20,7 @@ import { FormAnswers } from './answers.ts'
 import { isAsset, readAsset } from './assets.ts'
 import { releaseLock, takeLock } from './instance-lock.ts'
 import { languageOf, textsFor } from './languages.ts'
-import { FORM_BYTES_MAX } from './limits.ts'
+import { FORM_BYTES_MAX, KEYS_OPEN_MS } from './limits.ts'
 import { BackgroundWork } from './model/background-work.ts'
 import { Keyring } from './model/keyring.ts'
 import { NetworkCache } from './model/network-cache.ts'
@@ -32,7 +32,7 @@ import { errorHtml, errorText } from './pages/frame/errors.ts'
 import { showUnlocked, submitUnlocked } from './pages/frame/locked.ts'
 import { PLAN_FIELD } from './pages/frame/signing.ts'
 import { workNotice } from './pages/frame/working.ts'
-import { PAGES } from './pages/index.ts'
+import { MOVED_PAGES, PAGES } from './pages/index.ts'
 import { networkNotices } from './pages/invitation/notices.ts'
 import { findKeyNotices } from './pages/keys/replace.ts'
 import {
@@ -390,8 +390,9 @@ function isAvailable(page: DeskPage, { network }: DeskPageRequest): boolean {
 }
 
 /** Draws a page, or the kept answer to one of its forms. */
-async function showPage({ request, page, url }: Visit, answers: FormAnswers): Promise<PageResponse> {
+async function showPage({ request, page, path, url }: Visit, answers: FormAnswers): Promise<PageResponse> {
   const { texts, query, now } = request
+  if (MOVED_PAGES.has(path)) return { goTo: `${MOVED_PAGES.get(path)}${url.slice(path.length)}` }
   if (page === undefined)
     return { title: texts.noPage, body: paragraph(linkButton('elections', texts.elections.title)) }
   if (!isAvailable(page, request)) return { goTo: 'network' }
@@ -415,7 +416,7 @@ async function takeForm(
   const { path, submit } = page
   const type = http.headers['content-type'] ?? ''
   const form = await readForm(new Uint8Array((http.body as Buffer | undefined) ?? []), type)
-  if (page.onlyReads) return { goTo: answers.keep(path, form, { form }, request.now) }
+  if (page.onlyReads) return { goTo: answers.keep(path, form, { form }, request.now + KEYS_OPEN_MS) }
 
   const answer = await submitUnlocked(request, form, (opened) => {
     // A signature needs the plan of the present state.
@@ -423,9 +424,14 @@ async function takeForm(
     return submit(opened, form)
   }).catch((error: unknown) => drawFailure(request, error))
 
-  if ('body' in answer) return { goTo: answers.keep(path, form, { screen: answer }, Date.now()) }
-  answers.forgetScreens()
-  return answer
+  if (!('body' in answer)) {
+    answers.forgetScreens()
+    return answer
+  }
+
+  // A screen must not outlast the keys that were open when it was drawn.
+  const until = Math.min(Date.now() + KEYS_OPEN_MS, request.keyring.until ?? Infinity)
+  return { goTo: answers.keep(path, form, { screen: answer }, until) }
 }
 
 function sendFile(reply: FastifyReply, { content, type, saveAs, policy }: DownloadResponse): void {

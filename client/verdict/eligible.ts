@@ -1,7 +1,8 @@
 /** Computes the quorum and the majorities that are shares of the eligible voters. A removal lowers them. */
 import { majoritiesOf, type TurnoutQuorum } from '../../core/election/rules/index.ts'
 import { neededFor } from '../../core/election/verdict/index.ts'
-import { type ElectionFigures, statedEligible } from '../result/index.ts'
+import type { QuorumFigures } from '../result/index.ts'
+import { type ElectionFigures, statedEligible, turnoutOf } from '../result/index.ts'
 
 type Electorate = Pick<ElectionFigures, 'rules' | 'roll' | 'isPart'>
 
@@ -20,6 +21,35 @@ export function countEligible(figures: Electorate, counts: TurnoutQuorum['counts
   const { people = 0, weight = 0 } = statedEligible(figures) ?? {}
   if (counts === 'people') return BigInt(Math.max(voters, people))
   return totalWeight > weight ? totalWeight : BigInt(weight)
+}
+
+/** How near an election is to its quorum before the count. */
+export interface QuorumProgress extends QuorumFigures {
+  /** Whether `reached` lacks the weight of the voters on paper, which only their totals state. */
+  readonly lacksPaper: boolean
+}
+
+/** Measures the quorum of an election, or of all electorates of a poll. Undefined without a quorum or a roll. */
+export function measureQuorum(electorates: readonly ElectionFigures[]): QuorumProgress | undefined {
+  const rules = electorates[0]?.rules
+  if (rules?.quorum === undefined || electorates.some(({ roll }) => roll === undefined)) return undefined
+
+  const { counts, needs } = rules.quorum
+  const whole = { voters: 0, totalWeight: 0n, isWeighted: false }
+  let [reached, lacksPaper] = [0n, false]
+  for (const figures of electorates) {
+    const { voters, weights } = turnoutOf(figures)
+    const isByWeight = counts === 'weights' && weights !== undefined
+    const paperWeight = figures.paper?.totals?.details?.weight
+    whole.voters += figures.roll!.voters
+    whole.totalWeight += figures.roll!.totalWeight
+    reached += isByWeight ? weights.voted + (paperWeight ?? 0n) : voters.sum
+    lacksPaper ||= isByWeight && paperWeight === undefined && (voters.paper ?? 0n) > 0n
+  }
+
+  const eligible = countEligible({ rules, roll: whole }, counts)
+  const needed = typeof needs === 'number' ? BigInt(needs) : neededFor(needs, eligible)
+  return { counts, needed, reached, lacksPaper }
 }
 
 /** Lists each hurdle that is a share of the eligible voters, before and after these voters leave the roll. */

@@ -7,7 +7,7 @@
 export type { VerdictChart } from './chart.ts'
 export { untilTie, withoutWinners } from './count.ts'
 export { decide } from './decide.ts'
-export { lowerHurdles } from './eligible.ts'
+export { lowerHurdles, measureQuorum, type QuorumProgress } from './eligible.ts'
 export {
   countJson,
   type DecisionField,

@@ -185,7 +185,7 @@ describe('the clerk who drafts an election', () => {
       await atHeading(voter, 'You have voted')
 
       await page.getByRole('button', { name: 'Yes, the trial is done' }).click()
-      await page.getByText('Finished tasks').click()
+      await page.getByText('Other tasks').click()
       await page.getByRole('link', { name: 'Try it out as a voter Done' }).waitFor()
       assert.deepEqual([...hosts], [new URL(root).host])
       assert.deepEqual(complaints, [])

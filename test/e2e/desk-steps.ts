@@ -151,7 +151,8 @@ export const STEPS: readonly ClerkStep[] = [
       await browser.send('letters', { election, does: 'settings', ...settings })
       const letters = await browser.open(`letters-file?election=${election}&batch=1`)
       assert.equal(letters.text.match(/<section/g)?.length, 3)
-      return browser.send('letters', { election, does: 'printed', batch: '1' })
+      await browser.send('letters', { election, does: 'printed', batch: '1' })
+      return browser.open(`letters?election=${election}`)
     },
     page: ({ own }) => `letters?election=${own}`,
     check: async (scene, { text }) => {

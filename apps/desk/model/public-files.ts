@@ -20,22 +20,9 @@ export function recordFiles({ path }: ElectionFolder): { readonly report: string
   return { report: fileIn(path, 'report.html'), archive: fileIn(path, 'election.bel') }
 }
 
-export const PUBLIC_FILES = [
-  'declaration',
-  'superseded',
-  'record',
-  'proofs',
-  'companion',
-  'status',
-  'report',
-  'table',
-  'roll',
-  'network',
-] as const
-export type PublicFileId = (typeof PUBLIC_FILES)[number]
-
 export interface PublicFile extends ZippedFile {
-  readonly id: PublicFileId
+  /** The name of the file's kind in an address, such as `report`. */
+  readonly id: string
   readonly bytes: number
 }
 
@@ -58,13 +45,19 @@ export async function publicFiles(
     onDisk('record', 'election.bel', archive),
     onDisk('proofs', 'election.proofs', proofsPath(archive)),
     onDisk('companion', 'election.companion', companionPath(archive)),
-    status && { id: 'status' as const, name: 'election.status', bytes: status.length, content: [status] },
+    status && { id: 'status', name: 'election.status', bytes: status.length, content: [status] },
     onDisk('report', 'report.html', report),
-    { id: 'table' as const, name: 'result.xlsx', bytes: table.length, content: [table] },
+    { id: 'table', name: 'result.xlsx', bytes: table.length, content: [table] },
     roll === undefined ? undefined : onDisk('roll', 'roll.json', roll),
     onDisk('network', 'genesis.json', desk.genesisPath),
   ])
   return files.filter((file) => file !== undefined)
+}
+
+/** Returns the joint report of several ballot papers; nothing before their recount. */
+export async function seriesReportFile({ path }: ElectionFolder): Promise<readonly PublicFile[]> {
+  const report = await onDisk('report', 'report.html', fileIn(path, 'series-report.html'))
+  return report ? [report] : []
 }
 
 /**
@@ -77,7 +70,7 @@ async function rollFile({ path }: ElectionFolder, hash: string): Promise<string 
   return undefined
 }
 
-async function onDisk(id: PublicFileId, name: string, path: string): Promise<PublicFile | undefined> {
+async function onDisk(id: string, name: string, path: string): Promise<PublicFile | undefined> {
   const about = await stat(path).catch(() => undefined)
   // The file is opened only when its content is read.
   const content = { [Symbol.asyncIterator]: () => createReadStream(path)[Symbol.asyncIterator]() }

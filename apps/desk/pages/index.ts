@@ -35,7 +35,7 @@ import { replaceKeyPage } from './keys/replace.ts'
 import { lettersFilePage, lettersPage } from './letters/page.ts'
 import { letterTextPage } from './letters/text.ts'
 import { mailingPage } from './mail/mailing.ts'
-import { mailPage, unreachedPage } from './mail/page.ts'
+import { mailPage } from './mail/page.ts'
 import { mailServerPage } from './mail/server.ts'
 import { mailVoterPage } from './mail/voter.ts'
 import { motionPage } from './meeting/motion.ts'
@@ -51,10 +51,10 @@ import { paperFormsPage } from './polling/paper-forms.ts'
 import { retractStrikePage } from './polling/retract.ts'
 import { strikePage } from './polling/strike.ts'
 import { unstrikePage } from './polling/unstrike.ts'
-import { votingPage } from './polling/voting.ts'
 import { entrancePage } from './practice/entrance.ts'
 import { operatorPage } from './practice/operator.ts'
-import { archivingPage, destroyPage, publicFilePage } from './results/archiving.ts'
+import { publicFilePage } from './results/archive-file.ts'
+import { archivingPage, destroyPage } from './results/archiving.ts'
 import { pollResultPage } from './results/poll-result.ts'
 import { resultPage } from './results/result.ts'
 import { totalsPage } from './results/totals.ts'
@@ -74,6 +74,12 @@ import { codesPage, rollPage } from './voters/codes.ts'
 import { comparePage } from './voters/compare.ts'
 import { votersPage } from './voters/page.ts'
 import { voterTablePage } from './voters/table.ts'
+
+/** The former paths of pages that are now a part of another page. */
+export const MOVED_PAGES: ReadonlyMap<string, string> = new Map([
+  ['voting', 'all-voters'],
+  ['unreached', 'mail'],
+])
 
 export const PAGES: readonly DeskPage[] = [
   electionsPage,
@@ -132,9 +138,7 @@ export const PAGES: readonly DeskPage[] = [
   mailPage,
   withNextTask(mailingPage),
   mailVoterPage,
-  unreachedPage,
   mailServerPage,
-  votingPage,
   callsPage,
   withNextTask(sparesPage),
   withNextTask(paperPage),

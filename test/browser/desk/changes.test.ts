@@ -40,6 +40,7 @@ describe('changes of plans by clicks', () => {
     withScene({}, async (scene) => {
       const { town, pat, skipTo } = scene
       const { uuid, codes } = await aPlainElection(scene, allowReopening)
+      await pat.click('Print the letters')
       const letters = await opened(pat, 'Open the spare letters')
       const spares = await codesIn(letters).finally(() => letters.close())
       const cast = (code: string, choice: number): Promise<unknown> =>
@@ -48,8 +49,7 @@ describe('changes of plans by clicks', () => {
       await cast(codes[0]!, 2)
       await replaceStolen(scene, letterLink(town.pages[0]!, uuid, codes[0]!))
       await cast(spares[0]!, 0)
-      for (const name of ['All tasks of this election', 'Change plans', 'Extend voting'])
-        await pat.click(name)
+      for (const name of ['All tasks', 'Changes and corrections', 'Extend voting']) await pat.click(name)
       await moveEnd(scene, '15:00', 'Some letters arrived late')
       await reopenAfterStandstill(scene, uuid)
       await cast(codes[1]!, 0)
@@ -67,9 +67,9 @@ async function allowReopening(clerk: BrowserClerk): Promise<void> {
 
 async function replaceStolen(scene: TownScene, stolenLink: string): Promise<void> {
   const { pat, sam } = scene
-  await pat.click('All tasks of this election')
-  await resume(pat, 'Replace a code')
-  await pat.type('Name of the voter', VOTERS[0]!)
+  await pat.click('All tasks')
+  await resume(pat, /^Voters$/)
+  await pat.type('Name, number or address', VOTERS[0]!)
   await pat.click('Find')
   await pat.page.getByLabel('The code was stolen').check()
   await pat.click('Continue')

@@ -126,7 +126,7 @@ export async function sitting<T>(
 /** Opens the task list by the shortest way, and checks that it names `due` among the things that wait. */
 export async function findDue(clerk: BrowserClerk, due: string | RegExp): Promise<void> {
   const { page } = clerk
-  const back = 'All tasks of this election'
+  const back = 'All tasks'
   await untilFresh()
   if (page.url().includes('/election?')) await page.reload()
   else if (await page.getByRole('link', { name: back }).isVisible()) await clerk.click(back)

@@ -208,7 +208,7 @@ describe('a desk with the files of release 0.7', () => {
       const corrected = read('declaration.html')
       assert.ok(!readdirSync(own).some((name) => name.startsWith('superseded')))
       assert.deepEqual(await duePages(browser, election), ['put-away'])
-      assert.match((await browser.open(`voting?election=${election}`)).text, /5 of 7 voters/)
+      assert.match((await browser.open(`election?election=${election}`)).text, /5 of 7 voters/)
 
       const former = await asPrintedByStrikes(corrected, chain)
       writeFileSync(join(own, 'declaration.html'), former)

@@ -315,10 +315,7 @@ describe('an election at the desk', () => {
       close(scene, election)
       extend(chain, [aDecryption(chain, election, 'trustee 1')])
       const browser = await scene.restart()
-      assert.match(
-        (await browser.open(place)).text,
-        /First, the desk must download the files that prove the result/,
-      )
+      assert.match((await browser.open(place)).text, /Recount all electronic ballots/)
       await browser.send('result', { election, does: 'recount' })
       await checkZip(await browser.open(`kept?election=${election}&file=all`), own)
       await browser.send('put-away', { election, does: 'archived' })

@@ -48,7 +48,8 @@ describe('the answer to a form', () => {
 
   it('is forgotten after a while, or after too many others, but not before its first visit', () => {
     const [answers, form] = [new FormAnswers(), formOf(new FormData())]
-    const keep = (): string => answers.keep('a', form, { screen: { title: '', body: '' } }, 0).split('=')[1]!
+    const keep = (): string =>
+      answers.keep('a', form, { screen: { title: '', body: '' } }, KEYS_OPEN_MS).split('=')[1]!
     const [first, second] = Array.from({ length: ANSWERS_MAX + 1 }, keep)
     answers.forgetScreens()
 

@@ -3,6 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { unzipSync } from 'fflate'
 import { utf8 } from '../../../core/base/index.ts'
 import { memberUuid, undecidedStrikes } from '../../../core/ledger/index.ts'
 import {
@@ -20,6 +21,7 @@ import { atADesk, type DeskBrowser, PASSPHRASE as passphrase } from '../../suppo
 import { beginDraft, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { previewList } from '../../support/desk/lists.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
+import { helpVoter } from '../../support/desk/voter-page.ts'
 import { recordOf } from '../../support/ledger/ledger-builders.ts'
 
 const words = ({ text }: { readonly text: string }): string => text.replace(/(<[^>]+>|\s)+/g, ' ')
@@ -115,7 +117,7 @@ describe('several ballot papers at the desk', () => {
       await browser.send('letters', { ...settings, language: 'en', page: 'https://vote.example/' })
       assert.match(words(await browser.open(`letters-file?election=${election}&batch=1`)), /Town day.*Dora/)
       assert.match(
-        await choose(browser, 'voting', election, 'Ben'),
+        words(await helpVoter(browser, election, 'Ben')),
         /Mayor This person can vote.*North&gt; A ballot from this person/,
       )
       await choose(browser, 'paper', election, 'Ben')
@@ -132,6 +134,8 @@ describe('several ballot papers at the desk', () => {
         [],
       )
       assert.match(words(await browser.send('series-report', { election })), /The report was written/)
+      const archive = unzipSync((await browser.open(`kept?election=${election}&file=all`)).bytes)
+      for (const name of ['report.html', '1/election.bel', '3/election.bel']) assert.ok(name in archive, name)
       assert.match(
         words(await browser.open(`series-report?election=${election}&open=yes`)),
         /Votes with a result: 3 of 3.*Mayor.*North&gt;.*South/,

@@ -1,4 +1,5 @@
 /** The maker of the codes works with commands, and the desk's registrar tells voters whose ballots count. */
+
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -20,6 +21,7 @@ import { ELECTION, settingsOf, withMail } from '../../support/desk/mail-desk.ts'
 import { bringList, SECOND, seenIn } from '../../support/desk/registrar.ts'
 import { problemCodes } from '../../support/desk/signing.ts'
 import { codesIn, withSpares } from '../../support/desk/spares.ts'
+import { findVoter } from '../../support/desk/voter-page.ts'
 import { agreeOn, succeeding } from '../../support/ledger/endings.ts'
 import {
   aChain,
@@ -157,7 +159,7 @@ describe('the e-mail that a ballot counts in your name', () => {
           const tasks = async (): Promise<string> =>
             words(await browser.open(`election?election=${election}`))
           assert.deepEqual(await doubts(), ['cast-unsent'])
-          assert.match(await tasks(), /a ballot counts in their name Optional/)
+          assert.match(await tasks(), /Other tasks.*a ballot counts in their name (?!Done)/)
           const sent = await sendAll(browser, election, server)
           assert.deepEqual(Object.keys(received(server)), ['ada@athens.example', 'ben@athens.example'])
           assert.match(
@@ -168,8 +170,7 @@ describe('the e-mail that a ballot counts in your name', () => {
           assert.deepEqual(await doubts(), ['cast-recent'])
 
           for (const name of ['Cy', 'Dora']) {
-            const found = await browser.send('mailing', { election, mailing, does: 'find', name })
-            const voter = /voter=(\w+)"><bdi>/.exec(found.text)![1]!
+            const { voter } = await findVoter(browser, election, name)
             await browser.send('mail-voter', { election, mailing, voter, address: `${name}@home.example` })
           }
           assert.deepEqual(Object.keys(received(server)).slice(2), ['Dora@home.example'], 'Cy has no ballot')

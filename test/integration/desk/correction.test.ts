@@ -1,4 +1,5 @@
 /** A correction as one task of two desks. The clerks press only what their task lists offer. */
+
 import { strict as assert } from 'node:assert'
 import { cp, rm } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -26,6 +27,7 @@ import { visibleHtml } from '../../support/desk/page-rules.ts'
 import { bringList, SECOND, strike } from '../../support/desk/registrar.ts'
 import { sharedScene } from '../../support/desk/shared-scene.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
+import { findVoter } from '../../support/desk/voter-page.ts'
 import { aPreparation, aRoll, extend } from '../../support/ledger/ledger-builders.ts'
 
 const TERMS = {
@@ -60,8 +62,10 @@ async function sit(desk: DeskScene, id: string): Promise<Sitting> {
 }
 
 /** Presses the first button that opens the editor. */
-function edit({ tasks, send }: Sitting): Promise<DeskReply> {
-  return send('copy', formFields(/<form[^>]*action="copy".*?<\/form>/s.exec(tasks.text)![0]))
+async function edit({ tasks, open, send }: Sitting): Promise<DeskReply> {
+  const changes = tasks.page.replace('election?', 'changes?')
+  const { text } = tasks.text.includes('action="copy"') ? tasks : await open(changes)
+  return send('copy', formFields(/<form[^>]*action="copy".*?<\/form>/s.exec(text)![0]))
 }
 
 async function mend(clerk: Sitting, more = {}): Promise<DeskReply> {
@@ -164,10 +168,10 @@ describe('a correction', () => {
       const { id: election } = first
       const replace = async (name: string): Promise<void> => {
         const pat = await sit(first, election)
-        const found = await pat.send('spares', { election, does: 'find', name })
+        const found = await findVoter(pat, election, name)
         const form = {
           election,
-          voter: /name="voter" value="(\w+)"/.exec(found.text)![1]!,
+          voter: found.voter,
           cause: 'lost',
           passphrase,
         }

@@ -417,7 +417,7 @@ describe('the declaration', () => {
       assert.deepEqual(recordOf(chain, election).ending?.declaration?.lots, [{ question: 0, order: [1, 0] }])
       const browser = await restart()
       assert.deepEqual(await duePages(browser, election), ['declaration'])
-      assert.match((await browser.send('declaration', { election })).text, /Open the report.*Announce the/s)
+      assert.match((await browser.send('declaration', { election })).text, /Announce the.*Open the report/s)
       assert.deepEqual(await duePages(browser, election), ['put-away'])
     }))
 

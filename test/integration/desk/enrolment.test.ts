@@ -98,7 +98,7 @@ describe('an election whose voters log in, at the desk', () => {
       assert.match(brought.text, /cannot log in: 5\. The election has no exchange of codes for these people/)
       for (const uuid of links) {
         const tasks = await browser.open(`election?election=${uuid}`)
-        assert.match(tasks.text, /See who has enrolled, and sign the list.*The codes are exchanged/s)
+        assert.match(tasks.text, /See who has enrolled, and sign the list/)
       }
     }))
 

@@ -62,7 +62,7 @@ describe('every page of the desk', () => {
         pages = await checkAll(await scene.restart(), election)
         shows(`Deadline: ${at(closesAt)}.`, 'paper', 'mail')
         shows('The letters should arrive before', 'election', 'letters')
-        shows(at(closesAt), 'election', 'voting', 'draft')
+        shows(at(closesAt), 'election', 'all-voters', 'draft')
 
         closeElection(chain, election)
         for (const { name } of scene.record().draft.trustees)

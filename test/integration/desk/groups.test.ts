@@ -51,9 +51,9 @@ describe('several groups of voters', () => {
   it('are published together, and each has its own tasks', () =>
     atADesk(async ({ browser, chain, restart }) => {
       const election = await aDraftAtTheDesk(browser, GROUPS)
-      assert.match(
+      assert.doesNotMatch(
         (await browser.open(`election?election=${election}`)).text,
-        /Import the list of voters<\/span> <span[^>]*>Cannot start yet/,
+        /Import the list of voters/,
       )
       assert.match((await browser.open(`publish?election=${election}`)).text, /Publish these 3 elections/)
       const { name } = WRITTEN

@@ -94,7 +94,7 @@ describe('the letters of a town', () => {
         await browser.send('letters', { election, ...SETTINGS })
         const text = '{greeting}\n{credential} {page}\nOurs: {contact}\nYours: {Contact}'
         const next = await browser.send('letter-text', { election, text, does: 'continue' })
-        assert.match(next.text, /Reprint a letter/)
+        assert.match(next.text, /Print letters 1 to 2/)
         const printed = async (): Promise<string> =>
           (await browser.open(`letters-file?election=${election}&batch=1`)).text
         assert.match(await printed(), /Dear <bdi>Ada.*Ours: <bdi>Town hall.*Yours: <bdi>555/)

@@ -2,6 +2,7 @@
  * E-mails to voters at the desk, through a real mail server: test, text, example, sending, and what became of
  * them.
  */
+
 import { strict as assert } from 'node:assert'
 import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { syncBuiltinESMExports } from 'node:module'
@@ -20,6 +21,7 @@ import {
 } from '../../support/desk/mail-desk.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { sharedScene } from '../../support/desk/shared-scene.ts'
+import { findVoter } from '../../support/desk/voter-page.ts'
 import { smtpRejection, type TestMailServer } from '../../support/office/mail-server.ts'
 import { withTokenIssuer } from '../../support/office/oauth-mail.ts'
 
@@ -206,7 +208,8 @@ describe('e-mails at the desk', () => {
         assert.deepEqual(receivers(server).slice(1), people)
         assert.match(server.mails[1]!.source, /Good day Ada <b>,/)
         const tasks = await browser.open(`election?election=${election}`)
-        assert.match(tasks.text, /you cannot reach by e-mail<.*>To do<.*Send e-mails to the voters<.*>Done</s)
+        assert.match(tasks.text, /you cannot reach by e-mail<.*>To do</s)
+        assert.doesNotMatch(tasks.text, /Send e-mails to the voters/)
       },
     ))
 
@@ -229,7 +232,7 @@ describe('e-mails at the desk', () => {
       const list = await browser.open(`unreached?election=${election}`)
       const voterOf = (name: string): string =>
         new RegExp(`<bdi>${name}</bdi>.*?name="voter" value="(\\w+)"`, 's').exec(list.text)?.[1] ?? ''
-      const ben = await browser.send('unreached', { election, voter: voterOf('Ben') })
+      const ben = await browser.send('mail', { election, voter: voterOf('Ben') })
       assert.match(ben.text, /<bdi>Cy<\/bdi>/)
       assert.doesNotMatch(ben.text, /<bdi>Ben<\/bdi>/)
       const cy = { election, mailing: 'notice', voter: voterOf('Cy') }
@@ -239,10 +242,7 @@ describe('e-mails at the desk', () => {
       )
       await browser.send('mail-voter', { ...cy, address: 'cy@athens.example' })
       assert.equal(receivers(server).at(-1), 'cy@athens.example')
-      assert.match(
-        (await browser.open(`unreached?election=${election}`)).text,
-        /All voters have been reached/,
-      )
+      assert.doesNotMatch((await browser.open(`mail?election=${election}`)).text, /you cannot reach/)
     }))
 
   it('that come back because of the sender mark no voter, and go out again together', () =>
@@ -256,10 +256,7 @@ describe('e-mails at the desk', () => {
         .join('')
       const { text } = await post({ does: 'returned', returned })
       assert.match(text, /3 e-mails were refused because of the sender.*5\.7\.26.*Ada.*5\.7\.233.*Fay/s)
-      assert.match(
-        (await browser.open(`unreached?election=${election}`)).text,
-        /All voters have been reached/,
-      )
+      assert.doesNotMatch((await browser.open(`mail?election=${election}`)).text, /you cannot reach/)
       const givenUp = await post({ does: 'returned', returned: 'fay@athens.example' })
       assert.match(givenUp.text, /Returned<\/dt><dd>1</)
       await post({ does: 'send', seen: seenIn(givenUp) })
@@ -271,11 +268,8 @@ describe('e-mails at the desk', () => {
       await browser.send('mail-server', settingsOf(server))
       await sendAll(browser, 'notice')
       const { length } = server.mails
-      const find = (name: string): Promise<DeskReply> =>
-        browser.send('mailing', { election, mailing: 'notice', does: 'find', name })
-      assert.match((await find('Zoe')).text, /Nobody with this name/)
-      assert.match((await find(' ')).text, /Type part of the name/)
-      const voter = /voter=(\w+)"><bdi>Ada/.exec((await find('ADA')).text)?.[1] ?? ''
+      const { text, voter } = await findVoter(browser, election, 'ADA')
+      assert.match(text, /Resend to one voter: Notice/)
       const again = { election, mailing: 'notice', address: 'ada@athens.example' }
       for (const unknown of ['', '00', 'all']) await browser.send('mail-voter', { ...again, voter: unknown })
       assert.equal(server.mails.length, length)
@@ -307,8 +301,7 @@ describe('e-mails at the desk', () => {
       const tasks = (): Promise<DeskReply> => browser.open(`election?election=${election}`)
       assert.match((await tasks()).text, /Next: Print the letters/)
       for (const name of ['dora', 'eve']) {
-        const found = await browser.send('mailing', { election, mailing, does: 'find', name })
-        const voter = /voter=(\w+)"><bdi>/.exec(found.text)?.[1] ?? ''
+        const { voter } = await findVoter(browser, election, name)
         await browser.send('mail-voter', { election, mailing, voter, address: `${name}@athens.example` })
       }
       assert.match((await tasks()).text, /Print the letters<.{0,60}>Done</s)
@@ -371,7 +364,7 @@ describe('e-mails at the desk', () => {
         const page = await sendAll(browser, 'notice')
         assert.match(page.text, /One e-mail may have been sent.*<bdi>Ben<.*handed over.*<dd>3</is)
         const tasks = (): Promise<DeskReply> => browser.open(`election?election=${election}`)
-        assert.match((await tasks()).text, /Send e-mails to the voters<.{0,60}>Optional</s)
+        assert.match((await tasks()).text, /Send e-mails to the voters<.{0,60}><\/span>/s)
         await browser.send('mailing', { election, mailing: 'notice', does: 'was-sent' })
         assert.match((await tasks()).text, /Send e-mails to the voters<.{0,60}>Done</s)
         assert.equal(server.mails.length, 5)
@@ -390,7 +383,7 @@ describe('e-mails at the desk', () => {
       await browser.send('mail-server', settingsOf(server))
       assert.match((await browser.open(pageOf('reminder'))).text, /once voting has begun/)
       const later = await open(1)
-      assert.match((await later.open(`election?election=${election}`)).text, /Remind the voters by e-mail/)
+      assert.match((await later.open(`election?election=${election}`)).text, /Send e-mails to the voters/)
       await sendAll(later, 'reminder')
       assert.equal(server.mails.length, 5)
       const again = await later.open(pageOf('reminder'))

@@ -77,7 +77,7 @@ describe('a meeting at the desk', () => {
       const fields = { ...empty, ...times, name: 'Club', spares: '0', passphrase: PASSPHRASE }
       await browser.send('new-meeting', fields)
       const { text } = await browser.send('new-meeting', fields)
-      assert.match(text, /Next: Import the list of voters.*Hold the meeting/s)
+      assert.match(text, /Next: Import the list of voters/)
       assert.doesNotMatch(text, /The other registrars must sign/)
       assert.equal(elections(chain.state).length, 1)
       assert.match((await browser.open('elections')).text, /only when the registrars open it/)

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { entriesOf } from '../../../apps/desk/model/listing.ts'
 import { type ElectionMail, isInTime } from '../../../apps/desk/model/mail.ts'
 import { singleMember } from '../../../apps/desk/model/members.ts'
-import { MAIL_BEFORE, MAIL_DURING } from '../../../apps/desk/model/tasks/mail.ts'
+import { mail } from '../../../apps/desk/model/tasks/mail.ts'
 import type { ElectionSnapshot } from '../../../apps/desk/model/tasks/task.ts'
 import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
@@ -30,16 +30,16 @@ describe('the desk during a hold', () => {
   })
 
   it('has no task of calling people to vote', () => {
-    const tasks = (record: ElectionRecord): readonly string[] => {
+    const tasks = (record: ElectionRecord): string | undefined => {
       const files = { roll: toHex(record.roll!.hash), mails: { unreached: 1 } }
       const snapshot = {
         ...singleMember({ record } as ElectionWithCeremony),
         registrar: record.draft.registrars[0],
         files,
       } as ElectionSnapshot
-      return [...MAIL_BEFORE, ...MAIL_DURING].flatMap((rule) => rule(snapshot)?.id ?? [])
+      return mail(snapshot)?.id
     }
-    assert.deepEqual(openThenHeld().map(tasks), [['mail', 'remind', 'unreached'], []])
+    assert.deepEqual(openThenHeld().map(tasks), ['unreached', undefined])
   })
 
   it('does not list the election under "Voting now"', () =>

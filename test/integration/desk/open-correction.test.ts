@@ -30,8 +30,8 @@ describe('a correction while people vote', () => {
         assert.equal(statusOf(records()[0]!), 'open')
 
         const clerk = await scene.restart()
-        const tasks = await clerk.open(`election?election=${id}`)
-        const button = formFields(/<form[^>]*action="copy".*?<\/form>/s.exec(tasks.text)![0])
+        const changes = await clerk.open(`changes?election=${id}`)
+        const button = formFields(/<form[^>]*action="copy".*?<\/form>/s.exec(changes.text)![0])
         const editor = await clerk.send('copy', button)
         assert.equal(formFields(editor.text)['answer-1-1'], 'Yes')
         const fields = formFields(editor.text)

@@ -10,6 +10,7 @@ import { atADesk, type DeskBrowser, type DeskScene, PASSPHRASE } from '../../sup
 import { previewList } from '../../support/desk/lists.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
+import { findVoter, helpVoter } from '../../support/desk/voter-page.ts'
 import {
   aDraft,
   anAct,
@@ -120,24 +121,37 @@ describe('the desk while people vote', () => {
         extend(chain, [aVoterOnPaper(scene, await credentialsOf(scene), 2, registrar)])
       const browser = await scene.restart()
       const page = await browser.open(`voting?election=${election}`)
-      assert.match(page.text, /2 of 5 voters \(40\.0%\).*With a voting code<\/dt><dd>1</s)
+      assert.equal(page.page, `all-voters?election=${election}`)
       assert.match(page.text, /2 of 5 voters \(40\.0%\) had voted on &quot;The &lt;b&gt;bridge/)
-      assert.match(
-        await choose(browser, 'voting', 'müller ada', '11'),
-        /A ballot from this person has arrived/,
+      const namesakes = await browser.send('all-voters', { election, search: 'ada' })
+      assert.deepEqual(
+        [namesakes.text.match(/name="voter"/g)?.length, /id="person"/.test(namesakes.text)],
+        [2, false],
       )
-      assert.match(
-        await choose(browser, 'voting', 'ada', '12'),
-        /No ballot has arrived yet.*Print the letter/s,
-      )
-      assert.match(await choose(browser, 'voting', 'BEN', '13'), /This person has voted on paper/)
-      const nobody = await browser.send('voting', { election, does: 'find', name: 'Zoe' })
-      assert.match(nobody.text, /Nobody with this name is on the list/)
-      const code = await browser.send('voting', { election, does: 'find', name: 'RvAPN-gWsEqZ-ptno9-t4znLK' })
+      assert.doesNotMatch((await findVoter(browser, election, 'müller ada 11')).text, /has arrived/)
+      const help = async (search: string): Promise<string> =>
+        (await helpVoter(browser, election, search)).text
+      assert.match(await help('müller ada 11'), /A ballot from this person has arrived/)
+      assert.match(await help('ada 12'), /No ballot has arrived yet/)
+      assert.match(await help('BEN'), /This person has voted on paper/)
+      const nobody = await browser.send('all-voters', { election, search: 'Zoe' })
+      assert.match(nobody.text, /No voter matches.*How is your name spelled/s)
+      const code = await browser.send('all-voters', { election, search: 'RvAPN-gWsEqZ-ptno9-t4znLK' })
       assert.match(code.text, /This looks like a voting code/)
       assert.ok(!code.text.includes('RvAPN'))
       await scene.silence()
-      assert.match(await choose(browser, 'voting', 'cy', '14'), /The network does not answer/)
+      assert.match(await help('cy'), /The network does not answer/)
+    }))
+
+  it("ticks a voter off on that voter's page, once", () =>
+    atADesk(async (scene) => {
+      await anOpenVote(scene)
+      const browser = await scene.restart()
+      const { text, voter } = await findVoter(browser, election, 'ben')
+      assert.match(text, /<form method="post" action="paper"/)
+
+      assert.match((await browser.send('paper', { election, voter })).text, /Review 1 voter/)
+      assert.doesNotMatch((await findVoter(browser, election, 'ben')).text, /action="paper"/)
     }))
 
   it('strikes off voters on paper together, whom the clerk has ticked by name or by list', () =>
@@ -146,10 +160,7 @@ describe('the desk while people vote', () => {
       const vote = await anOpenVote(scene)
       vote(1)
       let browser = await scene.restart()
-      assert.match(
-        (await browser.open(`election?election=${election}`)).text,
-        /vote on paper<\/span> <span[^>]*>Optional/,
-      )
+      assert.match((await browser.open(`election?election=${election}`)).text, /Other tasks.*vote on paper</s)
       const first = await choose(browser, 'paper', 'ada', '12')
       assert.match(first, /Time left[^<]*<\/dt><dd><span[^>]*>0:0[0-5]<.*1 voter is ticked off/s)
       assert.match(
@@ -206,10 +217,7 @@ describe('the desk while people vote', () => {
       assert.equal(chain.blocks.length, length + 2)
       assert.equal(recordOf(chain, election).voted, 0)
       browser = await scene.restart()
-      assert.match(
-        (await browser.open(`election?election=${election}`)).text,
-        /vote on paper<\/span> <span[^>]*>Optional/,
-      )
+      assert.match((await browser.open(`election?election=${election}`)).text, /Other tasks.*vote on paper</s)
     }))
 
   it('lets a second registrar strike off the same voters by a file', () =>
@@ -338,7 +346,8 @@ describe('the list of who has voted', () => {
       assert.match((await browser.send('attendance', make)).text, /Voting must end first/)
       closeElection(chain, election)
       browser = await scene.restart()
-      assert.match((await browser.open(`voting?election=${election}`)).text, /List of who has voted/)
+      assert.match((await browser.open(`all-voters?election=${election}`)).text, /List of who has voted/)
+      await browser.send('lock', {})
       const wrong = await browser.send('attendance', {
         ...make,
         reason: '',

@@ -29,6 +29,7 @@ import { previewList } from '../../support/desk/lists.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
 import { codesIn, LIST, withSpares } from '../../support/desk/spares.ts'
+import { findVoter, helpVoter } from '../../support/desk/voter-page.ts'
 import {
   aDecryption,
   aPreparation,
@@ -240,18 +241,13 @@ describe('return codes at the desk', () => {
           cast(unwrap(createBallot(beleniosOf(chain, election), ada, [[1, 0]], seededRandom('Ada')))),
         ])
         browser = await restart()
-        const found = await browser.send('voting', { election, name: 'Ada' })
-        const voter = /name="voter" value="(\w+)"/.exec(found.text)![1]!
-        const standing = words(await browser.send('voting', { election, voter }))
+        const { voter } = await findVoter(browser, election, 'Ada')
+        const standing = words(await helpVoter(browser, election, 'Ada'))
         assert.match(standing, /I cannot see what it says.*cannot change anything by telephone/)
         assert.doesNotMatch(standing, /you have voted, all is well|we can replace it/)
-        const ben = await browser.send('voting', { election, name: 'Ben' })
-        const waiting = await browser.send('voting', {
-          election,
-          voter: /name="voter" value="(\w+)"/.exec(ben.text)![1]!,
-        })
+        const waiting = await helpVoter(browser, election, 'Ben')
         assert.match(words(waiting), /No ballot has arrived yet\. If a page/)
-        assert.doesNotMatch(words(waiting), /vote on paper/)
+        assert.doesNotMatch(words(waiting), /can also vote on paper/)
         assert.match(
           await open('calls?'),
           /Never ask for the choice.*Try again.*Please come to us.*Test whether the trustees.*against the old letter/,
@@ -265,7 +261,7 @@ describe('return codes at the desk', () => {
           await browser.send('calls', { election, does })
         const change = await browser.send('spares', { election, voter, cause: 'lost', does: 'check' })
         assert.match(words(change), /is lost.*in person.*sealed.*must not mention check numbers/)
-        const reasons = await browser.send('spares', { election, name: 'Ada', does: 'find' })
+        const reasons = await findVoter(browser, election, 'Ada')
         assert.equal(reasons.text.match(/name="cause"/g)?.length, 4, 'no public reason reveals a complaint')
 
         // The count needs three ballots.
@@ -307,7 +303,7 @@ describe('return codes at the desk', () => {
         assert.doesNotMatch(compare.text, /href="codes\?/)
         await cosign({ folder, peer }, election, 'registrar 1', path('codes'))
         runCeremony(chain, election)
-        assert.match(await tasks(), /check numbers Waiting for registrar 2\..*must be sent first/)
+        assert.match(await tasks(), /check numbers Waiting for registrar 2\./)
         extend(chain, [], record().draft.opensAt)
         assert.match(await tasks(), /key for the check numbers was not sent in time/)
       },

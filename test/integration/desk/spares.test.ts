@@ -12,6 +12,7 @@ import { previewList } from '../../support/desk/lists.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { assertStaleSignsNothing, problemCodes } from '../../support/desk/signing.ts'
 import { codesIn, LIST, withSpares } from '../../support/desk/spares.ts'
+import { findVoter, helpVoter } from '../../support/desk/voter-page.ts'
 
 type Shown = { readonly text: string }
 const words = ({ text }: Shown): string => text.replace(/(<[^>]+>|\s)+/g, ' ')
@@ -42,9 +43,9 @@ describe('spare codes at the desk', () => {
         const code = codesIn(plainCodes(scene.folder, election, 'credentials.csv'))[0]!
         scene.vote(code)
         const browser = await scene.restart()
-        const found = await browser.send('spares', { election, does: 'find', name: 'Ada' })
+        const found = await findVoter(browser, election, 'Ada')
         assert.doesNotMatch(words(found), /is lost/)
-        await sign(browser, { election, voter: voterIn(found), cause: 'stolen' })
+        await sign(browser, { election, voter: found.voter, cause: 'stolen' })
         succeeded(
           await as('registrar 2', 'change', 'remove', election, 'Ada', '--register', register, '--yes'),
         )
@@ -86,8 +87,11 @@ describe('spare codes at the desk', () => {
         words(await browser.open(`letters-file?election=${election}&spares=1`)),
         /Ersatzbrief Nr\. 4/,
       )
-      assert.match(words(await browser.send('voting', { election, name: 'Eve' })), /registrars can add you/)
-      const voter = voterIn(await browser.send('spares', { election, does: 'find', name: 'Ada' }))
+      assert.match(
+        words(await browser.send('all-voters', { election, search: 'Eve' })),
+        /registrars can add you/,
+      )
+      const { voter } = await findVoter(browser, election, 'Ada')
       const removal = await browser.send('spares', { election, voter, cause: 'remove' })
       const again = await assertStaleSignsNothing({ ...scene, browser }, removal, () =>
         scene.vote(codes(election, 'credentials.csv')[0]!),
@@ -111,10 +115,16 @@ describe('spare codes at the desk', () => {
       )
       browser = await scene.restart()
       assert.match(words(await browser.open(`all-voters?election=${election}`)), /Ada 11 1 Code replaced/)
-      const reprint = async (name: string): Promise<string> =>
-        words(await browser.send('letters', { election, does: 'find', name }))
-      assert.match(await reprint('Ada'), /letter of \W*Ada.* is void\..*Only spare letter no\. 1 /)
-      assert.doesNotMatch(await reprint('Ben'), /is void/)
+      const [ada, ben] = [
+        await findVoter(browser, election, 'Ada'),
+        await findVoter(browser, election, 'Ben'),
+      ]
+      assert.match(words(ada), /Only spare letter no\. 1 /)
+      assert.deepEqual(
+        [ada, ben].map(({ text }) => text.includes('Print the letter again')),
+        [false, true],
+      )
+      assert.match((await browser.send('letters', { election, does: 'reprint', voter })).page, /^letters\?/)
       const batch = words(await browser.open(`letters-file?election=${election}&batch=1`))
       assert.doesNotMatch(batch, /Ada/)
       assert.match(batch, /Ben/)
@@ -122,17 +132,14 @@ describe('spare codes at the desk', () => {
       assert.match(words(tasks), /Give spare letter 1 to \W*Ada.*Responsible: \W*registrar 1/)
       const spares = words(await browser.open(`spares?election=${election}`))
       assert.equal(spares.match(/Give spare letter/g)?.length, 1)
-      assert.match(spares, /Give spare letter 1 to \W*Ada.*This is done.*Name of the voter/)
+      assert.match(spares, /Give spare letter 1 to \W*Ada.*This is done.*Replace a code or remove/)
       const done = formFields(tasks.text).done!
       assert.doesNotMatch(words(await browser.send('election', { election, done })), /Give spare letter/)
       const [spare] = codes(election, 'spare-codes.csv')
       scene.vote(spare!)
       browser = await scene.restart()
       assert.match(words(await browser.open(`spares?election=${election}`)), /Give spare letter 1 to Ada/)
-      assert.match(
-        words(await browser.send('voting', { election, voter })),
-        /1 of 5.*has arrived, and it counts/,
-      )
+      assert.match(words(await helpVoter(browser, election, 'Ada')), /has arrived, and it counts/)
       const copy = await scene.correct()
       browser = await scene.restart()
       await bring(browser, copy)

@@ -87,10 +87,10 @@ describe('the trial run', () => {
     atADesk(async ({ browser, restart }) => {
       const election = await aDraftAtTheDesk(browser)
       const stateOf = async (from: DeskBrowser): Promise<string | undefined> =>
-        /Try it out as a voter<\/span> <span[^>]*>([^<]+)</.exec(
+        /Try it out as a voter<\/span> <span[^>]*>([^<]*)</.exec(
           (await from.open(`election?election=${election}`)).text,
         )?.[1]
-      assert.equal(await stateOf(browser), 'Optional')
+      assert.equal(await stateOf(browser), '')
       assert.match((await browser.send('trial', { election })).page, /^election/)
       const again = await restart()
       assert.equal(await stateOf(again), 'Done')
@@ -99,7 +99,7 @@ describe('the trial run', () => {
       assert.equal(await stateOf(again), 'Done')
       const changed = formFields(await wholeForm(again, election))
       await again.send('draft', { ...changed, 'answer-1-1': 'Of course', does: 'save' })
-      assert.equal(await stateOf(again), 'Optional')
+      assert.equal(await stateOf(again), '')
     }))
 
   it('leads back to the draft as long as something is missing', () =>

@@ -1,4 +1,5 @@
 /** The acts that name voters raise the same doubts at the desk and in a command. The library has no such acts. */
+
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -11,6 +12,7 @@ import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { aDeskDraft, cosign } from '../../support/desk/registrar.ts'
 import { sharedScene } from '../../support/desk/shared-scene.ts'
 import { codesIn, type SparesScene, withSpares } from '../../support/desk/spares.ts'
+import { findVoter } from '../../support/desk/voter-page.ts'
 import { withFrontEnds } from '../../support/doors/scene.ts'
 import { plainText } from '../../support/doors/words.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
@@ -132,8 +134,7 @@ describe('the removal of a voter', () => {
     withScene(async (scene) => {
       const { uuid: election, browser, as } = scene
       const name = 'Ada Lind'
-      const found = await browser.send('spares', { election, does: 'find', name })
-      const [, voter = ''] = /name="voter" value="(\w+)"/.exec(found.text) ?? []
+      const { voter } = await findVoter(browser, election, name)
 
       const desk = await browser.send('spares', { election, voter, cause: 'remove', does: 'check' })
       const options = ['--reason', 'Moved away', ...registerOf(scene, election)]

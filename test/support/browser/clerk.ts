@@ -30,7 +30,7 @@ export interface BrowserClerk {
   readonly views: ReadonlyMap<number, PageView>
   /**
    * Presses a button or follows a link. Before that, axe finds no fault in the page, unless the clerk is in a
-   * hurry.
+   * hurry. Opens an election's "Other tasks" if the link is there.
    */
   click(name: string | RegExp): Promise<void>
   type(label: string | RegExp, text: string): Promise<void>
@@ -88,6 +88,11 @@ export async function aClerk(
   const reach = async (name: string | RegExp): Promise<Locator> => {
     effort.clicks++
     const target = page.getByRole('button', { name }).or(page.getByRole('link', { name })).first()
+    const folded = page
+      .locator('#others details:not([open])')
+      .filter({ has: page.getByRole('link', { name, includeHidden: true }) })
+    await target.or(folded).first().waitFor()
+    if (!(await target.isVisible()) && (await folded.isVisible())) await clerk.unfold('Other tasks')
     await target.waitFor()
     await clerk.look()
     return target

@@ -91,7 +91,9 @@ export function replaceOfficer(
 export async function duePages(browser: DeskBrowser, uuid: string): Promise<readonly string[]> {
   const page = visibleHtml((await browser.open(`election?election=${uuid}`)).text)
   const due = /id="due".*?<\/ul>/s.exec(page)?.[0] ?? ''
-  return [...due.matchAll(/href="([\w-]+)\?/g)].map(([, path]) => path!)
+  return [...due.matchAll(/href="([\w-]+)\?|action="(?:papers-)?(result)"/g)].map(
+    ([, path, recount]) => (path ?? recount)!,
+  )
 }
 
 /** Publishes the copy that an election's page offers, and returns its uuid. */

@@ -101,7 +101,7 @@ async function prepare(scene: Scene, name: string, begins: number, ends: number)
   await bringList(clerk, list, VOTERS)
   await makeCodes(clerk)
   const uuid = new URL(clerk.page.url()).searchParams.get('election') ?? ''
-  await clerk.unfold('Unencrypted files')
+  for (const name of ['All tasks', 'Unencrypted files']) await clerk.click(name)
   const lists = ['--voters', list, '--register', await saved(clerk, 'register.csv')]
   return { uuid, lists, roll: await saved(clerk, 'roll.json') }
 }
@@ -119,7 +119,7 @@ async function openTasks(clerk: BrowserClerk): Promise<Page> {
   await toTasks(clerk, BRIDGE)
   const page = await clerk.page.context().newPage()
   await page.goto(clerk.page.url())
-  await page.getByText('Help and inform the voters').first().waitFor()
+  await page.getByText('Have voted').waitFor()
   return page
 }
 
@@ -195,7 +195,10 @@ async function duringSilence({ clerk, mails, minutes }: Scene, open: Page): Prom
 async function afterReturn({ clerk, network }: Scene, open: Page, uuid: string): Promise<void> {
   await open.getByText('The network answers again.').waitFor()
   await open.getByRole('link', { name: 'Check again' }).click()
-  await open.getByText('After the vote').waitFor()
+  await open
+    .getByText(/^Voting ended|^Voting has closed/)
+    .first()
+    .waitFor()
   assert.ok(await open.locator('#silence').isHidden())
   say('the open page says that the network is back')
   await toTasks(clerk, BRIDGE)

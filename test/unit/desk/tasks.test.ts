@@ -94,7 +94,6 @@ describe('the tasks of an election', () => {
       'key: awaited 2 validator 1 validator 2',
       'letters: blocked no-codes',
       'mail: blocked no-codes',
-      'voting: blocked not-ready',
       'result: blocked not-closed',
       'declare: blocked no-result',
       'declaration: blocked not-declared',
@@ -115,7 +114,6 @@ describe('the tasks of an election', () => {
     assert.equal(lineOf(aSituation(chain, made), 'letters'), 'letters: todo')
     assert.equal(lineOf(aSituation(chain, { ...made, isPrinted: true }), 'letters'), 'letters: done')
     extend(chain, [], DRAFT.opensAt)
-    assert.equal(lineOf(aSituation(chain, made), 'voting'), 'voting: todo')
     closeElection(chain, DRAFT.uuid)
     assert.equal(lineOf(aSituation(chain, made), 'letters'), 'letters: passed')
     assert.equal(lineOf(aSituation(chain, made), 'result'), 'result: awaited 2 validator 1 validator 2')

@@ -9,6 +9,7 @@ import { publicCredentialsJson } from '../../../core/election/index.ts'
 import { atADesk, type DeskBrowser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
 import { previewList } from '../../support/desk/lists.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
+import { findVoter } from '../../support/desk/voter-page.ts'
 import {
   aDraft,
   aPreparation,
@@ -141,9 +142,9 @@ async function checkLetters(browser: DeskBrowser, codes: string): Promise<void> 
   const all = await browser.open(`letters-file?election=${election}&batch=1`)
   for (const name of ['Ada Müller', 'Ben', 'Cy']) assert.ok(all.text.includes(codeOf(name)), name)
   assert.match(all.text, /Main Street 1.*Rathaus &lt;1&gt;/s)
-  const found = await browser.send('letters', { election, does: 'find', name: 'BEN' })
-  assert.match(found.text, /One person was found.*letter=1".*Harbour 2/s)
-  const one = await browser.open(`letters-file?election=${election}&letter=1`)
+  const { voter, text } = await findVoter(browser, election, 'BEN')
+  assert.match(text, /Harbour 2.*Print the letter again/s)
+  const one = await browser.send('letters', { election, does: 'reprint', voter })
   assert.ok(one.text.includes(codeOf('Ben')) && !one.text.includes(codeOf('Cy')))
   await browser.send('letters', { election, does: 'printed', batch: '1' })
   assert.match((await browser.open(`election?election=${election}`)).text, /Print the letters<.*>Done</)
@@ -175,7 +176,8 @@ describe('voting codes at the desk', () => {
       assert.equal(chain.blocks.length, length)
       assert.equal(await readFile(plainCodes(folder, election, 'credentials.csv'), 'utf8'), codes)
       const tasks = await browser.open(`election?election=${election}`)
-      assert.match(tasks.text, /Waiting for registrar 2\..*must sign the list of voters first/s)
+      assert.match(tasks.text, /Waiting for registrar 2\./)
+      assert.doesNotMatch(tasks.text, /Print the letters/)
 
       const [roll] = recordOf(chain, election).rolls
       const signature = {

@@ -18,9 +18,8 @@ import { reopenableAmong } from '../../../office/plans/changes/reopening.ts'
 import { hasTooFewBallots } from '../../../office/plans/ending/release.ts'
 import { recordsOf } from '../members.ts'
 import { mayLackStrikes } from '../paper/status.ts'
-import { hasDigits, isReturnKeyDue } from './return-codes.ts'
+import { hasDigits } from './return-codes.ts'
 import {
-  blocked,
   done,
   hasOwnKey,
   isRegistrar,
@@ -30,15 +29,6 @@ import {
   todo,
   waiting,
 } from './task.ts'
-
-const voting: TaskRule = (snapshot) => {
-  const { slowest } = snapshot
-  if (slowest === undefined) return blocked('voting', 'not-published')
-  if (hasCountBegun(slowest.record) || awaitsCount(slowest.record)) return done('voting')
-  if (isDraft(slowest.record))
-    return blocked('voting', isReturnKeyDue(snapshot) ? 'no-return-key' : 'not-ready')
-  return { ...todo('voting'), isOptional: true }
-}
 
 /**
  * The task of deciding on a reopening: after a standstill over the closing, or with too few ballots. A colleague's
@@ -109,4 +99,4 @@ const calls: TaskRule = (snapshot) =>
     ? { ...todo('calls'), isOptional: true }
     : undefined
 
-export const DURING: readonly TaskRule[] = [hold, voting, calls, paper]
+export const DURING: readonly TaskRule[] = [hold, calls, paper]

@@ -11,7 +11,7 @@ import { BEFORE } from './before.ts'
 import { deadlineOf } from './deadlines.ts'
 import { DURING } from './during.ts'
 import { successor } from './ending.ts'
-import { cast, MAIL_BEFORE, MAIL_DURING } from './mail.ts'
+import { cast, mail } from './mail.ts'
 import { requestTasks } from './requests.ts'
 import { deleteCodes, passRegister, restore, SAFEKEEPING, saveCodes } from './safekeeping.ts'
 import {
@@ -68,14 +68,8 @@ const meeting: TaskRule = (snapshot) => {
 export function tasksOf(snapshot: ElectionSnapshot): readonly ClerkTask[] {
   const isMeeting = snapshot.slowest !== undefined && isRoster(snapshot.slowest.record)
   const parts = {
-    before: [...BEFORE, saveCodes, ...MAIL_BEFORE],
-    during: [
-      successor,
-      restore,
-      requestTasks,
-      ...(isMeeting ? [meeting] : [...DURING, ...MAIL_DURING]),
-      passRegister,
-    ],
+    before: [...BEFORE, saveCodes, mail],
+    during: [successor, restore, requestTasks, ...(isMeeting ? [meeting] : DURING), passRegister],
     after: [...BEFORE_RESULT, cast, deleteCodes, ...AFTER],
   } as const
   return (['before', 'during', 'after'] as const).flatMap((part) =>

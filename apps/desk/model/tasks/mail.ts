@@ -21,43 +21,32 @@ import { blocked, done, type ElectionSnapshot, type TaskRule, todo } from './tas
 
 const isOver = ({ slowest }: ElectionSnapshot): boolean =>
   slowest !== undefined && !isBeforeClosing(slowest.record)
-const isOpen = ({ slowest }: ElectionSnapshot): boolean => takesBallots(slowest?.record)
 
 /**
- * The task of sending e-mails to the voters. E-mails announce or contain the voting codes, so anything that
- * blocks the letters also blocks this task.
+ * The one task of the desk with the codes. It is named after the most urgent e-mail. E-mails announce or contain the
+ * voting codes, so anything that blocks the letters also blocks this task.
  */
-const mail: TaskRule = (snapshot) => {
+export const mail: TaskRule = (snapshot) => {
+  const { isAnnounced = false, unreached = 0 } = snapshot.files.mails ?? {}
   const letter = letters(snapshot)
-  if (letter === undefined || (isOver(snapshot) && snapshot.files.mails?.isAnnounced !== true))
-    return undefined
-  const own = snapshot.files.mails?.isAnnounced === true ? done('mail') : todo('mail')
-  return { ...(letter.obstacle === undefined ? own : letter), id: 'mail', isOptional: true }
+  if (letter === undefined || (isOver(snapshot) && !isAnnounced)) return undefined
+  if (letter.obstacle !== undefined) return { ...letter, id: 'mail', isOptional: true }
+  if (unreached > 0 && !isOver(snapshot)) return todo('unreached')
+  if (needsReminder(snapshot)) return todo('remind')
+  return { ...(isAnnounced ? done('mail') : todo('mail')), isOptional: true }
 }
 
-const remind: TaskRule = (snapshot) => {
-  const { acceptedRoll, files } = snapshot
-  if (!isOpen(snapshot) || acceptedRoll === undefined || acceptedRoll !== files.roll) return undefined
-  if (files.lacksMailAddresses) return undefined
-  const isOptional = !recordsOf(snapshot).some((record) => lacksBallotsLate(record, snapshot.now))
-  return { ...(files.mails?.isReminded === true ? done('remind') : todo('remind')), isOptional }
+function needsReminder(snapshot: ElectionSnapshot): boolean {
+  const { kind, slowest, files, now } = snapshot
+  if (kind === 'meeting' || !takesBallots(slowest?.record)) return false
+  if (files.lacksMailAddresses || files.mails?.isReminded) return false
+  return recordsOf(snapshot).some((record) => lacksBallotsLate(record, now))
 }
 
 /** Whether an election has too few ballots, although half its voting period is over. */
 export function lacksBallotsLate(record: ElectionRecord, now: number): boolean {
   return shortageOf(record) !== undefined && now >= (openingOf(record) + closingOf(record)) / 2
 }
-
-/**
- * The task of contacting voters whose e-mail failed. It is listed under "before" or "during", whichever
- * applies now.
- */
-const unreached =
-  (isDuring: boolean): TaskRule =>
-  (snapshot) => {
-    const count = snapshot.files.mails?.unreached ?? 0
-    return count === 0 || isOver(snapshot) || isOpen(snapshot) !== isDuring ? undefined : todo('unreached')
-  }
 
 /**
  * The task of telling voters that a ballot counts in their name. It checks the maker of the codes, so it is a
@@ -77,6 +66,3 @@ export const cast: TaskRule = onlyWithCodes((snapshot) => {
     return { ...blocked('cast', records.some(awaitsCount) ? 'held' : 'not-closed'), isOptional: true }
   return { ...(files.mails?.isCastTold ? done('cast') : todo('cast')), isOptional: true }
 })
-
-export const MAIL_BEFORE: readonly TaskRule[] = [mail, unreached(false)]
-export const MAIL_DURING: readonly TaskRule[] = [remind, unreached(true)]

@@ -25,7 +25,7 @@ export interface VoteTasks {
   readonly others: readonly VoteTask[]
 }
 
-const OF_NEW_CODES: readonly TaskId[] = ['return-key', 'letters', 'mail', 'unreached']
+const OF_NEW_CODES: readonly TaskId[] = ['return-key', 'letters', 'mail', 'remind', 'unreached']
 
 export function voteTasks(current: CurrentElection): VoteTasks {
   const { snapshot, corrections, reissued } = current

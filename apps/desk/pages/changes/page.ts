@@ -1,4 +1,4 @@
-/** The page "Change plans": the waiting requests, the changes that are possible, and those that were made. */
+/** The page "Changes and corrections": the waiting requests, the changes that are possible, and those that were made. */
 
 import { type ChangeLocale, madeText, standstillLines } from '../../../../client/changes/index.ts'
 import type { CertifiedGenesis } from '../../../../client/index.ts'
@@ -24,10 +24,19 @@ import { ACTS, type ChangeAct, endingOf, subjectsOf } from '../../model/changes/
 import { readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
+import { loadVote } from '../../model/vote.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { correctionsHtml, papersHtml } from '../elections/papers.ts'
 import { shortageChoices, waitHtml } from '../elections/standing.ts'
-import { details, heading, link, list, paragraph, withDetailBelow } from '../frame/components.ts'
+import {
+  details,
+  heading,
+  link,
+  list,
+  type PageContent,
+  paragraph,
+  withDetailBelow,
+} from '../frame/components.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 import { copyHtml } from './copy.ts'
 import { courseHtml, loadChangeLocale } from './parts.ts'
@@ -58,7 +67,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
     ),
   )
   const needless = endingOf(group, snapshot) === 'draft' ? 'cancel' : 'draft'
-  const offers = (Object.keys(ACTS) as ChangeAct[])
+  const offers: PageContent[] = (Object.keys(ACTS) as ChangeAct[])
     .filter(
       (act) => ![needless, 'correct', 'reopen'].includes(act) && subjectsOf(act, group, snapshot).length > 0,
     )
@@ -70,6 +79,8 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
     offers.push(link(linkTo('totals', { election: uuid }), texts.elections.tasks.totals))
   if (requestsOf(selected, now).some(({ kind }) => kind === 'release') && isRegistrar(snapshot))
     offers.push(link(linkTo('release', { election: uuid }), texts.elections.tasks.release))
+  const correction = correctionsHtml(request, election, (await loadVote(request, uuid))?.corrections)
+  if (correction) offers.push(correction)
   const offices = await request.network!.knownOffices()
   const history = all
     .filter((one) => madeChanges(one).length > 0)
@@ -86,12 +97,11 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
       all.some(lacksRequiredPaperTotals) &&
         reopeningProblems(all, now).map(({ message }) => paragraph(textOf(message, texts.tag))),
       requests.length > 0 && [heading(t.requests), requests],
-      offers.length > 0 && [heading(t.offers), list(offers, 'tasks')],
+      offers.length > 0 && [heading(t.offers), list(offers, 'rows')],
       hasEndedWithoutResult(record)
         ? await copyHtml(request, election, record)
         : offers.length === 0 && paragraph(t.nothing),
       await papersHtml(request, election),
-      correctionsHtml(request, election),
       history.length > 0 && details(words.changes.headings.history, history),
       standstills.length > 0 && details(words.changes.headings.standstills, list(standstills)),
     ],

@@ -69,6 +69,11 @@ export async function dueHtml(
       ]
     if (task.state === 'todo') {
       const label = task === next ? html`${t.next}: ${name}` : name
+      if (task.id === 'provisional') {
+        // The check begins with the recount.
+        const path = election.papers ? 'papers-result' : 'result'
+        return [electionForm(path, election.uuid, actions(button(label, 'recount', kind))), deadline]
+      }
       const onward =
         correction && !address
           ? editForm(correction.original.draft.uuid, [

@@ -140,7 +140,7 @@ async function requestReminders(
     )
     if (task === undefined) return []
     const subject = (await subjectOf(request, task.election, task)) ?? t.tasks[task.id]
-    const label = html`${userText(name)} (${t.states[task.state]}):`
+    const label = html`${userText(name)} (${t.states[task.state === 'todo' ? 'todo' : 'awaited']}):`
     // Without a list of voters, a registrar can do nothing else.
     const address = task.id === 'voters' && !task.correction && addressOf(task.election, task)
     return withLink(label, address || linkTo('election', { election: vote.voteId }), subject)

@@ -52,7 +52,7 @@ export async function papersHtml(
   return rows.length > 0 && [heading(texts.papers.title), list(rows, 'rows')]
 }
 
-/** Offers to correct a mistake. The buttons of several ballot papers are folded. */
+/** Offers to correct a mistake. Each ballot paper has its own button. */
 export function correctionsHtml(
   request: DeskPageRequest,
   election: DeskElection,
@@ -64,7 +64,7 @@ export function correctionsHtml(
     .map((record) => correctButton(request, election, record))
     .filter(Boolean)
   if (buttons.length === 0) return correctButton(request, election)
-  return details(request.texts.plans.acts.correct, list(buttons, 'rows', { id: 'papers' }))
+  return details(request.texts.plans.acts.correct, list(buttons, 'rows', { id: 'papers' }), true)
 }
 
 function correctionOf(

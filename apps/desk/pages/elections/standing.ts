@@ -1,12 +1,21 @@
 /** Says how a published vote stands: its state, its turnout, and what keeps it from being counted. */
 import { hasTurnout, shortageText, stateText, waitLines } from '../../../../client/changes/index.ts'
-import { joinSentences } from '../../../../client/format/index.ts'
-import { type ElectionGroup, shortageOf, summariseTurnout } from '../../../../client/index.ts'
+import { joinSentences, votesText } from '../../../../client/format/index.ts'
+import {
+  currentRecords,
+  type ElectionGroup,
+  shortageOf,
+  summariseTurnout,
+  turnoutFigures,
+} from '../../../../client/index.ts'
+import { measureQuorum, type QuorumProgress } from '../../../../client/verdict/index.ts'
 import {
   awaitsCount,
   closingOf,
+  companionOf,
   type ElectionRecord,
   hasEndedWithoutResult,
+  isBeforeCount,
   isRoster,
   isUpcoming,
   latestCountStartOf,
@@ -71,8 +80,10 @@ function turnoutHtml(texts: LocalTexts, election: DeskElection): PageContent {
     const turnout = summariseTurnout(record)
     const isBegun = hasTurnout(record)
     const figure = isBegun ? turnoutText(texts, turnout) : texts.papers.voters({ count: turnout.voters })
-    if (election.papers) return [userText(record.draft.name), figure]
-    return [isBegun ? texts.voting.voted : texts.elections.mayVote, figure]
+    const quorum = quorumText(texts, election, record)
+    const value = quorum === undefined ? figure : html`${figure}<br><strong>${quorum}</strong>`
+    if (election.papers) return [userText(record.draft.name), value]
+    return [isBegun ? texts.voting.voted : texts.elections.mayVote, value]
   })
   const further = rows.slice(TURNOUTS_SHOWN_MAX)
   return (
@@ -82,6 +93,31 @@ function turnoutHtml(texts: LocalTexts, election: DeskElection): PageContent {
       further.length > 0 && details(texts.elections.furtherPapers, facts(further)),
     ])
   )
+}
+
+/** Measures an election's quorum while more voters can still count. That of a poll is for all its electorates. */
+export function findQuorum({ joint }: DeskElection, record: ElectionRecord): QuorumProgress | undefined {
+  if (!hasTurnout(record) || !isBeforeCount(record)) return undefined
+  const electorates = joint?.kind === 'poll' ? currentRecords(joint) : [record]
+  return measureQuorum(electorates.map(turnoutFigures))
+}
+
+function quorumText(texts: LocalTexts, election: DeskElection, record: ElectionRecord): string | undefined {
+  const quorum = findQuorum(election, record)
+  if (quorum === undefined) return undefined
+
+  const { counts, needed, reached, lacksPaper } = quorum
+  const scale = counts === 'weights' ? companionOf(record).rules?.weightScale : 1
+  const format = (votes: bigint): string => votesText(votes, scale, formatOf(texts))
+  const t = texts.elections.quorum
+  return joinSentences([
+    t.needs({
+      needed: format(needed),
+      isByWeight: counts === 'weights',
+      isForAll: election.joint?.kind === 'poll',
+    }),
+    reached >= needed ? t.reached : t.missing({ missing: format(needed - reached), hasPaper: lacksPaper }),
+  ])
 }
 
 function waitingRecord(election: DeskElection, record: ElectionRecord): ElectionRecord {

@@ -23,6 +23,7 @@ const OTHER_PAGES: Readonly<Partial<Record<TaskId, string | undefined>>> = {
   lot: 'declare',
   'declare-all': 'declare',
   remind: 'mail',
+  unreached: 'mail',
   cast: 'mail',
   'spare-letter': 'spares',
   'tell-voters': undefined,

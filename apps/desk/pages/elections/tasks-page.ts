@@ -1,4 +1,4 @@
-/** The one list of a vote's tasks: the state, the turnout and the next step. Later and finished tasks are folded. */
+/** An election's one page: its state and turnout, the next step, and the ways to its voters, changes and result. */
 
 import { storedCause, storedCauseText } from '../../../../client/causes/index.ts'
 import { shortageOf } from '../../../../client/index.ts'
@@ -8,17 +8,14 @@ import {
   type ElectionRecord,
   hasEndedWithoutResult,
   isCancelledAfterCount,
-  isUpcoming,
   madeChanges,
   statusOf,
-  takesBallots,
 } from '../../../../core/ledger/index.ts'
 import { loadTexts as loadCauses } from '../../../locales/compiled/causes.ts'
 import { type Html, html } from '../../../office/format/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
 import { isolated } from '../../../office/output/report/locale.ts'
 import { isChangeable } from '../../../office/plans/changes/subjects.ts'
-import { takesVoterChanges } from '../../../office/plans/voters/code-change.ts'
 import { READING_FRESH_MS } from '../../limits.ts'
 import { finishFollowUp } from '../../model/follow-ups.ts'
 import { type DeskElection, loadElection, takenId } from '../../model/load-election.ts'
@@ -38,15 +35,15 @@ import {
   actions,
   block,
   details,
-  heading,
   largePanel,
   link,
   linkButton,
   list,
   type PageContent,
   paragraph,
-  remark,
+  rowLink,
   stack,
+  withDetail,
 } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
 import { about } from '../frame/subject.ts'
@@ -54,17 +51,21 @@ import { workingScreen, workReport } from '../frame/working.ts'
 import { isPastMeeting, meetingDetour } from '../meeting/entries.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
-import { tableLinks } from '../voters/table.ts'
 import { dueHtml, taskName } from './due.ts'
 import { unknownElection } from './election-page.ts'
-import { correctionsHtml, papersHtml } from './papers.ts'
+import { papersHtml } from './papers.ts'
 import { pollScreen } from './poll.ts'
-import { standingHtml, standingTime } from './standing.ts'
+import { findQuorum, standingHtml, standingTime } from './standing.ts'
 import { addressOf, awaitedHtml, deadlineHtml, type NamedTimes, staleHtml } from './task-parts.ts'
 
-/** The obstacles that the top of the page explains. */
-const SAID_ABOVE: readonly TaskObstacle[] = ['held', 'too-few']
-const PARTS = ['before', 'during', 'after'] as const
+/** The obstacles that no step of this clerk removes. The page names them, although it lists no blocked task. */
+const LASTING_OBSTACLES: readonly TaskObstacle[] = [
+  'not-administrator',
+  'exchange-abandoned',
+  'other-roll',
+  'other-desk',
+  'no-successor',
+]
 
 export const tasksPage: DeskPage = {
   path: 'election',
@@ -86,7 +87,7 @@ export const tasksPage: DeskPage = {
     // The members of a cancelled meeting must still be told, and the results of a past one declared.
     const isOwed = election.kind === 'meeting' && dueTasks(election.snapshot).length > 0
     if (meeting !== undefined && !isOwed) return meeting
-    const screen = await about(request, election, (local) => screenOf(local, election))
+    const screen = await about(request, election, (local) => drawElection(local, election))
     const taken = await takenId(request, election)
     return {
       ...screen,
@@ -110,9 +111,9 @@ export const tasksPage: DeskPage = {
   },
 }
 
-async function screenOf(request: DeskPageRequest, election: CurrentElection): Promise<DeskScreen> {
-  const { texts, now } = request
-  const { uuid, name, reading, slowest, snapshot, corrections } = election
+async function drawElection(request: DeskPageRequest, election: CurrentElection): Promise<DeskScreen> {
+  const { texts } = request
+  const { uuid, name, reading, slowest, corrections } = election
   const t = texts.elections
   const record = slowest?.record
   const title = name || t.unnamed
@@ -130,9 +131,11 @@ async function screenOf(request: DeskPageRequest, election: CurrentElection): Pr
             : abandoned(request, election, record))
     return { title, back, body: [first, end, papers] }
   }
-  const changes = linkTo('changes', { election: uuid })
-  const evidence = link(linkTo('enrolment', { election: uuid }), texts.enrolment.bringTitle)
-  const canChange = record !== undefined && (isChangeable(record, now) || madeChanges(record).length > 0)
+
+  const isOpen = ({ state, isOptional, awaited }: VoteTask): boolean =>
+    state === 'todo' ? !isOptional : awaited !== undefined
+  const obstacles = LASTING_OBSTACLES.filter((one) => others.some(({ obstacle }) => obstacle === one))
+  const open = others.filter((task) => isOpen(task) && !isResult(task))
   return {
     title,
     back,
@@ -140,23 +143,45 @@ async function screenOf(request: DeskPageRequest, election: CurrentElection): Pr
       staleHtml(request, reading),
       record && (await standingHtml(request, election, record)),
       first,
+      obstacles.map((obstacle) => paragraph(t.obstacles[obstacle])),
       outdatedListHtml(texts, election),
       papers,
-      othersHtml(request, election, others, named),
-      mayLogIn(snapshot) && details(texts.draft.more, paragraph(evidence)),
-      canChange && correctionsHtml(request, election, corrections),
-      actions(
-        snapshot.files.voters !== undefined && tableLinks(texts, uuid),
-        canChange && [
-          isRegistrar(snapshot) &&
-            recordsOf(snapshot).some(takesVoterChanges) &&
-            linkButton(linkTo('spares', { election: uuid }), texts.spares.title, 'secondary'),
-          linkButton(changes, texts.plans.title, 'secondary'),
-        ],
+      open.length > 0 &&
+        list(
+          open.map((task) => drawOpenTask(request, election, task, named)),
+          'tasks',
+        ),
+      drawWays(request, election, [...due, ...others]),
+      drawOtherTasks(
+        request,
+        election,
+        others.filter((task) => !isOpen(task) && !isResult(task)),
       ),
-      draftLinks(texts, uuid, record),
     ],
   }
+}
+
+/** Whether a task leads to a result that exists. */
+function isResult({ id, state }: VoteTask): boolean {
+  return (id === 'result' || id === 'provisional') && (state === 'todo' || state === 'done')
+}
+
+/** Draws the buttons for the voters, the changes and the result. */
+function drawWays(
+  { texts, now }: DeskPageRequest,
+  { uuid, slowest, snapshot }: CurrentElection,
+  tasks: readonly VoteTask[],
+): Html {
+  const record = slowest?.record
+  const wayTo = (path: string, text: string): Html =>
+    linkButton(linkTo(path, { election: uuid }), text, 'secondary')
+  const hasVoters = snapshot.files.voters !== undefined || record?.roll !== undefined
+  const canChange = record !== undefined && (isChangeable(record, now) || madeChanges(record).length > 0)
+  return actions(
+    hasVoters && wayTo('all-voters', texts.table.open),
+    canChange && wayTo('changes', texts.plans.title),
+    tasks.some(isResult) && wayTo('result', texts.afterwards.result.title),
+  )
 }
 
 /** Draws the due tasks. During a correction the desks take turns, so the page then follows the network. */
@@ -170,9 +195,13 @@ async function firstHtml(
   const { slowest, snapshot } = vote
   const canCopy = (one: ElectionRecord): boolean =>
     hasEndedWithoutResult(one) && now < closingOf(one) && isAdministratorOf(one, snapshot)
+  const lacksQuorum = (one: ElectionRecord): boolean => {
+    const quorum = findQuorum(vote, one)
+    return quorum !== undefined && quorum.reached < quorum.needed
+  }
   const isIdle =
     !hasEndedWithoutResult(slowest?.record) &&
-    !recordsOf(snapshot).some((one) => canCopy(one) || shortageOf(one))
+    !recordsOf(snapshot).some((one) => canCopy(one) || shortageOf(one) || lacksQuorum(one))
   const turn = {
     id: 'turn',
     'data-version': due.map(({ id, state }) => `${id} ${state}`).join(),
@@ -187,56 +216,45 @@ async function firstHtml(
   )
 }
 
-/** Draws the tasks that are not due. Those of a later part of the vote are folded until the clerk can do them. */
-function othersHtml(
-  request: DeskPageRequest,
-  vote: CurrentElection,
-  tasks: readonly VoteTask[],
-  named: NamedTimes,
-): PageContent {
-  const t = request.texts.elections
-  const record = vote.slowest?.record
-  const now =
-    record === undefined || isUpcoming(record) ? 'before' : takesBallots(record) ? 'during' : 'after'
-  const laterParts = PARTS.slice(PARTS.indexOf(now) + 1)
-  const foldOf = ({ id, state, part }: VoteTask): string | undefined => {
-    // The result stays in sight, because clerks return to it.
-    if (state === 'done' || state === 'passed')
-      return id === 'result' || id === 'provisional' ? undefined : t.finished
-    return state !== 'todo' && id !== 'successor' && laterParts.includes(part) ? t.parts[part] : undefined
-  }
-
-  return [undefined, ...laterParts.map((part) => t.parts[part]), t.finished].map((fold) => {
-    const own = tasks.filter((task) => foldOf(task) === fold)
-    const rows = own.map((task) =>
-      row(request, vote, task, own.find(({ obstacle }) => obstacle === task.obstacle) === task, named),
-    )
-    if (rows.length === 0) return false
-    return fold === undefined ? [heading(t.others), list(rows, 'tasks')] : details(fold, list(rows, 'tasks'))
-  })
-}
-
-function row(
+/** Draws a task that must still be done, by this clerk or by others, but is not the next one. */
+function drawOpenTask(
   request: DeskPageRequest,
   vote: CurrentElection,
   task: VoteTask,
-  isObstacleNew: boolean,
   named: NamedTimes,
-): Html {
+): PageContent {
   const { texts } = request
-  const t = texts.elections
-  const { state, obstacle, isOptional, election } = task
-  const address = addressOf(election, task)
-  const isOffered = isOptional === true && state === 'todo'
-  const [look, text] = isOffered ? ['optional', t.optional] : [state, t.states[state]]
-  const label = taskName(texts, vote, task)
-  const name = html`<span>${label}</span> <span class="state state-${look}">${text}</span>`
-  return stack([
-    address ? link(address, name) : paragraph(name),
-    obstacle && isObstacleNew && !SAID_ABOVE.includes(obstacle) && remark(t.obstacles[obstacle]),
-    state !== 'blocked' && deadlineHtml(texts, election.snapshot, task, named),
+  const { election } = task
+  const [name, address] = [taskName(texts, vote, task), addressOf(election, task)]
+  const state = texts.elections.states[task.state === 'todo' ? 'todo' : 'awaited']
+  return [
+    address ? rowLink(address, name, state) : paragraph(withDetail(html`<span>${name}</span>`, state)),
+    deadlineHtml(texts, election.snapshot, task, named),
     awaitedHtml(request, election, task, named),
-  ])
+  ]
+}
+
+/** Folds the links to optional and finished tasks away. Tasks on the same page share one link. */
+function drawOtherTasks({ texts }: DeskPageRequest, vote: CurrentElection, tasks: readonly VoteTask[]): Html {
+  const { uuid, slowest, snapshot } = vote
+  const t = texts.elections
+  const rows = new Map<string, Html>()
+  for (const task of tasks) {
+    const [name, address] = [taskName(texts, vote, task), addressOf(task.election, task)]
+    if (address !== undefined)
+      rows.set(address, rowLink(address, name, task.state === 'done' ? t.states.done : ''))
+  }
+
+  const evidence = link(linkTo('enrolment', { election: uuid }), texts.enrolment.bringTitle)
+  const content = [
+    rows.size > 0 && list([...rows.values()], 'tasks'),
+    mayLogIn(snapshot) && paragraph(evidence),
+    slowest &&
+      isRegistrar(snapshot) &&
+      paragraph(link(linkTo('register', { election: uuid, view: 'plain' }), texts.plainFiles)),
+    draftLinks(texts, uuid, slowest?.record),
+  ]
+  return block({ id: 'others' }, details(t.others, content))
 }
 
 async function abandoned(

@@ -51,7 +51,7 @@ function show({ texts }: DeskPageRequest, { uuid, snapshot }: DeskElection): Pag
   }
 }
 
-/** Marks the declaration as printed, for all electorates of a poll, and brings the report up to date. */
+/** Marks the declaration as printed, for all electorates of a poll, brings the report up to date, and leads to it. */
 async function submit(request: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
   const { folder } = request
   const { uuid, kind, snapshot } = election
@@ -59,7 +59,6 @@ async function submit(request: DeskPageRequest, election: DeskElection): Promise
   for (const id of folderIdsOf(election))
     await afterwardsFile(new ElectionFolder(folder, id)).change((after) => ({ ...after, ...printed }))
   if (findTask(snapshot, 'result')?.state !== 'todo') return { goTo: linkTo('election', { election: uuid }) }
-  const path = kind === 'papers' ? 'papers-result' : 'result'
-  await beginRecount(request, election, path, kind === 'papers' ? recountSeries : recountElection)
-  return { goTo: linkTo(path, { election: uuid }) }
+  await beginRecount(request, election, 'put-away', kind === 'papers' ? recountSeries : recountElection)
+  return { goTo: linkTo('put-away', { election: uuid }) }
 }

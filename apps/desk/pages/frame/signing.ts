@@ -20,14 +20,23 @@ import { openSession } from '../../../office/signing/session.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { heldKey, isRemoved, keyPath } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
-import type { DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
-import { actions, facts, type PageContent, paragraph } from './components.ts'
+import {
+  type DeskPageRequest,
+  type DeskScreen,
+  type FieldErrors,
+  linkTo,
+  type PageResponse,
+} from '../page.ts'
+import { actions, facts, link, type PageContent, paragraph } from './components.ts'
 import { button, hiddenFields, postForm } from './fields.ts'
 import { formatOf } from './format.ts'
 import { unlocked, unlockField } from './unlock.ts'
 
 /** The name of the field with the plan's hash. */
 export const PLAN_FIELD = 'plan'
+
+/** The warnings whose safer choice is a later closing or a cancellation. */
+const CHANGE_ADVISING: readonly string[] = ['ballots-cancelled', 'ballots-too-few', 'count-revealing']
 
 export interface SigningView<P extends ActPlan> extends Pick<DeskScreen, 'title' | 'back'> {
   readonly plan: P
@@ -112,6 +121,9 @@ async function screenOf<P extends ActPlan>(
   const { now } = request
   const { title, back, plan, summary, fields } = signing
   const doubts = drawProblems(request, plan)
+  const canChange = fields.election && plan.problems.some(({ code }) => CHANGE_ADVISING.includes(code))
+  const safer =
+    canChange && paragraph(link(linkTo('changes', { election: fields.election! }), request.texts.plans.title))
   const form = postForm(signing.path, [
     hiddenFields({ ...fields, [PLAN_FIELD]: hashOfPlan(plan) }),
     await effectOf(request, signing),
@@ -123,7 +135,7 @@ async function screenOf<P extends ActPlan>(
     errors,
     ...(back && { back }),
     statesDeadline: signing.signatures?.deadline !== undefined,
-    notices: [{ rank: 'act', when: doubts.length > 0, deadline: now, content: doubts }],
+    notices: [{ rank: 'act', when: doubts.length > 0, deadline: now, content: [doubts, safer] }],
     body: [summary, form, signing.more],
   }
 }

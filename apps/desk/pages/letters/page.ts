@@ -8,12 +8,11 @@ import { pathExists } from '../../../../node/home/index.ts'
 import { textOf as messageText } from '../../../office/diagnostics/message.ts'
 import { isFailure } from '../../../office/error.ts'
 import { LockedError } from '../../../office/files/encryption.ts'
-import { type Html, userText } from '../../../office/format/html.ts'
+import type { Html } from '../../../office/format/html.ts'
 import { LETTERS_IN_FILE_MAX } from '../../../office/limits.ts'
 import { streamLetters } from '../../../office/output/letters/letters.ts'
-import { OWN_COLUMNS } from '../../../office/reading/voters/addresses/address-warnings.ts'
-import { nameKey } from '../../../office/reading/voters/names.ts'
-import type { DeskElection } from '../../model/load-election.ts'
+import { type DeskElection, loadElection } from '../../model/load-election.ts'
+import { peopleOf } from '../../model/paper/people.ts'
 import { holdsCodes } from '../../model/safekeeping/editions.ts'
 import { areSeriesCodes, changedRegisterOf } from '../../model/spares.ts'
 import { findTask } from '../../model/tasks/index.ts'
@@ -23,7 +22,6 @@ import { electionPage, type FormOutcome, unknownElection } from '../elections/el
 import type { SubmittedForm } from '../forms.ts'
 import {
   details,
-  heading,
   link,
   linkButton,
   list,
@@ -31,22 +29,13 @@ import {
   paragraph,
   quiet,
   stack,
-  withDetail,
   withLink,
 } from '../frame/components.ts'
 import { printable } from '../frame/downloads.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import {
-  type DeskPage,
-  type DeskPageRequest,
-  type DeskScreen,
-  type FieldErrors,
-  linkTo,
-  type PageResponse,
-} from '../page.ts'
+import { type DeskPage, type DeskPageRequest, type DeskScreen, type FieldErrors, linkTo } from '../page.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
-import { foundHtml, searchFields } from '../voters/search.ts'
 import { ELECTION_FILE, lettersIfAny, lettersIn, textKey } from './ready.ts'
 import { loadSettings, proposeSettings, settingsForm, takeSettings } from './settings.ts'
 import { sampleOf } from './text.ts'
@@ -54,7 +43,7 @@ import { sampleOf } from './text.ts'
 export const lettersPage: DeskPage = electionPage({
   path: 'letters',
   show: screenOf,
-  actions: { find, printed: markPrinted, undo: markPrinted },
+  actions: { reprint, printed: markPrinted, undo: markPrinted },
   submit: saveSettings,
 })
 
@@ -95,7 +84,7 @@ async function screenOf(
   request: DeskPageRequest,
   election: DeskElection,
   errors: FieldErrors = {},
-  more: { readonly sent?: SubmittedForm; readonly found?: Html } = {},
+  sent?: SubmittedForm,
 ): Promise<DeskScreen> {
   const { texts } = request
   const { uuid, progress, snapshot, folder } = election
@@ -114,9 +103,9 @@ async function screenOf(
   const stored = await loadSettings(election)
   const isReady = progress.letters !== undefined && (await pathExists(join(folder.path, ELECTION_FILE)))
   const preset = isReady && stored ? stored : await proposeSettings(request, election)
-  const editing = settingsForm(request, election, { stored, preset }, errors, more.sent)
+  const editing = settingsForm(request, election, { stored, preset }, errors, sent)
   const outdated = outdatedListHtml(texts, election)
-  if (!isReady) return { ...common, body: [outdated, paragraph(t.settings), editing] }
+  if (!isReady) return { ...common, body: [outdated, editing] }
   const ready = await lettersIfAny(request, election)
   const doubts = ready?.doubts.map((doubt) => paragraph(messageText(doubt, texts.tag))) ?? []
   const lacksKey = withoutReturnKey(snapshot).length > 0
@@ -134,23 +123,23 @@ async function screenOf(
     body: [
       paragraph(t.story),
       hasDigits(snapshot) && paragraph(texts.digits.letters.bothSides),
-      paragraph(t.zone({ zone: formatOf(texts).zone(election.timeZone) })),
       paragraph(linkButton(linkTo('letter-text', { election: uuid }), t.text.title, 'secondary')),
       (await changedRegisterOf(election)) && paragraph(texts.spares.leftOut),
-      batches(request, election, ready?.voters.length ?? progress.voters?.voters ?? 0),
       (ready?.roll.spareLetters ?? 0) > 0 && [
         paragraph(texts.spares.printStory),
         paragraph(link(linkTo('letters-file', { election: uuid, spares: 1 }), texts.spares.print, NEW_TAB)),
       ],
+      batches(request, election, ready?.voters.length ?? progress.voters?.voters ?? 0),
       task.state === 'done' &&
+        !snapshot.files.lacksMailAddresses &&
         findTask(snapshot, 'mail')?.state === 'todo' &&
         paragraph(link(linkTo('mail', { election: uuid }), texts.elections.tasks.mail)),
-      heading(t.again),
-      paragraph(t.againStory),
-      hasDigits(snapshot) && paragraph(texts.digits.letters.lost),
-      electionForm('letters', uuid, searchFields(texts, errors)),
-      more.found,
-      details(t.change, editing, more.sent !== undefined),
+      details(
+        t.change,
+        [paragraph(t.zone({ zone: formatOf(texts).zone(election.timeZone) })), editing],
+        sent !== undefined,
+      ),
+      task.state === 'done' && paragraph(link(linkTo('all-voters', { election: uuid }), t.again)),
     ],
   }
 }
@@ -181,17 +170,22 @@ function batches({ texts }: DeskPageRequest, { uuid, progress }: DeskElection, c
   )
 }
 
-/** Marks a batch of letters as printed, or removes the mark. */
+/** Marks a batch of letters as printed, or removes the mark. After the last batch, only the e-mails keep the clerk here. */
 async function markPrinted(
-  _visit: DeskPageRequest,
-  { folder }: DeskElection,
+  request: DeskPageRequest,
+  { uuid, voteId, folder }: DeskElection,
   form: SubmittedForm,
-): Promise<undefined> {
+): FormOutcome {
   const batch = Number(form.text('batch'))
   await folder.progress.change((progress) => {
     const others = progress.printed.filter((one) => one !== batch)
     return { ...progress, printed: form.text('does') === 'undo' ? others : [...others, batch] }
   })
+
+  const files = (await loadElection(request, uuid))?.snapshot.files
+  return files?.isPrinted && files.lacksMailAddresses
+    ? { goTo: linkTo('election', { election: voteId }) }
+    : undefined
 }
 
 async function saveSettings(
@@ -202,7 +196,7 @@ async function saveSettings(
   const { uuid, folder } = election
   const isFirst = !(await pathExists(join(folder.path, ELECTION_FILE)))
   const errors = await takeSettings(request, election, form)
-  if (errors) return screenOf(request, election, errors, { sent: form })
+  if (errors) return screenOf(request, election, errors, form)
 
   // A wording that exists before the first letters is that of an earlier election, and can name its dates.
   const { letters, letterTexts } = await folder.progress.read()
@@ -210,28 +204,19 @@ async function saveSettings(
   return isCopied ? { goTo: linkTo('letter-text', { election: uuid, copied: 1 }) } : undefined
 }
 
-/** Finds voters' letters by searching for part of a name. */
-async function find(
-  request: DeskPageRequest,
-  election: DeskElection,
-  form: SubmittedForm,
-): Promise<PageResponse> {
-  const { voting, spares } = request.texts
-  if (nameKey(form.text('name')) === '') return screenOf(request, election, { name: voting.noName })
-  const { voters } = await lettersIn(request, election)
-  const register = await changedRegisterOf(election)
-  const found = foundHtml(request.texts, voters, form.text('name'), (voter) => {
-    const about = Object.entries(voter.columns ?? {}).flatMap(([column, cell]) =>
-      OWN_COLUMNS.includes(column) || cell === '' ? [] : [cell],
-    )
-    const { revoked, letter: number } = register?.statusOfLetter(voter.credential) ?? {}
-    if (revoked === 'removed') about.unshift(spares.removed)
-    else if (number !== undefined) about.unshift(spares.validSpare({ number }))
-    const address = linkTo('letters-file', { election: election.uuid, letter: voters.indexOf(voter) })
-    const name = revoked
-      ? spares.notAgain({ name: voter.name })
-      : link(address, userText(voter.name), NEW_TAB)
-    return withDetail(name, about.slice(0, 3).join(', '))
-  })
-  return screenOf(request, election, {}, { found })
+/** Opens one voter's letter. Without letters, leads to the page that says why. */
+async function reprint(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
+  const { people = [] } = (await peopleOf(election)) ?? {}
+  const person = people.find(({ credential }) => credential === form.text('voter'))
+  const ready = await lettersIfAny(request, election)
+  if (person === undefined || person.revoked !== undefined || ready === undefined) return undefined
+
+  // The register and the letters have the same order, which tells namesakes apart.
+  const isNamesake = ({ name }: { readonly name: string }): boolean => name === person.name
+  const voter = ready.voters.filter(isNamesake)[people.filter(isNamesake).indexOf(person)]
+  return (
+    voter && {
+      goTo: linkTo('letters-file', { election: election.uuid, letter: ready.voters.indexOf(voter) }),
+    }
+  )
 }

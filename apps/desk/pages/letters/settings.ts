@@ -23,7 +23,16 @@ import { contactOf } from '../../store/profile.ts'
 import { paperLocationField } from '../draft/provision-fields.ts'
 import { isOutdated, type SubmittedForm } from '../forms.ts'
 import { actions } from '../frame/components.ts'
-import { button, checkbox, choices, electionForm, type FormField, field, hidden } from '../frame/fields.ts'
+import {
+  button,
+  checkbox,
+  choices,
+  electionForm,
+  type FormField,
+  field,
+  foldedFields,
+  hidden,
+} from '../frame/fields.ts'
 import type { DeskPageRequest, FieldErrors } from '../page.ts'
 
 /** Returns the stored settings, with the polling place. */
@@ -86,13 +95,15 @@ export function settingsForm(
     typed('page'),
     typed('contact', { more: { maxlength: CONTACT_LENGTH_MAX } }),
     !hasNoPaper(election) && paperLocationField(texts, textOf('paperPlace')),
-    typed('sender'),
-    checkbox(
-      'preprinted',
-      t.preprinted,
-      form ? form.text('preprinted') === 'yes' : preset.isPreprinted === true,
-    ),
-    typed('date', { type: 'date', more: { class: 'amount' } }),
+    foldedFields(texts.draft.more, [
+      typed('sender'),
+      checkbox(
+        'preprinted',
+        t.preprinted,
+        form ? form.text('preprinted') === 'yes' : preset.isPreprinted === true,
+      ),
+      typed('date', { type: 'date', more: { class: 'amount' } }),
+    ]),
     actions(button(t.make, 'settings')),
   ])
 }

@@ -1,13 +1,12 @@
 /** Shows the states of a mailing's e-mails, and lets the clerk correct a state or send an e-mail again. */
 
-import { type Html, html, userText } from '../../../office/format/html.ts'
+import { type Html, userText } from '../../../office/format/html.ts'
 import { findFailedAddresses, findInnocentAddresses } from '../../../office/output/mail/bounces.ts'
 import type { MailRecipient } from '../../../office/output/mail/recipients.ts'
 import type { MailState } from '../../../office/output/mail/record.ts'
 import { classifyReply } from '../../../office/output/mail/smtp-errors.ts'
 import type { Mailing } from '../../../office/output/mail/text.ts'
 import { addressKey, extractAddresses } from '../../../office/reading/voters/addresses/mail-addresses.ts'
-import { nameKey } from '../../../office/reading/voters/names.ts'
 import type { ElectionMail } from '../../model/mail.ts'
 import { mailLogOf } from '../../store/mail.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -28,7 +27,6 @@ import {
 } from '../frame/components.ts'
 import { button, field, hidden } from '../frame/fields.ts'
 import { type DeskPageRequest, type FieldErrors, linkTo } from '../page.ts'
-import { foundHtml, searchFields } from '../voters/search.ts'
 import { type MailingView, mailingForm } from './parts.ts'
 
 /** Maximum number of names in one list. */
@@ -77,16 +75,7 @@ export function outcomes(request: DeskPageRequest, view: MailingView): Html | un
         hidden('round', String(record.roundOf(mailing) + 1)),
         button(t.anew, 'anew', 'secondary'),
       ]),
-    details(
-      t.one,
-      [
-        mailingForm(mails, mailing, searchFields(request.texts, errors, form?.text('name'))),
-        form?.text('does') === 'find' &&
-          errors.name === undefined &&
-          found(request, mails, mailing, form.text('name')),
-      ],
-      errors.name !== undefined || form?.text('does') === 'find',
-    ),
+    paragraph(link(linkTo('all-voters', { election: mails.election.uuid }), t.one)),
     details(
       t.cameBack,
       [
@@ -166,21 +155,6 @@ function refused(request: DeskPageRequest, mails: ElectionMail, mailing: Mailing
   ])
 }
 
-/** Lists the voters whose names contain `name`, each with a link to send the e-mail again. */
-function found(
-  { texts }: DeskPageRequest,
-  { recipients, election }: ElectionMail,
-  mailing: Mailing,
-  name: string,
-): Html {
-  return foundHtml(texts, recipients, name, ({ voter, name, address = '', id = '' }) =>
-    withDetail(
-      link(linkTo('mail-voter', { election: election.uuid, mailing, voter }), userText(name)),
-      html`${userText(address)} ${userText(id)}`,
-    ),
-  )
-}
-
 /**
  * Handles the buttons that {@link outcomes} draws. Returns the form errors to show, or undefined if the page
  * should be reloaded.
@@ -209,8 +183,6 @@ export async function decide(
     case 'anew':
       await book.note({ what: 'anew', mailing, round: Number(form.text('round')) })
       return undefined
-    case 'find':
-      return nameKey(form.text('name')) === '' ? { name: texts.voting.noName } : {}
     case 'returned':
       return noteReturned(t, mails, mailing, form.exact('returned'))
     default:

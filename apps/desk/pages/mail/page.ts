@@ -1,19 +1,21 @@
-/** The overview of an election's e-mails: the voters without an address, and the state of each mailing. */
+/** The overview of an election's e-mails: the voters whom none reaches, and the state of each mailing. */
 
 import { textOf } from '../../../office/diagnostics/message.ts'
 import { type Html, html, userText } from '../../../office/format/html.ts'
 import type { Mailing } from '../../../office/output/mail/text.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { checksMaker, type ElectionMail, loadMail, mailingsOf } from '../../model/mail.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
 import { mailLogOf } from '../../store/mail.ts'
-import { electionPage } from '../elections/election-page.ts'
+import { electionPage, type FormOutcome } from '../elections/election-page.ts'
+import type { SubmittedForm } from '../forms.ts'
 import {
   details,
   facts,
   heading,
   link,
-  linkButton,
   list,
+  type PageContent,
   paragraph,
   remark,
   rowLink,
@@ -32,6 +34,7 @@ import { notYetText, obstacleText } from './view.ts'
 export const mailPage: DeskPage = electionPage({
   path: 'mail',
   show: async (request, election) => screenOf(request, await loadMail(request, election)),
+  submit: markReached,
 })
 
 function screenOf(request: DeskPageRequest, mails: ElectionMail): DeskScreen {
@@ -54,6 +57,7 @@ function screenOf(request: DeskPageRequest, mails: ElectionMail): DeskScreen {
     title,
     body: [
       outdatedListHtml(texts, election),
+      drawUnreached(request, mails),
       checksMaker(election)
         ? paragraph(t.cast.story)
         : hasDigits(election.snapshot) && paragraph(textOf((all) => all.returnCodes.onlyLetters, texts.tag)),
@@ -86,38 +90,28 @@ function screenOf(request: DeskPageRequest, mails: ElectionMail): DeskScreen {
       !checksMaker(election) &&
         election.kind !== 'meeting' &&
         remark(t.cast.byOthers({ isAlone: election.slowest?.record.draft.registrars.length === 1 })),
-      record.unreached !== 0 &&
-        paragraph(
-          linkButton(
-            linkTo('unreached', { election: election.uuid }),
-            html`${t.unreached}: ${record.unreached}`,
-            'secondary',
-          ),
-        ),
     ],
   }
 }
 
-/**
- * The page that lists voters whose e-mail was refused or has bounced. After phoning or writing to a voter,
- * the clerk marks the voter as reached.
- */
-export const unreachedPage: DeskPage = electionPage({
-  path: 'unreached',
-  show: async (request, election) => unreachedScreen(request, await loadMail(request, election)),
-  submit: async (request, election, form) => {
-    const { record } = await loadMail(request, election)
-    const voter = form.text('voter')
-    if (record.failures.has(voter)) await mailLogOf(election.folder).note({ what: 'reached', voter })
-    const { unreached } = await mailLogOf(election.folder).read()
-    return unreached === 0 ? { goTo: linkTo('election', { election: election.uuid }) } : undefined
-  },
-})
+/** Marks a voter as reached, after the clerk has phoned or written. */
+async function markReached(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form: SubmittedForm,
+): FormOutcome {
+  const { record } = await loadMail(request, election)
+  const voter = form.text('voter')
+  if (record.failures.has(voter)) await mailLogOf(election.folder).note({ what: 'reached', voter })
+  const { unreached } = await mailLogOf(election.folder).read()
+  return unreached === 0 ? { goTo: linkTo('election', { election: election.uuid }) } : undefined
+}
 
-function unreachedScreen(
+/** Lists the voters whose e-mail was refused or has bounced. */
+function drawUnreached(
   { texts }: DeskPageRequest,
   { election, recipients, record }: ElectionMail,
-): DeskScreen {
+): PageContent {
   const t = texts.mail
   const { uuid } = election
   const rows = recipients.flatMap(({ name, id, voter, address = '' }): readonly Html[] => {
@@ -130,7 +124,7 @@ function unreachedScreen(
     return [
       stack([
         html`<span>${withDetail(userText(name), about)}</span>`,
-        electionForm('unreached', uuid, [
+        electionForm('mail', uuid, [
           hidden('voter', voter),
           link(again, t.otherAddress, { 'aria-label': t.otherAddressOf({ name }) }),
           rowButton(t.reached, t.reachedName({ name })),
@@ -138,8 +132,5 @@ function unreachedScreen(
       ]),
     ]
   })
-  return {
-    title: t.unreached,
-    body: rows.length === 0 ? paragraph(t.allReached) : [paragraph(t.unreachedStory), list(rows, 'batches')],
-  }
+  return rows.length > 0 && [heading(t.unreached), paragraph(t.unreachedStory), list(rows, 'batches')]
 }

@@ -20,29 +20,24 @@ import {
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { boxesOf } from '../../model/paper/boxes.ts'
-import { type DeskElectorate, peopleOf } from '../../model/paper/people.ts'
-import { findPeople, looksLikeCode } from '../../model/paper/search.ts'
+import type { DeskElectorate } from '../../model/paper/people.ts'
+import { findPeople } from '../../model/paper/search.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
-import type { SubmittedForm } from '../forms.ts'
 import {
   actions,
-  heading,
   lead,
-  linkButton,
   list,
   panel,
   paragraph,
   quiet,
-  section,
   stack,
   subheading,
   withDetail,
 } from '../frame/components.ts'
 import { button, electionForm, field } from '../frame/fields.ts'
-import { type DeskPageRequest, type FieldErrors, linkTo } from '../page.ts'
+import type { DeskPageRequest, FieldErrors } from '../page.ts'
 import { callsLink } from '../return-codes/calls.ts'
-import { noRegisterHtml } from '../safekeeping/restore.ts'
 
 /** Maximum number of people that a search shows. */
 export const FOUND_MAX = 20
@@ -51,25 +46,6 @@ export const FOUND_MAX = 20
 export interface SearchResult {
   readonly found?: Html
   readonly errors?: FieldErrors
-}
-
-/** Draws the search form and its results. */
-export async function helpHtml(
-  request: DeskPageRequest,
-  election: DeskElection,
-  help: SearchResult,
-): Promise<Html> {
-  const t = request.texts.voting
-  const { uuid } = election
-  if ((await peopleOf(election)) === undefined)
-    return stack([heading(t.help), noRegisterHtml(request, election)])
-  return section({ id: 'help', tabindex: '-1' }, [
-    heading(t.help),
-    paragraph(t.helpStory),
-    paragraph(t.reveals),
-    searchForm(request.texts, 'voting#help', uuid, help.errors),
-    help.found,
-  ])
 }
 
 export function searchForm(
@@ -86,41 +62,6 @@ export function searchForm(
     field({ name: 'name', label, hint, type: 'search', more: { autocomplete: 'off' } }, errors),
     actions(button(text, 'find', 'secondary')),
   ])
-}
-
-/**
- * Handles the search form: searches for a name, or shows the state of the selected person.
- */
-export async function takeHelp(
-  request: DeskPageRequest,
-  election: DeskElection,
-  form: SubmittedForm,
-): Promise<SearchResult> {
-  const t = request.texts.voting
-  const { people = [], absent = [] } = (await peopleOf(election)) ?? {}
-  const credential = form.text('voter')
-  const chosen = people.find((one) => one.credential === credential)
-  if (chosen !== undefined) return { found: await standingHtml(request, election, chosen) }
-  const name = form.text('name')
-  if (name === '') return { errors: { name: t.noName } }
-  if (looksLikeCode(name)) return { errors: { name: t.isCode } }
-  const found = findPeople(people, name)
-  const others = absentHtml(request, absent, name)
-  if (found.length === 0 && others !== undefined) return { found: others }
-  const spares = sparesLink(request, election)
-  const say = spares ? [t.sayNobody[0]!, request.texts.spares.sayAdd] : t.sayNobody
-  if (found.length === 0) return { found: stack([subheading(t.nobody), sayHtml(request, say), spares]) }
-  const count =
-    found.length > FOUND_MAX
-      ? t.foundMany({ count: found.length, shown: FOUND_MAX })
-      : t.found({ count: found.length })
-  return {
-    found: stack([
-      paragraph(count, { role: 'status' }),
-      electionForm('voting#help', election.uuid, list(found.slice(0, FOUND_MAX).map(voterButton), 'rows')),
-      others,
-    ]),
-  }
 }
 
 /**
@@ -143,33 +84,33 @@ export function absentHtml(
 }
 
 /** Draws a voter's name as a button that chooses this voter. */
-export function voterButton({ name, about, credential }: KnownVoter): Html {
-  return withDetail(
-    button(userText(name), undefined, 'plain', {
-      name: 'voter',
-      value: credential,
-      'aria-label': about !== '' && `${name}, ${about}`,
-    }),
-    userText(about),
-  )
+export function chooseButton({ name, about, credential }: KnownVoter): Html {
+  const attributes = { name: 'voter', value: credential, 'aria-label': about !== '' && `${name}, ${about}` }
+  return button(userText(name), undefined, 'plain', attributes)
 }
 
-async function standingHtml(
+export function voterButton(voter: KnownVoter): Html {
+  return withDetail(chooseButton(voter), userText(voter.about))
+}
+
+/** Asks the network about one voter, and draws what the clerk can say, for each of the voter's ballot papers. */
+export async function lookUpVoter(
   request: DeskPageRequest,
   election: DeskElection,
   voter: KnownVoter,
 ): Promise<Html> {
-  const parts = [subheading(withDetail(userText(voter.name), userText(voter.about)))]
+  const parts: Html[] = []
   for (const box of await boxesOf(election))
     if (credentialIn(box, fromHex(voter.credential)!))
       parts.push(await standingIn(box, request, election, voter))
-  return stack([parts, callsLink(request.texts, election) ?? sparesLink(request, election)])
+  return stack([parts, callsLink(request.texts, election)])
 }
 
-/** Links to the spare codes, if any are left. */
-function sparesLink({ texts }: DeskPageRequest, election: DeskElection): Html | undefined {
-  if (!recordsOf(election).some(hasLettersLeft)) return undefined
-  return paragraph(linkButton(linkTo('spares', { election: election.uuid }), texts.spares.title, 'secondary'))
+/** Draws what the clerk can say to a caller who is not on the list. */
+export function drawUnlistedAdvice(request: DeskPageRequest, election: DeskElection): Html {
+  const { voting, spares } = request.texts
+  const canAdd = recordsOf(election).some(hasLettersLeft)
+  return sayHtml(request, canAdd ? [voting.sayNobody[0]!, spares.sayAdd] : voting.sayNobody)
 }
 
 async function standingIn(
@@ -179,7 +120,7 @@ async function standingIn(
   voter: KnownVoter,
 ): Promise<Html> {
   const { texts, network } = request
-  const { uuid, folder } = election
+  const { folder } = election
   const t = texts.voting
   const { record } = box.read
   const current = currentCodeIn(box, fromHex(voter.credential)!)
@@ -198,9 +139,6 @@ async function standingIn(
     standing === 'voted' && provisionsOf(record).returnCodes && paragraph(texts.digits.lookUp.unknown),
     hasSpare && paragraph(texts.spares.hasSpare),
     sayHtml(request, adviceFor(request, standing, record, hasSpare)),
-    standing === 'not-voted' &&
-      !hasSpare &&
-      paragraph(linkButton(linkTo('letters', { election: uuid }), t.printAgain, 'secondary')),
   ])
 }
 

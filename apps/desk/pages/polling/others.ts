@@ -23,24 +23,15 @@ import { heldExchanges } from '../../model/tasks/enrolment.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import {
-  actions,
-  details,
-  list,
-  type PageContent,
-  paragraph,
-  stack,
-  withDetailBelow,
-  withLink,
-} from '../frame/components.ts'
+import { actions, details, list, type PageContent, stack, withDetailBelow } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { button, electionFileForm, electionForm, field, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { handoverDownload, handoverForm, handoverParts } from '../frame/handover.ts'
 import { unlockField } from '../frame/unlock.ts'
-import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo } from '../page.ts'
+import type { DeskPage, DeskPageRequest, FieldErrors } from '../page.ts'
 
-const PLAIN_NAME = 'voters-on-paper.csv'
+export const PLAIN_NAME = 'voters-on-paper.csv'
 const STEP = 'strikes'
 
 /** Lists all voters that this registrar has struck off, so that a later file replaces each earlier one. */
@@ -77,12 +68,7 @@ export async function saveHtml(
   election: DeskElection,
   errors: FieldErrors,
 ): Promise<PageContent> {
-  const t = request.texts.paper
-  const plain = withLink(t.fileStory, linkTo('paper-file', { election: election.uuid }), PLAIN_NAME)
-  return [
-    await handoverForm(request, election, 'paper', errors),
-    details(request.texts.plainFiles, paragraph(plain)),
-  ]
+  return handoverForm(request, election, 'paper', errors)
 }
 
 /** Draws the form that imports another registrar's file. */

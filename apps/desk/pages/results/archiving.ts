@@ -10,17 +10,9 @@ import {
   hasEndedWithoutResult,
   isBeforeCount,
 } from '../../../../core/ledger/index.ts'
-import { type Html, html } from '../../../office/format/html.ts'
+import type { Html } from '../../../office/format/html.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
-import { ownRecord } from '../../model/members.ts'
-import {
-  PUBLIC_FILES,
-  type PublicFile,
-  type PublicFileId,
-  publicFiles,
-  zippedFiles,
-  zipWith,
-} from '../../model/public-files.ts'
+import { ownRecord, recordsOf } from '../../model/members.ts'
 import { fileGroupsLeftIn, foldersToClear } from '../../model/safekeeping/deletion.ts'
 import { letters } from '../../model/tasks/before.ts'
 import { findTask } from '../../model/tasks/index.ts'
@@ -28,7 +20,6 @@ import { hasDigits, withoutReturnKey } from '../../model/tasks/return-codes.ts'
 import {
   afterwardsFile,
   type ClosingSteps,
-  checkedFigures,
   contestDay,
   destroyFileGroup,
   isCurrent,
@@ -40,17 +31,16 @@ import { electionPage, type FormOutcome, unknownElection } from '../elections/el
 import type { SubmittedForm } from '../forms.ts'
 import {
   actions,
+  details,
   heading,
   link,
-  linkButton,
   list,
+  type PageContent,
   paragraph,
   stack,
-  subheading,
   withDetailBelow,
 } from '../frame/components.ts'
-import { printable, savedFile } from '../frame/downloads.ts'
-import { button, electionForm, field, hidden } from '../frame/fields.ts'
+import { button, electionForm, field, foldedFields, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { isPastMeeting } from '../meeting/entries.ts'
 import {
@@ -61,10 +51,10 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
-import { paperLinks } from '../series/parts.ts'
+import { drawSeriesRecount } from '../series/result.ts'
+import { drawDownloads } from './archive-file.ts'
 import { partiesHtml } from './parties.ts'
-import { recordHtml } from './result.ts'
-import { resultTable } from './tables.ts'
+import { drawRecount } from './result.ts'
 
 export const archivingPage: DeskPage = electionPage({
   path: 'put-away',
@@ -75,55 +65,6 @@ export const archivingPage: DeskPage = electionPage({
     until: setContestDay,
   },
 })
-
-/** Downloads one of the files for the town's archive, or a zip of all these files. */
-export const publicFilePage: DeskPage = electionPage({
-  path: 'kept',
-  show: async (request, election) => {
-    const { query } = request
-    const record = ownRecord(election)
-    if (record?.result === undefined) return unknownElection(request)
-    const files = await filesOf(request, election, record)
-    const day = isoTime(closingOf(record)).slice(0, 10)
-    if (query.file === 'all')
-      return savedFile(
-        `election-${day}.zip`,
-        zipWith((await readMeOf(request, election, record)).replaceAll('\n', '\r\n'), files),
-        'zip',
-      )
-    const file = files.find(({ id }) => id === query.file)
-    if (file === undefined) return unknownElection(request)
-    const { content, name } = file
-    return query.open === undefined || file.id !== 'report'
-      ? savedFile(name, piecesOf(content))
-      : printable(piecesOf(content))
-  },
-})
-
-async function filesOf(
-  request: DeskPageRequest,
-  election: DeskElection,
-  record: ElectionRecord,
-): Promise<readonly PublicFile[]> {
-  const table = await resultTable(request.texts, await checkedFigures(election.folder, record))
-  return publicFiles(request, election, record, table)
-}
-
-/** Describes the files of the zip. If the recount has found a fault, names the fault instead. */
-async function readMeOf(
-  { texts }: DeskPageRequest,
-  { folder }: DeskElection,
-  record: ElectionRecord,
-): Promise<string> {
-  const { result, putAway } = texts.afterwards
-  const problem = (await afterwardsFile(folder).read()).record?.problem
-  if (problem !== undefined) return [result.isNotSound, result.isNotSoundStory, problem].join('\n\n')
-  return putAway.readMe({ election: record.draft.name, ended: formatOf(texts).time(closingOf(record)) })
-}
-
-async function* piecesOf(content: PublicFile['content']): AsyncGenerator<Uint8Array> {
-  yield* content
-}
 
 /**
  * The page that asks the clerk to confirm the deletion of a group of private files, and says what will be
@@ -188,11 +129,16 @@ async function screenOf(
   return {
     ...common,
     body: [
-      ownRecord(election)?.result && [heading(t.keep), await keeping(request, election, record, after)],
-      election.papers && paperLinks(texts, election.papers, 'put-away', () => t.keep),
+      recordsOf(election).some(({ result }) => result) && [
+        paragraph(
+          link(`${linkTo('result', { election: election.uuid })}#notice`, texts.afterwards.result.announce),
+        ),
+        heading(t.keep),
+        await keeping(request, election, after),
+      ],
       heading(t.destroy),
       await destroying(request, election, record, after, errors),
-      partiesHtml(request, election),
+      details(t.elsewhere, [list(t.elsewhereList), partiesHtml(request, election)]),
     ],
   }
 }
@@ -208,37 +154,30 @@ function stillNeeded(request: DeskPageRequest, election: DeskElection): string {
 async function keeping(
   request: DeskPageRequest,
   election: DeskElection,
-  record: ElectionRecord,
   after: ClosingSteps,
-): Promise<Html> {
+): Promise<PageContent> {
   const { texts } = request
-  const { uuid } = election
   const t = texts.afterwards.putAway
-  if (!isCurrent(after, record))
-    return stack([paragraph(t.recountFirst), recordHtml(request, uuid, record, after)])
-  const files = await filesOf(request, election, record)
-  const zipped = zippedFiles(files)
-  const row = (id: PublicFileId): Html | undefined => {
-    const file = files.find((one) => one.id === id)
-    return (
-      file &&
-      withDetailBelow(
-        link(linkTo('kept', { election: uuid, file: id }), t.kept[id].name),
-        html`${id === 'table' ? '' : t.kept[id].story} (${formatOf(texts).size(file.bytes)})`,
-      )
-    )
-  }
-  const isArchived = after.archivedAt !== undefined
-  return stack([
-    after.record?.problem === undefined ? paragraph(t.keepStory) : recordHtml(request, uuid, record, after),
-    list([...PUBLIC_FILES.map(row), withDetailBelow(link('keys', t.keys), t.keysStory)], 'rows'),
-    zipped.length < files.length && paragraph(t.tooLarge),
-    paragraph(linkButton(linkTo('kept', { election: uuid, file: 'all' }), t.saveAll)),
-    electionForm('put-away', uuid, [
-      isArchived && paragraph(t.archivedOn({ time: formatOf(texts).time(after.archivedAt!) })),
-      isArchived ? button(t.notArchived, 'undo', 'plain') : button(t.archived, 'archived', 'secondary'),
-    ]),
-  ])
+  const record = ownRecord(election)
+  if (election.papers || record === undefined)
+    return [paragraph(t.keepStory), await drawSeriesRecount(request, election)]
+  const recount = await drawRecount(request, election, record, after)
+  if (!isCurrent(after, record)) return recount
+
+  const { archivedAt } = after
+  const mark =
+    archivedAt === undefined
+      ? button(t.archived, 'archived', 'secondary')
+      : [
+          paragraph(t.archivedOn({ time: formatOf(texts).time(archivedAt) })),
+          button(t.notArchived, 'undo', 'plain'),
+        ]
+  return [
+    after.record?.problem === undefined
+      ? [paragraph(t.keepStory), await drawDownloads(request, election)]
+      : recount,
+    electionForm('put-away', election.uuid, mark),
+  ]
 }
 
 async function destroying(
@@ -269,21 +208,22 @@ async function destroying(
     list(await Promise.all(rows), 'rows'),
     left.some((id) => FILE_GROUPS[id].isEvidence) &&
       mayBeContested(record) &&
-      electionForm('put-away', uuid, [
-        field(
-          {
-            name: 'until',
-            label: t.contest,
-            hint: t.contestHint,
-            type: 'date',
-            value: contestDay(after, record),
-          },
-          errors,
-        ),
-        actions(button(texts.save, 'until', 'secondary')),
-      ]),
-    subheading(t.elsewhere),
-    list(t.elsewhereList),
+      foldedFields(
+        t.contest,
+        electionForm('put-away', uuid, [
+          field(
+            {
+              name: 'until',
+              label: t.contest,
+              hint: t.contestHint,
+              type: 'date',
+              value: contestDay(after, record),
+            },
+            errors,
+          ),
+          actions(button(texts.save, 'until', 'secondary')),
+        ]),
+      ),
   ])
 }
 

@@ -6,7 +6,7 @@ import { type Html, html } from '../../../office/format/html.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
-import { heading, paragraph, stack, table } from '../frame/components.ts'
+import { paragraph, stack, subheading, table } from '../frame/components.ts'
 import type { DeskPageRequest } from '../page.ts'
 
 const PARTIES = ['registrars', 'printer', 'administrator', 'trustees', 'network', 'voters'] as const
@@ -21,7 +21,7 @@ export function partiesHtml({ texts }: DeskPageRequest, election: DeskElection):
   const month = formatMonth(timeToMonthNumber(closing) + 1)
   const command = shell`psephos trustee forget --home DIR --before ${month} --out FILE`
   return stack([
-    heading(t.title),
+    subheading(t.title),
     table({ caption: t.title, columns: [t.who, t.keeps, t.destroys], rows }),
     paragraph(t.askTrustees({ month })),
     paragraph(html`<code dir="ltr">${command}</code>`),

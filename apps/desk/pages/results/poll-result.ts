@@ -20,13 +20,13 @@ import { checkedFigures } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { loneWarnings } from '../elections/custody.ts'
 import { unknownElection } from '../elections/election-page.ts'
-import { linkButton, panelOf, paragraph } from '../frame/components.ts'
+import { link, linkButton, list, panelOf, paragraph } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { errorHtml } from '../frame/errors.ts'
 import { formatOf } from '../frame/format.ts'
 import { about } from '../frame/subject.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
-import { recountDownload, recountFilesHtml } from './recount-files.ts'
+import { writeRecountFiles } from './recount-files.ts'
 import { announcementHtml } from './result.ts'
 import { noticeText, oneLine, resultTable, summaryHtml } from './tables.ts'
 
@@ -85,8 +85,9 @@ async function resultOf(request: DeskPageRequest, poll: GroupResult): Promise<Pa
   const figures = { ...sum, uuid: id, name: poll.name }
   if (query.file === 'table')
     return savedFile('result.xlsx', await resultTable(texts, figures, gapsOf(texts, poll)))
-  const download = recountDownload(figures, query.file)
-  if (download !== undefined) return download
+  const files = writeRecountFiles(figures)
+  const file = files.find(({ name }) => name === query.file)
+  if (file !== undefined) return savedFile(file.name, file.content[0])
   const { page } = await presentSettings(request)
   const own = await votersTexts(request)
   const notice = await noticeText(
@@ -102,9 +103,11 @@ async function resultOf(request: DeskPageRequest, poll: GroupResult): Promise<Pa
       panelOf(gapsOf(texts, poll)),
       await summaryHtml(texts, figures),
       paragraph(linkButton(linkTo('poll-result', { poll: id, file: 'table' }), t.saveTable, 'secondary')),
-      recountFilesHtml(texts, figures, (file) => linkTo('poll-result', { poll: id, file })),
+      files.length > 0 && [
+        paragraph(t.otherPrograms),
+        list(files.map(({ name }) => link(linkTo('poll-result', { poll: id, file: name }), name))),
+      ],
       announcementHtml(request, own, {
-        records,
         parts: [notice, ...warnings],
         page: 'poll-result',
         query: { poll: id },

@@ -3,20 +3,18 @@
  * the public record. Until there is a result, the page lists the trustees who still have to decrypt.
  */
 
-import { factorProofsOf, statusFileOf } from '../../../../client/index.ts'
+import { factorProofsOf } from '../../../../client/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import {
   agreedTotals,
   closingOf,
   countLeftOutBallots,
   type ElectionRecord,
-  statusOf,
   votersOnPaper,
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
 import { type Html, html } from '../../../office/format/html.ts'
-import { takesDeclaration } from '../../../office/plans/changes/older-acts.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import { presentSettings } from '../../model/desk.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
@@ -31,10 +29,8 @@ import { addressOf, awaitedHtml } from '../elections/task-parts.ts'
 import {
   actions,
   details,
-  heading,
   link,
   linkButton,
-  NEW_TAB,
   type PageContent,
   panel,
   paragraph,
@@ -47,7 +43,7 @@ import { formatOf } from '../frame/format.ts'
 import { textLanguageForm } from '../frame/language.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { callsOf } from '../return-codes/calls.ts'
-import { recountDownload, recountFilesHtml } from './recount-files.ts'
+import { drawDownloads } from './archive-file.ts'
 import { noticeText, summaryHtml } from './tables.ts'
 
 export const resultPage: DeskPage = electionPage({ path: 'result', show, submit })
@@ -66,6 +62,9 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
       body: [paragraph(why), task && awaitedHtml(request, election, task)],
     }
   }
+  const { file } = request.query
+  if (file !== undefined) return { goTo: linkTo('kept', { election: uuid, file }) }
+
   const after = await afterwardsFile(folder).read()
   const { page } = await presentSettings(request)
   const own = await votersTexts(request, election.progress.letters)
@@ -73,8 +72,6 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
   const agreed = agreedTotals(record)
   const struck = votersOnPaper(record)
   const figures = await checkedFigures(folder, record)
-  const download = recountDownload(figures, request.query.file)
-  if (download !== undefined) return download
   const isPaperMissing = totals !== undefined && agreed === undefined
   const whyMissing = areTotalsDue(record, snapshot) ? t.paperMissing : t.paperNotAgreed
   const totalsLink = link(linkTo('totals', { election: uuid }), texts.elections.tasks.totals)
@@ -88,12 +85,8 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
         agreed.ballots !== struck &&
         panel(textOf((all) => all.totals.otherNumber({ ballots: agreed.ballots, struck }), texts.tag)),
       await summaryHtml(texts, figures),
-      paragraph(linkButton(linkTo('kept', { election: uuid, file: 'table' }), t.saveTable, 'secondary')),
-      heading(t.recount),
-      recordHtml(request, uuid, record, after),
-      recountFilesHtml(texts, figures, (file) => linkTo('result', { election: uuid, file })),
+      await drawRecount(request, election, record, after),
       announcementHtml(request, own, {
-        records: [record],
         parts: [notice, ...warnings],
         page: 'result',
         query: { election: uuid },
@@ -104,7 +97,6 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
 }
 
 interface Announcement {
-  readonly records: readonly ElectionRecord[]
   /** The paragraphs, in the voters' language. */
   readonly parts: readonly string[]
   /** The path and query of the page that shows it. */
@@ -112,20 +104,18 @@ interface Announcement {
   readonly query: Readonly<Record<string, string>>
 }
 
-/** Draws the text for the public in the voters' language `own`. It is folded while a result is provisional. */
+/** Draws the text for the public in the voters' language `own`. */
 export function announcementHtml(
   request: DeskPageRequest,
   own: Texts,
-  { records, parts, page, query }: Announcement,
+  { parts, page, query }: Announcement,
 ): PageContent {
   const { texts } = request
   const content = [
     readyText(texts, 'notice', texts.afterwards.result.notice, publicText(request, own, parts.join('\n\n'))),
     textLanguageForm(texts, own, { page, id: 'notice', query }),
   ]
-  const isProvisional = records.some((one) => takesDeclaration(one) && statusOf(one) === 'tallied')
-  const title = texts.afterwards.result.announce
-  return isProvisional ? details(title, content) : [heading(title), content]
+  return details(texts.afterwards.result.announce, content)
 }
 
 /** Draws the button of the next task after the count; nothing if none can start. */
@@ -136,39 +126,24 @@ export function onwardHtml(texts: Texts, election: DeskElection): PageContent {
 }
 
 /** Offers to fetch and recount the public record, or says how the recount ended. */
-export function recordHtml(
-  { texts }: DeskPageRequest,
-  uuid: string,
+export async function drawRecount(
+  request: DeskPageRequest,
+  election: DeskElection,
   record: ElectionRecord,
   after: ClosingSteps,
-): Html {
+): Promise<Html> {
+  const { texts } = request
   const t = texts.afterwards.result
   const kept = after.record
   const number = formatOf(texts).number(record.ballots - countLeftOutBallots(record))
   const recounting = (text: string, kind?: 'secondary'): Html =>
-    electionForm('result', uuid, actions(button(text, 'recount', kind)))
+    electionForm('result', election.uuid, actions(button(text, 'recount', kind)))
   if (kept === undefined || !isCurrent(after, record))
     return stack([
       paragraph(kept === undefined ? t.recountStory : t.recountAgain),
       recounting(t.recountNow({ ballots: number })),
     ])
-  const proven = factorProofsOf(record)?.proofs.length ?? 0
-  const saving = (file: string, text: string): Html =>
-    paragraph(linkButton(linkTo('kept', { election: uuid, file }), text, 'secondary'))
-  const links = stack([
-    paragraph(
-      linkButton(
-        linkTo('kept', { election: uuid, file: 'report', open: 'yes' }),
-        t.openReport,
-        'secondary',
-        NEW_TAB,
-      ),
-    ),
-    saving('record', t.saveRecord),
-    proven > 0 && saving('proofs', t.saveProofs),
-    record.companion !== undefined && saving('companion', t.saveCompanion),
-    statusFileOf(record) !== undefined && saving('status', t.saveStatus),
-  ])
+  const links = await drawDownloads(request, election)
   const verdict = (isUnproven(record) ? t.isUnproven : t.isSound)({
     ballots: formatOf(texts).number(kept.ballots),
   })

@@ -83,7 +83,7 @@ function counterHtml(texts: Texts, uuid: string, records: readonly ElectionRecor
   return stack([
     heading(t.counter),
     list([t.identity, hasSpares ? t.spare : t.noSpare, t.paper]),
-    actions(hasSpares && to('spares', texts.spares.title), to('paper', texts.paper.title)),
+    actions(hasSpares && to('all-voters', texts.spares.change), to('paper', texts.paper.title)),
   ])
 }
 

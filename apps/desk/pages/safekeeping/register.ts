@@ -1,21 +1,24 @@
 /** The page on which a registrar saves the vote's registers for another desk, or for the commands. */
 
+import type { Html } from '../../../office/format/html.ts'
 import type { DeskElection } from '../../model/desk-election.ts'
 import { editionsOf, holdsCodes } from '../../model/safekeeping/editions.ts'
 import { plainZip } from '../../model/safekeeping/plain-files.ts'
-import { makersFiles } from '../../model/safekeeping/registers.ts'
+import { makersFiles, partNames } from '../../model/safekeeping/registers.ts'
 import { partsOf } from '../../model/voters/comparison.ts'
 import { electionPage } from '../elections/election-page.ts'
-import { details, heading, link, paragraph, withLink } from '../frame/components.ts'
+import { heading, link, list, paragraph, withLink } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { handoverDownload, handoverForm } from '../frame/handover.ts'
 import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
+import { PLAIN_NAME } from '../polling/others.ts'
 import { backupForm } from './backup.ts'
 
 export const registerPage: DeskPage = electionPage({
   path: 'register',
   show: async (request, election) => {
-    const { plain } = request.query
+    const { plain, view } = request.query
+    if (view === 'plain') return drawPlainFiles(request, election)
     if (plain === undefined) return screenOf(request, election)
     const withCodes = plain === 'codes'
     const zip = await plainZip(request, election, withCodes)
@@ -48,9 +51,6 @@ async function screenOf(
         backupForm(request, election),
       ],
     }
-  const hasCodes = (await Promise.all(editions.map(holdsCodes))).includes(true)
-  const plain = (kind: 'registers' | 'codes') =>
-    paragraph(link(linkTo('register', { election: uuid, plain: kind }), t[kind]))
   return {
     title,
     errors,
@@ -62,11 +62,41 @@ async function screenOf(
       heading(t.own),
       backupForm(request, election),
       paragraph(link(toRestore, texts.elections.tasks.restore)),
-      details(texts.plainFiles, [
-        paragraph(texts.codes.registerStory),
-        plain('registers'),
-        hasCodes && [paragraph(t.codesStory), plain('codes')],
-      ]),
+    ],
+  }
+}
+
+/** Lists every way to save or open a file without encryption, for the commands and for older desks. */
+async function drawPlainFiles(request: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
+  const { texts } = request
+  const { uuid, snapshot } = election
+  const { files } = snapshot
+  const t = texts.safekeeping.register
+  const linkOf = (path: string, text: string, query = {}): Html =>
+    link(linkTo(path, { election: uuid, ...query }), text)
+
+  const editions = await editionsOf(request, election)
+  const hasRegister = (await Promise.all(editions.map(makersFiles))).some(({ size }) => size > 0)
+  const hasCodes = (await Promise.all(editions.map(holdsCodes))).includes(true)
+  const parts = files.roll === undefined ? [] : partNames(election)
+  const registers = [
+    ...parts.map((name, i) => linkOf('roll', name, i > 0 ? { register: 1 } : {})),
+    ...(hasRegister ? [linkOf('register', t.registers, { plain: 'registers' })] : []),
+  ]
+  const openings = (['compare', 'restore'] as const).map((path) =>
+    linkOf(path, texts.elections.tasks[path], { view: 'plain' }),
+  )
+
+  return {
+    title: texts.plainFiles,
+    body: [
+      list(openings),
+      registers.length > 0 && [paragraph(texts.codes.registerStory), list(registers)],
+      hasCodes && [paragraph(t.codesStory), list([linkOf('register', t.codes, { plain: 'codes' })])],
+      (files.paper?.sent ?? 0) > 0 && [
+        paragraph(texts.paper.fileStory),
+        list([linkOf('paper-file', PLAIN_NAME)]),
+      ],
     ],
   }
 }

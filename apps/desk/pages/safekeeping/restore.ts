@@ -13,7 +13,7 @@ import { restoreVote } from '../../model/safekeeping/restore.ts'
 import { isRemoved } from '../../store/keys.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, details, paragraph, withLink } from '../frame/components.ts'
+import { actions, paragraph, withLink } from '../frame/components.ts'
 import { codeOf } from '../frame/errors.ts'
 import { button, checkbox, electionFileForm, field } from '../frame/fields.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
@@ -60,11 +60,7 @@ async function screenOf(
       paragraph(t.newer),
       electionFileForm('restore', uuid, [
         field({ name: 'file', label: t.file, type: 'file' }, errors),
-        details(
-          texts.plainFiles,
-          plainFields(election, errors),
-          (errors.roll ?? errors.register) !== undefined,
-        ),
+        plainFields(request, election, errors),
         (errors['old-key'] ?? errors.old) !== undefined && [
           field({ name: 'old-key', label: texts.keys.file, type: 'file' }, errors),
           field(

@@ -13,6 +13,7 @@ import { overviewPaper } from '../../../office/output/report/overview.ts'
 import { votersTexts } from '../../languages.ts'
 import { presentSettings } from '../../model/desk.ts'
 import type { DeskElection } from '../../model/load-election.ts'
+import { recordsOf } from '../../model/members.ts'
 import { recountSeries } from '../../model/recount.ts'
 import { afterwardsFile, checkedFigures, isCurrent, stateOf } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
@@ -24,9 +25,6 @@ import {
   details,
   heading,
   lead,
-  link,
-  linkButton,
-  NEW_TAB,
   type PageContent,
   panel,
   paragraph,
@@ -35,6 +33,7 @@ import {
 import { button, electionForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
+import { drawDownloads } from '../results/archive-file.ts'
 import { announcementHtml, beginRecount, isUnproven, onwardHtml } from '../results/result.ts'
 import { noticeText, oneLine, resultHtml, resultsTableHtml } from '../results/tables.ts'
 
@@ -56,10 +55,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
   const rows = results.map(({ figures }, i) => overviewPaper(records[i]!, words, figures))
   const counted = results.flatMap(({ figures }) => figures ?? [])
   const parts = counted.map(async (figures) =>
-    details(userText(figures.name), [
-      await resultHtml(texts, figures),
-      paragraph(link(linkTo('result', { election: figures.uuid }), t.saveRecord)),
-    ]),
+    details(userText(figures.name), await resultHtml(texts, figures)),
   )
   return {
     title: t.title,
@@ -68,15 +64,10 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
         panel(withLink(t.paperMissing, linkTo('totals', { election: uuid }), texts.elections.tasks.totals)),
       resultsTableHtml(rows, words),
       counted.length > 0 && [
-        await recountHtml(
-          request,
-          election,
-          records.filter(({ result }) => result !== undefined),
-        ),
+        await drawSeriesRecount(request, election, onwardHtml(texts, election)),
         heading(texts.ending.figures),
         await Promise.all(parts),
         announcementHtml(request, own, {
-          records,
           parts: results.map(({ notice }) => notice),
           page: 'papers-result',
           query: { election: uuid },
@@ -86,14 +77,16 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
   }
 }
 
-/** Offers the recount. After it, says how it ended, and leads to the report and the next task. */
-async function recountHtml(
-  { texts, folder }: DeskPageRequest,
+/** Offers the recount. After it, says how it ended, and shows `onward` and the downloads. */
+export async function drawSeriesRecount(
+  request: DeskPageRequest,
   election: DeskElection,
-  records: readonly ElectionRecord[],
+  onward?: PageContent,
 ): Promise<PageContent> {
+  const { texts, folder } = request
   const t = texts.afterwards.result
   const { uuid } = election
+  const records = recordsOf(election).filter(({ result }) => result !== undefined)
   const ballots = formatOf(texts).number(
     records.reduce((sum, one) => sum + one.ballots - countLeftOutBallots(one), 0),
   )
@@ -102,7 +95,7 @@ async function recountHtml(
     records.map(({ draft }) => afterwardsFile(new ElectionFolder(folder, draft.uuid)).read()),
   )
   if (kept.some(({ record }) => record?.problem !== undefined))
-    return [lead(t.isNotSound), paragraph(t.isNotSoundStory), form]
+    return [lead(t.isNotSound), paragraph(t.isNotSoundStory), await drawDownloads(request, election), form]
   const {
     calls = 0,
     callsInJointReport = 0,
@@ -113,12 +106,11 @@ async function recountHtml(
     records.every((one) => statesInJointReport?.[one.draft.uuid] === stateOf(one))
   if (!isReported || !kept.every((after, i) => isCurrent(after, records[i]!)))
     return [paragraph(statesInJointReport ? t.recountAgain : t.recountStory), form]
-  const report = linkTo('series-report', { election: uuid, open: 'yes' })
   const isOtherLanguage = kept.some(({ record }) => record?.language !== texts.tag)
   return [
     paragraph((records.some(isUnproven) ? t.isUnproven : t.isSound)({ ballots })),
-    onwardHtml(texts, election),
-    paragraph(linkButton(report, t.openReport, 'secondary', NEW_TAB)),
+    onward,
+    await drawDownloads(request, election),
     isOtherLanguage &&
       electionForm('papers-result', uuid, actions(button(t.inThisLanguage, 'recount', 'plain'))),
   ]

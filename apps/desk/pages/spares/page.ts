@@ -1,26 +1,24 @@
 /**
- * The page on which a registrar replaces a code, adds a voter or removes one, and joins the requests of
- * others. Names come only from this desk's register or its clerk's typing, and travel in POST requests.
+ * The page that lists and signs the changes of voters, and adds a voter. The page of all voters begins the other
+ * changes. Names come only from this desk's register or its clerk's typing, and travel in POST requests.
  */
 import { toHex } from '../../../../core/base/index.ts'
 import { maxVoterRemovals } from '../../../../core/ledger/index.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
-import { type Html, userText } from '../../../office/format/html.ts'
+import type { Html } from '../../../office/format/html.ts'
 import { entryText } from '../../../office/output/text/code-change.ts'
 import { unseenProblems } from '../../../office/plans/voters/code-change.ts'
 import { givesCodes } from '../../../office/register/codes/validity.ts'
 import type { VoterChangeRow, VoterRegister } from '../../../office/register/codes/voter-register.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
-import { paperPeopleOf } from '../../model/paper/people.ts'
-import { findPeople, looksLikeCode } from '../../model/paper/search.ts'
 import { votersHomeOf } from '../../model/spares.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { nextTaskOn, type OfferedTask } from '../elections/next-task.ts'
 import { formOf, type SubmittedForm, withFields } from '../forms.ts'
-import { actions, details, heading, lead, list, paragraph, withLink } from '../frame/components.ts'
-import { button, checkbox, choices, electionForm, field, hidden } from '../frame/fields.ts'
+import { actions, details, lead, linkButton, list, paragraph, withLink } from '../frame/components.ts'
+import { button, checkbox, electionForm, field, hidden } from '../frame/fields.ts'
 import {
   type DeskPage,
   type DeskPageRequest,
@@ -29,15 +27,12 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
-import { FOUND_MAX } from '../polling/look-up.ts'
 import { noRegisterHtml } from '../safekeeping/restore.ts'
-import { foundText, searchFields } from '../voters/search.ts'
-import { signersRegister, takeDecision, type VoterChangeCause } from './sign.ts'
+import { signersRegister, takeDecision } from './sign.ts'
 
 export const sparesPage: DeskPage = electionPage({
   path: 'spares',
   show,
-  actions: { find },
   submit: (request, election, form) =>
     takeDecision(request, election, form, (errors) => screenOf(request, election, errors, form)),
   readsAnew: true,
@@ -109,8 +104,7 @@ async function screenOf(
       rows.length > 0 &&
         hasDigits(election.snapshot) &&
         paragraph(textOf((all) => all.returnCodes.handOut, texts.tag)),
-      heading(t.change),
-      electionForm('spares', uuid, searchFields(texts, errors)),
+      paragraph(linkButton(linkTo('all-voters', { election: uuid }), t.change, 'secondary')),
       hasSpares &&
         details(
           t.add,
@@ -147,42 +141,4 @@ function additionForm(
       ),
     actions(button(texts.continue, 'check', 'secondary')),
   ])
-}
-
-async function find(
-  request: DeskPageRequest,
-  election: DeskElection,
-  form: SubmittedForm,
-): Promise<PageResponse> {
-  const { texts } = request
-  const { voting, spares: t } = texts
-  const name = form.text('name')
-  if (looksLikeCode(name)) return screenOf(request, election, { name: voting.isCode })
-  const found = findPeople((await paperPeopleOf(election)) ?? [], name)
-  const count = found.length
-  if (count === 0) return screenOf(request, election, { name: name === '' ? voting.noName : voting.nobody })
-  const causes: readonly VoterChangeCause[] = recordsOf(election).some(givesCodes)
-    ? ['lost', 'stolen', 'proxy', 'remove']
-    : ['stolen', 'remove']
-  return {
-    title: t.change,
-    back: [linkTo('spares', { election: election.uuid }), t.title],
-    body: electionForm('spares', election.uuid, [
-      choices({
-        name: 'voter',
-        legend: foundText(texts, count),
-        value: count === 1 ? found[0]!.credential : '',
-        options: found
-          .slice(0, FOUND_MAX)
-          .map((one) => ({ value: one.credential, text: userText(one.name), hint: userText(one.about) })),
-      }),
-      choices({
-        name: 'cause',
-        legend: t.reason,
-        value: causes[0]!,
-        options: causes.map((value) => ({ value, text: t.causes[value] })),
-      }),
-      actions(button(texts.continue, 'check')),
-    ]),
-  }
 }

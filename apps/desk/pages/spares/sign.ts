@@ -118,7 +118,7 @@ async function choiceIn(
 ): Promise<Typed> {
   const chosen = form.text('voter')
   const person = people.find((one) => toHex(one.credentialOf()) === chosen)
-  if (person === undefined) return { errors: { name: texts.voting.noName } }
+  if (person === undefined) return { errors: { '': texts.voting.nobody } }
   const file = await paperFileOf(folder).read()
   const isTicked = [...file.waiting, ...file.sent].some(({ credential }) => credential === chosen)
   // If no new code could vote, a stolen one can still be revoked.

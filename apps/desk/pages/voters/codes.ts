@@ -25,7 +25,7 @@ import { planFrom } from '../../model/voters/rolls.ts'
 import type { StoredList } from '../../store/election.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { details, link, list, type PageContent, paragraph } from '../frame/components.ts'
+import { details, type PageContent, paragraph } from '../frame/components.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { handoverDownload, handoverForm } from '../frame/handover.ts'
 import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
@@ -70,7 +70,7 @@ async function show(
   errors: FieldErrors = {},
 ): Promise<PageResponse> {
   const { codes: t, elections } = request.texts
-  const { uuid, snapshot, members } = election
+  const { snapshot, members } = election
   const task = taskOf(election)
   if (task?.state === 'todo') return codesSigning(request, election)
   const isOwn = task?.state === 'done' && snapshot.files.roll !== undefined
@@ -78,9 +78,6 @@ async function show(
   const standing = isOwn ? request.texts.compare.done : t.ofOthers({ name: makerName(election) })
   const obstacle = task?.obstacle ?? (hasCodesElsewhere(snapshot) ? 'other-desk' : undefined)
   const text = obstacle ? elections.obstacles[obstacle] : standing
-  const plain = partNames(election).map((name, i) =>
-    link(linkTo('roll', { election: uuid, ...(i > 0 && { register: 1 }) }), name),
-  )
   return {
     title: t.title,
     errors,
@@ -93,7 +90,6 @@ async function show(
           ? [await handoverForm(request, election, 'codes', errors), backupForm(request, election)]
           : isOwn && backupForm(request, election),
       ),
-      hasFile && details(request.texts.plainFiles, [paragraph(t.registerStory), list(plain)]),
       takeoverHtml(request, election),
     ],
   }

@@ -114,7 +114,6 @@ async function fileScreen(
   const publisher = rolls.map((one) => snapshot.nameOf(one.publisher)).join(' / ')
   const pageUrl = linkTo('compare', { election: uuid })
   const trust = papers ? undefined : trustHtml(request, pageUrl)
-  const plain = plainFields(election, errors)
   return {
     ...common,
     body: [
@@ -123,7 +122,7 @@ async function fileScreen(
       paragraph(comparing === 'sign' ? t.story({ publisher }) : t.keepStory),
       electionFileForm('compare', uuid, [
         field({ name: 'file', label: texts.registrarFile, type: 'file' }, errors),
-        details(texts.plainFiles, [plain, trust], (trust ?? errors.roll ?? errors.register) !== undefined),
+        plainFields(request, election, errors, trust),
         await unlockField(request, 'registrar', errors),
         actions(button(comparing === 'sign' ? t.open : t.keep)),
       ]),

@@ -1,17 +1,31 @@
+import type { Html } from '../../../office/format/html.ts'
 import type { HandoverFiles } from '../../../office/signing/handover.ts'
 import type { DeskElection } from '../../model/desk-election.ts'
 import { partNames } from '../../model/safekeeping/registers.ts'
 import type { SubmittedForm } from '../forms.ts'
-import type { PageContent } from '../frame/components.ts'
+import { details, type PageContent } from '../frame/components.ts'
 import { field } from '../frame/fields.ts'
-import type { DeskPageRequest, FieldErrors } from '../page.ts'
+import { type DeskPageRequest, type FieldErrors, linkTo } from '../page.ts'
 
 function fieldOf(part: string): string {
   return part === 'roll.json' ? 'roll' : 'register'
 }
 
-export function plainFields(election: DeskElection, errors: FieldErrors): PageContent {
-  return partNames(election).map((label) => field({ name: fieldOf(label), label, type: 'file' }, errors))
+/** Draws the fields for an older desk's files, if the clerk has asked for them or must choose them again. */
+export function plainFields(
+  { texts, query, work }: DeskPageRequest,
+  election: DeskElection,
+  errors: FieldErrors,
+  question?: Html,
+): PageContent {
+  const hasFailed = ['compare', 'restore'].some(
+    (path) => work.at(linkTo(path, { election: election.uuid }))?.state === 'failed',
+  )
+  const isWanted = query.view === 'plain' || (question ?? errors.roll ?? errors.register) !== undefined
+  const fields = partNames(election).map((label) =>
+    field({ name: fieldOf(label), label, type: 'file' }, errors),
+  )
+  return (isWanted || hasFailed) && details(texts.plainFiles, [fields, question], isWanted)
 }
 
 export async function plainParts(

@@ -39,6 +39,8 @@ export interface VoterRow {
   readonly key: string
   readonly doubts: readonly VoterWarning[]
   readonly states: readonly VoterRowState[]
+  /** Undefined if no register of this desk has the voter. */
+  readonly person?: RegisteredVoter
 }
 
 const prepared = new WeakMap<VoterList, readonly VoterRow[]>()
@@ -57,25 +59,38 @@ function rowOf(voter: VoterRow['voter'], doubts: readonly VoterWarning[], line?:
   return { voter, line, doubts, states: [], key: searchKey([name, id, email, ...others].join(';')) }
 }
 
-/** Returns the rows of the accepted list with their states, and then the people who are only in the register. */
-export async function rowsWithStates(election: DeskElection, list: VoterList): Promise<readonly VoterRow[]> {
-  const { people } = (await paperElectorateOf(election)) ?? {}
+/** Returns the rows of the accepted list with their states, and then the people whom only the register knows. */
+export async function rowsWithStates(election: DeskElection, list?: VoterList): Promise<readonly VoterRow[]> {
+  const rows = list ? listRows(list) : []
+  const { people, absent = [] } = (await paperElectorateOf(election)) ?? {}
   if (people === undefined) {
     const states = commonStates(election)
-    return listRows(list).map((row) => ({ ...row, states }))
+    return rows.map((row) => ({ ...row, states }))
   }
   const mails = await mailLogOf(election.folder).read()
   const statesOf = await stateFinder(election, mails)
-  const matches = matchesOf(people, list)
-  const listed = listRows(list).map((row, index): VoterRow => {
+  const matches = list ? matchesOf(people, list) : []
+  const listed = rows.map((row, index): VoterRow => {
     const person = matches[index]
     if (person === undefined) return { ...row, states: ['noCode'] }
-    return { ...withEmail(row, mails.addresses.get(person.credential)), states: statesOf(person, index) }
+    return {
+      ...withEmail(row, mails.addresses.get(person.credential)),
+      person,
+      states: statesOf(person, index),
+    }
   })
   const others = people
     .filter((person) => person.listed === undefined)
-    .map((person): VoterRow => ({ ...rowOf(person, []), states: ['unlisted', ...statesOf(person)] }))
-  return [...listed, ...others]
+    .map(
+      (person): VoterRow => ({
+        ...rowOf(person, []),
+        person,
+        states: list ? ['unlisted', ...statesOf(person)] : statesOf(person),
+      }),
+    )
+  // Without their rows, the clerk could take a namesake in the register for one of these people.
+  const missing = list ? [] : absent.map((voter): VoterRow => ({ ...rowOf(voter, []), states: ['noCode'] }))
+  return [...listed, ...others, ...missing]
 }
 
 type Matches = readonly (RegisteredVoter | undefined)[]

@@ -41,7 +41,6 @@ export async function deleteCodes({ pat }: TownScene): Promise<void> {
 /** Pat recounts and records both lots. Both registrars declare. */
 export async function declare({ pat, sam }: TownScene): Promise<void> {
   await pat.click('Check and announce the provisional result')
-  await pat.click(/^Recount all/)
   await pat.sees(/result of these ballots is right/)
   await pat.click('Record the lot')
   const places = pat.page.getByLabel('Place 1 by lot')

@@ -105,7 +105,7 @@ export async function sendMail({ pat }: TownScene): Promise<void> {
 /** Corrects a candidate's name, and returns the file that Pat sends to Sam. */
 export async function correctTypo({ pat, sam }: TownScene): Promise<string> {
   const task = 'Next: Finish the correction'
-  await pat.unfold('Correct a mistake')
+  await pat.click('Changes and corrections')
   await pat.click('Correct a mistake: Mayor')
   await pat.type(/^Answer 1$/, VOSS)
   await pat.click('Continue')

@@ -58,10 +58,10 @@ export async function voteByClient(
 
 /** Gives the first voter a spare letter. */
 export async function replaceCode({ pat, sam }: TownScene): Promise<void> {
-  await pat.click('All tasks of this election')
-  await resume(pat, 'Replace a code')
-  await pat.type('Name of the voter', VOTERS[0]!)
-  await pat.clickWithKey('Find')
+  await pat.click('All tasks')
+  await resume(pat, /^Voters$/)
+  await pat.type('Name, number or address', VOTERS[0]!)
+  await pat.click('Find')
   await pat.click('Continue')
   await pat.sign('Sign this change')
   await resume(sam, 'Decide on a requested change')

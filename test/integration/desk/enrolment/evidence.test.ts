@@ -281,7 +281,7 @@ describe('a desk that did not draft the election', () => {
       const draft = aDraft({ registrars: [keyOf('registrar 1')], registrarThreshold: 1 })
       extend(chain, [aPreparation(chain.networkId, draft, aRoll(1)).draft])
       const { text } = await browser.open(`election?election=${draft.uuid}`)
-      assert.match(text, /More options<\/summary>\s*<p><a href="enrolment\?/)
+      assert.match(text, /Other tasks<\/summary>.*<p><a href="enrolment\?/s)
     }))
 })
 

@@ -1,7 +1,7 @@
 /** The verdict at the desk, in its notice and files, in the report and on the observers' page. */
 import assert from 'node:assert/strict'
 import { gapsOf } from '../../../../apps/desk/pages/results/poll-result.ts'
-import { recountDownload } from '../../../../apps/desk/pages/results/recount-files.ts'
+import { writeRecountFiles } from '../../../../apps/desk/pages/results/recount-files.ts'
 import {
   noticeText,
   resultHtml,
@@ -34,8 +34,8 @@ async function screensOf(figures: ElectionFigures): Promise<readonly string[]> {
 }
 
 function download(figures: ElectionFigures, name: string): string | undefined {
-  const answer = recountDownload(figures, name) as { readonly content: Uint8Array } | undefined
-  return answer && fromUtf8(answer.content)
+  const answer = writeRecountFiles(figures).find((file) => file.name === name)
+  return answer && fromUtf8(answer.content[0])
 }
 
 describe('the screens of a result', () => {

@@ -1,0 +1,149 @@
+/**
+ * Draws all that a clerk can do for one voter. Only the button for help asks the network whether this voter has
+ * voted, because that is confidential.
+ */
+import { isBeforeClosing, isDraft } from '../../../../core/ledger/index.ts'
+import { type Html, html, userText } from '../../../office/format/html.ts'
+import { takesVoterChanges } from '../../../office/plans/voters/code-change.ts'
+import { givesCodes } from '../../../office/register/codes/validity.ts'
+import type { DeskElection } from '../../model/load-election.ts'
+import { mailingsOf } from '../../model/mail.ts'
+import { recordsOf } from '../../model/members.ts'
+import { copiesAmong } from '../../model/paper/copies.ts'
+import type { RegisteredVoter } from '../../model/paper/search.ts'
+import { isStrikeable } from '../../model/paper/strike.ts'
+import { tickedIn } from '../../model/paper/ticks.ts'
+import { changedRegisterOf } from '../../model/spares.ts'
+import { hasDigits } from '../../model/tasks/return-codes.ts'
+import { isRegistrar } from '../../model/tasks/task.ts'
+import { mailLogOf } from '../../store/mail.ts'
+import { paperFileOf } from '../../store/paper.ts'
+import {
+  actions,
+  heading,
+  link,
+  list,
+  NEW_TAB,
+  type PageContent,
+  paragraph,
+  remark,
+  section,
+  withDetail,
+} from '../frame/components.ts'
+import { button, choices, electionForm, hidden } from '../frame/fields.ts'
+import { type DeskPageRequest, linkTo } from '../page.ts'
+import { lookUpVoter } from '../polling/look-up.ts'
+import { isSinglePaper } from '../series/parts.ts'
+import type { VoterChangeCause } from '../spares/sign.ts'
+
+/** With `asksNetwork`, also says whether the voter's ballot has arrived. */
+export async function drawPerson(
+  request: DeskPageRequest,
+  election: DeskElection,
+  person: RegisteredVoter,
+  asksNetwork: boolean,
+): Promise<Html> {
+  const { voting: t, letters, digits } = request.texts
+  const canHelp = takesCalls(election) && !person.isTicket
+  const fields = [hidden('voter', person.credential), button(t.help, 'help', 'secondary')]
+  const help = canHelp && electionForm('all-voters#person', election.uuid, fields)
+  const strike = await drawStrike(request, election, person)
+  const codeState = await describeCode(request, election, person)
+  const reprint = codeState === undefined && drawReprint(request, election, person)
+  const mails = await drawMails(request, election, person)
+
+  return section({ id: 'person', tabindex: '-1' }, [
+    heading(withDetail(userText(person.name), userText(person.about))),
+    codeState && paragraph(codeState),
+    canHelp && asksNetwork && [paragraph(t.helpStory), await lookUpVoter(request, election, person)],
+    actions(help, reprint, strike),
+    help && remark(t.reveals),
+    reprint && [remark(letters.againStory), hasDigits(election.snapshot) && remark(digits.letters.lost)],
+    mails.length > 0 && list(mails),
+    drawChange(request, election, person),
+  ])
+}
+
+/** Whether the codes are valid, and the voting has not closed. */
+export function takesCalls(election: DeskElection): boolean {
+  return !isSinglePaper(election) && recordsOf(election).some((one) => !isDraft(one) && isBeforeClosing(one))
+}
+
+async function drawStrike(
+  { texts }: DeskPageRequest,
+  { uuid, folder, snapshot }: DeskElection,
+  person: RegisteredVoter,
+): Promise<PageContent> {
+  const { allowsPaper, paper } = snapshot.files
+  if (!isRegistrar(snapshot) || !isStrikeable(snapshot) || allowsPaper === false) return false
+  // After a correction, the clerk must first say whether the earlier paper ballots count.
+  if (paper?.step === 'uncopied' || person.revoked === 'removed') return false
+
+  const isTicked = tickedIn(await paperFileOf(folder).read(), copiesAmong(recordsOf(snapshot)))
+  const fields = [hidden('voter', person.credential), button(texts.table.strike, undefined, 'secondary')]
+  return !isTicked(person) && electionForm('paper', uuid, fields)
+}
+
+/** Says that a voter is removed, or has a spare letter; undefined if the first letter is valid. */
+async function describeCode(
+  { texts }: DeskPageRequest,
+  election: DeskElection,
+  person: RegisteredVoter,
+): Promise<string | undefined> {
+  if (person.revoked === 'removed') return texts.spares.removed
+  const number = (await changedRegisterOf(election))?.status(person).letter
+  return number === undefined ? undefined : texts.spares.validSpare({ number })
+}
+
+function drawReprint(
+  { texts }: DeskPageRequest,
+  election: DeskElection,
+  person: RegisteredVoter,
+): PageContent {
+  const { uuid, progress, acceptedRoll, snapshot } = election
+  const { roll, safekeeping } = snapshot.files
+  if (person.revoked || progress.letters === undefined || !recordsOf(election).some(isBeforeClosing))
+    return false
+  if (acceptedRoll !== roll || safekeeping?.codes === 'deleted') return false
+
+  const fields = [hidden('voter', person.credential), button(texts.voting.printAgain, 'reprint', 'secondary')]
+  return electionForm('letters', uuid, fields, { target: NEW_TAB.target })
+}
+
+/** Links to each mailing that has begun. Only the e-mail about a cast ballot goes to a voter with a revoked code. */
+async function drawMails(
+  { texts: { mail: t } }: DeskPageRequest,
+  election: DeskElection,
+  { credential: voter, revoked }: RegisteredVoter,
+): Promise<readonly Html[]> {
+  const record = await mailLogOf(election.folder).read()
+  return mailingsOf(election)
+    .filter((mailing) => record.progressOf(mailing).voters > 0 && (mailing === 'cast' || !revoked))
+    .map((mailing) =>
+      link(
+        linkTo('mail-voter', { election: election.uuid, mailing, voter }),
+        html`${t.one}: ${t.mailings[mailing]}`,
+      ),
+    )
+}
+
+function drawChange(
+  { texts }: DeskPageRequest,
+  election: DeskElection,
+  person: RegisteredVoter,
+): PageContent {
+  const t = texts.spares
+  const records = recordsOf(election)
+  if (!isRegistrar(election.snapshot) || !records.some(takesVoterChanges) || person.revoked === 'removed')
+    return false
+
+  const causes: readonly VoterChangeCause[] = records.some(givesCodes)
+    ? ['lost', 'stolen', 'proxy', 'remove']
+    : ['stolen', 'remove']
+  const options = causes.map((value) => ({ value, text: t.causes[value] }))
+  return electionForm('spares', election.uuid, [
+    hidden('voter', person.credential),
+    choices({ name: 'cause', legend: t.change, hint: t.reason, value: causes[0]!, options }),
+    actions(button(texts.continue, 'check', 'secondary')),
+  ])
+}

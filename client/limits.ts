@@ -194,7 +194,7 @@ export const CAST_TIMEOUT_MS = 60_000
 export const IN_LINE_MAX_MS = 600_000
 /** How long a voter's read is repeated while peers are busy. */
 export const READ_IN_LINE_MS = 180_000
-/** How long a voter's read is repeated while a proxy does not reach its node: enough for a restart. */
+/** How long a voter's read is repeated while its node is away: enough for a restart. */
 export const READ_AWAY_MS = 30_000
 /** How long a look-up of a voter is used for preparing a ballot. It covers reading a long ballot paper. */
 export const LOOK_UP_CACHE_MS = 900_000

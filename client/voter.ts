@@ -272,7 +272,7 @@ async function openSession(
   options: OpenOptions,
   { canDial, openDatabase, dials, ...platform }: ClientPlatform,
 ) {
-  const { peers, ownNode, store, trustingPeriodMs, onWarning, onBusy, fetch: send } = options
+  const { peers, ownNode, store, trustingPeriodMs, onWarning, onBusy, onAway, fetch: send } = options
   const trust = trustIn(options)
   const named = peers ?? interleaveValidatorAddresses(checkpointOrGenesisValidators(trust))
   const dialled = named.filter(canDial)
@@ -296,6 +296,7 @@ async function openSession(
       openDatabase: store === undefined ? undefined : () => openDatabase(store),
       onWarning,
       onBusy,
+      onAway,
       send,
     },
   ).catch(rethrown)

@@ -19,6 +19,7 @@ const START_FAULTS: ErrorList = [
   [/EACCES/, 'refused', 'no permission to listen there; use a port above 1023'],
 ]
 const CONNECTION_FAULTS: ErrorList = [
+  [/^ProxyError\n(.*)/m, 'unreachable', '$1'],
   [/unexpected redirect(.*)/, 'unreachable', "the server redirects$1; give the node's own address"],
   [
     /UnexpectedPeerError|does not match expected remote identity key/,
@@ -28,8 +29,8 @@ const CONNECTION_FAULTS: ErrorList = [
   [/DialDeniedError|ConnectionDeniedError/, 'refused', 'this peer is refused for breaking rules'],
   [/UnsupportedProtocolError/, 'refused', 'the peer does not belong to this network'],
   [/NoValidAddressesError/, 'malformed', 'not an address over TCP or WebSockets'],
-  [/ENOTFOUND|ENODATA/, 'unreachable', 'the name has no address'],
-  [/EAI_|ESERVFAIL/, 'unreachable', 'the name server does not answer'],
+  [/ENOTFOUND|ENODATA/, 'unreachable', 'the name has no address; check its spelling'],
+  [/EAI_|ESERVFAIL/, 'unreachable', "the name server does not answer; check this machine's connection"],
   [/CERT_HAS_EXPIRED|CERT_NOT_YET/, 'unreachable', "its certificate is not valid at this machine's time"],
   [/ALTNAME_INVALID/, 'unreachable', 'its certificate is for another name'],
   [
@@ -38,7 +39,7 @@ const CONNECTION_FAULTS: ErrorList = [
     "its certificate has an unknown issuer; name the issuer's file in NODE_EXTRA_CA_CERTS",
   ],
   [/ERR_SSL|EPROTO/, 'unreachable', 'the TLS handshake failed'],
-  [/ECONNREFUSED/, 'unreachable', 'nobody listens there'],
+  [/ECONNREFUSED/, 'unreachable', 'the port is closed; check the address, and that the server runs'],
   [/ETIMEDOUT|UND_ERR_\w+_TIMEOUT/, 'unreachable', 'no answer in time'],
   [/TimeoutError/, 'timeout', 'no answer in time'],
   [/E(?:NET|HOST)UNREACH/, 'unreachable', 'no route leads there'],
@@ -84,6 +85,6 @@ export function explainStartError(error: unknown, listen: readonly string[]): Ex
 }
 
 /** Returns why a connection has failed, in words that name no address. */
-export function explainConnectionError(error: unknown): ExplainedFault {
-  return findFault(CONNECTION_FAULTS, error) ?? ['unreachable', 'no connection']
+export function explainConnectionError(error: unknown, otherwise = 'no connection'): ExplainedFault {
+  return findFault(CONNECTION_FAULTS, error) ?? ['unreachable', otherwise]
 }

@@ -145,7 +145,7 @@ export class NetworkError extends Error {
   readonly code: NetworkErrorCode
   /**
    * Set if a peer has `refused` a request because it has too much to do, or does not know the protocol. `away`
-   * means that a proxy does not reach the peer.
+   * means that a gateway does not reach the peer.
    */
   readonly why: 'busy' | 'away' | 'unsupported' | undefined
   constructor(code: NetworkErrorCode, message: string, cause?: unknown, why?: NetworkError['why']) {
@@ -153,6 +153,11 @@ export class NetworkError extends Error {
     this.code = code
     this.why = why
   }
+}
+
+/** Whether a request has failed on its way, without a refusal by the peer. */
+export function isConnectionLost(error: unknown): boolean {
+  return error instanceof NetworkError && /unreachable|timeout|malformed/.test(error.code)
 }
 
 /** Tells gossip about the validators, so that they need not forward each other's votes. */

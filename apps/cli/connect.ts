@@ -2,6 +2,7 @@
 
 import type { ClientDependencies, TrustRoot } from '../../client/index.ts'
 import { shell } from '../../core/base/index.ts'
+import { isWebAddress } from '../../network/index.ts'
 import { isWebSocket, omitWebSocketsIfPossible } from '../../network/multiaddrs.ts'
 import { loadHomeWithKeys, loadKey, type PublicHome, readHome } from '../../node/home/index.ts'
 import { isFailure, OfficeError } from '../office/error.ts'
@@ -36,6 +37,15 @@ export async function networkOf(
   const ownPeers = await ownAddresses(home, prompter)
   const known = [...ownPeers, ...home.settings.peers, ...knownPeers(trust)]
   return { trust, peers: options.peer ?? known, ownPeers }
+}
+
+/** Like {@link networkOf}, but has web addresses only if `--peer` names them. */
+export async function libp2pNetworkOf(
+  options: ConnectionOptions,
+  prompter: Pick<Prompter, 'passphrase'>,
+): ReturnType<typeof networkOf> {
+  const network = await networkOf(options, prompter)
+  return { ...network, peers: options.peer ?? network.peers.filter((address) => !isWebAddress(address)) }
 }
 
 export async function withNetwork<T>(

@@ -134,6 +134,14 @@ export const PROPAGATION_MS = 5_000
 export const SITE_BYTES_MAX: number = 64 * 1024
 /** How long a web site may take to send its settings while the user waits. */
 export const SITE_TIMEOUT_MS = 15_000
+/** How long a TLS connection may take to open. A request to a node waits longer, so that the cause is told. */
+export const TLS_CONNECT_MS = 9000
+/** How long only the proxy is tried, before a direct connection is tried too. */
+export const PROXY_HEAD_START_MS = 1000
+/** How long that direct connection may take. An office's firewall often drops it silently. */
+export const DIRECT_FALLBACK_MS = 5000
+/** How long only one address of a validator is tried, before its next address is tried too. */
+export const ADDRESS_HEAD_START_MS = 500
 /** How long the test of the trustees waits for the nodes that a voters' page asks. */
 export const PAGE_TEST_TIMEOUT_MS = 20_000
 /** How long a server may take to send one file of its web pages. Each file is smaller than a megabyte. */

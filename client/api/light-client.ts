@@ -53,6 +53,11 @@ export interface OpenOptions {
    */
   readonly onBusy?: () => void
   /**
+   * Called each time that such a read, or the check of a ballot, pauses because a peer may be restarting. The
+   * client tries again for 30 seconds.
+   */
+  readonly onAway?: () => void
+  /**
    * The function that sends requests to web addresses. Supply your own to use a proxy, for example. Default:
    * the platform's own `fetch`.
    */

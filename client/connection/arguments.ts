@@ -60,6 +60,7 @@ const OPENING: Fields<OpenOptions> = {
   trustingPeriodMs: ['a number'],
   onWarning: ['a function'],
   onBusy: ['a function'],
+  onAway: ['a function'],
   fetch: ['a function'],
 }
 const PREPARED: Methods<PreparedBallot> = { cast: [['a number'], CASTING], challenge: [] }

@@ -95,7 +95,7 @@ export function createReader(options: ClientOptions, dependencies: ClientDepende
   const { transport, shelf = memoryBallotStore(), onWarning, now, setTimer } = dependencies
   const more = async (): Promise<readonly string[]> => {
     const addresses = await import('../queries/addresses.ts')
-      .then(({ fetchAddresses }) => fetchAddresses(reader))
+      .then(({ fetchAddresses }) => fetchAddresses(reader, dependencies.listAddresses))
       .catch(() => [])
     return addresses.filter((address) => canDial?.(address))
   }
@@ -116,6 +116,7 @@ export function createReader(options: ClientOptions, dependencies: ClientDepende
     sleep: dependencies.sleep ?? systemSleep,
     onWarning,
     onBusy: dependencies.onBusy,
+    onAway: dependencies.onAway,
     inLineMs: dependencies.inLineMs,
   }
   return reader
@@ -126,7 +127,21 @@ export async function createClientTransport(networkId: Uint8Array, send?: Fetch)
   return createHttpAndLibp2pTransport(
     networkId,
     () => createLibp2pTransport({ networkId, listen: [], bootstrap: [], gossip: false }),
-    send,
+    refuseRedirects(send),
     await loadFailureExplainer(),
   )
+}
+
+/** Wraps `fetch`, so that the error of a redirect names its target. */
+function refuseRedirects(send: Fetch | undefined): Fetch {
+  return async (address, request) => {
+    const response = await (send ?? fetch)(address, { ...request, redirect: 'manual' })
+    if (![301, 302, 303, 307, 308].includes(response.status)) return response
+
+    await response.body?.cancel().catch(() => undefined)
+    const location = response.headers.get('location') ?? ''
+    const target = URL.canParse(location, address) ? ` to ${new URL(location, address).origin}` : ''
+    // This extends the error of `fetch`, which the transport explains.
+    throw new Error(`unexpected redirect${target} (HTTP status ${response.status})`)
+  }
 }

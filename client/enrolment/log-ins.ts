@@ -5,6 +5,7 @@
 import { toHex } from '../../core/base/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
 import { registrarsOf } from '../../core/ledger/index.ts'
+import type { Fetch } from '../../network/index.ts'
 import type { HandedIn, LoggedIn } from '../api/enrolment.ts'
 import { PsephosError } from '../error.ts'
 import { type ChainReader, electionWithoutVotes } from '../queries/certified-reads.ts'
@@ -21,14 +22,20 @@ export { fetchEnrolmentStatus, fetchToken, readDesk } from './requests.ts'
 export async function handIn(
   reader: ChainReader,
   { desks, ...entry }: LoggedIn & { readonly desks: readonly string[] },
+  via?: Fetch,
 ): Promise<HandedIn> {
   const uuid = /"election":"(\w+)"/.exec(entry.entry)?.[1]
   if (uuid === undefined)
     throw new PsephosError('answers-invalid', 'this is not an entry that prepareLogIn has made')
   const { record } = await electionWithoutVotes(reader, uuid)
-  return handInAt(desks, entry, {
-    network: toHex(reader.trust.networkId),
-    election: exchangeIn(record.draft.questions)?.election ?? uuid,
-    registrars: registrarsOf(record).map(toHex),
-  })
+  return handInAt(
+    desks,
+    entry,
+    {
+      network: toHex(reader.trust.networkId),
+      election: exchangeIn(record.draft.questions)?.election ?? uuid,
+      registrars: registrarsOf(record).map(toHex),
+    },
+    via,
+  )
 }

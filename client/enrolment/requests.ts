@@ -7,7 +7,7 @@
  *   false refusal.
  */
 import { jsonOf, reasonOf, utf8 } from '../../core/base/index.ts'
-import { buildPostOptions, normaliseWebAddress } from '../../network/index.ts'
+import { buildPostOptions, type Fetch, normaliseWebAddress } from '../../network/index.ts'
 import type { DeskFailure, EnrolmentStanding, HandedIn, LoggedIn } from '../api/enrolment.ts'
 import type { DeskNotice, Entry } from '../api/enrolment-messages.ts'
 import { PsephosError } from '../error.ts'
@@ -27,9 +27,9 @@ interface Answer {
 }
 
 /** Reads an enrolment server's notice. `network` is the id of this network, in hexadecimal. */
-export async function readDesk(address: string, network: string): Promise<DeskNotice> {
+export async function readDesk(address: string, network: string, via?: Fetch): Promise<DeskNotice> {
   const desk = enrolmentServerAddress(address)
-  const { json, status, isOk } = await sendRequest(desk, 'enrolment.json')
+  const { json, status, isOk } = await sendRequest(desk, 'enrolment.json', undefined, via)
   const notice = isOk ? parseNotice(json) : undefined
   if (notice === undefined)
     throw failed(desk, `no enrolment server answers there, but something else (status ${status})`)
@@ -56,15 +56,19 @@ export async function fetchEnrolmentStatus({
  * Fetches the log-in token from the enrolment server. Use it when the redirect after a log-in carries a
  * `reference` instead of the token itself.
  */
-export async function fetchToken(logIn: {
-  readonly desk: string
-  readonly reference: string
-}): Promise<string> {
+export async function fetchToken(
+  logIn: {
+    readonly desk: string
+    readonly reference: string
+  },
+  via?: Fetch,
+): Promise<string> {
   const desk = enrolmentServerAddress(logIn.desk)
   const { json, status, isOk } = await sendRequest(
     desk,
     'token',
     JSON.stringify({ reference: logIn.reference }),
+    via,
   )
   const { token } = (json ?? {}) as Fields
   if (isOk && typeof token === 'string') return token
@@ -76,12 +80,13 @@ export async function handInAt(
   desks: readonly string[],
   entry: LoggedIn,
   facts: Omit<ReceiptFacts, 'tickets'>,
+  via?: Fetch,
 ): Promise<HandedIn> {
   const text = entryText(entry)
   const { tickets } = JSON.parse(text) as Entry
   const addresses = [...new Set(desks.map((desk) => normaliseWebAddress(desk) ?? desk))]
   const known = { ...facts, tickets, token: entry.token }
-  const outcomes = await Promise.all(addresses.map((desk) => handInAtOne(desk, text, known)))
+  const outcomes = await Promise.all(addresses.map((desk) => handInAtOne(desk, text, known, via)))
   const named = outcomes.filter((one) => 'receipt' in one)
   const receipts = named.map(({ desk, receipt }) => ({ desk, receipt }))
   const refusals = outcomes.filter((one) => 'code' in one)
@@ -95,9 +100,10 @@ async function handInAtOne(
   desk: string,
   text: string,
   facts: ReceiptFacts & { readonly token: string },
+  via: Fetch | undefined,
 ): Promise<NamedReceipt | DeskFailure> {
   try {
-    const { json, status, isOk } = await sendRequest(enrolmentServerAddress(desk), 'entries', text)
+    const { json, status, isOk } = await sendRequest(enrolmentServerAddress(desk), 'entries', text, via)
     const rejection = parseEnrolmentRejection(json)
     if (rejection !== undefined) return { desk, ...rejection }
     const receipt = isOk ? parseReceipt(json) : undefined
@@ -121,16 +127,16 @@ function entryText({ entry, token }: LoggedIn): string {
 }
 
 /** Sends a GET request, or posts `body` as a form. A server that knows no forms then gets the bare text. */
-async function sendRequest(desk: string, path: string, body?: string): Promise<Answer> {
-  if (body === undefined) return send(desk, path, {})
-  const response = await send(desk, path, buildPostOptions(utf8(body)))
+async function sendRequest(desk: string, path: string, body?: string, via: Fetch = fetch): Promise<Answer> {
+  if (body === undefined) return send(via, desk, path, {})
+  const response = await send(via, desk, path, buildPostOptions(utf8(body)))
   const isOlder = parseEnrolmentRejection(response.json)?.message === 'the body is no JSON'
-  return isOlder ? send(desk, path, { method: 'POST', body }) : response
+  return isOlder ? send(via, desk, path, { method: 'POST', body }) : response
 }
 
-async function send(desk: string, path: string, request: RequestInit): Promise<Answer> {
+async function send(via: Fetch, desk: string, path: string, request: RequestInit): Promise<Answer> {
   try {
-    const response = await fetch(new URL(path, desk), {
+    const response = await via(new URL(path, desk).href, {
       ...request,
       credentials: 'omit',
       referrerPolicy: 'no-referrer',

@@ -64,6 +64,8 @@ export interface LightDependencies {
   readonly onWarning?: ((warning: string) => void) | undefined
   /** Called each time that a voter's read pauses because the peers are busy. */
   readonly onBusy?: (() => void) | undefined
+  /** Called each time that a voter's read pauses because a peer may be restarting. */
+  readonly onAway?: (() => void) | undefined
   /** How long a voter's read is repeated while the peers are busy. Default: three minutes. */
   readonly inLineMs?: number | undefined
 }

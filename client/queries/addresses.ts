@@ -3,11 +3,15 @@
  * page imports in both ways splits that page into more files.
  */
 
+import type { GenesisValidator } from '../../core/ledger/index.ts'
 import { interleaveValidatorAddresses } from '../rpc/validator-addresses.ts'
 import type { ChainReader } from './certified-reads.ts'
 import { readGenesis } from './offices.ts'
 
 /** Returns the certified addresses of the validators of the next block. A peer that lags may name them. */
-export async function fetchAddresses(reader: ChainReader): Promise<readonly string[]> {
-  return interleaveValidatorAddresses((await readGenesis({ ...reader, mayGoBack: true })).next.validators)
+export async function fetchAddresses(
+  reader: ChainReader,
+  list: (validators: readonly GenesisValidator[]) => readonly string[] = interleaveValidatorAddresses,
+): Promise<readonly string[]> {
+  return list((await readGenesis({ ...reader, mayGoBack: true })).next.validators)
 }

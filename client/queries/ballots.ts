@@ -16,6 +16,7 @@ import {
   readTransaction,
   requireElection,
   requireUuid,
+  retryWhileAway,
 } from './certified-reads.ts'
 import { knownOrRead, readElectionStatus, whyInvalidOf } from './status.ts'
 
@@ -109,8 +110,10 @@ export async function readBallotStatus(
   known?: CertifiedElection,
 ): Promise<Standing> {
   requireUuid(uuid)
-  const credential = given ?? (await storedBallot(reader, uuid, id))?.credential
-  const proved = await readBallot(reader, { uuid, ballotId: id, ...(credential && { credential }) })
+  const proved = await retryWhileAway(reader, async () => {
+    const credential = given ?? (await storedBallot(reader, uuid, id))?.credential
+    return readBallot(reader, { uuid, ballotId: id, ...(credential && { credential }) })
+  })
   const { election, onBoard, counting, height, time } = requireElection(uuid, proved)
   const isOnBoard = onBoard !== undefined
   if (isOnBoard && counting === undefined)

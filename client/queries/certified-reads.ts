@@ -86,6 +86,7 @@ export interface ChainReader {
   readonly now: () => number
   readonly sleep: (ms: number) => Promise<void>
   readonly onBusy?: (() => void) | undefined
+  readonly onAway?: (() => void) | undefined
   /** How long a voter's read is repeated while peers are busy. Default: `READ_IN_LINE_MS`. */
   readonly inLineMs?: number | undefined
   /** A height that reads must reach, such as that of a receipt. Set it only in a copy for one call. */
@@ -216,19 +217,20 @@ export function credibleResponses<T>({ light }: ChainReader, found: PeerResponse
 
 /** The errors of queries that a peer was too busy to answer. */
 const busyErrors = new WeakSet<object>()
-/** Those for which a proxy did not reach its node. */
+/** Those for which a peer may have been restarting. */
 const awayErrors = new WeakSet<object>()
 /** Those for which a peer was loading the lists of an ended election. */
 const loadingErrors = new WeakSet<object>()
 
-/**
- * Repeats a read while it fails because peers are busy, until the reader's time limit. It also waits for a
- * restart behind a proxy, but only briefly and without `onBusy`, because that node may be down for long.
- */
+/** Repeats a read while it fails because peers are busy or away, until the reader's time limit. */
 export function retryWhileBusy<T>(reader: ChainReader, read: () => Promise<T>): Promise<T> {
+  return retryOn(busyErrors, reader, () => retryWhileAway(reader, read))
+}
+
+/** Repeats a read for the time of a restart. The wait is short, because the node may be down for long. */
+export function retryWhileAway<T>(reader: ChainReader, read: () => Promise<T>): Promise<T> {
   const inLineMs = Math.min(reader.inLineMs ?? READ_AWAY_MS, READ_AWAY_MS)
-  const quiet = { ...reader, inLineMs, onBusy: undefined }
-  return retryOn(busyErrors, reader, () => retryOn(awayErrors, quiet, read))
+  return retryOn(awayErrors, { ...reader, inLineMs, onBusy: reader.onAway }, read)
 }
 
 /**

@@ -9,6 +9,7 @@
 import type { CodedError, Result } from '../../core/base/index.ts'
 import {
   type DeadlineTimer,
+  isConnectionLost,
   NetworkError,
   type PeerName,
   PROTOCOL_LIMITS,
@@ -37,7 +38,7 @@ export interface PeerFailure {
   readonly detail: string
   /** Set if the peer said that it has too much to do. */
   readonly isBusy?: true
-  /** Set if a proxy answers that it does not reach the peer. */
+  /** Set if the peer may be restarting: it has answered before, or its gateway says that it is down. */
   readonly isAway?: true
   /** Set if the peer answered from below a height that the client requires. */
   readonly isBehind?: true
@@ -109,6 +110,7 @@ interface KnownPeer {
   name?: PeerName
   /** Whether the peer did not answer the last query. It is then asked after the others. */
   isSilent?: boolean
+  hasAnswered?: boolean
   /** When the peer last kept the client waiting without answering. */
   lateAt?: number
   /** Whether the last request that ended has failed after a long wait. */
@@ -258,6 +260,7 @@ export function createPeerSet(
         ? fetchResponseIntoReader(transport, peer, query)
         : fetchChecked(peer, query, onArrival))
 
+      entry.hasAnswered = true
       if (checked.ok) return { kind: 'answer', peer, value: checked.value }
       const { code, detail } = checked.error
       if (code === 'upgrade-needed') return { kind: 'ahead', fault: { peer, detail } }
@@ -275,7 +278,8 @@ export function createPeerSet(
       const fault: PeerFailure = { peer, detail }
       const why = error instanceof NetworkError && error.why
       if (why === 'busy') return { kind: 'silent', fault: { ...fault, isBusy: true } }
-      return { kind: 'silent', fault: why === 'away' ? { ...fault, isAway: true } : fault }
+      const isAway = why === 'away' || (entry.hasAnswered && isConnectionLost(error))
+      return { kind: 'silent', fault: isAway ? { ...fault, isAway: true } : fault }
     }
   }
 

@@ -22,15 +22,12 @@ const TOO_BUSY = 503
 const NOT_FOUND = 404
 const TOO_LONG = 413
 
-/** The statuses of a proxy whose node does not answer, as during a restart. */
-const AWAY: readonly number[] = [502, 504]
-
 /** Whether an HTTP status says that the node, or a firewall before it, has too many requests. */
 export function isBusyStatus(status: number): boolean {
   return status === TOO_BUSY || status === 429
 }
 
-export type ExplainFailure = (error: unknown) => ExplainedFault
+export type ExplainFailure = (error: unknown, otherwise?: string) => ExplainedFault
 
 /** Browsers hide the cause, so pages do not load the table of `errors.ts`. */
 const omitCause: ExplainFailure = () => ['unreachable', 'no connection to the server']
@@ -136,29 +133,29 @@ async function* readHttpResponseChunks(
   const { signal } = deadline
   try {
     const response = await answer
-    if (isBusyStatus(response.status))
+    const { status } = response
+    if (isBusyStatus(status))
       throw new NetworkError(
         'refused',
         `${protocol}: busy, the server has too many visitors`,
         undefined,
         'busy',
       )
-    if (response.status === NOT_FOUND)
+    if (status === NOT_FOUND)
       throw new NetworkError(
         'refused',
         `${protocol}: this server answers no such question about this network (HTTP status 404)`,
         undefined,
         'unsupported',
       )
-    if (!response.ok || response.body === null) {
-      const reason = `${protocol}: the server answers with HTTP status ${response.status}`
+    if (!response.ok || response.body === null)
+      // A status above 500 comes from a gateway that does not reach its node. Parked domains send some, too.
       throw new NetworkError(
-        'refused',
-        reason,
+        status > 500 ? 'unreachable' : 'refused',
+        `${protocol}: the server answers with HTTP status ${status}`,
         undefined,
-        AWAY.includes(response.status) ? 'away' : undefined,
+        status === 502 || status === 504 ? 'away' : undefined,
       )
-    }
 
     const reader = response.body.getReader()
     yield* readResponse(splitFrames(readBodyChunks(reader), maxFrameBytes(limits)), limits, deadline)

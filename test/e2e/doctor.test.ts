@@ -58,7 +58,10 @@ describe('psephos doctor', () => {
         appendFileSync(join(backup, 'node.yaml'), '\n')
         const failed = ['ports fail seen: port', 'ports fail seen: no report', 'blocks fail', 'backup fail']
         await expectFindings(['--home', home, '--backup', backup], ...failed, 'pages not-checked')
-        assert.match((await psephos(['doctor', '--home', home])).stdout, /no report from \S+: nobody listens/)
+        assert.match(
+          (await psephos(['doctor', '--home', home])).stdout,
+          /no report from \S+: the port is closed/,
+        )
       } finally {
         await town.close()
       }

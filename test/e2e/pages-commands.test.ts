@@ -160,7 +160,7 @@ describe('psephos pages', () => {
       assert.equal(exitCode, 1)
       assert.match(servers[0]?.differences[0]?.text ?? '', /pages of release 0\.4\.7, and this is \d/)
       assert.deepEqual(servers[1]?.differences, [])
-      assert.equal(servers[2]?.unreachable, 'no web server runs there')
+      assert.match(servers[2]?.unreachable ?? '', /^the port is closed/)
       assert.match(servers[3]?.differences[0]?.text ?? '', /no pages of psephos, or their file site\.json/)
       assert.equal(differences.length, 1)
       assert.match(differences[0] ?? '', /^the servers are of different networks: /)

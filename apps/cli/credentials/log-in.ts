@@ -28,6 +28,7 @@ import { requireFree, writeNewFile } from '../../office/files/read-write.ts'
 import { localTime } from '../../office/format/local-time.ts'
 import { count, oneLine } from '../../office/format/text.ts'
 import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
+import { fetchThroughProxy } from '../../office/network/proxy-fetch.ts'
 import { printCustody } from '../../office/plans/drafts/custody.ts'
 import { requireUuid } from '../../office/register/codes/credentials.ts'
 import { desktopOpener, openBrowser } from '../browser.ts'
@@ -139,7 +140,7 @@ async function chooseServer(
   let failure: unknown
   for (const address of logIn) {
     try {
-      const notice = await readDesk(address, network)
+      const notice = await readDesk(address, network, fetchThroughProxy)
       if (notice.election !== election)
         throw new OfficeError('other-election', `server ${address} is for election ${notice.election}`)
       requireOpen(notice)
@@ -216,7 +217,7 @@ async function logInAndHandIn(
       const entry = { entry: JSON.stringify(file.entry), token: result.token, desks: servers }
       await wait(TOKEN_SECOND_MS)
       await markAsSent(options.out, file, address)
-      return await client.handIn(entry)
+      return await client.handIn(entry, fetchThroughProxy)
     }
   } finally {
     await redirects.close()
@@ -232,7 +233,7 @@ async function withToken(
   server: string,
 ): Promise<Exclude<LogInResult, { reference: string }>> {
   if (!('reference' in result)) return result
-  return fetchToken({ desk: server, ...result }).then(
+  return fetchToken({ desk: server, ...result }, fetchThroughProxy).then(
     (token) => ({ token }),
     () => ({ refused: 'not-logged-in' }),
   )

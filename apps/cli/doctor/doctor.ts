@@ -47,6 +47,15 @@ const NO_PAGES: Reachability = {
   isOpen: false,
 }
 
+const BEHIND_PROXY: Awaited<ReturnType<typeof checkPeer>> = {
+  findings: [
+    resultMakers('ports').notChecked(
+      'a proxy does not lead to its port for other nodes',
+      'repeat this on a machine without a proxy',
+    ),
+  ],
+}
+
 export async function runDoctor(
   url: string | undefined,
   options: DoctorOptions,
@@ -111,7 +120,8 @@ async function examine(
     const chain = await checkChain(trust, asked, network === undefined ? 'claimed' : 'certified', context)
     const published = publishedAddresses(chain.validators, home?.peerId, reach.hosts, address)
     if (options.peer === undefined && published.length > 0) peers = published
-    const peer = await checkPeer(trust, peers, isHere, context)
+    const isCutOff = reach.isProxied && !isHere && options.peer === undefined
+    const peer = isCutOff ? BEHIND_PROXY : await checkPeer(trust, peers, isHere, context)
     findings.push(...chain.findings, ...peer.findings)
     report = peer.report
   } else

@@ -3,10 +3,13 @@ import { lookup } from 'node:dns/promises'
 import { once } from 'node:events'
 import { connect, isIP, type Socket } from 'node:net'
 import { networkInterfaces } from 'node:os'
-import { connect as connectTls } from 'node:tls'
+import { connect as connectTls, type TLSSocket } from 'node:tls'
 import { durationText } from '../../../core/base/index.ts'
+import { loadFailureExplainer } from '../../../network/index.ts'
 import { rateTlsRenewalUrgency } from '../../../node/monitoring/index.ts'
 import { hostnameOfUrl } from '../../../node/web/index.ts'
+import { proxyFor, serverOf, type TlsServer } from '../../office/network/proxy.ts'
+import { connectOneWay, loadSecureContext } from '../../office/network/tls.ts'
 import { type DoctorResult, resultMakers } from './check-results.ts'
 import { ADDRESSES_MAX, CONNECT_MS } from './limits.ts'
 
@@ -16,6 +19,8 @@ export interface Reachability {
   readonly hosts: readonly string[]
   /** Whether the pages can be fetched from one of the addresses. */
   readonly isOpen: boolean
+  /** Set if only the proxy leads to the server. */
+  readonly isProxied?: true
 }
 
 const NAME = resultMakers('name')
@@ -31,7 +36,34 @@ export async function checkReach(address: string): Promise<Reachability> {
   const named = nameFinding(name, all)
   const tried = await Promise.all(ips.map((ip) => checkIp(new URL(address), ip)))
   const findings = [named, ...tried.flatMap((one) => one.findings)]
-  return { findings, hosts: [name, ...ips], isOpen: tried.some(({ isOpen }) => isOpen) }
+  const direct = { findings, hosts: [name, ...ips], isOpen: tried.some(({ isOpen }) => isOpen) }
+
+  const server = serverOf(new URL(address))
+  const proxy = address.startsWith('https:') ? proxyFor(server) : undefined
+  const hasRoute = findings.some(({ check, state }) => check === 'ports' && state === 'ok')
+  return proxy === undefined || hasRoute ? direct : checkThroughProxy(server, proxy, direct)
+}
+
+async function checkThroughProxy(
+  server: TlsServer,
+  proxy: string,
+  direct: Reachability,
+): Promise<Reachability> {
+  const { host, port } = server
+  try {
+    const socket = await connectOneWay(server, proxy, CONNECT_MS)
+    const findings = [
+      NAME.notChecked(`only the proxy leads to ${host}`, 'repeat this on a machine without a proxy'),
+      PORTS.ok(`port ${port} of ${host} is open to the proxy`),
+      checkExpiry(socket, host),
+    ]
+    socket.destroy()
+    return { findings, hosts: direct.hosts, isOpen: true, isProxied: true }
+  } catch (error) {
+    const [, reason] = (await loadFailureExplainer())(error)
+    const failure = PORTS.fail(`HTTPS_PROXY does not lead to ${host} either`, reason)
+    return { ...direct, findings: [...direct.findings, failure] }
+  }
 }
 
 export function isThisMachine(host: string): boolean {
@@ -114,20 +146,25 @@ const TLS_FAULTS: readonly (readonly [code: RegExp, text: string, advice: string
 
 async function checkCertificate(name: string, ip: string, port: number): Promise<DoctorResult> {
   const servername = isIP(name) === 0 ? name : ''
-  const socket = connectTls({ host: ip, port, servername, rejectUnauthorized: true })
+  const secureContext = loadSecureContext()
+  const socket = connectTls({ host: ip, port, servername, rejectUnauthorized: true, secureContext })
   try {
     const fault = await faultBefore('secureConnect', socket)
     if (fault !== undefined) {
       const [, text, advice] = TLS_FAULTS.find(([code]) => code.test(fault))!
       return CERTIFICATE.fail(`${ip} ${text} (${fault})`, advice)
     }
-    const { validFrom, validTo } = socket.getPeerX509Certificate()!
-    const served = { beginsAt: Date.parse(validFrom), expiresAt: Date.parse(validTo) }
-    const leftMs = served.expiresAt - Date.now()
-    const text = `${ip} has a certificate that this machine trusts; it expires in ${durationText(leftMs)}`
-    const isOverdue = rateTlsRenewalUrgency(served, Date.now()) !== undefined
-    return isOverdue ? CERTIFICATE.warn(text, `renew it; ${SEE_LOG}`) : CERTIFICATE.ok(text)
+    return checkExpiry(socket, ip)
   } finally {
     socket.destroy()
   }
+}
+
+function checkExpiry(socket: TLSSocket, host: string): DoctorResult {
+  const { validFrom, validTo } = socket.getPeerX509Certificate()!
+  const served = { beginsAt: Date.parse(validFrom), expiresAt: Date.parse(validTo) }
+  const leftMs = served.expiresAt - Date.now()
+  const text = `${host} has a certificate that this machine trusts; it expires in ${durationText(leftMs)}`
+  const isOverdue = rateTlsRenewalUrgency(served, Date.now()) !== undefined
+  return isOverdue ? CERTIFICATE.warn(text, `renew it; ${SEE_LOG}`) : CERTIFICATE.ok(text)
 }

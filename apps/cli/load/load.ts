@@ -9,7 +9,7 @@ import { readInput } from '../../office/files/read-write.ts'
 import { localTime } from '../../office/format/local-time.ts'
 import { pairs, table } from '../../office/format/text.ts'
 import { type ConnectionOptions, withClient } from '../../office/network/connection.ts'
-import { networkOf } from '../connect.ts'
+import { libp2pNetworkOf } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { PREPARED_BYTES_MAX } from '../limits.ts'
 import { type BallotTarget, decodeBallotFile, type PreparedBallots } from './ballot-file.ts'
@@ -36,7 +36,7 @@ export async function runLoadRun(
   const signal = context.signal()
   await spareProcessors()
   const { ballots, ...purpose } = await ballotsFor(uuid, options)
-  const { trust, peers } = await networkOf(options, context)
+  const { trust, peers } = await libp2pNetworkOf(options, context)
   const outcome = await withClient(trust, peers, context, async ({ client, transport }) => {
     const { record, height } = await client.election(uuid)
     const { blockIntervalMs } = (await client.genesis()).next.parameters

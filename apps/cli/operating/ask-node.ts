@@ -6,7 +6,7 @@ import { isWebAddress, type Transport } from '../../../network/index.ts'
 import { detectStartStopCommands, readHome } from '../../../node/home/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { type ConnectionOptions, withClient } from '../../office/network/connection.ts'
-import { networkOf } from '../connect.ts'
+import { libp2pNetworkOf } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { arePeersNamed } from '../peer-names.ts'
 import { fetchReport, type StatusReport } from './report.ts'
@@ -46,7 +46,7 @@ export async function withNode<T>(
     client: Client,
   ) => Promise<T>,
 ): Promise<T> {
-  const { trust, peers, ownPeers } = await networkOf(options, context)
+  const { trust, peers, ownPeers } = await libp2pNetworkOf(options, context)
   const own = ownPeers.length > 0 && options.peer === undefined
   if (!own && options.home !== undefined && options.peer === undefined) await requireNoNode(options.home)
   const asked = own ? ownPeers : peers
@@ -101,7 +101,7 @@ async function firstReport(
   const why = reasons.join('; ') || 'no address is known'
   if (home === undefined) throw new OfficeError('no-peer', `no node answers: ${why}`)
   const start = `To start it: ${detectStartStopCommands(home).start}`
-  if (isBrief && reasons.every((reason) => reason.endsWith('nobody listens there')))
+  if (isBrief && reasons.every((reason) => reason.includes('the port is closed')))
     throw new OfficeError('no-peer', `the node of ${home} is not running. ${start}`)
   throw new OfficeError(
     'no-peer',

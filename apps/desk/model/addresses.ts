@@ -12,6 +12,7 @@ import {
 import type { GenesisValidator } from '../../../core/ledger/index.ts'
 import { isWebAddress } from '../../../network/index.ts'
 import { genesisPeers } from '../../office/network/connection.ts'
+import { type AddressedValidators, addWebAddresses } from '../../office/network/validator-routes.ts'
 import type { DeskSettings } from '../store/folder.ts'
 
 export type StoredAddresses = Pick<DeskSettings, 'peers'> & Partial<Pick<DeskSettings, 'page' | 'followed'>>
@@ -26,13 +27,16 @@ export class PeerAddresses {
   #proposed: readonly string[] | undefined
   #followed: readonly string[]
   readonly #pages: readonly string[]
+  readonly #validators: AddressedValidators
+  #former: readonly string[] = []
   readonly #formerPages = new Set<string>()
   /** Whether the settings lack what {@link stored} would write. */
   isUnsaved = false
 
   /** If `peers` is empty, the desk asks the validators of the checkpoint or the genesis file. */
   constructor(trust: TrustRoot, { peers, page = [], followed = [] }: StoredAddresses) {
-    const known = peers.length === 0 ? genesisPeers({ validators: checkpointOrGenesisValidators(trust) }) : []
+    this.#validators = checkpointOrGenesisValidators(trust)
+    const known = peers.length === 0 ? genesisPeers({ validators: this.#validators }) : []
     const founders = addressesOf(trust.genesis.validators)
     this.#peers = [...peers, ...known]
     this.#followed = [...followed, ...known.filter((peer) => !founders.includes(peer))]
@@ -41,6 +45,12 @@ export class PeerAddresses {
 
   get peers(): readonly string[] {
     return this.#peers
+  }
+
+  /** Adds the validators' web addresses to these peers, because offices often block the other ports. */
+  addWebAddresses(peers: readonly string[] = this.#peers): readonly string[] {
+    const all = addWebAddresses(peers, this.#validators)
+    return all.filter((peer) => peers.includes(peer) || !this.#former.includes(peer))
   }
 
   get proposed(): readonly string[] | undefined {
@@ -62,6 +72,7 @@ export class PeerAddresses {
     const formerPages = this.#pages.filter((page) => former.includes(page) && !this.#formerPages.has(page))
     this.isUnsaved ||= formerPages.length > 0 || followed.join() !== this.#followed.join()
     this.#followed = followed
+    this.#former = former
     for (const page of formerPages) this.#formerPages.add(page)
 
     const wanted = this.#peers.some(isWebAddress)

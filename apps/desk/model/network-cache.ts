@@ -100,7 +100,7 @@ export class NetworkCache {
   }
 
   get peers(): readonly string[] {
-    return this.addresses.peers
+    return this.addresses.addWebAddresses()
   }
 
   /** Starts again from a checkpoint that a person has vouched for, and forgets all that was read before. */
@@ -259,7 +259,8 @@ export class NetworkCache {
     const { proposed } = this.addresses
     if (proposed === undefined || this.#stop.signal.aborted) return
     const move = async (): Promise<void> => {
-      await withClient(this.trust, proposed, this.#quiet, ({ client }) => client.governance(), this.#shared)
+      const peers = this.addresses.addWebAddresses(proposed)
+      await withClient(this.trust, peers, this.#quiet, ({ client }) => client.governance(), this.#shared)
       if (this.addresses.proposed?.join() !== proposed.join()) return
       this.addresses.take(proposed)
       this.#movedAt = Date.now()

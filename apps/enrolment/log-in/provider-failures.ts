@@ -73,7 +73,7 @@ export const ADVICE: Readonly<Record<ProviderFailure, string>> = {
 const CODES: readonly (readonly [RegExp, ProviderFailure])[] = [
   [/CERT|^UNABLE_TO_VERIFY/, 'certificate'],
   [/^(ENOTFOUND|EAI_AGAIN)$/, 'unknown-host'],
-  [/^(UND_ERR_(ABORTED|PRX)|settings-invalid)/, 'proxy'],
+  [/^ProxyError/, 'proxy'],
   [/^(ECONN|EHOST|ENET|EPIPE|ETIMEDOUT|UND_ERR|TimeoutError)/, 'no-connection'],
   [/^OAUTH_JWT_TIMESTAMP/, 'clock'],
 ]

@@ -3,6 +3,7 @@ import { dirname } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import {
   type Client,
+  type ClientConnection,
   type ClientDependencies,
   type ClientOptions,
   checkpointOrGenesisValidators,
@@ -12,7 +13,6 @@ import {
   type TrustRoot,
   wrapReader,
 } from '../../../client/index.ts'
-import type { GenesisValidator } from '../../../core/ledger/index.ts'
 import type { Transport } from '../../../network/index.ts'
 import { omitWebSocketsIfPossible } from '../../../network/multiaddrs.ts'
 import {
@@ -28,7 +28,8 @@ import type { Reporter } from '../diagnostics/reporter.ts'
 import { interrupted, isFailure, OfficeError, usageError } from '../error.ts'
 import { readInput } from '../files/read-write.ts'
 import { GENESIS_BYTES_MAX } from '../limits.ts'
-import { createNodeFetch } from './node-fetch.ts'
+import { createNodeFetch } from './proxy-fetch.ts'
+import { type AddressedValidators, addWebAddresses, ValidatorRoutes } from './validator-routes.ts'
 
 export interface ConnectionOptions {
   readonly home?: string
@@ -101,12 +102,10 @@ export async function openClient(
     throw new OfficeError('no-peer', 'the genesis file has no address of a peer; give one with --peer')
   const signal = reporter.signal()
   const { trustingPeriodMs, canDial, ...dependencies } = more
-  const { reader, transport, close } = await connect(
+  const { reader, transport, close } = await connectToValidators(
     { trust, peers, canDial, trustingPeriodMs },
     {
       ...dependencies,
-      createTransport: createClientTransport,
-      send: createNodeFetch(),
       sleep: (ms) => wait(ms, undefined, { signal }).catch(interrupted),
       onWarning: reporter.warn,
     },
@@ -114,18 +113,41 @@ export async function openClient(
   return { trust, client: wrapReader(reader), transport, close }
 }
 
-/** Lists the validators' addresses that commands can dial, in the order in which to try them. */
+/** Connects like `connect`. It uses the office's proxy, and takes all addresses of a validator as one peer. */
+export function connectToValidators(
+  options: ClientOptions,
+  dependencies: Omit<Parameters<typeof connect>[1], 'createTransport'>,
+): Promise<ClientConnection> {
+  const routes = new ValidatorRoutes()
+  const peers = routes.group(options.peers, checkpointOrGenesisValidators(options.trust))
+
+  return connect(
+    { ...options, peers },
+    {
+      ...dependencies,
+      createTransport: async (networkId) =>
+        routes.wrap(await createClientTransport(networkId, createNodeFetch())),
+      listAddresses: (validators) => routes.group(listAllAddresses(validators), validators),
+    },
+  )
+}
+
+/** Lists the validators' libp2p addresses that commands can dial, in the order in which to try them. */
 export function genesisPeers({
   validators,
 }: {
-  readonly validators: readonly Pick<GenesisValidator, 'addresses'>[]
+  readonly validators: AddressedValidators
 }): readonly string[] {
   return interleaveValidatorAddresses(
     validators.map(({ addresses }) => ({ addresses: omitWebSocketsIfPossible(addresses) })),
   )
 }
 
-/** Like {@link genesisPeers}, for the validators of the checkpoint, or else the founders. */
+function listAllAddresses(validators: AddressedValidators): readonly string[] {
+  return addWebAddresses(genesisPeers({ validators }), validators)
+}
+
+/** Lists the libp2p and web addresses of the validators of the checkpoint, or else of the founders. */
 export function knownPeers(trust: TrustRoot): readonly string[] {
-  return genesisPeers({ validators: checkpointOrGenesisValidators(trust) })
+  return listAllAddresses(checkpointOrGenesisValidators(trust))
 }

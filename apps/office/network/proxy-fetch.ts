@@ -1,66 +1,72 @@
-/**
- * Sends requests to outside services, such as an identity provider, through the office's proxy. Node.js 20
- * ignores `HTTPS_PROXY` and `NO_PROXY`, and Node.js 24 reads them only on request. An office's own
- * certificate authority needs no code here, because Node.js reads `NODE_EXTRA_CA_CERTS`.
- *
- * If the proxy gives no connection, the request is sent directly. Releases up to 0.5 ignored `HTTPS_PROXY`,
- * so a working desk can have a proxy there that does not reach its provider.
- *
- * If the proxy drops requests without an answer, the provider's domain belongs in `NO_PROXY`.
- */
-import querystring from 'node:querystring'
+/** Sends the HTTP requests of all office programs, over the connections of `tls.ts`. */
+import type { TLSSocket } from 'node:tls'
 import type * as Undici from 'undici'
-import { OfficeError } from '../error.ts'
+import type { Fetch } from '../../../network/index.ts'
+import { DIRECT_FALLBACK_MS, TLS_CONNECT_MS } from '../limits.ts'
+import { proxyFor, serverOf, type TlsServer } from './proxy.ts'
+import { connectOneWay, connectTls } from './tls.ts'
 
-/** The open connections, by the address of their proxy. */
-const agents = new Map<string, Undici.Dispatcher>()
+type WebFetch = (address: string | URL, init?: RequestInit) => Promise<Response>
 
-/** The codes of errors that occur before a request is sent, so that a second try cannot repeat it. */
-const UNSENT =
-  /^(settings-invalid|UND_ERR_(ABORTED|PRX|CONNECT)|ECONNREFUSED|ENOTFOUND|EAI_|E\w+UNREACH|UNABLE_TO_VERIFY)|CERT/
+/** Returns a `fetch` that keeps its own connections. */
+function createFetch(connect: (server: TlsServer) => Promise<TLSSocket>): WebFetch {
+  let dispatcher: Undici.Dispatcher | undefined
 
-/** Returns the address in the text of `HTTPS_PROXY`. Throws `settings-invalid` if it is malformed. */
-function proxyAddress(text: string): string {
-  const address = text.includes('://') ? text : `http://${text}`
-  if (/^https?:/i.test(address) && URL.canParse(address)) {
-    const proxy = new URL(address)
-    // undici throws at a `%` that begins no escape, as in the password `100%sure`.
-    for (const part of ['username', 'password'] as const)
-      proxy[part] = encodeURIComponent(querystring.unescape(proxy[part]))
-    if (proxy.pathname + proxy.search + proxy.hash === '/') return proxy.href
-  }
-  // The value is not quoted, because it can contain a password.
-  throw new OfficeError('settings-invalid', 'HTTPS_PROXY: expected an address like http://proxy.example:3128')
-}
+  return async (address, init) => {
+    if (new URL(address).protocol !== 'https:') return fetch(address, init)
 
-/** Returns the text of `HTTPS_PROXY`. Only HTTPS goes through the proxy, which could read other requests. */
-export function proxyFor({ protocol }: URL): string | undefined {
-  const proxy = (process.env.https_proxy || process.env.HTTPS_PROXY)?.trim()
-  return proxy && protocol === 'https:' ? proxy : undefined
-}
-
-/** Fetches like `fetch`. */
-export async function fetchThroughProxy(address: string | URL, init: RequestInit = {}): Promise<Response> {
-  const proxy = proxyFor(new URL(address))
-  if (proxy === undefined) return fetch(address, init)
-  try {
-    return await fetchThrough(proxyAddress(proxy), address, init)
-  } catch (error) {
-    if (!isUnsent(error)) throw error
-    // If both ways fail, the office probably needs its proxy, so report that error.
-    return fetch(address, init).catch(() => Promise.reject(error))
+    // In the bundled program, a CommonJS package that is loaded on demand has only a default export.
+    const undici = (await import('undici')).default as unknown as typeof Undici
+    dispatcher ??= new undici.Agent({
+      connect: (target, done) => {
+        if (target.protocol !== 'https:') return done(new Error('unexpected redirect to plain HTTP'), null)
+        connect(serverOf(target)).then(
+          (socket) => done(null, socket),
+          (error: Error) => done(error, null),
+        )
+      },
+    })
+    return (await undici.fetch(address, { ...(init as object), dispatcher })) as unknown as Response
   }
 }
 
-function isUnsent(error: unknown): boolean {
-  if (!(error instanceof Error)) return false
-  return UNSENT.test(String((error as NodeJS.ErrnoException).code)) || isUnsent(error.cause)
+/** Fetches like `fetch`, with the machine's proxy and certificate authorities. */
+export const fetchThroughProxy: WebFetch = createFetch(connectTls)
+
+const fetchDirectly = createFetch((server) => connectOneWay(server, undefined, TLS_CONNECT_MS))
+
+/**
+ * Returns the function that sends a client's requests to nodes. A proxy that inspects TLS finishes every
+ * handshake, and refuses only the request. So a node that has never answered is then tried directly, once.
+ * Requests to nodes can be repeated.
+ */
+export function createNodeFetch(): Fetch {
+  /** Whether each origin is asked directly. */
+  const isDirect = new Map<string, boolean | Promise<boolean>>()
+
+  return async (address, request) => {
+    const url = new URL(address)
+    const server = serverOf(url)
+    if (url.protocol !== 'https:' || proxyFor(server) === undefined) return fetchThroughProxy(url, request)
+
+    if ((await isDirect.get(url.origin)) !== true) {
+      const response = await fetchThroughProxy(url, request)
+      const isRefused = !response.ok || /html/.test(response.headers.get('content-type') ?? '')
+      if (!isDirect.has(url.origin)) isDirect.set(url.origin, isRefused && canConnectDirectly(server))
+      if (!isRefused || !(await isDirect.get(url.origin))) return response
+      await response.body?.cancel().catch(() => undefined)
+    }
+
+    return fetchDirectly(url, request).catch((error: unknown) => {
+      if (!request.signal?.aborted) isDirect.delete(url.origin)
+      throw error
+    })
+  }
 }
 
-async function fetchThrough(proxy: string, address: string | URL, init: RequestInit): Promise<Response> {
-  // In the bundled program, a CommonJS package that is loaded on demand has only a default export.
-  const undici = (await import('undici')).default as unknown as typeof Undici
-  const dispatcher = agents.get(proxy) ?? new undici.EnvHttpProxyAgent({ httpProxy: '', httpsProxy: proxy })
-  agents.set(proxy, dispatcher)
-  return (await undici.fetch(address, { ...(init as object), dispatcher })) as unknown as Response
+function canConnectDirectly(server: TlsServer): Promise<boolean> {
+  return connectOneWay(server, undefined, DIRECT_FALLBACK_MS).then(
+    (socket) => socket.destroy().destroyed,
+    () => false,
+  )
 }

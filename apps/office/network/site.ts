@@ -4,11 +4,12 @@
  */
 import { parsePageAddress } from '../../../client/index.ts'
 import { jsonOf } from '../../../core/base/index.ts'
-import { isWebAddress } from '../../../network/index.ts'
+import { isWebAddress, loadFailureExplainer } from '../../../network/index.ts'
 import { GENESIS_FILE, parseSite, SITE_FILE, type SiteSettings } from '../../../node/web/index.ts'
 import { isFailure, OfficeError, orFail } from '../error.ts'
 import { readAtMost } from '../files/read-write.ts'
 import { GENESIS_BYTES_MAX, SITE_BYTES_MAX, SITE_TIMEOUT_MS } from '../limits.ts'
+import { fetchThroughProxy } from './proxy-fetch.ts'
 
 /** A site's description of its network. It must not be trusted until a person has checked the network id. */
 export interface FoundSite {
@@ -27,9 +28,10 @@ export async function readSite(typed: string, signal: AbortSignal): Promise<Foun
   const text = typed.trim()
   const scheme = /^(?:127\.0\.0\.1|localhost)(?::\d+)?(?:\/|$)/i.test(text) ? 'http' : 'https'
   const address = orFail(parsePageAddress(/^\w+:\/\//.test(text) ? text : `${scheme}://${text}`))
-  const limit = AbortSignal.any([signal, AbortSignal.timeout(SITE_TIMEOUT_MS)])
+  // Node.js 20 collects a timeout's signal if only `AbortSignal.any` refers to it.
+  const timeout = AbortSignal.timeout(SITE_TIMEOUT_MS)
   const file = (name: string, bytesMax: number): Promise<Uint8Array> =>
-    fetchFile(new URL(name, address), bytesMax, limit)
+    fetchFile(new URL(name, address), bytesMax, AbortSignal.any([signal, timeout]))
   const site = parseSite(jsonOf(new TextDecoder().decode(await file(SITE_FILE, SITE_BYTES_MAX))))
   if (site === undefined || !site.hosts.every((host) => URL.canParse(host, address))) throw notASite(address)
   const hosts = site.hosts.map((host) => new URL(host, address).href).filter(isWebAddress)
@@ -52,16 +54,13 @@ function notASite(address: string): OfficeError {
 
 async function fetchFile(url: URL, bytesMax: number, signal: AbortSignal): Promise<Uint8Array> {
   try {
-    const response = await fetch(url, { signal })
+    const response = await fetchThroughProxy(url, { signal })
     const bytes = response.ok && response.body !== null && (await readAtMost(response.body, bytesMax))
     if (!bytes) throw notASite(new URL('./', url).href)
     return bytes
   } catch (error) {
     if (isFailure(error)) throw error
-    throw new OfficeError(
-      'site-unreachable',
-      `${url.host} does not answer; check the address and this machine's connection to the internet`,
-      error,
-    )
+    const [, reason] = (await loadFailureExplainer())(error)
+    throw new OfficeError('site-unreachable', `${url.host} does not answer: ${reason}`, error)
   }
 }

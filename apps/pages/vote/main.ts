@@ -51,12 +51,12 @@ const loadingSite = loadSite()
  */
 const asking = loadingSite.then((loaded) => prefetchElection(loaded, named)).catch(() => undefined)
 
-/** Tells a waiting voter that the network is busy. */
-function tellBusy({ texts, frame }: VoterSession): void {
+/** Tells a waiting voter why the page waits. */
+function tellReason({ frame }: VoterSession, reason: string): void {
   const line = document.querySelector('.waiting:not([hidden])')
-  if (line === null || line.textContent === texts().busy) return
-  line.textContent = texts().busy
-  frame.say(texts().busy)
+  if (line === null || line.textContent === reason) return
+  line.textContent = reason
+  frame.say(reason)
 }
 
 /** Maximum bytes of a request that outlasts its page. Browsers allow 64 KiB for all such requests together. */
@@ -75,8 +75,14 @@ async function openClient(session: VoterSession, site: LoadedSite | undefined): 
   const options = loadClientOptions(settings)
   const ownNode = ownNodeOf(settings, document.baseURI)
   const [{ openVoter, isPractice }, send, { genesis }] = await Promise.all([loadClient(), asking, options])
-  const onBusy = (): void => tellBusy(session)
-  const voter = await openVoter({ ...(await options), ...ownNode, onBusy, fetch: outlasting(send ?? fetch) })
+  const { texts, common } = session
+  const voter = await openVoter({
+    ...(await options),
+    ...ownNode,
+    onBusy: () => tellReason(session, texts().busy),
+    onAway: () => tellReason(session, navigator.onLine ? texts().restarting : common().errors['no-peer']),
+    fetch: outlasting(send ?? fetch),
+  })
 
   // The client accepts only answers that are certified under this genesis file.
   session.isPractice = isPractice(genesis)

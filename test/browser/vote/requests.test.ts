@@ -109,4 +109,20 @@ describe("the requests of the voters' page", () => {
     assert.equal(told.size, 2)
     await page.context().close()
   })
+
+  it('wait for a node that restarts while the code is checked, and say so', async () => {
+    const stage = stages[0]!
+    const { page } = await aBrowser(stage)
+    let state: 'running' | 'away' | 'back' = 'running'
+    await page.route(/\/psephos\//, async (route) => {
+      if (state === 'running' && route.request().url().includes('/voter/')) state = 'away'
+      if (state === 'away' && (await page.getByText('The server is restarting').count()) > 0) state = 'back'
+      await (state === 'away' ? route.abort('connectionrefused') : route.continue())
+    })
+
+    await vote(page, stage)
+
+    assert.equal(state, 'back')
+    await page.context().close()
+  })
 })

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import dns from 'node:dns'
 import { once } from 'node:events'
+import { createServer as createHttpServer } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
 import type { AddressInfo, Server } from 'node:net'
 import { mock } from 'node:test'
@@ -58,7 +59,7 @@ describe('a failed connection', () => {
     libp2p: (host: string, port: number) => `/dns4/${host}/tcp/${port}/tls/ws/p2p/${PEER}`,
   })) {
     it(`names a closed port over ${way}`, async () =>
-      assert.rejects(ask(addressOf('127.0.0.1', await reservePorts(1))), /: nobody listens there$/))
+      assert.rejects(ask(addressOf('127.0.0.1', await reservePorts(1))), /: the port is closed; /))
 
     it(`names an unknown certificate authority over ${way}`, async () => {
       const port = await listen(createTlsServer(LOCAL_CERTIFICATE))
@@ -66,8 +67,8 @@ describe('a failed connection', () => {
     })
 
     for (const [code, reason] of [
-      ['ENOTFOUND', /: the name has no address$/],
-      ['EAI_AGAIN', /: the name server does not answer$/],
+      ['ENOTFOUND', /: the name has no address; /],
+      ['EAI_AGAIN', /: the name server does not answer; /],
     ] as const)
       it(`explains the resolver's ${code} over ${way}`, async () => {
         const port = await reservePorts(1)
@@ -77,6 +78,21 @@ describe('a failed connection', () => {
         await assert.rejects(ask(addressOf('localhost', port)), reason)
       })
   }
+
+  it('names a redirect, and does not follow it', async () => {
+    let requests = 0
+    const server = createHttpServer((_request, response) => {
+      requests++
+      response.writeHead(308, { location: '/moved', connection: 'close' }).end()
+    })
+    const origin = `http://127.0.0.1:${await listen(server)}`
+
+    await assert.rejects(ask(origin), {
+      code: 'unreachable',
+      message: `summary: the server redirects to ${origin} (HTTP status 308); give the node's own address`,
+    })
+    assert.equal(requests, 1)
+  })
 
   it("has a reason for each of a validator's addresses, until the validator is connected", async () => {
     const closed = `/ip4/127.0.0.1/tcp/${await reservePorts(1)}`
@@ -88,7 +104,7 @@ describe('a failed connection', () => {
     })
     await eventually('the failure is logged', () => reasons.length > 0)
     const failures = [
-      { address: closed, reason: 'nobody listens there' },
+      { address: closed, reason: 'the port is closed; check the address, and that the server runs' },
       { address: taken, reason: 'another peer answers there, not the named one' },
     ]
     assert.deepEqual(host.dialFailuresOf?.(PEER), failures)

@@ -6,7 +6,7 @@ import { failsWith } from '../../support/contract/transport-suite.ts'
 describe('libp2p over WebSockets transport', () => {
   // libp2p is loaded with the first transport.
 
-  it('says if nobody listens at an address', async () => {
+  it('says if a port is closed', async () => {
     const transport = await createLibp2pTransport({
       networkId: new Uint8Array(32),
       listen: [],
@@ -15,7 +15,7 @@ describe('libp2p over WebSockets transport', () => {
     })
     await transport.start()
     await assert.rejects(transport.dial('/ip4/127.0.0.1/tcp/9/ws'), (error: NetworkError) => {
-      assert.match(error.message, /nobody listens there/)
+      assert.match(error.message, /the port is closed/)
       return failsWith('unreachable')(error)
     })
     await transport.stop()

@@ -81,7 +81,7 @@ describe("the desk's checkpoint", () => {
       const invitation = encodeInvitation({ genesis: genesisFile(real.genesis), page, peers: [] })
       const { text } = await browser.send('invitation', { invitation, id: idText(real.networkId) })
       assert.match(text, /the network does not answer/)
-      assert.ok(text.includes(`${page}: nobody listens there`), text)
+      assert.ok(text.includes(`${page}: the port is closed`), text)
     }))
 
   it('follows the changes that two nodes show', () =>

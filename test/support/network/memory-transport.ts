@@ -252,7 +252,7 @@ export class MemoryTransport implements Transport {
       throw new NetworkError('refused', `${peer}: this peer is refused for breaking rules`)
     }
     const other = this.#wires.reach(this, peer)
-    if (other === undefined) throw new NetworkError('unreachable', `${peer}: nobody listens there`)
+    if (other === undefined) throw new NetworkError('unreachable', `${peer}: the port is closed`)
     return other
   }
 

@@ -58,6 +58,8 @@ interface GenesisChanges {
   readonly parameters?: Readonly<Record<string, number>>
   /** The IP address of each validator, in place of the loopback address. */
   readonly hosts?: readonly string[]
+  /** Returns the addresses that a validator publishes, in place of the one at which the test reaches it. */
+  readonly publish?: (address: string) => readonly string[]
 }
 
 /** Returns the arguments of `psephos` that make a network, with reserved ports for its nodes. */
@@ -75,7 +77,7 @@ export async function someOffices(
   directory: string,
   validators: number,
   options: readonly string[] = [],
-  { registrarNames, parameters, hosts, ...run }: ProcessRunOptions & GenesisChanges = {},
+  { registrarNames, parameters, hosts, publish, ...run }: ProcessRunOptions & GenesisChanges = {},
 ): Promise<TownOffices> {
   const made = await psephosJson<{
     genesis: string
@@ -90,7 +92,9 @@ export async function someOffices(
     address.replace('127.0.0.1', hosts?.[place] ?? '$&'),
   )
   for (const [place, { address }] of made.nodes.entries()) text = text.replace(address, addresses[place]!)
-  if ((registrarNames ?? parameters ?? hosts) !== undefined)
+  if (publish !== undefined)
+    for (const address of addresses) text = text.replace(address, publish(address).join('", "'))
+  if ((registrarNames ?? parameters ?? hosts ?? publish) !== undefined)
     for (const folder of [directory, ...made.nodes.map(({ home }) => home)])
       writeFileSync(join(folder, 'genesis.json'), text)
   const file = new Uint8Array(readFileSync(made.genesis))

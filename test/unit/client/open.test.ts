@@ -79,7 +79,7 @@ describe('opening a network as a library', () => {
     refused(Voter.open({ genesis, peers: [] }), 'no-peer', /TCP/))
 
   it('says who does not answer', () =>
-    withVoter({}, (voter) => refused(voter.election('aaaaaaaaaaaaaa'), 'no-peer', /nobody listens there/)))
+    withVoter({}, (voter) => refused(voter.election('aaaaaaaaaaaaaa'), 'no-peer', /the port is closed/)))
 
   it('gives nothing after it was closed, and proves nothing by what is no receipt', () =>
     withVoter({}, async (voter) => {

@@ -50,16 +50,16 @@ describe("a client's peers", () => {
 
   it('names the address of a silent peer once', async () => {
     const { transport } = aTransport((address) => {
-      throw new Error(`${address}: nobody listens there`)
+      throw new Error(`${address}: the port is closed`)
     })
     const { silent } = await createPeerSet(['a'], transport, () => {}).query(question, 1)
-    assert.deepEqual(silent, [{ peer: 'a', detail: 'nobody listens there' }])
+    assert.deepEqual(silent, [{ peer: 'a', detail: 'the port is closed' }])
   })
 
   it('begins each query with the next peer where it is told to, and gives silent ones a new chance each time round', async () => {
     let isThere = false
     const { transport, asked } = aTransport((address) => {
-      if (address === 'c' && !isThere) throw new Error('nobody listens there')
+      if (address === 'c' && !isThere) throw new Error('the port is closed')
       return address
     })
     const peers = createPeerSet(['a', 'b', 'c', 'd'], transport, () => {}, { rotates: true })
@@ -128,12 +128,12 @@ describe("a client's peers", () => {
   it('goes on to the next peer when one is silent, and asks the silent one after the others the next time', async () => {
     let isDown = true
     const { transport } = aTransport((address) => {
-      if (address === 'a' && isDown) throw new Error('nobody listens there')
+      if (address === 'a' && isDown) throw new Error('the port is closed')
       return address
     })
     const peers = createPeerSet(['a', 'b', 'c'], transport, () => {})
     const found = await peers.query(question, 2)
-    assert.deepEqual(found.silent, [{ peer: 'a', detail: 'nobody listens there' }])
+    assert.deepEqual(found.silent, [{ peer: 'a', detail: 'the port is closed' }])
     assert.equal(found.answers.length, 2)
     isDown = false
     const next = async (enough: number) => {

@@ -22,7 +22,7 @@ import {
   remark,
   type TagAttributes,
 } from '../frame/components.ts'
-import { codeOf } from '../frame/errors.ts'
+import { codeOf, errorDetails } from '../frame/errors.ts'
 import { button, field, fileForm, VERBATIM } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
@@ -154,7 +154,10 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
   if (Object.keys(empty).length > 0) return wrong(empty)
   const found = await find(file?.bytes, address)
   const siteErrors: Readonly<Record<string, string>> = t.siteErrors
-  if ('code' in found) return wrong({ address: siteErrors[found.code] ?? texts.errors.unknown })
+  if ('error' in found) {
+    const screen = await wrong({ address: siteErrors[codeOf(found.error) ?? ''] ?? texts.errors.unknown })
+    return { ...screen, body: [errorDetails(texts, found.error), screen.body] }
+  }
   const place = file === undefined ? 'address' : 'genesis'
   const parsed = parseGenesis(found.genesis)
   if (!parsed.ok) return wrong({ [place]: t.genesisInvalid })
@@ -188,7 +191,7 @@ interface Found {
 async function find(
   file: Uint8Array | undefined,
   address: string,
-): Promise<Found | { readonly code: string }> {
+): Promise<Found | { readonly error: unknown }> {
   if (address === '') return { genesis: file!, peers: [], page: [] }
   try {
     const { genesis, peers, address: page, office } = await readSite(address, new AbortController().signal)
@@ -200,6 +203,6 @@ async function find(
       ...(contact.length > 0 && { contact: contact.join(', ') }),
     }
   } catch (error) {
-    return { code: codeOf(error) ?? 'unknown' }
+    return { error }
   }
 }

@@ -7,9 +7,11 @@ import * as http from 'node:http'
 import * as https from 'node:https'
 import { pipeline, type Transform } from 'node:stream'
 import zlib from 'node:zlib'
+import { loadFailureExplainer } from '../../../../network/index.ts'
 import { OfficeError } from '../../error.ts'
 import { readAtMost } from '../../files/read-write.ts'
 import { PAGE_FILE_TIMEOUT_MS } from '../../limits.ts'
+import { connectTls } from '../../network/tls.ts'
 import { browserHeaders } from './browser-headers.ts'
 
 /** A server's answer. */
@@ -37,6 +39,15 @@ const DECODERS: ReadonlyMap<string, (() => Transform) | undefined> = new Map([
   ['zstd', (zlib as { createZstdDecompress?: () => Transform }).createZstdDecompress],
 ])
 
+const TLS_AGENT = new https.Agent({ keepAlive: true })
+TLS_AGENT.createConnection = ({ host, port }, done) => {
+  connectTls({ host: host!, port: Number(port) }).then(
+    (socket) => done!(null, socket),
+    (error: Error) => done!(error, undefined as never),
+  )
+  return undefined
+}
+
 /** Fetches one file. Fails with `site-unreachable` if there is no answer in time. */
 export async function fetchPageFile(
   from: URL,
@@ -57,7 +68,9 @@ export async function fetchPageFile(
     }
   } catch (error) {
     if (signal.aborted) throw new OfficeError('interrupted', 'stopped on request before it was done')
-    throw new OfficeError('site-unreachable', reasonOf(timeout.aborted ? timeout.reason : error), error)
+    const explain = await loadFailureExplainer()
+    const [, reason] = explain(timeout.aborted ? timeout.reason : error, 'the connection broke')
+    throw new OfficeError('site-unreachable', reason, error)
   }
 }
 
@@ -73,10 +86,10 @@ async function ask(
   withoutZstd = false,
 ): Promise<PageFileResponse> {
   const sent = { ...browserHeaders(url), ...(withoutZstd && { 'Accept-Encoding': 'gzip, deflate, br' }) }
-  const { get } = url.protocol === 'https:' ? https : http
+  const [{ get }, agent] = url.protocol === 'https:' ? [https, TLS_AGENT] : [http, undefined]
   const response = await new Promise<http.IncomingMessage>((resolve, reject) => {
     // If the server switches protocols, the request closes with neither a response nor an error.
-    get(url, { headers: sent, signal }, resolve)
+    get(url, { headers: sent, signal, agent }, resolve)
       .on('error', reject)
       .on('close', () => reject(new Error('the request closed without a response')))
   })
@@ -101,22 +114,4 @@ async function ask(
   // An error of either stream ends the reading below.
   const body = decoder === undefined ? response : pipeline(response, decoder(), () => {})
   return { status, headers, url, content: await readAtMost(body, bytesMax) }
-}
-
-/** Maps patterns in an error's text to explanations. The first match wins. */
-const REASONS: readonly (readonly [shown: RegExp, meaning: string])[] = [
-  [/ENOTFOUND|EAI_AGAIN/, 'no host has this name; check the spelling, and the connection to the internet'],
-  [/ECONNREFUSED/, 'no web server runs there'],
-  [/CERT_HAS_EXPIRED/, 'its certificate has expired, so browsers refuse it'],
-  [/ALTNAME_INVALID/, 'its certificate is for another name, so browsers refuse it'],
-  [/SELF_SIGNED|UNABLE_TO/, 'browsers do not know who issued its certificate, and refuse it'],
-  [/SSL|EPROTO/, 'it does not speak TLS there'],
-  [/TimeoutError/, `no answer within ${PAGE_FILE_TIMEOUT_MS / 1000} s`],
-  [/^/, 'the connection broke'],
-]
-
-function reasonOf(error: unknown): string {
-  const { name, code = '', errors = [] } = error as NodeJS.ErrnoException & { errors?: { code?: string }[] }
-  const shown = [name, code, ...errors.map((cause) => cause.code)].join(' ')
-  return REASONS.find(([pattern]) => pattern.test(shown))![1]
 }

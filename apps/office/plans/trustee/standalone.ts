@@ -15,8 +15,6 @@ import {
   type ClientConnection,
   checkpointHeadOrGenesis,
   classifyCheckpointRelation,
-  connect,
-  createClientTransport,
   createRecount,
   NO_CHANGES,
   PsephosError,
@@ -54,6 +52,7 @@ import {
   Trustee,
 } from '../../../../node/trustee/index.ts'
 import { type Database, openLevelDatabase } from '../../../../storage/index.ts'
+import { connectToValidators } from '../../network/connection.ts'
 import { giveCheckpoint, hasOtherValidators, newerCheckpoint } from '../founding/checkpoint.ts'
 import { createClientBoard } from './client-board.ts'
 
@@ -108,7 +107,7 @@ export async function startTrustee(given: Options): Promise<TrusteeProcess> {
 }
 
 function connectTo({ peers, logger }: Options, trust: TrustRoot, path: string): Promise<ClientConnection> {
-  return connect(
+  return connectToValidators(
     {
       trust,
       peers,
@@ -116,9 +115,6 @@ function connectTo({ peers, logger }: Options, trust: TrustRoot, path: string): 
       canDial: (address) => !isWebSocket(address),
     },
     {
-      // Use a new peer id for each run. The home's own peer id is reserved for a daemon, and peers need not
-      // know who sends the requests.
-      createTransport: createClientTransport,
       openDatabase: () => openLevelDatabase(path),
       onWarning: (warning) => logger.warn('a peer', { warning }),
     },

@@ -152,22 +152,57 @@ export function createPeerSet(
   warn: ((warning: string) => void) | undefined,
   { rotates = false, more, now = () => performance.now(), setTimer = setSystemTimer }: PeerSetOptions = {},
 ): PeerSet {
-  let entries: KnownPeer[] = [...new Set(addresses)].slice(0, ADDRESSES_MAX).map((address) => ({ address }))
-  const bans = new Map<PeerName, Ban>()
-  const doubted = new Map<PeerName, Set<string>>()
-  /** The peers that did not know a protocol of this release. */
-  const olderPeers = new Set<PeerName>()
-  const runInTurn = createSemaphore()
-  let turn = 0
-  let hasLearned = false
-  let isLearning = false
+  const list = createPeerList(addresses, rotates, more, now)
+  const penalties = createPenalties(warn, now)
+  const { collect, fetchChecked } = createFetcher(transport, now)
+  const askPeer = createAsker(transport, penalties, fetchChecked)
   /**
    * How long the latest request waited for its first sufficient response. Used to estimate the speed of the
    * connection.
    */
   let paceMs = 0
+  const parts: QueryParts = { list, penalties, askPeer, now, setTimer, onPace: (ms) => (paceMs = ms) }
 
-  const wasLate = ({ lateAt }: KnownPeer): boolean => lateAt !== undefined && now() - lateAt < LATE_FOR_MS
+  const awaitPromptly = <T>(response: Promise<T>): Promise<T> =>
+    new Promise((resolve, reject) => {
+      const timer = setTimer(GRACE_MS + 2 * paceMs, () => reject(new Error(TOO_SLOW)))
+      response.then(resolve, reject).finally(() => timer.cancel())
+    })
+
+  return {
+    query: (query, enough) => queryPeers(parts, query, enough),
+    queryAt: (address, query, asked) => {
+      const entry = list.entries().find((known) => known.address === address) ?? { address }
+      return askPeer(entry, query, asked, () => {})
+    },
+    addresses: () => list.order().map(({ address }) => address),
+    learn: list.learn,
+    prefer: list.prefer,
+    collect,
+    preconnect: (count) => {
+      for (const entry of list.entries().slice(0, count)) connect(transport, entry).catch(() => undefined)
+    },
+    ban: penalties.ban,
+    awaitPromptly,
+    discardResponse: penalties.discardResponse,
+  }
+}
+
+function wasLate({ lateAt }: KnownPeer, now: () => number): boolean {
+  return lateAt !== undefined && now() - lateAt < LATE_FOR_MS
+}
+
+/** Keeps the known peers, and the order in which to ask them. */
+function createPeerList(
+  addresses: readonly string[],
+  rotates: boolean,
+  more: PeerSetOptions['more'],
+  now: () => number,
+) {
+  let entries: KnownPeer[] = [...new Set(addresses)].slice(0, ADDRESSES_MAX).map((address) => ({ address }))
+  let turn = 0
+  let hasLearned = false
+  let isLearning = false
 
   /**
    * Returns the peers in the order in which to ask them the next query. With `rotates`, silent peers get
@@ -181,27 +216,72 @@ export function createPeerSet(
     }
     const order = [...entries.slice(first), ...entries.slice(0, first)]
     const lateness = (entry: KnownPeer): number =>
-      (entry.isSilent ? 1 : 0) + (askedLast.has(entry.name ?? '') ? 2 : 0) + (wasLate(entry) ? 4 : 0)
+      (entry.isSilent ? 1 : 0) + (askedLast.has(entry.name ?? '') ? 2 : 0) + (wasLate(entry, now) ? 4 : 0)
     return order.sort((a, b) => lateness(a) - lateness(b))
   }
+
+  /**
+   * Finds, adds and returns further peers. The search itself asks only the peers that are already
+   * known. Forgets learned addresses that are no longer listed, so that a validator cannot fill the list.
+   */
+  const learn = async (): Promise<readonly KnownPeer[]> => {
+    if (more === undefined || hasLearned) return []
+    hasLearned = true
+    isLearning = true
+    try {
+      const found = new Set(await more())
+      if (found.size > 0)
+        entries = entries.filter(({ address, isLearned }) => found.delete(address) || !isLearned)
+      const learned = [...found]
+        .slice(0, ADDRESSES_MAX - entries.length)
+        .map((address): KnownPeer => ({ address, isLearned: true }))
+      entries.push(...learned)
+      return learned
+    } finally {
+      isLearning = false
+    }
+  }
+
+  const prefer = (peer: PeerName): void => {
+    const index = entries.findIndex(({ name }) => name === peer)
+    if (!rotates && index > 0) entries.unshift(...entries.splice(index, 1))
+  }
+
+  return { entries: () => entries, order: orderPeers, learn, prefer }
+}
+
+type Penalties = ReturnType<typeof createPenalties>
+
+/** Keeps the peers that have lied, and those whose response to the current query does not count. */
+function createPenalties(warn: ((warning: string) => void) | undefined, now: () => number) {
+  const bans = new Map<PeerName, Ban>()
+  const doubted = new Map<PeerName, Set<string>>()
 
   const findActiveBan = (peer: PeerName): Ban | undefined => {
     if (now() >= (bans.get(peer)?.until ?? 0)) bans.delete(peer)
     return bans.get(peer)
   }
 
-  const banPeer = (peer: PeerName, detail: string): void => {
+  const ban = (peer: PeerName, detail: string): void => {
     if (findActiveBan(peer) !== undefined) return
     bans.set(peer, { detail, until: now() + BAN_MS })
     warn?.(`peer ${peer} is left out: ${detail}`)
   }
 
-  const connect = async (entry: KnownPeer, signal?: AbortSignal): Promise<PeerName> => {
-    const known = entry.name
-    if (known !== undefined && transport.peers().some((peer) => peer.id === known)) return known
-    entry.name = await transport.dial(entry.address, signal)
-    return entry.name
+  const discardResponse = (peer: PeerName, detail: string): (() => void) => {
+    const details = doubted.get(peer) ?? new Set()
+    doubted.set(peer, details.add(detail))
+    return () => details.delete(detail)
   }
+
+  return { bans, doubted, findActiveBan, ban, discardResponse }
+}
+
+/** Fetches whole responses. It limits the requests to each peer, and asks older nodes in their own way. */
+function createFetcher(transport: Transport, now: () => number) {
+  /** The peers that did not know a protocol of this release. */
+  const olderPeers = new Set<PeerName>()
+  const runInTurn = createSemaphore()
 
   const collect = (peer: PeerName, query: BufferedQuery): Promise<readonly Uint8Array[]> => {
     const { protocol, signal } = query
@@ -238,7 +318,23 @@ export function createPeerSet(
     return query.check(chunks, peer)
   }
 
-  const askPeer = async <T>(
+  return { collect, fetchChecked }
+}
+
+async function connect(transport: Transport, entry: KnownPeer, signal?: AbortSignal): Promise<PeerName> {
+  const known = entry.name
+  if (known !== undefined && transport.peers().some((peer) => peer.id === known)) return known
+  entry.name = await transport.dial(entry.address, signal)
+  return entry.name
+}
+
+/** Returns the function that asks one peer, and bans it if it lies. */
+function createAsker(
+  transport: Transport,
+  penalties: Penalties,
+  fetchChecked: ReturnType<typeof createFetcher>['fetchChecked'],
+) {
+  return async <T>(
     entry: KnownPeer,
     query: PeerQuery<T> | StreamingQuery<T>,
     asked: Set<PeerName>,
@@ -246,13 +342,13 @@ export function createPeerSet(
   ): Promise<PeerResult<T>> => {
     let peer = entry.name ?? entry.address
     try {
-      peer = await connect(entry, query.signal)
+      peer = await connect(transport, entry, query.signal)
 
-      const ban = findActiveBan(peer)
+      const ban = penalties.findActiveBan(peer)
       if (ban !== undefined) return { kind: 'lie', fault: { peer, detail: ban.detail } }
       if (asked.has(peer)) return { kind: 'again' }
       asked.add(peer)
-      doubted.delete(peer)
+      penalties.doubted.delete(peer)
       query.onAsk?.(peer)
 
       if ('read' in query) onArrival()
@@ -265,149 +361,109 @@ export function createPeerSet(
       const { code, detail } = checked.error
       if (code === 'upgrade-needed') return { kind: 'ahead', fault: { peer, detail } }
       if (code === 'behind') return { kind: 'silent', fault: { peer, detail, isBehind: true } }
-      banPeer(peer, detail)
+      penalties.ban(peer, detail)
       return { kind: 'lie', fault: { peer, detail } }
     } catch (error) {
-      // Strip the address, peer and protocol prefixes from the transport's error message. The fault already
-      // names the peer, and the protocol's name means nothing to users.
-      const reason = error instanceof Error ? error.message : 'does not answer'
-      const detail = [entry.address, peer, query.protocol].reduce(
-        (text, name) => text.replace(`${name}: `, ''),
-        reason,
-      )
-      const fault: PeerFailure = { peer, detail }
-      const why = error instanceof NetworkError && error.why
-      if (why === 'busy') return { kind: 'silent', fault: { ...fault, isBusy: true } }
-      const isAway = why === 'away' || (entry.hasAnswered && isConnectionLost(error))
-      return { kind: 'silent', fault: isAway ? { ...fault, isAway: true } : fault }
+      return { kind: 'silent', fault: describeFailure(error, entry, peer, query.protocol) }
     }
   }
+}
 
+function describeFailure(error: unknown, entry: KnownPeer, peer: string, protocol: string): PeerFailure {
+  // Strip the address, peer and protocol prefixes from the transport's error message. The fault already
+  // names the peer, and the protocol's name means nothing to users.
+  const reason = error instanceof Error ? error.message : 'does not answer'
+  const detail = [entry.address, peer, protocol].reduce((text, name) => text.replace(`${name}: `, ''), reason)
+
+  const fault: PeerFailure = { peer, detail }
+  const why = error instanceof NetworkError && error.why
+  if (why === 'busy') return { ...fault, isBusy: true }
+  const isAway = why === 'away' || (entry.hasAnswered && isConnectionLost(error))
+  return isAway ? { ...fault, isAway: true } : fault
+}
+
+interface QueryParts {
+  readonly list: ReturnType<typeof createPeerList>
+  readonly penalties: Penalties
+  readonly askPeer: ReturnType<typeof createAsker>
+  readonly now: () => number
+  readonly setTimer: DeadlineTimer
+  /** Receives how long the first sufficient response took. */
+  readonly onPace: (ms: number) => void
+}
+
+async function queryPeers<T>(
+  { list, penalties: { bans, doubted }, askPeer, now, setTimer, onPace }: QueryParts,
+  query: PeerQuery<T> | StreamingQuery<T>,
+  enough: number,
+): Promise<PeerResponses<T>> {
+  /** The outcome for each peer, in the order of asking; undefined until the peer has answered. */
+  const outcomes = new Map<KnownPeer, PeerResult<T> | undefined>()
+  const asked = new Set(query.except)
+  const sender = 'read' in query ? undefined : query.received?.peer
+  const isSender = ({ name }: KnownPeer): number => Number(sender !== undefined && name === sender)
+  const waiting = list.order(query.askedLast).sort((a, b) => isSender(b) - isSender(a))
+  const { settles = (values) => values.length > 0 } = query
+
+  const found = (): PeerResponses<T> => groupOutcomes([...outcomes.values()], bans, doubted)
+  const isSettled = (): boolean => settles(found().answers.map(({ value }) => value))
+  const wantedCount = (): number => countWanted(query, enough, found().answers)
+
+  const askedAt = new Map<KnownPeer, number>()
   /**
-   * Finds, adds and returns further peers. The search itself asks only the peers that are already
-   * known. Forgets learned addresses that are no longer listed, so that a validator cannot fill the list.
+   * How long the first sufficient response took. Another peer counts as late only if it takes longer than
+   * that.
    */
-  const learn = async (): Promise<readonly KnownPeer[]> => {
-    if (more === undefined || hasLearned) return []
-    hasLearned = true
-    isLearning = true
-    try {
-      const found = new Set(await more())
-      if (found.size > 0)
-        entries = entries.filter(({ address, isLearned }) => found.delete(address) || !isLearned)
-      const learned = [...found]
-        .slice(0, ADDRESSES_MAX - entries.length)
-        .map((address): KnownPeer => ({ address, isLearned: true }))
-      entries.push(...learned)
-      return learned
-    } finally {
-      isLearning = false
-    }
+  let firstMs: number | undefined
+  const late = await sendHedged({
+    waiting,
+    setTimer,
+    isSerial: 'read' in query,
+    missing: () => (found().unknownVersion === undefined ? wantedCount() - found().answers.length : 0),
+    isSettled,
+    isAwaited: (entry) => query.awaitsLate === true && !entry.hasTimedOut,
+    graceMs: (entry) => (wasLate(entry, now) ? SHORT_GRACE_MS : GRACE_MS) + 2 * (firstMs ?? 0),
+    learn: async () => waiting.push(...(await list.learn())) > 0,
+    run: async (entry, stop, onArrival) => {
+      const since = now()
+      askedAt.set(entry, since)
+      outcomes.set(entry, undefined)
+      const signal = combineSignals(stop, query.signal)
+      const outcome = await askPeer(entry, { ...query, signal }, asked, onArrival)
+      if (stop.aborted) return
+      outcomes.set(entry, outcome)
+      entry.isSilent = outcome.kind === 'silent'
+      entry.hasTimedOut = entry.isSilent && now() - since > GRACE_MS
+      if (entry.hasTimedOut) entry.lateAt = now()
+      if (outcome.kind !== 'answer' || firstMs !== undefined) return
+      if (!isSettled() && found().answers.length < wantedCount()) return
+      firstMs = now() - since
+      if (!('read' in query)) onPace(firstMs)
+    },
+  })
+
+  for (const entry of late) {
+    if (firstMs !== undefined && now() - (askedAt.get(entry) ?? 0) > firstMs) entry.lateAt = now()
+    if (outcomes.get(entry) === undefined)
+      outcomes.set(entry, {
+        kind: 'silent',
+        fault: { peer: entry.name ?? entry.address, detail: TOO_SLOW },
+      })
   }
 
-  const queryPeers = async <T>(
-    query: PeerQuery<T> | StreamingQuery<T>,
-    enough: number,
-  ): Promise<PeerResponses<T>> => {
-    /** The outcome for each peer, in the order of asking; undefined until the peer has answered. */
-    const outcomes = new Map<KnownPeer, PeerResult<T> | undefined>()
-    const asked = new Set(query.except)
-    const sender = 'read' in query ? undefined : query.received?.peer
-    const isSender = ({ name }: KnownPeer): number => Number(sender !== undefined && name === sender)
-    const waiting = orderPeers(query.askedLast).sort((a, b) => isSender(b) - isSender(a))
-    const { settles = (values) => values.length > 0, suffices, isCurrent = () => true } = query
+  for (const entry of list.entries()) if (doubted.get(entry.name ?? '')?.size) entry.isSilent = true
+  return found()
+}
 
-    const found = (): PeerResponses<T> => groupOutcomes([...outcomes.values()], bans, doubted)
-    const isSettled = (): boolean => settles(found().answers.map(({ value }) => value))
-    const wantedCount = (): number => {
-      const { answers } = found()
-      if (suffices && answers.every(({ value, peer }) => isCurrent(value) && suffices(value, peer))) return 1
-      const areBehind = answers.length > 0 && !answers.some(({ value }) => isCurrent(value))
-      return areBehind ? Math.max(enough, answers.length + 1) : enough
-    }
-
-    const askedAt = new Map<KnownPeer, number>()
-    /**
-     * How long the first sufficient response took. Another peer counts as late only if it takes longer than
-     * that.
-     */
-    let firstMs: number | undefined
-    const late = await sendHedged({
-      waiting,
-      setTimer,
-      isSerial: 'read' in query,
-      missing: () => (found().unknownVersion === undefined ? wantedCount() - found().answers.length : 0),
-      isSettled,
-      isAwaited: (entry) => query.awaitsLate === true && !entry.hasTimedOut,
-      graceMs: (entry) => (wasLate(entry) ? SHORT_GRACE_MS : GRACE_MS) + 2 * (firstMs ?? 0),
-      learn: async () => waiting.push(...(await learn())) > 0,
-      run: async (entry, stop, onArrival) => {
-        const since = now()
-        askedAt.set(entry, since)
-        outcomes.set(entry, undefined)
-        const signal = combineSignals(stop, query.signal)
-        const outcome = await askPeer(entry, { ...query, signal }, asked, onArrival)
-        if (stop.aborted) return
-        outcomes.set(entry, outcome)
-        entry.isSilent = outcome.kind === 'silent'
-        entry.hasTimedOut = entry.isSilent && now() - since > GRACE_MS
-        if (entry.hasTimedOut) entry.lateAt = now()
-        if (outcome.kind !== 'answer' || firstMs !== undefined) return
-        if (!isSettled() && found().answers.length < wantedCount()) return
-        firstMs = now() - since
-        if (!('read' in query)) paceMs = firstMs
-      },
-    })
-
-    for (const entry of late) {
-      if (firstMs !== undefined && now() - (askedAt.get(entry) ?? 0) > firstMs) entry.lateAt = now()
-      if (outcomes.get(entry) === undefined)
-        outcomes.set(entry, {
-          kind: 'silent',
-          fault: { peer: entry.name ?? entry.address, detail: TOO_SLOW },
-        })
-    }
-
-    for (const entry of entries) if (doubted.get(entry.name ?? '')?.size) entry.isSilent = true
-    return found()
-  }
-
-  const awaitPromptly = <T>(response: Promise<T>): Promise<T> =>
-    new Promise((resolve, reject) => {
-      const timer = setTimer(GRACE_MS + 2 * paceMs, () => reject(new Error(TOO_SLOW)))
-      response.then(resolve, reject).finally(() => timer.cancel())
-    })
-
-  const preconnect = (count: number): void => {
-    for (const entry of entries.slice(0, count)) connect(entry).catch(() => undefined)
-  }
-
-  const discardResponse = (peer: PeerName, detail: string): (() => void) => {
-    const details = doubted.get(peer) ?? new Set()
-    doubted.set(peer, details.add(detail))
-    return () => details.delete(detail)
-  }
-
-  const queryAt: PeerSet['queryAt'] = (address, query, asked) =>
-    askPeer(entries.find((entry) => entry.address === address) ?? { address }, query, asked, () => {})
-
-  const prefer = (peer: PeerName): void => {
-    const index = entries.findIndex(({ name }) => name === peer)
-    if (!rotates && index > 0) entries.unshift(...entries.splice(index, 1))
-  }
-
-  return {
-    query: queryPeers,
-    queryAt,
-    addresses: () => orderPeers().map(({ address }) => address),
-    learn,
-    prefer,
-    collect,
-    preconnect,
-    ban: banPeer,
-    awaitPromptly,
-    discardResponse,
-  }
+/** Returns how many responses a query needs, after these have come. */
+function countWanted<T>(
+  { suffices, isCurrent = () => true }: PeerQuery<T> | StreamingQuery<T>,
+  enough: number,
+  answers: readonly PeerResponse<T>[],
+): number {
+  if (suffices && answers.every(({ value, peer }) => isCurrent(value) && suffices(value, peer))) return 1
+  const areBehind = answers.length > 0 && !answers.some(({ value }) => isCurrent(value))
+  return areBehind ? Math.max(enough, answers.length + 1) : enough
 }
 
 /**

@@ -6,7 +6,7 @@
  * does not answer goes to the back of the queue for the next query. If the peer also kept the client
  * waiting, it stays at the back for `LATE_FOR_MS`.
  */
-import type { CodedError, Result } from '../../core/base/index.ts'
+import { type CodedError, type Result, reasonOf } from '../../core/base/index.ts'
 import {
   type DeadlineTimer,
   isConnectionLost,
@@ -161,7 +161,7 @@ export function createPeerSet(
    * connection.
    */
   let paceMs = 0
-  const parts: QueryParts = { list, penalties, askPeer, now, setTimer, onPace: (ms) => (paceMs = ms) }
+  const parts: QueryParts = [list, penalties, askPeer, now, setTimer, (ms) => (paceMs = ms)]
 
   const awaitPromptly = <T>(response: Promise<T>): Promise<T> =>
     new Promise((resolve, reject) => {
@@ -372,8 +372,10 @@ function createAsker(
 function describeFailure(error: unknown, entry: KnownPeer, peer: string, protocol: string): PeerFailure {
   // Strip the address, peer and protocol prefixes from the transport's error message. The fault already
   // names the peer, and the protocol's name means nothing to users.
-  const reason = error instanceof Error ? error.message : 'does not answer'
-  const detail = [entry.address, peer, protocol].reduce((text, name) => text.replace(`${name}: `, ''), reason)
+  const detail = [entry.address, peer, protocol].reduce(
+    (text, name) => text.replace(`${name}: `, ''),
+    reasonOf(error),
+  )
 
   const fault: PeerFailure = { peer, detail }
   const why = error instanceof NetworkError && error.why
@@ -382,18 +384,18 @@ function describeFailure(error: unknown, entry: KnownPeer, peer: string, protoco
   return isAway ? { ...fault, isAway: true } : fault
 }
 
-interface QueryParts {
-  readonly list: ReturnType<typeof createPeerList>
-  readonly penalties: Penalties
-  readonly askPeer: ReturnType<typeof createAsker>
-  readonly now: () => number
-  readonly setTimer: DeadlineTimer
+type QueryParts = readonly [
+  list: ReturnType<typeof createPeerList>,
+  penalties: Penalties,
+  askPeer: ReturnType<typeof createAsker>,
+  now: () => number,
+  setTimer: DeadlineTimer,
   /** Receives how long the first sufficient response took. */
-  readonly onPace: (ms: number) => void
-}
+  onPace: (ms: number) => void,
+]
 
 async function queryPeers<T>(
-  { list, penalties: { bans, doubted }, askPeer, now, setTimer, onPace }: QueryParts,
+  [list, { bans, doubted }, askPeer, now, setTimer, onPace]: QueryParts,
   query: PeerQuery<T> | StreamingQuery<T>,
   enough: number,
 ): Promise<PeerResponses<T>> {

@@ -41,7 +41,7 @@ export function createHttpAndLibp2pTransport(
     },
     request: (peer, ...request) => {
       if (isWebAddress(peer)) return web.request(peer, ...request)
-      if (loaded === undefined) throw new NetworkError('unreachable', `${peer}: not dialled yet`)
+      if (loaded === undefined) throw new NetworkError('unreachable', `${peer}: not dialled`)
       return loaded.request(peer, ...request)
     },
     penalise: (peer, ...fault) => loaded?.penalise(peer, ...fault),

@@ -47,7 +47,7 @@ export function createHttpTransport(
   const underWay = new Set<(error: NetworkError) => void>()
   let isStopped = false
   const refuseGossip = async (): Promise<never> => {
-    throw new NetworkError('refused', 'this host takes no part in gossip')
+    throw new NetworkError('refused', 'no gossip')
   }
 
   return {
@@ -62,8 +62,7 @@ export function createHttpTransport(
     // Dialling only records the address. The first request opens the connection.
     dial: async (address) => {
       const peer = normaliseWebAddress(address)
-      if (peer === undefined)
-        throw new NetworkError('malformed', `${address}: not a web address such as https://vote.example.org/`)
+      if (peer === undefined) throw new NetworkError('malformed', `${address}: not a web address`)
       dialledPeers.add(peer)
       return peer
     },
@@ -71,7 +70,7 @@ export function createHttpTransport(
     publish: refuseGossip,
     handle: () => undefined,
     request: async function* (peer, protocol, request, signal) {
-      if (isStopped) throw new NetworkError('stopped', 'the host does not run')
+      if (isStopped) throw new NetworkError('stopped', 'the host stops')
       const deadline = createDeadline(PROTOCOL_LIMITS[protocol].idleMs, protocol, signal)
       underWay.add(deadline.end)
       try {
@@ -84,7 +83,7 @@ export function createHttpTransport(
       } finally {
         underWay.delete(deadline.end)
         // Abort the response, in case the caller stopped reading before its end.
-        deadline.end(new NetworkError('aborted', 'the answer is not read further'))
+        deadline.end(toAbortError(deadline.signal, protocol))
         deadline.stop()
       }
     },

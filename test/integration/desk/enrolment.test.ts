@@ -97,8 +97,11 @@ describe('an election whose voters log in, at the desk', () => {
       const brought = await previewList(browser, { election: links[0]!, list: weighted })
       assert.match(brought.text, /cannot log in: 5\. The election has no exchange of codes for these people/)
       for (const uuid of links) {
-        const tasks = await browser.open(`election?election=${uuid}`)
-        assert.match(tasks.text, /See who has enrolled, and sign the list/)
+        assert.match(
+          (await browser.open(`election?election=${uuid}`)).text,
+          /Next: Import the list of voters/,
+        )
+        assert.match((await browser.open(`enrolment?election=${uuid}`)).text, /<h1>See who has enrolled/)
       }
     }))
 

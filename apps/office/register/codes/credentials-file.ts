@@ -48,6 +48,8 @@ export function readHolders(bytes: Uint8Array): Result<readonly CredentialHolder
   const at = (kind: 'id' | 'email'): number =>
     heading.findIndex((cell, i) => i !== nameAt && i !== credentialAt && kindOf(cell) === kind)
   const [id, email] = [at('id'), at('email')]
+  const shownCells = new Map<object, readonly string[]>()
+  const columns = createColumnsProperty(heading, shownCells)
   const holders: CredentialHolder[] = []
   const read: ReadEntry[] = []
   const width = Math.max(heading.length, credentialAt + 1)
@@ -64,24 +66,38 @@ export function readHolders(bytes: Uint8Array): Result<readonly CredentialHolder
     const name = cleanName(cells[nameAt] ?? '')
     const fault = voterNameError(name)
     if (fault !== undefined) return refuse('credentials-invalid', `line ${number}: ${fault}`)
-    holders.push({
+    const holder: Omit<CredentialHolder, 'columns'> = {
       line: number,
       name,
       credential,
       ...(id >= 0 && cells[id] !== undefined && { id: cells[id] }),
       ...(email >= 0 && cells[email] !== undefined && { email: cells[email] }),
-      // Compute the columns on demand. Storing them could exhaust memory if a file has a very wide heading
-      // and many short rows.
-      get columns() {
-        return Object.fromEntries(heading.map((column, i) => [column, shown[i] ?? '']))
-      },
-    })
+    }
+    shownCells.set(holder, shown)
+    holders.push(Object.defineProperty(holder, 'columns', columns) as CredentialHolder)
   }
   // If a row has no credential, skip the check for missed rows. The caller reports that row with its line
   // number.
   const isWhole = holders.every(({ credential }) => hasCredential(credential))
   const fault = isWhole ? unreadLineError(bytes, read) : undefined
   return fault === undefined ? ok(holders) : refuse('credentials-invalid', fault)
+}
+
+/**
+ * Computes a holder's columns on demand, because a wide heading and many short rows could exhaust memory. All
+ * holders share this getter: with one of its own, a holder would take a kilobyte.
+ */
+function createColumnsProperty(
+  heading: readonly string[],
+  shownCells: ReadonlyMap<object, readonly string[]>,
+): PropertyDescriptor {
+  return {
+    enumerable: true,
+    get(this: object) {
+      const cells = shownCells.get(this)
+      return Object.fromEntries(heading.map((column, i) => [column, cells?.[i] ?? '']))
+    },
+  }
 }
 
 function hasCredential(cell: string): boolean {

@@ -13,6 +13,7 @@ import {
   publicCredential,
   type SealedLine,
 } from '../../../../core/election/index.ts'
+import { collectGarbageIfCountLarge } from '../../../../node/system/index.ts'
 import { readTextBytes } from '../../encodings/decode-text.ts'
 import { OfficeError, ofFile } from '../../error.ts'
 import { readBytesAs, readInput } from '../../files/read-write.ts'
@@ -142,10 +143,17 @@ export function createRegisterReader(): RegisterReader {
   const files = new Map<string, Promise<RegisterFile>>()
   return (uuid, file) => {
     const key = `${uuid} ${file}`
-    const read = files.get(key) ?? readRegisterFile(uuid, file)
+    const read = files.get(key) ?? readAndFreeRows(uuid, file)
     files.set(key, read)
     return read
   }
+}
+
+/** The parsed rows take several times the memory of the entries, and V8 would keep them until the plan is made. */
+async function readAndFreeRows(uuid: string, file: string): Promise<RegisterFile> {
+  const register = await readRegisterFile(uuid, file)
+  await collectGarbageIfCountLarge(register.people.length)
+  return register
 }
 
 /** Fails if a register has a seal that does not fit its lines. */

@@ -50,6 +50,7 @@ export function auditFigures(report: AuditReport, companion: Companion | undefin
     voted: report.counted,
     ...(countedWeight !== undefined && { votedWeight: countedWeight }),
   }
+
   const figures = markArchived(counted, description, companion)
   return report.ok ? figures : { ...figures, gap: 'unverified' }
 }
@@ -79,7 +80,7 @@ export function markArchived(
   const mayBeSealed = figures.mayLackPaper && leastBallots !== undefined && figures.voted === 0
   if (missing.includes('paper') || mayBeSealed) return { ...figures, gap: 'paper' }
 
-  const hurdles = unknownHurdles(figures)
+  const hurdles = findUnknownHurdles(figures)
   if (hurdles.some(({ question }) => question === undefined)) return { ...figures, gap: 'changes' }
   const openQuestions = [...figures.questions.keys()].filter((index) => {
     const allowsWithdrawal = withdrawals && figures.rules?.questions[index]?.kind !== 'motion'
@@ -93,7 +94,7 @@ export function markArchived(
  * reach them. From protocol version 6 on, every election allows removals, and an archive does not show its
  * version.
  */
-function unknownHurdles(figures: ElectionFigures): readonly LoweredHurdle[] {
+function findUnknownHurdles(figures: ElectionFigures): readonly LoweredHurdle[] {
   const { roll, voted, votedWeight = 0n } = figures
   if (roll === undefined) return []
   // A removed voter has no ballot that counts. The ledger allows as many removals as spares.
@@ -102,15 +103,19 @@ function unknownHurdles(figures: ElectionFigures): readonly LoweredHurdle[] {
 
   return lowerHurdles(figures, { voters, weight }).filter(({ question, counts, before, after }) => {
     const turnout = counts === 'people' ? BigInt(voted) : votedWeight
-    const reached = question === undefined ? [turnout] : contendingVotes(figures, question)
+    const reached = question === undefined ? [turnout] : listContendingVotes(figures, question)
     return figures.mayHaveSpares || reached.some((votes) => after <= votes && votes < before)
   })
 }
 
 /** Returns the votes of each answer or list that needs a question's majority. */
-function contendingVotes({ questions, result, rules }: ElectionFigures, index: number): readonly bigint[] {
+function listContendingVotes(
+  { questions, result, rules }: ElectionFigures,
+  index: number,
+): readonly bigint[] {
   const question = questions[index] as Parameters<typeof voteRows>[0]
   const rows = voteRows(question, result?.[index]).filter(({ kind }) => kind === 'answer' || kind === 'list')
+
   const rule = rules?.questions[index]
   return (rule?.kind === 'motion' ? [rows[rule.yes]!] : rows).map(({ sum }) => sum)
 }

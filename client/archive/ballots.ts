@@ -30,10 +30,12 @@ export function* archivedBallots(
       yield part
       return
     }
+
     if (part.value.kind === 'header') continue
     const { kind, content } = part.value
     if (kind === 'data')
       credential = CREDENTIAL.exec(fromUtf8(content.subarray(0, CREDENTIAL_WITHIN_BYTES)) ?? '')?.[1] ?? ''
+
     const event = kind === 'event' ? parseEvent(fromUtf8(content) ?? '') : undefined
     if (event?.ok && event.value.type === 'Ballot' && event.value.payload !== undefined)
       yield ok({ id: event.value.payload, credential })
@@ -44,12 +46,14 @@ export function* archivedBallots(
 export function archivedRoll(archive: ByteSource): Result<readonly RollEntry[], CodedError> {
   const data = new Map<string, string>()
   const textOf = (hash: Uint8Array | undefined): string => (hash && data.get(toHex(hash))) ?? ''
+
   for (const part of archiveParts(archive)) {
     if (!part.ok) return part
     if (part.value.kind === 'header') continue
     const text = fromUtf8(part.value.content) ?? ''
     data.set(part.value.hash, text)
     if (part.value.kind === 'data') continue
+
     const event = parseEvent(text)
     const setup = event.ok ? parseSetup(textOf(event.value.payload)) : event
     const roll = setup.ok ? parsePublicCredentials(textOf(setup.value.credentials)) : setup

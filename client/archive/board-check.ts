@@ -51,26 +51,31 @@ export function createBoardCheck(certified: BoardHead, timestamp?: number): Boar
    */
   const waiting = new Map<string, string | undefined>()
   let head: BoardHead | undefined
+
   const takeEvent = (content: Uint8Array): Result<void, BoardError> => {
     const json = fromUtf8(content) ?? ''
     const next = followingEvent(head, json)
     if (!next.ok) return next
+
     const { type, payload } = next.value
     head = next.value.head
     if (head.height > certified.height)
       return refuse('other-board', `the archive goes on, but a quorum certified event ${certified.height}`)
-    const named = namedBy(type, payload, waiting)
+
+    const named = listDataHashes(type, payload, waiting)
     const isInOrder = [...waiting.keys()].every((hash, i) => hash === named[i])
     for (const hash of named)
       if (!waiting.delete(hash))
         return refuse('other-board', `the data ${hash} is missing before event ${head.height}`)
-    if (isInOrder || waiting.size > 0) return noneLeft()
+    if (isInOrder || waiting.size > 0) return checkNoneWaiting()
     return refuse('other-board', `the data of event ${head.height} are in another order`)
   }
-  const noneLeft = (): Result<void, BoardError> => {
+
+  const checkNoneWaiting = (): Result<void, BoardError> => {
     const [surplus] = waiting.keys()
     return surplus === undefined ? ok(undefined) : refuse('other-board', `no event names the data ${surplus}`)
   }
+
   return {
     events: () => (head === undefined ? 0 : head.height + 1),
     take: (part) => {
@@ -78,17 +83,21 @@ export function createBoardCheck(certified: BoardHead, timestamp?: number): Boar
         return timestamp === undefined || part.timestamp === timestamp
           ? ok(undefined)
           : refuse('other-board', `the timestamp is ${part.timestamp}, not ${timestamp}`)
+
       if (!isNamedByItsHash(part))
         return refuse('archive-malformed', `the name of ${part.hash}.${part.kind}.json is not its hash`)
       if (part.kind === 'event') return takeEvent(part.content)
+
       if (waiting.has(part.hash)) return refuse('other-board', `the data ${part.hash} comes twice`)
       const isShort = part.content.length <= EVENT_DATA_BYTES_MAX
       waiting.set(part.hash, isShort ? fromUtf8(part.content) : undefined)
-      return waiting.size > EVENT_DATA_MAX ? noneLeft() : ok(undefined)
+      return waiting.size > EVENT_DATA_MAX ? checkNoneWaiting() : ok(undefined)
     },
     end: () => {
-      const all = noneLeft()
-      if (!all.ok || (head?.height === certified.height && equalBytes(head.hash, certified.hash))) return all
+      const checked = checkNoneWaiting()
+      if (!checked.ok || (head?.height === certified.height && equalBytes(head.hash, certified.hash)))
+        return checked
+
       const last = head === undefined ? 'has no event' : `ends at event ${head.height} (${toHex(head.hash)})`
       const text = `the archive ${last}, but a quorum certified event ${certified.height} (${toHex(certified.hash)})`
       return refuse('other-board', text)
@@ -100,7 +109,7 @@ export function createBoardCheck(certified: BoardHead, timestamp?: number): Boar
  * Lists the hashes of an event's data files in the archive's order: first the files that the payload refers
  * to, then the payload itself.
  */
-function namedBy(
+function listDataHashes(
   type: EventType,
   payload: Uint8Array | undefined,
   data: ReadonlyMap<string, string | undefined>,
@@ -109,10 +118,6 @@ function namedBy(
   const hash = toHex(payload)
   // The payloads of ballots and results can be long, and they never refer to other files.
   const text = type === 'Ballot' || type === 'Result' ? undefined : data.get(hash)
-  const values = valuesOf(text ?? '{}').map(String)
+  const values = Object.values(Object(jsonOf(text ?? '{}'))).map(String)
   return [...values.filter((value) => fromHex(value, 32) !== undefined), hash]
-}
-
-function valuesOf(json: string): readonly unknown[] {
-  return Object.values(Object(jsonOf(json)))
 }

@@ -52,30 +52,31 @@ export function urnError(detail: string): PsephosError {
 /**
  * Fetches the transaction of a registrar's act, and verifies that one of the election's registrars signed it.
  */
-export async function signedAct(
+export async function fetchSignedAct(
   reader: ChainReader,
   record: ElectionRecord,
   act: RecordedAct,
 ): Promise<Transaction> {
-  const found = await transactionOf(reader, act)
-  if (seatOfAuthor(record, act) < 0) throw unsigned(act)
-  return found
+  const transaction = await fetchTransaction(reader, act)
+  if (seatOfAuthor(record, act) < 0) throw unsignedError(act)
+  return transaction
 }
 
-async function transactionOf(reader: ChainReader, act: RecordedAct): Promise<Transaction> {
+async function fetchTransaction(reader: ChainReader, act: RecordedAct): Promise<Transaction> {
   // The transaction's id is its hash, so the transaction is the one from which the act was made.
-  const found = await readTransaction(reader, fromHex(act.transaction ?? '', 32) ?? new Uint8Array(32))
-  if (found === undefined || !('registrar' in found))
+  const transaction = await readTransaction(reader, fromHex(act.transaction ?? '', 32) ?? new Uint8Array(32))
+  if (transaction === undefined || !('registrar' in transaction))
     throw new PsephosError('untrusted-answer', `no peer shows the ${actName(act)}`)
-  if (!verifyAuthor(reader.trust.networkId, found).ok) throw unsigned(act)
-  return found
+  if (!verifyAuthor(reader.trust.networkId, transaction).ok) throw unsignedError(act)
+  return transaction
 }
 
-const actName = ({ kind, height }: RecordedAct): string => `${NAMES[kind] ?? 'request'} in block ${height}`
-const unsigned = (act: RecordedAct): PsephosError =>
+const actName = ({ kind, height }: RecordedAct): string =>
+  `${ACT_NAMES[kind] ?? 'request'} in block ${height}`
+const unsignedError = (act: RecordedAct): PsephosError =>
   urnError(`the ${actName(act)} is not signed by its registrar`)
 
-const NAMES: Readonly<Partial<Record<RecordedAct['kind'], string>>> = {
+const ACT_NAMES: Readonly<Partial<Record<RecordedAct['kind'], string>>> = {
   rollStrike: 'list of struck-off voters',
   rollSignature: 'signature under the roll',
   change: 'request for a change',
@@ -91,26 +92,29 @@ export async function verifyChanges(
     const name = `change ${i + 1} (${made.request.change.kind})`
     if (!isProvidedFor(made, record)) throw urnError(`the draft does not allow ${name}`)
   }
+
   const used = new Set<number>()
   let successions = 0
   for (const agreement of agreementsIn(record, acts)) {
     const name = isChange(agreement) ? `${agreement.name} (${agreement.act.kind})` : agreement.name
-    const own = agreement.places.filter((place) => !used.has(place))
-    for (const place of own) used.add(place)
+    const unusedIndexes = agreement.places.filter((index) => !used.has(index))
+    for (const index of unusedIndexes) used.add(index)
     const then = withSuccessions(record, agreement.act.kind === 'succeed' ? successions++ : 0)
     await verifyAgreement(
       reader,
       { record, then },
       { ...agreement, name },
-      own.map((place) => acts[place]!),
+      unusedIndexes.map((index) => acts[index]!),
     )
   }
+
   if (closingOf(record) !== madeChanges(record).reduce(closingAfter, record.draft.closesAt))
     throw urnError('the closing in the record does not follow from the draft and the signed changes')
   const cancel = madeChanges(record).find(({ request }) => request.change.kind === 'cancel')
   const isGivenUp = record.ending?.cause?.code === 'countGivenUp'
   if (isGivenUp ? cancel === undefined : record.course?.cancelledAt !== cancel?.time)
     throw urnError('the record and the signed changes disagree on whether the election is cancelled')
+
   const isCounted = record.result !== undefined
   if (isCounted && provisionsOf(record).reconcile && !(record.ending?.release && record.ending.totals))
     throw urnError('the ballots were counted without the paper totals and the release that the draft demands')
@@ -132,15 +136,17 @@ async function verifyAgreement(
 ): Promise<void> {
   const expiresAt = terms.expiresAt ?? acts[0]?.request?.expiresAt ?? Number.POSITIVE_INFINITY
   if (time >= expiresAt) throw urnError(`${name} was made after its request had expired`)
+
   const supporters = new Map<number, RegistrarSignature>()
   // A poll's request can also have the signatures of registrars who sit only in other electorates.
-  for (const one of acts.filter((own) => seatOfAuthor(record, own) >= 0)) {
-    const transaction = (await signedAct(reader, record, one)) as SignatureTransaction
+  for (const signingAct of acts.filter((candidate) => seatOfAuthor(record, candidate) >= 0)) {
+    const transaction = (await fetchSignedAct(reader, record, signingAct)) as SignatureTransaction
     const signature = signatureIn(transaction, record.draft.uuid)
     const isAlike = act.kind === 'release' || isSameRegistrarAct(act, signature.act)
-    if (signature.isRetraction) supporters.delete(seatOfAuthor(record, one))
-    else if (isAlike) supporters.set(seatOfAuthor(record, one), signature)
+    if (signature.isRetraction) supporters.delete(seatOfAuthor(record, signingAct))
+    else if (isAlike) supporters.set(seatOfAuthor(record, signingAct), signature)
   }
+
   const signed = [...supporters.values()][0]?.act
   const signatures = { signers: [...supporters.keys()], retracted: [] }
   const areEnough = (vacant: readonly number[]): boolean =>
@@ -148,6 +154,7 @@ async function verifyAgreement(
     isActAgreedAsWhole(signed) &&
     countMissingSignatures(then, { act: signed, ...signatures }, vacant) === 0
   if (areEnough([])) return
+
   const last = acts.at(-1)
   if (act.kind === 'succeed' && last?.height !== undefined) {
     const { amendments, governance } = await readGovernance(reader)
@@ -156,12 +163,13 @@ async function verifyAgreement(
       ? findVacantRegistrarSeatsAt(network, then, last.height)
       : []
     if (areEnough(vacant)) return
-    const found = await transactionOf(reader, last)
+
+    const transaction = await fetchTransaction(reader, last)
     const isAlike =
-      found.kind === 'request' &&
-      !found.isRetraction &&
-      isSameRegistrarAct(act, signatureIn(found, record.draft.uuid).act)
-    if (isAlike && isAdminStandInForRegistrars(then, act, vacant, found.registrar)) return
+      transaction.kind === 'request' &&
+      !transaction.isRetraction &&
+      isSameRegistrarAct(act, signatureIn(transaction, record.draft.uuid).act)
+    if (isAlike && isAdminStandInForRegistrars(then, act, vacant, transaction.registrar)) return
   }
   throw urnError(`too few registrars have signed ${name}`)
 }
@@ -203,25 +211,30 @@ export async function verifySpares(
 ): Promise<SpareIssues> {
   const credentials = roll.map(({ credential }) => toHex(credential))
   const unused = record.changes?.unusedSpares ?? []
-  const spares = new Map(unused.map((place) => [credentials[place] ?? '', Number.POSITIVE_INFINITY]))
+  const spares = new Map(unused.map((index) => [credentials[index] ?? '', Number.POSITIVE_INFINITY]))
   for (const { request, ballots } of madeChanges(record))
     if ('spare' in request.change) spares.set(toHex(request.change.spare), ballots)
   if (spares.size > (provisionsOf(record).spares ?? 0))
     throw urnError('the record has more spare codes than the draft allows')
-  const places = credentials.flatMap((credential, place) => (spares.has(credential) ? [place] : [])).join()
+
+  const spareIndexes = credentials
+    .flatMap((credential, index) => (spares.has(credential) ? [index] : []))
+    .join()
   const hash = record.roll && toHex(record.roll.hash)
   const signers = new Map<number, string | undefined>()
   for (const act of acts) {
     if (act.request?.kind === 'roll') signers.delete(seatOfAuthor(record, act))
     if (act.kind !== 'rollSignature' || act.roll?.hash !== hash) continue
-    const signature = await signedAct(reader, record, act)
-    if (signature.kind === 'rollSignature' && (signature.spares ?? []).join() === places)
+    const signature = await fetchSignedAct(reader, record, act)
+    if (signature.kind === 'rollSignature' && (signature.spares ?? []).join() === spareIndexes)
       signers.set(seatOfAuthor(record, act), signature.fingerprint && toHex(signature.fingerprint))
   }
   if (signers.size < record.draft.registrarThreshold)
     throw urnError('too few registrars have signed the spare codes that the record names')
+
   if (provisionsOf(record).maker) verifyRegister(record, signers)
-  const weights = credentials.map((credential, place) => [credential, roll[place]!.weight] as const)
+
+  const weights = credentials.map((credential, index) => [credential, roll[index]!.weight] as const)
   verifyEligible(
     record,
     new Map(weights.filter(([credential]) => !spares.has(credential))),
@@ -233,7 +246,9 @@ export async function verifySpares(
 /** Fails unless the maker and enough others signed one register. `signers` has each seat's fingerprint. */
 function verifyRegister({ draft }: ElectionRecord, signers: ReadonlyMap<number, string | undefined>): void {
   const register = signers.get(MAKER_SEAT)
-  const agreeing = [...signers.values()].filter((one) => one !== undefined && one === register)
+  const agreeing = [...signers.values()].filter(
+    (fingerprint) => fingerprint !== undefined && fingerprint === register,
+  )
   if (agreeing.length < draft.registrarThreshold)
     throw urnError('too few registrars have signed the register that the maker of the codes has signed')
 }
@@ -253,9 +268,11 @@ function verifyEligible(
       from.delete(key)
       return key
     }
+
     if ('credential' in change) take(voters, change.credential)
     if ('spare' in change) voters.set(take(spares, change.spare), weight)
   }
+
   const total = [...voters.values()].reduce((sum, weight) => sum + weight, 0n)
   const stated = eligibleOf(record)
   if (stated?.voters !== voters.size || stated.totalWeight !== total)

@@ -101,13 +101,13 @@ interface Dependencies {
   readonly onProgress: (ballots: number) => void
 }
 
-interface Weighed {
+interface WeightedBallot {
   readonly ballot: AnyBallot
   readonly weight: bigint
 }
 
 /** Maximum number of data files that may precede one event in the archive. */
-const UNNAMED_FILES = 4
+const MAX_UNNAMED_FILES = 4
 
 export class BoardCounter {
   readonly #record: ElectionWithCeremony['record']
@@ -159,16 +159,19 @@ export class BoardCounter {
     const json = fromUtf8(content)
     if (json === undefined || !isNamedByItsHash(part))
       throw new Error(`a file of the archive is not named by its hash: ${hash}`)
+
     if (kind === 'data') {
-      if (this.#unnamed.size >= UNNAMED_FILES || this.#unnamed.has(hash))
+      if (this.#unnamed.size >= MAX_UNNAMED_FILES || this.#unnamed.has(hash))
         throw new Error('the archive has data that no event names')
       this.#unnamed.set(hash, json)
       return false
     }
+
     const next = followingEvent(this.#head, json)
     if (!next.ok) throw new Error(next.error.detail)
     const { type, payload, head } = next.value
     this.#head = head
+
     const data = payload && this.#unnamed.get(toHex(payload))
     if (payload !== undefined && data === undefined) throw new Error('the archive lacks the data of an event')
     if (type === 'Setup') await this.#setUp(data ?? '')
@@ -178,13 +181,14 @@ export class BoardCounter {
     if (type === 'EncryptedTally') await this.#endBallots()
     if (type === 'Shuffle') await this.#addShuffle(data ?? '')
     this.#unnamed.clear()
+
     if (head.height < this.#end.height) return false
     if (!equalBytes(head.hash, this.#end.hash)) throw new Error('the archive is of another board')
     await this.#flush()
     return true
   }
 
-  takeOut(ballots: readonly Weighed[]): void {
+  takeOut(ballots: readonly WeightedBallot[]): void {
     const negative = ballots.map(({ ballot, weight }) => ({ ballot, weight: -weight }))
     this.#tally = addBallots(this.#tally, negative)
   }
@@ -201,13 +205,18 @@ export class BoardCounter {
   fault(): string | undefined {
     const { review, tally, voted, votedWeight } = this.#record
     if (this.#fault !== undefined) return this.#fault
-    const lack = lackOfShufflers({ record: this.#record, ceremony: this.#ceremony }, [...this.#shufflers])
-    if (review === undefined && lack !== undefined) return lack
+    const shortage = findShufflerShortage({ record: this.#record, ceremony: this.#ceremony }, [
+      ...this.#shufflers,
+    ])
+    if (review === undefined && shortage !== undefined) return shortage
+
     if (this.#counting.size !== voted)
       return `the board has ballots of ${this.#counting.size} voters, and ${voted} are certified`
+
     let weight = 0n
     for (const credential of this.#counting.keys()) weight += this.#roll.get(credential) ?? 0n
     if (weight !== votedWeight) return `the ballots weigh ${weight}, and ${votedWeight} are certified`
+
     return tally !== undefined && equalBytes(encodeTally(this.#tally), tally)
       ? undefined
       : 'the certified tally is not the sum of the ballots on the board'
@@ -216,10 +225,12 @@ export class BoardCounter {
   async #setUp(json: string): Promise<void> {
     const setup = parseSetup(json)
     if (!setup.ok) throw new Error(setup.error.detail)
+
     const { election, credentials } = setup.value
     const { roll } = this.#record
     if (!equalBytes(election, this.#election.hash) || !roll || !equalBytes(credentials, roll.hash))
       throw new Error('the archive is of another election, or has another roll')
+
     const text = this.#unnamed.get(toHex(credentials))
     if (text === undefined) throw new Error('the archive lacks the roll')
     // The roll's hash is certified, so the validators have already verified that every credential on the roll
@@ -237,12 +248,14 @@ export class BoardCounter {
     if (this.#ballots > this.#record.ballots)
       throw new Error('the archive has more ballots than are certified')
     if (this.#fault !== undefined) return
+
     const ballot = parseAnyBallot(json)
     if (!ballot.ok) return this.#wrong(id, ballot.error.detail)
     // A ballot in JSON can be too large for the compact form. Check this first, because the verifier accepts
     // only ballots whose compact form can be decoded.
     const compact = decodeAnyBallot(encodeAnyBallot(ballot.value))
     if (!compact.ok) return this.#wrong(id, compact.error.detail)
+
     this.#batch.push({ id, ballot: ballot.value })
     if (this.#batch.length >= RECOUNT_BATCH) await this.#flush()
   }
@@ -251,20 +264,23 @@ export class BoardCounter {
     const batch = this.#batch
     this.#batch = []
     if (batch.length === 0 || this.#fault !== undefined) return
+
     const { verifier, onProgress, clock } = this.#dependencies
     const election = this.#election
     const jobs = batch.map(({ id, ballot }) => ({ election, ballot, encoded: encodeAnyBallot(ballot), id }))
     const outcomes = await verifier.verify(jobs, 'normal')
     if (outcomes === 'busy') throw new Error('the ballots could not be verified: the verifier stopped')
-    const added: Weighed[] = []
+
+    const added: WeightedBallot[] = []
     for (const [i, { id, ballot }] of batch.entries()) {
       const { verdict } = outcomes[i]!
       const credential = toHex(ballot.credential)
       const weight = this.#roll.get(credential)
       if (!verdict.ok) return this.#wrong(id, verdict.error.detail)
       if (weight === undefined) return this.#wrong(id, 'its credential is not on the roll')
+
       const earlier = this.#counting.get(credential)
-      if (earlier !== undefined) this.replaced.push({ id: bytesOf(earlier), weight })
+      if (earlier !== undefined) this.replaced.push({ id: hashFromHex(earlier), weight })
       this.#counting.set(credential, id)
       const numbers = ballot.answers
         .filter(isNumbersAnswer)
@@ -272,6 +288,7 @@ export class BoardCounter {
       if (numbers.length > 0) this.#numbers.set(credential, concatAll(numbers))
       added.push({ ballot, weight })
     }
+
     this.#tally = addBallots(this.#tally, added)
     onProgress(this.#ballots)
     await clock.pause()
@@ -281,7 +298,8 @@ export class BoardCounter {
     await this.#flush()
     const mixed = this.#election.questions.filter(isNumbers)
     this.rows = mixed.map((_, i) => {
-      const [from, to] = [i * CIPHERTEXT_BYTES, (i + 1) * CIPHERTEXT_BYTES]
+      const from = i * CIPHERTEXT_BYTES
+      const to = from + CIPHERTEXT_BYTES
       return sortRow(concatAll(Array.from(this.#numbers.values(), (numbers) => numbers.subarray(from, to))))
     })
     this.#numbers.clear()
@@ -304,19 +322,22 @@ export class BoardCounter {
     const shuffle = this.#unnamed.get(toHex(payload))
     if (shuffle === undefined) throw new Error('the archive lacks the data of a shuffle')
     if (this.#fault !== undefined) return
+
     const { networkId, checkShuffle, signal } = this.#dependencies
-    const whole = await checkShuffle(this.#election, this.rows, shuffle, signal)
+    const compact = await checkShuffle(this.#election, this.rows, shuffle, signal)
     const accepted = this.#record.mixing?.shuffles[this.#shufflers.size]
     const isSigned =
-      accepted?.owner === owner && isTrusteesShuffle(networkId, this.#record, this.#ceremony, accepted, whole)
-    if (whole.length === 0) this.#fault = `the shuffle of trustee ${owner} on the board is false`
+      accepted?.owner === owner &&
+      isTrusteesShuffle(networkId, this.#record, this.#ceremony, accepted, compact)
+
+    if (compact.length === 0) this.#fault = `the shuffle of trustee ${owner} on the board is false`
     else if (!isSigned) this.#fault = `trustee ${owner} has not signed its shuffle on the board`
-    else this.rows = rowsAfter(whole, this.rows.length)
+    else this.rows = rowsAfter(compact, this.rows.length)
     this.#shufflers.add(owner)
   }
 
   #wrong(id: string, reason: string): void {
-    this.#fault = `ballot ${tracker(bytesOf(id))} on the board is invalid: ${reason}`
+    this.#fault = `ballot ${tracker(hashFromHex(id))} on the board is invalid: ${reason}`
   }
 }
 
@@ -324,7 +345,7 @@ export class BoardCounter {
  * Checks that the trustees who shuffled form a group that could also decrypt. If all shufflers collude, they
  * can link votes to voters. A group that is too small to decrypt must not have that power.
  */
-export function lackOfShufflers(
+export function findShufflerShortage(
   { record: { draft, mixing }, ceremony }: ElectionWithCeremony,
   owners: readonly number[],
 ): string | undefined {
@@ -334,7 +355,7 @@ export function lackOfShufflers(
     : undefined
 }
 
-function bytesOf(hex: string): Uint8Array {
+function hashFromHex(hex: string): Uint8Array {
   const bytes = fromHex(hex, 32)
   assert(bytes !== undefined, 'the hash of a file has 32 bytes')
   return bytes

@@ -79,14 +79,15 @@ export async function readDeclarationProof(
   reader: ChainReader,
   uuids: readonly string[],
 ): Promise<DeclarationProof> {
-  const certified = async (proof: Uint8Array, head: SignedHead): Promise<CertifiedPart> =>
+  const certifyPart = async (proof: Uint8Array, head: SignedHead): Promise<CertifiedPart> =>
     partWith(proof, head, orThrow(await reader.light.fetchCompleteHeaderProof(head)), reader.trust)
+
   const elections: CertifiedPart[] = []
   const votes: Uint8Array[] = []
   for (const uuid of uuids) {
     const proved = await queryProved(reader, 'election', encodeUuid(uuid), electionCheck(uuid))
     const { record } = requireElection(uuid, proved)
-    elections.push(await certified(encodeElectionProof({ record: proved.proof.record! }), proved.head))
+    elections.push(await certifyPart(encodeElectionProof({ record: proved.proof.record! }), proved.head))
     for (const id of votesPiecesOf(record)) {
       const piece = await readTransaction(reader, id)
       if (piece === undefined)
@@ -94,30 +95,35 @@ export async function readDeclarationProof(
       votes.push(encodeTransaction(piece))
     }
   }
+
   const { head, proof } = await queryProved(reader, 'governance', new Uint8Array(0), {
     decode: decodeGovernanceProof,
-    verify: ({ header }, given: GovernanceProof) => verifyGovernance(header, given),
+    verify: ({ header }, answer: GovernanceProof) => verifyGovernance(header, answer),
   })
-  return { elections, offices: await certified(encodeGovernanceProof(proof), head), votes }
+  return { elections, offices: await certifyPart(encodeGovernanceProof(proof), head), votes }
 }
 
 /** Verifies a proof offline, and returns its elections. Safe to call with hostile input. */
 export function verifyDeclarationProof(proof: DeclarationProof, trust: TrustRoot): Verified<ProvedElections> {
   const genesis = verifyOffices(proof.offices, trust)
   if (!genesis.ok) return genesis
+
   const elections: ProvedElection[] = []
   for (const part of proof.elections) {
     const head = verifyHeadOf(part, trust, 'declaration-malformed')
     if (!head.ok) return head
+
     const decoded = decodeElectionProof(part.proof)
     if (!decoded.ok || decoded.value.record === undefined)
       return refuse('declaration-malformed', 'it has no record of an election')
     const bare = verifyRecord(head.value.header.stateRoot, decoded.value.record)
     if (!bare.ok) return refuse('bad-proof', `record: ${bare.error.detail}`)
+
     const record = withVotesFrom(proof.votes, bare.value)
     if (!record.ok) return record
     elections.push({ record: record.value, block: provingBlock(head.value, genesis.value) })
   }
+
   const declaredAt = Math.max(...elections.map(({ record }) => record.ending?.declaration?.time ?? 0))
   return [genesis.value, ...elections.map(({ block }) => block)].every(({ time }) => time >= declaredAt)
     ? ok({ elections, genesis: genesis.value })
@@ -127,6 +133,7 @@ export function verifyDeclarationProof(proof: DeclarationProof, trust: TrustRoot
 function verifyOffices(part: CertifiedPart, trust: TrustRoot): Verified<CertifiedGenesis> {
   const head = verifyHeadOf(part, trust, 'declaration-malformed')
   if (!head.ok) return head
+
   const { header } = head.value
   const decoded = decodeGovernanceProof(part.proof)
   const proved = decoded.ok ? verifyGovernance(header, decoded.value) : decoded
@@ -137,11 +144,13 @@ function verifyOffices(part: CertifiedPart, trust: TrustRoot): Verified<Certifie
 function withVotesFrom(votes: readonly Uint8Array[], record: ElectionRecord): Verified<ElectionRecord> {
   const ids = record.result === undefined ? [] : votesPiecesOf(record)
   if (ids.length === 0) return ok(withPieces(record, []))
+
   const pieces = votes.flatMap((bytes) => {
-    const sent = decodeTransaction(bytes)
-    if (!sent.ok || sent.value.kind !== 'mixingPiece') return []
-    return [{ id: transactionId(sent.value), content: sent.value.content }]
+    const decoded = decodeTransaction(bytes)
+    if (!decoded.ok || decoded.value.kind !== 'mixingPiece') return []
+    return [{ id: transactionId(decoded.value), content: decoded.value.content }]
   })
+
   const contents = ids.flatMap((id) => pieces.find((piece) => equalBytes(piece.id, id))?.content ?? [])
   return contents.length === ids.length
     ? ok(withPieces(record, contents))

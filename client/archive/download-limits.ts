@@ -35,34 +35,40 @@ export function archiveBounds(record: ElectionRecord): { readonly file: number; 
  * Reads the parts of an archive. Throws if the peer sends too much data or is too slow. The time that the
  * caller spends processing a part does not count against the peer.
  */
-export async function* pacedParts(
+export async function* receiveParts(
   chunks: AsyncIterator<Uint8Array>,
   { record, bytesPerMs, now, onSlow }: Pace,
   onPiece?: (chunk: Uint8Array) => Promise<void>,
 ): ReturnType<typeof arrivingParts> {
   const bounds = archiveBounds(record)
-  let ofFile = 0
-  async function* paced(): AsyncGenerator<Uint8Array> {
-    for (let [bytes, waited] = [0, 0]; ; ) {
+  let fileBytes = 0
+
+  async function* paceChunks(): AsyncGenerator<Uint8Array> {
+    let bytes = 0
+    let waited = 0
+    for (;;) {
       const since = now()
       const { done, value } = await chunks.next()
       if (done === true) return
+
       waited += now() - since
       bytes += value.length
-      ofFile += value.length
+      fileBytes += value.length
       if (waited > RECOUNT_TIMEOUT_MS + bytes / bytesPerMs) {
         onSlow?.()
         throw new Error('a peer sends the archive too slowly')
       }
+
       if (value.length === 0) continue
       await onPiece?.(value)
       yield value
-      if (ofFile > bounds.file || bytes > bounds.whole)
+      if (fileBytes > bounds.file || bytes > bounds.whole)
         throw new Error('a peer sends a larger archive than the certified record allows')
     }
   }
-  for await (const part of arrivingParts(paced())) {
-    ofFile = 0
+
+  for await (const part of arrivingParts(paceChunks())) {
+    fileBytes = 0
     yield part
   }
 }

@@ -38,7 +38,7 @@ import {
 } from '../queries/certified-reads.ts'
 import type { PeerResponses, StreamingQuery } from '../rpc/peer-set.ts'
 import { createBoardCheck } from './board-check.ts'
-import { pacedParts } from './download-limits.ts'
+import { receiveParts } from './download-limits.ts'
 
 /**
  * The certified election record that belongs to an exported archive, with the height and time at which the
@@ -115,45 +115,52 @@ export async function exportArchiveTo(
   const known = await readElection(reader, uuid)
   const { board } = known.record
   if (board === undefined) throw new PsephosError('not-open', noBoardText(known.record))
+
   // `stop` is aborted when the caller aborts or the sink fails. A failing sink is not the peer's fault, so
   // the export does not try another peer.
   const stop = new AbortController()
   const { signal } = options
   signal?.throwIfAborted()
   signal?.addEventListener('abort', () => stop.abort(signal.reason), { once: true, signal: stop.signal })
+
   /**
    * Number of peers dropped for being slow. Once two peers (or all peers) have been too slow, the client
    * assumes that its own connection is slow and accepts a lower speed.
    */
-  let slow = 0
+  let slowPeers = 0
   let mayRetry = true
   const speed: Speed = {
-    least: () => (slow < READ_PEERS ? EXPORT_BYTES_PER_MS : SLOWEST_BYTES_PER_MS),
-    onSlow: () => void slow++,
+    least: () => (slowPeers < READ_PEERS ? EXPORT_BYTES_PER_MS : SLOWEST_BYTES_PER_MS),
+    onSlow: () => void slowPeers++,
   }
-  const query = archiveQuery(reader, uuid, { ...known, board }, sink, { ...options, ...speed }, stop)
+
+  const query = buildArchiveQuery(reader, uuid, { ...known, board }, sink, { ...options, ...speed }, stop)
   const until = reader.now() + ARCHIVE_BUSY_TIMEOUT_MS
   for (;;) {
-    const found = await reader.peers.query(query, 1)
+    const responses = await reader.peers.query(query, 1)
     stop.signal.throwIfAborted()
-    if (found.answers.length === 0 && slow > 0 && mayRetry) {
+
+    if (responses.answers.length === 0 && slowPeers > 0 && mayRetry) {
       mayRetry = false
-      slow = READ_PEERS
+      slowPeers = READ_PEERS
       continue
     }
-    if (found.answers.length > 0 || !says(found, BUSY) || reader.now() > until) {
-      if (found.answers.length === 0 && says(found, OLDER))
+
+    if (responses.answers.length > 0 || !hasFailedWith(responses, BUSY) || reader.now() > until) {
+      if (responses.answers.length === 0 && hasFailedWith(responses, OLDER))
         throw new PsephosError(
           'untrusted-answer',
           `the board of ${uuid} has ${board.height + 1} events, but the peers send archives with fewer; try again, or name other peers`,
         )
-      const { head, value } = credibleResponses(reader, found)[0]!
+
+      const { head, value } = credibleResponses(reader, responses)[0]!
       // Return the newer of the two records. Both have the same board, but if the peer is at a lower block
       // height than `known`, its record might lack struck-off voters and paper totals.
       const { record, height, time } =
         head.header.height < known.height ? known : { ...head.header, record: value.record }
       return withVotes(reader, { record, bytes: value.bytes, height, time })
     }
+
     options.onBusy?.()
     await reader.sleep(BUSY_WAIT_MS)
     stop.signal.throwIfAborted()
@@ -162,10 +169,10 @@ export async function exportArchiveTo(
 
 /** Says why an election without a board has none. */
 export function noBoardText(record: ElectionRecord): string {
-  return `election ${record.draft.uuid} ${whyNoBoard(record)}`
+  return `election ${record.draft.uuid} ${explainNoBoard(record)}`
 }
 
-function whyNoBoard(record: ElectionRecord): string {
+function explainNoBoard(record: ElectionRecord): string {
   const { draft, course } = record
   if (statusOf(record) === 'cancelled') return 'has no board: it was cancelled before it opened'
   if (isRoster(record)) return 'has no board: it only holds the roll of a meeting'
@@ -185,7 +192,7 @@ const BUSY = /(?:^|: )busy\b/
 const OLDER = /has an older board than others/
 
 /** Whether any peer's request failed with an error that matches `reason`. */
-function says({ silent, unknownVersion }: PeerResponses<unknown>, reason: RegExp): boolean {
+function hasFailedWith({ silent, unknownVersion }: PeerResponses<unknown>, reason: RegExp): boolean {
   return unknownVersion === undefined && silent.some(({ detail }) => reason.test(detail))
 }
 
@@ -193,7 +200,7 @@ function says({ silent, unknownVersion }: PeerResponses<unknown>, reason: RegExp
  * Builds the request for an archive. The request reads from the first peer that has the whole board. As the
  * archive arrives, it is checked and written to the sink.
  */
-function archiveQuery(
+function buildArchiveQuery(
   reader: ChainReader,
   uuid: string,
   known: { readonly height: number; readonly board: BoardHead },
@@ -201,7 +208,7 @@ function archiveQuery(
   { onProgress, least, onSlow }: ExportArchiveOptions & Speed,
   stop: AbortController,
 ): StreamingQuery<ProvedValue<Pick<CertifiedExport, 'record' | 'bytes'>>> {
-  let isBegun = false
+  let hasBegun = false
   const toSink = async (act: () => Promise<void> | void): Promise<void> => {
     try {
       await act()
@@ -210,6 +217,7 @@ function archiveQuery(
       throw error
     }
   }
+
   return {
     protocol: 'archive',
     request: encodeUuid(uuid),
@@ -219,6 +227,7 @@ function archiveQuery(
       const first = await chunks.next()
       const certified = await checkProof(reader, first.value, peer, electionCheck(uuid))
       if (!certified.ok) return certified
+
       const { head, value } = certified.value
       const board = value?.record.board
       if (value === undefined || board === undefined || board.height < known.board.height)
@@ -227,12 +236,14 @@ function archiveQuery(
       // struck-off voters are removed. So a peer at a lower block height must have exactly the known board.
       if (head.header.height < known.height && !equalBytes(board.hash, known.board.hash))
         throw new Error('has an older board than others')
-      if (isBegun) await toSink(() => sink.restart())
-      isBegun = true
+
+      if (hasBegun) await toSink(() => sink.restart())
+      hasBegun = true
+
       const check = createBoardCheck(board, archiveTimestamp(value.record))
       let bytes = 0
       const pace = { record: value.record, bytesPerMs: least(), now: reader.now, onSlow }
-      const parts = pacedParts(chunks, pace, async (chunk) => {
+      const parts = receiveParts(chunks, pace, async (chunk) => {
         await toSink(() => sink.write(chunk))
         bytes += chunk.length
         onProgress?.({ events: check.events(), of: board.height + 1, bytes })
@@ -241,6 +252,7 @@ function archiveQuery(
         const taken = part.ok ? check.take(part.value) : part
         if (!taken.ok) return taken
       }
+
       const end = check.end()
       return end.ok ? ok({ head, value: { record: value.record, bytes } }) : end
     },

@@ -19,7 +19,7 @@ import { RECOUNT_BATCH, RECOUNT_BYTES_PER_MS, REPLACED_BATCH_MS, REPLACED_TRIES 
 import { fetchResponseChunks } from '../rpc/query.ts'
 import type { ElectionWithCeremony } from '../types.ts'
 import { BoardCounter, type CountVerifier, type ShuffleVerifier, type TallyCheck } from './count.ts'
-import { pacedParts } from './download-limits.ts'
+import { receiveParts } from './download-limits.ts'
 import { ReviewedShuffles } from './reviewed-shuffles.ts'
 
 interface TransactionReader {
@@ -59,14 +59,15 @@ const PIECE_REQUESTS_MAX = 4
 type Recount = (election: ElectionWithCeremony, options: TallyCheckOptions) => Promise<TallyCheck>
 
 export function createRecount(source: RecountSource): Recount {
-  const recount = recountOfArchives(source)
+  const recount = createArchiveRecount(source)
   const piece = async (id: Uint8Array): Promise<Uint8Array> => {
-    for (let asked = 0; asked < PIECE_REQUESTS_MAX; asked++) {
-      const found = await asResult(source.client.transaction(id))
-      if (found.ok && found.value?.kind === 'mixingPiece') return found.value.content
+    for (let tries = 0; tries < PIECE_REQUESTS_MAX; tries++) {
+      const answer = await asResult(source.client.transaction(id))
+      if (answer.ok && answer.value?.kind === 'mixingPiece') return answer.value.content
     }
     throw new Error('no peer shows a piece of a shuffle')
   }
+
   const reviewed = new ReviewedShuffles({ ...source, piece })
   return (election, options) =>
     election.record.review === undefined
@@ -74,7 +75,7 @@ export function createRecount(source: RecountSource): Recount {
       : reviewed.check(election, () => recount(election, options), options.signal)
 }
 
-function recountOfArchives(source: RecountSource): Recount {
+function createArchiveRecount(source: RecountSource): Recount {
   let turn = 0
   return async (election, options) => {
     const { transport, peers } = source
@@ -87,6 +88,7 @@ function recountOfArchives(source: RecountSource): Recount {
       ...addresses.map((address) => () => transport.dial(address, options.signal)),
       ...connected.map((peer) => async () => peer),
     ]
+
     const verifier = source.startVerifier()
     const suspects = new Set<PeerName>()
     try {
@@ -95,6 +97,7 @@ function recountOfArchives(source: RecountSource): Recount {
           const peer = await dial()
           if (asked.has(peer)) continue
           asked.add(peer)
+
           const onFlaw = (flaw: string): void => {
             if (suspects.has(peer)) return
             suspects.add(peer)
@@ -113,6 +116,7 @@ function recountOfArchives(source: RecountSource): Recount {
     } finally {
       await verifier.stop()
     }
+
     return refuse('later', `no peer has shown all ballots: ${[...new Set(faults)].join('; ')}`)
   }
 }
@@ -125,42 +129,40 @@ async function recountFrom(
   { signal, onProgress, onFlaw }: TallyCheckOptions & { readonly onFlaw: (flaw: string) => void },
 ): Promise<TallyCheck> {
   const { transport, clock, networkId, checkShuffle } = source
-  const count = new BoardCounter(election, { networkId, verifier, checkShuffle, clock, signal, onProgress })
+  const counter = new BoardCounter(election, { networkId, verifier, checkShuffle, clock, signal, onProgress })
   const response = transport.request(peer, 'archive', encodeUuid(election.record.draft.uuid), signal)
   const chunks = response[Symbol.asyncIterator]()
   const pace = { record: election.record, bytesPerMs: RECOUNT_BYTES_PER_MS, now: () => clock.monotonic() }
+
   let isWhole = false
   try {
     // Skip the first chunk. It holds the election's record with its proof, and the caller already has the
     // record.
     await chunks.next()
-    for await (const part of pacedParts(chunks, pace)) {
+    for await (const part of receiveParts(chunks, pace)) {
       signal.throwIfAborted()
       if (!part.ok) throw new Error(part.error.detail)
-      isWhole = await count.take(part.value)
+      isWhole = await counter.take(part.value)
       if (isWhole) break
-      if (count.flaw !== undefined) onFlaw(count.flaw)
+      if (counter.flaw !== undefined) onFlaw(counter.flaw)
     }
   } finally {
     await chunks.return?.()
   }
+
   if (!isWhole) throw new Error('the archive ends before the certified head of the board')
-  const { replaced } = count
+  const { replaced } = counter
   for (let from = 0; from < replaced.length; from += RECOUNT_BATCH) {
     const batch = replaced.slice(from, from + RECOUNT_BATCH)
     const ids = batch.map(({ id }) => id)
     const ballots = await fetchReplaced(source, peer, ids, signal)
     if (ballots === undefined) return refuse('later', 'no peer shows a ballot that its voter has replaced')
-    count.takeOut(batch.map(({ weight }, i) => ({ ballot: ballots[i]!, weight })))
+    counter.takeOut(batch.map(({ weight }, i) => ({ ballot: ballots[i]!, weight })))
     await clock.pause()
   }
-  const fault = count.fault()
-  return fault === undefined ? ok(count.rows) : refuse('wrong-tally', fault)
-}
 
-interface Source {
-  readonly transport: Pick<Transport, 'request'>
-  readonly client: TransactionReader
+  const fault = counter.fault()
+  return fault === undefined ? ok(counter.rows) : refuse('wrong-tally', fault)
 }
 
 /**
@@ -169,7 +171,7 @@ interface Source {
  * First asks `peer` for all ballots at once, then asks any peer for each missing ballot.
  */
 async function fetchReplaced(
-  { transport, client }: Source,
+  { transport, client }: RecountSource,
   peer: PeerName,
   ids: readonly Uint8Array[],
   signal: AbortSignal,
@@ -182,30 +184,32 @@ async function fetchReplaced(
     timeoutMs: REPLACED_BATCH_MS,
     signal,
   }).catch(() => [])
+
   const sent = new Map<string, AnyBallot>()
   for (const chunk of chunks) {
-    const found = decodeTransaction(chunk)
-    if (found.ok && found.value.kind === 'ballot')
-      sent.set(toHex(transactionId(found.value)), found.value.ballot)
+    const decoded = decodeTransaction(chunk)
+    if (decoded.ok && decoded.value.kind === 'ballot')
+      sent.set(toHex(transactionId(decoded.value)), decoded.value.ballot)
   }
+
   const ballots: AnyBallot[] = []
   for (const id of ids) {
-    const ballot = sent.get(toHex(id)) ?? (await fetchOne(client, id, signal))
+    const ballot = sent.get(toHex(id)) ?? (await fetchBallot(client, id, signal))
     if (ballot === undefined) return undefined
     ballots.push(ballot)
   }
   return ballots
 }
 
-async function fetchOne(
-  client: Source['client'],
+async function fetchBallot(
+  client: TransactionReader,
   id: Uint8Array,
   signal: AbortSignal,
 ): Promise<AnyBallot | undefined> {
   for (let tries = 0; tries < REPLACED_TRIES; tries++) {
     signal.throwIfAborted()
-    const found = await asResult(client.transaction(id))
-    if (found.ok && found.value?.kind === 'ballot') return found.value.ballot
+    const answer = await asResult(client.transaction(id))
+    if (answer.ok && answer.value?.kind === 'ballot') return answer.value.ballot
   }
   return undefined
 }

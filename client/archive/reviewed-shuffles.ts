@@ -13,7 +13,7 @@ import {
   rowsAfter,
 } from '../../core/ledger/index.ts'
 import type { ElectionWithCeremony } from '../types.ts'
-import { lackOfShufflers, type ShuffleVerifier, type TallyCheck } from './count.ts'
+import { findShufflerShortage, type ShuffleVerifier, type TallyCheck } from './count.ts'
 
 /** Maximum number of elections whose verified ciphertexts are kept. */
 const MAX_CACHED = 4
@@ -32,7 +32,7 @@ interface Verified {
 
 export class ReviewedShuffles {
   readonly #source: Source
-  readonly #kept = new LruMap<Verified>(MAX_CACHED)
+  readonly #cache = new LruMap<Verified>(MAX_CACHED)
 
   constructor(source: Source) {
     this.#source = source
@@ -47,35 +47,46 @@ export class ReviewedShuffles {
     const { networkId, checkShuffle, piece } = this.#source
     const { record, ceremony } = election
     const shuffles = record.review!.accepted.filter(({ kind }) => kind === 'shuffle')
+
     const unsigned = shuffles.find((work) => !isTrusteesWork(networkId, record, ceremony, work))
     if (unsigned !== undefined)
       return refuse('wrong-tally', `trustee ${unsigned.owner} has not signed its shuffle on the board`)
-    const lack = lackOfShufflers(
+    const shortage = findShufflerShortage(
       election,
       shuffles.map(({ owner }) => owner),
     )
-    if (lack !== undefined) return refuse('wrong-tally', lack)
-    const steps = [ballotsName(election), ...shuffles.map(({ pieces }) => pieces.map(toHex).join())]
-    let kept = this.#kept.get(record.draft.uuid)
-    if (kept === undefined || kept.steps.some((step, i) => step !== steps[i])) {
+    if (shortage !== undefined) return refuse('wrong-tally', shortage)
+
+    const steps = [identifyBallots(election), ...shuffles.map(({ pieces }) => pieces.map(toHex).join())]
+    let verified = this.#cache.get(record.draft.uuid)
+    if (verified === undefined || verified.steps.some((step, i) => step !== steps[i])) {
       const counted = await recount()
       if (!counted.ok) return counted
-      kept = { steps: steps.slice(0, 1), rows: counted.value }
-      this.#kept.set(record.draft.uuid, kept)
+      verified = { steps: steps.slice(0, 1), rows: counted.value }
+      this.#cache.set(record.draft.uuid, verified)
     }
-    for (const work of shuffles.slice(kept.steps.length - 1)) {
-      const whole = await checkShuffle(electionOf(record)!, kept.rows, await loadWork(work, piece), signal)
-      if (whole.length === 0)
+
+    for (const work of shuffles.slice(verified.steps.length - 1)) {
+      const compact = await checkShuffle(
+        electionOf(record)!,
+        verified.rows,
+        await loadWork(work, piece),
+        signal,
+      )
+      if (compact.length === 0)
         return refuse('wrong-tally', `the shuffle of trustee ${work.owner} on the board is false`)
-      kept = { steps: steps.slice(0, kept.steps.length + 1), rows: rowsAfter(whole, kept.rows.length) }
-      this.#kept.set(record.draft.uuid, kept)
+      verified = {
+        steps: steps.slice(0, verified.steps.length + 1),
+        rows: rowsAfter(compact, verified.rows.length),
+      }
+      this.#cache.set(record.draft.uuid, verified)
     }
-    return ok(kept.rows)
+    return ok(verified.rows)
   }
 }
 
 /** Joins all fields of the record that a recount of the ballots confirms. */
-function ballotsName({ record }: ElectionWithCeremony): string {
+function identifyBallots({ record }: ElectionWithCeremony): string {
   const { electionHash, roll, ballotsRoot, tally, voted, votedWeight, review } = record
   const hashes = [electionHash, roll?.hash, ballotsRoot, tally, review?.accepted[0]?.outcome?.hash]
   return [...hashes.map((hash) => hash && toHex(hash)), voted, votedWeight].join()

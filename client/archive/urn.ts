@@ -31,7 +31,7 @@ import type { ElectionRecords, RecordedAct } from '../records/types.ts'
 import type { PeerQuery } from '../rpc/peer-set.ts'
 import type { BufferedQuery } from '../rpc/query.ts'
 import { type ArchivedBallot, archivedBallots, archivedRoll } from './ballots.ts'
-import { type SpareIssues, signedAct, urnError, verifyChanges, verifySpares } from './changes.ts'
+import { fetchSignedAct, type SpareIssues, urnError, verifyChanges, verifySpares } from './changes.ts'
 import type { CertifiedExport } from './export.ts'
 
 /** How many ballots and struck-off voters a closed election has. */
@@ -63,41 +63,52 @@ export async function readUrn(
   { archive, record, height }: Exported,
 ): Promise<UrnCounts | undefined> {
   if (!needsUrn(record)) return undefined
+
   const source = archive instanceof Uint8Array ? sourceOf(archive) : archive
   // Older acts would lack signatures, so that one peer could make an honest record look forged.
   const records = await readActs({ ...reader, minHeight: height }, record.draft.uuid)
   await verifyChanges(reader, record, records.acts)
-  const spares = await sparesOf(reader, record, records.acts, source)
+  const spares = await fetchSpareIssues(reader, record, records.acts, source)
+
   const isFinal = hasFinalTally(record)
   const hasLeftOut = countLeftOutBallots(record) > 0
   // A cancellation or failure has interrupted the sorting, so the archive is incomplete. None of its ballots
   // counts.
   if (hasLeftOut && !isFinal) return undefined
-  const struck = isFinal ? await verifiedStrikes(reader, record, records) : new Set<string>()
-  const revoked = new Set(isFinal ? revokedCredentials(record) : [])
-  const archived = archivedIds(source, record.ballots, struck, revoked)
+
+  const struck = isFinal ? await verifyStrikes(reader, record, records) : new Set<string>()
+  const revoked = new Set(isFinal ? listRevokedCredentials(record) : [])
+  const archived = collectArchivedIds(source, record.ballots, struck, revoked)
   const leftOut: LeftOut = hasLeftOut ? await readLeftOut(reader, record, archived) : new Map()
-  const others = [...leftOut.values()].filter(
+
+  const unexplained = [...leftOut.values()].filter(
     ({ credential }) => !struck.has(credential) && !revoked.has(credential),
   )
-  const sealed = sealedVoters(record, others)
-  if (isFinal) verifyWeights(record, source, struck, sealed)
+  const undecrypted = verifyUndecryptedVoters(record, unexplained)
+  if (isFinal) verifyWeights(record, source, struck, undecrypted)
   verifyAdmission(record, spares, positionedBallots(source, leftOut))
-  const ofRevoked = [...leftOut.values()].filter(({ credential }) => revoked.has(credential)).length
+
+  const revokedBallots = [...leftOut.values()].filter(({ credential }) => revoked.has(credential)).length
   const stated = record.changes?.leftOut ?? 0
-  if (ofRevoked !== stated)
-    throw urnError(`${ofRevoked} ballots of revoked codes were left out, but the record counts ${stated}`)
+  if (revokedBallots !== stated)
+    throw urnError(
+      `${revokedBallots} ballots of revoked codes were left out, but the record counts ${stated}`,
+    )
   if (!hasLeftOut) return undefined
-  const urn = { ballots: record.ballots, leftOut: leftOut.size - others.length, struck: struck.size }
+
+  const urn = { ballots: record.ballots, leftOut: leftOut.size - unexplained.length, struck: struck.size }
   return {
     ...urn,
-    ...(ofRevoked > 0 && { revoked: ofRevoked }),
-    ...(sealed.size > 0 && { sealed: sealed.size, sealedCredentials: [...sealed] }),
+    ...(revokedBallots > 0 && { revoked: revokedBallots }),
+    ...(undecrypted.size > 0 && { sealed: undecrypted.size, sealedCredentials: [...undecrypted] }),
   }
 }
 
 /** Returns the credentials of the ballots that were left out without a strike, if they had to stay sealed. */
-function sealedVoters(record: ElectionRecord, ballots: readonly ArchivedBallot[]): ReadonlySet<string> {
+function verifyUndecryptedVoters(
+  record: ElectionRecord,
+  ballots: readonly ArchivedBallot[],
+): ReadonlySet<string> {
   const voters = new Set(ballots.map(({ credential }) => credential))
   const stated = record.reconciliation?.sealed?.ballots
   if (stated === undefined) {
@@ -107,6 +118,7 @@ function sealedVoters(record: ElectionRecord, ballots: readonly ArchivedBallot[]
       `ballot ${tracker(first.id)} was left out, although too few registrars have struck off its voter`,
     )
   }
+
   if (voters.size !== stated)
     throw urnError(`${voters.size} ballots stayed sealed, but the record counts ${stated}`)
   if (stated < (provisionsOf(record).leastBallots ?? 0)) return voters
@@ -118,28 +130,30 @@ function verifyWeights(
   { reconciliation, roll, tickets }: ElectionRecord,
   archive: ByteSource,
   struck: ReadonlySet<string>,
-  sealed: ReadonlySet<string>,
+  undecrypted: ReadonlySet<string>,
 ): void {
   if (reconciliation === undefined) return
-  const entries = roll?.isWeighted && struck.size + sealed.size > 0 ? rollIn(archive) : undefined
+
+  const entries = roll?.isWeighted && struck.size + undecrypted.size > 0 ? requireRoll(archive) : undefined
   const weightOf = (voters: ReadonlySet<string>): bigint =>
-    entries?.reduce((sum, one) => (voters.has(toHex(one.credential)) ? sum + one.weight : sum), 0n) ??
+    entries?.reduce((sum, entry) => (voters.has(toHex(entry.credential)) ? sum + entry.weight : sum), 0n) ??
     BigInt(voters.size)
-  if (weightOf(sealed) !== (reconciliation.sealed?.weight ?? 0n))
+  if (weightOf(undecrypted) !== (reconciliation.sealed?.weight ?? 0n))
     throw urnError('the sealed ballots have another weight than the record states')
+
   // Tickets without a credential are not on the roll, so their weight rests on the validators' word.
   const offRoll = reconciliation.struckWeight - weightOf(struck)
   if (tickets?.absent ? offRoll < BigInt(tickets.absent) : offRoll !== 0n)
     throw urnError('the struck-off voters have another weight than the record states')
 }
 
-function rollIn(archive: ByteSource): readonly RollEntry[] {
-  const found = archivedRoll(archive)
-  if (found.ok) return found.value
-  throw urnError(found.error.detail)
+function requireRoll(archive: ByteSource): readonly RollEntry[] {
+  const roll = archivedRoll(archive)
+  if (roll.ok) return roll.value
+  throw urnError(roll.error.detail)
 }
 
-async function sparesOf(
+async function fetchSpareIssues(
   reader: ChainReader,
   record: ElectionRecord,
   acts: readonly RecordedAct[],
@@ -147,28 +161,31 @@ async function sparesOf(
 ): Promise<SpareIssues> {
   const { spares, maker } = provisionsOf(record)
   if ((spares ?? maker ?? record.course?.eligible) === undefined) return new Map()
-  return verifySpares(reader, record, acts, rollIn(archive))
+  return verifySpares(reader, record, acts, requireRoll(archive))
 }
 
-function revokedCredentials(record: ElectionRecord): readonly string[] {
+function listRevokedCredentials(record: ElectionRecord): readonly string[] {
   return madeChanges(record).flatMap(({ request: { change } }) =>
     'credential' in change ? [toHex(change.credential)] : [],
   )
 }
 
 /** Returns the current credentials, in hexadecimal, of the voters whom enough registrars have struck off. */
-async function verifiedStrikes(
+async function verifyStrikes(
   reader: ChainReader,
   record: ElectionRecord,
   history: Pick<ElectionRecords, 'read' | 'genesis' | 'acts'>,
 ): Promise<ReadonlySet<string>> {
   for (const act of history.acts)
-    if (act.kind === 'rollStrike' || act.kind === 'strikeRetraction') await signedAct(reader, record, act)
+    if (act.kind === 'rollStrike' || act.kind === 'strikeRetraction')
+      await fetchSignedAct(reader, record, act)
+
   const struck = namedByEnough(record, history)
   if (record.tickets !== undefined) {
     const { readOpened } = await import('../records/opened-tickets.ts')
     for (const credential of await readOpened(reader, history)) struck.add(credential)
   }
+
   const stated = record.paper?.struck ?? 0
   if (struck.size === stated) return struck
   throw urnError(`registrars have struck off ${struck.size} voters, but the record counts ${stated}`)
@@ -184,6 +201,7 @@ function verifyAdmission(
 ): void {
   const { oneBallot } = provisionsOf(record)
   if (spares.size === 0 && !oneBallot) return
+
   const voted = new Set<string>()
   for (const [position, { id, credential }] of ballots) {
     if (position < (spares.get(credential) ?? 0))
@@ -214,7 +232,7 @@ const ID_BYTES = 32
  * Returns the ids of the ballots in a verified archive, concatenated into one array. Keeps at most `cast + 1`
  * ids, which is enough to detect an archive with more ballots than were cast.
  */
-function archivedIds(
+function collectArchivedIds(
   archive: ByteSource,
   cast: number,
   struck: ReadonlySet<string>,
@@ -236,12 +254,19 @@ function archivedIds(
  * Whether the archived ballots plus the left-out ballots are exactly the ballots cast, according to the
  * certified Merkle root.
  */
-function areAll({ ballots, ballotsRoot }: ElectionRecord, archived: Uint8Array, leftOut: LeftOut): boolean {
+function matchesBallotsRoot(
+  { ballots, ballotsRoot }: ElectionRecord,
+  archived: Uint8Array,
+  leftOut: LeftOut,
+): boolean {
   if (archived.length / ID_BYTES + leftOut.size !== ballots) return false
+
   const ids = new Uint8Array(ballots * ID_BYTES)
   const idIn = (row: Uint8Array, i: number): Uint8Array => row.subarray(i * ID_BYTES, (i + 1) * ID_BYTES)
-  for (let [position, next] = [0, 0]; position < ballots; position++)
+  let next = 0
+  for (let position = 0; position < ballots; position++)
     ids.set(leftOut.get(position)?.id ?? idIn(archived, next++), position * ID_BYTES)
+
   return equalBytes(ballotsRootOf({ length: ballots, at: (position) => idIn(ids, position) }), ballotsRoot)
 }
 
@@ -267,21 +292,24 @@ async function readLeftOut(
     bytesMax: LEFT_OUT_BYTES_MAX,
     signal: stop.signal,
   })
+
   const check: PeerQuery<LeftOut>['check'] = async (first, peer) => {
-    const all = new Map<number, ArchivedBallot>()
-    for (let from = 0; all.size < countLeftOutBallots(record); ) {
+    const leftOut = new Map<number, ArchivedBallot>()
+    for (let from = 0; leftOut.size < countLeftOutBallots(record); ) {
       const chunks = from === 0 ? first : await reader.peers.collect(peer, pageAt(from))
       const page = checkPage(chunks, { uuid, from, ballots })
       if (!page.ok) return page
       for (const [position, ballot] of page.value) {
-        all.set(position, ballot)
+        leftOut.set(position, ballot)
         from = position + 1
       }
     }
-    return areAll(record, archived, all)
-      ? ok(all)
+
+    return matchesBallotsRoot(record, archived, leftOut)
+      ? ok(leftOut)
       : refuse('bad-proof', 'its ballots and those of the archive are not all that were cast')
   }
+
   try {
     const read = async () =>
       credibleResponses(reader, await reader.peers.query({ ...pageAt(0), check }, 1))[0]!
@@ -302,14 +330,16 @@ function checkPage(
   const page = new Map<number, ArchivedBallot>()
   let min = from
   for (const chunk of chunks) {
-    const placed = decodeIndexedBallot(chunk)
-    if (!placed.ok) return placed
-    const { position, transaction: bytes } = placed.value
+    const indexed = decodeIndexedBallot(chunk)
+    if (!indexed.ok) return indexed
+
+    const { position, transaction: bytes } = indexed.value
     const transaction = decodeTransaction(bytes)
     if (!transaction.ok) return transaction
     if (transaction.value.kind !== 'ballot' || transaction.value.ballot.uuid !== uuid)
       return refuse('bad-proof', 'shows something else than a ballot of this election')
     if (position < min || position >= ballots) return refuse('bad-proof', 'shows ballots out of order')
+
     const { ballot } = transaction.value
     page.set(position, { id: ballotId(ballot), credential: toHex(ballot.credential) })
     min = position + 1

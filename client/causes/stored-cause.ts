@@ -28,35 +28,44 @@ export function storedCause({
   draft,
 }: Pick<ElectionRecord, 'reason' | 'ending' | 'draft'>): StoredCause {
   if (reason === undefined || ending !== undefined) return { sentence: reason, cause: ending?.cause }
+
   const names = new Set(allTrustees(draft).map(({ name }) => name))
   const longestFirst = [...names].sort((a, b) => b.length - a.length)
-  return { sentence: reason, cause: causesIn(reason, `(?:${longestFirst.map(escaped).join('|')})`)[0] }
+  return {
+    sentence: reason,
+    cause: parseCauses(reason, `(?:${longestFirst.map(escapePattern).join('|')})`)[0],
+  }
 }
 
 /** Reads a list of causes, without a last one that is cut off. `trustee` is the pattern of a name. */
-function causesIn(text: string, trustee: string): readonly Cause[] {
+function parseCauses(text: string, trustee: string): readonly Cause[] {
   for (const code of CODES) {
     const pattern = SENTENCES[code]
       .split(/\{(\w+)\}/)
-      .map((part, i) => (i % 2 === 0 ? escaped(part) : `(${patternOf(part, trustee)})`))
-    const [whole, ...found] = new RegExp(`^${pattern.join('')}(?:${SEPARATOR}|$)`, 's').exec(text) ?? []
+      .map((part, i) => (i % 2 === 0 ? escapePattern(part) : `(${patternOf(part, trustee)})`))
+    const [whole, ...captures] = new RegExp(`^${pattern.join('')}(?:${SEPARATOR}|$)`, 's').exec(text) ?? []
     if (whole === undefined) continue
-    const values = listCausePlaceholders(code).map((blank, i) => {
-      const inner = ['parts', 'faults', 'step', 'names'].includes(blank) ? causesIn(found[i]!, trustee) : []
-      return inner.length === 0 || (blank === 'names' && inner[0]!.code !== 'moreNames') ? found[i]! : inner
+
+    const values = listCausePlaceholders(code).map((placeholder, i) => {
+      const inner = ['parts', 'faults', 'step', 'names'].includes(placeholder)
+        ? parseCauses(captures[i]!, trustee)
+        : []
+      return inner.length === 0 || (placeholder === 'names' && inner[0]!.code !== 'moreNames')
+        ? captures[i]!
+        : inner
     })
-    return [{ code, values }, ...causesIn(text.slice(whole.length), trustee)]
+    return [{ code, values }, ...parseCauses(text.slice(whole.length), trustee)]
   }
   return []
 }
 
-function patternOf(blank: string, trustee: string): string {
-  if (['trustee', 'other', 'first', 'second'].includes(blank)) return trustee
-  if (['reason', 'parts', 'faults'].includes(blank)) return '.*'
-  if (blank === 'names') return `${trustee}(?:, ${trustee}){0,3}(?: and \\d+ more)?`
-  return blank === 'step' ? 'step \\d+ of \\d+ \\(\\w+\\)(?:, attempt \\d+)?' : '\\w+'
+function patternOf(placeholder: string, trustee: string): string {
+  if (['trustee', 'other', 'first', 'second'].includes(placeholder)) return trustee
+  if (['reason', 'parts', 'faults'].includes(placeholder)) return '.*'
+  if (placeholder === 'names') return `${trustee}(?:, ${trustee}){0,3}(?: and \\d+ more)?`
+  return placeholder === 'step' ? 'step \\d+ of \\d+ \\(\\w+\\)(?:, attempt \\d+)?' : '\\w+'
 }
 
-function escaped(text: string): string {
+function escapePattern(text: string): string {
   return text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
 }

@@ -12,19 +12,20 @@ export interface CauseLocale {
 export function causeText({ code, values }: Cause, locale: CauseLocale): string {
   const { sentences, list } = locale.causes
   const terms: Readonly<Record<string, string>> = locale.causes.terms
-  const textOf = (blank: string, value: Cause['values'][number] = ''): string => {
+  const formatValue = (placeholder: string, value: Cause['values'][number] = ''): string => {
     if (typeof value !== 'string') {
-      const [head = '', ...rest] = value.map((one) => causeText(one, locale))
+      const [head = '', ...rest] = value.map((cause) => causeText(cause, locale))
       return rest.reduce((first, second) => list({ first, second }), head)
     }
-    if (blank === 'name' || blank === 'work') return terms[value] ?? value
+    if (placeholder === 'name' || placeholder === 'work') return terms[value] ?? value
     return /^\d+$/.test(value) ? value : locale.name(value)
   }
+
   const message = sentences[code]
   if (typeof message === 'string') return message
   return message(
     Object.fromEntries(
-      listCausePlaceholders(code).map((blank, i) => [blank, textOf(blank, values[i])]),
+      listCausePlaceholders(code).map((placeholder, i) => [placeholder, formatValue(placeholder, values[i])]),
     ) as never,
   )
 }

@@ -21,9 +21,10 @@ export interface DescribedAct {
 /** Returns the keys that held the signing seats of an act at its time. */
 export function signingKeys(record: ElectionRecord, act: MadeAct): readonly Uint8Array[] {
   const { draft, requests } = record
-  const all = successionsOf(record)
-  const own = all.indexOf(act as Succession)
-  const successions = own < 0 ? all.filter(({ time }) => time <= act.time) : all.slice(0, own)
+  const allSuccessions = successionsOf(record)
+  const index = allSuccessions.indexOf(act as Succession)
+  const successions =
+    index < 0 ? allSuccessions.filter(({ time }) => time <= act.time) : allSuccessions.slice(0, index)
   const holders = registrarsOf({ draft, ...(requests && { requests: { ...requests, successions } }) })
   return act.signers.map((seat) => holders[seat]!)
 }
@@ -35,24 +36,28 @@ export function agreedActs(
   locale: ChangeLocale,
 ): readonly DescribedAct[] {
   const t = locale.changes
-  const signed = (act: MadeAct, text: string): DescribedAct => {
+  const describe = (act: MadeAct, text: string): DescribedAct => {
     const signers = signingKeys(record, act).map((key) => genesis.nameOf('registrar', key) ?? '')
     return { time: act.time, text, signers }
   }
   const dated = ({ time }: MadeAct, change: string): string =>
     t.made({ time: changeTime(time, locale), change, hasBallot: false })
-  const successions = successionsOf(record).map((one) => {
-    const leaving = locale.name(genesis.nameOf(one.office, one.leaving) ?? '')
-    const names = t.succeeds({ leaving, joining: locale.name(one.name) })
-    return signed(one, `${dated(one, t.kinds.succeed[one.office])} ${names}`)
+
+  const successions = successionsOf(record).map((succession) => {
+    const leaving = locale.name(genesis.nameOf(succession.office, succession.leaving) ?? '')
+    const names = t.succeeds({ leaving, joining: locale.name(succession.name) })
+    return describe(succession, `${dated(succession, t.kinds.succeed[succession.office])} ${names}`)
   })
   const { release, totals, declaration: declare } = record.ending ?? {}
   const ends = Object.entries({ release, totals, declare }).flatMap(([kind, act]) =>
-    act === undefined ? [] : [signed(act, dated(act, t.kinds[kind as 'release' | 'totals' | 'declare']))],
+    act === undefined ? [] : [describe(act, dated(act, t.kinds[kind as 'release' | 'totals' | 'declare']))],
   )
-  const changes = madeChanges(record).map((made) => signed(made, madeText(made, record.draft, locale)))
-  const unstrikes = (record.unstrikes ?? []).map((one) => signed(one, dated(one, t.kinds.unstrike)))
-  return [...changes, ...successions, ...unstrikes, ...ends].sort((one, other) => one.time - other.time)
+  const changes = madeChanges(record).map((made) => describe(made, madeText(made, record.draft, locale)))
+  const unstrikes = (record.unstrikes ?? []).map((unstrike) =>
+    describe(unstrike, dated(unstrike, t.kinds.unstrike)),
+  )
+
+  return [...changes, ...successions, ...unstrikes, ...ends].sort((a, b) => a.time - b.time)
 }
 
 /** Returns the heading of an election's {@link agreedActs}. */

@@ -31,6 +31,7 @@ export function reconciliationView(figures: ReconciliationFigures, locale: Chang
     value === undefined
       ? []
       : [{ name, label: t.rows[name], value: typeof value === 'string' ? value : format.number(value) }]
+
   const hasPaper = figures.lacksPaperTotals || paperBallots !== undefined || struckOff + halfSigned > 0
   const paper = [
     ...row('struckOff', struckOff),
@@ -38,6 +39,7 @@ export function reconciliationView(figures: ReconciliationFigures, locale: Chang
     ...row('halfSigned', halfSigned),
     ...row('paperBallots', paperBallots ?? t.notAgreed),
   ]
+
   return {
     heading: t.heading,
     rows: [
@@ -47,7 +49,7 @@ export function reconciliationView(figures: ReconciliationFigures, locale: Chang
       ...row('leastBallots', leastBallots),
       ...(hasPaper ? paper : []),
     ],
-    doubts: warningsOf(figures, locale),
+    doubts: listDoubts(figures, locale),
     lines: [
       ...(releasedAt === undefined ? [] : [t.released({ time: changeTime(releasedAt, locale) })]),
       ...awaitedLines(figures, locale),
@@ -55,7 +57,7 @@ export function reconciliationView(figures: ReconciliationFigures, locale: Chang
   }
 }
 
-function warningsOf(
+function listDoubts(
   { struckOff, halfSigned, cutOffStrikes, paperBallots = struckOff, toBeSealed }: ReconciliationFigures,
   { changes: { reconciliation: t }, format }: ChangeLocale,
 ): readonly string[] {
@@ -86,6 +88,7 @@ export function awaitedLines(
 ): readonly string[] {
   // The record keeps its reason to wait until the block after the release.
   if (awaits === undefined || (awaits === 'release' && isReleased)) return []
+
   const t = locale.changes
   const fails = awaits === 'ballots' && toBeSealed === undefined
   const why = awaits === 'ballots' && !fails ? t.course.seals : t.awaited[awaits]
@@ -102,6 +105,7 @@ export function waitLines(
 ): readonly string[] {
   const { heldUntil: deadline, reopenUntil = 0 } = election.course ?? {}
   if (deadline === undefined || !awaitsCount(election)) return []
+
   const t = locale.changes.course
   const awaits = election.ending?.awaits
   const figures = reconciliationOf(election)
@@ -120,6 +124,7 @@ function releaseLines(
   if (awaits !== 'release') return []
   const t = locale.changes.reconciliation
   if (releasedAt !== undefined) return [t.released({ time: changeTime(releasedAt, locale) })]
+
   const counts = papers.flatMap((paper) => {
     const { toBeSealed } = reconciliationOf(paper)
     if (toBeSealed === undefined) return []

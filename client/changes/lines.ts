@@ -62,10 +62,10 @@ export function historyLines(record: Changed, locale: ChangeLocale): readonly st
 /** Returns a line for each candidate who has withdrawn. The copy of an electorate lacks earlier reasons. */
 export function withdrawalLines(record: Changed, locale: ChangeLocale): readonly string[] {
   const inherited = record.ending?.withdrawals ?? []
-  const own = madeChanges(record).filter(({ request }) => request.change.kind === 'withdraw')
+  const withdrawals = madeChanges(record).filter(({ request }) => request.change.kind === 'withdraw')
   return [
     ...inherited.map((withdrawal) => changeText(withdrawal, record.draft, locale)),
-    ...own.map((made) => madeText(made, record.draft, locale)),
+    ...withdrawals.map((made) => madeText(made, record.draft, locale)),
   ]
 }
 
@@ -84,6 +84,7 @@ export function courseLines(
     const sentence = cancellation.signers.length === 0 ? t.course.withdrawn : ofRegistrars
     return [sentence({ time: changeTime(cancellation.time, locale) }), reasonLine(cancellation, locale)]
   }
+
   if (hasEndedWithoutResult(record)) return failureLines(record, locale)
   return [
     ...(record.course?.awaitsOpening ? [t.provisions.opensByHand] : []),
@@ -93,12 +94,14 @@ export function courseLines(
 }
 
 function movedLines(record: Changed, locale: ChangeLocale): readonly string[] {
-  const [from, to] = [record.draft.closesAt, closingOf(record)]
+  const from = record.draft.closesAt
+  const to = closingOf(record)
   // A `close` after the closing only ends a hold, so its reason does not explain the time.
   const last = madeChanges(record).findLast(
     ({ request: { change }, time }) => change.kind === 'move' || (change.kind === 'close' && time < to),
   )
   if (last === undefined || from === to) return []
+
   const times = { from: changeTime(from, locale), to: changeTime(to, locale) }
   return [locale.changes.course.moved(times), reasonLine(last, locale)]
 }
@@ -106,6 +109,7 @@ function movedLines(record: Changed, locale: ChangeLocale): readonly string[] {
 /** Says why a count has failed. Returns no line for an election that has another status. */
 export function failureLines({ ending }: Pick<Changed, 'ending'>, locale: ChangeLocale): readonly string[] {
   if (ending?.failedIn === undefined || ending.cause === undefined) return []
+
   const { failed: t, reason } = locale.changes
   const [first = '', second = ''] = ending.cause.values.filter((value) => typeof value === 'string')
   switch (ending.cause.code) {

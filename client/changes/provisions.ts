@@ -19,6 +19,7 @@ export function provisionLines(election: WithCompanion, locale: ChangeLocale): r
     ...(spares === undefined ? [] : [t.spares({ count: spares })]),
     ...(withdrawals ? [t.withdrawals] : []),
   ]
+
   return [
     ...countLines(election, locale),
     ...(oneBallot ? [t.oneBallot] : []),
@@ -44,6 +45,7 @@ function countLines(election: WithCompanion, { changes, format }: ChangeLocale):
 function closingLines(election: WithCompanion, locale: ChangeLocale): readonly string[] {
   const { closing } = provisionsOf(election)
   if (closing === undefined) return []
+
   const t = locale.changes.provisions
   const { earliest, latest, reopenMs, leastVoters } = closing
   const { closesAt } = election.draft

@@ -46,6 +46,7 @@ export function countNumbers(
 ): CountedNumbers | undefined {
   const stated = statedMethod(question)
   if (stated === undefined) return undefined
+
   const { method, grades } = stated
   const settings = { ...stated.settings, ...more }
   const outcome = countBallots(method, ballots, settings)

@@ -26,8 +26,8 @@ import {
 } from './count-numbers.ts'
 import { arePositions, gradeLabels } from './grade-labels.ts'
 import { type CountPart, type TextPart, textPart } from './parts.ts'
-import { gradeColumns, gradesParts, pairsParts, pointsParts } from './rankings.ts'
-import { roundsParts, unfinishedRounds } from './rounds.ts'
+import { explainGrades, explainPairs, explainPoints, gradeColumns } from './rankings.ts'
+import { explainRounds, tabulateUnfinishedRounds } from './rounds.ts'
 import type { CountLocale } from './texts.ts'
 
 /** Names the winners of a count, and then explains the count and its ties. */
@@ -53,6 +53,7 @@ export function explainDetails(original: CountedNumbers, locale: CountLocale): r
   const { texts, number, name } = locale
   const { method, outcome, answers, grades } = original
   const counted = { ...original, answers: answers.map(name), grades: grades.map(name) }
+
   const { valid, blank, invalid, seats } = outcome
   const count = valid + blank + invalid.length
   const ballots = texts.ballots({
@@ -62,6 +63,7 @@ export function explainDetails(original: CountedNumbers, locale: CountLocale): r
     blank: number(blank),
     invalid: number(invalid.length),
   })
+
   return [
     ...textPart(texts.method({ method: texts.methods[method], count: seats, seats: number(seats) }), ballots),
     ...textPart(...settingLines(counted, locale)),
@@ -89,6 +91,7 @@ export function methodText(question: NumbersQuestion, { texts, number }: CountLo
 export function tieRules(question: AnyQuestion, { texts, name, all }: CountLocale): readonly string[] {
   const stated = isNumbers(question) ? statedMethod(question) : undefined
   if (stated === undefined) return []
+
   const { settings, hasLot } = stated
   const { listed, lot, given, rounds } = texts.tieRules
   const order = settings.tieOrder?.map((answer) => name(question.answers.flat()[answer]!))
@@ -118,14 +121,15 @@ export function explainNumbers(
       { kind: 'text', lines: [texts.exchanged({ count: number(ballots.length) })], isResult: true },
       ...textPart(texts.exchange),
     ]
-  const all = texts.ballotsWithNumbers({
+
+  const summary = texts.ballotsWithNumbers({
     count: ballots.length,
     all: number(ballots.length),
     blank: number(blankIn(ballots)),
   })
   const counted = countNumbers(question, ballots)
   if (counted !== undefined) return explainCount(counted, locale)
-  return [...textPart(all, texts.noMethod), ...givenNumbers(question, ballots, locale)]
+  return [...textPart(summary, texts.noMethod), ...tabulateNumbers(question, ballots, locale)]
 }
 
 /** Returns the sentences that name the winners, or say that there are none. */
@@ -137,11 +141,13 @@ export function winnersPart(
   const names = winners.map((answer) => name(answers[answer]!))
   const empty = seats - winners.length
   const won = names.length === 1 ? texts.winner({ name: names[0]! }) : texts.winners({ names: all(names) })
+
   if (openTie !== undefined) {
     const write = openTie.isInconclusive ? texts.tooManyTies : texts.openTie
     const tie = write({ names: all(openTie.answers.map((answer) => name(answers[answer]!))) })
     return { kind: 'text', lines: names.length === 0 ? [tie] : [won, tie], isResult: true }
   }
+
   return {
     kind: 'text',
     lines: [
@@ -172,17 +178,17 @@ function tableParts(
   switch (outcome.kind) {
     case 'rounds': {
       if (openTie !== undefined)
-        return [unfinishedRounds(outcome, answers, remainingAnswers(settings), locale)]
+        return [tabulateUnfinishedRounds(outcome, answers, remainingAnswers(settings), locale)]
       // An answer without a vote may still be ranked on an invalid ballot, or after a mistake.
       const isAllCounted = outcome.invalid.length === 0 && mistakesOf(method, settings.mistakes) === 'invalid'
-      return roundsParts(outcome, answers, remainingAnswers(settings), isAllCounted, locale)
+      return explainRounds(outcome, answers, remainingAnswers(settings), isAllCounted, locale)
     }
     case 'pairs':
-      return pairsParts(outcome, answers, locale)
+      return explainPairs(outcome, answers, locale)
     case 'grades':
-      return gradesParts(outcome, answers, grades, locale)
+      return explainGrades(outcome, answers, grades, locale)
     case 'points':
-      return pointsParts(outcome, answers, locale)
+      return explainPoints(outcome, answers, locale)
   }
 }
 
@@ -191,9 +197,10 @@ function tieText(
   { answers, method, settings, lot }: CountedNumbers,
   { texts, number, all }: CountLocale,
 ): string {
-  const namesOf = (some: readonly number[]): string => all(some.map((answer) => answers[answer]!))
+  const namesOf = (indexes: readonly number[]): string => all(indexes.map((answer) => answers[answer]!))
   const { answers: tied, chosen, about, by } = tie
   if (lot && by === 'order' && !isByLot(tie, lot)) return texts.idleTie({ tied: namesOf(tied) })
+
   const fixed = settings.tieOrder === undefined ? texts.orderOfAnswers : texts.givenOrder
   const order = lot ? texts.lot : fixed
   const rule = by === 'order' ? order : texts.votesInRound({ round: number(by.round) })
@@ -211,7 +218,7 @@ function tieText(
 const COLUMNS_MAX = 10
 
 /** Returns a table of how often each answer got each rank or grade, with its legend. It names no winner. */
-export function givenNumbers(
+export function tabulateNumbers(
   question: NumbersQuestion,
   ballots: DecryptedNumbers,
   locale: CountLocale,
@@ -220,15 +227,17 @@ export function givenNumbers(
   const { answers } = question
   const stated = statedMethod(question)
   if (stated !== undefined && !arePositions(gradeLabels(stated.grades)))
-    return givenGrades(answers, stated.grades, ballots, locale)
+    return tabulateGrades(answers, stated.grades, ballots, locale)
+
   const highest = ballots.reduce((max, numbers) => Math.max(max, ...numbers), 0)
   const last = Math.min(highest, Math.max(answers.length, COLUMNS_MAX))
   const columns = Array.from({ length: last + 1 }, (_, column) => column)
   const rows = answers.map((written, answer) => {
-    const given = [...columns.map(() => 0), 0]
-    for (const numbers of ballots) given[Math.min(numbers[answer]!, last + 1)]! += 1
-    return [name(written), ...given.slice(0, last + (highest > last ? 2 : 1)).map((count) => number(count))]
+    const counts = [...columns.map(() => 0), 0]
+    for (const numbers of ballots) counts[Math.min(numbers[answer]!, last + 1)]! += 1
+    return [name(written), ...counts.slice(0, last + (highest > last ? 2 : 1)).map((count) => number(count))]
   })
+
   const head = [texts.answer, ...columns.map((column) => number(column))]
   const table: CountPart = {
     kind: 'table',
@@ -241,7 +250,7 @@ export function givenNumbers(
 }
 
 /** Returns a table of how often each answer got each grade of a scale, with its legend. */
-function givenGrades(
+function tabulateGrades(
   answers: readonly string[],
   grades: readonly string[],
   ballots: DecryptedNumbers,

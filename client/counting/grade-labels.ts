@@ -17,8 +17,9 @@ export function numberInName(name: string): string | undefined {
  * are the positions from 1, or letters if a name has a number that is not its position.
  */
 export function gradeLabels(grades: readonly string[]): readonly string[] {
-  const own = grades.flatMap((grade) => numberInName(grade) ?? [])
-  if (new Set(own.map(keyOf)).size === grades.length) return own
+  const numbers = grades.flatMap((grade) => numberInName(grade) ?? [])
+  if (new Set(numbers.map(normaliseLabel)).size === grades.length) return numbers
+
   const positions = grades.map((_, i) => String(i + 1))
   const isClear = grades.every((grade, i) => [undefined, positions[i]].includes(numberInName(grade)))
   return isClear ? positions : grades.map((_, i) => letterAt(i))
@@ -31,10 +32,10 @@ export function arePositions(labels: readonly string[]): boolean {
 
 /** Returns the position from 1 of the label that a text means, or 0. `2`, `+2` and `2.0` mean the same. */
 export function labelled(labels: readonly string[], text: string): number {
-  return labels.map(keyOf).indexOf(keyOf(text)) + 1
+  return labels.map(normaliseLabel).indexOf(normaliseLabel(text)) + 1
 }
 
-function keyOf(label: string): string {
+function normaliseLabel(label: string): string {
   return /^[+-]?\d+(?:[.,]\d+)?$/.test(label) ? String(Number(label.replace(',', '.'))) : label.toUpperCase()
 }
 

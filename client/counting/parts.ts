@@ -89,7 +89,11 @@ const DECIMALS = 2
 
 /** Returns how many decimal places a table of these numbers needs. */
 export function decimalsFor(fractions: readonly (Fraction | undefined)[]): number {
-  return fractions.every((one) => one === undefined || one.numerator % one.denominator === 0n) ? 0 : DECIMALS
+  return fractions.every(
+    (fraction) => fraction === undefined || fraction.numerator % fraction.denominator === 0n,
+  )
+    ? 0
+    : DECIMALS
 }
 
 /** Formats a possibly fractional number of votes, rounded down. */

@@ -11,7 +11,7 @@ import type { CountLocale } from './texts.ts'
  * Explains a pairwise comparison with two tables: the ranking and the head-to-head results. If the winner
  * lost head to head against another answer, also describes the chains of wins that decided the result.
  */
-export function pairsParts(
+export function explainPairs(
   outcome: PairsOutcome,
   answers: readonly string[],
   locale: CountLocale,
@@ -19,13 +19,14 @@ export function pairsParts(
   const { texts, number } = locale
   const ranking = ranksIn(outcome.ranking).map(({ place, answer }) => [number(place), answers[answer]!])
   const order = outcome.ranking.flat()
-  const rowsIn = (some: readonly number[]): readonly (readonly string[])[] =>
-    some.map((one, i) => [
-      `${number(i + 1)} ${answers[one]}`,
-      ...some.map((other) => (one === other ? '–' : number(outcome.pairs[one]![other]!))),
+  const rowsIn = (indexes: readonly number[]): readonly (readonly string[])[] =>
+    indexes.map((row, i) => [
+      `${number(i + 1)} ${answers[row]}`,
+      ...indexes.map((column) => (row === column ? '–' : number(outcome.pairs[row]![column]!))),
     ])
-  const unsortedRows = rowsIn([...order].sort((one, other) => one - other))
+  const unsortedRows = rowsIn([...order].sort((a, b) => a - b))
   const head = [texts.answer, ...order.map((_, i) => number(i + 1))]
+
   return [
     ...textPart(...reasonLines(outcome, answers, locale)),
     { kind: 'table', caption: texts.ranking, head: [texts.place, texts.answer], rows: ranking, texts: 2 },
@@ -40,25 +41,27 @@ function reasonLines(
 ): readonly string[] {
   const best = ranking[0]!
   const [first] = best as [number]
-  const beats = (one: number, other: number): boolean => pairs[one]![other]! > pairs[other]![one]!
+  const beats = (a: number, b: number): boolean => pairs[a]![b]! > pairs[b]![a]!
   const others = ranking.flat().filter((answer) => answer !== first)
-  if (best.length === 1 && others.every((other) => beats(first, other)))
+  if (best.length === 1 && others.every((rival) => beats(first, rival)))
     return [texts.beatsAll({ name: answers[first]! })]
+
   const votes = (won: number, lost: number): string => texts.toVotes({ won: number(won), lost: number(lost) })
-  const lines = best.flatMap((one) =>
-    answers.flatMap((name, other) =>
-      beats(other, one)
+  const lines = best.flatMap((leader) =>
+    answers.flatMap((name, rival) =>
+      beats(rival, leader)
         ? [
             texts.beaten({
               winner: name,
-              loser: answers[one]!,
-              votes: votes(pairs[other]![one]!, pairs[one]![other]!),
-              weakest: votes(...chains[one]![other]!),
+              loser: answers[leader]!,
+              votes: votes(pairs[rival]![leader]!, pairs[leader]![rival]!),
+              weakest: votes(...chains[leader]![rival]!),
             }),
           ]
         : [],
     ),
   )
+
   return lines.length === 0
     ? [texts.unbeaten({ names: all(best.map((answer) => answers[answer]!)) })]
     : [texts.chainsDecide, ...lines]
@@ -68,7 +71,7 @@ function reasonLines(
  * Explains the result of a graded question. Shows each answer's median grade, and how many ballots gave each
  * grade, both as a table and as a chart.
  */
-export function gradesParts(
+export function explainGrades(
   { ranking, grades, middles }: GradesOutcome,
   answers: readonly string[],
   names: readonly string[],
@@ -77,6 +80,7 @@ export function gradesParts(
   const { texts, number } = locale
   const order = ranksIn(ranking)
   const { heads, legend } = gradeColumns(names, locale)
+
   const rows = order.map(({ answer, place }) => [
     number(place),
     answers[answer]!,
@@ -84,9 +88,11 @@ export function gradesParts(
     ...grades[answer]!.map((count) => number(count)),
   ])
   const head = [texts.place, texts.answer, texts.middleGrade, ...heads]
+
   const pictures = order.map(({ answer }) => {
     return { answer: answers[answer]!, counts: grades[answer]!, middle: middles[answer]! }
   })
+
   return [
     ...textPart(legend),
     { kind: 'table', caption: texts.gradesGiven, head, rows, texts: 3 },
@@ -106,7 +112,7 @@ export function gradeColumns(
 }
 
 /** Shows the sum of each answer's points. */
-export function pointsParts(
+export function explainPoints(
   { ranking, points }: PointsOutcome,
   answers: readonly string[],
   locale: CountLocale,

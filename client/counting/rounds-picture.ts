@@ -10,7 +10,7 @@ import { type RoundBar, type RoundPicture, type RoundsPart, votesText } from './
 import type { CountLocale } from './texts.ts'
 
 /** Returns the chart of a count, with the answers in the given order. */
-export function roundsPicture(
+export function chartRounds(
   { rounds, quota }: RoundsOutcome,
   answers: readonly string[],
   order: readonly number[],
@@ -20,27 +20,30 @@ export function roundsPicture(
   const exhausted = exhaustedVotes(rounds)
   const pictures = rounds.map((round, i): RoundPicture => {
     const transfer = rounds[i - 1]?.transfer
-    const barOf = (name: string, votes: Fraction, received: Fraction | undefined): RoundBar => {
-      const gained = transfer && received && gainOf(received, answers[transfer.from]!, locale)
+    const buildBar = (name: string, votes: Fraction, received: Fraction | undefined): RoundBar => {
+      const gained = transfer && received && describeGain(received, answers[transfer.from]!, locale)
       return { name, votes: lengthOf(votes), label: votesText(votes, locale), ...(gained && { gained }) }
     }
+
     const bars = order.flatMap((answer) => {
       const votes = round.votes[answer]
       if (votes === undefined) return []
-      const fate = fateOf(rounds.slice(0, i + 1), answer, locale)
-      return [{ ...barOf(answers[answer]!, votes, transfer?.votes[answer]), ...(fate && { fate }) }]
+      const fate = findFate(rounds.slice(0, i + 1), answer, locale)
+      return [{ ...buildBar(answers[answer]!, votes, transfer?.votes[answer]), ...(fate && { fate }) }]
     })
+
     const lost = exhausted[i]!
     return {
       title: texts.roundTitle({ number: number(i + 1) }),
-      line: lineOf(round, quota, locale),
+      line: buildWinningLine(round, quota, locale),
       bars,
-      ...(lost.numerator > 0n && { exhausted: barOf(texts.exhausted, lost, transfer?.ended) }),
+      ...(lost.numerator > 0n && { exhausted: buildBar(texts.exhausted, lost, transfer?.ended) }),
     }
   })
+
   const scale = pictures
     .flatMap((picture) => [picture.line, picture.exhausted, ...picture.bars])
-    .reduce((max, one) => Math.max(max, one?.votes ?? 0), 0)
+    .reduce((max, bar) => Math.max(max, bar?.votes ?? 0), 0)
   return { kind: 'rounds', caption: texts.roundsPicture, scale, rounds: pictures }
 }
 
@@ -56,7 +59,7 @@ export function exhaustedVotes(rounds: readonly CountRound[]): readonly Fraction
 }
 
 /** Says in which of these rounds an answer was elected or dropped out. Undefined if neither happened. */
-export function fateOf(
+export function findFate(
   rounds: readonly CountRound[],
   answer: number,
   { texts, number }: CountLocale,
@@ -66,13 +69,14 @@ export function fateOf(
       elected.includes(answer) || remaining.includes(answer) || excluded === answer,
   )
   if (index === -1) return undefined
+
   const round = number(index + 1)
   return rounds[index]!.excluded === answer
     ? { kind: 'excluded', label: texts.outInRound({ round }) }
     : { kind: 'elected', label: texts.electedInRound({ round }) }
 }
 
-function lineOf(
+function buildWinningLine(
   { majority }: CountRound,
   quota: number,
   { texts, number }: CountLocale,
@@ -83,7 +87,7 @@ function lineOf(
   return { votes: needed, label: texts.majority({ votes: number(needed), all: number(of) }) }
 }
 
-function gainOf(received: Fraction, from: string, locale: CountLocale): RoundBar['gained'] {
+function describeGain(received: Fraction, from: string, locale: CountLocale): RoundBar['gained'] {
   if (received.numerator === 0n) return undefined
   const label = locale.texts.gained({ votes: votesText(received, locale), name: from })
   return { votes: lengthOf(received), from, label }

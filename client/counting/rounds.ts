@@ -9,11 +9,11 @@ import {
   type RoundsOutcome,
 } from '../../core/election/counting/index.ts'
 import { type CountPart, decimalsFor, textPart, votesText } from './parts.ts'
-import { exhaustedVotes, fateOf, roundsPicture } from './rounds-picture.ts'
+import { chartRounds, exhaustedVotes, findFate } from './rounds-picture.ts'
 import type { CountLocale } from './texts.ts'
 
 /** Explains a count with at least one round. `remaining` lists the answers that are not withdrawn. */
-export function roundsParts(
+export function explainRounds(
   outcome: RoundsOutcome,
   answers: readonly string[],
   remaining: readonly number[],
@@ -23,25 +23,28 @@ export function roundsParts(
   const { texts, number } = locale
   const { rounds } = outcome
   const first = rounds[0]!
-  const order = finishingOrder(outcome, remaining)
+  const order = sortByFinish(outcome, remaining)
+
   const decimals = decimalsFor(rounds.flatMap(({ votes }) => votes))
   const cell = (votes: Fraction | undefined): string =>
     votes === undefined ? '' : votesText(votes, locale, decimals)
   // Programs read the table's cells in CSV files, so they keep their short form.
   const short = { ...locale, texts: { ...texts, electedInRound: texts.electedIn, outInRound: texts.outIn } }
-  const rowOf = (answer: number): readonly string[] => {
+  const buildRow = (answer: number): readonly string[] => {
     const otherwise = isAllCounted && first.votes[answer] === undefined ? texts.neverRanked : texts.notElected
-    const result = fateOf(rounds, answer, short)?.label ?? otherwise
+    const result = findFate(rounds, answer, short)?.label ?? otherwise
     return [answers[answer]!, result, ...rounds.map(({ votes }) => cell(votes[answer]))]
   }
+
   const exhausted = exhaustedVotes(rounds)
   const last = exhausted.at(-1)!.numerator > 0n ? [[texts.nobody, '', ...exhausted.map(cell)]] : []
-  const rows = [...order.map(rowOf), ...last]
-  const unsortedRows = [...remaining.map(rowOf), ...last]
+  const rows = [...order.map(buildRow), ...last]
+  const unsortedRows = [...remaining.map(buildRow), ...last]
   const head = [texts.answer, texts.result, ...rounds.map((_, i) => number(i + 1))]
+
   return [
     ...textPart(...neededLines(outcome, locale)),
-    roundsPicture(outcome, answers, order, locale),
+    chartRounds(outcome, answers, order, locale),
     { kind: 'table', caption: texts.rounds, head, rows, unsortedRows, texts: 2 },
     ...textPart(
       ...rounds.map((round, i) =>
@@ -52,7 +55,7 @@ export function roundsParts(
 }
 
 /** Returns the votes in each round of a count that an open tie has stopped. */
-export function unfinishedRounds(
+export function tabulateUnfinishedRounds(
   { rounds }: RoundsOutcome,
   answers: readonly string[],
   remaining: readonly number[],
@@ -86,12 +89,12 @@ function isTied(votes: CountRound['votes'], answer: number): boolean {
  * Sorts answers by how far they got: first those that reached the quota, then the others by their votes in
  * the last round, then those that dropped out, the latest first.
  */
-function finishingOrder({ rounds }: RoundsOutcome, remaining: readonly number[]): readonly number[] {
+function sortByFinish({ rounds }: RoundsOutcome, remaining: readonly number[]): readonly number[] {
   const { votes } = rounds.at(-1)!
   const excluded = rounds.flatMap((round) => round.excluded ?? []).reverse()
   const lasting = remaining
     .filter((answer) => votes[answer] !== undefined && !excluded.includes(answer))
-    .sort((one, other) => compareFractions(votes[other]!, votes[one]!))
+    .sort((a, b) => compareFractions(votes[b]!, votes[a]!))
   return [...new Set([...rounds.flatMap(({ elected }) => elected), ...lasting, ...excluded, ...remaining])]
 }
 
@@ -106,7 +109,8 @@ function roundText(
     const won = votesText(votes[winner]!, locale)
     return texts.reachesMajority({ name: answers[winner]!, votes: won, all: number(majority.of) })
   }
-  const namesOf = (some: readonly number[]): string => all(some.map((answer) => answers[answer]!))
+
+  const namesOf = (indexes: readonly number[]): string => all(indexes.map((answer) => answers[answer]!))
   const dropsOut = excluded !== undefined && isTied(votes, excluded) ? texts.dropsOutInTie : texts.dropsOut
   return [
     ...(elected.length === 0 ? [] : [texts.reachesQuota({ names: namesOf(elected) })]),
@@ -131,6 +135,7 @@ function transferText(
     ),
     ...(ended.numerator === 0n ? [] : [texts.votesToNobody({ votes: votesText(ended, locale) })]),
   ]
+
   if (parts.length === 0) return texts.noVoteMoves
   // Semicolons separate the parts, because names and numbers can contain commas.
   const moved = parts.join('; ')

@@ -11,10 +11,11 @@ import type { CountJson } from './view-types.ts'
 const DECIMALS = 5
 
 export function countView({ answers, method, outcome, grades, settings }: CountedNumbers): CountJson {
-  const namesOf = (some: readonly number[]): readonly string[] => some.map((answer) => answers[answer]!)
+  const namesOf = (indexes: readonly number[]): readonly string[] => indexes.map((answer) => answers[answer]!)
   const { seats, valid, blank, invalid, winners, ties } = outcome
   const { withdrawn = [], mistakes } = settings
-  const remaining = <T>(all: readonly T[]): readonly T[] => all.filter((_, i) => !withdrawn.includes(i))
+  const remaining = <T>(values: readonly T[]): readonly T[] => values.filter((_, i) => !withdrawn.includes(i))
+
   return {
     method,
     answers: remaining(answers),
@@ -29,14 +30,14 @@ export function countView({ answers, method, outcome, grades, settings }: Counte
       chosen: namesOf(tie.chosen),
     })),
     ...('ranking' in outcome && { ranking: outcome.ranking.map(namesOf) }),
-    ...tablesOf(outcome, namesOf, remaining, grades),
+    ...tabulateOutcome(outcome, namesOf, remaining, grades),
   }
 }
 
-function tablesOf(
+function tabulateOutcome(
   outcome: MethodOutcome,
-  namesOf: (some: readonly number[]) => readonly string[],
-  standing: <T>(all: readonly T[]) => readonly T[],
+  namesOf: (indexes: readonly number[]) => readonly string[],
+  standing: <T>(values: readonly T[]) => readonly T[],
   grades: readonly string[],
 ): CountJson {
   switch (outcome.kind) {
@@ -44,7 +45,7 @@ function tablesOf(
       return {
         quota: outcome.quota,
         rounds: outcome.rounds.map(({ votes, majority, elected, remaining, excluded, transfer }) => ({
-          votes: standing(votes).map((one) => (one === undefined ? null : numberOf(one))),
+          votes: standing(votes).map((fraction) => (fraction === undefined ? null : numberOf(fraction))),
           ...(majority !== undefined && { majority }),
           elected: namesOf([...elected, ...remaining]),
           ...(excluded !== undefined && { excluded: namesOf([excluded])[0] }),

@@ -51,13 +51,15 @@ export function custodyOf({ record, ceremony }: CustodySubject, offices: Certifi
     (_, i) => ceremony === undefined || memberNumber(ceremony, mandatoryCount + i) !== undefined,
   )
   const leftOut = sharing.filter((holder) => !members.includes(holder))
+
   const threshold = draft.trusteeThreshold
-  const suffice = (isOne: (holder: KeyHolder) => boolean): boolean =>
-    mandatory.every(isOne) && sharing.filter(isOne).length >= threshold
+  const suffice = (isInGroup: (holder: KeyHolder) => boolean): boolean =>
+    mandatory.every(isInGroup) && sharing.filter(isInGroup).length >= threshold
   // An institution that has changed its key can appear several times among a draft's trustees.
   const distinct = holders.filter(
-    (holder, i, all) => all.findIndex((other) => isSameHolder(holder, other)) === i,
+    (holder, i) => holders.findIndex((other) => isSameHolder(holder, other)) === i,
   )
+
   const nameOf = (office: 'administrator' | 'registrar', key: Uint8Array): string =>
     offices.nameOf(office, key) ?? toHex(key).slice(0, 16)
   const registrars = registrarsOf(record).map((key) => nameOf('registrar', key))
@@ -65,6 +67,7 @@ export function custodyOf({ record, ceremony }: CustodySubject, offices: Certifi
   const signer = administrator && nameOf('administrator', administrator)
   const { administratorName = '', credentialAuthorityName = '' } = draft
   const loneValidator = loneValidatorOf(record, offices.lone)
+
   return {
     mandatory,
     members,
@@ -79,9 +82,11 @@ export function custodyOf({ record, ceremony }: CustodySubject, offices: Certifi
     // The codes of an accepted roll stay with its publisher, also if the seat passes to a successor.
     ...(maker && { maker: nameOf('registrar', record.roll?.registrar ?? maker) }),
     ...(signer !== undefined && { administrator: signer }),
-    ...(!['', signer].includes(administratorName) && { claimedAdministrator: plain(administratorName) }),
+    ...(!['', signer].includes(administratorName) && {
+      claimedAdministrator: sanitiseName(administratorName),
+    }),
     ...(!['', ...registrars].includes(credentialAuthorityName) && {
-      claimedCredentialAuthority: plain(credentialAuthorityName),
+      claimedCredentialAuthority: sanitiseName(credentialAuthorityName),
     }),
   }
 }
@@ -93,8 +98,8 @@ export function custodyOf({ record, ceremony }: CustodySubject, offices: Certifi
 export function keyHolder({ name, publicKey }: Party, offices: CertifiedOffices): KeyHolder {
   const certified = offices.nameOf('trustee', publicKey)
   const key = toHex(publicKey)
-  if (certified === undefined) return { name: plain(name), publicKey: key, standing: 'outside' }
-  const isCurrent = offices.next.trustees.some((one) => equalBytes(one.publicKey, publicKey))
+  if (certified === undefined) return { name: sanitiseName(name), publicKey: key, standing: 'outside' }
+  const isCurrent = offices.next.trustees.some((trustee) => equalBytes(trustee.publicKey, publicKey))
   return { name: certified, publicKey: key, standing: isCurrent ? 'network' : 'former' }
 }
 
@@ -113,7 +118,7 @@ const NAME_MAX = 64
  * Removes line breaks, text direction marks and quotation marks from a name, and truncates it. A malicious
  * name could use these characters to hide or fake the surrounding text.
  */
-function plain(name: string): string {
+function sanitiseName(name: string): string {
   const characters = [...name.replace(/[\p{C}\p{Z}"“”„‟«»「」＂″]+/gu, ' ').trim()]
   return characters.length > NAME_MAX ? `${characters.slice(0, NAME_MAX).join('')}…` : characters.join('')
 }

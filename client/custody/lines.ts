@@ -29,12 +29,14 @@ export function custodyLines(custody: Custody, locale: CustodyLocale = ENGLISH_C
   const aloneNames = all(alone.map((holder) => holderText(holder, locale)))
   const hasOutside = [...mandatory, ...members, ...leftOut].some(({ standing }) => standing === 'outside')
   const registrarNames = all(registrars.map(name))
+
   const dangers = [
     alone.length > 0 &&
       (alone.length === 1 ? texts.alone({ name: aloneNames }) : texts.eachAlone({ names: aloneNames })),
     custody.outsideSuffice && texts.outsideSuffice,
     custody.loneValidator !== undefined && texts.loneValidator({ name: name(custody.loneValidator) }),
   ]
+
   const facts = [
     alone.length === 0 && ruleText(custody, locale),
     alone.length === 0 && texts.together,
@@ -53,6 +55,7 @@ export function custodyLines(custody: Custody, locale: CustodyLocale = ENGLISH_C
     claimedCredentialAuthority !== undefined &&
       texts.claimedAuthority({ name: name(claimedCredentialAuthority), registrars: registrarNames }),
   ]
+
   return { dangers: dangers.filter((line) => line !== false), facts: facts.filter((line) => line !== false) }
 }
 
@@ -65,10 +68,11 @@ export function loneRegistrarLines(
   { texts, all, name }: CustodyLocale = ENGLISH_CUSTODY,
 ): readonly string[] {
   const byLine = new Map<string, readonly string[]>()
-  for (const one of electorates.filter(({ custody }) => custody.registrarThreshold === 1)) {
-    const line = texts.oneRegistrar({ names: all(one.custody.registrars.map(name)) })
-    byLine.set(line, [...(byLine.get(line) ?? []), name(one.name)])
+  for (const electorate of electorates.filter(({ custody }) => custody.registrarThreshold === 1)) {
+    const line = texts.oneRegistrar({ names: all(electorate.custody.registrars.map(name)) })
+    byLine.set(line, [...(byLine.get(line) ?? []), name(electorate.name)])
   }
+
   return [...byLine].map(([line, names]) =>
     names.length === electorates.length ? line : `${all(names)}: ${line}`,
   )
@@ -77,9 +81,11 @@ export function loneRegistrarLines(
 function ruleText({ mandatory, members, threshold }: Custody, locale: CustodyLocale): string {
   const { texts, number } = locale
   const names = (holders: readonly KeyHolder[]): string =>
-    locale.all(holders.map((one) => holderText(one, locale)))
+    locale.all(holders.map((holder) => holderText(holder, locale)))
   if (threshold >= members.length) return texts.all({ names: names([...mandatory, ...members]) })
-  const [needed, all] = [number(threshold), number(members.length)]
+
+  const needed = number(threshold)
+  const all = number(members.length)
   return mandatory.length === 0
     ? texts.any({ needed, all, names: names(members) })
     : texts.both({ mandatory: names(mandatory), needed, all, names: names(members) })

@@ -10,7 +10,7 @@ import { type Amendment, amendedAt, type ElectionRecord, type Genesis } from '..
 import type { LonePeriod } from '../types.ts'
 
 /** Returns undefined if every block up to `height` had several validators. */
-export function lonePeriodOf(
+export function findLonePeriod(
   genesis: Genesis,
   amendments: readonly Amendment[],
   height: number,

@@ -20,19 +20,19 @@ const STEPS = 50
 export function accentsOf(colour: string): AccentColours {
   const value = /^#[\da-f]{6}$/i.test(colour) ? Number.parseInt(colour.slice(1), 16) : 0
   const channels = [value >> 16, (value >> 8) & 255, value & 255]
-  return { light: legible(channels, PAPER.light, 0), dark: legible(channels, PAPER.dark, 255) }
+  return { light: makeLegible(channels, PAPER.light, 0), dark: makeLegible(channels, PAPER.dark, 255) }
 }
 
 /** Moves all channels towards `ink` until the colour stands out from the paper. */
-function legible(channels: readonly number[], paper: number, ink: 0 | 255): string {
+function makeLegible(channels: readonly number[], paper: number, ink: 0 | 255): string {
   let mixed = channels
   for (let step = 1; contrast(luminanceOf(mixed), paper) < CONTRAST_MIN; step++)
     mixed = channels.map((channel) => Math.round(channel + ((ink - channel) * step) / STEPS))
   return `#${mixed.map((channel) => channel.toString(16).padStart(2, '0')).join('')}`
 }
 
-function contrast(one: number, other: number): number {
-  return (Math.max(one, other) + 0.05) / (Math.min(one, other) + 0.05)
+function contrast(a: number, b: number): number {
+  return (Math.max(a, b) + 0.05) / (Math.min(a, b) + 0.05)
 }
 
 function luminanceOf(channels: readonly number[]): number {

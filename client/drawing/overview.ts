@@ -8,10 +8,17 @@ export function drawOverview(rows: readonly OverviewRow[], { overview: t, column
   const labels = [...new Set(rows.flatMap(({ checks = [] }) => checks.map(({ label }) => label)))]
   const hasChecks = labels.length > 0
   const heads = [t.subject, ...(hasChecks ? labels : [t.outcome, columns.votes])]
+
   const head = heads.map((text) => draw('th', { scope: 'col' }, text))
   const body = rows.map((row) =>
-    draw('tr', { class: `is-${row.call.tone}` }, subjectCell(row), cells(row, labels, heads.length - 1)),
+    draw(
+      'tr',
+      { class: `is-${row.call.tone}` },
+      drawSubjectCell(row),
+      drawCells(row, labels, heads.length - 1),
+    ),
   )
+
   return draw(
     'table',
     { class: hasChecks ? 'overview has-checks' : 'overview' },
@@ -21,7 +28,7 @@ export function drawOverview(rows: readonly OverviewRow[], { overview: t, column
   )
 }
 
-function subjectCell({ name, href, question, turnout, checks, notes }: OverviewRow): Drawing {
+function drawSubjectCell({ name, href, question, turnout, checks, notes }: OverviewRow): Drawing {
   const title = name ?? question ?? ''
   return draw(
     'th',
@@ -33,13 +40,14 @@ function subjectCell({ name, href, question, turnout, checks, notes }: OverviewR
   )
 }
 
-function cells(row: OverviewRow, labels: readonly string[], width: number): Drawing {
+function drawCells(row: OverviewRow, labels: readonly string[], width: number): Drawing {
   const { call, chart, checks, notes } = row
   if (checks !== undefined)
     return labels.map((label) => {
-      const { value = '–', differs = false } = checks.find((one) => one.label === label) ?? {}
+      const { value = '–', differs = false } = checks.find((check) => check.label === label) ?? {}
       return draw('td', { 'data-column': label }, differs ? draw('strong', {}, `≠ ${value}`) : value)
     })
+
   const outcome = [
     draw(
       'div',
@@ -49,6 +57,7 @@ function cells(row: OverviewRow, labels: readonly string[], width: number): Draw
     ),
     drawNotes(notes),
   ]
+
   if (chart === undefined || labels.length > 0) return draw('td', { colspan: `${width}` }, outcome)
   if (call.lines.length + notes.length === 0) return draw('td', { colspan: `${width}` }, drawChart(chart))
   return [draw('td', {}, outcome), draw('td', {}, drawChart(chart))]
@@ -59,16 +68,17 @@ function drawNotes(notes: readonly string[]): Drawing {
 }
 
 function drawChart({ captions, bars, lines }: VerdictChart): Drawing {
-  const places = lines.map(({ percent }) => percent)
+  const percents = lines.map(({ percent }) => percent)
   const items = bars.map(({ name, value, share = '', length, isWinner }) =>
     draw(
       'div',
       isWinner ? { class: 'is-ahead' } : {},
       draw('span', { translate: 'no' }, name),
-      length === undefined ? draw('span') : drawBar(length, places),
+      length === undefined ? draw('span') : drawBar(length, percents),
       [' ', draw('b', {}, value), ' ', draw('span', { class: 'minor' }, share)],
     ),
   )
+
   const key = [...captions, ...lines.map(({ label }) => label)].join(' · ')
   return [draw('div', { class: 'chart' }, items), key && draw('div', { class: 'minor' }, key)]
 }

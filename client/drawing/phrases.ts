@@ -34,17 +34,17 @@ const WEB = /^https?:\/\/([\w.-]+(?::\d+)?)(?:[/?#]|$)/
 const MAIL = /^mailto:([\w.+-]+@[\w.-]+)$/
 
 /** Splits a text at its bold words and its links. */
-export function phrasesOf(text: string): readonly ProseSpan[] {
-  return split(text, BOLD, ([, words = '']) => [{ bold: withLinks(words) }], withLinks)
+export function splitPhrases(text: string): readonly ProseSpan[] {
+  return split(text, BOLD, ([, words = '']) => [{ bold: splitLinks(words) }], splitLinks)
 }
 
 /** Splits a text at its bare web addresses only. */
-export function withAddresses(text: string): readonly ProseSpan[] {
+export function splitAddresses(text: string): readonly ProseSpan[] {
   return split(text, BARE, bareLink, (between) => [between])
 }
 
-function withLinks(text: string): readonly ProseSpan[] {
-  return split(text, LABELLED, labelledLink, withAddresses)
+function splitLinks(text: string): readonly ProseSpan[] {
+  return split(text, LABELLED, labelledLink, splitAddresses)
 }
 
 function labelledLink([typed, label = '', address = '']: RegExpMatchArray): readonly ProseSpan[] {
@@ -58,6 +58,7 @@ function bareLink([typed]: RegExpMatchArray): readonly ProseSpan[] {
   const marks = typed.includes('(') ? PUNCTUATION.replace(')', '') : PUNCTUATION
   let end = typed.length
   while (marks.includes(typed[end - 1]!)) end--
+
   const link = linkTo(typed.slice(0, end))
   return link === undefined ? [typed] : [link, typed.slice(end)]
 }
@@ -68,17 +69,17 @@ function linkTo(address: string): ProseLink | undefined {
   return host === undefined ? undefined : { href, host, address: address.replace(/^mailto:/, '') }
 }
 
-/** Gives each match of a pattern to `found`, and the texts around the matches to `between`. */
+/** Gives each match of a pattern to `onMatch`, and the texts around the matches to `between`. */
 function split(
   text: string,
   pattern: RegExp,
-  found: (match: RegExpMatchArray) => readonly ProseSpan[],
+  onMatch: (match: RegExpMatchArray) => readonly ProseSpan[],
   between: (text: string) => readonly ProseSpan[],
 ): readonly ProseSpan[] {
   const parts: (readonly ProseSpan[])[] = []
   let end = 0
   for (const match of text.matchAll(pattern)) {
-    parts.push(between(text.slice(end, match.index)), found(match))
+    parts.push(between(text.slice(end, match.index)), onMatch(match))
     end = match.index + match[0].length
   }
   return [...parts, between(text.slice(end))].flat()

@@ -18,11 +18,11 @@ function percent(value: number): string {
   return `${Number(value.toFixed(2))}%`
 }
 
-function rectangle(kind: string, from: number, width: number): Drawing {
+function drawRectangle(kind: string, from: number, width: number): Drawing {
   return draw('rect', { class: kind, x: percent(from), y: '20%', width: percent(width), height: '60%' })
 }
 
-function upright(at: number): Drawing {
+function drawUpright(at: number): Drawing {
   const ends = { x1: percent(at), x2: percent(at), y2: '100%' }
   return [draw('line', { class: 'halo', ...ends }), draw('line', ends)]
 }
@@ -32,10 +32,10 @@ export function drawBar(length: number, lines: readonly number[], gained = 0): D
   return draw(
     'svg',
     { class: 'bar', ...HIDDEN },
-    rectangle('track', 0, 100),
-    rectangle('filled', 0, length),
-    gained > 0 && rectangle('gained', length - gained, gained),
-    lines.map(upright),
+    drawRectangle('track', 0, 100),
+    drawRectangle('filled', 0, length),
+    gained > 0 && drawRectangle('gained', length - gained, gained),
+    lines.map(drawUpright),
   )
 }
 
@@ -62,12 +62,12 @@ export function drawSeats(groups: readonly SeatGroup[]): Drawing {
 export function drawRounds({ caption, scale, rounds }: RoundsPart): Drawing {
   const shown = rounds.filter((_, i) => i === 0 || i > rounds.length - MAX_ROUNDS)
   const charts = shown.map((round) => drawRound(round, scale))
-  return figure(caption, draw('div', { class: 'rounds' }, charts))
+  return drawFigure(caption, draw('div', { class: 'rounds' }, charts))
 }
 
 function drawRound({ title, line, bars, exhausted }: RoundPicture, scale: number): Drawing {
   const lengthOf = (votes: number): number => (100 * votes) / scale
-  const row = ({ name, votes, label, gained, fate }: RoundBar, lines: readonly number[]): Drawing =>
+  const drawRow = ({ name, votes, label, gained, fate }: RoundBar, lines: readonly number[]): Drawing =>
     draw(
       'div',
       { class: fate?.kind === 'elected' ? 'runner is-winner' : 'runner' },
@@ -76,12 +76,13 @@ function drawRound({ title, line, bars, exhausted }: RoundPicture, scale: number
       drawBar(lengthOf(votes), lines, lengthOf(gained?.votes ?? 0)),
       gained && draw('small', {}, gained.label),
     )
+
   return draw(
     'div',
     {},
     draw('p', { class: 'round' }, title),
-    bars.map((bar) => row(bar, [lengthOf(line.votes)])),
-    exhausted && row(exhausted, []),
+    bars.map((bar) => drawRow(bar, [lengthOf(line.votes)])),
+    exhausted && drawRow(exhausted, []),
     drawLineKey(line.label),
   )
 }
@@ -93,19 +94,20 @@ export function drawGrades({ caption, labels, rows }: PicturePart): Drawing {
       'div',
       { class: 'runner' },
       answer,
-      draw('svg', { class: 'grades' }, segments(counts, labels), upright(50)),
+      draw('svg', { class: 'grades' }, drawSegments(counts, labels), drawUpright(50)),
     ),
   )
-  return figure(caption, bars)
+  return drawFigure(caption, bars)
 }
 
-function segments(counts: readonly number[], labels: readonly string[]): Drawing {
-  const all = counts.reduce((sum, count) => sum + count, 0)
+function drawSegments(counts: readonly number[], labels: readonly string[]): Drawing {
+  const total = counts.reduce((sum, count) => sum + count, 0)
   const drawn: Drawing[] = []
   let from = 0
   for (const [grade, count] of counts.entries()) {
     if (count === 0) continue
-    const width = (100 * count) / all
+
+    const width = (100 * count) / total
     const shade = ((0.45 * (counts.length - grade)) / counts.length).toFixed(2)
     drawn.push(
       draw('rect', { x: percent(from), width: percent(width), height: '100%', 'fill-opacity': shade }),
@@ -117,6 +119,6 @@ function segments(counts: readonly number[], labels: readonly string[]): Drawing
   return drawn
 }
 
-function figure(caption: string, content: Drawing): Drawing {
+function drawFigure(caption: string, content: Drawing): Drawing {
   return draw('figure', HIDDEN, draw('figcaption', {}, caption), content)
 }

@@ -4,7 +4,7 @@
  * typed: line breaks stay, no item is renumbered, only indented lines continue an item, and single stars,
  * HTML and images are text.
  */
-import { type ProseLink, type ProseSpan, phrasesOf, withAddresses } from './phrases.ts'
+import { type ProseLink, type ProseSpan, splitAddresses, splitPhrases } from './phrases.ts'
 import { type Drawing, draw } from './tree.ts'
 
 const BULLET = /^[-*•] +/
@@ -34,19 +34,19 @@ interface Block {
 
 /** Draws a text as headings, paragraphs and lists. It needs `PROSE_STYLE`. */
 export function drawProse(text: string): Drawing {
-  const blocks = blocksOf(linesOf(text), 1).map((block) => drawBlock(block, 1))
+  const blocks = groupBlocks(splitLines(text), 1).map((block) => drawBlock(block, 1))
   return blocks.length === 0 ? [] : draw('div', { class: 'prose', dir: 'auto' }, blocks)
 }
 
 /** Draws a text that is not Markdown, such as a question. Its web addresses become links. */
 export function drawLinked(text: string): Drawing {
-  return withAddresses(tidyLines(text)).map(drawPhrase)
+  return splitAddresses(tidyLines(text)).map(drawPhrase)
 }
 
 /** Writes a text for a terminal or an e-mail. A link's whole address follows its label. */
 export function plainProse(text: string): string {
   const lines = text.split('\n').map((line) => line.replace(HEADING, ''))
-  return phrasesOf(lines.join('\n')).map(plainPhrase).join('')
+  return splitPhrases(lines.join('\n')).map(plainPhrase).join('')
 }
 
 /**
@@ -54,17 +54,17 @@ export function plainProse(text: string): string {
  * look empty could push the rest of the text out of sight. Removes the marks that can reorder words.
  */
 export function tidyLines(text: string): string {
-  return textOf(linesOf(text))
+  return joinLines(splitLines(text))
 }
 
-function textOf(lines: readonly Line[]): string {
+function joinLines(lines: readonly Line[]): string {
   return lines
     .map(({ text, hasGap }) => (hasGap ? `\n${text}` : text))
     .join('\n')
     .trimStart()
 }
 
-function linesOf(text: string): readonly Line[] {
+function splitLines(text: string): readonly Line[] {
   const ordered = text.replace(/[\p{Bidi_Control}\u070f]/gu, '').trimEnd()
   const lines: Line[] = []
   let hasBegun = false
@@ -83,7 +83,7 @@ function isMarked({ text }: Line): boolean {
   return BULLET.test(text) || NUMBER.test(text)
 }
 
-function entriesOf(lines: readonly Line[], level: number): readonly Entry[] {
+function groupEntries(lines: readonly Line[], level: number): readonly Entry[] {
   const entries: Entry[] = []
   for (const line of lines) {
     const last = entries.at(-1)
@@ -95,14 +95,14 @@ function entriesOf(lines: readonly Line[], level: number): readonly Entry[] {
   return entries
 }
 
-function blocksOf(lines: readonly Line[], level: number): readonly Block[] {
-  const entries = entriesOf(lines, level)
+function groupBlocks(lines: readonly Line[], level: number): readonly Block[] {
+  const entries = groupEntries(lines, level)
   const blocks: Block[] = []
   for (const [i, entry] of entries.entries()) {
     const neighbours = [!entry.hasGap && entries[i - 1], !entries[i + 1]?.hasGap && entries[i + 1]]
-    const tag = tagOf(
+    const tag = chooseTag(
       entry,
-      neighbours.flatMap((one) => one || []),
+      neighbours.flatMap((neighbour) => neighbour || []),
       level,
     )
     const last = blocks.at(-1)
@@ -113,11 +113,13 @@ function blocksOf(lines: readonly Line[], level: number): readonly Block[] {
 }
 
 /** A lone line with a number or a star is no list, because it is more likely a date or a footnote. */
-function tagOf({ text, inner }: Entry, neighbours: readonly Line[], level: number): Block['tag'] {
+function chooseTag({ text, inner }: Entry, neighbours: readonly Line[], level: number): Block['tag'] {
   // The page's own headings rank higher.
   if (HEADING.test(text)) return text.startsWith('###') ? 'h4' : 'h3'
+
   const hasItems = inner.some(isMarked)
-  const isItem = (mark: RegExp): boolean => hasItems || neighbours.some((one) => mark.test(one.text))
+  const isItem = (mark: RegExp): boolean =>
+    hasItems || neighbours.some((neighbour) => mark.test(neighbour.text))
   if (NUMBER.test(text) && isItem(NUMBER)) return 'ol'
   return BULLET.test(text) && (text.startsWith('-') || level > 1 || isItem(BULLET)) ? 'ul' : 'p'
 }
@@ -129,13 +131,14 @@ function drawBlock({ tag, entries }: Block, level: number): Drawing {
       {},
       entries.map((entry) => drawItem(entry, tag === 'ol', level)),
     )
-  return draw(tag, {}, drawWords(wordsOf(entries).replace(HEADING, '')))
+  return draw(tag, {}, drawWords(joinEntries(entries).replace(HEADING, '')))
 }
 
 function drawItem(entry: Entry, isNumbered: boolean, level: number): Drawing {
-  const blocks = blocksOf(entry.inner, level + 1)
+  const blocks = groupBlocks(entry.inner, level + 1)
   const isContinued = blocks[0]?.tag === 'p' && !entry.inner[0]!.hasGap
-  const text = isContinued ? `${entry.text}\n${wordsOf(blocks[0]!.entries)}` : entry.text
+  const text = isContinued ? `${entry.text}\n${joinEntries(blocks[0]!.entries)}` : entry.text
+
   return draw(
     'li',
     isNumbered ? { value: String(Number.parseInt(entry.text, 10)) } : {},
@@ -144,12 +147,12 @@ function drawItem(entry: Entry, isNumbered: boolean, level: number): Drawing {
   )
 }
 
-function wordsOf(entries: readonly Entry[]): string {
-  return textOf(entries.flatMap((entry) => [entry, ...entry.inner]))
+function joinEntries(entries: readonly Entry[]): string {
+  return joinLines(entries.flatMap((entry) => [entry, ...entry.inner]))
 }
 
 function drawWords(text: string): Drawing {
-  return phrasesOf(text).map(drawPhrase)
+  return splitPhrases(text).map(drawPhrase)
 }
 
 function drawPhrase(phrase: ProseSpan): Drawing {

@@ -10,6 +10,7 @@ export function drawQuestion(view: QuestionView): Drawing {
   const { question, headline, reasons, seats, table, details, rule } = view
   const verdict = headline.map((line) => draw('p', {}, draw('strong', {}, line)))
   const notes = [...(table?.notes ?? []), ...rule]
+
   return draw(
     'div',
     { class: 'decision' },

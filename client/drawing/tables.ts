@@ -13,15 +13,16 @@ const MAX_UNBROKEN_LENGTH = 16
 /** Draws the votes of a question, with a bar below each name. Screen readers name the table by `question`. */
 export function drawVotes(question: string, table: Omit<VotesTable, 'notes'>): Drawing {
   const { heading, columns, rows, lines } = table
-  const places = lines.map(({ percent }) => percent)
+  const percents = lines.map(({ percent }) => percent)
   const body = rows.map((row) =>
     draw(
       'tr',
       { class: row.isWinner ? `is-${row.kind} is-winner` : `is-${row.kind}` },
-      nameCell(row, places),
+      drawNameCell(row, percents),
       row.cells.map((cell, i) => draw('td', { class: 'number', 'data-column': columns[i]! }, cell)),
     ),
   )
+
   return [
     draw(
       'table',
@@ -30,11 +31,11 @@ export function drawVotes(question: string, table: Omit<VotesTable, 'notes'>): D
       drawHead([heading], columns),
       draw('tbody', {}, body),
     ),
-    [...lines].sort((one, other) => one.percent - other.percent).map(({ label }) => drawLineKey(label)),
+    [...lines].sort((a, b) => a.percent - b.percent).map(({ label }) => drawLineKey(label)),
   ]
 }
 
-function nameCell({ kind, name, mark, bar }: VotesRow, lines: readonly number[]): Drawing {
+function drawNameCell({ kind, name, mark, bar }: VotesRow, lines: readonly number[]): Drawing {
   const isChoice = kind !== 'blank' && kind !== 'invalid'
   return draw(
     'th',
@@ -64,7 +65,7 @@ export function drawCountTable({ caption, head, rows, texts }: TablePart): Drawi
       draw(
         'tr',
         {},
-        row.slice(0, texts).map(textCell),
+        row.slice(0, texts).map(drawTextCell),
         row.slice(from, from + MAX_COLUMNS).map((cell) => draw('td', { class: 'number' }, cell)),
       ),
     )
@@ -77,7 +78,7 @@ export function drawCountTable({ caption, head, rows, texts }: TablePart): Drawi
   return tables
 }
 
-function textCell(text: string): Drawing {
+function drawTextCell(text: string): Drawing {
   if (text === '') return draw('td')
   const content = text.length > MAX_UNBROKEN_LENGTH ? draw('div', { class: 'long' }, text) : text
   return draw('th', { scope: 'row' }, content)

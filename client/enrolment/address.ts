@@ -11,8 +11,9 @@ const LOOPBACK = /^http:\/\/(?:127\.0\.0\.1|localhost|\[::1\])(?::\d+)?\//
  * valuable as a password.
  */
 export function enrolmentServerAddress(address: string): string {
-  const found = normaliseWebAddress(address.trim())
-  if (found !== undefined && (found.startsWith('https://') || LOOPBACK.test(found))) return found
+  const normalised = normaliseWebAddress(address.trim())
+  if (normalised !== undefined && (normalised.startsWith('https://') || LOOPBACK.test(normalised)))
+    return normalised
   throw new PsephosError(
     'desk-failed',
     `"${address.slice(0, 200)}" is not the address of an enrolment server, which begins with https://`,

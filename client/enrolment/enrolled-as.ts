@@ -43,10 +43,10 @@ export function personBytes(
  * Returns the entry's owner, as named in an enrolment server's response. Returns undefined unless `deskKey`
  * has signed that name for this entry.
  */
-export function signedPerson(json: unknown, deskKey: string, facts: TokenFacts): EnrolledAs | undefined {
-  const read = parsePerson(json)
-  if (read === undefined) return undefined
-  const { signature, ...person } = read
+export function verifyPerson(json: unknown, deskKey: string, facts: TokenFacts): EnrolledAs | undefined {
+  const parsed = parsePerson(json)
+  if (parsed === undefined) return undefined
+  const { signature, ...person } = parsed
   return isSigned(personBytes(facts, person), signature, deskKey) ? person : undefined
 }
 
@@ -57,7 +57,10 @@ export function signedPerson(json: unknown, deskKey: string, facts: TokenFacts):
  * A receipt without a name never counts as agreement, even though older servers send no name. If it did
  * count, a cheating server could forward other servers' receipts with the names removed.
  */
-export function agreedPerson(receipts: readonly NamedReceipt[], needed: number): EnrolledAs | 'unconfirmed' {
+export function findAgreedPerson(
+  receipts: readonly NamedReceipt[],
+  needed: number,
+): EnrolledAs | 'unconfirmed' {
   const people = receipts.flatMap(({ person }) => person ?? [])
   const isAgreed = ({ name, votes }: EnrolledAs): boolean =>
     registrarsIn(receipts.filter(({ person }) => person?.name === name && person.votes === votes)) >= needed

@@ -36,15 +36,19 @@ export async function prepareExchange(
 ): Promise<PreparedExchange> {
   credentialOf(uuid, typed)
   const isPrompt = timeLookUp(reader)
-  const { read, election } = await openExchange(reader, uuid)
+  const { read, election } = await readOpenExchange(reader, uuid)
   const { record, time } = read
-  const { uuid: held, closesAt } = record.draft
-  const { secret, credential: ticket } = credentialOf(held, typed)
-  const { counting } = requireElection(held, await readBallot(reader, { uuid: held, credential: ticket }))
+  const { uuid: exchangeUuid, closesAt } = record.draft
+
+  const { secret, credential: ticket } = credentialOf(exchangeUuid, typed)
+  const { counting } = requireElection(
+    exchangeUuid,
+    await readBallot(reader, { uuid: exchangeUuid, credential: ticket }),
+  )
   if (counting === undefined)
     throw new PsephosError(
       'unknown-credential',
-      `this code is not on the roll of exchange ${held}. Compare it with your letter again: capital and small letters differ`,
+      `this code is not on the roll of exchange ${exchangeUuid}. Compare it with your letter again: capital and small letters differ`,
     )
   const { ballotId, isStruckOff } = countedBallotIn(counting)
   if (isStruckOff)
@@ -52,13 +56,15 @@ export async function prepareExchange(
       'struck-off',
       'the registrars recorded that you voted on paper, so this letter is void',
     )
-  const { uuid: own } = election.record.draft
+
+  const { uuid: electionUuid } = election.record.draft
   const credential = createCredential(reader.random)
-  const point = publicCredential(credentialSecret(own, credential))
+  const point = publicCredential(credentialSecret(electionUuid, credential))
   const belenios = electionOf(record)
   if (belenios === undefined)
     throw new PsephosError('untrusted-answer', 'the record of an open exchange has no key')
-  const named = prepareReplacement(
+
+  const nameBallot = prepareReplacement(
     reader,
     { record, counting: ballotId, isPrompt: isPrompt() },
     secret,
@@ -66,16 +72,17 @@ export async function prepareExchange(
       ballot: createExchangeBallot(belenios, secret, point, reader.random),
     }),
   )
+
   return {
-    exchange: held,
-    election: own,
+    exchange: exchangeUuid,
+    election: electionUuid,
     credential,
     closesAt,
     wasExchanged: ballotId !== undefined,
     cast: (timeoutMs, options = {}) =>
       castBallot(
         reader,
-        { ...named(options), credential: ticket, closesAt, closing: closesAt, time, timeoutMs },
+        { ...nameBallot(options), credential: ticket, closesAt, closing: closesAt, time, timeoutMs },
         options,
       ),
   }
@@ -85,7 +92,7 @@ export async function prepareExchange(
  * Reads an exchange and the election that it belongs to. If the exchange was abandoned, reads its reserve
  * exchange instead. Throws if tickets cannot be exchanged now.
  */
-async function openExchange(
+async function readOpenExchange(
   reader: VotingReader,
   uuid: string,
 ): Promise<{ readonly read: CertifiedElection; readonly election: CertifiedElection }> {
@@ -98,9 +105,10 @@ async function openExchange(
         : 'vote with your letter, and exchange nothing'
     throw new PsephosError('exchange-invalid', `${uuid} is an election and no exchange: ${advice}`)
   }
+
   const election = await electionWithoutVotes(reader, stated.election)
-  const counting = await readExchanges(reader, election)
-  const fault = counting.some((one) => one.read.record.draft.uuid === uuid)
+  const exchanges = await readExchanges(reader, election)
+  const fault = exchanges.some((exchange) => exchange.read.record.draft.uuid === uuid)
     ? undefined
     : (exchangeFault(first.record, election.record) ?? 'it does not count for its election')
   if (fault !== undefined)
@@ -108,10 +116,11 @@ async function openExchange(
       'exchange-invalid',
       `exchange ${uuid} would not hide who votes: ${fault}. Do not use it; tell a registrar`,
     )
+
   const isAbandoned = hasEndedWithoutResult(first.record)
-  const reserve = isAbandoned ? counting.find((one) => isReserveOf(one, stated)) : undefined
+  const reserve = isAbandoned ? exchanges.find((exchange) => isReserveOf(exchange, stated)) : undefined
   const read = reserve?.read ?? first
-  const error = errorFor(read, election)
+  const error = explainNotOpen(read, election)
   if (error !== undefined) throw new PsephosError('not-open', error)
   return { read, election }
 }
@@ -120,7 +129,7 @@ async function openExchange(
  * Returns a message that says why a letter's ticket cannot be exchanged now, and what the voter can still do.
  * Returns undefined if the ticket can be exchanged.
  */
-function errorFor({ record }: CertifiedElection, election: CertifiedElection): string | undefined {
+function explainNotOpen({ record }: CertifiedElection, election: CertifiedElection): string | undefined {
   const { draft, reason = 'no reason is given' } = record
   const { uuid, opensAt } = election.record.draft
   if (takesBallots(record)) return undefined

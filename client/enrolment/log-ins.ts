@@ -27,6 +27,7 @@ export async function handIn(
   const uuid = /"election":"(\w+)"/.exec(entry.entry)?.[1]
   if (uuid === undefined)
     throw new PsephosError('answers-invalid', 'this is not an entry that prepareLogIn has made')
+
   const { record } = await electionWithoutVotes(reader, uuid)
   return handInAt(
     desks,

@@ -32,10 +32,11 @@ export async function openExchanges(reader: ChainReader, uuid: string): Promise<
     throw new PsephosError('not-enrolling', `${notOpenText(election.record)}. Nobody can enrol in it`)
   if (!isDraft(election.record))
     throw new PsephosError('not-enrolling', `the roll of election ${uuid} is complete, so enrolment is over`)
+
   const exchanges = await readExchanges(reader, election)
   if (exchanges.length === 0) await requireNoFalseExchange(reader, election)
   requireComplete(uuid, exchanges)
-  return exchanges.filter(({ read }) => !hasEndedWithoutResult(read.record)).map(ready)
+  return exchanges.filter(({ read }) => !hasEndedWithoutResult(read.record)).map(requireReady)
 }
 
 /**
@@ -44,12 +45,14 @@ export async function openExchanges(reader: ChainReader, uuid: string): Promise<
  */
 async function requireNoFalseExchange(reader: ChainReader, election: CertifiedElection): Promise<void> {
   const uuid = exchangeUuid(election.record.draft.uuid, 0)
-  const found = await readIfThere(reader, uuid)
-  if (found === undefined || !equalBytes(found.record.administrator, election.record.administrator)) return
+  const exchange = await readIfThere(reader, uuid)
+  if (exchange === undefined || !equalBytes(exchange.record.administrator, election.record.administrator))
+    return
   // Ignore an exchange whose draft was published later than the election's draft. Otherwise the administrator
   // could stop enrolment at any time by publishing an invalid exchange.
-  if (isDraftedAfter(found.record, election.record)) return
-  const error = exchangeFault(found.record, election.record) ?? 'it is the reserve of no exchange'
+  if (isDraftedAfter(exchange.record, election.record)) return
+
+  const error = exchangeFault(exchange.record, election.record) ?? 'it is the reserve of no exchange'
   throw new PsephosError(
     'exchange-invalid',
     `exchange ${uuid} would not hide who votes: ${error}. Do not enrol; tell a registrar`,
@@ -58,17 +61,17 @@ async function requireNoFalseExchange(reader: ChainReader, election: CertifiedEl
 
 /** Throws unless each combination of weight and voter group has an exchange that is not abandoned. */
 function requireComplete(uuid: string, exchanges: readonly CertifiedExchange[]): void {
-  for (const weight of new Set(exchanges.map((one) => one.weight))) {
-    const own = exchanges.filter((one) => one.weight === weight)
-    const { groups } = own[0]!
+  for (const weight of new Set(exchanges.map((exchange) => exchange.weight))) {
+    const ofWeight = exchanges.filter((exchange) => exchange.weight === weight)
+    const { groups } = ofWeight[0]!
     for (let group = 0; group < groups; group++) {
-      const held = own.filter((one) => one.group === group)
-      if (held.length === 0)
+      const ofGroup = ofWeight.filter((exchange) => exchange.group === group)
+      if (ofGroup.length === 0)
         throw new PsephosError(
           'exchange-invalid',
           `election ${uuid} has no exchange ${group + 1} of ${groups} for weight ${weight}. Do not enrol; tell a registrar`,
         )
-      if (held.every(({ read }) => hasEndedWithoutResult(read.record)))
+      if (ofGroup.every(({ read }) => hasEndedWithoutResult(read.record)))
         throw new PsephosError(
           'not-enrolling',
           `the exchange of election ${uuid} was abandoned, so nobody can enrol in it`,
@@ -77,11 +80,12 @@ function requireComplete(uuid: string, exchanges: readonly CertifiedExchange[]):
   }
 }
 
-function ready({ read, ...exchange }: CertifiedExchange): ReadyExchange {
+function requireReady({ read, ...exchange }: CertifiedExchange): ReadyExchange {
   const { record, ceremony } = read
   const { uuid } = record.draft
   if (!isDraft(record))
     throw new PsephosError('not-enrolling', `the roll of exchange ${uuid} is complete, so enrolment is over`)
+
   const belenios = preparedElection(record, ceremony)
   if (belenios === undefined)
     throw new PsephosError(

@@ -31,7 +31,7 @@ import type { ChainReader } from '../queries/certified-reads.ts'
 import { openExchanges, type ReadyExchange } from './open-exchanges.ts'
 
 /** A ticket that has no proof yet, together with the ticket's private code. */
-interface Drawn {
+interface DrawnTicket {
   readonly code: string
   readonly ticket: HandedTicket
 }
@@ -47,24 +47,30 @@ export async function prepareLogIn(
 ): Promise<PreparedLogIn> {
   const { random, trust } = reader
   const exchanges = await openExchanges(reader, uuid)
+
   const credential = createCredential(random)
-  const own = publicCredential(credentialSecret(uuid, credential))
+  const point = publicCredential(credentialSecret(uuid, credential))
   const hidesWhoVotes = exchanges.length > 0
-  const drawn: readonly Drawn[] = hidesWhoVotes
-    ? chosenExchanges(exchanges, earlierEntry, random).map((one) => exchangeTicket(one, own, random))
-    : [{ code: credential, ticket: { election: uuid, credential: toHex(own) } }]
+  const drawn: readonly DrawnTicket[] = hidesWhoVotes
+    ? chooseExchanges(exchanges, earlierEntry, random).map((exchange) =>
+        createExchangeTicket(exchange, point, random),
+      )
+    : [{ code: credential, ticket: { election: uuid, credential: toHex(point) } }]
+
   const salt = random(SALT_BYTES)
   const nonce = logInNonce(
     trust.networkId,
     drawn.map(({ ticket }) => ({ election: ticket.election, credential: fromHex(ticket.credential)! })),
     salt,
   )
+
   // Enrolment servers see tickets and ballots. The proof binds each ticket to this log-in's nonce, so that a
   // server cannot submit the ticket under another person's log-in.
   const proven = drawn.map(({ code, ticket }) => {
     const { proof } = enrolmentTexts(createEnrolment(ticket.election, nonce, code, random))
     return { ...ticket, proof }
   })
+
   const entry = { network: toHex(trust.networkId), tickets: proven, salt: toHex(salt) }
   return { credential, nonce, entry: JSON.stringify(entry), hidesWhoVotes }
 }
@@ -73,18 +79,19 @@ export async function prepareLogIn(
  * Chooses one group for each weight, and returns that group's exchange and reserve exchange. Keeps the group
  * of the earlier entry; without an earlier entry, picks a group at random.
  */
-function chosenExchanges(
+function chooseExchanges(
   exchanges: readonly ReadyExchange[],
   earlierEntry: string,
   random: Random,
 ): readonly ReadyExchange[] {
   const weights = [...new Set(exchanges.map(({ weight }) => weight))]
   const chosen = weights.flatMap((weight) => {
-    const own = exchanges.filter((one) => one.weight === weight)
-    const earlier = own.find(({ belenios }) => earlierEntry.includes(`"${belenios.uuid}"`))
-    const group = earlier?.group ?? Number(bigEndian(random(8)) % BigInt(own[0]!.groups))
-    return own.filter((one) => one.group === group)
+    const ofWeight = exchanges.filter((exchange) => exchange.weight === weight)
+    const earlier = ofWeight.find(({ belenios }) => earlierEntry.includes(`"${belenios.uuid}"`))
+    const group = earlier?.group ?? Number(bigEndian(random(8)) % BigInt(ofWeight[0]!.groups))
+    return ofWeight.filter((exchange) => exchange.group === group)
   })
+
   if (chosen.length > MAX_TICKETS)
     throw new PsephosError(
       'exchange-invalid',
@@ -93,7 +100,7 @@ function chosenExchanges(
   return chosen
 }
 
-function exchangeTicket(exchange: ReadyExchange, credential: Uint8Array, random: Random): Drawn {
+function createExchangeTicket(exchange: ReadyExchange, credential: Uint8Array, random: Random): DrawnTicket {
   const { belenios, group, groups } = exchange
   const code = drawTicket(belenios, group, groups, random)
   const secret = credentialSecret(belenios.uuid, code)
@@ -115,10 +122,10 @@ function drawTicket({ uuid }: AnyElection, group: number, groups: number, random
     const codes = Array.from({ length: groups }, () => createCredential(random))
     const encoded = publicCredentials(codes.map((code) => credentialSecret(uuid, code)))
     const size = encoded.length / groups
-    const found = codes.findIndex(
+    const index = codes.findIndex(
       (_, i) => groupOf(encoded.slice(i * size, (i + 1) * size), groups) === group,
     )
-    if (found !== -1) return codes[found]!
+    if (index !== -1) return codes[index]!
   }
   assert(false, 'a thousand draws for each group contain a ticket of each')
 }

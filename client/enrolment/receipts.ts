@@ -98,13 +98,16 @@ export function warningsIn(
   named?: readonly string[],
 ): readonly DeskFailure[] {
   const isNamed = (address: string): boolean =>
-    named?.some((one) => normaliseWebAddress(one) === address) ?? true
+    named?.some((namedDesk) => normaliseWebAddress(namedDesk) === address) ?? true
   const others = receipts.filter(
-    (one) => isNamed(one.desk) && enrolmentServerAddress(one.desk) !== enrolmentServerAddress(desk),
+    (receipt) =>
+      isNamed(receipt.desk) && enrolmentServerAddress(receipt.desk) !== enrolmentServerAddress(desk),
   )
   if (registrarsIn(others) < needed) return refusals.filter(({ code }) => code !== 'unreachable')
+
   return refusals.filter(
-    (one) => OTHER_ENTRY.has(one.code) && normaliseWebAddress(one.desk) === enrolmentServerAddress(desk),
+    (refusal) =>
+      OTHER_ENTRY.has(refusal.code) && normaliseWebAddress(refusal.desk) === enrolmentServerAddress(desk),
   )
 }
 
@@ -113,6 +116,7 @@ const OTHER_ENTRY: ReadonlySet<DeskFailure['code']> = new Set(['log-in-used', 'n
 
 /** Verifies a signature. Signature and key are in hexadecimal; returns false if either is malformed. */
 export function isSigned(message: Uint8Array, signature: string, publicKey: string): boolean {
-  const [signed, key] = [fromHex(signature, SIGNATURE_BYTES), fromHex(publicKey, PUBLIC_KEY_BYTES)]
+  const signed = fromHex(signature, SIGNATURE_BYTES)
+  const key = fromHex(publicKey, PUBLIC_KEY_BYTES)
   return signed !== undefined && key !== undefined && verifySignature(message, signed, key)
 }

@@ -13,7 +13,7 @@ import type { DeskNotice, Entry } from '../api/enrolment-messages.ts'
 import { PsephosError } from '../error.ts'
 import { ENROLMENT_RESPONSE_BYTES_MAX, ENROLMENT_TIMEOUT_MS } from '../limits.ts'
 import { enrolmentServerAddress } from './address.ts'
-import { agreedPerson, type NamedReceipt, signedPerson } from './enrolled-as.ts'
+import { findAgreedPerson, type NamedReceipt, verifyPerson } from './enrolled-as.ts'
 import { type ReceiptFacts, receiptError, registrarsIn } from './receipts.ts'
 import { parseEnrolmentRejection, parseNotice, parseReceipt } from './responses.ts'
 
@@ -31,12 +31,13 @@ export async function readDesk(address: string, network: string, via?: Fetch): P
   const desk = enrolmentServerAddress(address)
   const { json, status, isOk } = await sendRequest(desk, 'enrolment.json', undefined, via)
   const notice = isOk ? parseNotice(json) : undefined
+
   if (notice === undefined)
-    throw failed(desk, `no enrolment server answers there, but something else (status ${status})`)
+    throw deskError(desk, `no enrolment server answers there, but something else (status ${status})`)
   if (notice.version !== 1)
-    throw failed(desk, `it is a server of version ${notice.version}, which this release does not know`)
+    throw deskError(desk, `it is a server of version ${notice.version}, which this release does not know`)
   if (notice.network !== network)
-    throw failed(desk, `it is a server of network ${notice.network}, not of ${network}`)
+    throw deskError(desk, `it is a server of network ${notice.network}, not of ${network}`)
   return notice
 }
 
@@ -49,7 +50,10 @@ export async function fetchEnrolmentStatus({
   const { json, status, isOk } = await sendRequest(desk, 'standing', entryText(entry))
   const { enrolled, isOwn } = (json ?? {}) as Fields
   if (isOk && typeof enrolled === 'boolean' && typeof isOwn === 'boolean') return { enrolled, isOwn }
-  throw failed(desk, parseEnrolmentRejection(json)?.message ?? `its answer makes no sense (status ${status})`)
+  throw deskError(
+    desk,
+    parseEnrolmentRejection(json)?.message ?? `its answer makes no sense (status ${status})`,
+  )
 }
 
 /**
@@ -72,7 +76,10 @@ export async function fetchToken(
   )
   const { token } = (json ?? {}) as Fields
   if (isOk && typeof token === 'string') return token
-  throw failed(desk, parseEnrolmentRejection(json)?.message ?? `its answer makes no sense (status ${status})`)
+  throw deskError(
+    desk,
+    parseEnrolmentRejection(json)?.message ?? `its answer makes no sense (status ${status})`,
+  )
 }
 
 /** Sends a voter's entry to all enrolment servers at the same time. */
@@ -87,12 +94,14 @@ export async function handInAt(
   const addresses = [...new Set(desks.map((desk) => normaliseWebAddress(desk) ?? desk))]
   const known = { ...facts, tickets, token: entry.token }
   const outcomes = await Promise.all(addresses.map((desk) => handInAtOne(desk, text, known, via)))
-  const named = outcomes.filter((one) => 'receipt' in one)
+
+  const named = outcomes.filter((outcome) => 'receipt' in outcome)
   const receipts = named.map(({ desk, receipt }) => ({ desk, receipt }))
-  const refusals = outcomes.filter((one) => 'code' in one)
+  const refusals = outcomes.filter((outcome) => 'code' in outcome)
+
   const needed = Math.floor(Math.min(addresses.length, facts.registrars.length) / 2) + 1
   const hasMajority = registrarsIn(receipts) >= needed
-  const enrolledAs = agreedPerson(named, needed)
+  const enrolledAs = findAgreedPerson(named, needed)
   return { receipts, refusals, needed, hasMajority, ...(hasMajority && { enrolledAs }) }
 }
 
@@ -106,12 +115,14 @@ async function handInAtOne(
     const { json, status, isOk } = await sendRequest(enrolmentServerAddress(desk), 'entries', text, via)
     const rejection = parseEnrolmentRejection(json)
     if (rejection !== undefined) return { desk, ...rejection }
+
     const receipt = isOk ? parseReceipt(json) : undefined
     if (receipt === undefined)
       return { desk, code: 'unreachable', message: `its answer makes no sense (status ${status})` }
+
     const error = receiptError(receipt, facts)
     return error === undefined
-      ? { desk, receipt, person: signedPerson(json, receipt.key.publicKey, facts) }
+      ? { desk, receipt, person: verifyPerson(json, receipt.key.publicKey, facts) }
       : { desk, code: 'receipt-invalid', message: `its receipt proves nothing: ${error}` }
   } catch (error) {
     return { desk, code: 'unreachable', message: reasonOf(error) }
@@ -144,17 +155,18 @@ async function send(via: Fetch, desk: string, path: string, request: RequestInit
       redirect: 'error',
       signal: AbortSignal.timeout(ENROLMENT_TIMEOUT_MS),
     })
-    return { isOk: response.ok, status: response.status, json: await answerIn(response) }
+    return { isOk: response.ok, status: response.status, json: await readJsonBody(response) }
   } catch (error) {
-    throw failed(desk, `it does not answer (${reasonOf(error)})`, error)
+    throw deskError(desk, `it does not answer (${reasonOf(error)})`, error)
   }
 }
 
-async function answerIn(response: Response): Promise<unknown> {
+async function readJsonBody(response: Response): Promise<unknown> {
   const reader = response.body?.getReader()
   const decoder = new TextDecoder()
   let text = ''
   let bytes = 0
+
   for (let part = await reader?.read(); part?.value !== undefined; part = await reader?.read()) {
     bytes += part.value.length
     if (bytes > ENROLMENT_RESPONSE_BYTES_MAX) {
@@ -166,6 +178,6 @@ async function answerIn(response: Response): Promise<unknown> {
   return jsonOf(text + decoder.decode())
 }
 
-function failed(desk: string, reason: string, cause?: unknown): PsephosError {
+function deskError(desk: string, reason: string, cause?: unknown): PsephosError {
   return new PsephosError('desk-failed', `enrolment server ${desk}: ${reason}`, cause)
 }

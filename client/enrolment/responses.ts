@@ -15,7 +15,7 @@ function hasType(value: unknown, type: 'string' | 'number'): boolean {
 }
 
 /** Picks the fields named in `types` from `value`. Undefined if a field is missing or has the wrong type. */
-function fieldsIn<T>(value: unknown, types: Types<T>): T | undefined {
+function pickFields<T>(value: unknown, types: Types<T>): T | undefined {
   if (typeof value !== 'object' || value === null) return undefined
   const names = Object.keys(types)
   const isRight = names.every((name) => hasType((value as Fields)[name], types[name as keyof T]))
@@ -39,20 +39,20 @@ function withShortTexts<T extends object>(fields: T): T {
 }
 
 export function parseEnrolmentRejection(json: unknown): DeskRefusal | undefined {
-  const fields = fieldsIn<DeskRefusal>(json, { code: 'string', message: 'string' })
+  const fields = pickFields<DeskRefusal>(json, { code: 'string', message: 'string' })
   // Callers use this code as their own error code, so accept only a short identifier.
   return fields && /^[a-z-]{1,40}$/.test(fields.code) ? withShortTexts(fields) : undefined
 }
 
-function keyIn(json: unknown): DeskKey | undefined {
+function pickKey(json: unknown): DeskKey | undefined {
   const types = { publicKey: 'string', registrar: 'string', until: 'number', signature: 'string' } as const
-  return fieldsIn<DeskKey>((json as { readonly key?: unknown } | null | undefined)?.key, types)
+  return pickFields<DeskKey>((json as { readonly key?: unknown } | null | undefined)?.key, types)
 }
 
 export function parseReceipt(json: unknown): EntryReceipt | undefined {
   const types = { tickets: 'string', time: 'number', signature: 'string' } as const
-  const fields = fieldsIn<Omit<EntryReceipt, 'key'>>(json, types)
-  const key = keyIn(json)
+  const fields = pickFields<Omit<EntryReceipt, 'key'>>(json, types)
+  const key = pickKey(json)
   return fields && key && { ...fields, key }
 }
 
@@ -64,7 +64,7 @@ type SignedPerson = EnrolledAs & { readonly signature: string }
  */
 export function parsePerson(json: unknown): SignedPerson | undefined {
   const { person } = (json ?? {}) as Fields
-  return fieldsIn<SignedPerson>(person, { name: 'string', votes: 'string', signature: 'string' })
+  return pickFields<SignedPerson>(person, { name: 'string', votes: 'string', signature: 'string' })
 }
 
 /**
@@ -72,7 +72,7 @@ export function parsePerson(json: unknown): SignedPerson | undefined {
  * newer than this release supports.
  */
 export function parseNotice(json: unknown): DeskNotice | undefined {
-  const fields = fieldsIn<Omit<DeskNotice, 'key' | 'desks' | 'contact' | 'time'>>(json, {
+  const fields = pickFields<Omit<DeskNotice, 'key' | 'desks' | 'contact' | 'time'>>(json, {
     version: 'number',
     network: 'string',
     election: 'string',
@@ -81,14 +81,16 @@ export function parseNotice(json: unknown): DeskNotice | undefined {
     registrar: 'string',
     provider: 'string',
   })
-  const key = keyIn(json)
+  const key = pickKey(json)
   if (fields === undefined || key === undefined) return undefined
+
   const { desks, contact } = json as Fields
-  if (!Array.isArray(desks) || !desks.every((one) => typeof one === 'string')) return undefined
+  if (!Array.isArray(desks) || !desks.every((desk) => typeof desk === 'string')) return undefined
+
   const texts = withShortTexts({ ...fields, ...(typeof contact === 'string' && { contact }) })
   return {
     ...texts,
-    ...fieldsIn<{ time: number }>(json, { time: 'number' }),
+    ...pickFields<{ time: number }>(json, { time: 'number' }),
     desks: desks.map(shortLine),
     key,
   }

@@ -4,7 +4,7 @@
  * puts into Arabic numbers are removed, because the desk's pages would show them as replacement characters.
  */
 import { calendarTime } from '../../core/base/index.ts'
-import { roundedShare, type ShareThreshold } from './shares.ts'
+import { roundShare, type ShareThreshold } from './shares.ts'
 
 /** The formatting functions for one locale. Times are in milliseconds since 1970. */
 export interface LocaleFormat {
@@ -56,6 +56,7 @@ export function createFormat(tag: string): LocaleFormat {
   // English counts and shares are written without `Intl`, whose first formatter takes 30 ms to create.
   const isEnglish = locale === 'en-GB'
   const [language = ''] = tag.split('-')
+
   // Formatters are cached, because creating one takes longer than using it and a table can have thousands of
   // numbers.
   const formatters = new Map<string, Intl.NumberFormat>()
@@ -65,6 +66,7 @@ export function createFormat(tag: string): LocaleFormat {
     formatters.set(key, formatter)
     return formatter.format(value).replace(/\p{Bidi_Control}/gu, '')
   }
+
   const dateFormatters = new Map<string, Intl.DateTimeFormat>()
   const dates = (options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat => {
     const key = JSON.stringify(options)
@@ -79,6 +81,7 @@ export function createFormat(tag: string): LocaleFormat {
     // with a date would have two full stops.
     return language === 'ru' ? text.replace(/\sг\./, ' года') : text
   }
+
   const zone = (timeZone: string): string => {
     // `Intl` has no generic name for UTC, which has no summer time, so use the long name.
     const parts = dates({
@@ -89,6 +92,7 @@ export function createFormat(tag: string): LocaleFormat {
   }
   const list = (type: Intl.ListFormatType, parts: readonly string[]): string =>
     new Intl.ListFormat(locale, { type }).format(parts)
+
   return {
     number: (value, places = 0) =>
       isEnglish && places === 0 && isCount(value)
@@ -96,7 +100,7 @@ export function createFormat(tag: string): LocaleFormat {
         : number(value, decimals(places)),
     share: (part, whole, thresholds = []) => {
       if (BigInt(whole) === 0n) return ''
-      const { value, places } = roundedShare(BigInt(part), BigInt(whole), thresholds)
+      const { value, places } = roundShare(BigInt(part), BigInt(whole), thresholds)
       if (isEnglish && value >= 0 && value <= 1) return `${(100 * value).toFixed(places)}%`
       return number(value, { style: 'percent', ...decimals(places) })
     },
@@ -116,13 +120,13 @@ export function createFormat(tag: string): LocaleFormat {
     days: (from, to) =>
       dates({ dateStyle: 'medium', timeZone: 'UTC' }).formatRange(calendarTime(from), calendarTime(to - 1)),
     duration: (ms) => {
-      const parts = unitsIn(ms).map(([unit, count]) =>
+      const parts = splitDuration(ms).map(([unit, count]) =>
         number(count, { style: 'unit', unit, unitDisplay: 'long' }),
       )
       return list('unit', parts)
     },
     names: (names) => names.join(COMMAS[language] ?? ', '),
-    all: (names) => list('conjunction', names.map(isolated)),
+    all: (names) => list('conjunction', names.map(isolateName)),
   }
 }
 
@@ -130,7 +134,7 @@ export function createFormat(tag: string): LocaleFormat {
  * Wraps a name in Unicode isolation marks if it contains right-to-left characters, so that the name does not
  * reorder the sentence around it.
  */
-function isolated(name: string): string {
+function isolateName(name: string): string {
   return /[\u0590-\u08ff\ufb1d-\ufefc]/.test(name) ? `\u2068${name}\u2069` : name
 }
 
@@ -146,9 +150,10 @@ function decimals(places: number): Intl.NumberFormatOptions {
  * Splits a duration into days, hours and minutes, and omits units that are zero. Below one minute, returns
  * the seconds.
  */
-function unitsIn(ms: number): readonly (readonly [unit: string, count: number])[] {
+function splitDuration(ms: number): readonly (readonly [unit: string, count: number])[] {
   const minutes = Math.floor(ms / 60_000)
   if (minutes === 0) return [['second', Math.floor(ms / 1000)]]
+
   const counts = {
     day: Math.floor(minutes / 1440),
     hour: Math.floor(minutes / 60) % 24,

@@ -31,7 +31,8 @@ export function sortNotices<Content>(
     .filter(({ when = true, audience }) => when && (audience === undefined || roles.includes(audience)))
     .sort((a, b) => (a.deadline ?? Number.MAX_VALUE) - (b.deadline ?? Number.MAX_VALUE))
   const ranked = (rank: PageNotice<Content>['rank']): PageNotice<Content>[] =>
-    due.filter((one) => one.rank === rank)
+    due.filter((notice) => notice.rank === rank)
+
   const [first, ...others] = [...ranked('act'), ...ranked('know')]
   return { first, others, background: ranked('background') }
 }

@@ -21,7 +21,7 @@ const DECIMALS_MAX = 13
  * Rounds `part / whole` half up, to the fewest decimal places of a percentage that keep it on its side of
  * each threshold. Uses integers, because floating-point division can give slightly less than an exact half.
  */
-export function roundedShare(
+export function roundShare(
   part: bigint,
   whole: bigint,
   thresholds: readonly ShareThreshold[],
@@ -30,7 +30,9 @@ export function roundedShare(
   for (let places = 1; ; places++) {
     const unit = 100n * 10n ** BigInt(places)
     const rounded = (2n * part * unit + whole) / (2n * whole)
-    const keepsSides = unequal.every((one) => sideOf(rounded, unit, one) === sideOf(part, whole, one))
+    const keepsSides = unequal.every(
+      (threshold) => sideOf(rounded, unit, threshold) === sideOf(part, whole, threshold),
+    )
     if (keepsSides || places === DECIMALS_MAX) return { value: Number(rounded) / Number(unit), places }
   }
 }

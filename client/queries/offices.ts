@@ -15,7 +15,7 @@ import {
   verifyGovernance,
   verifyValidators,
 } from '../../core/ledger/index.ts'
-import { lonePeriodOf } from '../custody/lone-validator.ts'
+import { findLonePeriod } from '../custody/lone-validator.ts'
 import type { CertifiedGenesis, CertifiedGovernance, CertifiedValidators } from '../types.ts'
 import { readOldBlocks } from './blocks.ts'
 import { type ChainReader, queryProved } from './certified-reads.ts'
@@ -77,7 +77,7 @@ export function certifiedGenesis(
     height,
     time,
     next: amendedAt(genesis, amendments, height + 1),
-    lone: lonePeriodOf(genesis, amendments, height),
+    lone: findLonePeriod(genesis, amendments, height),
     at: (of) => amendedAt(genesis, amendments, of),
     everyone: (office) => everyone(office, height + 1),
     nameOf: (office, key, of = height + 1) =>

@@ -30,42 +30,44 @@ export interface ActAuthors {
 }
 
 /** Returns the act that a transaction represents. `id` is the transaction's id in hexadecimal. */
-export function actOf(
+export function toAct(
   transaction: ActTransaction,
   id: string,
   height: number,
-  registers: ActAuthors,
+  authors: ActAuthors,
 ): RecordedAct {
   const act = (
     office: ActAuthor['office'],
     key: Uint8Array,
-    told: ActPhrase,
+    wording: ActPhrase,
     more: Partial<RecordedAct> = {},
   ): RecordedAct => {
-    const by = actorOf(office, key, height, registers)
-    return { kind: transaction.kind, ...withPhraseText(told), by, height, transaction: id, ...more }
+    const by = findAuthor(office, key, height, authors)
+    return { kind: transaction.kind, ...withPhraseText(wording), by, height, transaction: id, ...more }
   }
-  const step = (told: ActPhrase): RecordedAct => {
+
+  const step = (wording: ActPhrase): RecordedAct => {
     const { attempt, trustee } = transaction as Extract<Transaction, { readonly attempt: number }>
-    return act('trustee', trustee, inAttempt(told, attempt), { attempt })
+    return act('trustee', trustee, inAttempt(wording, attempt), { attempt })
   }
+
   switch (transaction.kind) {
     case 'draft':
       return act('administrator', transaction.administrator, phrase('draft'))
     case 'rollChunk': {
       const { registrar, rollHash, index, count, entries } = transaction
-      const { hasSpares } = registers
+      const { hasSpares } = authors
       const part = { hash: toHex(rollHash), index, voters: entries.length }
       const roll = hasSpares ? { ...part, hasSpares: true as const } : part
       const values = { entries: entriesPhrase(entries.length, hasSpares) }
-      const told =
+      const wording =
         count === 1
           ? phrase('roll', values)
           : phrase('rollPart', { ...values, part: index + 1, parts: count })
-      return act('registrar', registrar, told, { roll })
+      return act('registrar', registrar, wording, { roll })
     }
     case 'rollSignature':
-      return act('registrar', transaction.registrar, ...signatureAct(transaction))
+      return act('registrar', transaction.registrar, ...describeRollSignature(transaction))
     case 'returnKey':
       return act('registrar', transaction.registrar, phrase('returnKey'))
     case 'rollStrike':
@@ -73,27 +75,30 @@ export function actOf(
     case 'change':
     case 'request': {
       const holds = (office: ActAuthor['office']): boolean =>
-        registers.genesis.nameOf(office, transaction.registrar, height) !== undefined
+        authors.genesis.nameOf(office, transaction.registrar, height) !== undefined
       // The administrator signs a succession if no registrar remains.
       const office = !holds('registrar') && holds('administrator') ? 'administrator' : 'registrar'
-      return act(office, transaction.registrar, ...registrarAct(transaction, registers.draft))
+      return act(office, transaction.registrar, ...describeRegistrarAct(transaction, authors.draft))
     }
     case 'paperTotals': {
-      const [told] = registrarAct(transaction, registers.draft)
-      return act('registrar', transaction.registrar, told, { number: transaction.number })
+      const [wording] = describeRegistrarAct(transaction, authors.draft)
+      return act('registrar', transaction.registrar, wording, { number: transaction.number })
     }
     case 'ticketShuffle': {
       const { trustee, batch, tickets } = transaction
-      const told = phrase('ticketShuffle', { batch })
-      return act('trustee', trustee, told, { batch, ...(tickets.length > 0 && { tickets: tickets.length }) })
+      const wording = phrase('ticketShuffle', { batch })
+      return act('trustee', trustee, wording, {
+        batch,
+        ...(tickets.length > 0 && { tickets: tickets.length }),
+      })
     }
     case 'ticketDecryption': {
       const { trustee, batch, credentials } = transaction
       const struck = credentials.map(toHex)
       const part = phrase('ticketDecryption', { batch })
       if (struck.length === 0) return act('trustee', trustee, part, { batch })
-      const told = phrase('ticketsOpened', { act: part, codes: struck.length })
-      return act('trustee', trustee, told, { batch, struck })
+      const wording = phrase('ticketsOpened', { act: part, codes: struck.length })
+      return act('trustee', trustee, wording, { batch, struck })
     }
     case 'draftWithdrawal':
       return act(
@@ -105,8 +110,8 @@ export function actOf(
       return act('trustee', transaction.trustee, phrase('partialDecryption'))
     case 'mixingPart': {
       const { trustee, hash, index, step } = transaction
-      const told = phrase('mixingPart')
-      return act('trustee', trustee, told, { work: { hash: toHex(hash), index, ...(step && { step }) } })
+      const wording = phrase('mixingPart')
+      return act('trustee', trustee, wording, { work: { hash: toHex(hash), index, ...(step && { step }) } })
     }
     case 'ceremonyCertificate':
     case 'ceremonyCommitment':
@@ -115,22 +120,26 @@ export function actOf(
     case 'trusteeKey':
       return step(phrase(transaction.kind))
     case 'ceremonyComplaint': {
-      const accused = allTrustees(registers.draft)[transaction.dealer]?.name ?? ''
+      const accused = allTrustees(authors.draft)[transaction.dealer]?.name ?? ''
       return step(phrase('ceremonyComplaint', { dealer: accused }))
     }
     case 'evidence': {
       const { height: contradicted } = transaction.slot
-      const told = phrase('evidence', { height: contradicted })
-      return act('validator', transaction.validator, told)
+      const wording = phrase('evidence', { height: contradicted })
+      return act('validator', transaction.validator, wording)
     }
     default:
       return unreachable(transaction)
   }
 }
 
-type Told = readonly [told: ActPhrase, more: Partial<RecordedAct>]
+type ActWording = readonly [wording: ActPhrase, more: Partial<RecordedAct>]
 
-function signatureAct({ rollHash, spares = [], fingerprint }: TransactionOf<'rollSignature'>): Told {
+function describeRollSignature({
+  rollHash,
+  spares = [],
+  fingerprint,
+}: TransactionOf<'rollSignature'>): ActWording {
   const roll = { hash: toHex(rollHash), ...(fingerprint && { fingerprint: toHex(fingerprint) }) }
   if (spares.length === 0) return [phrase('rollSignature'), { roll }]
   return [
@@ -139,36 +148,38 @@ function signatureAct({ rollHash, spares = [], fingerprint }: TransactionOf<'rol
   ]
 }
 
-function registrarAct(transaction: SignatureTransaction, draft: ElectionDraft): Told {
+function describeRegistrarAct(transaction: SignatureTransaction, draft: ElectionDraft): ActWording {
   const { act, isRetraction, terms } = signatureIn(transaction, draft.uuid)
-  if (isStrikeOffAct(act)) return strikeAct(act, isRetraction)
+  if (isStrikeOffAct(act)) return describeStrike(act, isRetraction)
+
   const request = terms && { request: { ...actFields(act), ...terms } }
   const { reason = '', elections = 1 } = terms ?? {}
   const values = { elections, request: requestPhrase(act, reason, draft) }
+
   if (isRetraction) return [phrase('retraction', values), { kind: 'retraction', ...request }]
   if (act.kind === 'totals')
     return [phrase('paperTotals', { ballots: act.totals.ballots }), { kind: 'paperTotals', ...request }]
   return [phrase('request', values), { kind: isPlanChange(act) ? 'change' : 'request', ...request }]
 }
 
-function strikeAct({ kind, voters }: Strike, isRetraction: boolean): Told {
-  const some = { voters: voters.length }
+function describeStrike({ kind, voters }: Strike, isRetraction: boolean): ActWording {
+  const values = { voters: voters.length }
   const tickets = voters.length
   if (isRetraction)
     return [
-      phrase('strikeRetraction', some),
+      phrase('strikeRetraction', values),
       { kind: 'strikeRetraction', ...(kind === 'strike' ? { retracted: voters.map(toHex) } : { tickets }) },
     ]
   return kind === 'strike'
-    ? [phrase('rollStrike', some), { kind: 'rollStrike', struck: voters.map(toHex) }]
-    : [phrase('ticketStrike', some), { kind, tickets }]
+    ? [phrase('rollStrike', values), { kind: 'rollStrike', struck: voters.map(toHex) }]
+    : [phrase('ticketStrike', values), { kind, tickets }]
 }
 
 /**
  * Looks up the name of an act's author. A trustee's name comes from the draft. For any other author, it is
  * the name that was registered for the office holder at that height.
  */
-function actorOf(
+function findAuthor(
   office: ActAuthor['office'],
   key: Uint8Array,
   height: number,

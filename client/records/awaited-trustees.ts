@@ -66,13 +66,18 @@ export function ticketSteps({ record, ceremony, exchanges }: ElectionWithCeremon
   const open = statusOf(record) === 'sorting' ? (tickets?.open ?? []) : []
   return open.map((batch) => {
     const known = exchanges?.find(({ number }) => number === batch.exchange)?.ceremony
-    const missing = (given: readonly { readonly owner: number }[]): MissingDecryptions => {
-      if (known !== undefined) return missingDecryptions({ draft, decryptions: given }, known)
+    const missing = (contributions: readonly { readonly owner: number }[]): MissingDecryptions => {
+      if (known !== undefined) return missingDecryptions({ draft, decryptions: contributions }, known)
       // A mandatory trustee has the same `owner` number (its position in Belenios' list) in every ceremony.
-      const byMandatory = given.filter(({ owner }) => owner <= draft.mandatoryTrustees.length)
+      const byMandatory = contributions.filter(({ owner }) => owner <= draft.mandatoryTrustees.length)
       const { mandatory, needed } = missingDecryptions({ draft, decryptions: byMandatory }, ceremony)
-      return { mandatory, members: [], needed: Math.max(0, needed - (given.length - byMandatory.length)) }
+      return {
+        mandatory,
+        members: [],
+        needed: Math.max(0, needed - (contributions.length - byMandatory.length)),
+      }
     }
+
     const shufflers = missing(batch.shuffles)
     return shufflers.mandatory.length + shufflers.needed > 0
       ? { step: 'shuffle', ...shufflers }
@@ -85,12 +90,12 @@ export function ticketSteps({ record, ceremony, exchanges }: ElectionWithCeremon
  * trustees that a single batch needs.
  */
 export function missingForTickets(election: ElectionWithCeremony): MissingDecryptions {
-  const all = ticketSteps(election)
+  const steps = ticketSteps(election)
   const distinct = (places: readonly number[]): readonly number[] =>
     [...new Set(places)].sort((a, b) => a - b)
   return {
-    mandatory: distinct(all.flatMap(({ mandatory }) => mandatory)),
-    members: distinct(all.flatMap(({ members }) => members)),
-    needed: Math.max(0, ...all.map(({ needed }) => needed)),
+    mandatory: distinct(steps.flatMap(({ mandatory }) => mandatory)),
+    members: distinct(steps.flatMap(({ members }) => members)),
+    needed: Math.max(0, ...steps.map(({ needed }) => needed)),
   }
 }

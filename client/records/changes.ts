@@ -11,15 +11,16 @@ import { type PhraseValue, phrase } from './phrases.ts'
 
 /** Names an act. The reason comes last, because it is the signer's own text. */
 export function requestPhrase(act: LedgerAct, reason: string, draft: ElectionDraft): PhraseValue {
-  const request = withDetails(act, draft)
+  const request = describeRequest(act, draft)
   return reason === '' ? request : phrase('withReason', { request, reason: { statedReason: reason } })
 }
 
-function withDetails(act: LedgerAct, { questions }: ElectionDraft): PhraseValue {
+function describeRequest(act: LedgerAct, { questions }: ElectionDraft): PhraseValue {
   let request: PhraseValue = { change: act, questions }
   if (act.kind === 'unstrike')
     return phrase('withVoters', { request, voters: act.voters.length + act.tickets.length })
   if (act.kind !== 'declare') return request
+
   if (act.acceptsDifference) request = phrase('withDifference', { request })
   for (const { question, order } of act.lots) {
     const names = answerNames(questions[question]!)

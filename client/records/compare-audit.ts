@@ -32,6 +32,7 @@ export function ballotsOnBoard(record: ElectionRecord): number {
 export function needsUrn(record: ElectionRecord): boolean {
   const { course, ending, unstrikes } = record
   if (statusOf(record) === 'sorting') return false
+
   const hasProvisions = Object.keys(provisionsOf(record)).length > 0
   const hasAgreements =
     madeChanges(record).length + successionsOf(record).length > 0 ||
@@ -46,9 +47,11 @@ export function needsUrn(record: ElectionRecord): boolean {
 export function differenceOf(record: ElectionRecord, report: AuditReport): string | undefined {
   const { uuid } = record.draft
   if (report.election !== uuid) return `the archive is of election ${report.election}, not ${uuid}`
+
   const onBoard = ballotsOnBoard(record)
   if (statusOf(record) !== 'sorting' && report.ballots !== onBoard)
     return `the archive has ${report.ballots} ballots, but the validators' state has ${onBoard}`
+
   // The ballots of struck-off voters stay on the board until the closing. In `sorting`, the board is rebuilt
   // without them, so it may still lack ballots that count.
   const isPartial = statusOf(record) === 'sorting' || (isStopped(record) && onBoard < record.ballots)
@@ -56,6 +59,7 @@ export function differenceOf(record: ElectionRecord, report: AuditReport): strin
   const counted = record.voted + (isUnsorted ? (record.paper?.withdrawn ?? 0) : 0)
   if (isPartial ? report.counted > counted : report.counted !== counted)
     return `${report.counted} ballots count in the archive, but ${counted} in the validators' state`
+
   const [claimed, certified] = [claimedResult(report), resultOf(record)].map((result) =>
     result?.map((row) => row.join(';')),
   )

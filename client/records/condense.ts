@@ -7,7 +7,7 @@ import type { RecordedAct } from './types.ts'
  * Maximum number of consecutive acts that are shown individually, if they are parts of a roll or lists of
  * struck-off voters. A longer series is merged into one act.
  */
-const PARTS_TOLD_MAX = 8
+const MAX_SHOWN_PARTS = 8
 
 /**
  * Shortens the list of acts for display. A long series of roll parts, or of lists of struck-off voters,
@@ -26,19 +26,21 @@ export function condenseActs(acts: readonly RecordedAct[]): readonly RecordedAct
     if (run !== undefined && isSame) run.push(act)
     else runs.push([act])
   }
+
   return runs.flatMap((run) => {
     const last = run.at(-1)
-    if (run.length <= PARTS_TOLD_MAX || last === undefined) return run
+    if (run.length <= MAX_SHOWN_PARTS || last === undefined) return run
+
     const { transaction: _, ...act } = last
     const voters = run.reduce(
       (sum, { roll, struck, tickets }) => sum + (roll?.voters ?? struck?.length ?? tickets ?? 0),
       0,
     )
     const strikes = phrase(act.kind === 'rollStrike' ? 'rollStrike' : 'ticketStrikes', { voters })
-    const told =
+    const wording =
       act.kind === 'rollChunk'
         ? phrase('rollParts', { parts: run.length, entries: entriesPhrase(voters, act.roll?.hasSpares) })
         : phrase('inLists', { act: strikes, lists: run.length })
-    return [{ ...act, ...withPhraseText(told) }]
+    return [{ ...act, ...withPhraseText(wording) }]
   })
 }

@@ -30,36 +30,38 @@ export async function readDays(
 ): Promise<readonly BallotDays[]> {
   const { draft, ballots, course } = read.record
   const end = Math.min(course?.cancelledAt ?? read.time, closingOf(read.record))
+
   const rows: BallotDays[] = []
   let from = openingOf(read.record)
-  let told = 0
+  let listed = 0
   let before = { height: opening, ballots: 0 }
   if (ballots >= 2 * DAY_BALLOTS_MIN)
-    for (const to of midnights(from, end)) {
+    for (const to of listMidnights(from, end)) {
       const { height } = await firstBlockAt(reader, to, { above: before.height, upTo: read.height }, genesis)
-      const count = await ballotsBefore(reader, draft.uuid, before, height)
+      const count = await fetchBallotsBefore(reader, draft.uuid, before, height)
       // No ballot was found within `QUIET_BLOCKS_MAX` blocks before this midnight; merge this day into the
       // next row.
       if (count === undefined) continue
       before = { height, ballots: count }
-      if (count - told < DAY_BALLOTS_MIN) continue
-      rows.push({ from, to, ballots: count - told })
+      if (count - listed < DAY_BALLOTS_MIN) continue
+      rows.push({ from, to, ballots: count - listed })
       from = to
-      told = count
+      listed = count
     }
+
   const last = rows.at(-1)
-  const rest = ballots - told
+  const rest = ballots - listed
   if (last === undefined) return []
   if (rest >= DAY_BALLOTS_MIN) return [...rows, { from, to: end, ballots: rest }]
-  const whole = [...rows.slice(0, -1), { ...last, to: end, ballots: last.ballots + rest }]
-  return whole.length > 1 ? whole : []
+  const merged = [...rows.slice(0, -1), { ...last, to: end, ballots: last.ballots + rest }]
+  return merged.length > 1 ? merged : []
 }
 
 /**
  * Returns the midnights (UTC) between two times. For a long period, returns only every n-th midnight, so that
  * there are at most `DAY_ROWS_MAX` rows.
  */
-function midnights(from: number, to: number): readonly number[] {
+function listMidnights(from: number, to: number): readonly number[] {
   const first = Math.floor(from / DAY_MS) + 1
   const count = Math.max(0, Math.ceil(to / DAY_MS) - first)
   const step = Math.ceil((count + 1) / DAY_ROWS_MAX)
@@ -73,7 +75,7 @@ function midnights(from: number, to: number): readonly number[] {
  * `before`, a lower height whose count is already known. Returns undefined if it finds no ballot within
  * `QUIET_BLOCKS_MAX` blocks.
  */
-async function ballotsBefore(
+async function fetchBallotsBefore(
   reader: ChainReader,
   uuid: string,
   before: { readonly height: number; readonly ballots: number },
@@ -84,7 +86,7 @@ async function ballotsBefore(
     const from = Math.max(before.height, end - MAX_BLOCKS_PER_REQUEST)
     let last: Uint8Array | undefined
     for await (const block of readOldBlocks(reader, { from, count: end - from }))
-      last = lastBallotIn(block, uuid) ?? last
+      last = findLastBallot(block, uuid) ?? last
     if (last !== undefined) {
       const { value } = await readBallot(reader, { uuid, ballotId: last })
       return value?.onBoard && value.onBoard.position + 1
@@ -98,7 +100,7 @@ async function ballotsBefore(
  * Returns the id of an election's last ballot in a block. A block lists its ballots after all other
  * transactions, in the same order as on the board.
  */
-function lastBallotIn({ transactions }: VerifiedBlock, uuid: string): Uint8Array | undefined {
+function findLastBallot({ transactions }: VerifiedBlock, uuid: string): Uint8Array | undefined {
   for (const bytes of transactions.toReversed()) {
     if (!isEncodedBallot(bytes)) return undefined
     const decoded = decodeTransaction(bytes)

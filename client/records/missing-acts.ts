@@ -61,30 +61,33 @@ const STEP_OF_FAULT: Readonly<Record<CeremonyFaultKind, number>> = {
 }
 
 /** Describes each act that must exist according to the record but is missing from `acts`. */
-export function missingActs(read: CertifiedElection, acts: readonly RecordedAct[]): readonly string[] {
+export function findMissingActs(read: CertifiedElection, acts: readonly RecordedAct[]): readonly string[] {
   const { record, ceremony } = read
   const { draft, roll, rolls, paper } = record
   const keyOf = (kind: ActKind, author = '', of: string | number = ''): string => `${kind} ${author} ${of}`
-  const found = new Set(
+  const present = new Set(
     acts.map(({ kind, by, attempt, roll, work }) =>
       keyOf(kind, by?.publicKey, attempt ?? roll?.hash ?? (work && `${work.hash} ${work.index}`)),
     ),
   )
   const missing: string[] = []
   const expect: Expect = (kind, author, name, of) => {
-    if (!found.has(keyOf(kind, toHex(author), of))) missing.push(name)
+    if (!present.has(keyOf(kind, toHex(author), of))) missing.push(name)
   }
+
   expect('draft', record.administrator, 'the draft')
   expectCeremony(draft, ceremony, expect)
   for (const { hash, signers } of roll === undefined ? rolls : [...rolls, roll])
     for (const signer of signers)
       expect('rollSignature', signer, `the signature of ${registrarOf(signer)} under the roll`, toHex(hash))
+
   // The authors of the following acts may be successors, so their keys are not compared.
   const expectAny = (name: string, isAct: (act: RecordedAct) => boolean): void => {
     if (!acts.some(isAct)) missing.push(name)
   }
   if (record.returnKey !== undefined)
     expectAny('the key of the return codes', ({ kind }) => kind === 'returnKey')
+
   const trusteeOf = (owner: number): Party => {
     const trustee = allTrustees(draft)[placeOfOwner(draft, ceremony, owner)]
     assert(trustee !== undefined, 'an owner number is that of a trustee')
@@ -98,6 +101,7 @@ export function missingActs(read: CertifiedElection, acts: readonly RecordedAct[
     const { publicKey, name } = trusteeOf(owner)
     expect('mixingPart', publicKey, `part ${index + 1} of the ${what} of ${name}`, `${hash} ${index}`)
   }
+
   for (const { registrar, number } of paper?.totals ?? [])
     expectAny(
       `what ${holderOf(record, registrar)} says of the paper ballots`,
@@ -105,12 +109,13 @@ export function missingActs(read: CertifiedElection, acts: readonly RecordedAct[
     )
   if (madeChanges(record).some(({ signers }) => signers.length === 0))
     expectAny('the withdrawal of the draft', ({ kind }) => kind === 'draftWithdrawal')
+
   return [
     ...missing,
-    ...requests(record, acts),
-    ...rollParts(record, acts),
-    ...strikes(record, acts),
-    ...openedTickets(record, acts),
+    ...findMissingRequests(record, acts),
+    ...findMissingRollParts(record, acts),
+    ...findMissingStrikes(record, acts),
+    ...findMissingBatches(record, acts),
   ]
 }
 
@@ -130,6 +135,7 @@ function expectCeremony(draft: ElectionDraft, ceremony: Ceremony, expectAct: Exp
     const name = `the ${NAMES[kind]} of ${trustee.name} in attempt ${attempt} at the key`
     expectAct(kind, trustee.publicKey, name, attempt)
   }
+
   const mandatory = draft.mandatoryTrustees.map((_, place) => place)
   let members = draft.trustees.map((_, i) => mandatory.length + i)
   for (let attempt = 1; attempt <= ceremony.attempt; attempt++) {
@@ -146,6 +152,7 @@ function expectCeremony(draft: ElectionDraft, ceremony: Ceremony, expectAct: Exp
     if (accuser !== undefined) expect('ceremonyComplaint', accuser, attempt)
     else for (const place of members) expect(PARTS[last], place, attempt)
   }
+
   if (ceremony.faults.some(({ attempt }) => attempt === ceremony.attempt)) return
   for (const { place, certificate, commitment, dealing, key } of ceremony.members)
     for (const [step, published] of [certificate, commitment, dealing, key].entries())
@@ -164,35 +171,36 @@ export function accuserOf({ kind, place, other }: CeremonyFault): number | undef
 /**
  * Describes the lists of struck-off voters that exist according to the record but are missing from `acts`.
  */
-function strikes(record: ElectionRecord, acts: readonly RecordedAct[]): readonly string[] {
+function findMissingStrikes(record: ElectionRecord, acts: readonly RecordedAct[]): readonly string[] {
   const lists = acts.filter(({ kind }) => ['rollStrike', 'ticketStrike', 'strikeRetraction'].includes(kind))
-  const missingOf = (areTickets: boolean, numbers: readonly number[] = []): readonly string[] =>
+  const findMissing = (areTickets: boolean, numbers: readonly number[] = []): readonly string[] =>
     numbers.flatMap((stated, seat) => {
-      const found = lists.filter(
+      const sent = lists.filter(
         (act) => (act.tickets !== undefined) === areTickets && seatOfAuthor(record, act) === seat,
       )
-      return found.length === stated
+      return sent.length === stated
         ? []
-        : [`${counted(stated - found.length, 'list')} of voters that ${holderOf(record, seat)} struck off`]
+        : [`${countNoun(stated - sent.length, 'list')} of voters that ${holderOf(record, seat)} struck off`]
     })
-  return [...missingOf(false, record.paper?.lists), ...missingOf(true, record.tickets?.lists)]
+  return [...findMissing(false, record.paper?.lists), ...findMissing(true, record.tickets?.lists)]
 }
 
 /**
  * Describes the signatures and retractions under requests, other than strikes, that are missing from `acts`.
  */
-function requests(record: ElectionRecord, acts: readonly RecordedAct[]): readonly string[] {
+function findMissingRequests(record: ElectionRecord, acts: readonly RecordedAct[]): readonly string[] {
   const agreements = agreementsIn(record, acts)
   const seats = acts.map((act) => (act.request === undefined ? -1 : seatOfAuthor(record, act)))
   const unsigned = agreements.find(
     ({ act, signers, places }) => act.kind === 'succeed' && signers.length + places.length === 0,
   )
   if (unsigned !== undefined) return [`the signature of the administrator under ${unsigned.name}`]
+
   return record.draft.registrars.flatMap((_, seat) => {
     const registrar = holderOf(record, seat)
-    const lacking = (record.changes?.acts[seat] ?? 0) - seats.filter((one) => one === seat).length
+    const lacking = (record.changes?.acts[seat] ?? 0) - seats.filter((author) => author === seat).length
     if (lacking > 0)
-      return [`${counted(lacking, 'act')} of ${registrar} about changes of plans or other requests`]
+      return [`${countNoun(lacking, 'act')} of ${registrar} about changes of plans or other requests`]
     return agreements.flatMap(({ name, signers, places }) =>
       signers.includes(seat) && !places.some((place) => seats[place] === seat)
         ? [`the signature of ${registrar} under ${name}`]
@@ -202,12 +210,13 @@ function requests(record: ElectionRecord, acts: readonly RecordedAct[]): readonl
 }
 
 /** Describes the shuffles and decryptions of finished ticket batches that are missing from `acts`. */
-function openedTickets({ tickets }: ElectionRecord, acts: readonly RecordedAct[]): readonly string[] {
+function findMissingBatches({ tickets }: ElectionRecord, acts: readonly RecordedAct[]): readonly string[] {
   if (tickets === undefined) return []
   const isOpen = new Set(tickets.open.map(({ number }) => number))
   const done = Array.from({ length: tickets.batches }, (_, i) => i + 1).filter(
     (number) => !isOpen.has(number),
   )
+
   const decrypted = new Set(acts.flatMap(({ kind, batch }) => (kind === 'ticketDecryption' ? [batch] : [])))
   const shown = acts.reduce((sum, { batch, tickets: count = 0 }) => {
     return batch === undefined || isOpen.has(batch) ? sum : sum + count
@@ -216,7 +225,7 @@ function openedTickets({ tickets }: ElectionRecord, acts: readonly RecordedAct[]
     ...done
       .filter((number) => !decrypted.has(number))
       .map((number) => `the decryptions of batch ${number} of tickets`),
-    ...(shown === tickets.opened ? [] : [`the shuffles of ${counted(tickets.opened - shown, 'ticket')}`]),
+    ...(shown === tickets.opened ? [] : [`the shuffles of ${countNoun(tickets.opened - shown, 'ticket')}`]),
   ]
 }
 
@@ -224,19 +233,22 @@ function openedTickets({ tickets }: ElectionRecord, acts: readonly RecordedAct[]
  * Describes the parts of the accepted roll that are missing from `acts`. A part counts only if it has the
  * right size, because the registrar may earlier have sent other parts under the same hash.
  */
-function rollParts({ roll }: ElectionRecord, acts: readonly RecordedAct[]): readonly string[] {
+function findMissingRollParts({ roll }: ElectionRecord, acts: readonly RecordedAct[]): readonly string[] {
   if (roll === undefined) return []
-  const [hash, registrar] = [toHex(roll.hash), toHex(roll.registrar)]
+
+  const hash = toHex(roll.hash)
+  const registrar = toHex(roll.registrar)
   const parts = new Map<number, number>()
   for (const { by, roll: part } of acts) {
     if (by?.publicKey !== registrar || part?.hash !== hash || part.index === undefined) continue
     const voters = Math.min(CHUNK_ENTRIES, roll.voters - part.index * CHUNK_ENTRIES)
     if (part.voters === voters) parts.set(part.index, voters)
   }
+
   const missing = roll.voters - [...parts.values()].reduce((sum, voters) => sum + voters, 0)
-  return missing === 0 ? [] : [`parts of the roll with ${counted(missing, 'voter')}`]
+  return missing === 0 ? [] : [`parts of the roll with ${countNoun(missing, 'voter')}`]
 }
 
-function counted(number: number, noun: string): string {
+function countNoun(number: number, noun: string): string {
   return `${number} ${noun}${number === 1 ? '' : 's'}`
 }

@@ -40,6 +40,7 @@ function acceptedWork({ mixing, decryptions }: ElectionRecord): readonly Work[] 
 /** Returns the number of parts needed to publish a whole shuffle or decryption. */
 function partCount({ draft: { questions }, voted, review }: ElectionRecord, what: Work['what']): number {
   if (review !== undefined) return 1
+
   const rows = questions.filter(isNumbers).length
   const sums = questions.reduce((sum, question) => sum + choiceCount(question), 0)
   const bytes = what === 'shuffle' ? shuffleBytes(rows, voted) : decryptionBytes(sums + rows * voted)
@@ -63,8 +64,8 @@ interface Publication {
   readonly parts: RecordedAct[]
 }
 
-function publicationsIn(acts: readonly RecordedAct[]): readonly Publication[] {
-  const all: Publication[] = []
+function groupPublications(acts: readonly RecordedAct[]): readonly Publication[] {
+  const publications: Publication[] = []
   const latest = new Map<string | undefined, Publication>()
   for (const act of acts) {
     if (act.work === undefined) continue
@@ -73,23 +74,24 @@ function publicationsIn(acts: readonly RecordedAct[]): readonly Publication[] {
     const begun = latest.get(author)
     const publication =
       index > 0 && begun?.hash === hash ? begun : { author, hash, parts: [] as RecordedAct[] }
-    if (publication !== begun) all.push(publication)
+    if (publication !== begun) publications.push(publication)
     publication.parts.push(act)
     latest.set(author, publication)
   }
-  return all
+  return publications
 }
 
 /** Finds the publications that are accepted or still incomplete, according to the record. */
-function statusesOf(
+function classifyPublications(
   { record, ceremony }: ElectionWithCeremony,
-  all: readonly Publication[],
+  publications: readonly Publication[],
 ): ReadonlyMap<Publication | undefined, Work['what'] | 'going-on'> {
   const { draft, mixing, review } = record
   const publishedBy = (owner: number): readonly Publication[] => {
     const key = toHex(allTrustees(draft)[placeOfOwner(draft, ceremony, owner)]!.publicKey)
-    return all.filter(({ author }) => author === key)
+    return publications.filter(({ author }) => author === key)
   }
+
   const standings = new Map<Publication | undefined, Work['what'] | 'going-on'>()
   if (review !== undefined) {
     for (const { kind, owner, step, outcome } of [
@@ -103,20 +105,24 @@ function statusesOf(
     }
     return standings
   }
+
   for (const { owner, hash } of mixing?.publications ?? [])
     standings.set(
-      publishedBy(owner).findLast((one) => one.hash === toHex(hash)),
+      publishedBy(owner).findLast((publication) => publication.hash === toHex(hash)),
       'going-on',
     )
+
   for (const { owner, what, hash } of acceptedWork(record)) {
     const count = partCount(record, what)
     const whole = publishedBy(owner).filter(({ parts }) => parts.length >= count)
     // The hash alone does not identify the accepted publication, so use the order too. A trustee's accepted
     // shuffle is the first one after its invalid shuffles. Its accepted decryption is its last publication.
-    const fault = mixing?.faults.find((one) => one.owner === owner && one.kind === 'false-shuffle')
+    const fault = mixing?.faults.find(
+      (candidate) => candidate.owner === owner && candidate.kind === 'false-shuffle',
+    )
     const candidates = what === 'shuffle' ? whole.slice(0, (fault?.times ?? 0) + 1) : whole
     standings.set(
-      candidates.findLast((one) => one.hash === hash),
+      candidates.findLast((publication) => publication.hash === hash),
       what,
     )
   }
@@ -124,18 +130,20 @@ function statusesOf(
 }
 
 /** Merges the parts of each shuffle or decryption into one act, which takes the position of the last part. */
-export function joinedWork(
+export function joinWorkParts(
   election: ElectionWithCeremony,
   acts: readonly RecordedAct[],
 ): readonly RecordedAct[] {
-  const all = publicationsIn(acts)
-  const standings = statusesOf(election, all)
-  const byLastPart = new Map(all.map((publication) => [publication.parts.at(-1), publication]))
+  const publications = groupPublications(acts)
+  const standings = classifyPublications(election, publications)
+  const byLastPart = new Map(publications.map((publication) => [publication.parts.at(-1), publication]))
+
   return acts.flatMap((act) => {
     const { work, ...rest } = act
     if (work === undefined) return [act]
     const publication = byLastPart.get(act)
     if (publication === undefined) return []
+
     const parts = publication.parts.length
     const inParts = (act: ActPhrase) => withPhraseText(parts === 1 ? act : phrase('inParts', { act, parts }))
     const standing = standings.get(publication)
@@ -144,14 +152,17 @@ export function joinedWork(
       const kind = standing === 'shuffle' ? 'shuffled' : 'decrypted'
       return [{ ...rest, kind, ...inParts(phrase(kind)) }]
     }
+
     const isAwaited = statusOf(election.record) === 'decrypting'
-    const told = election.record.review ? phrase('workAnnounced') : phrase('workBegun', { parts, isAwaited })
-    return [{ ...rest, ...withPhraseText(told) }]
+    const wording = election.record.review
+      ? phrase('workAnnounced')
+      : phrase('workBegun', { parts, isAwaited })
+    return [{ ...rest, ...withPhraseText(wording) }]
   })
 }
 
 /** Says why a trustee's shuffle or decryption was skipped. `place` is the trustee's position in the draft. */
-export function faultOfMixing(
+export function describeMixingFault(
   draft: ElectionDraft,
   place: number,
   { kind, times }: Mixing['faults'][number],

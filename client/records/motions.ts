@@ -24,6 +24,7 @@ export async function readMotionsLike(
       code: 'records-incomplete',
       detail: `peers name ${named.size} blocks with ids that begin alike, too many to check; give the whole id`,
     })
+
   const ids: Uint8Array[] = []
   for (const from of [...named.keys()].filter((height) => height <= upTo))
     for await (const { transactions } of readOldBlocks(reader, { from, count: 1 }))
@@ -31,5 +32,5 @@ export async function readMotionsLike(
         const decoded = isEncodedBallot(bytes) ? undefined : decodeTransaction(bytes)
         if (decoded?.ok && decoded.value.kind === 'motion') ids.push(transactionId(decoded.value))
       }
-  return ids.filter((one) => formatIdPrefixQuery(one) === subject)
+  return ids.filter((motionId) => formatIdPrefixQuery(motionId) === subject)
 }

@@ -29,7 +29,7 @@ import { madeStrikes } from './strikes.ts'
 import type { ElectionRecords, RecordedAct } from './types.ts'
 
 /** Maximum number of requests that are sent to peers in parallel. */
-const AT_ONCE = 8
+const MAX_PARALLEL_REQUESTS = 8
 
 /**
  * Returns the credentials, in hexadecimal, that were struck off when the trustees decrypted the tickets of
@@ -43,12 +43,13 @@ export async function readOpened(
   const { uuid } = election.record.draft
   const exchanges = await readExchanges(reader, election)
   const listActs = acts.filter(({ by, tickets }) => by?.office === 'registrar' && tickets !== undefined)
-  const lists = await transactionsOf(reader, listActs, 'ticketStrike', 'request')
+  const lists = await fetchTransactions(reader, listActs, 'ticketStrike', 'request')
   const listOf = new Map(listActs.map((act, i) => [act, signatureIn(lists[i]!, uuid).act]))
   const struck = madeStrikes(election.record, history, (act) => {
     const list = listOf.get(act)
     return list && isStrikeOffAct(list) ? list.voters.map(toHex) : undefined
   })
+
   const opened = new Set<string>()
   const tickets = new Set<string>()
   const isOpen = new Set(election.record.tickets?.open.map(({ number }) => number))
@@ -56,21 +57,23 @@ export async function readOpened(
     acts.flatMap(({ batch }) => (batch === undefined || isOpen.has(batch) ? [] : [batch])),
   )
   for (const batch of batches) {
-    const own = (kind: RecordedAct['kind']): readonly RecordedAct[] =>
+    const actsOfKind = (kind: RecordedAct['kind']): readonly RecordedAct[] =>
       acts.filter((act) => act.batch === batch && act.kind === kind)
-    const shuffles = await transactionsOf(reader, own('ticketShuffle'), 'ticketShuffle')
-    const decryptions = await transactionsOf(reader, own('ticketDecryption'), 'ticketDecryption')
+    const shuffles = await fetchTransactions(reader, actsOfKind('ticketShuffle'), 'ticketShuffle')
+    const decryptions = await fetchTransactions(reader, actsOfKind('ticketDecryption'), 'ticketDecryption')
+
     const named = shuffles[0]?.tickets ?? []
     for (const ticket of named.map(toHex)) {
-      if (tickets.has(ticket)) throw wrong(batch, `the ticket ${ticket} was opened before`)
+      if (tickets.has(ticket)) throw batchError(batch, `the ticket ${ticket} was opened before`)
       tickets.add(ticket)
     }
-    const exchange = await exchangeOf(reader, exchanges, named[0])
-    if (exchange === undefined) throw wrong(batch, 'its tickets are on the roll of no exchange')
-    const place = { networkId: reader.trust.networkId, election: election.record, exchange: exchange.read }
-    const ballots = await ballotsOf(reader, exchange, named)
+
+    const exchange = await fetchTicketExchange(reader, exchanges, named[0])
+    if (exchange === undefined) throw batchError(batch, 'its tickets are on the roll of no exchange')
+    const context = { networkId: reader.trust.networkId, election: election.record, exchange: exchange.read }
+    const ballots = await fetchTicketBallots(reader, exchange, named)
     const isNamed = new Set(named.map(toHex))
-    const proven = provenCiphertexts(place, {
+    const proven = provenCiphertexts(context, {
       tickets: named,
       lists: lists.filter((list) =>
         listTicketsStruckByTransaction(list, uuid)?.some((ticket) => isNamed.has(toHex(ticket))),
@@ -78,12 +81,13 @@ export async function readOpened(
       ballots,
       shuffles,
     })
-    const credentials = proven.ok ? provenCredentials(place, proven.value, decryptions) : proven
-    if (!credentials.ok) throw wrong(batch, credentials.error.detail)
+    const credentials = proven.ok ? provenCredentials(context, proven.value, decryptions) : proven
+    if (!credentials.ok) throw batchError(batch, credentials.error.detail)
+
     const lapsed = [...isNamed].find((ticket) => !struck.has(ticket))
     if (lapsed !== undefined)
-      throw wrong(batch, `signatures for the ticket ${lapsed} were retracted or had lapsed`)
-    await inGroups(credentials.value, async (credential) => {
+      throw batchError(batch, `signatures for the ticket ${lapsed} were retracted or had lapsed`)
+    await mapInGroups(credentials.value, async (credential) => {
       const voter = await readVoter(reader, uuid, credential)
       if (voter.isOnRoll && strikesWeight(election.record, exchange.read.record, voter.weight))
         opened.add(toHex(credential))
@@ -92,7 +96,7 @@ export async function readOpened(
   return opened
 }
 
-function wrong(batch: number, detail: string): PsephosError {
+function batchError(batch: number, detail: string): PsephosError {
   return new PsephosError(
     'urn-wrong',
     `batch ${batch} of the tickets of voters who voted on paper: ${detail}`,
@@ -100,14 +104,14 @@ function wrong(batch: number, detail: string): PsephosError {
 }
 
 /** Fetches the transactions of acts. Each must have one of these kinds. */
-async function transactionsOf<K extends Transaction['kind']>(
+async function fetchTransactions<K extends Transaction['kind']>(
   reader: ChainReader,
   acts: readonly RecordedAct[],
   ...kinds: readonly K[]
 ): Promise<readonly TransactionOf<K>[]> {
-  return inGroups(acts, async ({ kind, transaction: id = '', height }) => {
-    const found = await readTransaction(reader, fromHex(id, 32) ?? new Uint8Array(32))
-    if (kinds.some((one) => one === found?.kind)) return found as TransactionOf<K>
+  return mapInGroups(acts, async ({ kind, transaction: id = '', height }) => {
+    const transaction = await readTransaction(reader, fromHex(id, 32) ?? new Uint8Array(32))
+    if (kinds.some((wanted) => wanted === transaction?.kind)) return transaction as TransactionOf<K>
     throw new PsephosError('untrusted-answer', `no peer shows the ${kind} in block ${height}`)
   })
 }
@@ -116,7 +120,7 @@ async function transactionsOf<K extends Transaction['kind']>(
  * Finds the exchange whose roll contains the ticket. Like the ledger, it skips a reserve exchange unless the
  * main exchange was abandoned.
  */
-async function exchangeOf(
+async function fetchTicketExchange(
   reader: ChainReader,
   exchanges: readonly CertifiedExchange[],
   ticket: Uint8Array | undefined,
@@ -131,21 +135,21 @@ async function exchangeOf(
   return undefined
 }
 
-function ballotsOf(
+function fetchTicketBallots(
   reader: ChainReader,
   { read }: CertifiedExchange,
   tickets: readonly Uint8Array[],
 ): Promise<readonly AnyBallot[]> {
-  return inGroups(tickets, async (ticket) => {
+  return mapInGroups(tickets, async (ticket) => {
     const ballot = await readCounting(reader, read.record.draft.uuid, ticket)
     if (ballot !== undefined) return ballot
     throw new PsephosError('urn-wrong', `the ticket ${toHex(ticket)} was opened and has no ballot`)
   })
 }
 
-async function inGroups<T, R>(all: readonly T[], ask: (one: T) => Promise<R>): Promise<readonly R[]> {
+async function mapInGroups<T, R>(items: readonly T[], ask: (item: T) => Promise<R>): Promise<readonly R[]> {
   const responses: R[] = []
-  for (let from = 0; from < all.length; from += AT_ONCE)
-    responses.push(...(await Promise.all(all.slice(from, from + AT_ONCE).map(ask))))
+  for (let from = 0; from < items.length; from += MAX_PARALLEL_REQUESTS)
+    responses.push(...(await Promise.all(items.slice(from, from + MAX_PARALLEL_REQUESTS).map(ask))))
   return responses
 }

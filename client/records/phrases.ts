@@ -65,11 +65,12 @@ function phraseText(value: PhraseValue, locale: ActLocale): string {
     const [head = '', ...rest] = value.items.map((item) => phraseText(item, locale))
     return rest.reduce((first, second) => phrases[value.joinedBy]({ first, second }), head)
   }
+
   const message = phrases[value.key]
   if (typeof message === 'string') return message
-  const values = Object.entries(value.values).map(([name, one]) => [
+  const values = Object.entries(value.values).map(([name, part]) => [
     name,
-    typeof one === 'number' || typeof one === 'boolean' ? one : phraseText(one, locale),
+    typeof part === 'number' || typeof part === 'boolean' ? part : phraseText(part, locale),
   ])
   return message(Object.fromEntries(values))
 }

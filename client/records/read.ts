@@ -30,23 +30,23 @@ import { type ChainReader, oneChunk, readElection } from '../queries/certified-r
 import { readGenesis, readValidators } from '../queries/offices.ts'
 import { createNoResponseError, type PeerQuery } from '../rpc/peer-set.ts'
 import type { CertifiedElection } from '../types.ts'
-import { type ActAuthors, actOf } from './acts.ts'
+import { type ActAuthors, toAct } from './acts.ts'
 import { readDays } from './days.ts'
-import { missingActs } from './missing-acts.ts'
+import { findMissingActs } from './missing-acts.ts'
 import { firstBlockAt, provingBlock } from './proving-block.ts'
-import { type TransitionHeights, timelineOf, transitionsOf } from './timeline.ts'
+import { buildTimeline, type TransitionHeights, transitionsOf } from './timeline.ts'
 import type { ActTransaction, ElectionRecords, ProvingBlock, RecordedAct } from './types.ts'
 
 /** Maximum number of missing acts that an error message names. Further missing acts are only counted. */
-const NAMED = 4
+const MAX_NAMED_ACTS = 4
 
 /**
  * Reads all acts on the chain that concern an election, each certified by its block. Fails with
  * `records-incomplete` if the peers leave some out.
  */
 export async function readRecords(reader: ChainReader, uuid: string): Promise<ElectionRecords> {
-  const { collection, convictions, ...found } = await findActs(reader, uuid)
-  return complete(reader, found, collection, convictions)
+  const { collection, convictions, ...history } = await fetchActs(reader, uuid)
+  return completeRecords(reader, history, collection, convictions)
 }
 
 /**
@@ -57,7 +57,7 @@ export async function readActs(
   reader: ChainReader,
   uuid: string,
 ): Promise<Pick<ElectionRecords, 'read' | 'genesis' | 'acts'>> {
-  const { read, genesis, collection } = await findActs(reader, uuid)
+  const { read, genesis, collection } = await fetchActs(reader, uuid)
   return { read, genesis, acts: collection.acts() }
 }
 
@@ -66,26 +66,28 @@ interface FoundActs extends Pick<ElectionRecords, 'read' | 'genesis'> {
   readonly convictions: readonly Conviction[]
 }
 
-async function findActs(reader: ChainReader, uuid: string): Promise<FoundActs> {
+async function fetchActs(reader: ChainReader, uuid: string): Promise<FoundActs> {
   const read = await readElection(reader, uuid)
   const validators = await readValidators(reader)
   const convictions = validators.convictions.filter(({ height }) => height <= read.height)
   const genesis = await readGenesis(reader)
   const hasSpares = provisionsOf(read.record).spares !== undefined
   const collection = createCollection({ genesis, draft: read.record.draft, hasSpares }, convictions)
+
   let missing: readonly string[] = []
   // Ask two peers first. If they leave out an act, ask more peers.
   for (const peers of [READ_PEERS, LIGHT_PEERS_MAX]) {
-    await collect(reader, read, peers, collection)
-    missing = missingActs(read, collection.acts())
+    await collectBlocks(reader, read, peers, collection)
+    missing = findMissingActs(read, collection.acts())
     if (missing.length === 0) return { read, genesis, collection, convictions }
   }
-  const more = missing.length > NAMED ? `; and ${missing.length - NAMED} more` : ''
+
+  const more = missing.length > MAX_NAMED_ACTS ? `; and ${missing.length - MAX_NAMED_ACTS} more` : ''
   throw errorOf({
     code: 'records-incomplete',
     detail:
       'the peers leave out acts that must exist according to the certified record of the election: ' +
-      `${missing.slice(0, NAMED).join('; ')}${more}. Name other peers`,
+      `${missing.slice(0, MAX_NAMED_ACTS).join('; ')}${more}. Name other peers`,
   })
 }
 
@@ -95,23 +97,25 @@ type Collection = ReturnType<typeof createCollection>
  * Collects the acts of one election from certified blocks, which may arrive in any order. Evidence against a
  * validator counts as an act only if it led to one of the `convictions`.
  */
-function createCollection(registers: ActAuthors, convictions: readonly Conviction[]) {
-  const { uuid } = registers.draft
+function createCollection(authors: ActAuthors, convictions: readonly Conviction[]) {
+  const { uuid } = authors.draft
   const isAct = (transaction: Transaction, id: Uint8Array): transaction is ActTransaction => {
     if (transaction.kind === 'evidence') return convictions.some(({ evidence }) => equalBytes(evidence, id))
     if (transaction.kind === 'draft') return transaction.draft.uuid === uuid
     if (transaction.kind === 'request') return transaction.request.parts.some((part) => part.uuid === uuid)
     return isElectionAct(transaction) && transaction.uuid === uuid
   }
+
   // Keep only one copy of each credential string, to save memory. A registrar can repeat almost all voters in
   // each of its lists of struck-off voters.
   const credentials = new Map<string, string>()
-  const shared = (hex: string): string => credentials.get(hex) ?? credentials.set(hex, hex).get(hex)!
+  const intern = (hex: string): string => credentials.get(hex) ?? credentials.set(hex, hex).get(hex)!
   const compact = (act: RecordedAct): RecordedAct => ({
     ...act,
-    ...(act.struck && { struck: act.struck.map(shared) }),
-    ...(act.retracted && { retracted: act.retracted.map(shared) }),
+    ...(act.struck && { struck: act.struck.map(intern) }),
+    ...(act.retracted && { retracted: act.retracted.map(intern) }),
   })
+
   const taken = new Map<number, readonly RecordedAct[]>()
   /** The blocks that contain acts, by height. */
   const blocks = new Map<number, ProvingBlock>()
@@ -134,12 +138,13 @@ function createCollection(registers: ActAuthors, convictions: readonly Convictio
         if (!transaction?.ok) continue
         const id = transactionId(transaction.value)
         if (!isAct(transaction.value, id)) continue
-        const act = actOf(transaction.value, toHex(id), height, registers)
+        const act = toAct(transaction.value, toHex(id), height, authors)
         acts.push(transaction.value.kind === 'request' ? { ...act, signedAt: head.header.time } : act)
       }
+
       if (!isMeanwhile && acts.length > 0 && acts.every(({ kind }) => kind === 'evidence')) return false
       taken.set(height, acts.map(compact))
-      if (acts.length > 0) blocks.set(height, provingBlock(head, registers.genesis))
+      if (acts.length > 0) blocks.set(height, provingBlock(head, authors.genesis))
       return acts.length > 0
     },
   }
@@ -149,7 +154,7 @@ function createCollection(registers: ActAuthors, convictions: readonly Convictio
  * Reads all blocks that the peers list for the election. If a listed block has no act of the election, the
  * peers that listed it have lied. They are dropped, and any block that only they listed is skipped.
  */
-async function collect(
+async function collectBlocks(
   reader: ChainReader,
   { record, height: last }: CertifiedElection,
   peers: number,
@@ -211,14 +216,16 @@ export async function readHeights(
       return refuse('malformed', `names heights below ${request.from}, where the question began`)
     },
   }
-  const found = await reader.peers.query(query, peers)
-  if (found.answers.length === 0) throw errorOf(createNoResponseError(found))
-  const ends = found.answers.map(({ value }) =>
+
+  const responses = await reader.peers.query(query, peers)
+  if (responses.answers.length === 0) throw errorOf(createNoResponseError(responses))
+
+  const ends = responses.answers.map(({ value }) =>
     value.length < MAX_ACT_HEIGHTS ? Number.MAX_SAFE_INTEGER - 1 : value.at(-1)!,
   )
   const upTo = Math.min(...ends)
   const named = new Map<number, PeerName[]>()
-  for (const { peer, value } of found.answers)
+  for (const { peer, value } of responses.answers)
     for (const height of value) if (height <= upTo) named.set(height, [...(named.get(height) ?? []), peer])
   return { named, upTo }
 }
@@ -227,7 +234,7 @@ export async function readHeights(
  * Completes an election's records with the blocks of its transitions, and any evidence against validators
  * from the time of the election.
  */
-async function complete(
+async function completeRecords(
   reader: ChainReader,
   { read, genesis }: Pick<ElectionRecords, 'read' | 'genesis'>,
   collection: Collection,
@@ -241,6 +248,7 @@ async function complete(
     if (height < first || height > last || collection.has(height)) continue
     for await (const block of readOldBlocks(reader, { from: height, count: 1 })) collection.take(block, true)
   }
+
   const turns: { -readonly [K in keyof TransitionHeights]: number } = {}
   const blocks = new Map(collection.blocks)
   for (const [turn, time] of transitionsOf(read)) {
@@ -248,10 +256,11 @@ async function complete(
     turns[turn] = block.height
     blocks.set(block.height, block)
   }
+
   return {
     read,
     genesis,
-    acts: timelineOf(read, collection.acts(), turns),
+    acts: buildTimeline(read, collection.acts(), turns),
     blocks: [...blocks.values()].sort((a, b) => a.height - b.height),
     days: turns.opening === undefined ? [] : await readDays(reader, { read, genesis }, turns.opening),
   }

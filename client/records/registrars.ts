@@ -118,14 +118,16 @@ export function agreementsIn(
     const key = JSON.stringify(request)
     requests.set(key, [...(requests.get(key) ?? []), index])
   }
+
   const byKind = (kind: string): readonly (readonly number[])[] =>
     [...requests.values()].filter(([first]) => acts[first!]!.request!.kind === kind)
-  return [...statedIn(record), ...unstrikesIn(record, acts)].map((stated) => {
+  return [...listStatedActs(record), ...listUnstrikes(record, acts)].map((stated) => {
     const { act, terms, signers, time } = stated
     const wanted = Object.entries({ ...(act.kind === 'release' ? act : actFields(act)), ...terms })
     const alike = byKind(act.kind).filter(([first]) =>
       wanted.every(([field, value]) => isSameValue(acts[first!]!.request![field], value)),
     )
+
     // Requests can look alike in the record, for example if they differ only in their other elections.
     const signed = alike.filter((places) =>
       signers.every((seat) => places.some((index) => seatOfAuthor(record, acts[index]!) === seat)),
@@ -135,20 +137,22 @@ export function agreementsIn(
   })
 }
 
-function isSameValue(one: unknown, other: unknown): boolean {
-  return typeof one === 'object' ? JSON.stringify(one) === JSON.stringify(other) : one === other
+function isSameValue(a: unknown, b: unknown): boolean {
+  return typeof a === 'object' ? JSON.stringify(a) === JSON.stringify(b) : a === b
 }
 
-function statedIn(record: ElectionRecord): readonly Omit<RegistrarAgreement, 'places'>[] {
+function listStatedActs(record: ElectionRecord): readonly Omit<RegistrarAgreement, 'places'>[] {
   const stated = madeChanges(record).map((made, i): Omit<RegistrarAgreement, 'places'> => {
     const { request, signers, time, hadBallot } = made
     const { change: act, ...terms } = request
     return { name: `change ${i + 1}`, act, terms, signers, time, hadBallot }
   })
+
   for (const [i, { office, leaving, joining, signers, time }] of successionsOf(record).entries()) {
     const act = { kind: 'succeed', office, leaving, joining } as const
     stated.push({ name: `succession ${i + 1}`, act, terms: {}, signers, time })
   }
+
   const { release, totals, declaration } = record.ending ?? {}
   if (release) stated.push({ name: 'the release', act: { kind: 'release' }, terms: {}, ...release })
   if (totals) {
@@ -165,7 +169,7 @@ function statedIn(record: ElectionRecord): readonly Omit<RegistrarAgreement, 'pl
 }
 
 /** Lists the acts that took strikes back. The record has only their ids, so the rest comes from `acts`. */
-function unstrikesIn(
+function listUnstrikes(
   { unstrikes }: ElectionRecord,
   acts: readonly RecordedAct[],
 ): readonly Omit<RegistrarAgreement, 'places'>[] {
@@ -173,7 +177,8 @@ function unstrikesIn(
   return (unstrikes ?? []).map(({ signers, time, ...made }, i) => {
     const id = toHex(made.id)
     const asked = acts.find(({ request }) => request?.kind === 'unstrike' && request.id === id)?.request
-    const [voters, tickets] = [keysIn(asked?.voters), keysIn(asked?.tickets)]
+    const voters = keysIn(asked?.voters)
+    const tickets = keysIn(asked?.tickets)
     const act = { kind: 'unstrike', voters, tickets, step: Number(asked?.step ?? 0) } as const
     return {
       name: `reversal ${i + 1} of strikes`,

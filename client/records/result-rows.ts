@@ -52,7 +52,7 @@ export function groupTable(group: GroupResult): readonly (readonly string[])[] {
 /** Returns the rows of an election's result, and then those of its verdict. */
 export function resultRows(record: ElectionRecord, result: Counts): readonly (readonly string[])[] {
   const decision = decide({ ...asStandalone(recordFigures(record)), result })
-  return [...rowsOf(decision), ...verdictRows(decision)]
+  return [...buildVoteRows(decision), ...verdictRows(decision)]
 }
 
 /**
@@ -65,16 +65,20 @@ export function resultRows(record: ElectionRecord, result: Counts): readonly (re
  */
 export function pollRows(poll: GroupResult): readonly (readonly string[])[] {
   const warnings = (text: string, names: readonly string[] = []): readonly (readonly string[])[] =>
-    poll.members.filter(({ name }) => names.includes(name)).map((one) => [labelOf(one), '', text, '', '', ''])
-  const electorates = poll.members.map((one) => ({ ...one, name: labelOf(one) }))
+    poll.members
+      .filter(({ name }) => names.includes(name))
+      .map((member) => [labelOf(member), '', text, '', '', ''])
+  const electorates = poll.members.map((member) => ({ ...member, name: labelOf(member) }))
   const counted = electorates.filter(({ result }) => result !== undefined)
-  const [published, tallied] = [publishedPollFigures(poll), pollFigures(poll)]
-  const total = published === undefined ? [] : rowsOf(decide(published))
+  const published = publishedPollFigures(poll)
+  const tallied = pollFigures(poll)
+  const total = published === undefined ? [] : buildVoteRows(decide(published))
   const verdict = tallied?.rules === undefined ? [] : verdictRows(decide(tallied))
+
   return [
     ...total.map((row) => ['', ...row]),
     ...counted.flatMap(({ name, read }) =>
-      rowsOf(decide(asStandalone(recordFigures(read.record)))).map((row) => [name, ...row]),
+      buildVoteRows(decide(asStandalone(recordFigures(read.record)))).map((row) => [name, ...row]),
     ),
     ...verdict.map((row) => ['', ...row]),
     ...warnings(OTHER_DESCRIPTION, poll.otherDescriptions),
@@ -109,18 +113,19 @@ function verdictRows(decision: DecidedElection): readonly (readonly string[])[] 
 }
 
 /** Returns a row for each answer, followed by rows with the number of ballots and the number of voters. */
-function rowsOf(decision: DecidedElection): readonly (readonly string[])[] {
+function buildVoteRows(decision: DecidedElection): readonly (readonly string[])[] {
   const { questions, turnout } = decision
   const views = resultView(decision, ENGLISH_VERDICTS).questions
   const hasPaper = (turnout.ballots.paper ?? 0n) > 0n
   const cells = ({ electronic, paper, sum }: VoteAmounts, scale?: number): readonly string[] =>
-    [electronic, paper, sum].map((one) => (one === undefined ? '' : votesText(one, scale)))
+    [electronic, paper, sum].map((amount) => (amount === undefined ? '' : votesText(amount, scale)))
+
   return [
-    ...questions.flatMap((one, i) =>
-      one.kind === 'numbers'
-        ? numberRows(one, views[i]!, hasPaper)
-        : inChoiceOrder(one.rows).map((row) => [
-            one.question.question,
+    ...questions.flatMap((decided, i) =>
+      decided.kind === 'numbers'
+        ? numberRows(decided, views[i]!, hasPaper)
+        : inChoiceOrder(decided.rows).map((row) => [
+            decided.question.question,
             rowName(row, '(blank)'),
             ...cells(row, decision.rules?.weightScale),
           ]),
@@ -135,12 +140,13 @@ function rowsOf(decision: DecidedElection): readonly (readonly string[])[] {
  * numbers include paper ballots, they are in the column `sum` instead of `electronic`.
  */
 function numberRows(
-  one: DecidedNumbers,
+  decided: DecidedNumbers,
   { question, headline, details }: QuestionView,
   hasPaper: boolean,
 ): readonly (readonly string[])[] {
-  const isSum = hasPaper && !one.lacksPaper
+  const isSum = hasPaper && !decided.lacksPaper
   const cells = (figure: string): readonly string[] => (isSum ? ['', '', figure] : [figure, '', ''])
+
   const rows = details.flatMap((part) => {
     if (part.kind !== 'table') return []
     const at = part.head.indexOf(ENGLISH_VERDICTS.counting.answer)
@@ -150,5 +156,7 @@ function numberRows(
       ),
     )
   })
-  return one.verdict.kind === 'withheld' ? [[question, '', '', '', '', headline.join(' ')], ...rows] : rows
+  return decided.verdict.kind === 'withheld'
+    ? [[question, '', '', '', '', headline.join(' ')], ...rows]
+    : rows
 }

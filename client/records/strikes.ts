@@ -38,6 +38,7 @@ export function madeStrikes(
   const agreements = agreementsIn(record, acts)
   const agreedAt = new Map(agreements.map(({ places, act }) => [places.at(-1), act]))
   const successions = agreements.filter(({ act }) => act.kind === 'succeed')
+
   const made = new Set<string>()
   const waiting = new Map<string, WaitingStrike | undefined>()
   for (const [index, act] of acts.entries()) {
@@ -46,17 +47,20 @@ export function madeStrikes(
       for (const key of agreed.voters) made.delete(voterOf(record, toHex(key)) ?? '')
       for (const key of agreed.tickets) made.delete(toHex(key))
     }
+
     const voters = votersOf(act)
     const seat = voters === undefined ? -1 : seatOfAuthor(record, act)
     if (voters === undefined || seat < 0) continue
+
     // In an older election, a signature outlasts its key and never lapses: its act has no `signedAt`.
     const isStrict = applies('requests', record)
     const passed = successions.filter(({ places }) => isStrict && (places.at(-1) ?? index) < index)
     const then = withSuccessions(record, passed.length)
     const { registrars } = genesis.at(act.height)
-    const vacant = registrarsOf(then).flatMap((key, own) =>
-      isStrict && !registrars.some(({ publicKey }) => equalBytes(publicKey, key)) ? [own] : [],
+    const vacant = registrarsOf(then).flatMap((key, index) =>
+      isStrict && !registrars.some(({ publicKey }) => equalBytes(publicKey, key)) ? [index] : [],
     )
+
     const by = { seat, vacant, isRetraction: act.kind === 'strikeRetraction', time: act.signedAt ?? 0 }
     for (const voter of voters) {
       const signed = made.has(voter) ? undefined : addOrRetractStrikeSignature(then, waiting.get(voter), by)

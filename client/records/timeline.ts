@@ -28,7 +28,7 @@ import { storedCause } from '../causes/index.ts'
 import type { CertifiedElection } from '../types.ts'
 import { isChangeable, requestPhrase } from './changes.ts'
 import { accuserOf } from './missing-acts.ts'
-import { faultOfMixing, joinedWork } from './mixing.ts'
+import { describeMixingFault, joinWorkParts } from './mixing.ts'
 import { type ActPhrase, inAttempt, phrase, withPhraseText } from './phrases.ts'
 import { agreementsIn, type RegistrarAgreement, seatOfAuthor } from './registrars.ts'
 import type { RecordedAct } from './types.ts'
@@ -59,10 +59,12 @@ export function transitionsOf(
   const { board, course = {}, ending } = record
   const opening = ['opening', openingOf(record)] as const
   const closing = ['closing', closingOf(record)] as const
+
   if (board === undefined) {
     if (statusOf(record) !== 'abandoned' || wasGivenUp(read)) return []
     return [course.awaitsOpening && ceremony.step === 'done' ? closing : opening]
   }
+
   if ((course.cancelledAt ?? read.time) < closingOf(record)) return [opening]
   if (ending?.count === undefined) return [opening, closing]
   const { begunAt, failsAt } = ending.count
@@ -70,22 +72,23 @@ export function transitionsOf(
   return [opening, closing, ['count', begunAt], ...timeout]
 }
 
-/** Returns all events of an election in order. `all` must hold every act that has a transaction, in order. */
-export function timelineOf(
+/** Returns all events of an election in order. `signedActs` must hold every act that has a transaction, in order. */
+export function buildTimeline(
   read: CertifiedElection,
-  all: readonly RecordedAct[],
+  signedActs: readonly RecordedAct[],
   turns: TransitionHeights,
 ): readonly RecordedAct[] {
-  const acts = joinedWork(read, all)
+  const acts = joinWorkParts(read, signedActs)
   const { record, ceremony } = read
   const { roll, board, voted } = record
   const placed: OrderedAct[] = acts.map((act, order) => ({ act, order }))
-  const add = (kind: RecordedAct['kind'], told: ActPhrase, place: number): void => {
-    placed.push(after(acts, place, kind, told))
+  const add = (kind: RecordedAct['kind'], wording: ActPhrase, index: number): void => {
+    placed.push(placeAfter(acts, index, kind, wording))
   }
-  const addAt = (kind: RecordedAct['kind'], told: ActPhrase, height: number | undefined): void => {
-    placed.push(before(acts, height, kind, told))
+  const addAt = (kind: RecordedAct['kind'], wording: ActPhrase, height: number | undefined): void => {
+    placed.push(placeBefore(acts, height, kind, wording))
   }
+
   const hash = roll && toHex(roll.hash)
   const lastSignature = acts.findLastIndex((act) => act.kind === 'rollSignature' && act.roll?.hash === hash)
   const lastPart = acts.findLastIndex(
@@ -99,37 +102,40 @@ export function timelineOf(
   const isExchange = exchangeIn(record.draft.questions) !== undefined
   const opened = phrase(isExchange ? 'exchangeOpened' : 'opened')
 
-  placed.push(...ceremony.faults.map((fault) => leftOut(read, acts, fault)))
+  placed.push(...ceremony.faults.map((fault) => placeLeftOut(read, acts, fault)))
   if (ceremony.step === 'done') add('keyMade', phrase('keyMade'), lastPart)
   if (roll !== undefined) add('rollAccepted', rollPhrase(roll, acts[lastSignature]), lastSignature)
   if (record.electionKey !== undefined) add('frozen', phrase('frozen'), whenReady)
-  const changes = agreedEvents(record, acts)
+
+  const changes = listAgreedEvents(record, acts)
   placed.push(...changes)
   const byHand = changes.find(({ act }) => act.request?.kind === 'open')
   if (byHand !== undefined) add('opened', opened, Math.floor(byHand.order))
   else if (board !== undefined) addAt('opened', opened, turns.opening)
+
   if (board !== undefined && turns.closing !== undefined)
-    placed.push(...countEvents(read, acts, turns, isExchange))
+    placed.push(...listCountEvents(read, acts, turns, isExchange))
   if (record.result !== undefined)
     add('tallied', isExchange ? phrase('exchanged', { codes: voted }) : phrase('tallied'), lastDecryption)
   if (turns.closing !== undefined && roll !== undefined && isRoster(record))
     addAt('meetingEnded', phrase('meetingEnded'), turns.closing)
   else if (statusOf(record) === 'abandoned') {
-    const told = phrase('abandoned', { cause: storedCause(record) })
+    const wording = phrase('abandoned', { cause: storedCause(record) })
     const fault = endOf(ceremony)
     if (board !== undefined && lastDecryption < 0) {
       // The validators found no tally, and no act shows when.
-      const { act, order } = before(acts, turns.closing, 'abandoned', told)
+      const { act, order } = placeBefore(acts, turns.closing, 'abandoned', wording)
       placed.push({ act: { ...act, bound: 'earliest' }, order })
-    } else if (board !== undefined) add('abandoned', told, lastDecryption)
-    else if (!wasGivenUp(read)) addAt('abandoned', told, turns.opening ?? turns.closing)
-    else if (fault === undefined) add('abandoned', told, whenReady)
+    } else if (board !== undefined) add('abandoned', wording, lastDecryption)
+    else if (!wasGivenUp(read)) addAt('abandoned', wording, turns.opening ?? turns.closing)
+    else if (fault === undefined) add('abandoned', wording, whenReady)
     else {
-      const { act, order } = leftOut(read, acts, fault)
-      placed.push({ act: { ...act, kind: 'abandoned', ...withPhraseText(told) }, order })
+      const { act, order } = placeLeftOut(read, acts, fault)
+      placed.push({ act: { ...act, kind: 'abandoned', ...withPhraseText(wording) }, order })
     }
   }
-  if (statusOf(record) === 'failed') placed.push(failure(record, acts, turns))
+  if (statusOf(record) === 'failed') placed.push(placeFailure(record, acts, turns))
+
   const story = placed.sort((a, b) => a.order - b.order).map(({ act }) => act)
   return isChangeable(record) ? story.map(asChangeable) : story
 }
@@ -137,8 +143,8 @@ export function timelineOf(
 /** Replaces the phrases which say that nothing can change. */
 function asChangeable(act: RecordedAct): RecordedAct {
   if (act.kind !== 'draft' && act.kind !== 'frozen') return act
-  const told = phrase(act.kind === 'draft' ? 'changeableDraft' : 'changeableFrozen')
-  return { ...act, ...withPhraseText(told), isChangeable: true }
+  const wording = phrase(act.kind === 'draft' ? 'changeableDraft' : 'changeableFrozen')
+  return { ...act, ...withPhraseText(wording), isChangeable: true }
 }
 
 function rollPhrase(
@@ -154,7 +160,7 @@ function rollPhrase(
 }
 
 /** Returns the events of the closing and of the count's beginning. They are one if the count did not wait. */
-function countEvents(
+function listCountEvents(
   read: CertifiedElection,
   acts: readonly RecordedAct[],
   { closing, count = closing }: TransitionHeights,
@@ -163,67 +169,77 @@ function countEvents(
   const { record } = read
   const { ballots, voted, mixing, ending } = record
   const ended = phrase(isExchange ? 'exchangeEnded' : 'ended', { ballots })
-  const held = before(acts, closing, 'held', phrase('held', { act: ended }))
+  const held = placeBefore(acts, closing, 'held', phrase('held', { act: ended }))
   const hasBegun = ending ? ending.count !== undefined : hasCountBegun(record) || hasFinalTally(record)
   if (!hasBegun) return [held]
+
   // Until the tally is final, more voters can still be struck off by their tickets.
   const fixed = (act: ActPhrase): ActPhrase =>
     hasFinalTally(record) ? phrase(mixing === undefined ? 'sumFixed' : 'ballotsFixed', { act, voted }) : act
   const begun = fixed(phrase('countBegun', { ballots }))
-  const own =
+  const events =
     count === closing
-      ? [before(acts, closing, 'closed', fixed(ended))]
-      : [held, before(acts, count, 'countBegun', begun)]
-  return [...own, ...sealing(record, acts, count), ...passedOver(read, acts, count ?? 0)]
+      ? [placeBefore(acts, closing, 'closed', fixed(ended))]
+      : [held, placeBefore(acts, count, 'countBegun', begun)]
+  return [
+    ...events,
+    ...listUndecryptedEvents(record, acts, count),
+    ...placePassedOver(read, acts, count ?? 0),
+  ]
 }
 
 /**
  * Returns the event of sealed ballots. If the count had to open tickets first, it follows the last of them.
  */
-function sealing(
+function listUndecryptedEvents(
   record: ElectionRecord,
   acts: readonly RecordedAct[],
   count: number | undefined,
 ): readonly OrderedAct[] {
   const { sealed } = record.reconciliation ?? {}
   if (sealed === undefined) return []
-  const told = phrase('sealed', { ballots: sealed.ballots, least: provisionsOf(record).leastBallots ?? 0 })
-  const atCount = before(acts, count, 'sealed', told)
+
+  const wording = phrase('sealed', { ballots: sealed.ballots, least: provisionsOf(record).leastBallots ?? 0 })
+  const atCount = placeBefore(acts, count, 'sealed', wording)
   const opened = acts.findLastIndex(({ kind }) => kind === 'ticketDecryption')
   if (opened < atCount.order) return [atCount]
-  const { act, order } = after(acts, opened, 'sealed', told)
+  const { act, order } = placeAfter(acts, opened, 'sealed', wording)
   return [{ act: { ...act, bound: 'earliest' }, order }]
 }
 
 /** Returns the event that ends a failed count. Some causes leave no trace of their block. */
-function failure(record: ElectionRecord, acts: readonly RecordedAct[], turns: TransitionHeights): OrderedAct {
-  const told = phrase('failed', { cause: storedCause(record) })
-  if (turns.timeout !== undefined) return before(acts, turns.timeout, 'failed', told)
+function placeFailure(
+  record: ElectionRecord,
+  acts: readonly RecordedAct[],
+  turns: TransitionHeights,
+): OrderedAct {
+  const wording = phrase('failed', { cause: storedCause(record) })
+  if (turns.timeout !== undefined) return placeBefore(acts, turns.timeout, 'failed', wording)
   const givenUp = agreementsIn(record, acts)
     .find(({ act }) => act.kind === 'cancel')
     ?.places.at(-1)
-  if (givenUp !== undefined) return after(acts, givenUp, 'failed', told)
+  if (givenUp !== undefined) return placeAfter(acts, givenUp, 'failed', wording)
+
   // A failed election still takes successions, retractions and evidence.
   const last = acts.findLastIndex(({ kind }) => !['request', 'retraction', 'evidence'].includes(kind))
-  const [afterAct, atTurn] = [
-    after(acts, last, 'failed', told),
-    before(acts, turns.count ?? turns.closing, 'failed', told),
-  ]
+  const afterAct = placeAfter(acts, last, 'failed', wording)
+  const atTurn = placeBefore(acts, turns.count ?? turns.closing, 'failed', wording)
   const { act, order } = afterAct.order > atTurn.order ? afterAct : atTurn
   return { act: { ...act, bound: 'earliest' }, order }
 }
 
 /** Returns an event for each act that had enough signatures, after the last of them. */
-function agreedEvents(record: ElectionRecord, acts: readonly RecordedAct[]): readonly OrderedAct[] {
+function listAgreedEvents(record: ElectionRecord, acts: readonly RecordedAct[]): readonly OrderedAct[] {
   return agreementsIn(record, acts).flatMap((agreement) => {
     const { places, signers } = agreement
     const last = places.at(-1)
     if (last === undefined) return []
-    const signatures = places.map((place) => acts[place]!).filter(({ kind }) => kind !== 'retraction')
+
+    const signatures = places.map((index) => acts[index]!).filter(({ kind }) => kind !== 'retraction')
     // The last signature of a seat is the one that counts. An earlier one is that of a predecessor.
     const bySeat = new Map(signatures.map((act) => [seatOfAuthor(record, act), act.by!.name]))
     const names = [...bySeat].flatMap(([seat, name]) => (signers.includes(seat) ? [name] : []))
-    const { act, order } = after(acts, last, ...agreedPhrase(record, agreement, names))
+    const { act, order } = placeAfter(acts, last, ...agreedPhrase(record, agreement, names))
     return [{ act: { ...act, request: acts[last]!.request! }, order }]
   })
 }
@@ -268,7 +284,7 @@ function agreedPhrase(
  * right before the first act of the next attempt. If there is no such act, the event comes after the last act
  * of the failed attempt.
  */
-function leftOut(
+function placeLeftOut(
   { record }: CertifiedElection,
   acts: readonly RecordedAct[],
   fault: CeremonyFault,
@@ -277,11 +293,12 @@ function leftOut(
   // The ceremony cannot continue without a mandatory trustee.
   const isMandatory = fault.place < record.draft.mandatoryTrustees.length
   const outcome = isMandatory ? 'endedCeremony' : 'leftOut'
-  const told = inAttempt(phrase(outcome, { fault: buildFaultCause(record.draft, fault) }), attempt)
+  const wording = inAttempt(phrase(outcome, { fault: buildFaultCause(record.draft, fault) }), attempt)
+
   const last = acts.findLastIndex((act) => act.kind === 'draft' || (act.attempt ?? attempt + 1) <= attempt)
   const next = acts.findIndex((act) => act.attempt === attempt + 1)
-  if (accuserOf(fault) !== undefined) return after(acts, last, 'leftOut', told)
-  const { act, order } = after(acts, next < 0 ? last : next, 'leftOut', told)
+  if (accuserOf(fault) !== undefined) return placeAfter(acts, last, 'leftOut', wording)
+  const { act, order } = placeAfter(acts, next < 0 ? last : next, 'leftOut', wording)
   return next < 0
     ? { act: { ...act, bound: 'earliest' }, order }
     : { act: { ...act, bound: 'latest' }, order: next - 0.5 }
@@ -293,7 +310,7 @@ function leftOut(
  * trustee did not respond, the event is placed at the election's closing, because no transaction shows when
  * the trustee's turn ended.
  */
-function passedOver(
+function placePassedOver(
   { record, ceremony }: CertifiedElection,
   acts: readonly RecordedAct[],
   closing: number,
@@ -303,14 +320,14 @@ function passedOver(
   const whileShuffling = mixing?.turn === 0 ? acts.slice(0, lastShuffle + 1) : acts
   return (mixing?.faults ?? []).map((fault) => {
     const place = placeOfOwner(draft, ceremony, fault.owner)
-    const told = faultOfMixing(draft, place, fault)
+    const wording = describeMixingFault(draft, place, fault)
     const author = toHex(allTrustees(draft)[place]?.publicKey ?? new Uint8Array())
     const earlier = fault.kind === 'false-shuffle' ? whileShuffling : acts
     const cause = earlier.findLastIndex(({ kind, by }) => kind === 'mixingPart' && by?.publicKey === author)
-    if (fault.kind !== 'silent' && cause >= 0) return after(acts, cause, 'passedOver', told)
+    if (fault.kind !== 'silent' && cause >= 0) return placeAfter(acts, cause, 'passedOver', wording)
     const next = acts.findIndex((act) => act.height >= closing)
     return {
-      act: { kind: 'passedOver', ...withPhraseText(told), height: closing, bound: 'earliest' },
+      act: { kind: 'passedOver', ...withPhraseText(wording), height: closing, bound: 'earliest' },
       order: next < 0 ? acts.length + 0.1 : next - 0.4,
     }
   })
@@ -337,25 +354,25 @@ function endOf({ attempt, faults }: CertifiedElection['ceremony']): CeremonyFaul
 }
 
 /** Returns an event that is sorted directly after the act that caused it, in the same block. */
-function after(
+function placeAfter(
   acts: readonly RecordedAct[],
-  place: number,
+  index: number,
   kind: RecordedAct['kind'],
-  told: ActPhrase,
+  wording: ActPhrase,
 ): OrderedAct {
-  const cause = acts[place]
+  const cause = acts[index]
   assert(cause !== undefined, 'what follows from an act has that act before it')
-  return { act: { kind, ...withPhraseText(told), height: cause.height }, order: place + 0.1 }
+  return { act: { kind, ...withPhraseText(wording), height: cause.height }, order: index + 0.1 }
 }
 
 /** Returns an event that the clock causes, such as the opening. It comes before all acts of its block. */
-function before(
+function placeBefore(
   acts: readonly RecordedAct[],
   height: number | undefined,
   kind: RecordedAct['kind'],
-  told: ActPhrase,
+  wording: ActPhrase,
 ): OrderedAct {
   assert(height !== undefined, 'the first block of a time was found')
   const next = acts.findIndex((act) => act.height >= height)
-  return { act: { kind, ...withPhraseText(told), height }, order: next < 0 ? acts.length : next - 0.5 }
+  return { act: { kind, ...withPhraseText(wording), height }, order: next < 0 ? acts.length : next - 0.5 }
 }

@@ -35,7 +35,7 @@ import { leastToDecrypt, revealsVotes } from './secrecy.ts'
 export { awaitedExchanges, missingForTickets, ticketSteps } from './awaited-trustees.ts'
 
 /** Maximum number of names that a sentence lists. Further names are only counted. */
-const NAMED = 8
+const MAX_NAMED_TRUSTEES = 8
 
 /**
  * A trustee's role in an election.
@@ -68,8 +68,9 @@ export function trusteeViews(election: ElectionWithCeremony): readonly TrusteeVi
   const { record, ceremony } = election
   const { draft } = record
   const awaited = new Set(awaitedNow(election))
-  const given = new Set(record.decryptions.map(({ owner }) => owner))
+  const decrypted = new Set(record.decryptions.map(({ owner }) => owner))
   const shuffles = record.mixing && new Set(record.mixing.shuffles.map(({ owner }) => owner))
+
   return allTrustees(draft).map(({ name, publicKey }, place) => {
     const owner = ownerOf(draft, ceremony, place)
     return {
@@ -78,7 +79,7 @@ export function trusteeViews(election: ElectionWithCeremony): readonly TrusteeVi
       role: roleOf(election, place),
       ...(owner === undefined ? {} : { owner }),
       awaited: awaited.has(place),
-      hasDecrypted: owner !== undefined && given.has(owner),
+      hasDecrypted: owner !== undefined && decrypted.has(owner),
       ...(shuffles && { hasShuffled: owner !== undefined && shuffles.has(owner) }),
     }
   })
@@ -124,7 +125,8 @@ export function roleText(election: ElectionWithCeremony, place: number): string 
   const role = roleOf(election, place)
   if (role === 'mandatory') return 'mandatory'
   if (role === 'member') return `member ${(memberNumber(ceremony, place) ?? 0) + 1} of the ceremony`
-  const fault = ceremony.faults.find((one) => one.place === place)
+
+  const fault = ceremony.faults.find((candidate) => candidate.place === place)
   return fault === undefined
     ? 'left out'
     : `left out: ${faultText(record.draft, fault)} (attempt ${fault.attempt})`
@@ -147,10 +149,11 @@ export function trusteeParts(election: ElectionWithCeremony, place: number): rea
   // A trustee that was left out of the election's ceremony can still hold a share of an exchange's key.
   if (statusOf(record) === 'sorting' && isAwaited) return ['tickets']
   if (role === 'left-out' || hasEndedWithoutResult(record)) return []
+
   if (isDecryptingOrTallied(record)) {
     const owner = ownerOf(record.draft, ceremony, place)
-    const isIn = (given: readonly { readonly owner: number }[] = []): boolean =>
-      given.some((one) => one.owner === owner)
+    const isIn = (works: readonly { readonly owner: number }[] = []): boolean =>
+      works.some((work) => work.owner === owner)
     const next = record.mixing?.turn ? 'shuffle' : 'decryption'
     const parts: PartKey[] = []
     if (isIn(record.mixing?.shuffles)) parts.push('shuffled')
@@ -161,6 +164,7 @@ export function trusteeParts(election: ElectionWithCeremony, place: number): rea
       if (fault.owner === owner) parts.push(MIXING_FAULTS[fault.kind])
     return parts.length > 0 ? parts : [record.mixing?.turn ? 'later' : 'notNeeded']
   }
+
   const part = role === 'mandatory' ? MANDATORY_PARTS[ceremony.step] : PARTS[ceremony.step]
   return part === undefined ? [] : [`${part}${isAwaited ? 'Awaited' : 'Published'}`]
 }
@@ -200,6 +204,7 @@ export function thresholdText(
       offices === undefined ? party.name : holderText(keyHolder(party, offices)),
     ),
   )
+
   if (trustees.length === 0) return mandatory
   if (ceremony.members.length === 1)
     return mandatoryTrustees.length === 0 ? 'the only trustee' : `${mandatory} with the only other trustee`
@@ -216,16 +221,20 @@ export function ceremonyText(election: ElectionWithCeremony): string {
   const { step, attempt, deadline } = ceremony
   const which = attempt === 1 ? 'the key ceremony' : `the key ceremony (attempt ${attempt})`
   if (step === 'done') return `${which} is done`
+
   const awaited = awaitedPlaces(ceremony)
   const others = awaited.filter((place) => place >= ceremony.mandatory.length)
   const mandatory = awaited.filter((place) => place < ceremony.mandatory.length)
-  const whom: string[] = []
-  if (others.length > 0) whom.push(`${namesText(election, others)} until ${isoTime(deadline)}`)
+  const awaitedTexts: string[] = []
+  if (others.length > 0) awaitedTexts.push(`${namesText(election, others)} until ${isoTime(deadline)}`)
   if (mandatory.length > 0) {
     const opening = isoTime(record.draft.opensAt)
-    whom.push(`${namesText(election, mandatory)} (mandatory) until the opening at ${opening} at the latest`)
+    awaitedTexts.push(
+      `${namesText(election, mandatory)} (mandatory) until the opening at ${opening} at the latest`,
+    )
   }
-  return `${which} is at ${stepText(ceremony)}, waits for ${whom.join(', and for ')}`
+
+  return `${which} is at ${stepText(ceremony)}, waits for ${awaitedTexts.join(', and for ')}`
 }
 
 /** Says which trustees an election waits for, and what they must do. Undefined if it waits for no trustee. */
@@ -281,11 +290,11 @@ function decryptionsText(election: ElectionWithCeremony): string {
   return needed === 0 ? `waits for ${first}` : `waits for ${first}, and for ${needed} more ${of}`
 }
 
-/** Lists up to `NAMED` trustees by name, followed by the number of further trustees. */
+/** Lists up to `MAX_NAMED_TRUSTEES` trustees by name, followed by the number of further trustees. */
 function namesText({ record }: ElectionWithCeremony, places: readonly number[]): string {
   const names = places.map((place) => nameAt(record.draft, place))
-  const rest = names.length - NAMED
-  return `${names.slice(0, NAMED).join(', ')}${rest > 0 ? ` and ${rest} more` : ''}`
+  const rest = names.length - MAX_NAMED_TRUSTEES
+  return `${names.slice(0, MAX_NAMED_TRUSTEES).join(', ')}${rest > 0 ? ` and ${rest} more` : ''}`
 }
 
 function roleOf({ record, ceremony }: ElectionWithCeremony, place: number): TrusteeRole {

@@ -19,13 +19,14 @@ export function isQuorumUncertain(
   { paper, isReconciled }: ElectionFigures,
 ): boolean {
   if (isReconciled || paper?.totals === undefined) return false
+
   const { ballots, details } = paper.totals
   const surplus = BigInt(ballots - paper.struck)
   // The record lacks the weight of struck-off voters, but each surplus or missing ballot weighs at least 1.
   const surplusWeight = paper.struck === 0 ? (details?.weight ?? 0n) : surplus
-  const other = counts === 'people' ? reached + surplus : reached - surplusWeight
+  const alternative = counts === 'people' ? reached + surplus : reached - surplusWeight
   const isReached = reached >= needed
-  return isReached ? other < needed : other >= needed
+  return isReached ? alternative < needed : alternative >= needed
 }
 
 /** Whether voters whose strikes came too late may count both electronically and on paper. */
@@ -49,6 +50,7 @@ function hasExcessBallots(parts: readonly ElectionFigures[]): boolean {
     const { totals, offRoll = 0, undecided = 0 } = paper ?? {}
     const areAllKnown = rules !== undefined && (rules.eligible !== undefined || offRoll === 0)
     if (!areAllKnown && undecided === 0) continue
+
     const onPaper = BigInt(totals?.ballots ?? 0)
     people.push({ known: BigInt(roll.voters + offRoll), cast: BigInt(voted) + onPaper })
     // The weight of voters who are not on the roll is unknown.
@@ -56,6 +58,7 @@ function hasExcessBallots(parts: readonly ElectionFigures[]): boolean {
     const cast = isWeighed ? votedWeight + (totals?.details?.weight ?? onPaper) : 0n
     weights.push({ known: roll.totalWeight, cast })
   }
+
   const stated = parts[0]?.rules?.eligible
   return exceeds(people, stated?.people) || exceeds(weights, stated?.weight)
 }

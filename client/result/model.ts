@@ -109,6 +109,7 @@ export function resultModel(figures: ElectionFigures): ResultModel {
     const rows = voteRows(question, result?.[i], paperCounts && (paperCounts[i] ?? []))
     return { kind: 'votes', question, rows }
   })
+
   const votes = baseVotes(figures)
   const scope = figures.mayLackPaper || lacksPaperTotals(figures) ? 'electronic' : 'all'
   return {
@@ -150,12 +151,14 @@ export function turnoutOf(figures: ElectionFigures): ResultTurnout {
   const roll = mayHaveSpares ? undefined : figures.roll
   const stated = statedEligible(figures)?.people ?? 0
   const { struck = 0, leftOut = 0, totals } = paper ?? {}
+
   const parts = (figures.uncertainParts ?? [figures]).flatMap(({ uncertain }) => uncertain ?? [])
-  const sealed = parts.reduce((sum, one) => sum + one.sealed, 0)
-  const sealedWeight = parts.reduce((sum, one) => sum + one.sealedWeight, 0n)
+  const sealed = parts.reduce((sum, part) => sum + part.sealed, 0)
+  const sealedWeight = parts.reduce((sum, part) => sum + part.sealedWeight, 0n)
   const hasWeights = roll?.isWeighted === true && votedWeight !== undefined
   const isByBallots = isTurnoutByBallots(figures)
   const onPaper = isByBallots ? totals?.ballots : struck
+
   return {
     ...(roll && { roll: roll.voters, eligible: Math.max(roll.voters, stated) }),
     ...(mayHaveSpares && { mayHaveSpares }),

@@ -54,18 +54,20 @@ export function reconciliationOf(record: ElectionRecord): ReconciliationFigures 
   const { ending, tickets } = record
   const { awaits, release, unfinishedStrikes: cutOffStrikes = 0 } = ending ?? {}
   const { leastBallots } = provisionsOf(record)
-  const [roll, totals] = [eligibleOf(record), agreedTotals(record)]
+  const roll = eligibleOf(record)
+  const totals = agreedTotals(record)
   const waitingTickets = tickets?.waiting ?? 0
   const deadline = latestCountStartOf(record)
-  const wouldSeal =
+  const staysUndecrypted =
     awaitsCount(record) && findBallotShortage(record) !== undefined && canKeepTooFewBallotsSealed(record)
+
   return {
     ...(roll && { eligible: roll.voters }),
     cast: record.ballots,
     counting: record.voted,
     ...(leastBallots !== undefined && { leastBallots }),
     ...(record.reconciliation?.sealed && { sealed: record.reconciliation.sealed.ballots }),
-    ...(wouldSeal && { toBeSealed: record.voted }),
+    ...(staysUndecrypted && { toBeSealed: record.voted }),
     struckOff: votersOnPaper(record) + waitingTickets,
     waitingTickets,
     halfSigned: undecidedStrikes(record),

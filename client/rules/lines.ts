@@ -36,9 +36,11 @@ export function ruleLines(
   locale: RuleLocale,
 ): readonly string[] {
   if (rule === undefined) return []
+
   const { rules: t } = locale
   const names = answerNames(question).map(locale.name)
   const portion = (majority: Majority): string => majorityText(majority, rule.kind, locale)
+
   switch (rule.kind) {
     case 'none':
       return []
@@ -84,6 +86,7 @@ export function meaningLines(
     const names = rule.cannotWin.map((answer) => name(answerNames(question)[answer]!))
     return [t.cannotWin({ names: format.all(names) })]
   }
+
   if (rule?.kind !== 'motion') return []
   const { [rule.yes]: yes = '', [rule.no]: no = '' } = answerNames(question)
   return t.plainSides.split(', ').includes(`${yes}/${no}`) ? [] : [t.sides({ yes: name(yes), no: name(no) })]
@@ -96,12 +99,13 @@ export function impliedLines(
   locale: RuleLocale,
 ): readonly string[] {
   if (rule === undefined) return []
+
   const { rules: t, format } = locale
   const abstentions = abstentionsOf(rule, question)
   const lines = majoritiesOf(rule).flatMap(({ base }) => {
     const { counts, plus } = baseOf(base, rule.kind)
     const parts = BASE_PARTS.filter(
-      (one) => !plus.includes(one) && (one !== 'abstentions' || abstentions.length > 0),
+      (part) => !plus.includes(part) && (part !== 'abstentions' || abstentions.length > 0),
     )
     const of = t.of[namedBase(base, rule.kind).name]
     return [
@@ -111,6 +115,7 @@ export function impliedLines(
         : []),
     ]
   })
+
   if (!('seats' in rule) && rule.kind !== 'budget') return lines
   const names = answerNames(question).filter((_, answer) => !abstentions.includes(answer))
   return [...lines, t.canWin({ names: format.all(names.map(locale.name)) })]
@@ -123,7 +128,9 @@ function listLines(question: QuestionAnswers, rule: ListsRule, locale: RuleLocal
   return [
     t.seats({ count: seats }),
     t.proportional({ method: t.methods[method] }),
-    ...majoritiesOf(rule).map((one) => t.listNeeds({ portion: majorityText(one, rule.kind, locale) })),
+    ...majoritiesOf(rule).map((majority) =>
+      t.listNeeds({ portion: majorityText(majority, rule.kind, locale) }),
+    ),
     ...meaningLines(question, rule, locale),
     tieLine(rule, answerNames(question).map(locale.name), locale),
     ...(hasCandidates ? [t.candidates[candidates], t.unfilled[unfilled]] : []),
@@ -146,6 +153,7 @@ const FRACTIONAL = 2.5
 /** Returns the sentences that hold for the whole election: its quorum, and who counts as eligible. */
 export function quorumLines(rules: ElectionRules | undefined, locale: RuleLocale): readonly string[] {
   if (rules === undefined) return []
+
   const { rules: t, format } = locale
   const { quorum, eligible, weightScale } = rules
   const lines: string[] = []
@@ -158,6 +166,7 @@ export function quorumLines(rules: ElectionRules | undefined, locale: RuleLocale
         : portionText(needs, t.of[counts === 'people' ? 'people' : 'eligible'], locale)
     lines.push(t.quorum({ portion }))
   }
+
   if (eligible !== undefined)
     lines.push(
       t.eligibleStated({

@@ -45,7 +45,7 @@ export interface ChartBar {
  * Returns a question's chart. Rankings and grades without a verdict have none, which would name winners. With a
  * `limit`, the captions have all votes that the bars leave out, so that the figures add up.
  */
-export function chartOf(
+export function buildChart(
   question: DecidedQuestion,
   { table }: QuestionView,
   decision: DecidedElection,
@@ -56,7 +56,7 @@ export function chartOf(
   const isComplete = limit?.maxBars === undefined
   if (verdict.kind === 'count') {
     const { counted } = verdict
-    const chart = countChart(counted, locale)
+    const chart = chartCount(counted, locale)
     if (chart === undefined) return undefined
     const captions = [...chart.captions, ...(isComplete ? excludedLines(counted, locale) : [])]
     if (limit !== undefined) return shortenCountChart({ ...chart, captions }, counted, limit, locale)
@@ -68,7 +68,7 @@ export function chartOf(
   }
 
   if (table === undefined || question.kind !== 'votes') return undefined
-  const chart = votesChart(table, decision, isComplete, locale)
+  const chart = chartVotes(table, decision, isComplete, locale)
   return isComplete ? chart : shortenVotesChart(chart, question, table, decision, limit, locale)
 }
 
@@ -93,7 +93,7 @@ function shortenVotesChart(
     votes > 0n
       ? [texts.amount({ name, votes: weightText(votes, localeForRules(decision.rules, locale)) })]
       : []
-  const sumOf = (all: readonly bigint[]): bigint => all.reduce((sum, votes) => sum + votes, 0n)
+  const sumOf = (values: readonly bigint[]): bigint => values.reduce((sum, votes) => sum + votes, 0n)
 
   // The bars are sorted by their votes. Blank and invalid votes follow if they have a share.
   const votes = answerRows(decided)
@@ -145,7 +145,7 @@ function shortenCountChart(
   return { ...chart, bars: chart.bars.slice(0, shown), captions }
 }
 
-function votesChart(
+function chartVotes(
   { rows, columns, lines }: VotesTable,
   decision: DecidedElection,
   isComplete: boolean,
@@ -179,10 +179,11 @@ function excludedLines(
   )
 }
 
-function countChart(counted: CountedNumbers, locale: VerdictLocale): VerdictChart | undefined {
+function chartCount(counted: CountedNumbers, locale: VerdictLocale): VerdictChart | undefined {
   const { answers, outcome, settings, grades, openTie } = counted
   const { counting: t, format, name } = locale
   if (outcome.valid === 0) return undefined
+
   const bar = (answer: number, value: string, part: number, whole: number): ChartBar => ({
     name: name(answers[answer]!),
     value,
@@ -195,18 +196,19 @@ function countChart(counted: CountedNumbers, locale: VerdictLocale): VerdictChar
     bars,
     lines: [],
   })
-  const amounts = (all: readonly (Fraction | undefined)[]): ChartBar[] => {
-    const sizes = all.map((one) => (one ? Number(decimalText(one, 3)) : 0))
+  const amounts = (fractions: readonly (Fraction | undefined)[]): ChartBar[] => {
+    const sizes = fractions.map((fraction) => (fraction ? Number(decimalText(fraction, 3)) : 0))
     const sum = sizes.reduce((total, size) => total + size, 0)
     return remainingAnswers(settings)
-      .filter((i) => all[i] !== undefined)
+      .filter((i) => fractions[i] !== undefined)
       .map((i) => ({
-        ...bar(i, votesText(all[i]!, countLocaleOf(locale)), sizes[i]!, sum),
+        ...bar(i, votesText(fractions[i]!, countLocaleOf(locale)), sizes[i]!, sum),
         ballots: outcome.kind === 'rounds' ? sizes[i] : undefined,
         share: outcome.kind === 'rounds' && sizes.every(Number.isInteger) ? format.share(sizes[i]!, sum) : '',
       }))
-      .sort((one, other) => Number(other.isWinner) - Number(one.isWinner) || other.length! - one.length!)
+      .sort((a, b) => Number(b.isWinner) - Number(a.isWinner) || b.length! - a.length!)
   }
+
   switch (outcome.kind) {
     case 'rounds': {
       // The last round decides a single seat. Only the first has the votes of all of several winners.
@@ -226,9 +228,9 @@ function countChart(counted: CountedNumbers, locale: VerdictLocale): VerdictChar
     case 'pairs': {
       const [first, second] = new Set([...outcome.winners, ...outcome.ranking.flat()])
       if (first === undefined || second === undefined) return undefined
-      const against = (one: number, other: number): ChartBar => {
-        const votes = outcome.pairs[one]![other]!
-        return { ...bar(one, format.number(votes), votes, outcome.valid), ballots: votes }
+      const against = (answer: number, rival: number): ChartBar => {
+        const votes = outcome.pairs[answer]![rival]!
+        return { ...bar(answer, format.number(votes), votes, outcome.valid), ballots: votes }
       }
       return chart(locale.verdict.overview.headToHead, [against(first, second), against(second, first)])
     }

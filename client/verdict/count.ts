@@ -37,13 +37,14 @@ export function countVerdict(
 function countWithLot(ruled: RuledNumbers, first: CountedNumbers, drawn: readonly number[]): CountedNumbers {
   const tie = findDecisiveTie(first, ruled.ballots)
   if (tie === undefined) return { ...first, lot: [] }
+
   const lot = drawn.filter((answer) => tie.answers.includes(answer))
-  if (lot.length < tie.answers.length) return untilTie(first, tie)
+  if (lot.length < tie.answers.length) return cutAtTie(first, tie)
   return { ...countByRule(ruled, [...new Set([...lot, ...first.answers.keys()])])!, lot }
 }
 
 /** Cuts a count off at its open tie, so that no screen shows what the order of the answers would decide. */
-export function untilTie(counted: CountedNumbers, { certain, ...tie }: DecisiveTie): CountedNumbers {
+export function cutAtTie(counted: CountedNumbers, { certain, ...tie }: DecisiveTie): CountedNumbers {
   const { answers } = tie
   const { winners, ties } = counted.outcome
   const isOpen = ({ by, answers: tied }: BrokenTie): boolean =>
@@ -52,6 +53,7 @@ export function untilTie(counted: CountedNumbers, { certain, ...tie }: DecisiveT
   const outcome = { ...counted.outcome, winners: certain, ties: ties.slice(0, open) }
   const tied = { ...counted, outcome, lot: [], openTie: { ...tie, seats: winners.length - certain.length } }
   if (outcome.kind !== 'rounds') return tied
+
   const [chosen] = ties[open]!.chosen
   const last = outcome.rounds.findIndex(({ excluded, transfer }) => (excluded ?? transfer?.from) === chosen)
   const { votes } = outcome.rounds.at(last)!

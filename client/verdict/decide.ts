@@ -74,31 +74,36 @@ export function decide(figures: ElectionFigures): DecidedElection {
   const { rules, paper } = figures
   const bounds = boundsOf(figures)
   const quorum = rules?.quorum && quorumFigures(rules.quorum, figures, result, bounds)
-  const gap = gapOf(figures, result, quorum)
-  const obstacle = result.isTallied ? obstacleOf(gap, quorum) : NO_VERDICT
+  const gap = findGap(figures, result, quorum)
+  const obstacle = result.isTallied ? findObstacle(gap, quorum) : NO_VERDICT
   const isAccepted = bounds?.uncertainty.isAccepted
   const isQuorumUncertain = gap === undefined && quorum && bounds && canChangeQuorum(quorum, bounds, figures)
+
   const questions = result.questions.map((question, i): DecidedQuestion => {
     const setting: Setting = {
       index: i,
       rule: rules?.questions[i] ?? { kind: 'none' },
-      withdrawn: (figures.withdrawn ?? []).filter((one) => one.question === i),
-      lot: figures.lots?.find((one) => one.question === i)?.order,
+      withdrawn: (figures.withdrawn ?? []).filter((withdrawal) => withdrawal.question === i),
+      lot: figures.lots?.find((lot) => lot.question === i)?.order,
       obstacle: obstacle ?? (figures.openQuestions?.includes(i) ? withheld('changes') : undefined),
       whole: { figures, result },
       doubt: bounds,
     }
-    const one = question.kind === 'votes' ? decideVotes(question, setting) : decideNumbers(question, setting)
-    if (figures.isArchived && one.verdict.status === 'tied') return { ...one, verdict: withheld('changes') }
-    if (!isQuorumUncertain && !one.isUncertain) return one
-    const isInconclusive = one.isInconclusive === true && !isQuorumUncertain
+
+    const decided =
+      question.kind === 'votes' ? decideVotes(question, setting) : decideNumbers(question, setting)
+    if (figures.isArchived && decided.verdict.status === 'tied')
+      return { ...decided, verdict: withheld('changes') }
+    if (!isQuorumUncertain && !decided.isUncertain) return decided
+    const isInconclusive = decided.isInconclusive === true && !isQuorumUncertain
     return {
-      ...one,
+      ...decided,
       isUncertain: true,
       isInconclusive,
       ...(!isAccepted && { verdict: withheld('uncertain') }),
     }
   })
+
   return {
     ...result,
     questions,
@@ -117,6 +122,7 @@ export function decide(figures: ElectionFigures): DecidedElection {
 
 function isWeightUnderstated({ roll, rules, mayHaveSpares }: ElectionFigures): boolean {
   if (roll === undefined || mayHaveSpares || rules?.eligible === undefined) return false
+
   const { quorum, questions, eligible } = rules
   const isNeeded = dependsOnEligible({ questions, ...(quorum?.counts === 'weights' && { quorum }) })
   // Each eligible voter who is not on the roll weighs at least 1.
@@ -144,7 +150,7 @@ function quorumFigures(
   }
 }
 
-function gapOf(
+function findGap(
   figures: ElectionFigures,
   result: ResultModel,
   quorum: QuorumFigures | undefined,
@@ -158,7 +164,10 @@ function gapOf(
   return quorum !== undefined && isQuorumUncertain(quorum, figures) ? 'paper-turnout' : undefined
 }
 
-function obstacleOf(gap: VerdictGap | undefined, quorum: QuorumFigures | undefined): NoDecision | undefined {
+function findObstacle(
+  gap: VerdictGap | undefined,
+  quorum: QuorumFigures | undefined,
+): NoDecision | undefined {
   if (gap !== undefined) return withheld(gap)
   const isMissed = quorum !== undefined && quorum.reached < quorum.needed
   return isMissed ? { kind: 'no-quorum', status: 'no-quorum' } : undefined
@@ -172,20 +181,31 @@ function decideVotes(result: VotesResult, setting: Setting): DecidedVotes {
   const { rule, withdrawn, obstacle, whole, doubt } = setting
   // These answers cannot win or tie, just like one without votes.
   const out = [...withdrawnAnswers(withdrawn), ...abstentionsOf(rule, result.question)]
-  const votes = votesIn(whole, out, setting)
+  const votes = sumVotes(whole, out, setting)
   const { totals } = votes
-  const shown = { ...result, rule, withdrawn, ...shownBase(rule, totals), invalid: totals.invalid ?? 0n }
+  const shown = {
+    ...result,
+    rule,
+    withdrawn,
+    ...chooseShownBase(rule, totals),
+    invalid: totals.invalid ?? 0n,
+  }
+
   const hurdles = hurdlesOf(rule, totals)
   if (obstacle !== undefined || hurdles === undefined)
     return { ...shown, verdict: obstacle ?? withheld('unverified') }
-  const decided = { ...shown, verdict: verdictOn(votes, hurdles, setting) }
+  const decided = { ...shown, verdict: applyRule(votes, hurdles, setting) }
+
   if (doubt === undefined) return decided
-  const surpluses = doubt.surpluses.map((part) => ({ ...votesIn(part, out, setting), tooMany: part.tooMany }))
+  const surpluses = doubt.surpluses.map((part) => ({
+    ...sumVotes(part, out, setting),
+    tooMany: part.tooMany,
+  }))
   const stands = verdictStands(rule, { ...votes, hurdles, out, surpluses, tooFew: doubt.tooFew })
   return stands ? decided : { ...decided, isUncertain: true }
 }
 
-function votesIn(
+function sumVotes(
   { figures, result }: FiguresWithRows,
   out: readonly number[],
   { index, withdrawn }: Setting,
@@ -217,7 +237,7 @@ function invalidIn({ paper }: ElectionFigures, question: number): bigint | undef
 /**
  * Chooses the base of the percentages. It is never the votes per seat, which an answer's votes can exceed.
  */
-function shownBase(rule: QuestionRule, totals: BaseTotals): Pick<DecidedVotes, 'base' | 'shown'> {
+function chooseShownBase(rule: QuestionRule, totals: BaseTotals): Pick<DecidedVotes, 'base' | 'shown'> {
   const majority = majoritiesOf(rule).find(({ base }) => baseOf(base, rule.kind).counts !== 'votes-per-seat')
   const base = majority?.base ?? (sizeOf('valid', rule, totals) === undefined ? 'ballots' : 'valid')
   const size = sizeOf(base, rule, totals)
@@ -227,7 +247,7 @@ function shownBase(rule: QuestionRule, totals: BaseTotals): Pick<DecidedVotes, '
   }
 }
 
-function verdictOn(
+function applyRule(
   { lists }: SummedVotes,
   hurdles: readonly MajorityHurdle[],
   { rule, lot }: Setting,
@@ -254,10 +274,12 @@ function decideNumbers(result: NumbersResult, setting: Setting): DecidedNumbers 
   const { index, rule, withdrawn, lot, obstacle, whole, doubt } = setting
   const ruled = { ...result, rule, withdrawn }
   if (obstacle !== undefined || result.lacksPaper) return { ...ruled, verdict: obstacle ?? withheld('paper') }
+
   const counted = countByRule(ruled)
   if (counted === undefined) return { ...ruled, verdict: NO_VERDICT }
   const verdict = countVerdict(ruled, counted, invalidIn(whole.figures, index) ?? 0n, lot)
   if (doubt === undefined) return { ...ruled, verdict }
+
   const uncertainty = { tooMany: Number(doubt.tooMany), tooFew: Number(doubt.tooFew) }
   const margin = testMargin(counted, result.ballots, uncertainty)
   if (margin === 'firm') return { ...ruled, verdict }

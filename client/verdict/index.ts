@@ -5,7 +5,7 @@
  */
 
 export type { VerdictChart } from './chart.ts'
-export { untilTie, withoutWinners } from './count.ts'
+export { cutAtTie, withoutWinners } from './count.ts'
 export { decide } from './decide.ts'
 export { lowerHurdles, measureQuorum, type QuorumProgress } from './eligible.ts'
 export {

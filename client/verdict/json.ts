@@ -31,20 +31,23 @@ interface NumberedTie extends Pick<DecidedTie, 'seats' | 'about' | 'isByLot'> {
 export function decisionJson(decision: DecidedElection): ElectionDecision {
   const { quorum, turnout, mayLackPaper, finality } = decision
   const locale = localeForRules(decision.rules, ENGLISH_VERDICTS)
+
   return {
-    questions: decision.questions.map((one) => {
-      const { headline, reasons } = explainVerdict(one, decision, locale)
+    questions: decision.questions.map((decided) => {
+      const { headline, reasons } = explainVerdict(decided, decision, locale)
       return {
-        question: one.question.question,
-        status: one.verdict.status,
+        question: decided.question.question,
+        status: decided.verdict.status,
         sentences: [...headline, ...reasons],
         winners: [],
         ties: [],
-        ...(one.kind === 'votes' && votesFields(one)),
-        ...(one.withdrawn.length > 0 && { withdrawn: withdrawnNames(one.question, one.withdrawn) }),
-        ...(one.isUncertain && { isUncertain: true }),
-        ...(one.isInconclusive && { isInconclusive: true }),
-        ...verdictFields(one),
+        ...(decided.kind === 'votes' && votesFields(decided)),
+        ...(decided.withdrawn.length > 0 && {
+          withdrawn: withdrawnNames(decided.question, decided.withdrawn),
+        }),
+        ...(decided.isUncertain && { isUncertain: true }),
+        ...(decided.isInconclusive && { isInconclusive: true }),
+        ...verdictFields(decided),
       }
     }),
     ...(decision.rules?.weightScale !== undefined && { weightScale: decision.rules.weightScale }),
@@ -84,57 +87,60 @@ export function isExchange({ questions }: DecidedElection): boolean {
   return exchangeIn(questions.map(({ question }) => question)) !== undefined
 }
 
-function votesFields(one: DecidedVotes): Fields {
-  const { question, rule, verdict, base } = one
+function votesFields(decided: DecidedVotes): Fields {
+  const { question, rule, verdict, base } = decided
   const names = answerNames(question)
-  const answers = answerRows(one).map(({ sum }, number) => ({
+  const answers = answerRows(decided).map(({ sum }, number) => ({
     number,
     name: names[number]!,
     votes: Number(sum),
   }))
+
   const hurdles: readonly MajorityHurdle[] = 'hurdles' in verdict ? verdict.hurdles : []
   const needed = hurdles.map((hurdle) => {
     const { name, ...parts } = namedBase(hurdle.base, rule.kind)
     return { votes: Number(hurdle.needed), base: name, ...parts, of: Number(hurdle.of) / hurdle.per }
   })
+
   return {
     answers: answers.sort((first, second) => second.votes - first.votes),
     ...(base && { base: { ...base, votes: Number(base.votes) } }),
-    ...('cannotWin' in rule && { cannotWin: named(rule.cannotWin, names) }),
+    ...('cannotWin' in rule && { cannotWin: nameAnswers(rule.cannotWin, names) }),
     ...(needed.length > 0 && { needed }),
   }
 }
 
-function verdictFields(one: DecidedQuestion): Fields {
-  const { rule, verdict } = one
-  const names = answerNames(one.question)
+function verdictFields(decided: DecidedQuestion): Fields {
+  const { rule, verdict } = decided
+  const names = answerNames(decided.question)
+
   switch (verdict.kind) {
     case 'withheld':
       return { reason: verdict.gap }
     case 'no-quorum':
       return {}
     case 'none':
-      return { ties: namedTies(verdict.equal, names) }
+      return { ties: nameTies(verdict.equal, names) }
     case 'motion':
       return verdict.status === 'carried' && rule.kind === 'motion'
-        ? { winners: named([rule.yes], names) }
+        ? { winners: nameAnswers([rule.yes], names) }
         : {}
     case 'seats':
-      return { winners: named(verdict.elected, names), ...seatFields(one, verdict) }
+      return { winners: nameAnswers(verdict.elected, names), ...seatFields(decided, verdict) }
     case 'lists': {
-      const lists = listsOf(one, verdict)
+      const lists = describeLists(decided, verdict)
       const winners = lists.filter(({ seats }) => seats > 0).map(({ number, name }) => ({ number, name }))
-      return { winners, ...seatFields(one, verdict), lists }
+      return { winners, ...seatFields(decided, verdict), lists }
     }
     case 'budget': {
       const { funded, ties, spent, left, undecided } = verdict
       return {
-        winners: named(funded, names),
-        ties: namedTies(ties, names),
+        winners: nameAnswers(funded, names),
+        ties: nameTies(ties, names),
         ...(rule.kind === 'budget' && {
           money: { currency: rule.currency, budget: rule.amount, spent, left },
         }),
-        undecided: named(undecided, names),
+        undecided: nameAnswers(undecided, names),
       }
     }
     case 'count': {
@@ -145,9 +151,9 @@ function verdictFields(one: DecidedQuestion): Fields {
       )
       const undecided = openTie?.seats ?? 0
       return {
-        winners: named(winners, names),
+        winners: nameAnswers(winners, names),
         ...(openTie?.isInconclusive && { isInconclusive: true }),
-        ties: namedTies(openTie ? [...ties, openTie] : ties, names),
+        ties: nameTies(openTie ? [...ties, openTie] : ties, names),
         seats: { all: seats, undecided, empty: seats - winners.length - undecided },
       }
     }
@@ -158,12 +164,12 @@ function seatFields({ question, rule }: DecidedQuestion, verdict: SeatsVerdict |
   const { status, tie, emptySeats } = verdict
   const undecided = status === 'tied' ? tie!.seats : 0
   return {
-    ties: namedTies(tie === undefined ? [] : [tie], answerNames(question)),
+    ties: nameTies(tie === undefined ? [] : [tie], answerNames(question)),
     ...('seats' in rule && { seats: { all: rule.seats, undecided, empty: emptySeats } }),
   }
 }
 
-function listsOf({ question }: DecidedQuestion, { lists }: ListsVerdict): readonly DecidedList[] {
+function describeLists({ question }: DecidedQuestion, { lists }: ListsVerdict): readonly DecidedList[] {
   return answerNames(question).map((name, number) => {
     const { seats, elected, substitutes, tie } = lists[number]!
     const candidates = candidateNames(question, number)
@@ -171,23 +177,23 @@ function listsOf({ question }: DecidedQuestion, { lists }: ListsVerdict): readon
       number,
       name,
       seats,
-      elected: named(elected, candidates),
-      substitutes: named(substitutes, candidates),
-      ties: namedTies(tie === undefined ? [] : [tie], candidates),
+      elected: nameAnswers(elected, candidates),
+      substitutes: nameAnswers(substitutes, candidates),
+      ties: nameTies(tie === undefined ? [] : [tie], candidates),
     }
   })
 }
 
-function named(numbers: readonly number[], names: readonly string[]): readonly NamedAnswer[] {
+function nameAnswers(numbers: readonly number[], names: readonly string[]): readonly NamedAnswer[] {
   return numbers.map((number) => ({ number, name: names[number]! }))
 }
 
-function namedTies(ties: readonly NumberedTie[], names: readonly string[]): readonly DecidedTie[] {
+function nameTies(ties: readonly NumberedTie[], names: readonly string[]): readonly DecidedTie[] {
   return ties.map(({ answers, seats, about, chosen, isByLot }) => ({
-    answers: named(answers, names),
+    answers: nameAnswers(answers, names),
     ...(seats !== undefined && { seats }),
     ...(about !== undefined && { about }),
-    ...(chosen && { chosen: named(chosen, names) }),
+    ...(chosen && { chosen: nameAnswers(chosen, names) }),
     ...(isByLot && { isByLot }),
   }))
 }
@@ -196,20 +202,20 @@ function namedTies(ties: readonly NumberedTie[], names: readonly string[]): read
  * Returns the count of a ranked or graded question; undefined if its method is unknown. Without a verdict,
  * the count elects nobody, but keeps the tables that programs expect.
  */
-export function publishedCount(one: DecidedNumbers): CountedNumbers | undefined {
-  if (one.verdict.kind === 'count') return one.verdict.counted
-  const counted = countByRule(one)
+export function publishedCount(decided: DecidedNumbers): CountedNumbers | undefined {
+  if (decided.verdict.kind === 'count') return decided.verdict.counted
+  const counted = countByRule(decided)
   return counted && withoutWinners(counted)
 }
 
 /** Returns {@link publishedCount} as JSON. An exchange or an unknown method has only numbers of ballots. */
-export function countJson(one: DecidedNumbers): CountJson {
-  const { question, ballots } = one
+export function countJson(decided: DecidedNumbers): CountJson {
+  const { question, ballots } = decided
   if (exchangeIn([question]) !== undefined) return { exchanged: ballots.length }
-  const counted = publishedCount(one)
+  const counted = publishedCount(decided)
   const view =
     counted === undefined
       ? { answers: question.answers, ballots: { all: ballots.length, blank: blankIn(ballots) } }
       : countView(counted)
-  return one.lacksPaper ? { ...view, lacksPaperBallots: true } : view
+  return decided.lacksPaper ? { ...view, lacksPaperBallots: true } : view
 }

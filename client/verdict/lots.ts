@@ -31,11 +31,11 @@ export function openTieOf(
  * Lists the open ties by question. In a budget, a further tie can appear once a lot has decided the first.
  */
 export function openTies({ questions }: DecidedElection): readonly OpenTie[] {
-  return questions.flatMap((one, question) => {
-    const tie = openTieOf(one.verdict)
+  return questions.flatMap((decided, question) => {
+    const tie = openTieOf(decided.verdict)
     if (tie === undefined) return []
     const { answers, seats } = tie
-    const names = answers.map((answer) => answerNames(one.question)[answer]!)
+    const names = answers.map((answer) => answerNames(decided.question)[answer]!)
     return [{ question, answers, names, ...(seats !== undefined && { seats }) }]
   })
 }
@@ -45,7 +45,7 @@ export function openTies({ questions }: DecidedElection): readonly OpenTie[] {
  * question.
  */
 export function withLot(lots: readonly Lot[], { question, order }: Lot): readonly Lot[] {
-  const before = lots.find((one) => one.question === question)?.order ?? []
+  const before = lots.find((lot) => lot.question === question)?.order ?? []
   const joined = { question, order: [...before.filter((answer) => !order.includes(answer)), ...order] }
-  return [...lots.filter((one) => one.question !== question), joined].sort((a, b) => a.question - b.question)
+  return [...lots.filter((lot) => lot.question !== question), joined].sort((a, b) => a.question - b.question)
 }

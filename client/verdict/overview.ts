@@ -4,7 +4,7 @@
  * up, because the papers share their voters.
  */
 import { answerNames } from '../rules/index.ts'
-import { type ChartLimit, chartOf, type VerdictChart } from './chart.ts'
+import { buildChart, type ChartLimit, type VerdictChart } from './chart.ts'
 import { openTieOf } from './lots.ts'
 import type { VerdictLocale } from './texts.ts'
 import type { DecidedElection, DecidedQuestion, QuestionVerdict } from './types.ts'
@@ -60,23 +60,25 @@ export function overviewRows(
   const head = { name: name && locale.name(name), href, turnout: decision && turnoutText(decision, locale) }
   if (!decision?.isTallied)
     return [{ ...head, checks, call: { tone: 'open', lines: state ? [state] : [] }, notes }]
+
   const views = resultView(decision, locale).questions
   const doubts = [
     ...(decision.lacksPaperTotals ? [locale.verdict.onlyElectronic] : []),
     ...paperWarnings(decision, locale),
     ...(decision.isWeightUnderstated ? [locale.verdict.weightUnderstated] : []),
   ]
-  return decision.questions.map((one, i) => {
+
+  return decision.questions.map((decided, i) => {
     const view = views[i]!
     // "Mayor" explains a winner's name, but only its question explains a "Yes".
-    const isExplained = name !== undefined && views.length === 1 && winnersOf(one.verdict) !== undefined
-    const own = questionNotes(one, view, locale)
+    const isExplained = name !== undefined && views.length === 1 && winnersOf(decided.verdict) !== undefined
+    const ownNotes = questionNotes(decided, view, locale)
     return {
       ...(i === 0 && head),
       question: isExplained || view.question === name ? undefined : locale.name(view.question),
-      call: callOf(one, view, decision, locale),
-      chart: chartOf(one, view, decision, locale, limit),
-      notes: [...new Set(i === views.length - 1 ? [...doubts, ...own, ...notes] : own)],
+      call: callOutcome(decided, view, decision, locale),
+      chart: buildChart(decided, view, decision, locale, limit),
+      notes: [...new Set(i === views.length - 1 ? [...doubts, ...ownNotes, ...notes] : ownNotes)],
     }
   })
 }
@@ -84,12 +86,14 @@ export function overviewRows(
 function turnoutText(decision: DecidedElection, { verdict: t, format }: VerdictLocale): string | undefined {
   const { eligible, voters, ballots, struck, isByBallots } = decision.turnout
   if (!eligible) return undefined
+
   const { share, offRoll } = turnoutShare(decision, format)
   const turnout = t.overview.turnout({
     share,
     voted: format.number(voters.sum - offRoll),
     all: format.number(eligible),
   })
+
   if (isByBallots) return turnout
   // A paper ballot without a strike may be a voter's second ballot, so it stands beside the share.
   const surplus = decision.uncertain?.surplus ?? (ballots.paper ?? 0n) - struck
@@ -102,21 +106,24 @@ function winnersOf(verdict: QuestionVerdict): readonly number[] | undefined {
   return verdict.kind === 'seats' ? verdict.elected : undefined
 }
 
-function callOf(
+function callOutcome(
   { question, verdict }: DecidedQuestion,
   { headline }: QuestionView,
   { finality }: DecidedElection,
   { verdict: { overview: t }, format, name }: VerdictLocale,
 ): OverviewCall {
   if (verdict.kind === 'withheld' || verdict.kind === 'none') return { tone: 'open', lines: headline }
+
   const isProvisional = finality?.status === 'provisional'
   const tone = isProvisional ? 'provisional' : 'final'
   const named = (answers: readonly number[]): readonly string[] => [
     format.names(answers.map((answer) => name(answerNames(question)[answer]!))),
   ]
-  const [winners, tie] = [winnersOf(verdict), openTieOf(verdict)]
+  const winners = winnersOf(verdict)
+  const tie = openTieOf(verdict)
+
   // The winner of a tie has no lead.
-  const undeclared = tieBreakerOf(verdict) ? t.provisional : t.leading
+  const undeclared = findTieBreaker(verdict) ? t.provisional : t.leading
   if (winners?.length) return { tone, label: isProvisional ? undeclared : t.elected, lines: named(winners) }
   if (winners && tie) return { tone: 'open', label: t.tie, lines: named(tie.answers) }
   const isOpen = ['nobody', 'no-quorum'].includes(verdict.status)
@@ -128,7 +135,7 @@ function questionNotes(
   { headline }: QuestionView,
   { verdict: t }: VerdictLocale,
 ): readonly string[] {
-  const breaker = tieBreakerOf(verdict)
+  const breaker = findTieBreaker(verdict)
   return [
     // The first sentence names the winners. Further ones are about tied or empty seats.
     ...(winnersOf(verdict)?.length ? headline.slice(1) : []),
@@ -143,13 +150,14 @@ function questionNotes(
   ]
 }
 
-function tieBreakerOf(verdict: QuestionVerdict): 'byLot' | 'byRule' | undefined {
+function findTieBreaker(verdict: QuestionVerdict): 'byLot' | 'byRule' | undefined {
   if (verdict.kind === 'count') {
     const { lot, outcome } = verdict.counted
     if (lot?.length) return 'byLot'
     // If a lot is provided for but not needed, the ties by order change no winner.
     return outcome.ties.some(({ by }) => lot === undefined || by !== 'order') ? 'byRule' : undefined
   }
+
   const ties = verdict.kind === 'budget' ? verdict.ties : ['tie' in verdict ? verdict.tie : undefined]
   if (ties.some((tie) => tie?.isByLot)) return 'byLot'
   return ties.some((tie) => tie?.chosen) ? 'byRule' : undefined

@@ -29,6 +29,7 @@ export function verdictSentences(
 ): VerdictSentences {
   const { verdict: t } = locale
   const names = namesAmong(answerNames(question), locale)
+
   switch (verdict.kind) {
     case 'withheld':
       return { headline: [t.gaps[verdict.gap]], reasons: [] }
@@ -70,8 +71,8 @@ export function decidedTieLines(
   )
 }
 
-function namesAmong(all: readonly string[], { format, name }: VerdictLocale): Names {
-  return (numbers) => format.all(numbers.map((number) => name(all[number]!)))
+function namesAmong(names: readonly string[], { format, name }: VerdictLocale): Names {
+  return (numbers) => format.all(numbers.map((number) => name(names[number]!)))
 }
 
 function motionSentences(
@@ -123,9 +124,10 @@ function listSentences(
 ): VerdictSentences {
   const { verdict: t } = locale
   const winners = [...verdict.lists.entries()].filter(([, { seats }]) => seats > 0)
-  winners.sort(([, one], [, other]) => other.seats - one.seats)
+  winners.sort(([, a], [, b]) => b.seats - a.seats)
   const won = winners.map(([list, { seats }]) => t.listSeats({ list: names([list]), count: seats }))
   const { headline, reasons } = seatSentences(won, verdict, names, locale)
+
   const people = winners.flatMap(([list, { elected, tie }]) => {
     if (elected.length === 0) return []
     const candidates = namesAmong(candidateNames(question, list), locale)
@@ -170,6 +172,7 @@ function budgetSentences(
   const { verdict: t } = locale
   const { status, funded, spent, left, ties } = verdict
   const money = (amount: number): string => amountText(amount, rule, locale)
+
   const headline = funded.length === 0 ? [] : [t.funded({ names: names(funded) })]
   if (status === 'nobody') headline.push(t.noneFunded)
   const reasons: string[] = []
@@ -182,6 +185,7 @@ function budgetSentences(
       reasons.push(tied, (isByLot ? t.lotDecided : t.tieDecided)({ names: names(chosen) }))
     else reasons.push(tied, ...(isByLot ? [t.lotTooCostly] : []), locale.rules.tooCostly.stop)
   }
+
   return {
     headline,
     reasons: [...reasons, t.money({ amount: money(rule.amount), spent: money(spent), left: money(left) })],

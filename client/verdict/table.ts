@@ -36,23 +36,25 @@ interface Column {
 const UNMARKED: Mark = { isWinner: false }
 
 /** Builds the table of one of a decision's questions. */
-export function votesTable(
+export function buildVotesTable(
   question: DecidedVotes,
   decision: DecidedElection,
   locale: VerdictLocale,
 ): VotesTable {
   const { verdict: t } = locale
-  const columns = columnsOf(question, decision, locale)
+  const columns = listColumns(question, decision, locale)
   const whole = question.base?.votes ?? 0n
   const needed = whole === 0n ? [] : neededVotes(question)
   const scale = needed.reduce((max, votes) => (votes > max ? votes : max), whole)
-  const rows = entriesOf(question, locale).map((entry) => {
+
+  const rows = listRows(question, locale).map((entry) => {
     const { votes, isInBase, answer: _, ...row } = entry
     const cells = columns.map(({ cell }) => cell(entry))
     return isInBase && whole > 0n
-      ? { ...row, cells, bar: barOf(votes.sum, needed, scale) }
+      ? { ...row, cells, bar: measureBar(votes.sum, needed, scale) }
       : { ...row, cells }
   })
+
   return {
     heading: t.columns.answer,
     columns: columns.map(({ heading }) => heading),
@@ -61,14 +63,14 @@ export function votesTable(
       percent: barPercent(votes, scale),
       label: t.line({ needed: weightText(votes, locale) }),
     })),
-    notes: notesOf(question, decision, locale),
+    notes: listNotes(question, decision, locale),
   }
 }
 
 /** Minimum distance in percent between a line and a bar that misses it, so that the reader sees the gap. */
 const VISIBLE_GAP = 0.5
 
-function barOf(votes: bigint, needed: readonly bigint[], scale: bigint): number {
+function measureBar(votes: bigint, needed: readonly bigint[], scale: bigint): number {
   const missed = needed.filter((line) => votes < line)
   const ends = missed.map((line) => Math.max(0, barPercent(line, scale) - VISIBLE_GAP))
   return Math.min(100, barPercent(votes, scale), ...ends)
@@ -80,23 +82,25 @@ function neededVotes({ rule, verdict }: DecidedVotes): readonly bigint[] {
   return minimum === undefined ? [] : [BigInt(minimum)]
 }
 
-function entriesOf(question: DecidedVotes, locale: VerdictLocale): readonly UnformattedRow[] {
+function listRows(question: DecidedVotes, locale: VerdictLocale): readonly UnformattedRow[] {
   const { verdict: t } = locale
   const { rule, shown, rows, invalid } = question
   const abstentions = abstentionsOf(rule, question.question)
   const entryOf = (row: ResultRow, mark: Mark, isInBase: boolean): UnformattedRow => {
     return { kind: row.kind, name: rowName(row, t.blank), ...mark, votes: row, isInBase }
   }
+
   const entries: UnformattedRow[] = []
-  for (const [answer, row] of byVotes(answerRows(question))) {
+  for (const [answer, row] of sortByVotes(answerRows(question))) {
     const isInBase = !abstentions.includes(answer) || shown.parts.includes('abstentions')
     entries.push({
       ...entryOf(row, answerMark(question, answer, row.sum, locale), isInBase),
       answer,
     })
-    for (const [candidate, own] of byVotes(candidateRows(question, row)))
-      entries.push(entryOf(own, candidateMark(question, answer, candidate, locale), false))
+    for (const [candidate, candidateRow] of sortByVotes(candidateRows(question, row)))
+      entries.push(entryOf(candidateRow, candidateMark(question, answer, candidate, locale), false))
   }
+
   const blank = rows.find(({ kind }) => kind === 'blank')
   if (blank !== undefined) entries.push(entryOf(blank, UNMARKED, shown.parts.includes('blank')))
   if (invalid > 0n)
@@ -111,8 +115,8 @@ function entriesOf(question: DecidedVotes, locale: VerdictLocale): readonly Unfo
 }
 
 /** Sorts rows by their votes, each with its number before sorting. */
-function byVotes(rows: readonly ResultRow[]): readonly (readonly [number, ResultRow])[] {
-  return [...rows.entries()].sort(([, one], [, other]) => compareVotes(one.sum, other.sum))
+function sortByVotes(rows: readonly ResultRow[]): readonly (readonly [number, ResultRow])[] {
+  return [...rows.entries()].sort(([, a], [, b]) => compareVotes(a.sum, b.sum))
 }
 
 function answerMark(
@@ -124,6 +128,7 @@ function answerMark(
   if (withdrawnAnswers(withdrawn).includes(answer)) return { mark: marks.withdrawn, isWinner: false }
   if ('cannotWin' in rule && rule.cannotWin.includes(answer))
     return { mark: marks.cannotWin, isWinner: false }
+
   const others = openTieOf(verdict)?.answers.includes(answer)
     ? { mark: marks.tied, isWinner: false }
     : UNMARKED
@@ -157,13 +162,13 @@ function candidateMark(
   if (verdict.kind !== 'lists') return UNMARKED
   const { elected, substitutes } = verdict.lists[list]!
   if (elected.includes(candidate)) return { mark: marks.elected, isWinner: true }
-  const place = substitutes.indexOf(candidate)
-  return place < 0
+  const index = substitutes.indexOf(candidate)
+  return index < 0
     ? UNMARKED
-    : { mark: marks.substitute({ number: format.number(place + 1) }), isWinner: false }
+    : { mark: marks.substitute({ number: format.number(index + 1) }), isWinner: false }
 }
 
-function columnsOf(
+function listColumns(
   question: DecidedVotes,
   decision: DecidedElection,
   locale: VerdictLocale,
@@ -176,6 +181,7 @@ function columnsOf(
       cell: ({ votes }) => weightText(rowCells(votes)[i]!, locale),
     }),
   )
+
   if (base !== undefined && base.votes > 0n)
     columns.push({
       heading: t.columns.share,
@@ -206,7 +212,7 @@ function shareText(
     : format.share(part, whole, [majority])
 }
 
-function notesOf(
+function listNotes(
   { question, base }: DecidedVotes,
   decision: DecidedElection,
   locale: VerdictLocale,

@@ -103,6 +103,7 @@ export function canChangeQuorum(
   const { surplus, missing, revoked = 0 } = bounds.uncertainty
   const [extra, lacking] = isTurnoutByBallots(figures) ? [surplus, missing] : [missing, surplus]
   const { mixUps, tooMany, tooFew, sealedWeight } = bounds
+
   const [fewer, more] =
     counts === 'people' ? [extra + mixUps + revoked, lacking + mixUps] : [tooMany, tooFew - sealedWeight]
   return reached - BigInt(fewer) < needed && reached + BigInt(more) >= needed

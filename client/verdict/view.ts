@@ -1,13 +1,19 @@
 /** Turns a decision into the sentences, tables and pictures that every screen draws. */
 
 import { isByLot } from '../counting/count-numbers.ts'
-import { explainDetails, explainNumbers, givenNumbers, tieLines, winnersPart } from '../counting/explain.ts'
+import {
+  explainDetails,
+  explainNumbers,
+  tabulateNumbers,
+  tieLines,
+  winnersPart,
+} from '../counting/explain.ts'
 import { type CountPart, textPart, winnerLines } from '../counting/parts.ts'
 import { votesText } from '../format/index.ts'
 import { answerNames, localeForRules, quorumLines, ruleLines } from '../rules/index.ts'
 import { withdrawnNames } from './rows.ts'
 import { decidedTieLines, verdictSentences } from './sentences.ts'
-import { votesTable } from './table.ts'
+import { buildVotesTable } from './table.ts'
 import { countLocaleOf, type VerdictLocale } from './texts.ts'
 import type { DecidedElection, DecidedNumbers, DecidedQuestion, DecidedVotes } from './types.ts'
 import type { QuestionView, ResultView, SeatGroup } from './view-types.ts'
@@ -39,37 +45,43 @@ export function finalityLines(
   return remark === '' ? [declared] : [declared, t.remark({ remark: name(remark) })]
 }
 
-function questionView(one: DecidedQuestion, decision: DecidedElection, locale: VerdictLocale): QuestionView {
+function questionView(
+  decided: DecidedQuestion,
+  decision: DecidedElection,
+  locale: VerdictLocale,
+): QuestionView {
   const view = {
-    question: one.question.question,
-    ...explainVerdict(one, decision, locale),
-    rule: ruleLines(one.question, one.rule, locale),
+    question: decided.question.question,
+    ...explainVerdict(decided, decision, locale),
+    rule: ruleLines(decided.question, decided.rule, locale),
   }
-  if (one.kind !== 'votes') return { ...view, seats: [] }
-  return { ...view, seats: seatGroups(one, locale), table: votesTable(one, decision, locale) }
+  if (decided.kind !== 'votes') return { ...view, seats: [] }
+  return { ...view, seats: seatGroups(decided, locale), table: buildVotesTable(decided, decision, locale) }
 }
 
 /** Returns the sentences about a question's verdict, without its table, its seats and its rule. */
 export function explainVerdict(
-  one: DecidedQuestion,
+  decided: DecidedQuestion,
   decision: DecidedElection,
   locale: VerdictLocale,
 ): Content {
   const content: Content =
-    one.kind === 'votes'
-      ? { ...verdictSentences(one.question, one.rule, one.verdict, locale), details: [] }
-      : numbersContent(one, decision, locale)
-  const { kind } = one.verdict
+    decided.kind === 'votes'
+      ? { ...verdictSentences(decided.question, decided.rule, decided.verdict, locale), details: [] }
+      : numbersContent(decided, decision, locale)
+
+  const { kind } = decided.verdict
   const reasons = [
     ...content.reasons,
     ...(content.headline.length > 0 ? paperWarnings(decision, locale) : []),
   ]
-  reasons.push(...certaintyLines(one, decision, locale))
-  const withdrawn = withdrawnNames(one.question, one.withdrawn).map(locale.name)
+  reasons.push(...certaintyLines(decided, decision, locale))
+  const withdrawn = withdrawnNames(decided.question, decided.withdrawn).map(locale.name)
   if (withdrawn.length > 0) reasons.unshift(locale.verdict.withdrawn({ names: locale.format.all(withdrawn) }))
   if (kind === 'no-quorum') reasons.push(...quorumFigureLines(decision, locale))
   if (decision.isWeightUnderstated && kind !== 'none') reasons.push(locale.verdict.weightUnderstated)
-  const headline = withheldLines(one, decision, locale) ?? content.headline
+
+  const headline = withheldLines(decided, decision, locale) ?? content.headline
   const isConditional = decision.mayLackPaper && kind !== 'none' && kind !== 'withheld'
   if (isConditional) reasons.unshift(locale.counting.paperUnknown)
   return { ...content, headline: isConditional ? byElectronic(headline, locale) : headline, reasons }
@@ -91,16 +103,21 @@ function byElectronic(sentences: readonly string[], { verdict: t }: VerdictLocal
   return sentences.map((sentence, i) => (i === 0 ? t.byElectronic({ sentence }) : sentence))
 }
 
-function numbersContent(one: DecidedNumbers, { turnout }: DecidedElection, locale: VerdictLocale): Content {
-  const { question, rule, verdict, ballots, lacksPaper } = one
+function numbersContent(
+  decided: DecidedNumbers,
+  { turnout }: DecidedElection,
+  locale: VerdictLocale,
+): Content {
+  const { question, rule, verdict, ballots, lacksPaper } = decided
   const { verdict: t, format } = locale
   const countWords = countLocaleOf(locale)
   const { paper = 0n } = turnout.ballots
   const withPaper = paper > 0n ? [t.withPaper({ ballots: format.number(paper) })] : []
   const sources = lacksPaper ? [t.onlyElectronic] : withPaper
+
   if (verdict.kind === 'withheld' || verdict.kind === 'no-quorum') {
     // The rounds or the ranking would name winners.
-    const details = [...givenNumbers(question, ballots, countWords), ...textPart(...sources)]
+    const details = [...tabulateNumbers(question, ballots, countWords), ...textPart(...sources)]
     return { ...verdictSentences(question, rule, verdict, locale), details }
   }
   if (verdict.kind === 'count')
@@ -131,8 +148,9 @@ function seatGroups(
       : verdict.lists.map(({ seats, elected }, list) =>
           won(list, 'type' in question ? elected.length : seats),
         )
+
   const groups: readonly SeatGroup[] = [
-    ...winners.sort((one, other) => other.seats - one.seats),
+    ...winners.sort((a, b) => b.seats - a.seats),
     { kind: 'undecided', name: t.marks.undecided, seats: verdict.status === 'tied' ? verdict.tie!.seats : 0 },
     { kind: 'empty', name: t.marks.empty, seats: verdict.emptySeats },
   ]
@@ -159,6 +177,7 @@ export function turnoutLines(decision: DecidedElection, locale: VerdictLocale): 
   const quorum = [...quorumLines(decision.rules, locale), ...quorumFigureLines(decision, locale)]
   if (decision.turnout.mayHaveSpares) return [t.turnoutUnknown, ...quorum]
   if (eligible === undefined) return []
+
   const { share, offRoll } = turnoutShare(decision, format)
   const lines = [
     t.turnout({
@@ -168,6 +187,7 @@ export function turnoutLines(decision: DecidedElection, locale: VerdictLocale): 
       share,
     }),
   ]
+
   const paper = (voters.paper ?? 0n) - offRoll
   if (paper > 0n) lines.push(t.ofWhomOnPaper({ voters: format.number(paper) }))
   if (offRoll > 0n) lines.push(t.offRoll({ voters: format.number(offRoll) }))

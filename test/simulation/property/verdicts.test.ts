@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { roundedShare } from '../../../client/format/shares.ts'
+import { roundShare } from '../../../client/format/shares.ts'
 import {
   APPORTIONMENTS,
   BASES,
@@ -190,8 +190,8 @@ describe('a share', () => {
       fc.property(MAJORITY, fc.bigInt(1n, 10n ** 9n), (share, whole) => {
         const below = neededFor({ ...share, comparison: 'at-least' }, whole) - 1n
         const above = neededFor({ ...share, comparison: 'more-than' }, whole)
-        assert.ok(roundedShare(below, whole, [share]).value < share.numerator / share.denominator)
-        assert.ok(roundedShare(above, whole, [share]).value > share.numerator / share.denominator)
+        assert.ok(roundShare(below, whole, [share]).value < share.numerator / share.denominator)
+        assert.ok(roundShare(above, whole, [share]).value > share.numerator / share.denominator)
       }),
       RUNS,
     )

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { type ClientOptions, certifiedGenesis } from '../../../client/index.ts'
-import { actOf } from '../../../client/records/acts.ts'
+import { toAct } from '../../../client/records/acts.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import type { Amendment, GenesisValidator, OfficeChange, TransactionOf } from '../../../core/ledger/index.ts'
 import { aHub, aPeer, aSleepClock, viewOf } from '../../support/client/certified-peers.ts'
@@ -63,7 +63,7 @@ describe('the genesis file as amended', () => {
         rollHash: sha256(''),
       } as const
       const transaction = signed(networkId, unsigned, 'court') as TransactionOf<'rollSignature'>
-      return actOf(transaction, '', height, { genesis, draft: aDraft() }).by?.name
+      return toAct(transaction, '', height, { genesis, draft: aDraft() }).by?.name
     }
     assert.deepEqual([12, 35].map(act), ['Court', 'High court'])
   })

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { givenNumbers } from '../../../client/counting/explain.ts'
+import { tabulateNumbers } from '../../../client/counting/explain.ts'
 import {
   type CountedNumbers,
   type CountPart,
@@ -88,7 +88,9 @@ describe('the explanation of a count', () => {
     for (const [method, meaning] of meanings) {
       const extra = methodExtra({ ...counted(method, {}), isBlankAllowed: true })
       const question = { type: 'NonHomomorphic', question: 'Who?', answers: ANSWERS, extra } as const
-      const legend = givenNumbers(question, [[1, 2, 0]], PLAIN_ENGLISH).find((part) => part.kind === 'text')
+      const legend = tabulateNumbers(question, [[1, 2, 0]], PLAIN_ENGLISH).find(
+        (part) => part.kind === 'text',
+      )
       assert.match(legend!.lines[0]!, new RegExp(`are ${meaning}:.*0 means no`))
     }
   })

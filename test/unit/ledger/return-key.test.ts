@@ -1,6 +1,6 @@
 /** The ledger's rules for drafts with return codes and for their key. */
 import { strict as assert } from 'node:assert'
-import { missingActs } from '../../../client/records/missing-acts.ts'
+import { findMissingActs } from '../../../client/records/missing-acts.ts'
 import { fromHex } from '../../../core/base/index.ts'
 import { encodePoint, IDENTITY, ORDER } from '../../../core/crypto/index.ts'
 import { MAX_RETURN_LINES, type ReturnKey } from '../../../core/election/return-codes/index.ts'
@@ -166,6 +166,6 @@ describe('the key of return codes', () => {
       ['returnKey', 'registrar 1'],
       ['frozen', undefined],
     ])
-    assert.deepEqual(missingActs(read, acts.slice(0, -2)), ['the key of the return codes'])
+    assert.deepEqual(findMissingActs(read, acts.slice(0, -2)), ['the key of the return codes'])
   })
 })

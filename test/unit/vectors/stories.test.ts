@@ -4,8 +4,8 @@ import { loadReportLocale } from '../../../apps/office/output/report/locale.ts'
 import { causeText, storedCause, storedCauseText } from '../../../client/causes/index.ts'
 import { actSentence, type CertifiedElection, type RecordedAct } from '../../../client/index.ts'
 import { certifiedGenesis } from '../../../client/queries/offices.ts'
-import { actOf } from '../../../client/records/acts.ts'
-import { timelineOf, transitionsOf } from '../../../client/records/timeline.ts'
+import { toAct } from '../../../client/records/acts.ts'
+import { buildTimeline, transitionsOf } from '../../../client/records/timeline.ts'
 import type { ActTransaction } from '../../../client/records/types.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
 import * as ledger from '../../../core/ledger/index.ts'
@@ -57,7 +57,7 @@ function storiesIn(chain: RecordedChain): readonly Story[] {
       const signed = blocks.flatMap(({ header, transactions }) =>
         transactions
           .filter((one) => concerns(one, draft.uuid))
-          .map((one) => ({ ...actOf(one, '', header.height, registers), signedAt: header.time })),
+          .map((one) => ({ ...toAct(one, '', header.height, registers), signedAt: header.time })),
       )
       const turns = transitionsOf(read).flatMap(([turn, at]) =>
         blocks
@@ -65,7 +65,7 @@ function storiesIn(chain: RecordedChain): readonly Story[] {
           .slice(0, 1)
           .map(({ header }) => [turn, header.height]),
       )
-      return { record, acts: timelineOf(read, signed, Object.fromEntries(turns)) }
+      return { record, acts: buildTimeline(read, signed, Object.fromEntries(turns)) }
     })
   })
 }

@@ -1,6 +1,6 @@
 /** Counts the rankings, grades or points in one or more files. */
 import { type CountedNumbers, mistakesOf } from '../../../../client/counting/index.ts'
-import { untilTie, withoutWinners } from '../../../../client/verdict/index.ts'
+import { cutAtTie, withoutWinners } from '../../../../client/verdict/index.ts'
 import {
   countBallots,
   findDecisiveTie,
@@ -76,7 +76,7 @@ export async function countFiles(paths: readonly string[], options: CountOptions
   const isDecided = lacks.length === 0
   const hasLot = settings.tieOrder === undefined && loaded.some((file) => file.hasLot)
   const tie = isDecided && hasLot ? findDecisiveTie(plain, ballots) : undefined
-  const untied = tie === undefined ? plain : untilTie(plain, tie)
+  const untied = tie === undefined ? plain : cutAtTie(plain, tie)
   const { outcome, ...counted } = isDecided ? untied : withoutWinners(plain)
 
   const { title } = files[0]!

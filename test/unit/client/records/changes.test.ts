@@ -1,7 +1,7 @@
 /** What records, `verify` and `audit` say about changes of plans, and the forged records that they refuse. */
 import { strict as assert } from 'node:assert'
 import { asResult, type Client } from '../../../../client/index.ts'
-import { missingActs } from '../../../../client/records/missing-acts.ts'
+import { findMissingActs } from '../../../../client/records/missing-acts.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import type { Provisions } from '../../../../core/election/rules/index.ts'
 import type { Changes, ElectionRecord, MadeChange, PlanChange } from '../../../../core/ledger/index.ts'
@@ -104,7 +104,7 @@ describe('the records of an election whose plans changed', () => {
     assert.doesNotMatch(text, /fixed everything|nothing about the election/)
     const closed = acts.find(({ kind }) => kind === 'closed')!
     assert.equal(blocks.find(({ height }) => height === closed.height)?.time, atSecond(25))
-    const hidden = missingActs(
+    const hidden = findMissingActs(
       read,
       acts.filter(({ kind }) => kind !== 'retraction'),
     )
@@ -141,7 +141,7 @@ describe('the records of an election whose plans changed', () => {
     const { read, acts } = await client.records(uuid)
     for (const hidden of ['rollStrike', 'change', 'paperTotals'])
       assert.notDeepEqual(
-        missingActs(
+        findMissingActs(
           read,
           acts.filter(({ kind }) => kind !== hidden),
         ),

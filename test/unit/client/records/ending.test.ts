@@ -1,7 +1,7 @@
 /** What records and the check of an archive say about requests, and about the end of an election. */
 import { strict as assert } from 'node:assert'
 import { asResult, differenceOf } from '../../../../client/index.ts'
-import { missingActs } from '../../../../client/records/missing-acts.ts'
+import { findMissingActs } from '../../../../client/records/missing-acts.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { auditArchive } from '../../../../core/election/index.ts'
 import { type ElectionRecord, type Ending, statusOf } from '../../../../core/ledger/index.ts'
@@ -75,10 +75,10 @@ describe('the records of an election with an end', () => {
     )
     assert.match(text, /registrar 4 and registrar 2 made the result final.*“No” before “Yes”/)
     const signed = acts.filter(({ by }) => by !== undefined)
-    assert.deepEqual(missingActs(read, signed), [])
+    assert.deepEqual(findMissingActs(read, signed), [])
     for (const hidden of signed.filter(({ signedAt }) => signedAt !== undefined))
       assert.notDeepEqual(
-        missingActs(
+        findMissingActs(
           read,
           signed.filter((act) => act !== hidden),
         ),

@@ -43,7 +43,7 @@ import {
   type CertifiedPart,
   type CertifiedPartRejection,
   partWith,
-  verifyHeadOf,
+  verifyPartHead,
 } from '../voting/certified-part.ts'
 
 export interface DeclarationProof {
@@ -110,7 +110,7 @@ export function verifyDeclarationProof(proof: DeclarationProof, trust: TrustRoot
 
   const elections: ProvedElection[] = []
   for (const part of proof.elections) {
-    const head = verifyHeadOf(part, trust, 'declaration-malformed')
+    const head = verifyPartHead(part, trust, 'declaration-malformed')
     if (!head.ok) return head
 
     const decoded = decodeElectionProof(part.proof)
@@ -131,7 +131,7 @@ export function verifyDeclarationProof(proof: DeclarationProof, trust: TrustRoot
 }
 
 function verifyOffices(part: CertifiedPart, trust: TrustRoot): Verified<CertifiedGenesis> {
-  const head = verifyHeadOf(part, trust, 'declaration-malformed')
+  const head = verifyPartHead(part, trust, 'declaration-malformed')
   if (!head.ok) return head
 
   const { header } = head.value

@@ -13,7 +13,7 @@ import type { SignedHead, TrustRoot } from '../types.ts'
 import { checkpointHeadOrGenesis } from './checkpoint.ts'
 import {
   buildHeaderProof,
-  encodeHeadTrimmedToQuorum,
+  encodeTrimmedHead,
   type HeaderProof,
   verifySequential,
 } from './verify-sequential.ts'
@@ -29,7 +29,7 @@ import {
  * Returns `stored` if it leads from the genesis to the head. Otherwise asks peers for a `HeaderProof` that
  * does.
  */
-export async function fetchHeaderProofIfIncomplete(
+export async function completeHeaderProof(
   head: SignedHead,
   stored: HeaderProof,
   trust: TrustRoot,
@@ -38,11 +38,11 @@ export async function fetchHeaderProofIfIncomplete(
 ): Promise<Result<HeaderProof, ClientError>> {
   const leadsToHead = (headerProof: HeaderProof): boolean =>
     headerProof.path.length <= STORED_ENDS_MAX &&
-    verifySequential(headerProof, encodeHeadTrimmedToQuorum(head, headerProof, trust), trust).ok
+    verifySequential(headerProof, encodeTrimmedHead(head, headerProof, trust), trust).ok
   if (leadsToHead(stored)) return ok(stored)
 
   const start = checkpointHeadOrGenesis(trust)
-  const given = trust.checkpoint?.changes ?? []
+  const checkpointChanges = trust.checkpoint?.changes ?? []
   const request = { from: start.height, to: head.header.height }
   const query: PeerQuery<HeaderProof> = {
     ...createLightBlockQuery(request),
@@ -52,7 +52,7 @@ export async function fetchHeaderProofIfIncomplete(
       if (!path.ok) return path
 
       const headerProof = buildHeaderProof(
-        [...given, ...path.value.slice(0, -1)],
+        [...checkpointChanges, ...path.value.slice(0, -1)],
         head,
         headOfTrace(path.value).validators,
         trust,
@@ -65,7 +65,7 @@ export async function fetchHeaderProofIfIncomplete(
     },
   }
 
-  const found = await peers.query(query, 1)
-  const [first] = found.answers
-  return first === undefined ? { ok: false, error: createNoResponseError(found) } : ok(first.value)
+  const responses = await peers.query(query, 1)
+  const [first] = responses.answers
+  return first === undefined ? { ok: false, error: createNoResponseError(responses) } : ok(first.value)
 }

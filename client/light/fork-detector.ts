@@ -124,45 +124,7 @@ export function createForkDetector(
     return ok(undefined)
   }
 
-  /** The heads that were verified from another validator set, by the set's root and the head's id. */
-  const linked = new LruMap<true>(CACHED_HEADS_MAX)
-  const verifyDescent = async (
-    lower: SignedHeader,
-    { head, peer }: SeenHead,
-  ): Promise<Result<void, CodedError>> => {
-    const same = await compare(lower, peer)
-    if (!same.ok || store.fork() !== undefined) return same
-
-    const announced = lower.header.nextValidatorsRoot
-    const name = `${toHex(announced)} ${head.id}`
-    if (equalBytes(announced, head.header.validatorsRoot) || linked.get(name)) return same
-    const path = await requests.verifyDescent(peer, lower, head)
-    if (!path.ok) return path
-    linked.set(name, true)
-    return same
-  }
-
-  const running = new Map<string, Promise<Result<void, CodedError>>>()
-  /** Checks that a peer's head descends from `lower`. Reads that run at the same time share the check. */
-  const verifyDescentOnce = (lower: SignedHeader, higher: SeenHead): Promise<Result<void, CodedError>> => {
-    const name = `${higher.peer} ${lower.id} ${higher.head.id}`
-    const check =
-      running.get(name) ??
-      verifyDescent(lower, higher)
-        .then(
-          async (same) => {
-            if (!same.ok) await requests.removeUnlinkedPeerBlocks(higher.peer, lower)
-            return same
-          },
-          async (error: unknown) => {
-            await requests.removeUnlinkedPeerBlocks(higher.peer, lower)
-            throw error
-          },
-        )
-        .finally(() => running.delete(name))
-    running.set(name, check)
-    return check
-  }
+  const verifyDescentOnce = createDescentCheck(store, requests, compare)
 
   /** Returns the heads that other peers have shown, the highest first. */
   const headsOfOthers = (peer: PeerName): readonly SeenHead[] =>
@@ -280,5 +242,55 @@ export function createForkDetector(
     witnessesSince,
     furthestPeer,
     latestTime: () => latestTime,
+  }
+}
+
+/**
+ * Returns a function that checks that a peer's head descends from `lower`. Reads that run at the same time
+ * share the check.
+ */
+function createDescentCheck(
+  store: LightStore,
+  requests: Requests,
+  compare: ForkDetector['compare'],
+): (lower: SignedHeader, higher: SeenHead) => Promise<Result<void, CodedError>> {
+  /** The heads that were verified from another validator set, by the set's root and the head's id. */
+  const linked = new LruMap<true>(CACHED_HEADS_MAX)
+  const running = new Map<string, Promise<Result<void, CodedError>>>()
+
+  const verifyDescent = async (
+    lower: SignedHeader,
+    { head, peer }: SeenHead,
+  ): Promise<Result<void, CodedError>> => {
+    const same = await compare(lower, peer)
+    if (!same.ok || store.fork() !== undefined) return same
+
+    const announced = lower.header.nextValidatorsRoot
+    const name = `${toHex(announced)} ${head.id}`
+    if (equalBytes(announced, head.header.validatorsRoot) || linked.get(name)) return same
+    const path = await requests.verifyDescent(peer, lower, head)
+    if (!path.ok) return path
+    linked.set(name, true)
+    return same
+  }
+
+  return (lower, higher) => {
+    const name = `${higher.peer} ${lower.id} ${higher.head.id}`
+    const check =
+      running.get(name) ??
+      verifyDescent(lower, higher)
+        .then(
+          async (same) => {
+            if (!same.ok) await requests.removeUnlinkedPeerBlocks(higher.peer, lower)
+            return same
+          },
+          async (error: unknown) => {
+            await requests.removeUnlinkedPeerBlocks(higher.peer, lower)
+            throw error
+          },
+        )
+        .finally(() => running.delete(name))
+    running.set(name, check)
+    return check
   }
 }

@@ -23,7 +23,7 @@ import type { QueryWaitRules } from '../rpc/query.ts'
 import type { Checkpoint, LightBlock, SignedHead, SignedHeader } from '../types.ts'
 import { AncestryVerifier } from './ancestry.ts'
 import { checkpointHeadOrGenesis, createOutdatedHeadRefusal, hasReplacedValidators } from './checkpoint.ts'
-import { fetchHeaderProofIfIncomplete } from './fetch-header-proof.ts'
+import { completeHeaderProof } from './fetch-header-proof.ts'
 import { createForkDetector, type ForkDetector } from './fork-detector.ts'
 import { changesValidatorSet, decodeSignedHead, encodeSignedHead, type TrustedHead } from './light-block.ts'
 import { NetworkClock } from './network-clock.ts'
@@ -105,12 +105,8 @@ export class HeaderClient {
    * `head` must already be verified. Asks peers if the store lacks the blocks.
    */
   fetchCompleteHeaderProof(head: SignedHead): Promise<Result<HeaderProof, ClientError>> {
-    return fetchHeaderProofIfIncomplete(
-      head,
-      this.storedHeaderProof(head),
-      this.#options.trust,
-      this.#peers,
-      (peer) => this.#ancestry.createLightBlockProvider(peer),
+    return completeHeaderProof(head, this.storedHeaderProof(head), this.#options.trust, this.#peers, (peer) =>
+      this.#ancestry.createLightBlockProvider(peer),
     )
   }
 
@@ -347,7 +343,8 @@ export class HeaderClient {
     const fork = this.forkError()
     if (fork !== undefined) return fork
 
-    const [newest, timing] = [this.head(), this.#ancestry.currentTrustTiming()]
+    const newest = this.head()
+    const timing = this.#ancestry.currentTrustTiming()
     if (timing === undefined || !isPastTrustingPeriod(newest, timing)) return undefined
     return {
       code: 'expired',

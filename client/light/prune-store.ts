@@ -5,7 +5,7 @@
 import type { LightBlock, SignedHeader, TrustRoot } from '../types.ts'
 import { checkpointHeadOrGenesis } from './checkpoint.ts'
 import { type TrustedHead, toTrustedHead } from './light-block.ts'
-import { verifyDescentFromTrustedHead } from './verify-header.ts'
+import { verifyDescent } from './verify-header.ts'
 
 /** Returns the stored blocks that follow from the floor. */
 export function selectCheckpointDescendants(
@@ -14,27 +14,24 @@ export function selectCheckpointDescendants(
 ): readonly LightBlock[] {
   let from = checkpointHeadOrGenesis(trust)
   return stored.filter((block) => {
-    if (!isDescendantOfTrustedHead(from, block)) return false
+    if (!descendsFrom(from, block)) return false
     from = toTrustedHead(block)
     return true
   })
 }
 
 /** Whether both headers of a fork follow from the floor, through the blocks that the store keeps. */
-export function isForkDescendedFromCheckpoint(
+export function descendsFromCheckpoint(
   trust: TrustRoot,
-  kept: readonly LightBlock[],
+  blocks: readonly LightBlock[],
   sides: readonly SignedHeader[],
 ): boolean {
   return sides.every((side) => {
-    const below = kept.findLast(({ header }) => header.height < side.header.height)
-    return isDescendantOfTrustedHead(
-      below === undefined ? checkpointHeadOrGenesis(trust) : toTrustedHead(below),
-      side,
-    )
+    const below = blocks.findLast(({ header }) => header.height < side.header.height)
+    return descendsFrom(below === undefined ? checkpointHeadOrGenesis(trust) : toTrustedHead(below), side)
   })
 }
 
-function isDescendantOfTrustedHead(from: TrustedHead, next: SignedHeader): boolean {
-  return verifyDescentFromTrustedHead(from, next, 'quorum').ok
+function descendsFrom(from: TrustedHead, next: SignedHeader): boolean {
+  return verifyDescent(from, next, 'quorum').ok
 }

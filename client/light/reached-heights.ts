@@ -48,12 +48,12 @@ export class ReachedHeights {
 }
 
 /** Whether the validators that `known` announces have signed a lower header that is not older. */
-export function isLowerButNotOlderHeader(header: BlockHeader, known: BlockHeader): boolean {
+export function isLowerButNotOlder(header: BlockHeader, known: BlockHeader): boolean {
   const isAnnounced = equalBytes(header.validatorsRoot, known.nextValidatorsRoot)
   return isAnnounced && header.height < known.height && header.time >= known.time
 }
 
-/** The parts of a client that {@link queryUntilPeerIsUpToDate} needs. */
+/** The parts of a client that {@link queryUntilCurrent} needs. */
 export interface CurrentAsker {
   readonly peers: PeerSet
   readonly light: { reachedHeights(): ReachedHeights; forkError(): ClientError | undefined }
@@ -70,7 +70,7 @@ export interface CurrentAsker {
  * The others may be lower, so a peer that is a block late causes no further request. If all are lower, asks
  * again for a few seconds, and then reports them as behind. The caller must check `forkError` afterwards.
  */
-export async function queryUntilPeerIsUpToDate<T>(
+export async function queryUntilCurrent<T>(
   { peers, light, now, sleep, minHeight = 0, minTime = Infinity }: CurrentAsker,
   query: PeerQuery<T>,
   enough: number,
@@ -87,16 +87,16 @@ export async function queryUntilPeerIsUpToDate<T>(
   const isCurrent = (response: T): boolean => headerOf(response).height >= requiredHeight(response)
 
   const askPeers = async (changes: Partial<PeerQuery<T>>): Promise<PeerResponses<T>> => {
-    const found = await peers.query({ ...query, ...changes, isCurrent }, enough)
-    if (found.answers.some(({ value }) => isCurrent(value))) return found
+    const responses = await peers.query({ ...query, ...changes, isCurrent }, enough)
+    if (responses.answers.some(({ value }) => isCurrent(value))) return responses
 
-    const behind = found.answers.map(({ peer, value }) => {
+    const behind = responses.answers.map(({ peer, value }) => {
       const header = headerOf(value)
       const detail = `answers at height ${header.height}, below ${requiredHeight(value)}`
       const known = knownHead(header)
       if (
         known !== undefined &&
-        isLowerButNotOlderHeader(header, known) &&
+        isLowerButNotOlder(header, known) &&
         !reached.hasReplacedValidators({ header })
       )
         reached.fork ??= {
@@ -105,19 +105,19 @@ export async function queryUntilPeerIsUpToDate<T>(
         }
       return { peer, detail, isBehind: true as const }
     })
-    return { ...found, answers: [], silent: [...behind, ...found.silent] }
+    return { ...responses, answers: [], silent: [...behind, ...responses.silent] }
   }
 
-  let found = await askPeers({})
+  let responses = await askPeers({})
   const until = now() + BEHIND_WAIT_MS
   for (let repeats = 1, isLast = false; !isLast; repeats++) {
-    const isBehind = found.answers.length === 0 && found.silent.some((fault) => fault.isBehind)
+    const isBehind = responses.answers.length === 0 && responses.silent.some((fault) => fault.isBehind)
     if (!isBehind || light.forkError() !== undefined) break
 
     await sleep(POLL_INTERVAL_MS)
     isLast = repeats >= BEHIND_REPEATS_MAX || now() >= until
     // The last attempt waits for slow peers, because one of them may have the height.
-    found = await askPeers({ received: undefined, ...(isLast && { settles: () => false }) })
+    responses = await askPeers({ received: undefined, ...(isLast && { settles: () => false }) })
   }
-  return found
+  return responses
 }

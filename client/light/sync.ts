@@ -16,7 +16,7 @@ import type { AncestryVerifier } from './ancestry.ts'
 import { checkpointHeadOrGenesis, createOutdatedHeadRefusal } from './checkpoint.ts'
 import type { ForkDetector } from './fork-detector.ts'
 import type { TrustedHead } from './light-block.ts'
-import { type CurrentAsker, isLowerButNotOlderHeader, queryUntilPeerIsUpToDate } from './reached-heights.ts'
+import { type CurrentAsker, isLowerButNotOlder, queryUntilCurrent } from './reached-heights.ts'
 import type { LightStore } from './trusted-store.ts'
 import { createLightBlockQuery, decodeLightTrace, headOfTrace, type LightTrace } from './verify-skipping.ts'
 
@@ -84,27 +84,25 @@ export async function syncToLatest(
   // The stored head is the result if a peer's head is lower, and can be on the same chain.
   const stored = store.blocks().at(-1)
   const askPeers = (enough: number): Promise<PeerResponses<ShownHead>> =>
-    queryUntilPeerIsUpToDate(asker, query, enough, ({ target: { header } }) =>
-      stored !== undefined &&
-      header.height < trusted.height &&
-      !isLowerButNotOlderHeader(header, stored.header)
+    queryUntilCurrent(asker, query, enough, ({ target: { header } }) =>
+      stored !== undefined && header.height < trusted.height && !isLowerButNotOlder(header, stored.header)
         ? stored.header
         : header,
     )
 
-  let found = await askPeers(READ_PEERS)
+  let responses = await askPeers(READ_PEERS)
   // The first two peers may be behind, or may be withholding blocks.
-  const first = sortResponsesHighestFirst(found)[0]?.value.target
+  const first = sortResponsesHighestFirst(responses)[0]?.value.target
   if (first !== undefined && (isHeadStale(parts, first) || !ancestry.isConsistentWithStoredHead(first)))
-    found = await askPeers(LIGHT_PEERS_MAX)
+    responses = await askPeers(LIGHT_PEERS_MAX)
 
   signal?.throwIfAborted()
   const fork = asker.light.forkError()
   if (fork !== undefined) return { ok: false, error: fork }
 
-  const shown = sortResponsesHighestFirst(found)
+  const shown = sortResponsesHighestFirst(responses)
   const best = shown[0]?.value
-  if (best === undefined) return { ok: false, error: createNoResponseError(found) }
+  if (best === undefined) return { ok: false, error: createNoResponseError(responses) }
   if (!ancestry.isConsistentWithStoredHead(best.target))
     return refuse(
       'untrusted-answer',

@@ -47,7 +47,7 @@ import {
   toSentLightBlock,
   toTrustedHead,
 } from './light-block.ts'
-import { isForkDescendedFromCheckpoint, selectCheckpointDescendants } from './prune-store.ts'
+import { descendsFromCheckpoint, selectCheckpointDescendants } from './prune-store.ts'
 import { verifyHeaderCommit } from './verify-header.ts'
 
 /**
@@ -127,15 +127,15 @@ export async function openLightStore(
   warn?: (warning: string) => void,
 ): Promise<Result<LightStore, CodedError<'store-damaged' | 'wrong-network'>>> {
   const about = concat(Uint8Array.of(VERSION), trust.networkId)
-  const found = await database.get(ABOUT)
-  if (found === undefined) {
+  const storedAbout = await database.get(ABOUT)
+  if (storedAbout === undefined) {
     for await (const _ of database.entries({ from: Uint8Array.of(0), to: Uint8Array.of(255), limit: 1 }))
-      return createDamagedStoreRefusal('it is no store of a light client')
+      return refuseDamagedStore('it is no store of a light client')
     await database.write([{ type: 'put', key: ABOUT, value: about }])
-  } else if (found.length !== about.length || found[0] !== VERSION) {
-    return createDamagedStoreRefusal('it has another version')
-  } else if (!equalBytes(found, about)) {
-    const network = toHex(found.subarray(1))
+  } else if (storedAbout.length !== about.length || storedAbout[0] !== VERSION) {
+    return refuseDamagedStore('it has another version')
+  } else if (!equalBytes(storedAbout, about)) {
+    const network = toHex(storedAbout.subarray(1))
     const text = `the store is of network ${network}; name another store, or its genesis file`
     return refuse('wrong-network', text)
   }
@@ -143,21 +143,19 @@ export async function openLightStore(
   const blocks: LightBlock[] = []
   for await (const [key, value] of database.entries({ from: encodeBlockKey(0), to: Uint8Array.of(2) })) {
     if (blocks.length >= STORED_ENDS_MAX + STORED_HEADS_MAX)
-      return createDamagedStoreRefusal('it has too many blocks')
-    const block = decodeStoredBlockIfCertified(value, decodeSentLightBlock, trust)
+      return refuseDamagedStore('it has too many blocks')
+    const block = decodeCertifiedBlock(value, decodeSentLightBlock, trust)
     if (block === undefined || !equalBytes(key, encodeBlockKey(block.header.height)))
-      return createDamagedStoreRefusal(
+      return refuseDamagedStore(
         `the block after height ${blocks.at(-1)?.header.height ?? 0} is not what was stored`,
       )
     blocks.push(block)
   }
 
-  const [fork, settled] = [
-    await loadFork(FORK, database, trust),
-    await loadFork(SETTLED_FORK, database, trust),
-  ]
+  const fork = await loadFork(FORK, database, trust)
+  const settled = await loadFork(SETTLED_FORK, database, trust)
   if (fork === 'damaged' || settled === 'damaged')
-    return createDamagedStoreRefusal('the proof of a fork is not what was stored')
+    return refuseDamagedStore('the proof of a fork is not what was stored')
   return ok(
     createLightStore(
       trust,
@@ -172,12 +170,12 @@ async function loadFork(
   database: Database,
   trust: TrustRoot,
 ): Promise<ForkEvidence | 'damaged' | undefined> {
-  const [firstBytes, secondBytes] = [await database.get(keys[0]), await database.get(keys[1])]
+  const firstBytes = await database.get(keys[0])
+  const secondBytes = await database.get(keys[1])
   if (firstBytes === undefined && secondBytes === undefined) return undefined
-  const [first, second] = [
-    decodeStoredBlockIfCertified(firstBytes, decodeSignedHeader, trust),
-    decodeStoredBlockIfCertified(secondBytes, decodeSignedHeader, trust),
-  ]
+
+  const first = decodeCertifiedBlock(firstBytes, decodeSignedHeader, trust)
+  const second = decodeCertifiedBlock(secondBytes, decodeSignedHeader, trust)
   return first !== undefined && second !== undefined && isFork({ first, second })
     ? { first, second }
     : 'damaged'
@@ -200,7 +198,7 @@ async function pruneStoreToCheckpoint(
   const isSettled =
     fork !== undefined &&
     !equalBytes((await database.get(FORK_START)) ?? new Uint8Array(), utf8(start.blockId)) &&
-    !isForkDescendedFromCheckpoint(trust, blocks, [fork.first, fork.second])
+    !descendsFromCheckpoint(trust, blocks, [fork.first, fork.second])
 
   const moves: readonly BatchOperation[] = isSettled
     ? [
@@ -231,7 +229,7 @@ function buildForkWrites(
   return [buildBlockWrite(firstKey, toSentHeader(first)), buildBlockWrite(secondKey, toSentHeader(second))]
 }
 
-function createDamagedStoreRefusal(what: string): {
+function refuseDamagedStore(what: string): {
   readonly ok: false
   readonly error: CodedError<'store-damaged'>
 } {
@@ -248,7 +246,7 @@ function encodeBlockKey(height: number): Uint8Array {
 /**
  * Decodes a stored block or header. Returns undefined unless a quorum of that block's validators signed it.
  */
-function decodeStoredBlockIfCertified<T extends SignedHeader>(
+function decodeCertifiedBlock<T extends SignedHeader>(
   bytes: Uint8Array | undefined,
   decode: (sent: SentLightBlock) => Result<T, CodedError>,
   { networkId }: TrustRoot,
@@ -307,9 +305,7 @@ function createLightStore(
         return known === undefined
       })
 
-      storedBlocks = trimBlocksToStoreLimits(
-        [...before, ...fresh].sort((a, b) => a.header.height - b.header.height),
-      )
+      storedBlocks = trimToLimits([...before, ...fresh].sort((a, b) => a.header.height - b.header.height))
       blocks = [...checkpointBlocks, ...storedBlocks]
       return write([
         ...fresh
@@ -325,12 +321,12 @@ function createLightStore(
     },
     fork: () => fork,
     settledFork: () => content.settled,
-    addFork: async (found) => {
-      assert(isFork(found), 'a fork is two blocks at one height')
+    addFork: async (evidence) => {
+      assert(isFork(evidence), 'a fork is two blocks at one height')
       if (fork !== undefined) return
-      fork = found
+      fork = evidence
       await write([
-        ...buildForkWrites(FORK, found),
+        ...buildForkWrites(FORK, evidence),
         { type: 'put', key: FORK_START, value: utf8(start.blockId) },
       ])
     },
@@ -349,7 +345,7 @@ function buildBlockWrite(key: Uint8Array, sent: SentLightBlock): BatchOperation 
  * Applies the store's limits: keeps the newest heads, and the newest blocks at which the validator set
  * changed.
  */
-function trimBlocksToStoreLimits(ascending: readonly LightBlock[]): readonly LightBlock[] {
+function trimToLimits(ascending: readonly LightBlock[]): readonly LightBlock[] {
   const changes = ascending.filter(changesValidatorSet).slice(-STORED_ENDS_MAX)
   const heads = ascending.filter((block) => !changesValidatorSet(block)).slice(-STORED_HEADS_MAX)
   return ascending.filter((block) => (changesValidatorSet(block) ? changes : heads).includes(block))

@@ -88,12 +88,12 @@ export function verifyHeader(
 ): Result<void, LightRejection> {
   const commit = verifyHeaderCommit(next, trusted.networkId)
   if (!commit.ok) return commit
-  const timely = timing === undefined ? ok(undefined) : verifyTrustPeriodAndDrift(trusted, next, timing)
-  return timely.ok ? verifyDescentFromTrustedHead(trusted, next, overlap) : timely
+  const timely = timing === undefined ? ok(undefined) : verifyTiming(trusted, next, timing)
+  return timely.ok ? verifyDescent(trusted, next, overlap) : timely
 }
 
 /** Like {@link verifyHeader} without a clock, for a header that has passed {@link verifyHeaderCommit}. */
-export function verifyDescentFromTrustedHead(
+export function verifyDescent(
   trusted: TrustedHead,
   next: SignedHeader,
   overlap: TrustLevel,
@@ -144,7 +144,7 @@ export function verifyHeaderCommit(
  * Checks rule L2 (the trusting period), and the part of rule L3 that refuses a header too far ahead of the
  * clock.
  */
-function verifyTrustPeriodAndDrift(
+function verifyTiming(
   trusted: TrustedHead,
   { header }: SignedHeader,
   timing: TrustTiming,

@@ -23,7 +23,7 @@ import {
   toTrustedHead,
 } from './light-block.ts'
 import type { LightStore } from './trusted-store.ts'
-import { type LightRejection, verifyDescentFromTrustedHead, verifyHeader } from './verify-header.ts'
+import { type LightRejection, verifyDescent, verifyHeader } from './verify-header.ts'
 
 /** The light blocks and validator keys that link the genesis to a head. */
 export interface HeaderProof {
@@ -57,7 +57,7 @@ export function buildHeaderProof(
   const announced = (last === undefined ? genesisToTrustedHead(trust) : toTrustedHead(last)).validators
   return {
     path: blocks.map(toSentLightBlock),
-    validators: areValidatorKeysOfHeader(announced, header) ? [] : keys,
+    validators: areKeysOfHeader(announced, header) ? [] : keys,
   }
 }
 
@@ -67,7 +67,7 @@ export function buildHeaderProof(
  * valid.
  */
 export function verifySequential(
-  { path, validators: given }: HeaderProof,
+  { path, validators: sentKeys }: HeaderProof,
   head: CertifiedHead,
   trust: TrustRoot,
 ): Result<SignedHead, LightRejection> {
@@ -84,10 +84,10 @@ export function verifySequential(
   if (!signed.ok) return signed
   const { header } = signed.value
   const announced = trusted.validators
-  if (given.length > 0 && areValidatorKeysOfHeader(announced, header))
+  if (sentKeys.length > 0 && areKeysOfHeader(announced, header))
     return refuse('malformed', 'the keys of validators that were announced already')
 
-  const validators = given.length > 0 ? given : announced
+  const validators = sentKeys.length > 0 ? sentKeys : announced
   const step = verifySequentialStep(trusted, { ...signed.value, validators }, trust)
   return step.ok ? signed : step
 }
@@ -102,14 +102,14 @@ function verifySequentialStep(
 
   const start = checkpointHeadOrGenesis(trust)
   if (next.header.height <= start.height) return verifyAgainstCheckpoint(trust, next)
-  return trusted.height < start.height ? verifyDescentFromTrustedHead(start, next, 'third') : step
+  return trusted.height < start.height ? verifyDescent(start, next, 'third') : step
 }
 
 /**
  * Encodes a head with just enough signatures for a quorum, since extra signatures add nothing to the proof.
  * Keeps all signatures if the head's validators differ from those announced by the header proof's last block.
  */
-export function encodeHeadTrimmedToQuorum(
+export function encodeTrimmedHead(
   head: SignedHead,
   { path, validators }: HeaderProof,
   trust: TrustRoot,
@@ -125,6 +125,6 @@ export function encodeHeadTrimmedToQuorum(
   return encodeSignedHead({ ...head, certificate: { ...head.certificate, signatures } })
 }
 
-function areValidatorKeysOfHeader(keys: ValidatorKeys, { validatorsRoot: root }: BlockHeader): boolean {
+function areKeysOfHeader(keys: ValidatorKeys, { validatorsRoot: root }: BlockHeader): boolean {
   return equalBytes(validatorsRoot(keys), root)
 }

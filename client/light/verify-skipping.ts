@@ -112,8 +112,7 @@ export async function verifySkipping(
   let blocks = response
   for (let requests = 0; ; requests++) {
     seen += blocks.length
-    if (seen > LIGHT_BLOCKS_MAX)
-      return createTraceTooLongRefusal(`more than ${LIGHT_BLOCKS_MAX} light blocks`)
+    if (seen > LIGHT_BLOCKS_MAX) return refuseLongTrace(`more than ${LIGHT_BLOCKS_MAX} light blocks`)
 
     // All blocks of a response except the last are hints. Verify the hints in order until one has too few
     // trusted signers. The response's last block becomes the next goal.
@@ -133,7 +132,7 @@ export async function verifySkipping(
 
     const goal = goals.at(-1)
     if (goal === undefined) return ok(path)
-    if (requests >= LIGHT_REQUESTS_MAX) return createTraceTooLongRefusal(`${requests} more requests`)
+    if (requests >= LIGHT_REQUESTS_MAX) return refuseLongTrace(`${requests} more requests`)
     const to = from.height + Math.floor((goal.header.height - from.height) / 2)
     const between = decodeLightTrace(await provider({ from: from.height, to }), { from: from.height, to })
     if (!between.ok) return between
@@ -141,6 +140,6 @@ export async function verifySkipping(
   }
 }
 
-function createTraceTooLongRefusal(what: string): Result<never, LightRejection> {
+function refuseLongTrace(what: string): Result<never, LightRejection> {
   return refuse('not-enough-trust', `${what} do not lead to its head`)
 }

@@ -62,7 +62,7 @@ import {
 import type { ReadAt } from '../api.ts'
 import { errorOf, PsephosError } from '../error.ts'
 import type { HeaderClient } from '../light/light-client.ts'
-import { queryUntilPeerIsUpToDate } from '../light/reached-heights.ts'
+import { queryUntilCurrent } from '../light/reached-heights.ts'
 import {
   CACHED_VOTES_PIECES_MAX,
   READ_AWAY_MS,
@@ -187,7 +187,7 @@ export function queryCertified<T extends ProvedValue<unknown>>(
 ): Promise<PeerResponses<T>> {
   const timed = { ...query, ...reader.light.createQueryWaitRules<T>(({ head }) => head) }
   if (reader.mayGoBack) return reader.peers.query(timed, enough)
-  return queryUntilPeerIsUpToDate(reader, timed, enough, ({ head }) => head.header)
+  return queryUntilCurrent(reader, timed, enough, ({ head }) => head.header)
 }
 
 /** Asks two peers and returns the response from the newer block. */

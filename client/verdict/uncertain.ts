@@ -51,10 +51,11 @@ export function boundsOf(whole: ElectionFigures): UncertaintyBounds | undefined 
     return [{ figures, ...uncertain, tooMany: tooMany + (uncertain.revoked?.weight ?? 0n), tooFew }]
   })
   if (parts.length === 0) return undefined
+
   const add = (kind: 'surplus' | 'missing' | 'sealed'): number =>
-    parts.reduce((sum, one) => sum + one[kind], 0)
+    parts.reduce((sum, part) => sum + part[kind], 0)
   const mixUps = parts.filter(({ figures }) => hasOtherWeight(figures)).length
-  const revoked = parts.reduce((sum, one) => sum + (one.revoked?.ballots ?? 0), 0)
+  const revoked = parts.reduce((sum, part) => sum + (part.revoked?.ballots ?? 0), 0)
   return {
     mixUps,
     sealedWeight: sumOf(parts.map(({ sealedWeight }) => sealedWeight)),

@@ -62,9 +62,10 @@ export async function castBallot(
     leaving,
   }
   const keeping = keepingWith(reader)
-  const finishOthers = async (own: AnyBallot | undefined): Promise<void> => {
-    if (rule === 'last' && !ignoreEarlier) await finishEarlier(reader, credential, own, terms, keeping)
+  const finishOthers = async (current: AnyBallot | undefined): Promise<void> => {
+    if (rule === 'last' && !ignoreEarlier) await finishEarlier(reader, credential, current, terms, keeping)
   }
+
   await keeping((kept) => kept.removeClosed(time))
   await finishOthers(earlier?.ballot)
   const signed = sign()
@@ -74,6 +75,7 @@ export async function castBallot(
       for (const { ballot } of await kept.of(credential)) await kept.remove(ballot)
     })
   await keeping((kept) => kept.add(signed, closesAt))
+
   // Check again, because another browser tab might have stored a ballot in the meantime. In that case each
   // tab also resends the other's ballot until it is final. Otherwise a delayed ballot could replace one
   // that the voter casts later.
@@ -114,6 +116,7 @@ export async function resumeBallot(
   const ballots = (await keeping((kept) => kept.of())) ?? []
   const signed = ballots.find(({ ballot }) => ballot.uuid === uuid && tracker(ballotId(ballot)) === id)
   if (signed === undefined) return undefined
+
   const patience = startCastDeadline(reader, timeoutMs)
   const resent = async (): Promise<CastBallot> =>
     (await receiptIfFinal(reader, signed.ballot).catch(unlessFault)) ??
@@ -122,21 +125,22 @@ export async function resumeBallot(
 }
 
 /**
- * Resends the credential's stored ballots until they are final. Skips `own`, the ballot that is being cast.
+ * Resends the credential's stored ballots until they are final. Skips `current`, the ballot that is being cast.
  */
 async function finishEarlier(
   reader: ChainReader,
   credential: Uint8Array,
-  own: AnyBallot | undefined,
+  current: AnyBallot | undefined,
   terms: DeliveryTerms,
   keeping: Keeping,
 ): Promise<void> {
   const onProgress: DeliveryTerms['onProgress'] = (progress) =>
     progress.step === 'in-line' && terms.onProgress(progress)
-  const ownId = own && tracker(ballotId(own))
+  const currentId = current && tracker(ballotId(current))
+
   for (const { ballot } of (await keeping((kept) => kept.of(credential))) ?? []) {
     const id = tracker(ballotId(ballot))
-    if (id === ownId) continue
+    if (id === currentId) continue
     if ((await receiptIfFinal(reader, ballot).catch(unlessFault)) === undefined) {
       terms.onProgress({ step: 'earlier', tracker: id })
       try {

@@ -31,7 +31,7 @@ import {
   MAX_VALIDATOR_KEYS,
   type SentLightBlock,
 } from '../../network/index.ts'
-import { encodeHeadTrimmedToQuorum, type HeaderProof, verifySequential } from '../light/verify-sequential.ts'
+import { encodeTrimmedHead, type HeaderProof, verifySequential } from '../light/verify-sequential.ts'
 import { LIGHT_RESPONSE_BYTES_MAX, STORED_ENDS_MAX } from '../limits.ts'
 import type { ProvedBallot } from '../queries/certified-reads.ts'
 import type { SignedHead, TrustRoot } from '../types.ts'
@@ -82,7 +82,7 @@ export function partWith(
   headerProof: HeaderProof,
   trust: TrustRoot,
 ): CertifiedPart {
-  const { header, certificate } = encodeHeadTrimmedToQuorum(head, headerProof, trust)
+  const { header, certificate } = encodeTrimmedHead(head, headerProof, trust)
   return {
     path: headerProof.path.map(encodeLightBlock),
     header,
@@ -93,7 +93,7 @@ export function partWith(
 }
 
 /** Verifies that the head of a part descends from the genesis. The caller verifies the part's proof. */
-export function verifyHeadOf<Malformed extends string>(
+export function verifyPartHead<Malformed extends string>(
   { path, header, certificate, validators }: CertifiedPart,
   trust: TrustRoot,
   malformed: Malformed,
@@ -104,6 +104,7 @@ export function verifyHeadOf<Malformed extends string>(
     if (!block.ok) return refuse(malformed, `path: ${block.error.detail}`)
     blocks.push(block.value)
   }
+
   const head = verifySequential({ path: blocks, validators }, { header, certificate }, trust)
   if (head.ok) return head
   const { code, detail } = head.error
@@ -129,8 +130,10 @@ export function verifyCertifiedPart<Malformed extends string>(
   const { absence, notOnBoard, notOnRoll } = proof.value
   if (absence !== undefined || notOnBoard !== undefined || notOnRoll !== undefined)
     return refuse(malformed, 'proof: it has more than is needed')
-  const head = verifyHeadOf(part, trust, malformed)
+
+  const head = verifyPartHead(part, trust, malformed)
   if (!head.ok) return head
+
   const verified = verifyBallot(head.value.header.stateRoot, query, proof.value)
   if (!verified.ok) return verified
   if (verified.value === undefined) return refuse('bad-proof', 'it proves no election')

@@ -138,6 +138,7 @@ export function verifyChallenge(
   const text = json.length > CHALLENGE_CHARACTERS_MAX + 1 ? json : json.trim()
   const file = decodeJson(CHALLENGE, text, CHALLENGE_CHARACTERS_MAX)
   if (!file.ok) return refuse('challenge-malformed', `this is not a complete challenge: ${file.error.detail}`)
+
   const election = parseAnyElection(file.value.election)
   if (!election.ok) return refuse('challenge-malformed', `election: ${election.error.detail}`)
   const ballot = parseUnsignedAnyBallot(file.value.ballot)
@@ -156,7 +157,8 @@ function verifyFile(
       'wrong-network',
       `the ballot was made for network ${toHex(file.network)}, the genesis file is of another`,
     )
-  const certified = trust === undefined ? ok(undefined) : certifiedHash(file, ballot, trust)
+
+  const certified = trust === undefined ? ok(undefined) : verifyElectionHash(file, ballot, trust)
   if (!certified.ok) return certified
   for (const hash of [certified.value?.hash, election?.hash])
     if (hash !== undefined && !equalBytes(hash, claimed.hash))
@@ -165,29 +167,32 @@ function verifyFile(
         `the device encrypted for an election of hash ${claimed.fingerprint}, but the network ` +
           `certified ${toBase64(hash)}: do not vote with this device`,
       )
-  const made = toBase64(anyBallotCommitment(ballot))
-  for (const shown of [toBase64(file.commitment), commitment ?? made])
-    if (shown !== made)
+
+  const actual = toBase64(anyBallotCommitment(ballot))
+  for (const shown of [toBase64(file.commitment), commitment ?? actual])
+    if (shown !== actual)
       return refuse(
         'device-lies',
-        `the ballot has the commitment ${made}, but the device showed ${shown}: it is not the ballot that you challenged`,
+        `the ballot has the commitment ${actual}, but the device showed ${shown}: it is not the ballot that you challenged`,
       )
+
   const opened = verifyOpening(claimed, ballot, file)
   if (!opened.ok)
     return refuse('device-lies', `${opened.error.detail}: the device did not encrypt what you chose`)
   const uncountable = uncountableIn(claimed, file.answers)
   if (uncountable !== undefined)
     return refuse('device-lies', `${uncountable}: the device encrypted an answer that would not be counted`)
+
   const { uuid, name, fingerprint } = claimed
   const choices = claimed.questions.map((question, index) => {
     return { question: question.question, chosen: chosenIn(toApiQuestion(question), file.answers[index]!) }
   })
   const proved = certified.value && { certifiedAt: certified.value.height }
-  return ok({ uuid, name, fingerprint, commitment: made, ballot, choices, ...proved })
+  return ok({ uuid, name, fingerprint, commitment: actual, ballot, choices, ...proved })
 }
 
 /** Returns the election hash that the challenge file proves, and the block height of that proof. */
-function certifiedHash(
+function verifyElectionHash(
   file: ChallengeFile,
   { uuid, credential }: UnsignedAnyBallot,
   trust: TrustRoot,

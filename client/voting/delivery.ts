@@ -39,7 +39,7 @@ import { forgetLookUp } from '../queries/look-up.ts'
 import { type AttemptEnd, CastSchedule } from '../queries/schedule.ts'
 import { createNoResponseError, type PeerFailure, type PeerQuery } from '../rpc/peer-set.ts'
 import { createReceipt } from './receipt.ts'
-import { agreedRejection, PROVABLE_REJECTIONS, provedRejection, withOwnMessage } from './rejections.ts'
+import { agreedRejection, fetchProvedRejection, PROVABLE_REJECTIONS, withOwnMessage } from './rejections.ts'
 import type { SignedBallot } from './signed-ballot.ts'
 import { isTaken, outcomesIn, type PeerRejection, summariseSubmission } from './submit.ts'
 
@@ -85,14 +85,14 @@ export async function receiptIfFinal(
   reader: ChainReader,
   ballot: AnyBallot,
 ): Promise<CastBallot | undefined> {
-  return provedCast(reader, ballot, await queryBallot(reader, questionAbout(ballot)))
+  return buildProvedCast(reader, ballot, await queryBallot(reader, questionAbout(ballot)))
 }
 
 function questionAbout(ballot: AnyBallot): Required<BallotQuestion> {
   return { uuid: ballot.uuid, ballotId: ballotId(ballot), credential: ballot.credential }
 }
 
-async function provedCast(
+async function buildProvedCast(
   reader: ChainReader,
   ballot: AnyBallot,
   proved: ProvedBallot,
@@ -191,14 +191,17 @@ class Delivery {
     const { patience, onProgress, leaving, closing } = this.#terms
     // Timers are slow in a hidden page.
     leaving?.addEventListener('abort', () => this.#wake(), { once: true })
+
     for (let waves = 0; ; ) {
       const fork = light.forkError()
       if (fork !== undefined) throw errorOf(fork)
       if (this.#cast !== undefined) return this.#cast
       if (this.#failure !== undefined) throw this.#failure
+
       const leftMs = patience.deadline - now()
       const isLate = leftMs <= 0 && waves > 0
       if (isLate && (this.#running.size === 0 || leftMs <= -GRACE_MS)) return undefined
+
       const isLastMinute = closing !== undefined && light.estimateNetworkTime() >= closing - LAST_MINUTE_MS
       const isLeaving = closing === undefined || leaving?.aborted === true
       const attempts = isLate
@@ -208,10 +211,12 @@ class Delivery {
         onProgress({ step: 'sent', attempt: ++waves, tracker: tracker(this.#about.ballotId) })
       for (const { peer, waitMs } of attempts)
         this.#inBackground(this.#attempt(peer, Math.max(0, Math.min(waitMs, Math.ceil(leftMs)))))
+
       if (this.#search === undefined && (waves > 1 || this.#running.size === 0))
         this.#inBackground(this.#findPeers())
       if (now() >= this.#checkAt && !this.#isChecking) this.#inBackground(this.#checkClaim())
       this.#requireHope()
+
       // A sleep cannot be cancelled, so a long one would keep a program running after the cast.
       const dueMs = isLate ? POLL_INTERVAL_MS : Math.min(leftMs, this.#schedule.nextAt(now()) - now())
       const woken = new Promise<void>((resolve) => (this.#wake = resolve))
@@ -254,12 +259,13 @@ class Delivery {
       ...this.#question(waitMs, stop.signal, onOutcome),
       onAsk: (name: PeerName) => (asked.name = name),
     }
+
     this.#running.add(stop)
     try {
       const result = await peers.queryAt(address, query, asked.name === undefined ? this.#names : new Set())
       if (this.#isOver) return
       if (result.kind === 'answer') {
-        const cast = result.value && (await provedCast(this.#reader, this.#ballot, result.value))
+        const cast = result.value && (await buildProvedCast(this.#reader, this.#ballot, result.value))
         this.#cast ??= cast
       } else if (result.kind === 'again' || result.kind === 'lie') {
         end = 'useless'
@@ -312,6 +318,7 @@ class Delivery {
       onOutcome(peer, outcomes.value[0]!)
       return ok(outcomes.value[0]!)
     }
+
     return {
       ...limits,
       protocol: 'cast',
@@ -360,6 +367,7 @@ class Delivery {
         onProgress({ step: 'accepted', peer, peers: this.#takenBy.add(peer).size })
       return
     }
+
     if (outcome.code !== 'busy') this.#claim = { ...outcome, peer }
     if (PROVABLE_REJECTIONS.has(outcome.code)) this.#checkAt = Math.min(this.#checkAt, this.#reader.now())
     onProgress({ step: 'refused', peer, ...outcome })
@@ -369,8 +377,10 @@ class Delivery {
   #waitInLine(): void {
     const asked = [...this.#asked.values()]
     const busy = asked.filter(({ outcome }) => outcome?.code === 'busy').length
-    const working = this.#addresses.length - this.#useless.size - asked.filter((one) => one.hasFailed).length
+    const working =
+      this.#addresses.length - this.#useless.size - asked.filter((peer) => peer.hasFailed).length
     if (busy < Math.min(READ_PEERS, working)) return
+
     const { patience, onProgress } = this.#terms
     const extended = Math.min(patience.latest, this.#reader.now() + CAST_TIMEOUT_MS)
     patience.deadline = Math.max(patience.deadline, extended)
@@ -395,7 +405,7 @@ class Delivery {
     this.#checkAt = this.#takenBy.size === 0 ? now + pauseAfter(now - this.#from) : Number.POSITIVE_INFINITY
     this.#isChecking = true
     try {
-      const rejection = await provedRejection(this.#reader, this.#about, this.#replaced)
+      const rejection = await fetchProvedRejection(this.#reader, this.#about, this.#replaced)
       this.#failure ??= rejection
     } finally {
       this.#isChecking = false
@@ -408,6 +418,7 @@ class Delivery {
     if (this.#asked.size === 0)
       throw errorOf(createNoResponseError({ answers: [], lies: this.#lies, silent: [] }))
     if (!this.#schedule.hasHeardAll(this.#reader.now())) return
+
     const asked = [...this.#asked.values()]
     const silent = asked.filter(({ outcome }) => outcome === undefined).length
     const responses = asked.flatMap(({ name = '', outcome }) =>
@@ -420,14 +431,15 @@ class Delivery {
 
   #notFinal(): PsephosError {
     const { patience, rule = 'named' } = this.#terms
-    const [claim, trouble] = [this.#claim, this.#trouble]
-    const who =
+    const claim = this.#claim
+    const trouble = this.#trouble
+    const accepted =
       this.#takenBy.size === 0 ? 'no peer accepted it' : `accepted by ${[...this.#takenBy].join(', ')}`
-    const said =
+    const claimed =
       claim === undefined ? '' : `; peer ${claim.peer} says without proof: ${claim.code}: ${claim.detail}`
     const last = trouble === undefined ? '' : `; last problem: ${trouble}`
     const ms = Math.round(patience.deadline - patience.from)
-    const text = `ballot ${tracker(this.#about.ballotId)} was not final after ${ms} ms (${who})${said}${last}`
+    const text = `ballot ${tracker(this.#about.ballotId)} was not final after ${ms} ms (${accepted})${claimed}${last}`
     return new PsephosError('not-final-in-time', `${text}. It may still become final. ${ADVICE[rule]}`)
   }
 }

@@ -43,16 +43,17 @@ export function encryptAnswers(
   random: Random,
 ): EncryptedVote {
   if (isHomomorphic(election)) {
-    const encrypted = allowed(encryptBallot(election, credential, answers, random))
+    const encrypted = requireAllowed(encryptBallot(election, credential, answers, random))
     return { unsigned: encrypted.unsigned, sign: (secret, chance) => signBallot(encrypted, secret, chance) }
   }
-  const unsigned = allowed(encryptAnyBallot(election, credential, answers, random))
+
+  const unsigned = requireAllowed(encryptAnyBallot(election, credential, answers, random))
   const uncountable = uncountableIn(election, answers)
   if (uncountable !== undefined) throw new PsephosError('answers-invalid', uncountable)
   return { unsigned, sign: (secret, chance) => ({ ballot: signAnyBallot(unsigned, secret, chance) }) }
 }
 
-function allowed<T>(encrypted: Result<T, CodedError<'answers-invalid'>>): T {
+function requireAllowed<T>(encrypted: Result<T, CodedError<'answers-invalid'>>): T {
   if (encrypted.ok) return encrypted.value
   throw new PsephosError('answers-invalid', encrypted.error.detail)
 }

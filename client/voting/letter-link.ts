@@ -42,7 +42,7 @@ export function letterLink(page: string, election: string, code: string): string
 export function parseLetterLink(
   fragment: string,
 ): Result<LetterLink, CodedError<'link-malformed' | 'credential-mistyped'>> {
-  const parts = withoutBlanks(decoded(fragment).normalize('NFKC'))
+  const parts = withoutBlanks(decodePercents(fragment).normalize('NFKC'))
     .split(/[#/]/)
     .filter((part) => part !== '')
   const [election = '', rest = ''] = parts.slice(-2)
@@ -53,6 +53,7 @@ export function parseLetterLink(
       'this is not the link of a letter, which ends in #ELECTION/CODE; scan the QR code again, or ' +
         'type the voting code that is printed beside it',
     )
+
   // Cut off the parameters that some programs append to every link.
   const code = parseCredential(rest.split(/[?&]/, 1)[0] ?? '')
   return code.ok ? ok({ election: uuid, code: code.value }) : code
@@ -64,7 +65,7 @@ const INVISIBLE = /\p{C}/gu
  * Removes percent-encoding. A text with invalid percent-encoding is returned unchanged, and the caller
  * refuses it.
  */
-function decoded(text: string): string {
+function decodePercents(text: string): string {
   try {
     return decodeURIComponent(text.replace(/%(?:25)+/g, '%'))
   } catch {

@@ -29,20 +29,22 @@ import {
 } from '../queries/certified-reads.ts'
 import { canChange } from '../queries/status.ts'
 import { ElectionWatch } from '../queries/watch.ts'
-import { meetingSoFar, membersOf, motionOf, motionsAmong } from './papers.ts'
+import { fetchMeeting, fetchMembers, fetchMotion, motionsAmong } from './papers.ts'
 import { credentialOf } from './prepare.ts'
 
 /** Reports the motions until the meeting has ended or the signal aborts. */
 export async function followMeeting(reader: ChainReader, following: Following): Promise<void> {
   const { series, credential, signal, onChange, onTrouble } = following
   credentialOf(series, credential)
-  const { uuids, isMeeting } = await membersOf(reader, series)
+  const { uuids, isMeeting } = await fetchMembers(reader, series)
   if (!isMeeting) throw new PsephosError('unknown-election', `series ${series} is not a meeting`)
-  const members = await meetingSoFar(reader, uuids, credential)
+
+  const members = await fetchMeeting(reader, uuids, credential)
   const heights = members.map(({ election }) => election.height)
   const watch = new ElectionWatch(reader, 'course', heights.length > 0 ? Math.min(...heights) : 0)
   const agenda = new Agenda({ uuids, members, credential }, { reader, watch })
   let shown: string | undefined
+
   try {
     while (!signal.aborted) {
       try {
@@ -107,7 +109,8 @@ class Agenda {
   /** Returns the numbers of the members that may have changed. */
   due(): readonly number[] {
     return [...this.#heights.keys()].filter((number) => {
-      const [member, uuid] = [this.#meeting.members[number], this.#uuidOf(number)]
+      const member = this.#meeting.members[number]
+      const uuid = this.#uuidOf(number)
       if (uuid === undefined || this.#watch.changedAt(uuid) <= this.#heights[number]!) return false
       return member === undefined || canChange(recordBehind(member.election)!)
     })
@@ -115,7 +118,7 @@ class Agenda {
 
   /** Returns the look-up that the telephone will probably need next. */
   expected(): VoterRequest | undefined {
-    const uuid = this.#uuidOf(awaited(this.#meeting.members, 0)[0]!)
+    const uuid = this.#uuidOf(listLikelyChanges(this.#meeting.members, 0)[0]!)
     if (uuid === undefined) return undefined
     if (this.#expected?.uuid !== uuid)
       this.#expected = {
@@ -149,12 +152,13 @@ class Agenda {
     const { members } = this.#meeting
     const round = this.#round++
     const isSurvey = round % MEETING_ROUNDS_PER_SURVEY === 0
-    const urgent = awaited(members, round)
+    const urgent = listLikelyChanges(members, round)
     for (const number of urgent) await this.#check(number, isSurvey ? READ_PEERS : 1)
+
     const others = due.filter((number) => !urgent.includes(number))
     others.sort((a, b) => this.#heights[a]! - this.#heights[b]!)
     for (const isEnded of isSurvey ? [false, true] : []) {
-      const number = others.find((one) => hasEnded(members[one]?.election) === isEnded)
+      const number = others.find((candidate) => hasEnded(members[candidate]?.election) === isEnded)
       if (number !== undefined) await this.#check(number, 1)
     }
   }
@@ -174,8 +178,9 @@ class Agenda {
   async #read(number: number, since: number): Promise<void> {
     const { members, credential } = this.#meeting
     const uuid = this.#uuidOf(number)!
-    const member = await motionOf(this.#reader, uuid, credential, this.#watch.newsOf(uuid, since))
+    const member = await fetchMotion(this.#reader, uuid, credential, this.#watch.newsOf(uuid, since))
     if (member === undefined) return
+
     const isNew = number === members.length
     if (isNew) this.#heights.push(this.#heights[number]!)
     members[number] = member
@@ -195,7 +200,7 @@ function courseOf({ election }: OwnPaper): string {
 }
 
 /** Returns the numbers of the members that will probably change next. */
-function awaited(members: readonly OwnPaper[], round: number): readonly number[] {
+function listLikelyChanges(members: readonly OwnPaper[], round: number): readonly number[] {
   const motionsIn = (...statuses: readonly ElectionStatus[]): readonly number[] =>
     statuses.flatMap((status) =>
       [...members.keys()].filter((number) => number > 0 && members[number]!.election.status === status),
@@ -223,10 +228,10 @@ function createGlance(reader: ChainReader): Glance {
       verify: ({ header }, proof) => verifySummary(header.stateRoot, uuid, proof),
       matters: () => false,
     })
-    const found = credibleResponses(
+    const responses = credibleResponses(
       reader,
       await queryCertified(reader, { ...query, askedLast, onAsk }, peers),
     )
-    return found.sort((a, b) => b.head.header.height - a.head.header.height)[0]!
+    return responses.sort((a, b) => b.head.header.height - a.head.header.height)[0]!
   }
 }

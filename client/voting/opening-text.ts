@@ -33,6 +33,7 @@ export function parseOpeningText(
   if (!transaction?.ok || transaction.value.kind !== 'ballot') return undefined
   const { ballot } = transaction.value
   if (!isHomomorphicBallot(ballot) || !equalBytes(ballot.electionHash, hash)) return undefined
+
   const answers = rows.map((row) => [...(row ?? [])])
   const fits = (lists: readonly (readonly unknown[])[]): boolean =>
     lists.map(({ length }) => length).join() === questions.map(choiceCount).join()

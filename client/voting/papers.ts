@@ -23,27 +23,28 @@ export async function findPapers(
   reader: ChainReader,
   { series, credential }: SeriesLetter,
 ): Promise<OwnPapers> {
-  const { uuids, isMeeting } = await membersOf(reader, series)
+  const { uuids, isMeeting } = await fetchMembers(reader, series)
   if (isMeeting) {
-    const members = await meetingSoFar(reader, uuids, credential)
+    const members = await fetchMeeting(reader, uuids, credential)
     const whyInvalid = members[0]?.status.whyInvalid
     return { papers: motionsAmong(members), unready: 0, ...(whyInvalid && { whyInvalid }) }
   }
-  const found = await Promise.all(uuids.map((uuid) => findPaper(reader, uuid, credential)))
-  const listed = found.filter((one) => typeof one !== 'string')
+
+  const lookUps = await Promise.all(uuids.map((uuid) => findPaper(reader, uuid, credential)))
+  const listed = lookUps.filter((paper) => typeof paper !== 'string')
   // All spares are on every roll, but the registrars give one out only for the papers of its voter.
   const papers = listed.filter(({ status }) => status.whyInvalid !== 'spare')
   const isInvalid = papers.every(({ status }) => status.whyInvalid !== undefined)
   const whyInvalid = isInvalid ? (papers[0] ?? listed[0])?.status.whyInvalid : undefined
   return {
     papers,
-    unready: found.filter((one) => one === 'unready').length,
+    unready: lookUps.filter((paper) => paper === 'unready').length,
     ...(whyInvalid && { whyInvalid }),
   }
 }
 
 /** Reads the uuids that the members of a series can have. */
-export async function membersOf(
+export async function fetchMembers(
   reader: ChainReader,
   id: string,
 ): Promise<{ readonly uuids: readonly string[]; readonly isMeeting: boolean }> {
@@ -61,12 +62,14 @@ async function findPaper(
   if (entry === undefined) return 'unready'
   // Most papers are those of other wards. Do not load them.
   if (!entry.isOnRoll && !isDraft(entry) && !hasEndedWithoutResult(entry)) return 'other'
-  let paper = await paperOf(reader, uuid, code)
+
+  let paper = await fetchPaper(reader, uuid, code)
   let wasListed = false
   while (paper.election.successor !== undefined) {
     wasListed ||= paper.status.isOnRoll
-    paper = await paperOf(reader, paper.election.successor, code)
+    paper = await fetchPaper(reader, paper.election.successor, code)
   }
+
   const { election, status } = paper
   if (wasListed || status.isOnRoll || status.whyInvalid !== undefined) return paper
   // A paper that ended without a roll may still get a corrected copy for this voter.
@@ -74,7 +77,7 @@ async function findPaper(
 }
 
 /** Reads an election, and the status of a voting code in it. */
-export async function paperOf(
+export async function fetchPaper(
   reader: ChainReader,
   uuid: string,
   code: string,
@@ -84,28 +87,28 @@ export async function paperOf(
 }
 
 /** Reads a member of a meeting, or its latest corrected copy; undefined if it is not drafted. */
-export async function motionOf(
+export async function fetchMotion(
   reader: ChainReader,
   uuid: string,
   code: string,
   news: ChangeHint = {},
 ): Promise<OwnPaper | undefined> {
-  const member = await paperOf(reader, uuid, code, news).catch(unlessMissing)
+  const member = await fetchPaper(reader, uuid, code, news).catch(unlessMissing)
   const successor = member?.election.successor
   return successor === undefined
     ? member
-    : motionOf(reader, successor, code, { ...news, received: undefined })
+    : fetchMotion(reader, successor, code, { ...news, received: undefined })
 }
 
 /** Reads a meeting's roster and its motions, up to the first number that is not drafted yet. */
-export async function meetingSoFar(
+export async function fetchMeeting(
   reader: ChainReader,
   uuids: readonly string[],
   code: string,
 ): Promise<OwnPaper[]> {
   const members: OwnPaper[] = []
   for (const uuid of uuids) {
-    const member = await motionOf(reader, uuid, code)
+    const member = await fetchMotion(reader, uuid, code)
     if (member === undefined) break
     members.push(member)
   }

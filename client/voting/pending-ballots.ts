@@ -45,13 +45,14 @@ const TIME_BYTES = 8
  */
 export function pendingBallots(store: BallotStore, networkId: Uint8Array): PendingBallots {
   const network = toHex(networkId).slice(0, 16)
-  const placeOf = (credential: Uint8Array): string => `${network}-${toHex(credential)}-`
+  const prefixOf = (credential: Uint8Array): string => `${network}-${toHex(credential)}-`
   const nameOf = (ballot: AnyBallot): string =>
-    `${placeOf(ballot.credential)}${toHex(ballotId(ballot)).slice(0, 32)}`
+    `${prefixOf(ballot.credential)}${toHex(ballotId(ballot)).slice(0, 32)}`
+
   return {
     of: async (credential) => {
-      const place = credential === undefined ? `${network}-` : placeOf(credential)
-      const entries = await store.entries(place, PENDING_BALLOTS_MAX)
+      const prefix = credential === undefined ? `${network}-` : prefixOf(credential)
+      const entries = await store.entries(prefix, PENDING_BALLOTS_MAX)
       // Skip an entry that does not decode as a ballot: it could never become final.
       return entries.flatMap(([, value]) => {
         const transaction = decodeTransaction(value.subarray(TIME_BYTES))

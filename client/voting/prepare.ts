@@ -34,7 +34,7 @@ import { certifiedPart } from './certified-part.ts'
 import { createChallenge } from './challenge.ts'
 import { encryptAnswers } from './encrypt.ts'
 import { openingText } from './opening-text.ts'
-import { notOpenText, voterRejection } from './rejections.ts'
+import { fetchVoterRejection, notOpenText } from './rejections.ts'
 import { prepareReplacement, timeLookUp } from './replacement.ts'
 
 /**
@@ -68,21 +68,25 @@ export async function prepareBallot(
   // Connect early to the peers that may get the ballot.
   reader.peers.preconnect(SUBMIT_PEERS_MAX)
   const { read, voter } = recentLookUp(reader, uuid, credential) ?? (await lookUp(reader, uuid, credential))
+
   const { record } = read
-  const isNoVote = noVoteText(record.draft)
-  if (isNoVote !== undefined) throw new PsephosError('answers-invalid', isNoVote)
-  const election = openElection(record)
+  const noVote = noVoteText(record.draft)
+  if (noVote !== undefined) throw new PsephosError('answers-invalid', noVote)
+  const election = requireOpenElection(record)
   const { counting, time, height } = requireElection(uuid, voter)
-  const found = { record, counting: counting && countedBallotIn(counting).ballotId, isPrompt: isPrompt() }
-  const named = prepareReplacement(reader, found, secret, () => signWith(secret, reader.random))
-  const chance = recorded(reader.random)
-  const { unsigned, sign: signWith } = encryptAnswers(election, credential, answers, chance.random)
+  const lookedUp = { record, counting: counting && countedBallotIn(counting).ballotId, isPrompt: isPrompt() }
+  const nameBallot = prepareReplacement(reader, lookedUp, secret, () => signWith(secret, reader.random))
+
+  const recorder = recorded(reader.random)
+  const { unsigned, sign: signWith } = encryptAnswers(election, credential, answers, recorder.random)
   // Capture the randomness used so far. A challenge reveals these bytes, so they must not include the
   // signature's randomness, which is drawn later.
-  const opening = { answers: answers.map((answer) => [...answer]), randomness: chance.drawn() }
+  const opening = { answers: answers.map((answer) => [...answer]), randomness: recorder.drawn() }
+
   if (counting === undefined) throw notOnRoll(record)
-  const rejection = await voterRejection(reader, read, counting, height)
+  const rejection = await fetchVoterRejection(reader, read, counting, height)
   if (rejection !== undefined) throw rejection
+
   const headerProof = await reader.light.fetchCompleteHeaderProof(voter.head)
   let use: 'cast' | 'challenged' | undefined
   return {
@@ -91,7 +95,14 @@ export async function prepareBallot(
       assert(use !== 'challenged', 'a challenged ballot is never cast')
       use = 'cast'
       const closesAt = provisionsOf(record).closing?.latest ?? record.draft.closesAt
-      const order = { ...named(options), credential, closesAt, closing: closingOf(record), time, timeoutMs }
+      const order = {
+        ...nameBallot(options),
+        credential,
+        closesAt,
+        closing: closingOf(record),
+        time,
+        timeoutMs,
+      }
       const withOpening = <T>(ballot: T): T =>
         provisionsOf(record).returnCodes
           ? { ...ballot, opening: openingText(order.sign().ballot, opening) }
@@ -146,7 +157,7 @@ export async function castVote(
 }
 
 /** Returns the Belenios election of a record. Throws if the election does not accept ballots now. */
-function openElection(record: ElectionRecord): AnyElection {
+function requireOpenElection(record: ElectionRecord): AnyElection {
   const closed = notOpenText(record)
   if (closed !== undefined) throw new PsephosError('not-open', closed)
   const election = electionOf(record)

@@ -4,7 +4,7 @@ import { withoutBlanks } from '../queries/ballot-name.ts'
 
 /** Returns the text of one file for the receipts of several ballots. A single receipt stays as it is. */
 export function joinReceipts(receipts: readonly string[]): string {
-  return receipts.length === 1 ? receipts[0]! : `[${receipts.map((one) => one.trim()).join(',\n')}]\n`
+  return receipts.length === 1 ? receipts[0]! : `[${receipts.map((receipt) => receipt.trim()).join(',\n')}]\n`
 }
 
 /**

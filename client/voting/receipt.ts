@@ -62,6 +62,7 @@ export function createReceipt(
 ): string | undefined {
   const { onBoard, counting } = proved.proof
   if (onBoard === undefined || counting === undefined) return undefined
+
   const json = receiptShape(trust).write({
     psephos: kindIn(trust),
     version: 2,
@@ -83,14 +84,17 @@ export function verifyReceipt(
   const text = json.length > RECEIPT_CHARACTERS_MAX + 1 ? json : withoutBlanks(json)
   const file = decodeJson(receiptShape(trust), text, RECEIPT_CHARACTERS_MAX)
   if (!file.ok) return refuse('receipt-malformed', `this is not a complete receipt: ${file.error.detail}`)
+
   const { network, election: uuid, tracker: ballotId, credential } = file.value
   if (!equalBytes(network, trust.networkId))
     return refuse('wrong-network', `the receipt is of network ${toHex(network)}, the genesis file of another`)
+
   const verified = verifyCertifiedPart(file.value, { uuid, ballotId, credential }, trust, 'receipt-malformed')
   if (!verified.ok) return verified
   const { election, onBoard, counting } = verified.value.standing
   if (onBoard === undefined || counting === undefined)
     return refuse('bad-proof', 'it does not prove that the ballot is on the board')
+
   const { height, time } = verified.value.header
   const { weight } = counting.entry
   const counts =

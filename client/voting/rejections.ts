@@ -33,6 +33,7 @@ export function notOpenText(record: ElectionRecord): string | undefined {
   if (course?.awaitsOpening) return `${election} opens when the registrars open it`
   if (isUpcoming(record)) return `${election} opens at ${isoTime(openingOf(record))}`
   if (takesBallots(record)) return undefined
+
   const closed = `${election} closed at ${isoTime(closingOf(record))}`
   if (course?.heldUntil === undefined) return closed
   const wait = ending === undefined ? `is on hold until ${isoTime(course.heldUntil)}` : 'has not begun'
@@ -56,7 +57,7 @@ function endText(record: ElectionRecord): string {
 }
 
 /** Returns why a credential cannot cast a new ballot. `counting` is its proof at `height`. */
-export async function voterRejection(
+export async function fetchVoterRejection(
   reader: ChainReader,
   read: CertifiedElection,
   counting: CountingProof,
@@ -72,6 +73,7 @@ export async function voterRejection(
     height,
   }
   const why = await whyInvalidOf(reader, proved, read)
+
   if (why !== undefined) return new PsephosError('code-invalid', invalidText(why))
   if (isStruckOff)
     return new PsephosError(
@@ -79,6 +81,7 @@ export async function voterRejection(
       'the registrars recorded that you voted on paper, so no electronic ballot of this credential counts. ' +
         'If that is a mistake, tell the registrars, then vote on paper',
     )
+
   if (ballotId === undefined || !provisionsOf(read.record).oneBallot) return undefined
   return new PsephosError(
     'already-voted',
@@ -101,12 +104,12 @@ export const PROVABLE_REJECTIONS: ReadonlySet<string> = new Set([
 
 /** Returns the error for a reason that most peers give, and that no proof can show. */
 export function agreedRejection({ code, detail, peer }: PeerRejection): PsephosError {
-  const said = `${detail} (peer ${peer})`
+  const reason = `${detail} (peer ${peer})`
   if (code === 'slowed-down')
-    return new PsephosError(code, `${said}. If these ballots were not yours, tell the registrars at once`)
+    return new PsephosError(code, `${reason}. If these ballots were not yours, tell the registrars at once`)
   return code === 'board-full'
-    ? new PsephosError(code, said)
-    : new PsephosError('refused', `${code}: ${said}`)
+    ? new PsephosError(code, reason)
+    : new PsephosError('refused', `${code}: ${reason}`)
 }
 
 /** Replaces a peer's message for `other-ballot`, because it advises clients that cannot name a ballot. */
@@ -120,7 +123,7 @@ export function withOwnMessage(outcome: SubmitOutcome): SubmitOutcome {
  * which the election has not yet opened proves nothing, because it might have opened since. `replaced`
  * is the ballot that this one names.
  */
-export async function provedRejection(
+export async function fetchProvedRejection(
   reader: ChainReader,
   query: BallotQuestion,
   replaced: Uint8Array | undefined,
@@ -128,6 +131,7 @@ export async function provedRejection(
   const { uuid } = query
   const { value, head } = await queryBallot(reader, query)
   if (value === undefined || value.onBoard !== undefined) return undefined
+
   const { election, counting } = value
   if (isUpcoming(election)) return undefined
   if (hasCountBegun(election))
@@ -137,6 +141,7 @@ export async function provedRejection(
     )
   if (counting === undefined)
     return new PsephosError('unknown-credential', `this credential is not on the roll of election ${uuid}`)
+
   const read = await electionWithoutVotes(reader, uuid)
   const { height, time } = head.header
   // A waiting count proves nothing if it began after the proof about the ballot.
@@ -144,18 +149,19 @@ export async function provedRejection(
   const closed = isHeld || hasEndedWithoutResult(read.record) ? notOpenText(read.record) : undefined
   if (closed !== undefined) return new PsephosError('not-open', closed)
   if (!isOpenOrAwaitingCount(election)) return undefined
-  const rejection = await voterRejection(reader, read, counting, height)
-  const other = countedBallotIn(counting).ballotId
-  if (rejection !== undefined || other === undefined || !applies('replacements', read.record))
+
+  const rejection = await fetchVoterRejection(reader, read, counting, height)
+  const countingId = countedBallotIn(counting).ballotId
+  if (rejection !== undefined || countingId === undefined || !applies('replacements', read.record))
     return rejection
-  if (replaced === undefined) return otherBallot(other)
-  if (equalBytes(other, replaced)) return undefined
+  if (replaced === undefined) return otherBallotError(countingId)
+  if (equalBytes(countingId, replaced)) return undefined
   // A state from before the named ballot proves nothing, because it shows that ballot's predecessor.
   const named = (await queryBallot(reader, { uuid, ballotId: replaced })).value?.onBoard
-  return named !== undefined && named.position < election.ballots ? otherBallot(other) : undefined
+  return named !== undefined && named.position < election.ballots ? otherBallotError(countingId) : undefined
 }
 
-function otherBallot(id: Uint8Array): PsephosError {
+function otherBallotError(id: Uint8Array): PsephosError {
   const text =
     `this ballot was not cast, because another ballot of this credential has arrived and counts: ${tracker(id)}. ` +
     'You may have sent it earlier, here or on another device. To replace it, vote again. If you sent none, ' +

@@ -50,25 +50,27 @@ export async function fetchReturnCodes(
 ): Promise<readonly QuestionDigits[]> {
   const isKnown = known?.record.draft.uuid === uuid && known.record.electionHash !== undefined
   const { record } = isKnown ? known : await electionWithoutVotes(reader, uuid)
-  const key = keyOf(record)
+  const key = requireReturnKey(record)
   const election = electionOf(record)
-  const own = election && isHomomorphic(election) && parseOpeningText(election, text)
-  if (!own) throw new PsephosError('refused', `this is not the opening of a ballot in election ${uuid}`)
-  const asked = { networkId: reader.trust.networkId, election, ballot: own.ballot, key }
+  const opened = election && isHomomorphic(election) && parseOpeningText(election, text)
+  if (!opened) throw new PsephosError('refused', `this is not the opening of a ballot in election ${uuid}`)
+
+  const asked = { networkId: reader.trust.networkId, election, ballot: opened.ballot, key }
   const wanted = key.coefficients.length
   const { answers, faults } = await gather(reader, {
-    request: encodeEnvelopesRequest({ uuid, credential: own.ballot.credential }),
+    request: encodeEnvelopesRequest({ uuid, credential: opened.ballot.credential }),
     verify: (bytes) => verifyEnvelopes(asked, bytes),
     wanted,
     timeoutMs,
   })
+
   if (answers.length < wanted)
     throw new PsephosError(
       'no-peer',
       `the return codes need ${wanted} trustees, and ${answers.length} answered for this ballot ` +
         `(${formatPeerFailures(faults) || 'no other peer is known'}). Call the number on your letter`,
     )
-  return openEnvelopes(asked, answers, own.opening).map((digits, question) => ({ question, digits }))
+  return openEnvelopes(asked, answers, opened.opening).map((digits, question) => ({ question, digits }))
 }
 
 /** Which members of an election's key ceremony can give return codes through a client's peers. */
@@ -85,7 +87,7 @@ export async function fetchReturnMembers(
   uuid: string,
   timeoutMs: number = MEMBERS_TIMEOUT_MS,
 ): Promise<ReturnMembers> {
-  const key = keyOf((await electionWithoutVotes(reader, uuid)).record)
+  const key = requireReturnKey((await electionWithoutVotes(reader, uuid)).record)
   const { answers } = await gather(reader, {
     request: encodeEnvelopesRequest({ uuid }),
     verify: (bytes) => {
@@ -99,7 +101,7 @@ export async function fetchReturnMembers(
   return { threshold: key.coefficients.length, members: key.shares.length, answering }
 }
 
-function keyOf({ returnKey, draft }: ElectionRecord): NonNullable<ElectionRecord['returnKey']> {
+function requireReturnKey({ returnKey, draft }: ElectionRecord): NonNullable<ElectionRecord['returnKey']> {
   if (returnKey !== undefined) return returnKey
   throw new PsephosError('refused', `election ${draft.uuid} has no key for return codes`)
 }
@@ -124,6 +126,7 @@ async function gather<T extends { readonly index: number }>(
   const answered = new Set<PeerName>()
   const wrong: PeerFailure[] = []
   let silent: readonly PeerFailure[] = []
+
   const end = new AbortController()
   const { signal } = end
   const ended = new Promise((resolve) => signal.addEventListener('abort', resolve))
@@ -146,15 +149,17 @@ async function gather<T extends { readonly index: number }>(
       return ok(undefined)
     },
   }
+
   let underWay = 0
   const askAll = async (): Promise<void> => {
     underWay++
-    const found = await peers.query(question, ADDRESSES_MAX)
+    const responses = await peers.query(question, ADDRESSES_MAX)
     underWay--
     if (signal.aborted) return
-    silent = [...found.lies, ...found.silent]
-    if (underWay === 0 && found.silent.length === 0) end.abort()
+    silent = [...responses.lies, ...responses.silent]
+    if (underWay === 0 && responses.silent.length === 0) end.abort()
   }
+
   const from = now()
   try {
     do {

@@ -40,28 +40,33 @@ export async function submit(
   const byPeer = new Map<string, SubmitOutcome[]>()
   let position = 0
   let silent = 0
-  for (const batch of batches(transactions.map(offered))) {
+
+  for (const batch of splitBatches(transactions.map(toOffered))) {
     const query: PeerQuery<readonly SubmitOutcome[]> = {
       protocol: 'submit',
       request: encodeTransactionBatch(batch),
       chunksMax: 1,
       bytesMax: RESPONSE_BYTES_MAX,
-      settles: (all) => all.length > 1 || all.some((outcomes) => outcomes.every(isTaken)),
+      settles: (answers) => answers.length > 1 || answers.some((outcomes) => outcomes.every(isTaken)),
       check: ([chunk]) => outcomesIn(chunk, batch.length),
     }
-    const found = await peers.query(query, SUBMIT_PEERS_MAX)
+    const responses = await peers.query(query, SUBMIT_PEERS_MAX)
     // If no peer gave a valid response, report `no-peer` as long as at least one was silent, even if another
     // lied. The silent peer might answer next time.
-    if (found.answers.length === 0)
-      throw errorOf(createNoResponseError(found.silent.length > 0 ? { ...found, lies: [] } : found))
-    silent = Math.max(silent, found.silent.length)
-    for (const { peer, value } of found.answers) {
+    if (responses.answers.length === 0)
+      throw errorOf(
+        createNoResponseError(responses.silent.length > 0 ? { ...responses, lies: [] } : responses),
+      )
+
+    silent = Math.max(silent, responses.silent.length)
+    for (const { peer, value } of responses.answers) {
       const outcomes = byPeer.get(peer) ?? transactions.map(() => NO_ANSWER)
       outcomes.splice(position, value.length, ...value)
       byPeer.set(peer, outcomes)
     }
     position += batch.length
   }
+
   return [...byPeer].map(([peer, outcomes]) => (silent > 0 ? { peer, outcomes, silent } : { peer, outcomes }))
 }
 
@@ -103,9 +108,10 @@ export function summariseSubmission(submissions: readonly SubmitResponse[], posi
   })
   const refusals = responses.filter((response) => !isTaken(response))
   const reasons = refusals.filter(({ code }) => code !== 'busy')
-  const support = (one: PeerRejection | undefined): number =>
-    reasons.filter(({ code }) => code === one?.code).length
+  const support = (refusal: PeerRejection | undefined): number =>
+    reasons.filter(({ code }) => code === refusal?.code).length
   const [reason] = reasons.sort((a, b) => support(b) - support(a))
+
   return {
     takenBy: responses.filter(isTaken).map(({ peer }) => peer),
     refusals,
@@ -116,7 +122,7 @@ export function summariseSubmission(submissions: readonly SubmitResponse[], posi
 }
 
 /** Encodes a transaction, or returns it unchanged if it is already encoded. */
-function offered(transaction: Transaction | OfferedTransaction): OfferedTransaction {
+function toOffered(transaction: Transaction | OfferedTransaction): OfferedTransaction {
   return 'kind' in transaction ? { bytes: encodeTransaction(transaction) } : transaction
 }
 
@@ -124,10 +130,12 @@ function offered(transaction: Transaction | OfferedTransaction): OfferedTransact
  * Splits the transactions into batches, one per request, and keeps their order. Each batch stays within
  * `SUBMIT_BATCH_MAX` and `SUBMIT_BATCH_BYTES_MAX`.
  */
-function* batches(all: readonly OfferedTransaction[]): Generator<readonly OfferedTransaction[]> {
+function* splitBatches(
+  transactions: readonly OfferedTransaction[],
+): Generator<readonly OfferedTransaction[]> {
   let batch: OfferedTransaction[] = []
   let bytes = 0
-  for (const transaction of all) {
+  for (const transaction of transactions) {
     const size = transaction.bytes.length + (transaction.accelerator?.length ?? 0)
     if (batch.length === SUBMIT_BATCH_MAX || (batch.length > 0 && bytes + size > SUBMIT_BATCH_BYTES_MAX)) {
       yield batch

@@ -6,7 +6,7 @@ import { orThrow } from '../../../../client/error.ts'
 import { encodeForkFile, verifyForkFile } from '../../../../client/light/fork-file.ts'
 import { encodeSignedHead } from '../../../../client/light/light-block.ts'
 import { HeaderClient } from '../../../../client/light/light-client.ts'
-import { queryUntilPeerIsUpToDate } from '../../../../client/light/reached-heights.ts'
+import { queryUntilCurrent } from '../../../../client/light/reached-heights.ts'
 import { type LightStore, memoryLightStore, openLightStore } from '../../../../client/light/trusted-store.ts'
 import { createLightBlockQuery } from '../../../../client/light/verify-skipping.ts'
 import { createPeerSet, type PeerQuery } from '../../../../client/rpc/peer-set.ts'
@@ -56,7 +56,7 @@ function aRead(sources: readonly Source[], store: LightStore, wanted = 2): () =>
       turn = verified.catch(() => undefined)
       return verified
     }
-    const { answers } = await queryUntilPeerIsUpToDate(
+    const { answers } = await queryUntilCurrent(
       { peers, light, now: () => 0, sleep: async () => {} },
       { ...createLightBlockQuery({ from: 0, to: 1 }), check },
       wanted,

@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert'
-import { fetchHeaderProofIfIncomplete } from '../../../../client/light/fetch-header-proof.ts'
+import { completeHeaderProof } from '../../../../client/light/fetch-header-proof.ts'
 import { toSentHeader } from '../../../../client/light/light-block.ts'
 import { memoryLightStore } from '../../../../client/light/trusted-store.ts'
 import {
   buildStoredHeaderProof,
-  encodeHeadTrimmedToQuorum,
+  encodeTrimmedHead,
   type HeaderProof,
   verifySequential,
 } from '../../../../client/light/verify-sequential.ts'
@@ -54,12 +54,8 @@ describe('the header proof from a genesis to a head', () => {
         return { answers: [], lies: [], silent: [] }
       },
     }
-    await fetchHeaderProofIfIncomplete(
-      chain.light(35),
-      { path: [], validators: [] },
-      chain.trust,
-      peers,
-      () => assert.fail('asked for more'),
+    await completeHeaderProof(chain.light(35), { path: [], validators: [] }, chain.trust, peers, () =>
+      assert.fail('asked for more'),
     )
     assert.deepEqual(verdicts, [false])
   })
@@ -98,7 +94,7 @@ describe('the header proof from a genesis to a head', () => {
   it('needs a quorum of signatures of the head, the first ones; of a skipped set all of them', async () => {
     const count = (to: HeaderProof, height: number): number => {
       const all = chain.light(height, chain.validators(height))
-      const head = encodeHeadTrimmedToQuorum(all, to, chain.trust)
+      const head = encodeTrimmedHead(all, to, chain.trust)
       assert.ok(verifySequential(to, head, chain.trust).ok)
       return unwrap(decodeCertificate(head.certificate)).signatures.length
     }

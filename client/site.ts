@@ -52,6 +52,7 @@ export function parseSite(value: unknown): SiteSettings | undefined {
     Record<keyof SiteSettings, unknown>
   >
   if (typeof network !== 'string' || !isTexts(hosts)) return undefined
+
   const { name, telephone, email } = (office ?? {}) as Partial<Record<keyof SiteOffice, unknown>>
   return {
     network,
@@ -69,5 +70,5 @@ export function parseSite(value: unknown): SiteSettings | undefined {
 }
 
 function isTexts(value: unknown): value is readonly string[] {
-  return Array.isArray(value) && value.every((one) => typeof one === 'string')
+  return Array.isArray(value) && value.every((item) => typeof item === 'string')
 }

@@ -40,7 +40,7 @@ export function votesOf(counts: Counts): Votes {
 
 /** Returns the decrypted rankings or grades of each ballot, for each question. */
 function numbersIn(record: ElectionRecord): readonly Votes[] {
-  return (resultOf(record) ?? []).map((row) => row.filter((one) => typeof one !== 'bigint'))
+  return (resultOf(record) ?? []).map((row) => row.filter((entry) => typeof entry !== 'bigint'))
 }
 
 export function paperOf({ ballots, counts }: PaperTotals): PaperCount {
@@ -58,6 +58,7 @@ export function toApiElection({ record, height, time }: CertifiedElection): Elec
   const paper = agreedTotals(record)
   const exchange = exchangeIn(questions)
   const member = membershipOf(record)
+
   const election: Election = {
     uuid,
     name,
@@ -69,7 +70,7 @@ export function toApiElection({ record, height, time }: CertifiedElection): Elec
     questions: questions.map(toApiQuestion),
     opensAt: openingOf(record),
     closesAt: closingOf(record),
-    ...changedPlans(record),
+    ...describeChangedPlans(record),
     ...endingOf(record),
     voters: eligibleOf(record)?.voters ?? 0,
     voted,
@@ -84,6 +85,7 @@ export function toApiElection({ record, height, time }: CertifiedElection): Elec
     height,
     time,
   }
+
   records.set(election, record)
   return election
 }
@@ -103,7 +105,7 @@ function endingOf(
   }
 }
 
-function changedPlans(record: ElectionRecord): ChangedPlans {
+function describeChangedPlans(record: ElectionRecord): ChangedPlans {
   const { awaitsOpening, successor } = record.course ?? {}
   const heldUntil = latestCountStartOf(record)
   const cancellation = cancellationOf(record)
@@ -112,6 +114,7 @@ function changedPlans(record: ElectionRecord): ChangedPlans {
   )
   const from = record.draft.closesAt
   const withdrawn = withdrawnAnswers(record)
+
   return {
     ...(awaitsOpening && { awaitsOpening }),
     ...(heldUntil !== undefined && { heldUntil }),
@@ -145,6 +148,7 @@ export async function correctionOf(
 ): Promise<Pick<Election, 'correction'>> {
   const { corrects } = companionOf(copy)
   if (corrects === undefined || copy.roll === undefined) return {}
+
   const { record } = await electionWithoutVotes(reader, corrects)
   const reason = cancellationOf(record)?.request.reason ?? record.reason ?? ''
   const hasLostBallots = record.ballots > 0 || (await correctionOf(reader, record)).correction?.hasLostBallots

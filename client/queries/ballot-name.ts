@@ -37,8 +37,10 @@ export function parseBallotName(copied: string): Result<BallotName, CodedError<'
     `this names no ballot: ${PREFIX}NETWORK/UUID/TRACKER is what is in the QR code of a vote`,
   )
   if (!text.startsWith(PREFIX)) return malformed
+
   const [network, uuid, tracker, ...more] = text.slice(PREFIX.length).split('/')
-  const [networkId, ballotId] = [fromBase64Url(network), fromBase64Url(tracker)]
+  const networkId = fromBase64Url(network)
+  const ballotId = fromBase64Url(tracker)
   if (networkId === undefined || ballotId === undefined || more.length > 0) return malformed
   return uuid !== undefined && isUuid(uuid) ? ok({ networkId, uuid, ballotId }) : malformed
 }

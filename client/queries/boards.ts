@@ -47,6 +47,7 @@ export async function readGrowth(reader: ChainReader, earlier: BoardMark): Promi
   )
   const { doesExtend, board, height } = requireElection(uuid, proved)
   if (doesExtend) return { uuid, ballotsRoot: board.ballotsRoot, ballots: board.ballots, height }
+
   const text =
     `ballots of ${uuid} were removed or changed: a quorum certified a board of ${ballots} ballots at ` +
     `height ${earlier.height}, and one of ${board.ballots} ballots at height ${height} that does not ` +

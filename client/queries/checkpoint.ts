@@ -21,12 +21,13 @@ import type { ChainReader } from './certified-reads.ts'
  * Returns the client's checkpoint with the further changes that two peers show; undefined if there are none.
  */
 export async function fetchNewerCheckpoint(reader: ChainReader): Promise<Checkpoint | undefined> {
-  const { answers } = await reader.peers.query(changesQuery(reader), READ_PEERS)
-  const [one, other] = answers.map(({ value }) => value)
-  if (one === undefined || other === undefined || reader.light.forkError() !== undefined) return undefined
-  const shared = countSharedValidatorChanges(one, other)
+  const { answers } = await reader.peers.query(buildChangesQuery(reader), READ_PEERS)
+  const [first, second] = answers.map(({ value }) => value)
+  if (first === undefined || second === undefined || reader.light.forkError() !== undefined) return undefined
+
+  const shared = countSharedValidatorChanges(first, second)
   const known = reader.trust.checkpoint ?? NO_CHANGES
-  return shared > known.changes.length ? upTo(one, shared) : undefined
+  return shared > known.changes.length ? upTo(first, shared) : undefined
 }
 
 /**
@@ -39,8 +40,8 @@ export async function fetchCheckpoints(
 ): Promise<readonly Checkpoint[]> {
   const { genesis, networkId } = reader.trust
   const query: PeerQuery<Checkpoint> = {
-    ...changesQuery({ ...reader, trust: { genesis, networkId } }),
-    settles: (all) => all.some((one) => countVouched(one) > 0),
+    ...buildChangesQuery({ ...reader, trust: { genesis, networkId } }),
+    settles: (checkpoints) => checkpoints.some((checkpoint) => countVouched(checkpoint) > 0),
   }
   const { answers } = await reader.peers.query(query, ADDRESSES_MAX)
   // Drop later changes, because the person has not vouched for them.
@@ -51,7 +52,7 @@ function upTo({ changes }: Checkpoint, count: number): Checkpoint {
   return { changes: changes.slice(0, count), addresses: [] }
 }
 
-function changesQuery({ trust, peers }: ChainReader): PeerQuery<Checkpoint> {
+function buildChangesQuery({ trust, peers }: ChainReader): PeerQuery<Checkpoint> {
   const requestAfter = (known: TrustRoot) => ({ from: checkpointHeadOrGenesis(known).height, to: 0 })
   const check = async (
     known: TrustRoot,
@@ -61,6 +62,7 @@ function changesQuery({ trust, peers }: ChainReader): PeerQuery<Checkpoint> {
     const request = requestAfter(known)
     const response = decodeLightTrace(chunks, request)
     if (!response.ok) return response
+
     // A full response may lack changes between its last hint and the peer's head.
     const isFull = response.value.length === MAX_LIGHT_BLOCKS
     const added = response.value
@@ -69,10 +71,12 @@ function changesQuery({ trust, peers }: ChainReader): PeerQuery<Checkpoint> {
       .slice(0, CHECKPOINT_CHANGES_MAX - (known.checkpoint?.changes.length ?? 0))
     const changes = verifyValidatorChanges(known, added)
     if (!changes.ok) return changes
+
     const next = { ...known, checkpoint: { changes: changes.value, addresses: [] } }
     if (added.length < MAX_LIGHT_BLOCKS - 1 || !isFull) return ok(next.checkpoint)
     return check(next, await peers.collect(peer, createLightBlockQuery(requestAfter(next))), peer)
   }
+
   return {
     ...createLightBlockQuery(requestAfter(trust)),
     check: (chunks, peer) => check(trust, chunks, peer),

@@ -18,14 +18,15 @@ export function chosenIn(question: Question, answer: readonly number[]): readonl
 
 function numbersIn(question: Question, answer: readonly number[]): readonly string[] {
   if (answer.every((number) => number === 0)) return ['(blank)']
+
   const { numbers, grades = [], most: max } = methodOf(question) ?? {}
-  const given = question.answers.map((name, i) => ({ name, number: answer[i]! }))
+  const numbered = question.answers.map((name, i) => ({ name, number: answer[i]! }))
   if (numbers === 'ranking')
-    return given
+    return numbered
       .filter(({ number }) => number > 0)
       .sort((a, b) => a.number - b.number)
       .map(({ name, number }) => `${number}. ${name}`)
   if (numbers === 'points' && max === 1)
-    return given.filter(({ number }) => number === 1).map(({ name }) => name)
-  return given.map(({ name, number }) => `${name}: ${grades[number - 1] ?? number}`)
+    return numbered.filter(({ number }) => number === 1).map(({ name }) => name)
+  return numbered.map(({ name, number }) => `${name}: ${grades[number - 1] ?? number}`)
 }

@@ -66,10 +66,12 @@ export function uncountableReason(
 ): string | undefined {
   if (answer.every((number) => number === 0))
     return isBlankAllowed ? undefined : 'the answer is empty, and a blank vote is not allowed'
+
   const highest = Math.max(...answer)
   if (highest > max) return `${highest} is given to an answer, the highest number allowed is ${max}`
   if (numbers === 'grades' && answer.includes(0)) return 'an answer has no grade, but each one needs a grade'
   if (numbers !== 'ranking' || hasEqualPlaces) return undefined
+
   const ranks = answer.filter((rank) => rank > 0).sort((a, b) => a - b)
   const wrong = ranks.findIndex((rank, i) => rank !== i + 1)
   if (wrong < 0) return undefined

@@ -75,6 +75,7 @@ export async function fetchList(reader: ChainReader, from: number): Promise<Prov
     long.length = whole.value.length
     longLists.set(reader.peers, long)
   }
+
   const live = (await fetchLive(reader, long)) ?? (await scanForLive(reader, long))
   const newest = await readToEnd(reader, long.length - ELECTIONS_PAGE_MIN)
   const { entries, length } = newest.value
@@ -91,6 +92,7 @@ export async function fetchSelection(
   newest: number,
 ): Promise<ProvedValue<ElectionListPage>> {
   if (newest > NEWEST_MAX) return fetchWholeList(reader)
+
   const pages: ProvedValue<ElectionListPage>[] = []
   for (let from = 0; from < Number.POSITIVE_INFINITY; ) {
     let isRefused = false
@@ -98,25 +100,26 @@ export async function fetchSelection(
       isRefused = true
       throw new Error('lists no selection')
     }
-    const query = { ...pageQuery(reader, encodeListingFilterAsOffset(newest) + from), ofOlderNode }
+    const query = { ...buildPageQuery(reader, encodeListingFilterAsOffset(newest) + from), ofOlderNode }
     const answered = await queryCertified(reader, query, READ_PEERS)
     const answers = isRefused && answered.answers.length === 0 ? [] : credibleResponses(reader, answered)
     if (!rulesOutHiding(reader, answered)) return fetchList(reader, 0)
-    pages.push(...(await withUpdates(reader, answers)))
+    pages.push(...(await fetchUpdates(reader, answers)))
     from = Math.min(...answers.filter(({ value }) => !isAtEnd(value)).map(({ value }) => endOf(value)))
   }
+
   // A peer that is behind does not vouch for the elections that were drafted since.
   const lengths = pages.map(({ value }) => value.length)
   const shortest = Math.min(...lengths)
   if (shortest < Math.max(...lengths)) pages.push(await fetchList(reader, Math.max(0, shortest - 1)))
-  return merged(pages)
+  return mergePages(pages)
 }
 
 /**
  * Adds a newer state of each election that only a lower peer has listed, because the higher peer may have left
  * it out for having ended. Returns the oldest page first.
  */
-async function withUpdates(
+async function fetchUpdates(
   reader: ChainReader,
   answers: readonly ProvedValue<ElectionListPage>[],
 ): Promise<readonly ProvedValue<ElectionListPage>[]> {
@@ -128,7 +131,7 @@ async function withUpdates(
 
   while (outdated.size > 0) {
     const from = Math.min(...outdated)
-    const { head, value } = await queryNewest(reader, pageQuery(reader, from))
+    const { head, value } = await queryNewest(reader, buildPageQuery(reader, from))
     pages.push({
       head,
       value: { ...value, entries: value.entries.filter(({ place }) => outdated.delete(place)) },
@@ -153,13 +156,13 @@ function rulesOutHiding(
 }
 
 /** Returns all elections of these pages, each as the newest page has it. */
-function merged(pages: readonly ProvedValue<ElectionListPage>[]): ProvedValue<ElectionListPage> {
+function mergePages(pages: readonly ProvedValue<ElectionListPage>[]): ProvedValue<ElectionListPage> {
   const oldestFirst = [...pages].sort((a, b) => a.head.header.height - b.head.header.height)
-  const found = new Map(
-    oldestFirst.flatMap(({ value }) => value.entries.map((one) => [one.place, one] as const)),
+  const byPlace = new Map(
+    oldestFirst.flatMap(({ value }) => value.entries.map((entry) => [entry.place, entry] as const)),
   )
   const { head, value } = oldestFirst.at(-1)!
-  return { head, value: { ...value, entries: [...found.values()].sort((a, b) => a.place - b.place) } }
+  return { head, value: { ...value, entries: [...byPlace.values()].sort((a, b) => a.place - b.place) } }
 }
 
 /** Reads the whole list, however long it is. */
@@ -175,7 +178,7 @@ async function readToEnd(
 ): Promise<ProvedValue<ElectionListPage>> {
   const entries: ProvenElection[] = []
   for (;;) {
-    const { head, value } = await queryNewest(reader, pageQuery(reader, from + entries.length))
+    const { head, value } = await queryNewest(reader, buildPageQuery(reader, from + entries.length))
     entries.push(...value.entries)
     if (isAtEnd(value) || value.length - from > max) return { head, value: { entries, length: value.length } }
   }
@@ -189,20 +192,21 @@ async function fetchLive(
   reader: ChainReader,
   long: LongList,
 ): Promise<readonly ProvenElection[] | undefined> {
-  const found = new Map<number, ProvenElection>()
+  const byPlace = new Map<number, ProvenElection>()
   for (let from = 0; from < Number.POSITIVE_INFINITY; ) {
-    const answered = await queryCertified(reader, pageQuery(reader, LIVE_FROM + from), READ_PEERS)
+    const answered = await queryCertified(reader, buildPageQuery(reader, LIVE_FROM + from), READ_PEERS)
     if (!rulesOutHiding(reader, answered)) return undefined
     const answers = credibleResponses(reader, answered)
-    for (const { value } of await withUpdates(reader, answers))
-      for (const entry of value.entries) found.set(entry.place, entry)
+    for (const { value } of await fetchUpdates(reader, answers))
+      for (const entry of value.entries) byPlace.set(entry.place, entry)
+
     from = Number.POSITIVE_INFINITY
     for (const { value } of answers) {
       if (!isAtEnd(value)) from = Math.min(from, endOf(value))
       long.length = Math.max(long.length, value.length)
     }
   }
-  return [...found.values()].filter(isLive).sort((a, b) => a.place - b.place)
+  return [...byPlace.values()].filter(isLive).sort((a, b) => a.place - b.place)
 }
 
 /**
@@ -213,7 +217,7 @@ async function scanForLive(reader: ChainReader, long: LongList): Promise<readonl
   const live: ProvenElection[] = []
   for (let next = 0; ; ) {
     const from = long.live.find((place) => place >= next) ?? Math.max(next, long.scanned - 1)
-    const { value } = await queryNewest(reader, pageQuery(reader, from))
+    const { value } = await queryNewest(reader, buildPageQuery(reader, from))
     live.push(...value.entries.filter(isLive))
     next = endOf(value)
     long.live = [...live.map(({ place }) => place), ...long.live.filter((place) => place >= next)]
@@ -223,7 +227,7 @@ async function scanForLive(reader: ChainReader, long: LongList): Promise<readonl
   }
 }
 
-function pageQuery(reader: ChainReader, from: number): PeerQuery<ProvedValue<ElectionListPage>> {
+function buildPageQuery(reader: ChainReader, from: number): PeerQuery<ProvedValue<ElectionListPage>> {
   return {
     protocol: 'elections',
     request: encodeElectionsRequest({ from }),
@@ -250,7 +254,9 @@ function verifyPage(
 ): Result<ElectionListPage, CodedError> {
   const entries: ProvenElection[] = []
   const isOfLive = Math.floor(from / LIVE_FROM) === 1
-  let [next, length] = [from % LIVE_FROM, 0]
+  let next = from % LIVE_FROM
+  let length = 0
+
   for (const bytes of proofs) {
     const proof = decodeSummaryProof(bytes)
     if (!proof.ok) return proof
@@ -266,6 +272,7 @@ function verifyPage(
     entries.push(entry)
     next = place + 1
   }
+
   return next === length || entries.length >= ELECTIONS_PAGE_MIN
     ? ok({ entries, length })
     : refuse('bad-proof', `lists ${entries.length} elections and leaves out the rest of ${length}`)

@@ -35,17 +35,17 @@ async function readNumbered(
   { record }: CertifiedElection,
 ): Promise<readonly CertifiedElection[]> {
   const { uuid } = record.draft
-  const found: CertifiedElection[] = []
+  const exchanges: CertifiedElection[] = []
   // The first request asks for only one exchange, because most elections have no exchange.
   for (let from = 0, count = 1; from < EXCHANGES_MAX; from += count, count = ELECTORATES_AT_ONCE) {
     const numbers = Array.from({ length: count }, (_, i) => from + i)
     const reads = await Promise.all(numbers.map((number) => readIfThere(reader, exchangeUuid(uuid, number))))
     for (const read of reads) {
-      if (read === undefined || isDraftedAfter(read.record, record)) return found
-      found.push(read)
+      if (read === undefined || isDraftedAfter(read.record, record)) return exchanges
+      exchanges.push(read)
     }
   }
-  return found
+  return exchanges
 }
 
 /** Reads an election without the votes of a large count; undefined if there is none. */

@@ -13,15 +13,17 @@ export function groupDecision(group: GroupResult): DecisionField {
     const sum = pollFigures(group)
     return sum === undefined ? {} : decisionField(decide(sum))
   }
+
   const records = currentRecords({ members: contestsIn(group).flat() })
   const members = records.map((record) => ({
     election: record.draft.uuid,
     name: record.draft.name,
     ...decisionField(decide(recordFigures(record))),
   }))
+
   const [busiest] = members
     .flatMap(({ decision }) => decision ?? [])
-    .sort((one, other) => other.turnout.voted - one.turnout.voted)
+    .sort((a, b) => b.turnout.voted - a.turnout.voted)
   if (busiest === undefined) return {}
   if (group.kind === 'election') return { decision: busiest }
 

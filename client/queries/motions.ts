@@ -59,9 +59,11 @@ export async function followMeeting(
   const roster = isSeriesId(id) ? await client.election(memberUuid(id, 0)) : undefined
   if (roster === undefined || !isRoster(roster.record))
     throw new PsephosError('unknown-election', `"${id}" is not the id of a meeting`)
+
   const uuids = memberUuids(id, membershipOf(roster.record)!.series).slice(1)
   // Load the arithmetic before the count, so that the first verdict does not wait for it.
   if (before === undefined) await loadArithmetic()
+
   const motions = [...(before?.motions ?? [])]
   const update = async (i: number): Promise<void> => {
     const known = motions[i]
@@ -73,6 +75,7 @@ export async function followMeeting(
       throw new PsephosError('result-wrong', `${read.record.draft.uuid}: ${counts.error.detail}`)
     motions[i] = { ...read, number: i + 1, stage: stageOf(read) }
   }
+
   // The motion with the oldest read comes first, so that each gets its turn. One request often declares all.
   const unsettled = motions.filter(({ record }) => isUnsettled(record)).sort((a, b) => a.height - b.height)
   const unchanged = new Set<ElectionStatus>()
@@ -82,6 +85,7 @@ export async function followMeeting(
     await update(number - 1)
     if (statusOf(motions[number - 1]!.record) === status) unchanged.add(status)
   }
+
   for (let i = 0; i < uuids.length && i <= motions.length; i++)
     if (!hasEnded(motions[i]?.record)) await update(i)
   return { id, roster, uuids, motions }

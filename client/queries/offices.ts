@@ -66,21 +66,22 @@ export function certifiedGenesis(
   genesis: Genesis,
   { amendments, height, time }: Pick<CertifiedGovernance, 'amendments' | 'height' | 'time'>,
 ): CertifiedGenesis {
-  const everyone = (office: Office, of: number): readonly Party[] => {
+  const everyone = (office: Office, atHeight: number): readonly Party[] => {
     const joined = amendments
-      .filter(({ measure, isAccepted }) => isAccepted && measure.from <= of)
+      .filter(({ measure, isAccepted }) => isAccepted && measure.from <= atHeight)
       .flatMap(({ measure }) => (measure.kind === 'offices' ? measure.changes : []))
       .flatMap((change) => (change.office === office && change.joining ? [change.joining] : []))
     return [...holdersOf(genesis, office), ...joined]
   }
+
   return {
     height,
     time,
     next: amendedAt(genesis, amendments, height + 1),
     lone: findLonePeriod(genesis, amendments, height),
-    at: (of) => amendedAt(genesis, amendments, of),
+    at: (atHeight) => amendedAt(genesis, amendments, atHeight),
     everyone: (office) => everyone(office, height + 1),
-    nameOf: (office, key, of = height + 1) =>
-      everyone(office, of).findLast(({ publicKey }) => equalBytes(publicKey, key))?.name,
+    nameOf: (office, key, atHeight = height + 1) =>
+      everyone(office, atHeight).findLast(({ publicKey }) => equalBytes(publicKey, key))?.name,
   }
 }

@@ -54,6 +54,7 @@ export function recordFigures(record: RecordWithRevoked): ElectionFigures {
   const paper = paperFigures(record)
   const isPart = isElectorate(record)
   const organiser = companionOf(record).appearance?.organiser
+
   return {
     uuid,
     name,
@@ -134,12 +135,8 @@ function uncertainFigures(record: RecordWithRevoked): Partial<ElectionFigures> {
   }
 }
 
-function byPlaceOnBallot(one: Withdrawal, other: Withdrawal): number {
-  return (
-    one.question - other.question ||
-    one.answer - other.answer ||
-    (one.candidate ?? -1) - (other.candidate ?? -1)
-  )
+function byPlaceOnBallot(a: Withdrawal, b: Withdrawal): number {
+  return a.question - b.question || a.answer - b.answer || (a.candidate ?? -1) - (b.candidate ?? -1)
 }
 
 function paperFigures(record: ElectionRecord): PaperFigures | undefined {
@@ -153,13 +150,15 @@ function paperFigures(record: ElectionRecord): PaperFigures | undefined {
   const undecided =
     ending === undefined || isBeforeCount(record) ? undecidedStrikes(record) : (ending.unfinishedStrikes ?? 0)
   if (!isUsed && !isExpected && totals === undefined && struck + undecided === 0) return undefined
+
   const revoked = madeChanges(record).filter(({ hadBallot }) => hadBallot).length
   const leftOut = hasFinalTally(record)
     ? (paper?.leftOut ?? 0) - (changes?.leftOut ?? 0)
     : (paper?.withdrawn ?? 0) - revoked
   const offRoll = tickets?.absent ?? 0
   const isRestated =
-    totals && paper?.totals.some((one) => one.number > 1 || !areSameTotals(one.totals, totals))
+    totals && paper?.totals.some((stated) => stated.number > 1 || !areSameTotals(stated.totals, totals))
+
   return {
     struck,
     ...(offRoll > 0 && { offRoll }),
@@ -187,39 +186,42 @@ export function lacksPaperVotes(figures: Pick<ElectionFigures, 'paper' | 'questi
 export function addFigures(electorates: readonly ElectionFigures[]): ElectionFigures | undefined {
   const counted = electorates.filter(({ result }) => result !== undefined)
   const remaining = counted.filter(({ gap }) => gap !== 'voided')
-  const all = remaining.length > 0 ? remaining : counted
-  const [first, ...others] = all
+  const summed = remaining.length > 0 ? remaining : counted
+  const [first, ...others] = summed
   if (first === undefined || !haveSameQuestions(electorates)) return undefined
+
   const { gap: _, isPart, finality: __, lots, uncertain: ___, isReconciled, ...shared } = first
-  const uncertainParts = all.filter(({ uncertain }) => uncertain !== undefined)
-  const finality = pollFinality(all)
-  const gap = all.length < counted.length ? 'electorates' : pollGap(electorates)
-  const add = (of: (figures: ElectionFigures) => number): number => all.reduce((sum, one) => sum + of(one), 0)
-  const weigh = (of: (figures: ElectionFigures) => bigint): bigint =>
-    all.reduce((sum, one) => sum + of(one), 0n)
+  const uncertainParts = summed.filter(({ uncertain }) => uncertain !== undefined)
+  const finality = pollFinality(summed)
+  const gap = summed.length < counted.length ? 'electorates' : pollGap(electorates)
+  const add = (pick: (figures: ElectionFigures) => number): number =>
+    summed.reduce((sum, figures) => sum + pick(figures), 0)
+  const weigh = (pick: (figures: ElectionFigures) => bigint): bigint =>
+    summed.reduce((sum, figures) => sum + pick(figures), 0n)
+
   return {
     ...shared,
     ...(gap && { gap }),
     ...(finality && { finality }),
     ...(uncertainParts.length > 0 && { uncertainParts }),
-    ...(isReconciled && areAlike(all, (one) => one.isReconciled) && { isReconciled }),
-    ...(lots && areAlike(all, (one) => one.lots) && { lots }),
-    ...(isPart && all.length < electorates.length && { isPart }),
-    result: others.reduce((sum, one) => addCounts(sum, one.result ?? []), first.result ?? []),
+    ...(isReconciled && areAlike(summed, (figures) => figures.isReconciled) && { isReconciled }),
+    ...(lots && areAlike(summed, (figures) => figures.lots) && { lots }),
+    ...(isPart && summed.length < electorates.length && { isPart }),
+    result: others.reduce((sum, figures) => addCounts(sum, figures.result ?? []), first.result ?? []),
     // Pool the rankings and grades. Most counting methods need all ballots together, because partial results
     // cannot be added up.
     ...(first.numbers && {
-      numbers: first.numbers.map((_, question) => all.flatMap(({ numbers }) => numbers?.[question] ?? [])),
+      numbers: first.numbers.map((_, question) => summed.flatMap(({ numbers }) => numbers?.[question] ?? [])),
     }),
     roll: {
       voters: add(({ roll }) => roll?.voters ?? 0),
       totalWeight: weigh(({ roll }) => roll?.totalWeight ?? 0n),
-      isWeighted: all.some(({ roll }) => roll?.isWeighted === true),
+      isWeighted: summed.some(({ roll }) => roll?.isWeighted === true),
     },
     ballots: add(({ ballots }) => ballots),
     voted: add(({ voted }) => voted),
     votedWeight: weigh(({ votedWeight }) => votedWeight ?? 0n),
-    ...(all.some(({ paper }) => paper !== undefined) && { paper: addPaper(all) }),
+    ...(summed.some(({ paper }) => paper !== undefined) && { paper: addPaper(summed) }),
   }
 }
 
@@ -227,16 +229,17 @@ function areAlike(
   electorates: readonly ElectionFigures[],
   part: (figures: ElectionFigures) => unknown,
 ): boolean {
-  return new Set(electorates.map((one) => JSON.stringify(part(one)))).size === 1
+  return new Set(electorates.map((figures) => JSON.stringify(part(figures)))).size === 1
 }
 
 /** A poll's result is declared once that of each electorate is. */
 function pollFinality(electorates: readonly ElectionFigures[]): ResultFinality | undefined {
-  const all = electorates.map(({ finality }) => finality)
-  if (all.includes(undefined) && !all.some((one) => one?.status === 'provisional')) return undefined
-  const declared = all.filter((one) => one?.status === 'declared')
-  if (declared.length < all.length) return { status: 'provisional' }
-  return declared.reduce((last, one) => (one.time > last.time ? one : last))
+  const finalities = electorates.map(({ finality }) => finality)
+  if (finalities.includes(undefined) && !finalities.some((finality) => finality?.status === 'provisional'))
+    return undefined
+  const declared = finalities.filter((finality) => finality?.status === 'declared')
+  if (declared.length < finalities.length) return { status: 'provisional' }
+  return declared.reduce((last, finality) => (finality.time > last.time ? finality : last))
 }
 
 function pollGap(electorates: readonly ElectionFigures[]): VerdictGap | undefined {
@@ -268,13 +271,14 @@ export function publishedPollFigures(poll: GroupResult): ElectionFigures | undef
  * Adds up the paper ballots of all elections. If an election has no paper totals yet, the sum shows fewer
  * paper ballots than struck-off voters.
  */
-function addPaper(all: readonly ElectionFigures[]): PaperFigures {
-  const papers = all.flatMap(({ paper }) => (paper === undefined ? [] : [paper]))
+function addPaper(electorates: readonly ElectionFigures[]): PaperFigures {
+  const papers = electorates.flatMap(({ paper }) => (paper === undefined ? [] : [paper]))
   const totals = papers.flatMap((paper) => (paper.totals === undefined ? [] : [paper.totals]))
   const [first] = totals
   const offRoll = papers.reduce((sum, paper) => sum + (paper.offRoll ?? 0), 0)
-  const isUnfinished = all.some(lacksPaperTotals)
+  const isUnfinished = electorates.some(lacksPaperTotals)
   const details = isUnfinished ? undefined : addDetails(totals)
+
   return {
     struck: papers.reduce((sum, { struck }) => sum + struck, 0),
     ...(offRoll > 0 && { offRoll }),
@@ -296,9 +300,9 @@ function addPaper(all: readonly ElectionFigures[]): PaperFigures {
 /** Adds up the details of paper totals. Undefined if the totals of any paper ballots have no details. */
 function addDetails(totals: readonly PaperTotals[]): PaperDetails | undefined {
   if (totals.some(({ ballots, details }) => ballots > 0 && details === undefined)) return undefined
-  const all = totals.flatMap(({ details }) => details ?? [])
-  if (all.length === 0) return undefined
-  return all.reduce((sum, { weight, invalid, numbers }) => ({
+  const allDetails = totals.flatMap(({ details }) => details ?? [])
+  if (allDetails.length === 0) return undefined
+  return allDetails.reduce((sum, { weight, invalid, numbers }) => ({
     weight: sum.weight + weight,
     invalid: sum.invalid.map((before, question) => before + invalid[question]!),
     numbers: sum.numbers.map((before, question) => [...before, ...numbers[question]!]),

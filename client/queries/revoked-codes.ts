@@ -108,15 +108,18 @@ export function countRevokedBallots(
   record: ElectionRecord,
   others: readonly ElectionRecord[],
 ): RevokedBallots | undefined {
-  const own = listRevocations(record)
-  const elsewhere = new Map(others.flatMap(listRevocations).map((one) => [one.mark, one]))
-  const repetitions = new Set(own.filter(({ mark }) => !elsewhere.has(mark)))
-  for (const { mark } of own) elsewhere.delete(mark)
+  const here = listRevocations(record)
+  const elsewhere = new Map(
+    others.flatMap(listRevocations).map((revocation) => [revocation.mark, revocation]),
+  )
+  const repetitions = new Set(here.filter(({ mark }) => !elsewhere.has(mark)))
+  for (const { mark } of here) elsewhere.delete(mark)
 
-  let [ballots, weight] = [0, 0n]
+  let ballots = 0
+  let weight = 0n
   for (const revocation of elsewhere.values()) {
     if (!isMissedBy(record, revocation)) continue
-    const repetition = [...repetitions].find((one) => canRepeat(one, revocation))
+    const repetition = [...repetitions].find((candidate) => canRepeat(candidate, revocation))
     if (repetition !== undefined) {
       repetitions.delete(repetition)
       continue

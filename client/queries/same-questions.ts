@@ -12,7 +12,7 @@ type Asking = ElectionRecord | Pick<ElectionFigures, 'questions' | 'rules'>
 /** Whether all these elections have the same questions, the same order of answers and the same rules. */
 export function haveSameQuestions(elections: readonly Asking[]): boolean {
   if (new Set(elections.map(askedText)).size > 1) return false
-  return !isReorderedInTranslation(elections.filter((one) => 'draft' in one))
+  return !isReorderedInTranslation(elections.filter((election) => 'draft' in election))
 }
 
 /** Returns the electorates, as last corrected, because of which a poll has no sum. */
@@ -31,12 +31,15 @@ export function withOtherQuestions(
  */
 function isReorderedInTranslation(records: readonly ElectionRecord[]): boolean {
   const each = records.map((record) => companionOf(record).translations ?? {})
-  const all = [...new Map(each.map((one) => [JSON.stringify(one), one])).values()]
-  if (all.length < 2) return false
-  return [...new Set(all.flatMap(Object.keys))].some((language) =>
+  const distinct = [
+    ...new Map(each.map((translations) => [JSON.stringify(translations), translations])).values(),
+  ]
+  if (distinct.length < 2) return false
+
+  return [...new Set(distinct.flatMap(Object.keys))].some((language) =>
     records[0]!.draft.questions.some(({ answers }) => {
       const positions = new Map<string, number>()
-      for (const translations of all) {
+      for (const translations of distinct) {
         const shown = answers.flat().map((answer) => translations[language]?.[answer] ?? answer)
         for (const [at, text] of shown.entries()) {
           // Namesakes have no position of their own.
@@ -50,7 +53,8 @@ function isReorderedInTranslation(records: readonly ElectionRecord[]): boolean {
   )
 }
 
-function askedText(one: Asking): string {
-  const [{ questions }, { rules }] = 'draft' in one ? [one.draft, companionOf(one)] : [one, one]
+function askedText(election: Asking): string {
+  const [{ questions }, { rules }] =
+    'draft' in election ? [election.draft, companionOf(election)] : [election, election]
   return anyQuestionsJson(questions) + JSON.stringify(rules)
 }

@@ -49,6 +49,7 @@ export async function whyInvalidOf(
   let read = await knownOrRead(reader, election, known)
   const mayBeRemoved = isStruckOff && maxVoterRemovals(read.record) > 0
   if (provisionsOf(read.record).spares === undefined && !mayBeRemoved) return undefined
+
   const isInDoubt = isStruckOff || read.record.roll === undefined || isUnusedSpare(read.record, place)
   if (isInDoubt && read.height < height) read = await electionWithoutVotes(reader, election)
   const change = revocationOf(read.record, credential)?.request.change
@@ -62,6 +63,7 @@ export function electionStatusAt(
   known?: CertifiedElection,
 ): { readonly status?: ElectionStatus } {
   if (!isOpenOrAwaitingCount(proved) && !hasEnded(proved)) return { status: statusOf(proved) }
+
   const { election, height, time } = proved
   if (known?.record.draft.uuid !== election) return {}
   if (hasEndedWithoutResult(proved))
@@ -71,6 +73,7 @@ export function electionStatusAt(
     if (ending?.declaration) return { status: ending.declaration.time <= time ? 'declared' : 'tallied' }
     return ending === undefined || known.height >= height ? { status: 'tallied' } : {}
   }
+
   if (known.height < height && time >= earliestClosing(known)) return {}
   // The record may be of another block than the proof, but past the closing the count can only be waiting.
   if (time < closingOf(known.record)) return { status: 'open' }

@@ -16,19 +16,19 @@ export function splitTelephone(description: string): {
   readonly telephone?: string
 } {
   const { text } = readDescription(description)
-  const found = LINE.exec(text)
-  const before = text.slice(0, found?.index)
+  const line = LINE.exec(text)
+  const before = text.slice(0, line?.index)
   // Removing the line must not uncover a translation file that the registrars were not told about.
-  if (found === null || readDescription(before).text !== before) return { description }
-  return { description: before + description.slice(text.length), telephone: found[1]! }
+  if (line === null || readDescription(before).text !== before) return { description }
+  return { description: before + description.slice(text.length), telephone: line[1]! }
 }
 
 /** Returns translations that fit `text`, a description from which this telephone number was taken. */
 export function withoutTelephone(translations: Translations, text: string, telephone?: string): Translations {
   if (telephone === undefined) return translations
   const languages = Object.entries(translations).map(([language, pairs]) => {
-    const { [text]: _, [withTelephone(text, telephone)]: own, ...others } = pairs
-    return [language, { ...others, ...(own && { [text]: splitTelephone(own).description }) }]
+    const { [text]: _, [withTelephone(text, telephone)]: translated, ...others } = pairs
+    return [language, { ...others, ...(translated && { [text]: splitTelephone(translated).description }) }]
   })
   return Object.fromEntries(languages)
 }

@@ -33,12 +33,14 @@ export function readDescription(description: string): { readonly text: string; r
   // that the registrars were not told about.
   const { text, hash } = splitDescription(description)
   if (hash !== undefined) return readDescription(text)
-  const found = LINE.exec(description)
-  if (found === null) return { text: description }
+
+  const line = LINE.exec(description)
+  if (line === null) return { text: description }
+
   // Trim trailing line breaks in a loop, because a regular expression for them would take quadratic time.
-  let end = found.index
+  let end = line.index
   while (description[end - 1] === '\n') end--
-  return { text: description.slice(0, end), file: `${found[1]}.json` }
+  return { text: description.slice(0, end), file: `${line[1]}.json` }
 }
 
 /**
@@ -52,8 +54,8 @@ export function readTranslations(file: Uint8Array, name: string): Translations |
 }
 
 function isTranslations(value: unknown): value is Translations {
-  const isObject = (one: unknown): one is object =>
-    typeof one === 'object' && one !== null && !Array.isArray(one)
+  const isObject = (part: unknown): part is object =>
+    typeof part === 'object' && part !== null && !Array.isArray(part)
   return (
     isObject(value) &&
     Object.values(value).every(

@@ -25,6 +25,7 @@ export async function waitFor(
   const from = reader.now()
   const deadline = from + timeoutMs
   let watch: ElectionWatch | undefined
+
   try {
     for (;;) {
       const read = await readElection(reader, uuid).catch((error: unknown) => {
@@ -40,18 +41,21 @@ export async function waitFor(
           throw new PsephosError('refused', `election ${uuid} ${end}: ${reason}`)
         last = `its status is ${statusOf(read.record)} at height ${read.height}`
       }
+
       const maxMs = deadline - reader.now()
       if (maxMs <= 0)
         throw new PsephosError(
           'not-final-in-time',
           `election ${uuid} did not reach the expected state within ${timeoutMs} ms: ${last}`,
         )
+
       const pauseMs = pauseAfter(reader.now() - from, maxMs)
       if (read instanceof PsephosError) {
         watch?.release()
         await reader.sleep(pauseMs)
         continue
       }
+
       watch ??= new ElectionWatch(reader, 'record', read.height, false)
       const isDue = (): boolean => watch!.changedAt() > read.height || condition(read.record, read.ceremony)
       await watch.next({ subjects: [uuid], pauseMs, maxMs: Math.min(maxMs, READ_ANYWAY_MS), isDue })

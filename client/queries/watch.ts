@@ -131,6 +131,7 @@ export class ElectionWatch {
     this.#voter = voter
     this.#setSubjects(subjects)
     this.#renew(pauseMs)
+
     await sleep(pauseMs)
     while (!isDue() && (this.#page?.hidden || (!this.#isInDoubt && now() < until))) {
       this.#renew(pauseMs)
@@ -168,9 +169,11 @@ export class ElectionWatch {
     }
   }
 
-  #setSubjects(all: readonly string[]): void {
-    const distinct = [...new Set(all)]
-    const needed = distinct.filter((one) => !distinct.some((other) => other !== one && one.startsWith(other)))
+  #setSubjects(wanted: readonly string[]): void {
+    const distinct = [...new Set(wanted)]
+    const needed = distinct.filter(
+      (subject) => !distinct.some((other) => other !== subject && subject.startsWith(other)),
+    )
     const subjects = needed.length > MAX_WATCHED_SUBJECTS ? [''] : needed
     if (JSON.stringify(subjects) === JSON.stringify(this.#subjects)) return
     this.#subjects = subjects
@@ -187,6 +190,7 @@ export class ElectionWatch {
     if (!holders.has(this) && holders.size >= WATCHES_MAX) return
     holders.add(this)
     this.#page?.addEventListener('visibilitychange', this.release)
+
     const now = this.#reader.now()
     for (const [peer, lane] of this.#lanes) {
       if (lane.request === undefined && now - lane.askedAt >= pauseMs) void this.#ask(peer, lane)
@@ -210,11 +214,13 @@ export class ElectionWatch {
       },
       READ_PEERS - this.#lanes.size,
     )
+
     for (const { peer } of answers) {
       const lane: Lane = { since: this.#since, askedAt: Number.NEGATIVE_INFINITY, request: undefined }
       this.#lanes.set(peer, lane)
       if (holdersOf(peers).has(this)) void this.#ask(peer, lane)
     }
+
     const isOnlyPeer = this.#lanes.size === 1 && this.#failed.size + silent.length === 0
     this.#lanesNeeded = isOnlyPeer ? 1 : READ_PEERS
     this.#searchAt = now() + (answers.length > 0 ? 0 : WATCH_RETRY_MS)
@@ -228,6 +234,7 @@ export class ElectionWatch {
     const voter = this.#lanes.keys().next().value === peer ? this.#voter : undefined
     lane.proofsOf = voter?.uuid
     if (voter !== undefined) lane.isLate = false
+
     const [chunk, ...chunks] = await this.#reader.peers
       .collect(peer, {
         protocol: 'watch',
@@ -243,9 +250,11 @@ export class ElectionWatch {
       })
       .catch(() => [])
     if (request.signal.aborted) return
+
     const response = oneChunk(chunk, decodeChanges)
     // A peer that is still behind after a whole wait is of no use.
     if (!response.ok || response.value.height < lane.since) return this.#fail(peer)
+
     lane.request = undefined
     lane.since = response.value.height
     if (voter !== undefined && chunks.length > 0)
@@ -256,7 +265,8 @@ export class ElectionWatch {
   }
 
   #note({ height, changed, isComplete }: WatchResponse): void {
-    for (const one of changed) this.#named.set(one.uuid, Math.max(one.height, this.namedAt(one.uuid)))
+    for (const change of changed)
+      this.#named.set(change.uuid, Math.max(change.height, this.namedAt(change.uuid)))
     if (!isComplete) this.#unnamedAt = Math.max(this.#unnamedAt, height)
     if (this.#named.size <= WATCHED_NAMES_MAX) return
     this.#unnamedAt = Math.max(this.#unnamedAt, ...this.#named.values())

@@ -14,6 +14,7 @@ const OWN_MACHINE: readonly string[] = ['localhost', '127.0.0.1']
 export function parsePageAddress(text: string): Result<string, CodedError<'page-invalid'>> {
   const invalid = (reason: string): Result<never, CodedError<'page-invalid'>> =>
     refuse('page-invalid', `"${text}" cannot be the address of a voters' page: ${reason}`)
+
   const url = urlOf(text)
   if (url === undefined) return invalid('write it in full, such as https://vote.example.org/')
   if (url.protocol === 'http:' && !OWN_MACHINE.includes(url.hostname))
@@ -25,6 +26,7 @@ export function parsePageAddress(text: string): Result<string, CodedError<'page-
   if (/[?#]/.test(text)) return invalid('leave out "?" or "#" and what follows it')
   if (/\.html?$/i.test(url.pathname))
     return invalid('leave out the name of the file, so that it ends with the folder of the page')
+
   return ok(`${url.origin}${url.pathname.replace(/\/?$/, '/')}`)
 }
 

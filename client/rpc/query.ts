@@ -102,6 +102,7 @@ export async function fetchResponseChunks(
   const chunks: Uint8Array[] = []
   const since = now()
   let bytes = 0
+
   for await (const chunk of transport.request(
     peer,
     protocol,
@@ -116,6 +117,7 @@ export async function fetchResponseChunks(
     // between chunks.
     if (now() - since > RESPONSE_TIMEOUT_MS + bytes / SLOWEST_BYTES_PER_MS) throw new Error(TOO_SLOW)
   }
+
   return chunks
 }
 

@@ -1,10 +1,9 @@
 /** Finds the certified blocks that prove an act, or prove that a time was reached. */
-import { equalBytes, ok } from '../../core/base/index.ts'
+import { equalBytes } from '../../core/base/index.ts'
 import { validatorsRoot } from '../../core/ledger/index.ts'
 import { encodeSignedHead } from '../light/light-block.ts'
-import { createLightBlockQuery, decodeLightTrace } from '../light/verify-skipping.ts'
-import { type ChainReader, credibleResponses } from '../queries/certified-reads.ts'
-import type { PeerQuery } from '../rpc/peer-set.ts'
+import { readHeader } from '../queries/blocks.ts'
+import type { ChainReader } from '../queries/certified-reads.ts'
 import type { CertifiedGenesis, SignedHead } from '../types.ts'
 import type { ProvingBlock } from './types.ts'
 
@@ -33,30 +32,11 @@ export async function firstBlockAt(
   genesis: CertifiedGenesis,
 ): Promise<ProvingBlock> {
   let low = above
-  let high = await readHeader(reader, upTo, genesis)
-  while (high.height - low > 1) {
-    const middle = await readHeader(reader, low + Math.floor((high.height - low) / 2), genesis)
-    if (middle.time >= time) high = middle
-    else low = middle.height
+  let high = await readHeader(reader, upTo)
+  while (high.header.height - low > 1) {
+    const middle = await readHeader(reader, low + Math.floor((high.header.height - low) / 2))
+    if (middle.header.time >= time) high = middle
+    else low = middle.header.height
   }
-  return high
-}
-
-/** Reads the certified header of an existing block. */
-async function readHeader(
-  reader: ChainReader,
-  height: number,
-  genesis: CertifiedGenesis,
-): Promise<ProvingBlock> {
-  const request = { from: height - 1, to: height }
-  const query: PeerQuery<ProvingBlock> = {
-    ...createLightBlockQuery(request),
-    check: async (chunks, peer) => {
-      const shown = decodeLightTrace(chunks, request)
-      if (!shown.ok) return shown
-      const head = await reader.light.verifyReceivedPastHead(encodeSignedHead(shown.value.at(-1)!), peer)
-      return head.ok ? ok(provingBlock(head.value, genesis)) : head
-    },
-  }
-  return credibleResponses(reader, await reader.peers.query(query, 1))[0]!
+  return provingBlock(high, genesis)
 }

@@ -7,7 +7,7 @@ export const HARMLESS: Readonly<Record<string, string>> = {
     'computeExpectedStepNumber: each registrar has a step, and the ledger refuses other signers before this.',
   '1be499b378': 'findTrusteeKeyConflict: each owner is a trustee of the draft, so it has a name.',
   a7d8e9624b: 'areFieldRootsWellFormed: the shortest record ends with `reason`, whose root is never zero.',
-  fa07803236: 'buildVotesTable: the maximum of two equal numbers is the same either way.',
+  '0f08f1e15a': 'buildVotesTable: the maximum of two equal numbers is the same either way.',
   '732d4dfb44': 'verifyNoElections: every uuid is absent from the empty set.',
   cb874d03a2:
     'findTicketBatchAndExchange: a batch is formed only for an exchange that exists, and none is ever removed.',

@@ -79,8 +79,9 @@ export function createClientBoard(
    */
   const unread = new Map<string, string>()
   const list = listInPasses(client)
-  const [ownReads, newReads] = [new ReadQueues(clock), new ReadQueues(clock)]
-  const [exchangeReads, batchReads] = [new ReadQueues(clock), new ReadQueues(clock)]
+  const ownReads = new ReadQueues(clock)
+  const newReads = new ReadQueues(clock)
+  const exchangeReads = new ReadQueues(clock)
   const takeOwn = inTurn(MAX_OWN_READS, ownReads)
   const takeNew = inTurn(MAX_NEW_READS, newReads)
   let areThere = true
@@ -116,15 +117,17 @@ export function createClientBoard(
   }
 
   /** Reads the elections that may have changed. Returns false if no peer answers. */
-  const look = async (): Promise<boolean> => {
+  const refreshElections = async (): Promise<boolean> => {
     const listed = await list()
     if (!listed.ok) return !isAlone(listed.error)
+
     const { elections, administrators = [] } = listed.value
     for (const [i, election] of elections.entries()) {
       const { uuid } = election
       if (hasEnded(election)) unread.delete(uuid)
       else if (!own.has(uuid) && !settled.has(uuid)) unread.set(uuid, administrators[i] ?? '')
     }
+
     const wanted = new Set(elections.filter(mayHaveDuty).map(({ uuid }) => uuid))
     const known = [...own.values()].filter(
       ({ record }) =>
@@ -158,7 +161,7 @@ export function createClientBoard(
   const lookForExchanges = (): Promise<boolean> => {
     for (const uuid of hasExchange.keys()) if (!own.has(uuid)) hasExchange.delete(uuid)
     const unknown = ownRecords().filter(
-      (one) => one.roll !== undefined && !mayHaveDuty(one) && !hasExchange.has(one.draft.uuid),
+      (record) => record.roll !== undefined && !mayHaveDuty(record) && !hasExchange.has(record.draft.uuid),
     )
     return exchangeReads.run(
       readsFor(unknown, async ({ draft: { uuid } }) => {
@@ -170,69 +173,16 @@ export function createClientBoard(
     )
   }
 
-  /** Caches the exchanges that have a result, because a result never changes. */
-  const exchanges = new LruMap<CertifiedElection>(MAX_KNOWN_EXCHANGES)
-  const readExchange = async (uuid: string): Promise<CertifiedElection | undefined> => {
-    const known = exchanges.get(uuid)
-    if (known !== undefined) return known
-    const read = await asResult(client.election(uuid))
-    if (!read.ok) isAlone(read.error)
-    // Do not cache an exchange that has no result yet. The answer may have come from a peer that is behind.
-    if (!read.ok || !hasResult(read.value.record)) return undefined
-    exchanges.set(uuid, read.value)
-    return read.value
-  }
-  /** Caches whether each exchange is a valid exchange of its election, because that never changes. */
-  const counting = new LruMap<boolean>(MAX_KNOWN_EXCHANGES)
-  const readCounting = async (election: ElectionRecord, last: number): Promise<boolean | undefined> => {
-    const uuidOf = (number: number): string => exchangeUuid(election.draft.uuid, number)
-    const known = counting.get(uuidOf(last))
-    if (known !== undefined) return known
-    const numbered: CertifiedElection[] = []
-    while (numbered.length <= last) {
-      const read = await asResult(client.election(uuidOf(numbered.length)))
-      if (!read.ok) return undefined
-      numbered.push(read.value)
-    }
-    const isCounting = isLastCounting(election, numbered)
-    counting.set(uuidOf(last), isCounting)
-    return isCounting
-  }
-  /**
-   * Holds each exchange whose struck-off tickets are waiting to be opened. The value is the exchange's
-   * record, and whether the exchange is valid for its election.
-   */
-  const ofBatches = new Map<string, Pick<OpenBatch, 'exchange' | 'isCounting'>>()
-  const readBatches = async (election: ElectionRecord): Promise<boolean> => {
-    for (const { batch, uuid } of batchesOf(election)) {
-      if (ofBatches.has(uuid)) continue
-      const exchange = await readExchange(uuid)
-      const isCounting = exchange && (await readCounting(election, batch.exchange))
-      if (exchange !== undefined && isCounting !== undefined) ofBatches.set(uuid, { exchange, isCounting })
-    }
-    return true
-  }
-
   return {
     elections: async () => {
       // If no peer answers, the trustee continues with the elections that were certified earlier.
-      if (await look()) tell(true, '')
+      if (await refreshElections()) tell(true, '')
       return [...own.values()].filter(({ record }) => mayHaveDuty(record))
     },
     chainTime: () => chainTime,
     live: ownRecords,
-    resting: () => ownRecords().filter((one) => !isDraft(one)),
-    batches: async () => {
-      const elections = ownRecords().filter((election) => batchesOf(election).length > 0)
-      await batchReads.run(readsFor(elections, readBatches))
-      const open = ownRecords().flatMap(batchesOf)
-      const needed = new Set(open.map(({ uuid }) => uuid))
-      for (const uuid of ofBatches.keys()) if (!needed.has(uuid)) ofBatches.delete(uuid)
-      return open.flatMap(({ election, batch, uuid }) => {
-        const read = ofBatches.get(uuid)
-        return read === undefined ? [] : [{ election, batch, ...read }]
-      })
-    },
+    resting: () => ownRecords().filter((record) => !isDraft(record)),
+    batches: createBatchReader({ client, clock }, ownRecords, isAlone),
     checkTally,
     transaction: async (id) => {
       // Ask several times, because some peers may be one block behind the peer that gave us the transaction's
@@ -266,11 +216,78 @@ export function createClientBoard(
   }
 }
 
+/** Returns a function that lists the elections' batches of tickets that wait to be opened, with their exchanges. */
+function createBatchReader(
+  { client, clock }: Pick<Dependencies, 'client' | 'clock'>,
+  ownRecords: () => ElectionRecord[],
+  isAlone: (error: ClientError) => boolean,
+): TrusteeBoard['batches'] {
+  const batchReads = new ReadQueues(clock)
+
+  /** Caches the exchanges that have a result, because a result never changes. */
+  const exchanges = new LruMap<CertifiedElection>(MAX_KNOWN_EXCHANGES)
+  const readExchange = async (uuid: string): Promise<CertifiedElection | undefined> => {
+    const known = exchanges.get(uuid)
+    if (known !== undefined) return known
+    const read = await asResult(client.election(uuid))
+    if (!read.ok) isAlone(read.error)
+    // Do not cache an exchange that has no result yet. The answer may have come from a peer that is behind.
+    if (!read.ok || !hasResult(read.value.record)) return undefined
+    exchanges.set(uuid, read.value)
+    return read.value
+  }
+
+  /** Caches whether each exchange is a valid exchange of its election, because that never changes. */
+  const counting = new LruMap<boolean>(MAX_KNOWN_EXCHANGES)
+  const readCounting = async (election: ElectionRecord, last: number): Promise<boolean | undefined> => {
+    const uuidOf = (number: number): string => exchangeUuid(election.draft.uuid, number)
+    const known = counting.get(uuidOf(last))
+    if (known !== undefined) return known
+    const numbered: CertifiedElection[] = []
+    while (numbered.length <= last) {
+      const read = await asResult(client.election(uuidOf(numbered.length)))
+      if (!read.ok) return undefined
+      numbered.push(read.value)
+    }
+    const isCounting = isLastCounting(election, numbered)
+    counting.set(uuidOf(last), isCounting)
+    return isCounting
+  }
+
+  /**
+   * Holds each exchange whose struck-off tickets are waiting to be opened. The value is the exchange's
+   * record, and whether the exchange is valid for its election.
+   */
+  const ofBatches = new Map<string, Pick<OpenBatch, 'exchange' | 'isCounting'>>()
+  const readBatches = async (election: ElectionRecord): Promise<boolean> => {
+    for (const { batch, uuid } of batchesOf(election)) {
+      if (ofBatches.has(uuid)) continue
+      const exchange = await readExchange(uuid)
+      const isCounting = exchange && (await readCounting(election, batch.exchange))
+      if (exchange !== undefined && isCounting !== undefined) ofBatches.set(uuid, { exchange, isCounting })
+    }
+    return true
+  }
+
+  return async () => {
+    const elections = ownRecords().filter((election) => batchesOf(election).length > 0)
+    await batchReads.run(readsFor(elections, readBatches))
+
+    const open = ownRecords().flatMap(batchesOf)
+    const needed = new Set(open.map(({ uuid }) => uuid))
+    for (const uuid of ofBatches.keys()) if (!needed.has(uuid)) ofBatches.delete(uuid)
+    return open.flatMap(({ election, batch, uuid }) => {
+      const read = ofBatches.get(uuid)
+      return read === undefined ? [] : [{ election, batch, ...read }]
+    })
+  }
+}
+
 function readsFor(
   elections: readonly ElectionRecord[],
   read: (election: ElectionRecord) => Promise<boolean>,
 ): QueuedRead[] {
-  return elections.map((one) => ({ administrator: toHex(one.administrator), read: () => read(one) }))
+  return elections.map((record) => ({ administrator: toHex(record.administrator), read: () => read(record) }))
 }
 
 /**
@@ -297,7 +314,8 @@ function mayHaveDuty(election: WithStatus): boolean {
 function listInPasses(
   client: Pick<Client, 'elections' | 'currentElections'>,
 ): () => Promise<Result<Awaited<ReturnType<Client['elections']>>, ClientError>> {
-  let [total, passes] = [0, 0]
+  let total = 0
+  let passes = 0
   return async () => {
     const isWhole = total <= ELECTIONS_PAGE_MIN || passes >= WHOLE_LIST_PASSES
     // Start at the last known election rather than after it, because peers refuse a start index beyond the

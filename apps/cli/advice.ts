@@ -28,7 +28,7 @@ export interface GivenArgs {
 }
 
 /** Returns the arguments that repeat these options. */
-export function givenIn({
+export function repeatOptions({
   home,
   genesis,
   checkpoint,

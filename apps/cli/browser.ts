@@ -22,6 +22,7 @@ export function desktopOpener(
 export async function openBrowser(page: string): Promise<boolean> {
   const opener = desktopOpener(process.platform, process.env)
   if (opener === undefined) return false
+
   return new Promise((resolve) => {
     // Use a separate process group, so that Ctrl+C at this terminal does not close the browser.
     const child = spawn(opener, [page], { stdio: 'ignore', detached: true })

@@ -14,7 +14,7 @@ import { FINALITY_TIMEOUT_S, TIMEOUT_S_MAX } from './limits.ts'
 import { listOptions } from './mapping-options.ts'
 
 /** The function that runs a command. It takes the arguments in order, then the options, then the context. */
-type Body = (...given: never[]) => unknown
+type Body = (...args: never[]) => unknown
 
 /** A command with its parsed arguments and options. */
 export interface Invocation {
@@ -71,9 +71,9 @@ export class Command extends Base {
    * `--help` stays fast.
    */
   runs(load: () => Promise<Body>): this {
-    return this.action(async (...given) => {
+    return this.action(async (...args) => {
       const body = await load()
-      const values = given.slice(0, -1) as never[]
+      const values = args.slice(0, -1) as never[]
       const run = async (context: CommandContext): Promise<void> =>
         void (await body(...values, context as never))
       await this.#invoke({ command: this, run })
@@ -92,7 +92,7 @@ export class Command extends Base {
   network(): this {
     // Every network command accepts `--passphrase-file`, so that scripts can always pass it. The passphrase
     // is needed only if the node's home directory has no peer id file.
-    return this.#peers().addOption(passphrase('of the keys in the home').hideHelp())
+    return this.#peers().addOption(passphraseOption('of the keys in the home').hideHelp())
   }
 
   /**
@@ -126,7 +126,7 @@ export class Command extends Base {
    * the terminal.
    */
   passphrase(of: string): this {
-    return this.addOption(passphrase(of))
+    return this.addOption(passphraseOption(of))
   }
 
   listOfPeople(): this {
@@ -188,15 +188,15 @@ export function withInner(command: Command): readonly Command[] {
 
 const LOG_LEVELS: readonly string[] = ['silent', 'error', 'warn', 'info', 'debug']
 
-function passphrase(of: string): Option {
+function passphraseOption(of: string): Option {
   return new Option('--passphrase-file <file>', `a file with the passphrase ${of}, or - for standard input`)
 }
 
 export function wholeNumber(min: number, max: number): (value: string) => number {
   return (value) => {
-    const read = /^[0-9]{1,9}$/.test(value) ? Number(value) : Number.NaN
-    if (!(read >= min && read <= max))
+    const number = /^[0-9]{1,9}$/.test(value) ? Number(value) : Number.NaN
+    if (!(number >= min && number <= max))
       throw new InvalidArgumentError(`It must be a whole number from ${min} to ${max}.`)
-    return read
+    return number
   }
 }

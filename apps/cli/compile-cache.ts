@@ -24,8 +24,9 @@ export function enableCompileCache(): void {
   const { enableCompileCache: enable } = nodeModule as { enableCompileCache?: (directory: string) => unknown }
   const { NODE_COMPILE_CACHE, NODE_DISABLE_COMPILE_CACHE } = process.env
   if (enable === undefined || NODE_COMPILE_CACHE || NODE_DISABLE_COMPILE_CACHE !== undefined) return
+
   try {
-    const folder = privateFolderIn(cacheDirectory())
+    const folder = createPrivateFolder(cacheDirectory())
     if (folder !== undefined) enable(folder)
   } catch {
     // Ignore errors, because psephos also works without the cache.
@@ -42,8 +43,9 @@ function cacheDirectory(): string {
  * Creates the cache's folder in `directory`. Returns undefined if other users could write there, and throws
  * if the folder cannot be created.
  */
-export function privateFolderIn(directory: string): string | undefined {
+export function createPrivateFolder(directory: string): string | undefined {
   if (!isAbsolute(directory) || !isPrivate(directory)) return undefined
+
   const folder = join(directory, 'psephos')
   mkdirSync(folder, { recursive: true, mode: 0o700 })
   return isPrivate(folder) ? folder : undefined

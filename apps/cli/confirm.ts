@@ -35,15 +35,16 @@ export async function confirmPlan<P extends ActPlan>(
   kind: 'agrees' | 'confirms' = 'confirms',
 ): Promise<ApprovedPlan<P> | undefined> {
   assert(plan.acts === undefined, 'a plan is shown with its consequences')
-  const shown = hashOfPlan(plan)
+  const shownHash = hashOfPlan(plan)
   warnOfProblems(prompter, plan)
+
   const text = lines.join('\n')
   const dangers = plan.problems.filter(isAboutCustody).map((problem) => `warning: ${problemLine(problem)}`)
   // The text of an act that needs `--yes` has instructions, so it is always shown.
   const isWanted = await (kind === 'agrees'
     ? prompter.agrees(text, question)
     : prompter.confirms([prompter.preview(text, dangers)], question))
-  return isWanted ? approve(plan, shown) : undefined
+  return isWanted ? approve(plan, shownHash) : undefined
 }
 
 /** Like {@link confirmPlan}, but fails with the message `declined` if the user declines. */
@@ -68,15 +69,15 @@ export async function confirmWarnings<P extends ActPlan>(
   plan: P,
   questions: readonly { readonly act: string; readonly advice: string; readonly needsYes: boolean }[],
 ): Promise<ApprovedPlan<P>> {
-  const shown = hashOfPlan(plan)
+  const shownHash = hashOfPlan(plan)
   for (const { act, advice, needsYes } of questions) {
     const facts = inPipe(`You are about to ${act}.`)
     const [deed, ...conditions] = act.split('. ')
-    const question = [...conditions.map((one) => `${one}.`), `Do you want to ${deed}?`].join(' ')
+    const question = [...conditions.map((condition) => `${condition}.`), `Do you want to ${deed}?`].join(' ')
     if (!(await (needsYes ? prompter.agrees(facts, question) : prompter.confirms([facts], question))))
       throw new OfficeError('not-confirmed', `nothing was signed. ${advice}`)
   }
-  return approve(plan, shown)
+  return approve(plan, shownHash)
 }
 
 /** Approves a plan that was made again after the question. Fails if it differs from the approved one. */

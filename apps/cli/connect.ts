@@ -14,7 +14,7 @@ import {
   withClient,
 } from '../office/network/connection.ts'
 import { openSession, type SigningOffice, type SigningSession } from '../office/signing/session.ts'
-import { completeCommands, givenIn } from './advice.ts'
+import { completeCommands, repeatOptions } from './advice.ts'
 import type { Prompter } from './prompter.ts'
 /**
  * Reads the genesis file and the peers' addresses for the network that the options identify. If the options
@@ -61,9 +61,9 @@ export async function withNetwork<T>(
   try {
     return await withClient(trust, peers, prompter, use, { ...more, ...(canDial && { canDial }) })
   } catch (error) {
-    if (error instanceof OfficeError) error.message = completeCommands(error.message, givenIn(options))
+    if (error instanceof OfficeError) error.message = completeCommands(error.message, repeatOptions(options))
     if (isFailure(error, 'unknown-election'))
-      error.message += shell`. To see the ids: psephos election list ${givenIn(options).network}`
+      error.message += shell`. To see the ids: psephos election list ${repeatOptions(options).network}`
     throw error
   }
 }

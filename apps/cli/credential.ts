@@ -17,6 +17,7 @@ export async function readCredential(
 ): Promise<string> {
   const text = await readSecret(file, sources)
   if (!/#|:\/\//.test(text)) return text
+
   const link = parseLetterLink(text)
   if (!link.ok) throw new OfficeError('unknown-credential', link.error.detail)
   const { election, code } = link.value

@@ -62,24 +62,27 @@ export async function startDaemons(
   const running: Running[] = []
   let isStopping = false
   const aborted = new Promise((resolve) => signal?.addEventListener('abort', resolve, { once: true }))
+
   const killAll = (): void => {
     for (const { child } of running) child.kill('SIGKILL')
   }
   process.on('exit', killAll)
   const stop = async (): Promise<void> => {
     isStopping = true
-    await Promise.all(running.map(stopOne))
+    await Promise.all(running.map(stopDaemon))
     process.off('exit', killAll)
   }
+
   try {
     signal?.throwIfAborted()
-    for (const node of nodes) running.push(launch(node, self, passphrase))
+    for (const node of nodes) running.push(launchDaemon(node, self, passphrase))
     await Promise.race([Promise.all(running.map(awaitReady)), aborted])
     signal?.throwIfAborted()
   } catch (error) {
     await stop()
     throw signal?.aborted ? new OfficeError('interrupted', 'stopped before the nodes were ready') : error
   }
+
   const ends = running.map(async ({ node, ended }) => {
     const how = await ended
     if (!isStopping && !signal?.aborted) onEnd(node.name, how)
@@ -91,7 +94,7 @@ export async function startDaemons(
   }
 }
 
-function launch(
+function launchDaemon(
   node: DaemonToStart,
   [executable = process.execPath, ...self]: readonly string[],
   passphrase: string | undefined,
@@ -101,6 +104,7 @@ function launch(
   if (passphrase !== undefined) args.push('--passphrase-file', '-')
   const child = spawn(executable, args, { stdio: ['pipe', 'pipe', log], env: daemonEnvironment() })
   close(log, () => {})
+
   // An error on this pipe means that the daemon has already ended.
   child.stdin?.on('error', () => {})
   if (passphrase !== undefined) child.stdin?.write(`${passphrase}\n`)
@@ -129,6 +133,7 @@ interface FirstLine {
 async function awaitReady({ node, child, ended }: Running): Promise<void> {
   const { stdout } = child
   if (stdout === null) throw new OfficeError('daemon-failed', `${node.name} has no output`)
+
   const lines = createInterface({ input: stdout })
   let timer: NodeJS.Timeout | undefined
   try {
@@ -159,7 +164,7 @@ function refusalText(node: DaemonToStart, error: CodedError | undefined): string
   return `did not start: ${error.detail}${settings}`
 }
 
-async function stopOne({ child, ended }: Running): Promise<void> {
+async function stopDaemon({ child, ended }: Running): Promise<void> {
   // Send no signal. A terminal sends Ctrl+C to the daemons, too, and a second signal ends them abruptly.
   child.stdin?.end()
   const timer = setTimeout(() => child.kill('SIGKILL'), DAEMON_STOP_TIMEOUT_MS)

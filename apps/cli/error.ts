@@ -56,10 +56,10 @@ export function failureOf(error: unknown, isDaemon = false): CommandFailure {
  * hard to reproduce. The exit code asks the supervisor for a restart. If the cause is permanent, the
  * restarted daemon reports it.
  */
-export function crashOf(error: unknown): CommandFailure {
-  const [place = ''] = (error instanceof Error && /^ +at .*$/m.exec(error.stack ?? '')) || []
+export function describeCrash(error: unknown): CommandFailure {
+  const [frame = ''] = (error instanceof Error && /^ +at .*$/m.exec(error.stack ?? '')) || []
   const message = error instanceof Error ? `${error.name}: ${error.message}` : String(error)
-  const where = place === '' ? '' : ` (${place.trim()})`
+  const where = frame === '' ? '' : ` (${frame.trim()})`
   return {
     code: 'internal',
     detail: `${message}${where}; this is a defect of psephos: report this line. A restart may help`,

@@ -10,7 +10,7 @@ import { closeUnwantedDebugger, ignoreUserSignals } from './user-signals.ts'
  * Reads the version from package.json, which is two folders above this file, both in the source and in the
  * build.
  */
-function version(): string {
+function loadVersion(): string {
   try {
     const { name, version } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8'))
     return name === 'psephos' ? String(version) : 'unknown'
@@ -20,7 +20,7 @@ function version(): string {
 }
 
 const [first, ...others] = process.argv.slice(2)
-if ((first === '--version' || first === '-V') && others.length === 0) print(`${version()}\n`)
+if ((first === '--version' || first === '-V') && others.length === 0) print(`${loadVersion()}\n`)
 else void run()
 
 async function run(): Promise<void> {
@@ -31,7 +31,7 @@ async function run(): Promise<void> {
 
   // Node.js opens its debugger a moment after the signal, so this comes last.
   closeUnwantedDebugger()
-  await runProcess(version())
+  await runProcess(loadVersion())
 }
 
 /**

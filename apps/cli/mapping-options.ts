@@ -6,7 +6,7 @@ import type { RowSelection } from '../office/reading/voters/mapping.ts'
 const ROW_MAX = 1 << 20
 
 /** Parses `none`, or line numbers and ranges such as `4,17-19`. A repeated option adds to its lines. */
-function lineNumbers(typed: string, earlier: readonly number[] = []): readonly number[] {
+function parseLineNumbers(typed: string, earlier: readonly number[] = []): readonly number[] {
   if (typed === 'none') return earlier
   const lines = new Set(earlier)
   for (const part of typed.split(',')) {
@@ -18,13 +18,13 @@ function lineNumbers(typed: string, earlier: readonly number[] = []): readonly n
   return [...lines]
 }
 
-function lineNumber(typed: string): number {
+function parseLineNumber(typed: string): number {
   if (!/^(?:none|\d{1,7})$/.test(typed)) throw new InvalidArgumentError('Give the number of a line, or none.')
   return typed === 'none' ? 0 : Number(typed)
 }
 
 /** Parses `COLUMN` or `COLUMN=VALUE`. A repeated option adds a value. */
-function rowSelection(typed: string, earlier?: RowSelection): RowSelection {
+function parseRowSelection(typed: string, earlier?: RowSelection): RowSelection {
   const [, column, value] = /^([^=]+)(?:=(.*))?$/s.exec(typed)?.map((part) => part?.trim()) ?? []
   if (!column)
     throw new InvalidArgumentError('Give a column, or a column and a value, such as Status=Active.')
@@ -34,7 +34,7 @@ function rowSelection(typed: string, earlier?: RowSelection): RowSelection {
   return value === undefined ? { column } : { column, values: [...(earlier?.values ?? []), value] }
 }
 
-function weightScale(typed: string): number {
+function parseWeightScale(typed: string): number {
   if (!/^[1-9]\d{0,12}$/.test(typed)) throw new InvalidArgumentError('Give a whole number, such as 100.')
   return Number(typed)
 }
@@ -45,10 +45,10 @@ export function mappingOptions(): readonly Option[] {
     new Option('--mapping <file>', 'a saved mapping, which says what the rows and columns mean'),
     new Option('--save-mapping <file>', 'write the mapping that was used to a new file'),
     new Option('--heading-row <line>', 'the number of the line with the headings, or none').argParser(
-      lineNumber,
+      parseLineNumber,
     ),
     new Option('--skip-rows <lines>', 'the numbers of the lines to leave out, such as 4,17-19').argParser(
-      lineNumbers,
+      parseLineNumbers,
     ),
   ]
 }
@@ -75,21 +75,22 @@ export function listOptions(): readonly Option[] {
   const columns = Object.entries(COLUMNS).map(([field, text]) =>
     new Option(`--${field}-column <column>`, text).argParser(joined),
   )
+
   return [
     ...columns,
     ...mappingOptions(),
     new Option(
       '--only <column[=value]>',
       'take only the lines in which this column is filled, or has this value; repeat it for more values',
-    ).argParser(rowSelection),
+    ).argParser(parseRowSelection),
     new Option('--all-rows', 'confirm that no column selects lines, apart from that of --only'),
     new Option(
       '--keep-rows <lines>',
       'lines that are voters, although they look like sums or notes',
-    ).argParser(lineNumbers),
+    ).argParser(parseLineNumbers),
     new Option('--decimal-sign <sign>', 'the decimal sign in numbers of votes').choices(['.', ',']),
     new Option('--weight-scale <n>', "the draft's weightScale, if this list has fewer decimals").argParser(
-      weightScale,
+      parseWeightScale,
     ),
     new Option('--sheet <name>', 'the sheet of a workbook'),
     new Option('--hidden-rows <what>', 'rows that a filter hides in a workbook').choices(['keep', 'skip']),

@@ -20,8 +20,8 @@ import {
   layOut,
   type OutputPassage,
   type OutputSink,
-  passagesFor,
   plainText,
+  selectPassages,
 } from './layout/layout.ts'
 import { cutTo } from './layout/wrap.ts'
 
@@ -69,7 +69,7 @@ export function createOutput(
   }
   const print = (sink: OutputSink, passages: readonly OutputPassage[]): void => {
     const columns = columnsOf(sink)
-    const own = passagesFor(columns === undefined ? 'inPipe' : 'atTerminal', passages)
+    const own = selectPassages(columns === undefined ? 'inPipe' : 'atTerminal', passages)
     if (own.length === 0 && passages.length > 0) return
     endProgress()
     sink.write(

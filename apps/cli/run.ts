@@ -4,10 +4,10 @@
  */
 import { CommanderError } from 'commander'
 import { OfficeError } from '../office/error.ts'
-import { givenIn } from './advice.ts'
+import { repeatOptions } from './advice.ts'
 import { type Command, fullName, type Invocation, withInner } from './command.ts'
 import type { CommandContext, CommandEnvironment, PromptOptions, PromptTerminal } from './context.ts'
-import { crashOf, type ExitCode, failureOf } from './error.ts'
+import { describeCrash, type ExitCode, failureOf } from './error.ts'
 import { adviceFor } from './failure-advice.ts'
 import { nameHomeVariable, presetHome, settleHome } from './home-variable.ts'
 import { layOutHelp } from './layout/help.ts'
@@ -120,7 +120,7 @@ export async function runCommandLine(
       output.fail('usage', describeMistake(error, args, program, defaultHome !== undefined))
       return 2
     }
-    const failure = isDaemon && error === crash ? crashOf(error) : failureOf(error, isDaemon)
+    const failure = isDaemon && error === crash ? describeCrash(error) : failureOf(error, isDaemon)
     const command = commandOf(args, program)
     output.fail(failure.code, nameHomeVariable(failure, command))
     const advice = adviceFor(failure, command)
@@ -168,7 +168,7 @@ function createContext(
   return {
     ...environment,
     ...output,
-    given: givenIn(answers),
+    given: repeatOptions(answers),
     passphrase: (of) => async () => {
       const { presentPassphrase } = await import('./passphrase.ts')
       return presentPassphrase(passphraseFile, of, { ...environment, ...output })

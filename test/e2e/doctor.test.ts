@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { appendFileSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type DoctorResult, resultMakers, resultsView } from '../../apps/cli/doctor/check-results.ts'
-import { checkClock, checkNtp, publishedAddresses } from '../../apps/cli/doctor/peer.ts'
+import { checkClock, checkNtp, findPublishedAddresses } from '../../apps/cli/doctor/peer.ts'
 import { plainText } from '../../apps/cli/layout/layout.ts'
 import { toHex } from '../../core/base/index.ts'
 import { fetchNtpState } from '../../node/system/index.ts'
@@ -40,7 +40,7 @@ describe('psephos doctor', () => {
         unseen.push(`clock ${checkNtp(await fetchNtpState()).state}`)
         await expectFindings([site], 'pages ok', 'ports ok seen: the node', 'protocol ok claimed', ...unseen)
         assert.deepEqual(
-          publishedAddresses(town.trust.genesis.validators, undefined, ['other.test'], site),
+          findPublishedAddresses(town.trust.genesis.validators, undefined, ['other.test'], site),
           [],
         )
 
@@ -87,7 +87,7 @@ describe('psephos doctor', () => {
       `/ip4/127.0.0.1/tcp/${port}/p2p/12D3KooWHnKCksXBhDgsVzbEsqsDwauTYZNMde6eR3KEahn6jity`
     const city = { name: 'City', publicKey: new Uint8Array(32), addresses: [at('7000'), at('8080/http')] }
     const found = [8080, 8081].map((port) =>
-      publishedAddresses([city], undefined, ['127.0.0.1'], `http://127.0.0.1:${port}/`),
+      findPublishedAddresses([city], undefined, ['127.0.0.1'], `http://127.0.0.1:${port}/`),
     )
     assert.deepEqual(found, [[at('7000')], []])
   })

@@ -13,6 +13,7 @@ import { wordingOf } from '../wording.ts'
 export async function runAudit(file: string, options: AuditOptions, context: CommandContext): Promise<void> {
   const audit = await auditFile(file, options, context)
   const { report, summary } = audit
+
   const { auditText } = await import('../../office/reading/archives/timed-audit.ts')
   const failed = report.checks.filter((check) => !check.ok)
   // If no election can be read, the error tells a person all that the table would.

@@ -38,6 +38,7 @@ export async function runVerifyDeclaration(
   const { id, results, difference } = await verifyDeclaration(text, trust)
   const records = results.flatMap(({ parts }) => parts.map(({ record }) => record)).filter(hasResult)
   const archives = options.archive === undefined ? [] : await checkArchives(options.archive, records)
+
   const views = results.map((result) => {
     const figures = declaredFigures(result)
     context.say(`${oneLine(result.name)} (${result.id})\n`, resultText(decide(figures)), '')
@@ -48,6 +49,7 @@ export async function runVerifyDeclaration(
       difference === undefined && result.misprint ? decisionJson(result.misprint) : undefined
     return { id: result.id, name: result.name, ...soundDecision(figures), printedDecision, blocks }
   })
+
   const corrections = difference === undefined ? results.flatMap(describeMisprint) : []
   const isVerdictCorrected = corrections.some(({ hasOtherVerdict }) => hasOtherVerdict)
   context.say(
@@ -68,6 +70,7 @@ export async function runVerifyDeclaration(
       ),
       ...(archives.length === 0 ? ['No archive was checked; name one with --archive.'] : []),
     )
+
   context.end({
     ok: difference === undefined,
     declaration: file,
@@ -95,8 +98,10 @@ interface Correction {
 function describeMisprint(result: DeclaredResult): readonly Correction[] {
   const { name, misprint } = result
   if (misprint === undefined) return []
+
   const decision = decide(declaredFigures(result))
-  const [printed, corrected] = [headlinesOf(misprint), headlinesOf(decision)]
+  const printed = listHeadlines(misprint)
+  const corrected = listHeadlines(decision)
   const tied = openTies(decision).map(({ question }) => question)
   const verdicts = decision.questions.flatMap(({ question }, i) => {
     if (printed[i] === corrected[i]) return []
@@ -115,7 +120,7 @@ function describeMisprint(result: DeclaredResult): readonly Correction[] {
   return [{ hasOtherVerdict, lines: [turnout, ...verdicts] }]
 }
 
-function headlinesOf(decision: DecidedElection): readonly string[] {
+function listHeadlines(decision: DecidedElection): readonly string[] {
   const { questions } = resultView(decision, ENGLISH_VERDICTS)
   return questions.map(({ headline }) => oneLine(headline.join(' ')) || 'Only the votes, without a verdict.')
 }

@@ -55,9 +55,11 @@ export async function runExport(
     const group = await client.group(id)
     return { group, archives: await exportArchives(client, group, options.out, context) }
   })
+
   const hints: (string | undefined)[] = []
   if (options.hints === true)
     for (const { archive } of archives) hints.push(await writeHints(archive, context))
+
   const views = archives.map(
     ({ electorate, archive, proofs, companion, files, pollSize, statusFile, bytes, record, isUpdate }, i) => {
       const { draft, phase, board } = record
@@ -67,6 +69,7 @@ export async function runExport(
       const { network } = context.given
       const caveat = (text: string, advice: string) => [atTerminal(text), inPipe(text + advice)]
       const audit = shell`psephos audit ${archive} ${optionArgs('--hints', hints[i])}`
+
       context.say(
         `${archive}: ${bytes} bytes, ${wordingOf(context).count(ballots, 'ballot')}, phase ${statusText(record)}; ` +
           'its last event is certified by a quorum.',
@@ -95,6 +98,7 @@ export async function runExport(
           ? [atTerminal(i === 0 ? 'Recount it:' : 'Recount each archive like this one:', `  ${audit}`)]
           : []),
       )
+
       const events = (board?.height ?? -1) + 1
       const about = { election: draft.uuid, archive, bytes, phase, status: statusOf(record), events, ballots }
       return {
@@ -111,8 +115,9 @@ export async function runExport(
       }
     },
   )
-  const all = { ...groupField(group), [group.kind === 'poll' ? 'archives' : 'members']: views }
-  context.end({ ok: true, ...(group.kind === 'election' ? views[0] : all) })
+
+  const groupView = { ...groupField(group), [group.kind === 'poll' ? 'archives' : 'members']: views }
+  context.end({ ok: true, ...(group.kind === 'election' ? views[0] : groupView) })
 }
 
 export interface RecordsOptions extends ConnectionOptions {
@@ -131,12 +136,15 @@ export async function runRecords(
   const { html, declaration, language } = options
   if (html !== undefined && declaration !== undefined)
     throw usageError('give --html or --declaration, not both')
+
   await withNetwork(options, context, async (network) => {
-    const into = (file: string): PageJob => ({ file, network, context, language })
-    if (declaration !== undefined) return writeDeclaration(id, into(declaration))
+    const jobFor = (file: string): PageJob => ({ file, network, context, language })
+    if (declaration !== undefined) return writeDeclaration(id, jobFor(declaration))
     const group = await network.client.group(id)
     if (html === undefined) return printRecords(group, network, context)
-    return group.kind === 'election' ? reportOne(id, into(html)) : reportGroup(group, into(html))
+    return group.kind === 'election'
+      ? writeElectionReport(id, jobFor(html))
+      : writeGroupReport(group, jobFor(html))
   })
 }
 
@@ -147,22 +155,24 @@ async function printRecords(
 ): Promise<void> {
   const isPoll = group.kind === 'poll'
   const { otherQuestions } = isPoll ? await countGroup(group) : {}
-  const all: ElectionRecords[] = []
+  const allActs: ElectionRecords[] = []
   for (const { draft } of isPoll ? currentRecords(group) : allRecords(group)) {
     context.progress(
       `looking for the acts of election ${draft.uuid}, and verifying the blocks that have them`,
     )
-    all.push(await client.records(draft.uuid))
+    allActs.push(await client.records(draft.uuid))
   }
 
   if (otherQuestions) warn(context, otherQuestionsMessage(otherQuestions))
-  const sum = addFigures(isPoll && !otherQuestions ? all.map(({ read }) => recordFigures(read.record)) : [])
+  const sum = addFigures(
+    isPoll && !otherQuestions ? allActs.map(({ read }) => recordFigures(read.record)) : [],
+  )
   context.say(
     ...pollVerdictLines(group.id, sum),
-    all.map((records) => recordsText(records, trust.genesis.network, wordingOf(context))).join('\n\n\n'),
+    allActs.map((records) => recordsText(records, trust.genesis.network, wordingOf(context))).join('\n\n\n'),
   )
 
-  const views = all.map((records) => recordsJson(records))
+  const views = allActs.map((records) => recordsJson(records))
   if (group.kind === 'election') return context.end(views[0] ?? {})
   const electorates = views.map((view, i) => ({ electorate: group.members[i]?.name, ...view }))
   const members = isPoll ? { ...soundDecision(sum), electorates } : { members: views }
@@ -193,8 +203,12 @@ async function writeDeclaration(id: string, { file, network, context, language }
  * Audits an election and writes its HTML report. If the audit fails, the report is still written, and then
  * this function throws.
  */
-async function reportOne(uuid: string, { file, network, context, language }: PageJob): Promise<void> {
+async function writeElectionReport(
+  uuid: string,
+  { file, network, context, language }: PageJob,
+): Promise<void> {
   const { chain, summary, problem } = await reportElection(uuid, file, network, context, language)
+
   const { read, acts } = chain.records
   const outcome =
     problem === undefined ? 'every check passed' : `a check that ${wordingOf(context).stress('failed')}`
@@ -203,12 +217,13 @@ async function reportOne(uuid: string, { file, network, context, language }: Pag
     `${file}: the report of ${oneLine(read.record.draft.name)}, with ${acts.length} acts${audited}. ` +
       'It is a single file; open or print it in any browser.',
   )
+
   const audit = summary && { audit: summary }
   context.end({ ...recordsJson(chain.records, problem), ok: problem === undefined, report: file, ...audit })
   if (problem !== undefined) throw auditFailure(problem)
 }
 
-async function reportGroup(
+async function writeGroupReport(
   group: ElectionGroup,
   { file, network, context, language }: PageJob,
 ): Promise<void> {

@@ -56,41 +56,45 @@ export async function runVerify(
   // Ids have only letters and digits, unlike the path of a file.
   if (/[./\\]/.test(id)) return runVerifyDeclaration(id, options, context)
   if (options.archive !== undefined) throw usageError('--archive needs the file of a declaration, not an id')
+
   const group = await withNetwork(options, context, ({ client }) => client.group(id))
   requireAddable(pollDifferences(group))
   const { json, problem } = await (group.kind === 'election'
-    ? verifyOne(id, options, context)
-    : verifyAll(group, options, context))
+    ? verifyPart(id, options, context)
+    : verifyGroup(group, options, context))
+
   for (const message of descriptionMessages(group)) warn(context, message)
   context.end(json)
   if (problem !== undefined) throw auditFailure(problem)
 }
 
-async function verifyAll(
+async function verifyGroup(
   group: ElectionGroup,
   options: VerifyOptions,
   context: CommandContext,
 ): Promise<Verified> {
   const { id, kind, name, missing } = group
-  const all: Verified[] = []
+  const parts: Verified[] = []
   const unopened = [...missing]
   for (const { draft, board } of allRecords(group).filter((record) => !isRoster(record))) {
     if (board === undefined) unopened.push(draft.name)
     else {
-      const { problem, ...verified } = await verifyOne(draft.uuid, options, context)
-      all.push({ ...verified, problem: problem && `${draft.uuid}: ${problem}` })
+      const { problem, ...verified } = await verifyPart(draft.uuid, options, context)
+      parts.push({ ...verified, problem: problem && `${draft.uuid}: ${problem}` })
       context.say('\n')
     }
   }
-  if (all.length === 0) throw new OfficeError('not-open', `no part of ${id} has opened yet`)
-  const problems = all.flatMap(({ problem }) => problem ?? [])
+  if (parts.length === 0) throw new OfficeError('not-open', `no part of ${id} has opened yet`)
+
+  const problems = parts.flatMap(({ problem }) => problem ?? [])
   const records = currentRecords(group).map(
-    (read) => all.find(({ record }) => record?.draft.uuid === read.draft.uuid)?.record ?? read,
+    (certified) =>
+      parts.find(({ record }) => record?.draft.uuid === certified.draft.uuid)?.record ?? certified,
   )
   const sum = addFigures(kind === 'poll' && problems.length === 0 ? records.map(recordFigures) : [])
   context.say(
     ...pollVerdictLines(id, sum),
-    `${oneLine(name)}: ${all.length - problems.length} of ${all.length + unopened.length} parts are verified.`,
+    `${oneLine(name)}: ${parts.length - problems.length} of ${parts.length + unopened.length} parts are verified.`,
     ...unopened.map((part) => `Not opened, and so without ballots: ${oneLine(part)}`),
   )
   if (kind === 'meeting')
@@ -98,14 +102,15 @@ async function verifyAll(
       "Not verified: the changes to the list of members, and whether each motion's roll follows that list. " +
         'Only the registrars can link the rolls, and enough of them have to sign each roll.',
     )
-  const members = all.map(({ json }) => json)
+
+  const members = parts.map(({ json }) => json)
   return {
     json: { ok: problems.length === 0, ...groupField(group), name, ...soundDecision(sum), members, unopened },
     problem: problems[0],
   }
 }
 
-async function verifyOne(uuid: string, options: VerifyOptions, context: CommandContext): Promise<Verified> {
+async function verifyPart(uuid: string, options: VerifyOptions, context: CommandContext): Promise<Verified> {
   const { certified, genesis, urn, audit, problem } = await verifyElection(
     (use) => withNetwork(options, context, use),
     uuid,
@@ -117,6 +122,7 @@ async function verifyOne(uuid: string, options: VerifyOptions, context: CommandC
   const hasPaper = hasPaperBallots(recordFigures(record))
   const isEarly = problem === undefined && isOpenOrAwaitingCount(record) && (record.paper?.withdrawn ?? 0) > 0
   const counted = isEarly ? record.voted : audit.report.counted
+
   context.say(
     auditText(
       audit,
@@ -135,6 +141,7 @@ async function verifyOne(uuid: string, options: VerifyOptions, context: CommandC
       `The ballots of ${whose} do not count. They are taken off the board after the closing. Until ` +
         'that is done, the number of counted ballots is the one that the validators certified.',
     )
+
   if (problem === undefined)
     context.say(
       `\n${verifiedText(audit.report)}. No peer had to be trusted.`,
@@ -144,6 +151,7 @@ async function verifyOne(uuid: string, options: VerifyOptions, context: CommandC
   if (problem === undefined && urn !== undefined) context.say(urnText(urn))
   if (problem === undefined)
     for (const line of [...changedLines(record, time), ...checkedLines(record)]) context.say(line)
+
   const json = {
     ...audit.summary,
     ...(hasPaper && { lacksPaperBallots: true }),
@@ -215,12 +223,14 @@ export async function runCompare(
   const differences = orFail(
     withArchiveFile(earlier, (before) => withArchiveFile(later, (after) => compareArchives(before, after))),
   )
+
   context.say(
     differences.length === 0
       ? `${later} extends ${earlier}: nothing is missing, changed or moved.`
       : `${later} does not extend ${earlier}:\n\n${differences.map((line) => `  ${line}`).join('\n')}`,
   )
   context.end({ ok: differences.length === 0, differences })
+
   const [first, ...more] = differences
   if (first === undefined) return
   const others = more.length === 0 ? '' : ', and there are more differences'

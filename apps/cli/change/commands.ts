@@ -10,7 +10,8 @@ export function defineChange(program: Command): void {
     .summary('cancel an election, move its closing, or change its voters, as a registrar')
     .description('change a published election, as a registrar')
     .explain(CHANGE_HELP)
-  const signing = (name: string, description: string): Command =>
+
+  const addSigningCommand = (name: string, description: string): Command =>
     change
       .command(name)
       .networkWithKey("a registrar's private key")
@@ -18,32 +19,35 @@ export function defineChange(program: Command): void {
       .argument('<uuid>', ID)
       .yes()
       .timeout()
-  const asking = (name: string, description: string): Command =>
-    signing(name, description).option(
+  const addRequestCommand = (name: string, description: string): Command =>
+    addSigningCommand(name, description).option(
       '--reason <text>',
       'the public reason; leave it out to join a request that waits',
     )
 
-  asking(
+  addRequestCommand(
     'cancel',
     'cancel an election before its count, give up a count after a day, or void an uncertain result',
   )
     .examples('psephos change cancel UUID --reason "A name is misspelt" --key registrar.key --home DIR')
     .runs(async () => (await import('./new-request.ts')).runCancel)
-  asking('closing', 'move the closing within the times that the draft allows, or reopen a closed election')
+  addRequestCommand(
+    'closing',
+    'move the closing within the times that the draft allows, or reopen a closed election',
+  )
     .option('--to <time>', 'the new closing, such as "2027-05-02 22:00" in the draft\'s time zone')
     .option('--now', 'close at once; if the election is closed already, release its count')
     .examples(
       'psephos change closing UUID --to "2027-05-02 22:00" --reason Outage --key registrar.key --home DIR',
     )
     .runs(async () => (await import('./new-request.ts')).runClosing)
-  asking('withdraw', 'give notice that a candidate or a list has withdrawn')
+  addRequestCommand('withdraw', 'give notice that a candidate or a list has withdrawn')
     .argument('<name>', 'the candidate or list, as on the ballot')
     .question('the number of the question, if several have this name')
     .examples('psephos change withdraw UUID "Ada Roe" --reason "Own wish" --key registrar.key --home DIR')
     .runs(async () => (await import('./new-request.ts')).runWithdraw)
   defineVoterChanges(change)
-  signing(
+  addSigningCommand(
     'successor',
     "give the seat of a removed registrar's, administrator's or trustee's key to a successor",
   )
@@ -64,14 +68,14 @@ export function defineChange(program: Command): void {
     .argument('<uuid>', ID)
     .examples('psephos change list UUID --home DIR')
     .runs(async () => (await import('./requests.ts')).runList)
-  signing(
+  addSigningCommand(
     'sign',
     "sign another registrar's request: a change, paper totals, a release, a declaration or a successor",
   )
     .argument('<request>', 'the id that psephos change list shows')
     .examples('psephos change sign UUID REQUEST --key registrar.key --home DIR')
     .runs(async () => (await import('./requests.ts')).runSign)
-  signing('retract', 'take your signature back, as long as the request is not made')
+  addSigningCommand('retract', 'take your signature back, as long as the request is not made')
     .argument(
       '<request>',
       'the id that psephos change list shows, or "roll" for your signature under the roll',

@@ -7,7 +7,7 @@ import { notesOf } from '../../office/output/text/request-preview.ts'
 import { type NamedChange, planNamedChange } from '../../office/plans/requests/by-name.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
-import { release } from '../election/ending.ts'
+import { releaseCounts } from '../election/ending.ts'
 import { atTerminal } from '../layout/layout.ts'
 import { confirmAndSign, leftOutJson } from './signing.ts'
 
@@ -16,7 +16,7 @@ interface AskOptions extends OfficeKeyOptions {
 }
 
 export function runCancel(id: string, options: AskOptions, context: CommandContext): Promise<void> {
-  return ask(id, options, context, { kind: 'cancel' })
+  return requestChange(id, options, context, { kind: 'cancel' })
 }
 
 export function runClosing(
@@ -26,7 +26,12 @@ export function runClosing(
 ): Promise<void> {
   const { to: typed, now = false } = options
   if (now === (typed !== undefined)) throw usageError('give either --to TIME or --now')
-  return ask(id, options, context, typed === undefined ? { kind: 'close' } : { kind: 'move', to: typed })
+  return requestChange(
+    id,
+    options,
+    context,
+    typed === undefined ? { kind: 'close' } : { kind: 'move', to: typed },
+  )
 }
 
 export function runWithdraw(
@@ -35,13 +40,19 @@ export function runWithdraw(
   options: AskOptions & { readonly question?: number },
   context: CommandContext,
 ): Promise<void> {
-  return ask(id, options, context, { kind: 'withdraw', name, question: options.question })
+  return requestChange(id, options, context, { kind: 'withdraw', name, question: options.question })
 }
 
-function ask(id: string, options: AskOptions, context: CommandContext, change: NamedChange): Promise<void> {
+function requestChange(
+  id: string,
+  options: AskOptions,
+  context: CommandContext,
+  change: NamedChange,
+): Promise<void> {
   return withOffice('registrar', options, context, async (session) => {
     const plan = await planNamedChange(session, id, change, options.reason)
-    if ('records' in plan) return release(session, id, plan, context)
+    if ('records' in plan) return releaseCounts(session, id, plan, context)
+
     const reported = await confirmAndSign(session, plan, notesOf(plan, id), context)
     if (reported.made && change.kind === 'close') {
       const { key, network } = context.given

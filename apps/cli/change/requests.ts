@@ -27,7 +27,7 @@ import type { SigningSession } from '../../office/signing/session.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { wordingOf } from '../wording.ts'
-import { confirmAndSign, report, requireAgreement } from './signing.ts'
+import { confirmAndSign, reportOutcomes, requireAgreement } from './signing.ts'
 
 export function runList(id: string, options: ConnectionOptions, context: CommandContext): Promise<void> {
   return withNetwork(options, context, async ({ client }) => {
@@ -35,22 +35,23 @@ export function runList(id: string, options: ConnectionOptions, context: Command
     const genesis = await client.genesis()
     const asked = [...waitingActs(records), ...dormantRequests(records)]
     context.say(records.map((record) => listText(record, asked, genesis, context)).join('\n\n'))
+
     const changes = records.flatMap((record) =>
       madeChanges(record).map(({ request, time }) => ({
         ...outcomeJson(outcomeOf({ record, request }), genesis),
         time: isoTime(time),
       })),
     )
-    const requests = asked.map((one) => outcomeJson(one, genesis))
+    const requests = asked.map((status) => outcomeJson(status, genesis))
     const others = records
-      .flatMap(halfSigned)
-      .map((one) => ({ election: one.record.draft.uuid, ...requestJson(one, genesis) }))
+      .flatMap(listHalfSigned)
+      .map((request) => ({ election: request.record.draft.uuid, ...requestJson(request, genesis) }))
     context.end({ ok: true, changes, requests, others })
   })
 }
 
 /** Returns the roll and the strikes, if they lack signatures. Registrars sign these with their own lists. */
-function halfSigned(record: ElectionRecord): readonly SignatureRequest[] {
+function listHalfSigned(record: ElectionRecord): readonly SignatureRequest[] {
   return requestsOf([record], Date.now()).filter(
     ({ kind, missing, signed, waiting }) =>
       missing > 0 && !waiting && (kind === 'strikes' || signed.length > 0),
@@ -64,23 +65,29 @@ function listText(
   context: CommandContext,
 ): string {
   const wording = wordingOf(context)
-  const made = madeChanges(record).flatMap((one) => [
-    oneLine(madeText(one, record.draft, ENGLISH_CHANGES)),
-    ...outcomeLines(outcomeOf({ record, request: one.request }), genesis, wording).map(indent),
+  const made = madeChanges(record).flatMap((change) => [
+    oneLine(madeText(change, record.draft, ENGLISH_CHANGES)),
+    ...outcomeLines(outcomeOf({ record, request: change.request }), genesis, wording).map(indent),
   ])
   const asked = requests
-    .filter((one) => one.record === record)
-    .flatMap((one) => ['', ...requestLines(one, genesis), ...outcomeLines(one, genesis, wording).map(indent)])
-  const others = halfSigned(record).flatMap((one) => {
+    .filter((status) => status.record === record)
+    .flatMap((status) => [
+      '',
+      ...requestLines(status, genesis),
+      ...outcomeLines(status, genesis, wording).map(indent),
+    ])
+
+  const others = listHalfSigned(record).flatMap((request) => {
     const { uuid } = record.draft
     const command =
-      one.kind === 'strikes'
+      request.kind === 'strikes'
         ? shell`psephos roll strike ${uuid} FILE --register REGISTER --retract`
         : shell`psephos change retract ${uuid} ${ROLL}`
     const signer = shell`--key REGISTRAR.key ${context.given.network}`
     const advice = isRetractable(record) ? [indent(`To take your signature back: ${command} ${signer}`)] : []
-    return ['', requestText(one, genesis), ...advice]
+    return ['', requestText(request, genesis), ...advice]
   })
+
   const waiting = [...asked, ...others]
   const lines = [
     ...(made.length > 0 ? made : ['No change is made.']),
@@ -91,12 +98,12 @@ function listText(
 
 export function runSign(
   id: string,
-  named: string,
+  requestId: string,
   options: OfficeKeyOptions,
   context: CommandContext,
 ): Promise<void> {
   return withOffice('registrar', options, context, async (session) => {
-    const plan = await planNamedSignature(session, id, named)
+    const plan = await planNamedSignature(session, id, requestId)
     context.end(await confirmAndSign(session, plan, notesOf(plan, id), context))
   })
 }
@@ -106,13 +113,13 @@ const ROLL = 'roll'
 
 export function runRetract(
   id: string,
-  named: string,
+  requestId: string,
   options: OfficeKeyOptions,
   context: CommandContext,
 ): Promise<void> {
   return withOffice('registrar', options, context, async (session) => {
-    if (named === ROLL) return retractFromRoll(session, id, context)
-    const plan = await planNamedRetraction(session, id, named)
+    if (requestId === ROLL) return retractFromRoll(session, id, context)
+    const plan = await planNamedRetraction(session, id, requestId)
     const lines = retractionLines(plan, session)
     const outcomes =
       settledOutcomes(plan) ??
@@ -120,7 +127,8 @@ export function runRetract(
         await requireAgreement(session, plan, lines, context, 'Take your signature back?'),
         session,
       ))
-    const reported = report(outcomes, session.genesis, context)
+
+    const reported = reportOutcomes(outcomes, session.genesis, context)
     requireInTime(plan, outcomes)
     context.say('Your signature no longer counts.')
     context.end(reported)

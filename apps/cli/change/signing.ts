@@ -48,7 +48,7 @@ const QUESTIONS: Readonly<Record<WholeAct['kind'], string>> = {
 }
 
 /** Returns the question that names a plan's act, and its number of elections if there are several. */
-function questionOf({ requests }: AnyPlan): string {
+function wordQuestion({ requests }: AnyPlan): string {
   const [kind, ...others] = new Set(requests.map(({ request }) => request.change.kind))
   const { size } = new Set(requests.map(({ record }) => record.draft.uuid))
   const act = kind === undefined || others.length > 0 ? 'Sign these changes' : QUESTIONS[kind]
@@ -67,19 +67,21 @@ export async function confirmAndSign(
     warnOfProblems(context, plan)
     context.say('Nothing is left to sign.')
   }
+
   const lines = previewLines(plan, notes, session, wordingOf(context))
   const outcomes =
     settled ??
-    (await signChange(await requireAgreement(session, plan, lines, context, questionOf(plan)), session))
-  const reported = report(outcomes, session.genesis, context)
+    (await signChange(await requireAgreement(session, plan, lines, context, wordQuestion(plan)), session))
+
+  const reported = reportOutcomes(outcomes, session.genesis, context)
   requireInTime(plan, outcomes)
   if (plan.leftOut.length > 0) context.say(...leftOutLines(plan, wordingOf(context)))
-  sayWhoSignsNext(outcomes, context)
+  printSignCommand(outcomes, context)
   return { ...reported, made: isMade(plan, outcomes) }
 }
 
 /** Gives a person the command with which another registrar completes a waiting request. */
-function sayWhoSignsNext(outcomes: readonly AnyStatus[], context: CommandContext): void {
+function printSignCommand(outcomes: readonly AnyStatus[], context: CommandContext): void {
   const waiting = outcomes.find(
     (status) =>
       status.state === 'waiting' && status.missing > 0 && awaitedBy(status).length >= status.missing,
@@ -112,15 +114,15 @@ export async function requireAgreement<P extends ActPlan>(
 }
 
 /** Prints how requests stand. */
-export function report(
+export function reportOutcomes(
   outcomes: readonly AnyStatus[],
   genesis: CertifiedGenesis,
   context: CommandContext,
 ): RequestReport {
   context.say(
     '',
-    byElection(outcomes, (one) => outcomeLines(one, genesis, wordingOf(context))),
+    byElection(outcomes, (status) => outcomeLines(status, genesis, wordingOf(context))),
   )
   const made = outcomes.every(({ state }) => state === 'made')
-  return { ok: true, made, requests: outcomes.map((one) => outcomeJson(one, genesis)) }
+  return { ok: true, made, requests: outcomes.map((status) => outcomeJson(status, genesis)) }
 }

@@ -33,44 +33,47 @@ export function runSuccessor(id: string, options: Options, context: CommandConte
       const { client, genesis, key } = session
       const decisions = await readDecisions(session)
       requireSuccessors(decisions)
-      const all = currentRecords(await readGroupForActs(client, id))
-      const vacancies = vacanciesOf(all, decisions)
+
+      const records = currentRecords(await readGroupForActs(client, id))
+      const vacancies = vacanciesOf(records, decisions)
       if (vacancies.length === 0) {
         context.say(
           'No seat is vacant. A seat is vacant once the validators have removed the key of its holder.',
         )
         return context.end(await confirmAndSign(session, changePlan([]), [], context))
       }
-      const seats = vacancies.map((one) => ({
-        ...one,
-        name: nameOf(genesis, one.office, one.leaving),
-        publicKey: one.leaving,
+
+      const seats = vacancies.map((vacancy) => ({
+        ...vacancy,
+        name: nameOf(genesis, vacancy.office, vacancy.leaving),
+        publicKey: vacancy.leaving,
       }))
-      const { office, leaving, name, successors } = chosen(seats, options.leaving, '--leaving')
+      const { office, leaving, name, successors } = chooseParty(seats, options.leaving, '--leaving')
       if (successors.length === 0)
         throw new OfficeError(
           'change-invalid',
           `the validators have admitted no ${office} who can take the seat of "${oneLine(name)}"; ` +
             'ask them first (psephos governance --help)',
         )
-      const joining = chosen(successors, options.joining, '--joining').publicKey
-      const plan = planSuccession(all, { office, leaving, joining }, decisions, key, options)
+
+      const joining = chooseParty(successors, options.joining, '--joining').publicKey
+      const plan = planSuccession(records, { office, leaving, joining }, decisions, key, options)
       context.end(await confirmAndSign(session, plan, consequenceLines(plan.requests, ''), context))
     },
   )
 }
 
 /** Returns the only party that fits an option, which gives a name or the beginning of a key. */
-function chosen<T extends { readonly name: string; readonly publicKey: Uint8Array }>(
+function chooseParty<T extends { readonly name: string; readonly publicKey: Uint8Array }>(
   parties: readonly T[],
   typed: string | undefined,
   option: string,
 ): T {
-  const found = parties.filter(
+  const matches = parties.filter(
     ({ name, publicKey }) =>
       typed === undefined || name === typed || (typed.length >= 8 && toHex(publicKey).startsWith(typed)),
   )
-  if (found.length === 1) return found[0]!
+  if (matches.length === 1) return matches[0]!
   const names = parties.map(
     ({ name, publicKey }) => shell`${option} "${name}" (key ${toHex(publicKey).slice(0, 16)})`,
   )

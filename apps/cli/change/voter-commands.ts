@@ -6,7 +6,7 @@ const ID = "the election, the id of several ballot papers, or a meeting's roster
 const REGISTER = 'the register with which you signed the roll; for ballot papers, registers.zip'
 
 export function defineVoterChanges(change: Command): void {
-  const about = (name: string, description: string, reason: string): Command =>
+  const addVoterCommand = (name: string, description: string, reason: string): Command =>
     change
       .command(name)
       .networkWithKey("a registrar's private key")
@@ -24,20 +24,24 @@ export function defineVoterChanges(change: Command): void {
       .yes()
       .timeout()
       .examples(`psephos change ${name} UUID "Ada Roe" --reason "${reason}" ${FILES}`)
-  about('replace', 'revoke a lost or stolen code with its ballot, and give the voter a spare', 'Lost').runs(
-    async () => (await import('./voters.ts')).runReplace,
-  )
-  about('proxy', "revoke a code with its ballot, and give the voter's proxy a spare", 'Proxy').runs(
+
+  addVoterCommand(
+    'replace',
+    'revoke a lost or stolen code with its ballot, and give the voter a spare',
+    'Lost',
+  ).runs(async () => (await import('./voters.ts')).runReplace)
+  addVoterCommand('proxy', "revoke a code with its ballot, and give the voter's proxy a spare", 'Proxy').runs(
     async () => (await import('./voters.ts')).runProxy,
   )
-  about('add', 'give a spare code to a person who is missing on the list of voters', 'Forgotten')
+  addVoterCommand('add', 'give a spare code to a person who is missing on the list of voters', 'Forgotten')
     .option('--number <text>', 'the voter number; all registrars must type the same name and number')
     .option('--weight <n>', "the voter's number of votes, as on the list of voters (default: 1)")
     .option('--paper <name...>', 'for several ballot papers: the names of all that the voter gets')
     .runs(async () => (await import('./voters.ts')).runAdd)
-  about('remove', "revoke a voter's code with its ballot, for good", 'Ineligible').runs(
+  addVoterCommand('remove', "revoke a voter's code with its ballot, for good", 'Ineligible').runs(
     async () => (await import('./voters.ts')).runRemove,
   )
+
   change
     .command('voters')
     .network()

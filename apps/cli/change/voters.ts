@@ -28,7 +28,7 @@ type Options = OfficeKeyOptions & NamedVoterChange
 
 type Run = (id: string, voter: string, options: Options, context: CommandContext) => Promise<void>
 
-const changing =
+const createRunner =
   (kind: VoterDecision['kind']): Run =>
   (id, voter, options, context) =>
     withOffice('registrar', options, context, async (session) => {
@@ -38,12 +38,16 @@ const changing =
       if (mayHidePaperBallot(plan)) notes.push(textOf((t) => t.ending.paperFirst))
       if (plan.hasReturnCodes) notes.push(textOf((t) => t.returnCodes.handOut))
       const reported = await confirmAndSign(session, plan, notes, context)
+
       const group = await fetchVoterGroup(session.client, id)
       const entries = (await withRegistersOf(group, options.register, loadVoterRegister)).changes
-      const own = entries.filter((one) => one.person && personKey(one.person) === personKey(person))
-      say(own, context)
+      const voterEntries = entries.filter(
+        (entry) => entry.person && personKey(entry.person) === personKey(person),
+      )
+      printEntries(voterEntries, context)
+
       const hasLetter =
-        reported.made && own.every(({ spare, state }) => spare !== plan.spare || state === 'made')
+        reported.made && voterEntries.every(({ spare, state }) => spare !== plan.spare || state === 'made')
       if (!reported.made)
         context.say(
           inPipe(shell`To see when the change is made: psephos change voters ${id} ${context.given.network}`),
@@ -51,10 +55,10 @@ const changing =
       context.end({ ...reported, voter: labelOf(person), ...(hasLetter && { letter: plan.spare }) })
     })
 
-export const runReplace: Run = changing('replace')
-export const runProxy: Run = changing('proxy')
-export const runAdd: Run = changing('add')
-export const runRemove: Run = changing('remove')
+export const runReplace: Run = createRunner('replace')
+export const runProxy: Run = createRunner('proxy')
+export const runAdd: Run = createRunner('add')
+export const runRemove: Run = createRunner('remove')
 
 export function runVoters(
   id: string,
@@ -64,11 +68,12 @@ export function runVoters(
   return withNetwork(options, context, async ({ client }) => {
     const group = await fetchVoterGroup(client, id)
     const voters = await withRegistersOf(group, options.register, loadVoterRegister)
-    const [entries, unused] = [voters.changes, voters.lettersLeft]
+    const { changes: entries, lettersLeft: unused } = voters
     for (const { message } of unseenProblems(voters)) warn(context, message)
-    say(entries, context)
+    printEntries(entries, context)
     for (const missed of endedPaperWarnings(await client.wholeGroup(id))) warn(context, missed)
     context.say(`Unused spare codes: ${unused}`)
+
     const changes = entries.map(({ person, spare, requests: _, ...entry }) => ({
       ...entry,
       voter: person && labelOf(person),
@@ -78,6 +83,6 @@ export function runVoters(
   })
 }
 
-function say(entries: readonly VoterChangeRow[], context: CommandContext): void {
+function printEntries(entries: readonly VoterChangeRow[], context: CommandContext): void {
   context.say(...entries.map((entry) => oneLine(textOf(entryText(entry), 'en'))))
 }

@@ -41,14 +41,14 @@ export function describeCommands(
   const options = [...HELP.visibleOptions(command), ...HELP.visibleGlobalOptions(command)]
   const described: CompletedCommand = {
     path,
-    commands: HELP.visibleCommands(command).map((one) => ({
-      word: one.name(),
-      description: HELP.subcommandDescription(one),
+    commands: HELP.visibleCommands(command).map((subcommand) => ({
+      word: subcommand.name(),
+      description: HELP.subcommandDescription(subcommand),
     })),
     options: options.map(describeOption),
     arguments: command.registeredArguments.map((argument) => describeValue(argument.name(), argument)),
   }
-  return [described, ...command.commands.flatMap((one) => describeCommands(one, path))]
+  return [described, ...command.commands.flatMap((subcommand) => describeCommands(subcommand, path))]
 }
 
 function describeOption(option: Option): CompletedOption {

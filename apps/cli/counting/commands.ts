@@ -30,7 +30,7 @@ function defineCount(program: Command): void {
       new Option(
         '--grades <names>',
         'the grades, best first, such as "Good, Fair, Poor", or their number',
-      ).argParser(gradesOf),
+      ).argParser(parseGrades),
     )
     .number('--points <n>', 'score: the most points for an answer (default: no limit)', {
       min: 1,
@@ -45,9 +45,9 @@ function defineCount(program: Command): void {
       new Option(
         '--tie-order <names>',
         'all answers in the order in which they win ties, such as one drawn by lot',
-      ).argParser(namesOf),
+      ).argParser(parseNames),
     )
-    .option('--withdraw <names>', 'answers that are left out of the count', moreNames)
+    .option('--withdraw <names>', 'answers that are left out of the count', appendNames)
     .option('--none-withdrawn', 'no candidate withdrew, although the draft allowed it')
     .option('--no-paper', 'there are no paper ballots, although the draft allowed them')
     .number(
@@ -63,15 +63,16 @@ function defineCount(program: Command): void {
       min: 0,
       max: SEATS_MAX,
     })
-    .option('--marks <grades>', 'approval: the grades that count as a mark', moreNames)
+    .option('--marks <grades>', 'approval: the grades that count as a mark', appendNames)
     .choice('--funding <rule>', 'budget: how projects are funded (default: what the file says)', FUNDINGS)
     .number('--minimum-votes <n>', 'budget: the votes that a project needs', { min: 0, max: VOTES_MAX })
     .option('--out <file>', 'also write the ballots to a new .blt, .csv or .pb file, for a recount')
-    .option('--answers <names>', 'all answers; other columns are left out, other names refused', moreNames)
-    .option('--places <columns>', 'the columns that name answers, from first to last place', moreNames)
-    .option('--leave-out <columns>', 'columns that are no part of a ballot', moreNames)
-    .option('--copies <column>', 'the column that says how many equal ballots a row stands for', moreNames)
+    .option('--answers <names>', 'all answers; other columns are left out, other names refused', appendNames)
+    .option('--places <columns>', 'the columns that name answers, from first to last place', appendNames)
+    .option('--leave-out <columns>', 'columns that are no part of a ballot', appendNames)
+    .option('--copies <column>', 'the column that says how many equal ballots a row stands for', appendNames)
   for (const option of mappingOptions()) count.addOption(option)
+
   count
     .question('the question of an archive, if several are ranked or graded')
     .option('--sheet <name>', 'the sheet of a workbook')
@@ -150,7 +151,7 @@ Methods:
   borda                places, 1 is best: a point for each answer that is ranked lower
   score, approval      points or marks: the greatest sum wins`
 
-function namesOf(text: string): readonly string[] {
+function parseNames(text: string): readonly string[] {
   const names = text
     .replace(/;\s*$/, '')
     .split(text.includes(';') ? ';' : ',')
@@ -161,13 +162,13 @@ function namesOf(text: string): readonly string[] {
 }
 
 /** Parses an option that can be repeated, so that no earlier value is lost. */
-function moreNames(text: string, earlier: readonly string[] = []): readonly string[] {
-  return [...earlier, ...namesOf(text)]
+function appendNames(text: string, earlier: readonly string[] = []): readonly string[] {
+  return [...earlier, ...parseNames(text)]
 }
 
 /** Parses `--grades`: a list of names, or a number N for the grades 1 to N. */
-function gradesOf(text: string): readonly string[] {
+function parseGrades(text: string): readonly string[] {
   return /^\d{1,3}$/.test(text.trim())
     ? Array.from({ length: Number(text) }, (_, i) => String(i + 1))
-    : namesOf(text)
+    : parseNames(text)
 }

@@ -38,15 +38,16 @@ const SHARED_OPTIONS: readonly string[] = ['tieOrder', 'withdraw', 'encoding', '
 
 export async function runCount(
   files: readonly string[],
-  { paper, ...given }: Options & { readonly paper?: boolean },
+  { paper, ...typed }: Options & { readonly paper?: boolean },
   context: CommandContext,
 ): Promise<void> {
   // Commander sets `paper` to true unless --no-paper is given.
-  const options = paper === false ? { ...given, noPaper: true } : given
+  const options = paper === false ? { ...typed, noPaper: true } : typed
   const { out, mapping: mappingFile, saveMapping: savedFile, ...rest } = options
   const isBudget = files.some(isBudgetFile)
   await checkOptions(files, isBudget, options)
   const written = out === undefined ? {} : { out }
+
   if (isBudget) {
     const counted = await countBudgetFile(files[0]!, options, context)
     if (out !== undefined) await writeNewFile(out, formatCountedBudget(counted), 0o644)
@@ -54,10 +55,12 @@ export async function runCount(
     context.end({ ok: true, ...budgetView(counted), ...written })
     return
   }
+
   const mapping = mappingFile === undefined ? undefined : await loadMapping(mappingFile, BALLOT_MAPPING)
   const counted = await countFiles(files, { ...rest, ...(mapping && { mapping }) })
   await confirmFiles(counted.files, context)
-  if (savedFile !== undefined) await saveMapping(savedFile, onlyMapping(counted))
+  if (savedFile !== undefined) await saveMapping(savedFile, requireOneMapping(counted))
+
   const note = out === undefined ? [] : ['', await writeBallots(out, counted)]
   context.say(countText(counted), ...note)
   context.end({ ok: true, ...fileCountView(counted), ...written })
@@ -72,6 +75,7 @@ async function checkOptions(files: readonly string[], isBudget: boolean, options
     const flag = unused.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
     throw usageError(`--${flag} is ${isBudget ? 'not' : 'only'} for a budget in a .pb file; leave it out`)
   }
+
   if (options.saveMapping !== undefined) await requireFree(options.saveMapping)
   if (options.out === undefined) return
   const endings = isBudget ? ['.pb'] : ['.blt', '.csv']
@@ -86,6 +90,7 @@ async function writeBallots(out: string, counted: FileCount): Promise<string> {
   const text = isBlt ? formatBallotsBlt(counted) : formatBallotsCsv(counted)
   if (text === undefined) throw usageError('--out: a BLT file has only rankings; write a .csv file')
   await writeNewFile(out, text, 0o644)
+
   const { valid, blank, invalid } = counted.outcome
   const written = isBlt ? valid + blank : counted.ballots.length
   const lacking = valid + blank + invalid.length - written
@@ -97,7 +102,7 @@ async function writeBallots(out: string, counted: FileCount): Promise<string> {
   ].join(' ')
 }
 
-function onlyMapping({ files }: FileCount): BallotMapping {
+function requireOneMapping({ files }: FileCount): BallotMapping {
   const mappings = files.flatMap(({ table }) => table?.mapping ?? [])
   if (mappings.length === 1) return mappings[0]!
   throw usageError(`--save-mapping needs exactly one spreadsheet, but this count has ${mappings.length}`)
@@ -119,18 +124,22 @@ function mappingLines({ headings, roles, rows, mapping }: MappedSheet): readonly
 /** Shows how files of ballots were read. If something was left out, asks the user to check that. */
 async function confirmFiles(files: readonly CountedFile[], prompter: Prompter): Promise<void> {
   const isSingle = files.length === 1
-  const linesOf = (lines: (file: CountedFile) => readonly string[]): readonly string[] =>
-    files.flatMap((one) => lines(one).map((line) => oneLine(isSingle ? line : `${one.file}: ${line}`)))
-  const account = linesOf((one) =>
-    isSingle ? one.account : [count(countFileBallots(one), 'ballot'), ...one.account],
+  const collectLines = (lines: (file: CountedFile) => readonly string[]): readonly string[] =>
+    files.flatMap((counted) =>
+      lines(counted).map((line) => oneLine(isSingle ? line : `${counted.file}: ${line}`)),
+    )
+  const account = collectLines((counted) =>
+    isSingle ? counted.account : [count(countFileBallots(counted), 'ballot'), ...counted.account],
   )
-  const warnings = linesOf((one) => one.warnings)
+  const warnings = collectLines((counted) => counted.warnings)
   const tables = files.flatMap(({ file, table }) =>
     table === undefined ? [] : [...(isSingle ? [] : [oneLine(`${file}:`)]), ...mappingLines(table), ''],
   )
+
   if (tables.length > 0) prompter.show(tables.join('\n'))
   for (const line of warnings) prompter.warn(line)
-  const isDoubtful = warnings.length > 0 || files.some((one) => one.isDoubtful || one.leftOut.length > 0)
+  const isDoubtful =
+    warnings.length > 0 || files.some((counted) => counted.isDoubtful || counted.leftOut.length > 0)
   if (!isDoubtful) for (const line of account) prompter.show(line)
   else if (!(await prompter.confirms(account, 'Count the ballots as they were read?'))) {
     const names = files.map(({ file }) => file).join(' or ')

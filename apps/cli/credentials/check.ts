@@ -26,13 +26,16 @@ export async function runCheck(
   requireOneStdin(file, options.passphraseFile)
   const credential = parseCredential(await readCredential(file, uuid, context))
   if (!credential.ok) throw new OfficeError('unknown-credential', credential.error.detail)
+
   const enrolled = file === '-' ? undefined : await readEnrolmentFile(file)
   const complaint = complaintText(file, enrolled)
   const point = publicCredential(credentialSecret(uuid, credential.value))
+
   await withNetwork(options, context, async ({ client }) => {
     const { record } = await client.election(uuid)
-    if (hasEndedWithoutResult(record)) throw abandoned(`election ${uuid}`, record.reason)
-    if (record.roll === undefined) throw await withoutRoll(client, uuid, enrolled, complaint)
+    if (hasEndedWithoutResult(record)) throw abandonedError(`election ${uuid}`, record.reason)
+    if (record.roll === undefined) throw await explainMissingRoll(client, uuid, enrolled, complaint)
+
     const { whyInvalid } = await client.status(uuid, point)
     if (whyInvalid) throw new OfficeError('code-invalid', invalidText(whyInvalid))
     const standing = await client.voter(uuid, point)
@@ -42,6 +45,7 @@ export async function runCheck(
         `this credential is not among the ${eligibleOf(record)!.voters} on the roll of election ${uuid}. ` +
           `${complaint}`,
       )
+
     const { height, time, weight } = standing
     const weighted = weight === 1n ? '' : `, with weight ${weight}`
     context.say(
@@ -53,7 +57,7 @@ export async function runCheck(
 }
 
 /** Returns the error for a credential that is void because its election or exchange was abandoned. */
-function abandoned(what: string, reason = 'no reason is given'): OfficeError {
+function abandonedError(what: string, reason = 'no reason is given'): OfficeError {
   return new OfficeError(
     'abandoned',
     `${what} was abandoned: ${reason}. So this credential is void. ` +
@@ -68,6 +72,7 @@ function complaintText(file: string, enrolled: EnrolmentFile | undefined): strin
       'First check it for typing errors: capital and small letters differ. ' +
       'If it is correct, ask a registrar, and show what you handed in'
     )
+
   const { receipts, registrar, contact } = enrolled
   if (receipts.length === 0)
     return (
@@ -87,7 +92,7 @@ function complaintText(file: string, enrolled: EnrolmentFile | undefined): strin
  * Returns the error for an election that has no accepted roll yet. If the election has exchanges, the message
  * says whether the voter is on the roll of one of them.
  */
-async function withoutRoll(
+async function explainMissingRoll(
   client: Client,
   uuid: string,
   enrolled: EnrolmentFile | undefined,
@@ -98,6 +103,7 @@ async function withoutRoll(
   if (enrolled === undefined || enrolled.receipts.length === 0) return missing('try again later')
   if (!enrolled.hidesWhoVotes)
     return missing(`the registrars make it after ${localTime(enrolled.closesAt)}; look again then`)
+
   const tickets = await Promise.all(
     enrolled.entry.tickets.map(async ({ election, credential }) => {
       const { record } = await client.election(election)
@@ -107,13 +113,14 @@ async function withoutRoll(
       return { isOnRoll, isHeld, hasRoll: record.roll !== undefined, ...record.draft, reason: record.reason }
     }),
   )
+
   const held = tickets.filter(({ isHeld }) => isHeld)
-  if (held.length === 0) throw abandoned(`the exchange of election ${uuid}`, tickets[0]?.reason)
-  const found = held.find(({ isOnRoll }) => isOnRoll)
-  if (found !== undefined)
+  if (held.length === 0) throw abandonedError(`the exchange of election ${uuid}`, tickets[0]?.reason)
+  const ticketOnRoll = held.find(({ isOnRoll }) => isOnRoll)
+  if (ticketOnRoll !== undefined)
     return missing(
       'but you are enrolled: your entry is on the roll of the exchange, ' +
-        `which ends on ${localTime(found.closesAt)}. Look again after that`,
+        `which ends on ${localTime(ticketOnRoll.closesAt)}. Look again after that`,
     )
   return held.some(({ hasRoll }) => !hasRoll)
     ? missing(`the registrars make it after ${localTime(enrolled.closesAt)}; look again then`)

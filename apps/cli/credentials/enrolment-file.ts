@@ -82,8 +82,8 @@ export async function readEnrolmentFile(credential: string): Promise<EnrolmentFi
 
 export function parseEnrolmentFile(text: string): Result<EnrolmentFile, CodedError<'enrolment-malformed'>> {
   const wrong = refuse('enrolment-malformed', 'it is damaged, or is not a file of psephos')
-  const read = SHAPE.safeParse(jsonOf(text))
-  return read.success ? ok(read.data) : wrong
+  const parsed = SHAPE.safeParse(jsonOf(text))
+  return parsed.success ? ok(parsed.data) : wrong
 }
 
 /**
@@ -91,10 +91,12 @@ export function parseEnrolmentFile(text: string): Result<EnrolmentFile, CodedErr
  * whole directory that contains the credential's file, because after a refusal the voter may have tried again
  * with another file name.
  */
-export async function earlierEntry(credential: string, election: string): Promise<string | undefined> {
+export async function loadEarlierEntry(credential: string, election: string): Promise<string | undefined> {
   const directory = dirname(credential)
-  const found = await readdir(directory, { withFileTypes: true }).catch(() => [])
-  const names = found.filter((one) => one.isFile() && one.name.endsWith(ENDING)).map(({ name }) => name)
+  const entries = await readdir(directory, { withFileTypes: true }).catch(() => [])
+  const names = entries
+    .filter((entry) => entry.isFile() && entry.name.endsWith(ENDING))
+    .map(({ name }) => name)
   for (const name of names.sort()) {
     const file = await readEnrolmentFile(join(directory, name).slice(0, -ENDING.length)).catch(
       () => undefined,

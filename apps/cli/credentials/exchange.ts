@@ -35,6 +35,7 @@ export async function runExchange(
   requireOneStdin(letter, options.passphraseFile)
   const replaces = replacesIn(options)
   await requireFree(out)
+
   const code = await readCredential(letter, uuid, context)
   const shelf = ballotFiles(keep)
   await withNetwork(
@@ -51,6 +52,7 @@ export async function runExchange(
           'this letter has been exchanged before. The last exchange counts, ' +
             'so only the new credential will be on the roll. If it was not you, tell the registrars',
         )
+
       await writeNewFile(out, `${credential}\n`, 0o600)
       const { height } = await prepared
         .cast(timeout * 1000, {
@@ -58,8 +60,9 @@ export async function runExchange(
           onProgress: ({ step }) => step === 'sent' && context.progress('sent'),
         })
         .catch((error: unknown) => {
-          throw explained(error, out)
+          throw explainFailure(error, out)
         })
+
       context.say(
         `Your letter is exchanged (final at height ${height}). You no longer need it.`,
         '',
@@ -75,7 +78,7 @@ export async function runExchange(
   )
 }
 
-function explained(error: unknown, out: string): unknown {
+function explainFailure(error: unknown, out: string): unknown {
   if (!isFailure(error)) return error
   if (error.code === 'other-ballot')
     return new OfficeError(

@@ -20,7 +20,7 @@ export const UNCONFIRMED_ADVICE =
  * Returns the error for an entry that too few enrolment servers have stored. `help` is appended to the
  * message.
  */
-export function unconfirmed({ receipts, refusals, needed }: HandedIn, help: string): OfficeError {
+export function unconfirmedError({ receipts, refusals, needed }: HandedIn, help: string): OfficeError {
   const [{ code, message } = { code: 'receipt-invalid', message: '' }] = refusals
   const reason = explainRejection(code, message)
   const servers = count(registrarsIn(receipts), 'server')
@@ -48,7 +48,7 @@ export function printEnrolledAs({ enrolledAs }: HandedIn, { say, warn }: Command
 }
 
 /** Returns the error for a log-in that was made for a different credential than the voter's. */
-export function otherLogIn(server: string): OfficeError {
+export function otherLogInError(server: string): OfficeError {
   return new OfficeError(
     'token-invalid',
     `the log-in through ${server} was not made for your credential, so nothing was sent. ` +
@@ -86,6 +86,7 @@ export function printHandedIn(out: string, file: EnrolmentFile, context: Command
       'another person may have your vote.',
     'To enrol again, repeat the command with another --out, and another server first after --log-in.',
   )
+
   const servers = receipts.map(({ desk: server }) => server)
   context.end({
     ok: true,

@@ -37,24 +37,24 @@ import type { CommandContext } from '../context.ts'
 import { wordingOf } from '../wording.ts'
 import {
   type EnrolmentFile,
-  earlierEntry,
   enrolmentPath,
+  loadEarlierEntry,
   readEnrolmentFile,
   writeEnrolmentFile,
 } from './enrolment-file.ts'
 import {
   markAsSent,
-  otherLogIn,
+  otherLogInError,
   printEnrolledAs,
   printHandedIn,
   serversAfter,
   setAside,
   UNCONFIRMED_ADVICE,
-  unconfirmed,
+  unconfirmedError,
 } from './hand-in.ts'
 import {
+  findLogInResult,
   type LogInResult,
-  logInResultIn,
   OTHER_NONCE,
   openRedirectServer,
   type RedirectServer,
@@ -111,7 +111,7 @@ export async function enrolWithLogIn(options: LogInCommandOptions, context: Comm
     const isSure = hasMajority && warningsIn(handed, server.address, options.logIn).length === 0
     const outcome = hasMajority ? !isSure && { isInDoubt: true } : { failedAt: server.address }
     await writeEnrolmentFile(out, { ...file, receipts, ...outcome })
-    if (!hasMajority) throw unconfirmed(handed, contactText(server.notice))
+    if (!hasMajority) throw unconfirmedError(handed, contactText(server.notice))
     const advice = isSure ? 'Most servers have, which is enough' : UNCONFIRMED_ADVICE
     for (const { desk: address, message } of refusals)
       context.warn(`server ${address} has not stored your entry: ${message}. ${advice}`)
@@ -174,7 +174,7 @@ async function prepare(
   { progress }: CommandContext,
 ): Promise<EnrolmentFile> {
   progress('reading the election, and making your credential on this machine')
-  const made = await client.prepareLogIn(election, await earlierEntry(out, election))
+  const made = await client.prepareLogIn(election, await loadEarlierEntry(out, election))
   await writeNewFile(out, `${made.credential}\n`, 0o600)
   const { nonce, hidesWhoVotes } = made
   const file: EnrolmentFile = {
@@ -207,7 +207,7 @@ async function logInAndHandIn(
     for (;;) {
       const result = await withToken(await nextLogIn(redirects, options, context), address)
       if ('refused' in result) {
-        if (result.refused === OTHER_NONCE) throw otherLogIn(address)
+        if (result.refused === OTHER_NONCE) throw otherLogInError(address)
         const otherServer = options.logIn.length > 1 ? OR_NEXT : ''
         context.warn(`${explainRejection(result.refused)}. ${AGAIN}${otherServer}`)
         continue
@@ -286,7 +286,7 @@ async function nextLogIn(
       ;
       text = 'That is not the address of a finished log-in. Paste the whole address: '
     ) {
-      const result = logInResultIn(await terminal!.ask(text, 'hidden', done.signal), redirects.nonce)
+      const result = findLogInResult(await terminal!.ask(text, 'hidden', done.signal), redirects.nonce)
       if (result !== undefined) return result
     }
   }

@@ -11,27 +11,28 @@ export interface KeyOption {
 }
 
 /** Returns the registrar's key, and whether its file is encrypted. Undefined without `--key`. */
-export async function printersKey(
+export async function loadPrintersKey(
   { key: path }: KeyOption,
   prompter: Pick<Prompter, 'passphrase'>,
 ): Promise<(SigningKey & { readonly isEncrypted: boolean }) | undefined> {
   if (path === undefined) return undefined
+
   const file = await readKeyFile(path)
   const privateKey = await decodeOrDecryptKeyFile(path, file, 'registrar', prompter.passphrase(path))
   return { privateKey, publicKey: publicKeyOf(privateKey), isEncrypted: isKeystore(file) }
 }
 
 /** Returns the key with which a new secret is encrypted. An unencrypted key would protect nothing. */
-export async function encryptingKey(
+export async function loadEncryptingKey(
   options: KeyOption,
   prompter: Pick<Prompter, 'passphrase'>,
 ): Promise<SigningKey | undefined> {
-  const key = await printersKey(options, prompter)
+  const key = await loadPrintersKey(options, prompter)
   return key?.isEncrypted ? key : undefined
 }
 
 /** Says whether the new secret in a directory is encrypted. Empty without return codes. */
-export async function secretText(directory: string, { stress }: Wording): Promise<readonly string[]> {
+export async function describeSecret(directory: string, { stress }: Wording): Promise<readonly string[]> {
   const [secret] = await returnSecretsIn(directory)
   if (secret === undefined) return []
   return [

@@ -39,9 +39,10 @@ export const OTHER_NONCE = 'other-nonce'
 const FOREIGN: LogInResult = { refused: OTHER_NONCE }
 
 /** Reads the result of a log-in from a URL fragment, or from a whole URL that the user pasted. */
-export function logInResultIn(text: string, nonce: string): LogInResult | undefined {
+export function findLogInResult(text: string, nonce: string): LogInResult | undefined {
   const [, name, value] = /#(log-in|log-in-reference|log-in-refused)=([\w.~+/=-]+)\s*$/.exec(text) ?? []
   if (value === undefined) return undefined
+
   if (name === 'log-in-refused') return { refused: value }
   // Check the nonce. A cheating enrolment server could redirect the voter to an honest server with a nonce
   // that the cheating server chose. The token of that log-in must not be sent to the cheating server.
@@ -71,6 +72,7 @@ export async function openRedirectServer(nonce: string, port = 0): Promise<Redir
   const server = createServer(async (request, response) => {
     if (request.url !== path) return answer(response, 404, 'text/plain', 'Nothing is here.')
     if (request.method !== 'POST') return answerWithPage(response)
+
     let body = ''
     try {
       for await (const chunk of request.setEncoding('utf8')) {
@@ -81,17 +83,20 @@ export async function openRedirectServer(nonce: string, port = 0): Promise<Redir
       // The browser closed the connection, so there is nobody to answer.
       return
     }
-    const result = body.length > BODY_LENGTH_MAX ? undefined : logInResultIn(body, nonce)
+
+    const result = body.length > BODY_LENGTH_MAX ? undefined : findLogInResult(body, nonce)
     if (result === undefined) return answer(response, 400, 'text/plain', 'This is no log-in.')
     results.push(result)
     answer(response, 200, 'text/plain', '')
     wake()
   })
+
   limitHttpSocketsAndRequests(server)
   const closer = new ServerCloser(server)
   await once(server.listen(port, '127.0.0.1'), 'listening').catch((error: Error) => {
     throw new OfficeError('port-taken', `port ${port} cannot be used: ${error.message}`, error)
   })
+
   return {
     address: `http://127.0.0.1:${(server.address() as AddressInfo).port}${path}`,
     nonce,

@@ -45,7 +45,7 @@ import { atTerminal, inPipe, type OutputPassage } from '../layout/layout.ts'
 import { runGeneratePapers } from '../series/registrar.ts'
 import { confirmVoters, listInUse, votersForLetters } from '../voters.ts'
 import { wordingOf } from '../wording.ts'
-import { encryptingKey, type KeyOption, printersKey, secretText } from './printers-key.ts'
+import { describeSecret, type KeyOption, loadEncryptingKey, loadPrintersKey } from './printers-key.ts'
 
 type GenerateOptions = CredentialsOptions & KeyOption & { readonly draft?: string }
 
@@ -54,17 +54,19 @@ const CODES_OF_POLLS = "Each electorate of a poll needs its own codes, made with
 /** Makes a private credential for each voter, and the public roll. */
 export async function runGenerate(typed: GenerateOptions, context: CommandContext): Promise<void> {
   await requireNoCodes(typed.out)
-  const given = { ...typed, encryptsWith: await encryptingKey(typed, context) }
-  const { election, reserve } = given
-  if (mayNamePapers(election)) return runGeneratePapers(given, context)
+  const keyed = { ...typed, encryptsWith: await loadEncryptingKey(typed, context) }
+  const { election, reserve } = keyed
+  if (mayNamePapers(election)) return runGeneratePapers(keyed, context)
   if (context.ask && mayNamePoll(election))
     context.warn(`${election} looks like the id of a poll. ${CODES_OF_POLLS}`)
-  const options = await withReturnCodes(given)
+
+  const options = await withReturnCodes(keyed)
   const voters = await votersForLetters(options, context)
   const { files, isWeighted, ...made } = await generateCredentials(voters, options, context)
+
   const weighted = isWeighted ? `, total weight ${votesText(made.totalWeight, scaleOf(voters.voters))}` : ''
   const wording = wordingOf(context)
-  const notes = [...(await secretText(options.out, wording))]
+  const notes = [...(await describeSecret(options.out, wording))]
   if (options.spares)
     notes.unshift(
       `Print the ${count(options.spares, 'spare code')} with psephos credentials letters --spares.`,
@@ -105,13 +107,14 @@ export async function runTickets(
 ): Promise<void> {
   const { out } = options
   const list = await confirmVoters(options.voters, options, context)
-  const { election, exchanges: made } = await generateTickets(file, list, options, context)
+  const { election, exchanges } = await generateTickets(file, list, options, context)
   warnOfUnchecked(file, context)
+
   const folder = join(out, 'EXCHANGE')
-  const voters = made.reduce((sum, one) => sum + one.voters, 0)
+  const voters = exchanges.reduce((sum, exchange) => sum + exchange.voters, 0)
   context.say(
     `${wordingOf(context).count(voters, 'letter')} for the exchanges of election ${election}, in a directory for each exchange:`,
-    table([['exchange', 'letters'], ...made.map((one) => [one.election, one.voters])]),
+    table([['exchange', 'letters'], ...exchanges.map((exchange) => [exchange.election, exchange.voters])]),
     '',
     `Each directory is ${wordingOf(context).stress('private')}. ` +
       'Print its letters, and publish the roll before the exchange opens; ' +
@@ -119,7 +122,7 @@ export async function runTickets(
     shell`  psephos credentials letters ${folder} --draft ${join(folder, 'exchange.json')} --out FILE.html`,
     inPipe(`  ${publishCommand('EXCHANGE', join(folder, 'roll.json'), context.given)}`),
   )
-  context.end({ ok: true, election, voters, exchanges: made })
+  context.end({ ok: true, election, voters, exchanges })
 }
 
 /** Makes the roll from the voters' entries, or says what is wrong with each entry. */
@@ -135,12 +138,13 @@ export async function runCollect(
     const faults = collected.faults.slice(0, ENROLMENT_ERRORS_MAX)
     context.say(...faults, ...(faults.length < length ? [`... and ${length - faults.length} more`] : []))
     context.end({ ok: false, faults, count: length })
-    const found = length === 1 ? 'one fault' : `${length} faults`
+    const faultsText = length === 1 ? 'one fault' : `${length} faults`
     throw new OfficeError(
       'enrolments-invalid',
-      `${found} in the entries, so no roll was written; correct them, then repeat the command`,
+      `${faultsText} in the entries, so no roll was written; correct them, then repeat the command`,
     )
   }
+
   const { files, ...made } = collected
   const isShort = made.enrolled > 0 && made.enrolled <= MATCHES_SHOWN_MAX
   context.say(
@@ -180,6 +184,7 @@ function filesText(
         : 'public: publish it with',
     ],
   ] as const
+
   const publish = publishCommand(election, roll, context.given)
   const show = shell`psephos election show ${election} ${context.given.network}`
   const next = mayBePoll
@@ -210,11 +215,13 @@ export async function runLetters(
   context: CommandContext,
 ): Promise<void> {
   const { out } = options
-  const key = await printersKey(options, context)
+  const key = await loadPrintersKey(options, context)
   await requireAcceptedCodes(directory, options.draft)
   await compareSheets(directory, options, context)
+
   const written = await writeLetters(directory, options, context, key)
   warnOfUnchecked(options.draft, context)
+
   const { letters, files, uuid, language, opens, closes, pages, back } = written
   const { stress } = wordingOf(context)
   const layout = back ? `with check numbers, ${stress('to print on both sides')}` : 'one page each'
@@ -233,6 +240,7 @@ export async function runLetters(
           'a browser that is offline, and print them. After you have posted the letters, delete them:',
     shell`  psephos credentials forget ${directory} ${back ? context.given.network : []}`,
   )
+
   context.end({
     ok: true,
     election: uuid,
@@ -260,6 +268,7 @@ async function compareSheets(
         'or a ballot paper is missing, the letters have wrong check numbers or too few. ' +
         'To check them, add --home DIR or --genesis FILE',
     )
+
   await withNetwork(options, context, async ({ client, trust }) => {
     const reads = await verifySheets({ client, networkId: trust.networkId }, sheets, directory)
     const keyed = reads.filter(({ record }) => record.returnKey !== undefined)
@@ -309,6 +318,7 @@ export async function runForget(
       )
     await withNetwork(options, context, ({ client }) => requireKeysSent(client, directory))
   }
+
   const plan = await planForgetting(directory, options.keepRegister, wordingOf(context))
   const files = plan.files.length
   const done = await context.agrees(plan.text, `Delete ${count(files, 'file')} for good?`)

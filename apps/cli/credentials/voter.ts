@@ -33,6 +33,7 @@ export async function runEnrol(options: EnrolOptions, context: CommandContext): 
       throw usageError('with --log-in, leave out --name and --entry: your log-in says who you are')
     return (await import('./log-in.ts')).enrolWithLogIn({ ...options, logIn }, context)
   }
+
   requireUuid(uuid)
   if (options.name === undefined)
     throw usageError(
@@ -43,11 +44,13 @@ export async function runEnrol(options: EnrolOptions, context: CommandContext): 
   const fault = voterNameError(name)
   if (fault !== undefined) throw usageError(`--name: ${fault}`)
   if (entry !== undefined) await requireFree(entry)
+
   const credential = createCredential(systemRandom)
   const enrolment = createEnrolment(uuid, name, credential, systemRandom)
   await writeNewFile(out, `${credential}\n`, 0o600)
   const line = enrolmentLine(enrolment)
   if (entry !== undefined) await writeNewFile(entry, `${line}\n`, 0o644)
+
   context.say(
     `${out}  ${wordingOf(context).stress('private')}: your credential for election ${uuid}. Keep it secret until the election is over.`,
     '',

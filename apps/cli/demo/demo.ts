@@ -78,7 +78,7 @@ interface DemoOutcome {
 }
 
 export async function runDemo(options: DemoOptions, context: CommandContext): Promise<void> {
-  const election = await electionOfFile(options.election, context)
+  const election = await loadDemoElection(options.election, context)
   await withDirectory(options, (directory) => runNetwork(options, { context, directory, election }))
 }
 
@@ -97,6 +97,7 @@ async function runNetwork(
   const daemons = await startDaemons({ nodes: testnet.nodes, signal }, context.self, (node, how) =>
     context.warn(`${node} ended (${how})`),
   )
+
   let outcome: DemoOutcome
   try {
     context.show(`daemons: processes ${daemons.pids.join(', ')} started, logs in ${directory}`)
@@ -107,7 +108,8 @@ async function runNetwork(
       const random = createVoters(voters, election.questions, election.weights, systemRandom)
       const outcome = await runElection({ ...stage, voters: random })
       if (!open) return outcome
-      const summary = await conclude(outcome, context)
+
+      const summary = await auditAndReport(outcome, context)
       const next = file === undefined ? DEFAULT_OPEN_ELECTION : election
       await holdOpenElection({ ...stage, election: next }, minutes, (open) =>
         context.end({ ...summary, open }),
@@ -117,9 +119,10 @@ async function runNetwork(
   } finally {
     await daemons.stop()
   }
+
   if (open) return
-  const summary = await conclude(outcome, context)
-  suggest(outcome, context)
+  const summary = await auditAndReport(outcome, context)
+  suggestNextSteps(outcome, context)
   context.end(summary)
 }
 
@@ -132,12 +135,14 @@ async function runElection(stage: DemoStage): Promise<DemoOutcome> {
   })
   await writeNewFile(join(directory, RECEIPT_NAME), voting.receipt, 0o600)
   await writeNewFile(join(directory, 'half-way.bel'), voting.halfWay, 0o644)
+
   const read = await awaitResult(stage, draft)
   const { record, height } = read
   const { archive } = await withRetries(stage.context, async () => await connection.client.export(draft.uuid))
   await writeNewFile(join(directory, ARCHIVE_NAME), archive, 0o644)
   await writeProofs(join(directory, ARCHIVE_NAME), proofsFileOf(record))
   await writeCompanion(join(directory, ARCHIVE_NAME), record)
+
   const expected = countInTheClear(election.questions, voters)
   const result = resultOf(record) ?? []
   const lost = compareArchives(voting.halfWay, archive)
@@ -150,6 +155,7 @@ async function runElection(stage: DemoStage): Promise<DemoOutcome> {
     ...(isExtended ? [] : ['the final archive does not extend the one taken half-way']),
     ...(isProved ? [] : ['the receipt that a voter asked for is not valid']),
   ]
+
   const { ballots } = record
   const trustees = `${thresholdText(read)} can decrypt; ${decryptersOf(read).join(', ')} did`
   return { stage, uuid: draft.uuid, record, ballots, result, expected, height, archive, trustees, faults }
@@ -159,7 +165,7 @@ async function runElection(stage: DemoStage): Promise<DemoOutcome> {
  * Audits the archive, prints the result, and returns the output for `--json`. Fails with `demo-failed` if a
  * check fails.
  */
-async function conclude(outcome: DemoOutcome, context: CommandContext): Promise<object> {
+async function auditAndReport(outcome: DemoOutcome, context: CommandContext): Promise<object> {
   const { stage, uuid, record, result, expected } = outcome
   const { election, voters, directory, testnet } = stage
   context.progress('auditing the archive')
@@ -171,6 +177,7 @@ async function conclude(outcome: DemoOutcome, context: CommandContext): Promise<
     ...(audit.report.ok ? [] : ['the archive fails the audit']),
     ...(hasSameResult ? [] : ['the result in the archive differs from the one on the ledger']),
   ]
+
   const archive = join(directory, ARCHIVE_NAME)
   const count = isSameResult(result, expected) ? 'is the same' : wordingOf(context).stress('differs')
   context.say(
@@ -180,8 +187,9 @@ async function conclude(outcome: DemoOutcome, context: CommandContext): Promise<
     `${voters.length} voters cast ${outcome.ballots} ballots; ` +
       `the last ballot of each counts. The count in the clear ${count}.`,
     `The key: ${outcome.trustees}.`,
-    `The archive: ${here(archive)} (Belenios' format, ${audit.summary.ballotsPerSecond} ballots/s audited)`,
+    `The archive: ${relativePath(archive)} (Belenios' format, ${audit.summary.ballotsPerSecond} ballots/s audited)`,
   )
+
   const summary = {
     ok: faults.length === 0,
     network: toHex(testnet.networkId),
@@ -200,9 +208,9 @@ async function conclude(outcome: DemoOutcome, context: CommandContext): Promise<
   throw new OfficeError('demo-failed', `${faults.join('; ')}; the logs and the archive are in ${directory}`)
 }
 
-function suggest({ uuid, stage }: DemoOutcome, context: CommandContext): void {
+function suggestNextSteps({ uuid, stage }: DemoOutcome, context: CommandContext): void {
   const { directory, testnet } = stage
-  const home = here(testnet.nodes[0]?.home ?? '')
+  const home = relativePath(testnet.nodes[0]?.home ?? '')
   context.say(
     '',
     atTerminal('Next, vote in your browser, and watch the count:', '  psephos demo --open'),
@@ -210,12 +218,12 @@ function suggest({ uuid, stage }: DemoOutcome, context: CommandContext): void {
       'What to try next:',
       '',
       "Recount the archive, and check a voter's receipt:",
-      shell`  psephos audit ${here(join(directory, ARCHIVE_NAME))}`,
-      shell`  psephos receipt verify ${here(join(directory, RECEIPT_NAME))} --genesis ${here(testnet.genesisPath)}`,
+      shell`  psephos audit ${relativePath(join(directory, ARCHIVE_NAME))}`,
+      shell`  psephos receipt verify ${relativePath(join(directory, RECEIPT_NAME))} --genesis ${relativePath(testnet.genesisPath)}`,
       'Vote in your browser, and watch the count:',
       '  psephos demo --open',
       'Run this network again, also for an election of your own:',
-      shell`  psephos testnet ${here(testnet.directory)} --start`,
+      shell`  psephos testnet ${relativePath(testnet.directory)} --start`,
       'While it runs, ask it for the result:',
       shell`  psephos election result ${uuid} --home ${home}`,
     ),
@@ -230,11 +238,11 @@ function pathAdvice(): readonly string[] {
   return ['If psephos is not installed, first type:', shell`  export PATH=${resolve('bin')}:"$PATH"`]
 }
 
-function here(path: string): string {
+function relativePath(path: string): string {
   return relative(process.cwd(), path) || '.'
 }
 
-async function electionOfFile(path: string | undefined, context: CommandContext): Promise<DemoElection> {
+async function loadDemoElection(path: string | undefined, context: CommandContext): Promise<DemoElection> {
   if (path === undefined) return DEFAULT_DEMO_ELECTION
   const json = await readBytesAs(path, DRAFT_BYTES_MAX, (bytes) =>
     readStructured(bytes, (line) => context.warn(`${path}: ${oneLine(line)}`)),
@@ -250,7 +258,8 @@ async function withDirectory(
   { open = false, out }: DemoOptions,
   use: (directory: string) => Promise<void>,
 ): Promise<void> {
-  if (!open || out !== undefined) return use(await freshDirectory(resolve(out ?? OUT)))
+  if (!open || out !== undefined) return use(await makeFreshDirectory(resolve(out ?? OUT)))
+
   const directory = await mkdtemp(join(tmpdir(), 'psephos-demo-'))
   const remove = (): Promise<void> => rm(directory, { recursive: true, force: true })
   try {
@@ -263,7 +272,7 @@ async function withDirectory(
 }
 
 /** Returns `out` if that directory is empty, or else a new directory inside it. */
-async function freshDirectory(out: string): Promise<string> {
+async function makeFreshDirectory(out: string): Promise<string> {
   await makePrivateDirectory(out)
   if ((await readdir(out)).length === 0) return out
   for (let i = 2; ; i++) {
@@ -275,5 +284,7 @@ async function freshDirectory(out: string): Promise<string> {
 
 /** Returns the vote counts that the audit found, in the same format that {@link resultOf} returns. */
 function auditedResult(outcomes: readonly QuestionOutcome[]): AnyResult {
-  return outcomes.map((one) => (one.type === 'Lists' ? (one.votes ?? []).flat() : (one.votes ?? [])))
+  return outcomes.map((outcome) =>
+    outcome.type === 'Lists' ? (outcome.votes ?? []).flat() : (outcome.votes ?? []),
+  )
 }

@@ -54,6 +54,7 @@ export async function holdOpenElection(
   const voters = createVoters(VISITORS + NEIGHBOURS, election.questions, election.weights, systemRandom)
   const stage = { ...surroundings, voters }
   const [page = ''] = testnet.nodes.flatMap(({ pages = [] }) => pages)
+
   context.show('another election, for you: people can vote in it with a browser')
   const slowness = await awaitNetwork(stage)
   const held = await holdInTime(stage, { slowness, openForMs: minutes * 60_000 }, async (draft) => {
@@ -62,15 +63,17 @@ export async function holdOpenElection(
     await connection.client.waitFor(draft.uuid, takesBallots, waitMs)
     return { draft, ...prepared }
   })
+
   const { uuid, closesAt } = held.draft
   const voting = held.issued.slice(0, VISITORS).map(({ credential }) => letterLink(page, uuid, credential))
   const results = `${page}results.html#${uuid}`
   onOpen({ election: uuid, closesAt: new Date(closesAt).toISOString(), voting, results })
+
   try {
-    await invite({ voting, results, closesAt, minutes }, stage)
+    await printInvitation({ voting, results, closesAt, minutes }, stage)
     const [{ record }] = await Promise.all([
       awaitResult(stage, held.draft),
-      neighboursVote(stage, held.draft, held.election, held.issued),
+      castNeighboursBallots(stage, held.draft, held.election, held.issued),
     ])
     context.say(
       `\n${election.name}\n\n${resultText(decide(recordFigures(record)))}`,
@@ -89,18 +92,18 @@ interface Invitation extends Pick<OpenElectionReport, 'voting' | 'results'> {
   readonly minutes: number
 }
 
-async function invite(
+async function printInvitation(
   { voting, results, closesAt, minutes }: Invitation,
   { context }: DemoStage,
 ): Promise<void> {
-  const [own = '', ...others] = voting
+  const [firstLink = '', ...others] = voting
   const time = clockTime(closesAt).slice(11, 16)
-  const hasOpened = !context.isJson && (await openBrowser(own))
+  const hasOpened = !context.isJson && (await openBrowser(firstLink))
   const instruction = hasOpened ? 'It opens this address' : 'Open this address'
   context.say(
     `\nVote in your browser until ${time}, for ${count(minutes, 'minute')}. ` +
       `${instruction}, which has your voting code:`,
-    `\n  ${own}`,
+    `\n  ${firstLink}`,
     '\nWatch it being counted:',
     `\n  ${results}`,
     `\nMore voting codes, to vote for others on this machine:\n`,
@@ -113,7 +116,7 @@ async function invite(
  * Casts the simulated voters' ballots one after the other. If casting a ballot fails, warns and continues
  * with the next.
  */
-async function neighboursVote(
+async function castNeighboursBallots(
   { context, connection, voters }: DemoStage,
   { uuid, closesAt }: ElectionDraft,
   election: AnyElection,

@@ -51,6 +51,7 @@ export function measureBallot(
   const { publicKey } = createTrusteeKey(randomScalar(random), random)
   const scalar = randomScalar(random)
   const election = createAnyElection({ name: 'measure', description: '', publicKey, questions, uuid })
+
   const begin = performance.now()
   const cpuAtBegin = cpuMs()
   const cost = { createMs: 0, verifyMs: 0, multiplyMs: 0 }
@@ -65,7 +66,8 @@ export function measureBallot(
     cost.verifyMs = verified - created
     cost.multiplyMs = (cpuMs() - verified) / SAMPLE_MULTIPLICATIONS
   }
-  return { ...cost, slowness: slownessOf(performance.now() - begin, cpuMs() - cpuAtBegin) }
+
+  return { ...cost, slowness: estimateSlowness(performance.now() - begin, cpuMs() - cpuAtBegin) }
 }
 
 /** Returns the processor time of this process, which excludes the time in which other programs ran. */
@@ -83,7 +85,7 @@ function cpuMs(): number {
  * time waiting, not computing. If the estimate is too low and the election runs out of time, the demo starts
  * another one.
  */
-export function slownessOf(elapsedMs: number, withCoreMs: number): number {
+export function estimateSlowness(elapsedMs: number, withCoreMs: number): number {
   const ratio = elapsedMs / Math.max(1, withCoreMs)
   return ratio < 1.25 ? 1 : (1 + ratio) / 2
 }
@@ -127,8 +129,8 @@ export function planTimes(size: DemoSize, cost: BallotCost): DemoTimes {
   const { validators, voters, ballots, cores } = size
   const { createMs, verifyMs } = cost
   const roll = (validators * voters * PREPARE_VOTER_MS) / cores
-  const all = ballots * (createMs + validators * verifyMs)
-  const busy = Math.max(ballots * (createMs + verifyMs), all / Math.min(cores, validators + 1))
+  const totalMs = ballots * (createMs + validators * verifyMs)
+  const busy = Math.max(ballots * (createMs + verifyMs), totalMs / Math.min(cores, validators + 1))
   return {
     opensInMs: Math.ceil(DRAFT_MS + ceremonyMs(size, cost) + SAFETY * roll),
     openForMs: Math.ceil(BASE_MS + SAFETY * busy),

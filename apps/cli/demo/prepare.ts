@@ -100,11 +100,13 @@ async function draftElection(
     closesAt: opensAt + openForMs,
   }
   const draft = orFail(attachCompanion(plain, { rules: election.rules }, NEWEST_VERSION))
+
   const body = draftBody(draft, party.publicKey)
   const transaction = signTransaction(connection.trust.networkId, body, privateKey)
   await withRetries(context, () =>
     sendAndWait(connection, draft.uuid, [transaction], () => true, STEP_TIMEOUT_S),
   )
+
   context.show(
     `draft: election ${draft.uuid} opens in ${seconds(opensAt - Date.now())} s for ${seconds(openForMs)} ` +
       `s (a ballot takes ${cost.createMs.toFixed(0)} ms to make, ${cost.verifyMs.toFixed(0)} ms to verify)`,
@@ -136,6 +138,7 @@ async function publishVoters(stage: DemoStage, uuid: string): Promise<readonly I
   const rollPath = join(directory, `roll-${uuid}.json`)
   const entries = issued.map(({ entry }) => entry)
   await writeNewFile(rollPath, publicCredentialsJson(entries, stage.election.weights !== undefined), 0o644)
+
   const roll = await readRoll(rollPath)
   const [keyPath = ''] = testnet.registrarKeys
   const { party, privateKey } = await loadPartyKey(keyPath, testnet.genesis.registrars, 'registrar')
@@ -147,13 +150,13 @@ async function publishVoters(stage: DemoStage, uuid: string): Promise<readonly I
 }
 
 async function awaitKey({ context, connection }: DemoStage, uuid: string): Promise<void> {
-  let tell: ((ceremony: Ceremony) => void) | undefined
+  let reportProgress: ((ceremony: Ceremony) => void) | undefined
   const isDone = ({ draft }: ElectionRecord, ceremony: Ceremony): boolean => {
-    tell ??= ceremonyWatcher(
+    reportProgress ??= createCeremonyWatcher(
       (line) => context.progress(line),
       (fault) => faultText(draft, fault),
     )
-    tell(ceremony)
+    reportProgress(ceremony)
     return ceremony.step === 'done'
   }
   const read = await connection.client.waitFor(uuid, isDone, STEP_TIMEOUT_S * 1000)
@@ -175,24 +178,25 @@ const PARTS = [
  * Returns a function that reports the progress of a key ceremony. Each call reports only the changes since
  * the previous call: how many trustees have finished each step, and which trustees have been excluded.
  */
-export function ceremonyWatcher(
+export function createCeremonyWatcher(
   onProgress: (line: string) => void,
   textOf: (fault: Ceremony['faults'][number]) => string,
 ): (ceremony: Ceremony) => void {
   let attempt = 0
-  let told: Record<string, number> = {}
+  let reportedCounts: Record<string, number> = {}
   let faults = 0
   return (ceremony) => {
     const { members } = ceremony
     for (const fault of ceremony.faults.slice(faults))
       onProgress(`ceremony: ${textOf(fault)}, and is left out`)
     faults = ceremony.faults.length
-    if (ceremony.attempt !== attempt) told = {}
+
+    if (ceremony.attempt !== attempt) reportedCounts = {}
     attempt = ceremony.attempt
     for (const [part, name] of PARTS) {
       const count = members.filter((member) => member[part] !== undefined).length
-      if (count === 0 || count === told[part]) continue
-      told[part] = count
+      if (count === 0 || count === reportedCounts[part]) continue
+      reportedCounts[part] = count
       onProgress(`ceremony: attempt ${attempt}, ${count} of ${members.length} ${name}`)
     }
   }

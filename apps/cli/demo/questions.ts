@@ -82,6 +82,7 @@ export function readDemoElection(json: unknown): Result<DemoElection, CodedError
     const prefix = fieldPath === '' ? '' : `"${fieldPath}": `
     return refuse('election-invalid', `${prefix}${issue?.message ?? 'malformed'}`)
   }
+
   const { name, description, weights } = parsed.data
   const ruled = readRuled(parsed.data)
   if (!ruled.ok) return refuse('election-invalid', ruled.error.detail)
@@ -90,6 +91,7 @@ export function readDemoElection(json: unknown): Result<DemoElection, CodedError
       'election-invalid',
       'with rankings or grades, every voter has one vote: leave out the weights',
     )
+
   const list = weights === true ? WEIGHTS_IN_TURN : weights === false ? undefined : weights.map(BigInt)
   return ok({ name, description, ...ruled.value, ...(list && { weights: list }) })
 }

@@ -71,6 +71,7 @@ export async function awaitNetwork(
   const { context, testnet } = stage
   const [first, ...others] = testnet.nodes
   if (first === undefined) return 1
+
   // Wait for a new block first, so that only whole intervals between blocks are measured. An idle network
   // makes one block per heartbeat.
   const height = await reachHeight(stage, first, (await reachHeight(stage, first, 0)) + 1)
@@ -78,6 +79,7 @@ export async function awaitNetwork(
   const reached = await reachHeight(stage, first, height + PACE_BLOCKS)
   const expected = (reached - height) * testnet.genesis.parameters.heartbeatMs
   const slowness = Math.min(SLOWNESS_MAX, Math.max(1, (performance.now() - start) / expected))
+
   for (const node of others) await reachHeight(stage, node, 1)
   const validatorsFinalise =
     others.length === 0 ? '1 validator finalises' : `${testnet.nodes.length} validators finalise`
@@ -94,7 +96,7 @@ export async function reachHeight(
 ): Promise<number> {
   const deadline = performance.now() + STEP_TIMEOUT_S * 1000
   for (;;) {
-    const reached = await heightOf(connection, address)
+    const reached = await fetchHeight(connection, address)
     if (reached >= height) return reached
     if (performance.now() > deadline)
       throw new OfficeError('daemon-failed', `${name} finalised nothing in ${STEP_TIMEOUT_S} s; see its log`)
@@ -102,7 +104,7 @@ export async function reachHeight(
   }
 }
 
-async function heightOf({ transport }: NetworkConnection, address: string): Promise<number> {
+async function fetchHeight({ transport }: NetworkConnection, address: string): Promise<number> {
   try {
     const peer = await transport.dial(address)
     for await (const chunk of transport.request(peer, 'status', new Uint8Array(0))) {

@@ -58,21 +58,24 @@ export async function castBallots(
   const { client } = connection
   const { uuid } = draft
   const total = voters.reduce((sum, { choices }) => sum + choices.length, 0)
+
   // The last voter votes as a real voter does, and gets a receipt. The other voters' ballots are prepared
   // beforehand and submitted in batches.
   const last = voters.length - 1
   const first = await prepareBallots(stage, election, issued, 0, last)
   const again = await prepareBallots(stage, election, issued, 1, voters.length)
+
   const hasOpened = (record: ElectionRecord): boolean => !isUpcoming(record)
   const openingMs = Math.max(0, draft.opensAt - Date.now()) + STEP_TIMEOUT_S * 1000
   const { record } = await client.waitFor(uuid, hasOpened, openingMs)
   context.show('open: ballots are accepted')
-  await handIn(
+  await submitBallots(
     stage,
     draft,
     first.map(({ transaction }) => transaction),
     { before: 0, total },
   )
+
   const choice = voters[last]?.choices[0] ?? []
   const prepared = await withRetries(
     context,
@@ -84,6 +87,7 @@ export async function castBallots(
     return await prepared.cast(leftMs)
   })
   context.show(`ballots: ${first.length + 1} of ${total} final; one voter has a receipt`)
+
   const { archive } = await withRetries(context, async () => await client.export(uuid))
   const firstIds = [...first.map(({ transaction }) => ballotId(transaction.ballot)), fromBase64(tracker)!]
   const further = again.map(({ voter, secret, transaction }) => {
@@ -93,7 +97,7 @@ export async function castBallots(
       replacement: signReplacement(transaction.ballot, firstIds[voter]!, secret, systemRandom),
     }
   })
-  await handIn(stage, draft, further, { before: first.length + 1, total })
+  await submitBallots(stage, draft, further, { before: first.length + 1, total })
   return { cast: total, halfWay: archive, receipt }
 }
 
@@ -101,13 +105,16 @@ export async function awaitResult(stage: DemoStage, draft: ElectionDraft): Promi
   const { context, connection } = stage
   const leftMs = Math.max(0, draft.closesAt - Date.now())
   context.progress(`closing in ${seconds(leftMs)} s`)
+
   const isOver = (record: ElectionRecord): boolean => !isBeforeClosing(record)
   const ended = await connection.client.waitFor(draft.uuid, isOver, leftMs + STEP_TIMEOUT_S * 1000)
-  if (awaitsCount(ended.record)) await release(stage, ended)
+  if (awaitsCount(ended.record)) await releaseCount(stage, ended)
+
   const closed = await connection.client.waitFor(draft.uuid, isDecryptingOrTallied, STEP_TIMEOUT_S * 1000)
   const isMixed = closed.record.mixing !== undefined
   const task = isMixed ? 'shuffle and decrypt them' : 'decrypt the sum'
   context.show(`tally: closed with ${closed.record.ballots} ballots, the trustees ${task}`)
+
   const tallied = await connection.client.waitFor(draft.uuid, hasResult, STEP_TIMEOUT_S * 1000)
   if (isMixed) context.show(`tally: shuffled by ${shufflersOf(tallied).join(', ')}`)
   context.show(`tally: decrypted by ${decryptersOf(tallied).join(', ')}`)
@@ -115,7 +122,10 @@ export async function awaitResult(stage: DemoStage, draft: ElectionDraft): Promi
 }
 
 /** Releases a count that waits because the network stood still, as it does while a laptop sleeps. */
-async function release({ context, connection, testnet }: DemoStage, read: CertifiedElection): Promise<void> {
+async function releaseCount(
+  { context, connection, testnet }: DemoStage,
+  read: CertifiedElection,
+): Promise<void> {
   context.show('tally: the network stood still over the closing, so the registrar releases the count')
   const [keyPath = ''] = testnet.registrarKeys
   const { party, privateKey } = await loadPartyKey(keyPath, testnet.genesis.registrars, 'registrar')
@@ -166,27 +176,29 @@ async function prepareBallots(
   return ballots
 }
 
-async function handIn(
+async function submitBallots(
   { context, connection }: DemoStage,
   draft: ElectionDraft,
   ballots: readonly TransactionOf<'ballot'>[],
   { before, total }: { readonly before: number; readonly total: number },
 ): Promise<void> {
   const { client } = connection
-  let told = before
-  const look = async (): Promise<ElectionRecord> => {
+  let reportedBallots = before
+  const fetchTurnout = async (): Promise<ElectionRecord> => {
     const { record } = await withRetries(context, async () => await client.election(draft.uuid))
-    if (record.ballots > told) context.progress(`ballots: ${record.ballots} of ${total} final`)
-    told = Math.max(told, record.ballots)
+    if (record.ballots > reportedBallots) context.progress(`ballots: ${record.ballots} of ${total} final`)
+    reportedBallots = Math.max(reportedBallots, record.ballots)
     return record
   }
+
   for (let from = 0; from < ballots.length; from += BALLOTS_AT_ONCE) {
     const batch = ballots.slice(from, from + BALLOTS_AT_ONCE)
     await withRetries(context, () => send(connection, batch))
-    await look()
+    await fetchTurnout()
   }
+
   for (;;) {
-    const turnout = await look()
+    const turnout = await fetchTurnout()
     const final = turnout.ballots
     if (final >= before + ballots.length) return
     if (!isBeforeClosing(turnout))

@@ -29,15 +29,17 @@ export async function runDesk(
   context: CommandContext,
 ): Promise<void> {
   const signal = context.signal()
-  if (background) return tell(await openInBackground(folder, port, context), { open, background }, context)
+  if (background)
+    return announceDesk(await openInBackground(folder, port, context), { open, background }, context)
+
   const desk = await startDesk({ folder, port })
-  await tell(desk, { open, background }, context)
+  await announceDesk(desk, { open, background }, context)
   if (!signal.aborted && !desk.isOther) await Promise.race([once(signal, 'abort'), desk.closed])
   await desk.stop()
 }
 
 /** Prints how to use the desk, and opens it in the browser if asked to. */
-async function tell(
+async function announceDesk(
   { url, folder, isOther }: OpenDesk,
   { open, background }: Required<Omit<DeskCommand, 'port'>>,
   context: CommandContext,
@@ -72,6 +74,7 @@ async function openInBackground(
     // remove that directory or eject its drive while the desk is open.
     { cwd: homedir(), detached: true, windowsHide: true, stdio: ['ignore', 'pipe', 'ignore'] },
   )
+
   const failed = once(child, 'error').then(([error]) => {
     throw error
   })
@@ -79,6 +82,7 @@ async function openInBackground(
   const [line] = await Promise.race([once(lines, 'line'), once(lines, 'close'), failed])
   child.stdout.destroy()
   child.unref()
+
   const answer = JSON.parse(line ?? '{}') as OpenDesk & { readonly error?: { code: string; detail: string } }
   if (answer.url !== undefined) return answer
   const { code, detail } = answer.error ?? { code: 'internal', detail: 'the desk ended before it was open' }

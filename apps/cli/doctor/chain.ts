@@ -24,8 +24,8 @@ export async function checkChain(
     const answer = await withClient(trust, addresses, quiet, ({ client }) => client.governance())
     const { validators, parameters } = amendedAt(trust.genesis, answer.amendments, answer.height + 1)
     const pace = { heartbeatMs: parameters.heartbeatMs, restMs: longestRestMs(versionIn(answer)) }
-    const block = blockFinding(answer.height, Date.now() - answer.time, pace, basis)
-    return { findings: [block, versionFinding(versionIn(answer), basis)], validators }
+    const block = judgeBlock(answer.height, Date.now() - answer.time, pace, basis)
+    return { findings: [block, judgeVersion(versionIn(answer), basis)], validators }
   } catch (error) {
     const failure = resultMakers('blocks').fail(
       `the node gives no certified answer: ${reasonOf(error)}`,
@@ -35,7 +35,7 @@ export async function checkChain(
   }
 }
 
-function blockFinding(
+function judgeBlock(
   height: number,
   ageMs: number,
   { heartbeatMs, restMs }: { readonly heartbeatMs: number; readonly restMs: number },
@@ -47,6 +47,7 @@ function blockFinding(
       `block ${height} is dated ${durationText(-ageMs)} ahead of this machine's clock`,
       'set the clocks of this machine and of the validators by NTP',
     )
+
   const text = `its newest block, ${height}, is ${durationText(Math.max(0, ageMs))} old`
   if (ageMs <= heartbeatMs + BLOCK_DELAY_MS) return blocks.ok(text)
   if (ageMs <= restMs + BLOCK_DELAY_MS)
@@ -54,7 +55,7 @@ function blockFinding(
   return blocks.fail(text, 'check the clock of this machine; psephos status says what the node waits for')
 }
 
-function versionFinding(version: number, basis: CheckBasis): DoctorResult {
+function judgeVersion(version: number, basis: CheckBasis): DoctorResult {
   const protocol = resultMakers('protocol', basis)
   const text = `the network has protocol version ${version}`
   if (version > NEWEST_VERSION) return protocol.warn(text, 'install a newer psephos on this machine')

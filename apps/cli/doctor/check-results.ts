@@ -61,8 +61,10 @@ const SEE_ABOVE = 'follow the advice for the earlier checks'
 /** Sorts the results, and adds one for each check that the command did not reach. */
 export function completeResults(findings: readonly DoctorResult[]): readonly DoctorResult[] {
   return CHECKS.flatMap((check) => {
-    const own = findings.filter((finding) => finding.check === check)
-    return own.length > 0 ? own : [resultMakers(check).notChecked('an earlier check did not pass', SEE_ABOVE)]
+    const results = findings.filter((finding) => finding.check === check)
+    return results.length > 0
+      ? results
+      : [resultMakers(check).notChecked('an earlier check did not pass', SEE_ABOVE)]
   })
 }
 
@@ -87,7 +89,9 @@ export function resultsView(
       ...advised,
     ]
   })
-  const all = (state: DoctorResult['state']): number => findings.filter((one) => one.state === state).length
-  const problems = `${count(all('warn'), 'warning')}, ${all('fail')} failed`
-  return [...lines, '', `${all('ok')} ok, ${problems}, ${all('not-checked')} not checked`]
+
+  const countState = (state: DoctorResult['state']): number =>
+    findings.filter((finding) => finding.state === state).length
+  const problems = `${count(countState('warn'), 'warning')}, ${countState('fail')} failed`
+  return [...lines, '', `${countState('ok')} ok, ${problems}, ${countState('not-checked')} not checked`]
 }

@@ -15,7 +15,7 @@ import { wordingOf } from '../wording.ts'
 import { checkChain } from './chain.ts'
 import { completeResults, type DoctorResult, resultMakers, resultsView } from './check-results.ts'
 import { checkBackup, checkHomeFiles } from './files.ts'
-import { checkPeer, publishedAddresses } from './peer.ts'
+import { checkPeer, findPublishedAddresses } from './peer.ts'
 import { checkReach, isThisMachine, type Reachability } from './reach.ts'
 import { checkSite } from './site.ts'
 import { taskResults } from './tasks.ts'
@@ -118,7 +118,7 @@ async function examine(
   if (trust !== undefined) {
     const asked = site?.trust === undefined ? peers : [address!]
     const chain = await checkChain(trust, asked, network === undefined ? 'claimed' : 'certified', context)
-    const published = publishedAddresses(chain.validators, home?.peerId, reach.hosts, address)
+    const published = findPublishedAddresses(chain.validators, home?.peerId, reach.hosts, address)
     if (options.peer === undefined && published.length > 0) peers = published
     const isCutOff = reach.isProxied && !isHere && options.peer === undefined
     const peer = isCutOff ? BEHIND_PROXY : await checkPeer(trust, peers, isHere, context)

@@ -22,10 +22,10 @@ const MAKE_BACKUP = 'make a new one with psephos backup, and keep it on another 
 
 /** Reports the home's damaged files, and a failed renewal of its certificate. */
 export async function checkHomeFiles(home: PublicHome): Promise<readonly DoctorResult[]> {
-  return [...(await fileFindings(home)), ...(await renewalFindings(home))]
+  return [...(await checkFiles(home)), ...(await checkRenewal(home))]
 }
 
-async function fileFindings({ directory }: PublicHome): Promise<readonly DoctorResult[]> {
+async function checkFiles({ directory }: PublicHome): Promise<readonly DoctorResult[]> {
   const health = resultMakers('health')
   try {
     const advice = shell`stop the node, and run psephos repair --home ${directory}`
@@ -37,11 +37,12 @@ async function fileFindings({ directory }: PublicHome): Promise<readonly DoctorR
 }
 
 /** Reports the last failed attempt to get a certificate by ACME, unless a later attempt has succeeded. */
-async function renewalFindings({
+async function checkRenewal({
   directory,
   settings: { pages },
 }: PublicHome): Promise<readonly DoctorResult[]> {
   if (pages?.acme === undefined) return []
+
   const failures = await new AcmeStore(directory, hostnameOfUrl(pages.address!), pages.acme).loadFailures()
   const last = failures.findLast(({ reason }) => reason !== undefined)
   if (last === undefined) return []
@@ -67,11 +68,12 @@ export async function checkBackup(
     return BACKUP.notChecked('the last good one was not read again', shell`add --backup ${owner.noted}`)
   if (directory === undefined)
     return BACKUP.notChecked('backups cannot be seen from outside', 'name the newest one with --backup')
+
   try {
     const manifest = await loadBackupManifest(directory)
     await requireSound(directory, manifest, context)
     const peerId = (await readFile(peerIdPath(directory), 'utf8').catch(() => undefined))?.trim()
-    return backupFinding(manifest, peerId, owner)
+    return judgeBackup(manifest, peerId, owner)
   } catch (error) {
     if (error instanceof NodeError && error.code === 'disk-full')
       return BACKUP.notChecked(`${tmpdir()} has no room for a copy of it`, 'set TMPDIR to a larger disk')
@@ -79,7 +81,7 @@ export async function checkBackup(
   }
 }
 
-function backupFinding(
+function judgeBackup(
   { name, network, height, madeAt }: BackupManifest,
   peerId: string | undefined,
   owner: Owner,
@@ -89,6 +91,7 @@ function backupFinding(
     return BACKUP.fail(`it is of another node, ${name}`, MAKE_BACKUP)
   if (network === null) return BACKUP.warn('it was made before the node had a network', MAKE_BACKUP)
   if (network !== (owner.network ?? network)) return BACKUP.fail('it is of another network', MAKE_BACKUP)
+
   const ageMs = Math.max(0, Date.now() - Date.parse(madeAt))
   const text = `it is ${durationText(ageMs)} old, ends with block ${height}, and was read back whole`
   if (ageMs > BACKUP_AGE_MS) return BACKUP.warn(text, MAKE_BACKUP)
@@ -103,13 +106,13 @@ async function requireSound(
   context: CommandContext,
 ): Promise<void> {
   const progress = throttleProgress(context)
-  const tell = (unit: string) => (done: number, total: number) => {
+  const reportProgress = (unit: string) => (done: number, total: number) => {
     context.signal().throwIfAborted()
     progress(() => `backup: ${done} of ${total} ${unit}`)
   }
   const draft = await mkdtemp(join(tmpdir(), 'psephos-doctor-'))
   try {
-    const options = { backup, onProgress: tell('bytes'), onHeight: tell('blocks') }
+    const options = { backup, onProgress: reportProgress('bytes'), onHeight: reportProgress('blocks') }
     await (await copyAndVerifyBackup(manifest, draft, options)).chain.close()
   } finally {
     await rm(draft, { recursive: true, force: true })

@@ -32,7 +32,7 @@ interface TimedReport {
  * own genesis file cannot send the command to other hosts. Finds none if several validators fit.
  * Nodes can share a host, so a validator whose card names other pages than `page` does not fit by its host.
  */
-export function publishedAddresses(
+export function findPublishedAddresses(
   validators: Genesis['validators'],
   peerId: string | undefined,
   hosts: readonly string[],
@@ -42,8 +42,11 @@ export function publishedAddresses(
     const [, host = ''] = /^\/(?:ip[46]|dns[46]?)\/([^/]+)\/tcp\/\d+\/p2p\/\w+$/.exec(address) ?? []
     return peerId === undefined ? hosts.includes(host) : requirePeerIdInAddress(address) === peerId
   }
+
   const [first = [], ...others] = validators
-    .filter((one) => peerId !== undefined || listValidatorPageUrls([one]).every((own) => own === page))
+    .filter(
+      (validator) => peerId !== undefined || listValidatorPageUrls([validator]).every((url) => url === page),
+    )
     .map(({ addresses }) =>
       omitWebSocketsIfPossible(selectDialableAddressesOfOnePeer(addresses)).filter(fits),
     )
@@ -64,11 +67,12 @@ export async function checkPeer(
         PORTS.notChecked('its address for other nodes is unknown', 'give its multiaddr with --peer'),
       ],
     }
+
   const ports: DoctorResult[] = []
   let timed: TimedReport | undefined
   for (const address of addresses)
     try {
-      timed = await askTimed(trust, address, context)
+      timed = await fetchTimedReport(trust, address, context)
       ports.push(PORTS.ok(`the node answers at ${address}`))
     } catch (error) {
       const advice =
@@ -78,12 +82,13 @@ export async function checkPeer(
       ports.push(PORTS.fail(`no report from ${address}: ${reason}`, advice))
     }
   if (timed === undefined) return { findings: ports }
+
   const { report, askedAt, answeredAt } = timed
   const clock = isHere ? checkNtp(await fetchNtpState()) : checkClock(report.now, askedAt, answeredAt)
-  return { findings: [...ports, clock, ...upgradeFindings(report), ...healthFindings(report)], report }
+  return { findings: [...ports, clock, ...judgeUpgrade(report), ...judgeHealth(report)], report }
 }
 
-function askTimed(trust: TrustRoot, address: string, context: CommandContext): Promise<TimedReport> {
+function fetchTimedReport(trust: TrustRoot, address: string, context: CommandContext): Promise<TimedReport> {
   return withClient(trust, [address], context, async ({ transport }) => {
     const peer = await transport.dial(address)
     const askedAt = Date.now()
@@ -115,13 +120,13 @@ export function checkClock(nodeTime: number, askedAt: number, answeredAt: number
   return CLOCK.ok(`its clock is within ${formatShortDuration(mostMs)} of this machine's`)
 }
 
-function upgradeFindings({ protocol: { upgrade } }: StatusReport): readonly DoctorResult[] {
+function judgeUpgrade({ protocol: { upgrade } }: StatusReport): readonly DoctorResult[] {
   if (upgrade === undefined || upgrade.isKnown) return []
   const text = `it stops before block ${upgrade.from}, because it lacks protocol version ${upgrade.version}`
   return [resultMakers('protocol', 'claimed').fail(text, 'install a newer release on the node before then')]
 }
 
-function healthFindings({ checks }: StatusReport): readonly DoctorResult[] {
+function judgeHealth({ checks }: StatusReport): readonly DoctorResult[] {
   const problems = checks.flatMap(({ name, state, advice = '' }) =>
     state === 'ok' ? [] : [HEALTH[state](`${name}: ${advice}`, 'psephos status on its machine says more')],
   )

@@ -24,9 +24,12 @@ export async function checkSite(
 ): Promise<{ readonly findings: readonly DoctorResult[]; readonly trust?: TrustRoot }> {
   const signal = context.signal()
   const progress = throttleProgress(context)
-  const server = await checkServer(address, signal, (done, all) => progress(() => `${done} of ${all} files`))
-  const pages = pagesFindings(server, await loadOwnRelease())
+  const server = await checkServer(address, signal, (done, total) =>
+    progress(() => `${done} of ${total} files`),
+  )
+  const pages = judgePages(server, await loadOwnRelease())
   if (server.site === undefined) return { findings: pages }
+
   const id = server.site.network
   const trust = await fetchTrust(address, signal)
   if (trust === undefined || toHex(trust.networkId) !== id) {
@@ -38,6 +41,7 @@ export async function checkSite(
     const advice = 'check the address and the id; if both are right, tell the institutions at once'
     return { findings: [...pages, NETWORK.fail(`${text}, not of ${expectedId}`, advice)] }
   }
+
   const network =
     expectedId === undefined
       ? NETWORK.notChecked(text, 'give the published id with --network')
@@ -54,14 +58,17 @@ async function fetchTrust(address: string, signal: AbortSignal): Promise<TrustRo
   return genesis.ok ? { genesis: genesis.value, networkId: networkIdOf(file) } : undefined
 }
 
-function pagesFindings({ unreachable, differences }: ServerReport, release: string): readonly DoctorResult[] {
+function judgePages({ unreachable, differences }: ServerReport, release: string): readonly DoctorResult[] {
   if (unreachable !== undefined) return [PAGES.fail(unreachable, 'see the logs of the node and of its proxy')]
   if (differences.length === 0)
     return [PAGES.ok(`the server sent this command the files and headers of release ${release}`)]
+
   // Another release is a failure, too: a server with changed pages could simply claim to have one.
-  const other = differences.find(({ what }) => what === 'release')
-  if (other !== undefined)
-    return [resultMakers('pages', 'claimed').fail(other.text, 'use the same release here and on the node')]
+  const otherRelease = differences.find(({ what }) => what === 'release')
+  if (otherRelease !== undefined)
+    return [
+      resultMakers('pages', 'claimed').fail(otherRelease.text, 'use the same release here and on the node'),
+    ]
   const advice = "psephos pages check has the details; correct the proxy, or install the node's release again"
   return differences.slice(0, LISTED_ERRORS_MAX).map(({ text }) => PAGES.fail(text, advice))
 }

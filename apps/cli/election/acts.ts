@@ -18,15 +18,18 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
     context.say('Nothing was drafted, because of --dry-run.')
     return context.end({ ok: true, done: false })
   }
+
   const { plan, final, weights } = drafted
   const { papers, poll } = plan
   const { voters = 'voters.csv' } = options
   if (papers !== undefined) return reportDraftedPapers(papers, voters, context)
+
   const { record, height } = final[0]!
   const draft = { ...plan.content.drafts[0]!, uuid: record.draft.uuid }
-  const exchanges = plan.content.exchanges.map((own) => listedExchanges(own))
+  const exchanges = plan.content.exchanges.map((electorateExchanges) => listedExchanges(electorateExchanges))
   const hasExchange = exchanges.length > 0
   const times = { opensAt: isoTime(draft.opensAt), closesAt: isoTime(draft.closesAt) }
+
   if (poll !== undefined) {
     const { id } = poll
     const electorates = poll.names.map((name, i) => ({
@@ -41,9 +44,9 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
       table([['uuid', 'electorate'], ...electorates.map(({ name, election }) => [election, name])]),
       '',
       ...(hasExchange
-        ? electorates.flatMap(({ name, exchanges: own = [] }) => [
+        ? electorates.flatMap(({ name, exchanges: electorateExchanges = [] }) => [
             `Exchanges of ${oneLine(name)}:`,
-            draftedTable(own),
+            draftedTable(electorateExchanges),
             '',
           ])
         : []),
@@ -57,6 +60,7 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
     )
     return context.end({ ok: true, poll: id, ...times, electorates, ...(weights && { weights }) })
   }
+
   const trustees = allTrustees(draft).map(({ name }) => name)
   if (hasExchange) {
     const views = exchanges[0]!
@@ -84,6 +88,7 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
       ...(weights && { weights }),
     })
   }
+
   const advice = printerAdvice(draft, context)
   const { uuid } = draft
   const { folder, hasCodes } = await codesFolder(uuid)
@@ -107,6 +112,7 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
         'Then publish it:',
       ]
     : [generate]
+
   const full = inPipe(
     `Election ${draft.uuid} is drafted (final at height ${height}).`,
     `It opens on ${localTime(draft.opensAt)} and closes on ${localTime(draft.closesAt)}.`,
@@ -119,6 +125,7 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
     ...(hasCodes ? [] : making),
     publish,
   )
+
   const first = canKeepCodes
     ? ['To keep the old letters valid, first copy their codes:', copy]
     : ['First make the voting codes:', ...save, generate]
@@ -127,6 +134,7 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
     `Its roll must be signed before ${briefTime(draft.opensAt, machineTimeZone())}, or it is abandoned.`,
     ...(hasCodes ? ['Publish the roll:', publish] : first),
   )
+
   context.say(brief, full, ...advice)
   context.end({ ok: true, election: draft.uuid, height, ...times, ...(weights && { weights }) })
 }

@@ -92,14 +92,15 @@ export function defineElection(program: Command): void {
 }
 
 function defineEnding(election: Command): void {
-  const signing = (name: string): Command =>
+  const addSigningCommand = (name: string): Command =>
     election
       .command(name)
       .networkWithKey("a registrar's private key")
       .argument('<uuid>', 'the election, or the id of a poll or series for all its elections')
       .yes()
       .timeout()
-  signing('release')
+
+  addSigningCommand('release')
     .description('check the numbers of ballots and voters of a closed election, and let its count begin')
     .option('--reason <text>', 'a public remark')
     .option(
@@ -109,7 +110,7 @@ function defineEnding(election: Command): void {
     .explain(RELEASE_HELP)
     .examples('psephos election release UUID --key ./town/registrar-1.key --home ./town/node-1')
     .runs(async () => (await import('./ending.ts')).runRelease)
-  declaring(signing('declare'))
+  addDeclaring(addSigningCommand('declare'))
     .description('make a provisional result final, as a registrar')
     .examples(
       'psephos election declare UUID --key ./town/registrar-1.key --home ./town/node-1',
@@ -118,7 +119,7 @@ function defineEnding(election: Command): void {
 }
 
 /** Adds the options, the help and the work of a command that declares results. */
-export function declaring(command: Command): Command {
+export function addDeclaring(command: Command): Command {
   return command
     .option(
       '--lot <name...>',

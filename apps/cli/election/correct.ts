@@ -43,6 +43,7 @@ export function runWithdraw(
       context.say(`${id} has ended already, so nothing is left to withdraw.`)
       return context.end({ ok: true, withdrawn: [] })
     }
+
     const names = records.map((record) => `Election ${electionName(record)}`)
     const lines = [...names, `A withdrawn draft never opens. It stays public, with the reason: ${reason}`]
     const approved = await requireAgreement(
@@ -52,6 +53,7 @@ export function runWithdraw(
       context,
       records.length > 1 ? `Withdraw these ${records.length} drafts?` : 'Withdraw this draft?',
     )
+
     const advice = adviseAfterWithdrawal(group, id, records[0]!, context)
     await signChange(approved, session)
     context.say('', ...names.map((name) => `${name} is withdrawn.`), ...advice)
@@ -70,6 +72,7 @@ function adviseAfterWithdrawal(
   const copy = shell`psephos election copy ${uuid} --out FILE ${given.network}`
   const { corrects } = companionOf(first)
   const kind = corrects === undefined ? group.kind : 'copy'
+
   if (isRoster(first))
     return ['Correct your file, and give psephos meeting draft again. The new meeting needs new letters.']
   if (kind === 'meeting') return ['If the meeting goes on, word the motion again: psephos meeting word']
@@ -119,10 +122,12 @@ export async function runCopy(
       throw usageError(
         shell`name one ballot paper; to list them, run psephos election show ${id} ${context.given.network}`,
       )
+
     const poll = group.kind === 'poll' ? group : undefined
     const reads = group.selected
     const isElectorate = poll === undefined && isCopiedAlone(await client.wholeGroup(id), id)
     for (const { record } of reads) requireCorrectable(record)
+
     const { record } = reads[0]!
     const { next } = await client.genesis()
     const electorates = group.members.map(({ name, read }) => ({ name, record: read.record }))
@@ -131,21 +136,24 @@ export async function runCopy(
       ...(poll === undefined ? copyOf(record, next) : pollCopyOf(poll.name, electorates, next)),
       ...(hasExchange && { exchange: true }),
     }
+
     const { dir, name } = parse(out)
     if (record.pieces !== undefined) await requireFree(join(dir, `${name}.files`))
     const file = await copyWithFiles(client, record, copy, dir, `${name}.files`)
     const text = /\.json$/i.test(out) ? `${JSON.stringify(file, null, 2)}\n` : stringify(file, YAML_STYLE)
     await writeNewFile(out, text, 0o644)
-    for (const warning of warningsOn(record, hasExchange, isElectorate)) context.warn(warning)
+
+    for (const warning of listCopyWarnings(record, hasExchange, isElectorate)) context.warn(warning)
     if (poll !== undefined)
       context.warn('a poll needs another name, other questions or other times for a new id')
+
     const check = isElectorate
       ? 'Check the times in the file. Keep its texts, rules and registrars, so that it fits the poll.'
       : 'Correct the file, and check its times. Keep its registrars.'
     const { letsCopiesChangeTrustees } = offersOf(versionIn(await client.governance()))
     const trustees = `You can name other trustees${letsCopiesChangeTrustees ? '' : ' only from protocol version 6 on'}.`
     const keepsCodes = poll === undefined && !hasExchange
-    const tell = 'Tell the voters. Those who have voted must vote again.'
+    const votersNote = 'Tell the voters. Those who have voted must vote again.'
     context.say(
       `${out} is a copy of ${id}. Nothing is published yet.`,
       atTerminal(
@@ -153,7 +161,7 @@ export async function runCopy(
         ...(keepsCodes
           ? codesNotes(record, "the copy's roll")
           : ['The old codes and log-ins are not valid for the copy.']),
-        tell,
+        votersNote,
         'The same administrator drafts the copy:',
         shell`  psephos election draft ${out} --key ADMINISTRATOR.key ${context.given.network}`,
       ),
@@ -167,7 +175,7 @@ export async function runCopy(
               ...codesNotes(record, 'that roll').map((note) => `   ${note}`),
             ]
           : ['3. The registrars make and sign new rolls. The old codes and log-ins are not valid there.']),
-        `4. ${tell}`,
+        `4. ${votersNote}`,
         ...(poll === undefined && votersOnPaper(record) > 0
           ? [
               '5. If the paper ballots stay valid, the registrars strike their voters off again: psephos roll carry',
@@ -213,7 +221,11 @@ function requireCorrectable(record: ElectionRecord): void {
   if (fault !== undefined) throw new OfficeError('not-correctable', `${electionName(record)} ${fault}`)
 }
 
-function warningsOn(record: ElectionRecord, hasExchange: boolean, isElectorate: boolean): readonly string[] {
+function listCopyWarnings(
+  record: ElectionRecord,
+  hasExchange: boolean,
+  isElectorate: boolean,
+): readonly string[] {
   const { draft } = record
   const hasFile = readDescription(draft.description).file !== undefined
   return [
@@ -221,7 +233,8 @@ function warningsOn(record: ElectionRecord, hasExchange: boolean, isElectorate: 
     ...(hasFile ? ['the translations are not on the chain; copy them from your first draft file'] : []),
     ...(hasExchange ? ['"exchange" lacks its times and sizes; copy them from your first draft file'] : []),
     ...(isElectorate ? [] : withdrawalsOf(record)).map(
-      (one) => `"${oneLine(withdrawnName(one, draft))}" has withdrawn; remove this name from the file`,
+      (withdrawal) =>
+        `"${oneLine(withdrawnName(withdrawal, draft))}" has withdrawn; remove this name from the file`,
     ),
   ]
 }

@@ -13,6 +13,7 @@ export function declareAdvice(
   const gaps = provisional
     .flatMap(({ questions }) => questions)
     .flatMap(({ verdict }) => (verdict.kind === 'withheld' ? [verdict.gap] : []))
+
   if (gaps.includes('paper'))
     return ['The registrars must agree on the paper totals before they declare the result.']
   if (gaps.includes('uncertain'))
@@ -21,7 +22,8 @@ export function declareAdvice(
       shell`  psephos election declare ${id} --accept-difference --reason TEXT --key REGISTRAR.key ${network}`,
     ]
   if (provisional.length === 0 || gaps.length > 0) return []
-  const hasTie = provisional.some((one) => openTies(one).length > 0)
+
+  const hasTie = provisional.some((decision) => openTies(decision).length > 0)
   return [
     ...(hasTie ? ['A tie is open, so the declaration needs --lot or --leave-tie.'] : []),
     'To make the result final, the registrars declare it:',

@@ -25,12 +25,17 @@ export function runRelease(
   context: CommandContext,
 ): Promise<void> {
   return withOffice('registrar', options, context, async (session) =>
-    release(session, id, await planNamedRelease(session, id, options.reason, options.register), context),
+    releaseCounts(
+      session,
+      id,
+      await planNamedRelease(session, id, options.reason, options.register),
+      context,
+    ),
   )
 }
 
 /** Shows the reconciliation of each election, and signs the release of their counts. */
-export async function release(
+export async function releaseCounts(
   session: SigningSession,
   id: string,
   plan: NamedRelease,
@@ -39,7 +44,7 @@ export async function release(
   const reported = await confirmAndSign(session, plan, notesOf(plan, id), context)
   const planNext = plan.planNext(reported.made)
   if (planNext)
-    return release(session, id, await planNext(session), context).catch((error: unknown) => {
+    return releaseCounts(session, id, await planNext(session), context).catch((error: unknown) => {
       if (!isFailure(error, 'not-confirmed')) throw error
       throw new OfficeError(
         'not-confirmed',

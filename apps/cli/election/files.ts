@@ -15,10 +15,12 @@ export async function runFiles(
 ): Promise<void> {
   const { out } = options
   await requireFree(out)
+
   await withNetwork(options, context, async ({ client }) => {
     const { record } = await client.election(uuid)
     const published = await fetchPublished(client, record)
     const files = await savePublished(out, published)
+
     for (const [i, profiles] of (published.booklet?.profiles ?? []).entries())
       for (const [answer, name] of record.draft.questions[i]!.answers.flat().entries())
         context.say(

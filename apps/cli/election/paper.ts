@@ -45,8 +45,9 @@ export async function runPaper(
       readPaperCount(bytes, (line) => context.warn(`${file}: ${oneLine(line)}`), sheetOf(record).weightScale),
     )
     const { totals, account } = await loadTotalsDetails(file, stated, record, context)
-    const all = currentRecords(await readGroupForActs(client, uuid))
-    const plan = planTotals(record, key.publicKey, totals, timeAfter(time), all)
+
+    const groupRecords = currentRecords(await readGroupForActs(client, uuid))
+    const plan = planTotals(record, key.publicKey, totals, timeAfter(time), groupRecords)
     if (!plan.isStated) {
       const lines = [...account, ...planLines(session, record, plan)]
       const declined = 'no count was stated; correct the totals, then state them again'
@@ -56,6 +57,7 @@ export async function runPaper(
         session,
       )
     }
+
     const by = nameOf(genesis, 'registrar', key.publicKey)
     const wording = wordingOf(context)
     const fate = totalsOutcome(record, { registrar: registrarSeatOf(record, key.publicKey), totals })
@@ -79,13 +81,13 @@ function planLines({ genesis }: SigningSession, record: ElectionRecord, plan: To
   const { totals } = plan.content
   const sheet = sheetOf(record)
   const isReplacedAgreed = plan.replaced && plan.agreed && areSameTotals(plan.replaced, plan.agreed)
-  const other = (start: string, rival: PaperTotals | undefined): readonly string[] =>
+  const rivalLines = (start: string, rival: PaperTotals | undefined): readonly string[] =>
     rival === undefined ? [] : [`${start} of ${rival.ballots} ballots:`, ...countLines(sheet, rival)]
   return [
     `${count(totals.ballots, 'paper ballot')} of the election "${oneLine(record.draft.name)}":`,
     ...countLines(sheet, totals),
-    ...other('This replaces your earlier count', isReplacedAgreed ? undefined : plan.replaced),
-    ...other('The registrars have agreed on another count,', plan.agreed),
+    ...rivalLines('This replaces your earlier count', isReplacedAgreed ? undefined : plan.replaced),
+    ...rivalLines('The registrars have agreed on another count,', plan.agreed),
     ...plan.rivals.flatMap((stated) => {
       const name = nameOf(genesis, 'registrar', registrarsOf(record)[stated.registrar]!)
       return [`${oneLine(name)} has stated other totals:`, ...differenceLines(sheet, totals, stated.totals)]
@@ -96,11 +98,15 @@ function planLines({ genesis }: SigningSession, record: ElectionRecord, plan: To
 
 const PUBLISHED = 'Each of these rankings and grades becomes public when you state the count.'
 
-function differenceLines(sheet: CountingSheet, own: PaperTotals, other: PaperTotals): readonly string[] {
-  const differences = comparePaperTotals(sheet, own, other)
-  const lines = differences.slice(0, PAPER_DIFFERENCES_MAX).map((one) => {
-    const place = one.question === undefined ? '' : `question ${one.question + 1}, `
-    return `  ${place}${figureText(sheet, one)} (theirs: ${valueText(sheet, one, one.other)})`
+function differenceLines(
+  sheet: CountingSheet,
+  ownTotals: PaperTotals,
+  rivalTotals: PaperTotals,
+): readonly string[] {
+  const differences = comparePaperTotals(sheet, ownTotals, rivalTotals)
+  const lines = differences.slice(0, PAPER_DIFFERENCES_MAX).map((difference) => {
+    const questionLabel = difference.question === undefined ? '' : `question ${difference.question + 1}, `
+    return `  ${questionLabel}${figureText(sheet, difference)} (theirs: ${valueText(sheet, difference, difference.other)})`
   })
   const more = differences.length - lines.length
   return more === 0 ? lines : [...lines, `  and ${more} more`]

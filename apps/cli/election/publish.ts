@@ -52,9 +52,11 @@ export async function publishFile(
   const files = await loadDraftFiles(json, dirname(file), context)
   const list =
     options.voters === undefined ? undefined : await confirmVoters(options.voters, options, context)
+
   return withOffice('administrator', options, context, async (session) => {
     const plan = ofFile(file, await planFile(json, { ...(await planContextOf(session, list)), files }))
     if (options.dryRun !== true) await requireUnusedUuid(plan, session)
+
     const wording = wordingOf(context, 'stderr')
     const lines = [
       ...planLines(plan, timeZoneOf(json) ?? machineTimeZone(), wording),
@@ -65,12 +67,14 @@ export async function publishFile(
       for (const line of lines) context.show(line)
       return undefined
     }
+
     const shown = [...lines, '', 'A draft cannot be changed afterwards.']
     const declined = `nothing was drafted; correct ${file}, then repeat the command`
     const final = await signPublication(
       await requireApproval(context, plan, shown, 'Publish it?', declined),
       session,
     )
+
     for (const path of await storeTranslations(plan, options.home ?? '.'))
       context.show(
         `translations: ${path}. Copy this file to translations/ in the home ` +

@@ -80,16 +80,21 @@ export async function runList(
       return { ...list, exchanges }
     },
   )
+
   context.say(
     elections.length === 0
       ? 'No election yet. An administrator drafts one: psephos election draft --help'
-      : table([['uuid', 'phase', 'name'], ...elections.map((one) => [one.uuid, statusText(one), one.name])]),
+      : table([
+          ['uuid', 'phase', 'name'],
+          ...elections.map((election) => [election.uuid, statusText(election), election.name]),
+        ]),
   )
   if (exchanges.size > 0)
     context.say(
       '\nExchanges of credentials. They keep secret who votes, and are not for voting:\n',
       table([['exchange', 'for election'], ...exchanges]),
     )
+
   const polls = pollsAmong({ elections, administrators }).map(({ id, members }) => ({
     poll: id,
     elections: members,
@@ -99,6 +104,7 @@ export async function runList(
       '\nPolls over several electorates (psephos election show POLL has the details):\n',
       table([['poll', 'electorates'], ...polls.map(({ poll, elections }) => [poll, elections.length])]),
     )
+
   const names = new Map(elections.map(({ uuid, name }) => [uuid, name]))
   const series = seriesAmong({ elections }).map(({ id, members }) => [id, names.get(members[0]!)!])
   if (series.length > 0)
@@ -110,6 +116,7 @@ export async function runList(
       ? `\nThis list is complete, as certified at height ${height}.`
       : `\nThis list leaves out ${omitted} older elections that have ended. Add --all to see them.`,
   )
+
   const views = elections.map((election) => {
     const { uuid, name, phase, roll, course, ballots, voted } = election
     const status = statusOf(election)
@@ -216,6 +223,7 @@ function showElectionResult(
 ): ShownResult {
   const { read, result, paper } = members[0]!
   if (result === undefined) throw new OfficeError('not-tallied', whyNoResult(read))
+
   const { record, height, time } = read
   const beside = paperText(record, wording)
   const figures = recordFigures(record)
@@ -228,6 +236,7 @@ function showElectionResult(
     ...changedLines(record, time),
     `Certified at height ${height}. ${proofsText(record)}`,
   ]
+
   const json = {
     election: id,
     height,
@@ -304,11 +313,11 @@ function showSeriesResult(group: GroupResult, _genesis: CertifiedGenesis, wordin
 /** Waits until each election has a result or will never have one, and says each new cause of the wait. */
 async function waitForEnd(client: Client, id: string, context: CommandContext): Promise<void> {
   for (const { draft } of selectedRecords(await client.group(id)).filter((record) => !isRoster(record))) {
-    let said = ''
+    let shownCause = ''
     for (let read = await client.election(draft.uuid); !hasEnded(read.record); ) {
       const why = whyNoResult(read)
-      if (why !== said) context.progress(why)
-      said = why
+      if (why !== shownCause) context.progress(why)
+      shownCause = why
       const status = statusOf(read.record)
       const next = await asResult(
         client.waitFor(draft.uuid, (now) => statusOf(now) !== status, LOOK_AGAIN_MS),

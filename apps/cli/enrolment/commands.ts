@@ -36,7 +36,7 @@ receipts for voters. This key cannot sign a roll.`)
 }
 
 function defineCheck(enrolment: Command): void {
-  configured(enrolment.command('check'))
+  addConfigOption(enrolment.command('check'))
     .description('try the settings of an enrolment server before voters come')
     .option('--log-in', 'also log in once, and show the claims and whether a server would accept them')
     .explain(`
@@ -53,7 +53,7 @@ browser ends. The server need not run. The trial enrols no one.`)
 }
 
 function defineRun(enrolment: Command): void {
-  configured(enrolment.command('run'))
+  addConfigOption(enrolment.command('run'))
     .description('run the enrolment server until SIGINT or SIGTERM')
     .choice('--log-level <level>', 'how much to log', ['silent', 'error', 'warn', 'info', 'debug'])
     .explain(`
@@ -68,7 +68,7 @@ meanwhile.`)
 }
 
 function defineStatus(enrolment: Command): void {
-  configured(enrolment.command('status'))
+  addConfigOption(enrolment.command('status'))
     .description('say how many voters have enrolled at this server, and write lists of people')
     .option(
       '--missing <file>',
@@ -84,7 +84,7 @@ merges them. The lists are confidential.`)
 }
 
 function defineExport(enrolment: Command): void {
-  configured(enrolment.command('export'))
+  addConfigOption(enrolment.command('export'))
     .description("write the enrolment server's evidence for the other registrars")
     .requiredOption('--out <file>', 'the new file')
     .explain(`
@@ -126,7 +126,7 @@ roll, and the others sign it: psephos roll publish --help.`)
 }
 
 function defineForget(enrolment: Command): void {
-  configured(enrolment.command('forget'))
+  addConfigOption(enrolment.command('forget'))
     .description('delete the entries of a stopped enrolment server, after the deadline for complaints')
     .yes()
     .explain(`
@@ -136,7 +136,7 @@ who has voted.`)
     .runs(async () => (await import('./roll.ts')).runForget)
 }
 
-function configured(command: Command): Command {
+function addConfigOption(command: Command): Command {
   return command.requiredOption('--config <file>', 'the settings of the enrolment server')
 }
 

@@ -24,6 +24,7 @@ export async function runKey(
   await requireFree(out)
   const wanted = options.until === undefined ? undefined : readTime(options.until, Date.now(), undefined)
   if (wanted?.ok === false) throw usageError(`--until: ${wanted.error.detail}`)
+
   const { registrar, until, electionName } = await withOffice('registrar', options, context, (session) =>
     createEnrolmentKey(uuid, { out, wanted: wanted?.value }, session),
   )
@@ -44,13 +45,14 @@ export async function runCheck(
 ): Promise<void> {
   const settings = await readSettings(config, (line) => context.warn(line))
   const findings = [...(await trySettings(settings, context))]
-  context.say(...findings.map((one) => findingText(one, wordingOf(context))))
+  context.say(...findings.map((finding) => findingText(finding, wordingOf(context))))
+
   const isBlocked = findings.some(({ about, result }) => result === 'problem' && NEEDED.includes(about))
   let trial: TrialLogIn | undefined
   if (logIn && isBlocked) context.warn('no log-in was tried; solve the problems of files and provider first')
   else if (logIn) {
     trial = await tryLogIn(settings, await readServerFiles(settings), (...places) =>
-      visit(...places, context),
+      askForRedirect(...places, context),
     )
     findings.push(trial.verdict)
     context.say(
@@ -59,12 +61,15 @@ export async function runCheck(
       findingText(trial.verdict, wordingOf(context)),
     )
   }
+
   const problems = findings.filter(({ result }) => result === 'problem').length
   context.end({ ok: problems === 0, findings, claims: trial?.claims, userinfo: trial?.userinfo })
   if (problems > 0) {
-    const found = problems === 1 ? 'one problem' : `${problems} problems`
+    const problemsText = problems === 1 ? 'one problem' : `${problems} problems`
     const isOnlyLogIn = problems === 1 && trial?.verdict.result === 'problem'
-    const message = isOnlyLogIn ? 'the trial log-in failed' : `${found}; the server cannot work like this`
+    const message = isOnlyLogIn
+      ? 'the trial log-in failed'
+      : `${problemsText}; the server cannot work like this`
     throw new OfficeError('check-failed', message)
   }
 }
@@ -77,12 +82,12 @@ function claimLines(heading: string, claims: TrialLogIn['claims']): readonly str
   if (claims === undefined) return []
   return [
     heading,
-    ...Object.entries(claims).map((pair) => `  ${pair.map((one) => JSON.stringify(one)).join(': ')}`),
+    ...Object.entries(claims).map((pair) => `  ${pair.map((value) => JSON.stringify(value)).join(': ')}`),
   ]
 }
 
 /** Asks the registrar to log in, and reads the browser's last address from the terminal or standard input. */
-async function visit(address: string, redirect: string, context: CommandContext): Promise<string> {
+async function askForRedirect(address: string, redirect: string, context: CommandContext): Promise<string> {
   const question = `
 Open this address in a browser on any device, and log in as a person on the list:
 

@@ -33,6 +33,7 @@ export async function runRoll(
   // Read the list as the enrolment servers have read it.
   const list = await listInUse({ ...options, isByWords: options.mapping === undefined }, context)
   const made = await makeRolls(files, { ...options, list: list! }, context)
+
   const { enrolled, eligible, desks: registrars, electionName, faults, missing, byLetter } = made
   context.say(
     `${enrolled} of ${eligible} voters have enrolled for "${electionName}". ` +

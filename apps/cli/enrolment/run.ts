@@ -6,7 +6,7 @@ import { readStatus, type StatusOptions } from '../../enrolment/entries/records.
 import { openEnrolmentServer } from '../../enrolment/open.ts'
 import { readSettings } from '../../enrolment/settings.ts'
 import type { CommandContext } from '../context.ts'
-import { daemonLog } from '../daemon-log.ts'
+import { openDaemonLog } from '../daemon-log.ts'
 import { wordingOf } from '../wording.ts'
 
 interface Configured {
@@ -22,13 +22,15 @@ export async function runEnrolmentServer(
   context: CommandContext,
 ): Promise<void> {
   const settings = await readSettings(config, (line) => context.warn(line))
-  const logger = createLogger(logLevel, await daemonLog(settings.logFormat, context))
+  const logger = createLogger(logLevel, await openDaemonLog(settings.logFormat, context))
   const signal = context.signal()
   const server = await openEnrolmentServer(settings, context, logger)
+
   const { address, eligible, book } = server
   const { enrolled } = book
   context.say(`The enrolment server is open at ${address}: ${enrolled} of ${eligible} voters have enrolled.`)
   context.end({ ok: true, ready: true, address, eligible, enrolled, pid: process.pid })
+
   if (!signal.aborted) await once(signal, 'abort')
   await server.stop()
 }
@@ -40,6 +42,7 @@ export async function runStatus(
   const status = await readStatus(await readSettings(config), options)
   const { enrolled, eligible, cancelled, untold, waiting, exchanges } = status
   const { missing, letters, unconfirmed } = options
+
   context.say(
     `${enrolled} of ${eligible} voters have enrolled at this server.`,
     ...(cancelled === 0

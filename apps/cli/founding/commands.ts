@@ -69,6 +69,7 @@ To try an election without any setup, run psephos desk --open and choose "Try it
 
 export function defineFounding(program: Command): void {
   defineInit(program)
+
   const genesis = program
     .command('genesis')
     .summary('the file that a network begins with: make, show, join')
@@ -158,7 +159,7 @@ export function defineKeys(program: Command): void {
     .explain(KEYS_HELP)
   defineKeysCreate(keys)
 
-  places(keys.command('protect'))
+  addKeyOptions(keys.command('protect'))
     .description('encrypt keys, or change their passphrase')
     .passphrase('that the keys have now, if they are encrypted')
     .option('--new-passphrase-file <file>', 'a file with the new passphrase, or - for standard input')
@@ -176,7 +177,7 @@ yet. If others may have seen a key, a passphrase does not make it safe again.`)
     )
     .runs(async () => (await import('./keys.ts')).runKeysProtect)
 
-  places(keys.command('unprotect'))
+  addKeyOptions(keys.command('unprotect'))
     .description('decrypt keys: anybody who can read the files then has the keys')
     .passphrase('that the keys have now')
     .examples('psephos keys unprotect --home ./home --passphrase-file OLD')
@@ -187,7 +188,7 @@ function defineKeysCreate(keys: Command): void {
   keys
     .command('create')
     .description('make the key of an administrator or registrar, and their card for the genesis file')
-    .addOption(office('the office that the key is for').makeOptionMandatory())
+    .addOption(officeOption('the office that the key is for').makeOptionMandatory())
     .requiredOption('--name <name>', 'the name of the person or office, as everybody will see it')
     .requiredOption('--out <file>', 'the file for the key; its card goes beside it')
     .protection()
@@ -202,15 +203,15 @@ governance propose join).`)
     .runs(async () => (await import('./keys.ts')).runKeysCreate)
 }
 
-function office(text: string): Option {
+function officeOption(text: string): Option {
   return new Option('--office <office>', text).choices(['administrator', 'registrar'])
 }
 
-function places(command: Command): Command {
+function addKeyOptions(command: Command): Command {
   return command
     .option('--home <dir>', "a node's or trustee's home, for all its keys")
     .option('--key <file>', 'one key outside a home')
-    .addOption(office('the office of the one key'))
+    .addOption(officeOption('the office of the one key'))
 }
 
 const KEYS_HELP = `

@@ -30,6 +30,7 @@ export function membersText(genesis: Genesis, { time }: Wording): string {
   const n = validators.length
   const f = maxFaulty(n)
   const tolerated = f === 0 ? 'none' : f
+
   return [
     pairs([
       ['network', genesis.network],

@@ -36,15 +36,17 @@ export async function runInit(options: NodeInitOptions, context: CommandContext)
   const { home, name, listen, address: addresses = listen, httpListen } = options
   requireReachable(addresses, context)
   await requireNoEmptyDisk(home, 'home-exists')
+
   const protection = await chosenProtection(options, context, home)
   const http = httpListen === undefined ? {} : { httpListen }
   const settings = { name, listen, peers: [], logLevel: 'info' as const, ...http }
   const card = await createFounderHome(home, { settings, addresses, now: Date.now() }, protection)
+
   const cardFile = join(home, 'card.json')
-  const made = `The home of ${name} is ${home}. It has the keys of its validator and its trustee.`
+  const homeText = `The home of ${name} is ${home}. It has the keys of its validator and its trustee.`
   const joining = shell`  psephos genesis join --home ${home} genesis.json`
   const forPerson = atTerminal(
-    made,
+    homeText,
     'These keys cannot be made again. Copy them with psephos backup, and keep the passphrase in another place.',
     'Before the first election, read how the trustee can destroy old keys: psephos help trustee month-keys',
     'To join a network that is already running, see psephos help governance',
@@ -53,8 +55,9 @@ export async function runInit(options: NodeInitOptions, context: CommandContext)
       'file from all cards, with psephos genesis create. Then each of you joins:',
     joining,
   )
+
   const forScripts = inPipe(
-    `${made} Its card, ${cardFile}:`,
+    `${homeText} Its card, ${cardFile}:`,
     '',
     { verbatim: JSON.stringify(card, null, 2) },
     '',
@@ -69,6 +72,7 @@ export async function runInit(options: NodeInitOptions, context: CommandContext)
     joining,
     'If the network is already running, its validators decide whether you join: psephos governance --help',
   )
+
   context.say(forPerson, forScripts)
   context.end({ ok: true, home, card, cardFile, encrypted: protection !== undefined })
 }
@@ -115,6 +119,7 @@ export async function runGenesisCreate(
   const file = genesisFile(genesis)
   await writeNewFile(options.out, file, 0o644)
   const networkId = networkIdOf(file)
+
   const { isForPerson } = wordingOf(context)
   const risks = risksText(options.protocol)
   if (risks !== undefined) context.warn(risks)
@@ -179,6 +184,7 @@ export async function runGenesisJoin(
   const { genesis, networkId, card } = await joinNetwork(home, file, newcomer)
   await giveCheckpoint(home, trust)
   if (trust.hasOtherLineEnds) context.warn(OTHER_LINE_ENDS)
+
   const partners = newcomer ? 'one of its validators' : 'the other founders'
   sayAdvice(
     context,

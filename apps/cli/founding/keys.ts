@@ -31,15 +31,17 @@ export async function runKeysCreate(options: KeysCreateOptions, context: Command
   const { office, name, out } = options
   const cardFile = cardFileOf(out)
   for (const path of [out, cardFile]) await requireFree(path)
+
   const protection = await chosenProtection(options, context, out)
   const card = await createOfficeKey(out, { office, name }, protection)
+
   const check = fingerprintOfCards([card])
-  const made =
+  const keyText =
     `The key of the ${office} ${name} is in ${out}. ` +
     `Send their card, ${cardFile}, to the founder who makes the genesis file`
   context.say(
-    atTerminal(`${made}.`),
-    inPipe(`${made}:`, '', { verbatim: JSON.stringify(card, null, 2) }),
+    atTerminal(`${keyText}.`),
+    inPipe(`${keyText}:`, '', { verbatim: JSON.stringify(card, null, 2) }),
     '',
     'If the network is already running, send the card to its institutions. They call you for this fingerprint:',
     `  ${check}`,
@@ -57,13 +59,14 @@ export async function runKeysProtect(
   options: KeysOptions & { readonly newPassphraseFile?: string },
   context: CommandContext,
 ): Promise<void> {
-  const name = nameOf(options)
+  const name = requireKeysLabel(options)
   const { home, newPassphraseFile } = options
   requireOneStdin(options.passphraseFile, newPassphraseFile)
   // Check the home directory first, so that the user does not type a passphrase only to get an error.
   if (home !== undefined) await readHomeWithOptionalGenesis(home)
+
   const protection = await newPassphrase(newPassphraseFile, name, context, '--new-passphrase-file')
-  const { changed, unchanged } = await change(options, protection, context)
+  const { changed, unchanged } = await changePassphrase(options, protection, context)
   context.say(
     changed.length === 0
       ? 'Nothing to do: all keys already have this passphrase.'
@@ -75,8 +78,8 @@ export async function runKeysProtect(
 }
 
 export async function runKeysUnprotect(options: KeysOptions, context: CommandContext): Promise<void> {
-  const name = nameOf(options)
-  const { changed, unchanged } = await change(options, undefined, context)
+  const name = requireKeysLabel(options)
+  const { changed, unchanged } = await changePassphrase(options, undefined, context)
   context.warn(`anybody who can read the files can now use ${name}; psephos keys protect encrypts them`)
   context.say(
     changed.length === 0
@@ -86,7 +89,7 @@ export async function runKeysUnprotect(options: KeysOptions, context: CommandCon
   context.end({ ok: true, encrypted: false, changed, unchanged })
 }
 
-function change(
+function changePassphrase(
   options: KeysOptions,
   protection: KeyProtection | undefined,
   context: CommandContext,
@@ -98,12 +101,12 @@ function change(
     key ?? '',
     office ?? 'registrar',
     protection,
-    context.passphrase(nameOf(options)),
+    context.passphrase(requireKeysLabel(options)),
   )
 }
 
 /** Returns a label for the keys that the options select. Fails if the options are missing or ambiguous. */
-function nameOf({ home, key, office }: KeysOptions): string {
+function requireKeysLabel({ home, key, office }: KeysOptions): string {
   if (home !== undefined && key === undefined && office === undefined) return `the keys in ${home}`
   if (key !== undefined && office !== undefined && home === undefined) return key
   throw usageError('name the keys: --home DIR, or --key FILE with --office administrator or registrar')

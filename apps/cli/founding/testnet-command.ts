@@ -20,7 +20,7 @@ import { TESTNET_DEFAULTS } from '../limits.ts'
 import { newPassphrase } from '../passphrase.ts'
 import { isFree } from '../ports.ts'
 import { keepersLines } from '../watching.ts'
-import { createTestnet, loadTestnet, portsFor, type Testnet, type TestnetOptions } from './testnet.ts'
+import { choosePorts, createTestnet, loadTestnet, type Testnet, type TestnetOptions } from './testnet.ts'
 import {
   invitationLines,
   requireUnchangedSample,
@@ -55,28 +55,34 @@ export async function runTestnet(
   const isThere = await pathExists(genesisPath(directory))
   if (isThere && !start && !context.isJson)
     throw new OfficeError('file-exists', `${directory} already has a network; to run it, add --start`)
-  const testnet = await (start && isThere ? reopen : create)(directory, options, context)
+
+  const testnet = await (start && isThere ? reopenNetwork : createNetwork)(directory, options, context)
   await writeSample(testnet)
   const unlock = passphraseFile === '-' ? [] : ['--passphrase-file', resolve(passphraseFile)]
-  if (!start) return describe(testnet, unlock, context)
+  if (!start) return describeNetwork(testnet, unlock, context)
 
   if (sample && !applies('limits', testnet.genesis.protocolVersion ?? 1)) throw usageError(SAMPLE_VERSION)
   if (sample) await requireUnchangedSample(testnet)
   await runNodes({ ...testnet, opensSample: sample }, unlock, context)
 }
 
-async function create(directory: string, options: CommandOptions, context: CommandContext): Promise<Opened> {
+async function createNetwork(
+  directory: string,
+  options: CommandOptions,
+  context: CommandContext,
+): Promise<Opened> {
   const { passphraseFile, basePort, start = false, pages = start || basePort === undefined } = options
   const wanted = { ...TESTNET_DEFAULTS, ...options, pages }
   if (await pathExists(settingsPath(directory)))
     throw new OfficeError('file-exists', `${directory} is the home of a node; choose another directory`)
   // Check before the ports are written into the genesis file.
-  for (const port of start && basePort !== undefined ? await portsFor(wanted) : [])
+  for (const port of start && basePort !== undefined ? await choosePorts(wanted) : [])
     if (!(await isFree(port)))
       throw new OfficeError(
         'address-in-use',
         `port ${port} is in use; leave out --base-port to get free ports`,
       )
+
   const protection =
     passphraseFile === undefined ? undefined : await newPassphrase(passphraseFile, 'the keys', context)
   // Catch Ctrl+C from here on, so that it leaves no half-made network.
@@ -85,23 +91,29 @@ async function create(directory: string, options: CommandOptions, context: Comma
   return { ...testnet, passphrase: protection?.passphrase, isNew: true }
 }
 
-async function reopen(directory: string, options: CommandOptions, context: CommandContext): Promise<Opened> {
+async function reopenNetwork(
+  directory: string,
+  options: CommandOptions,
+  context: CommandContext,
+): Promise<Opened> {
   const testnet = await loadTestnet(directory)
   const { genesis, nodes } = testnet
   const first = nodes[0]!
+
   const contradiction = (fact: string, flag: string): OfficeError =>
     usageError(`the network in ${directory} ${fact}; leave out ${flag}, or choose a new directory`)
-  for (const [flag, given, actual] of [
+  for (const [flag, typed, actual] of [
     ['--validators', options.validators, nodes.length],
     ['--registrars', options.registrars, genesis.registrars.length],
     ['--name', options.name, genesis.network],
     ['--protocol', options.protocol, genesis.protocolVersion ?? 1],
     ['--base-port', options.basePort, Number(first.address.split('/')[4])],
   ] as const)
-    if (given !== undefined && given !== actual) throw contradiction(`has ${shell`${[flag, actual]}`}`, flag)
+    if (typed !== undefined && typed !== actual) throw contradiction(`has ${shell`${[flag, actual]}`}`, flag)
   if (options.websockets && !first.websocket) throw contradiction('has no WebSockets', '--websockets')
   if (options.pages === true && !first.pages) throw contradiction('serves no pages', '--pages')
   if (options.pages === false && first.pages) throw contradiction('serves pages', '--no-pages')
+
   let passphrase: string | undefined
   const ask = memoizePassphraseProvider(async () => {
     passphrase = await context.passphrase(`the keys in ${directory}`)()
@@ -124,11 +136,12 @@ async function runNodes(
   const signal = context.signal()
   context.progress(`starting the ${isNew ? 'new' : 'existing'} network in ${directory}`)
   const daemons = await startDaemons({ nodes, passphrase, signal }, context.self, (name, how) => {
-    const node = nodes.find((one) => one.name === name)!
+    const node = nodes.find((candidate) => candidate.name === name)!
     context.warn(`${name} has ended (${how}); see ${shortPath(logOf(node))}`)
     context.show('To start it again, type in another terminal:')
     context.show(shell`  psephos start --home ${node.home} ${unlock}`)
   })
+
   try {
     const running = nodes.map((node, i) => ({
       ...node,
@@ -142,7 +155,7 @@ async function runNodes(
         ['node', 'pages', column, 'process'],
         ...running.map((node) => [node.name, node.pages ?? 'off', node[column] ?? 'off', `${node.pid}`]),
       ])
-    const advice = await adviceOnSample(testnet, unlock, context)
+    const advice = await prepareSample(testnet, unlock, context)
     context.say(
       '',
       inPipe(tableWith('metrics')),
@@ -157,6 +170,7 @@ async function runNodes(
       `The network of ${count(nodes.length, 'validator')} is running. Ctrl+C stops it.`,
     )
     context.end({ ...fieldsOf(testnet), ready: true, created: isNew, nodes: running })
+
     await daemons.done
     if (!signal.aborted)
       throw new OfficeError('daemon-failed', 'all nodes that this command started have ended')
@@ -167,13 +181,13 @@ async function runNodes(
 }
 
 /** Opens the sample election if the user wants that, and returns the advice that fits its state. */
-async function adviceOnSample(
+async function prepareSample(
   testnet: Opened & { readonly opensSample: boolean },
   unlock: readonly string[],
   context: CommandContext,
 ): Promise<readonly OutputPassage[]> {
   if (!testnet.opensSample) {
-    const record = testnet.isNew || context.isJson ? undefined : await sampleRecord(testnet, context)
+    const record = testnet.isNew || context.isJson ? undefined : await fetchSampleRecord(testnet, context)
     const advice = await sampleAdvice(testnet, unlock, record)
     if (record !== undefined) return advice
     return [inPipe(...advice), atTerminal('To get a sample election, start the network with --sample.')]
@@ -187,7 +201,7 @@ async function adviceOnSample(
 }
 
 /** Reads the sample election. Returns undefined if it is not drafted, or if the nodes do not answer. */
-async function sampleRecord(
+async function fetchSampleRecord(
   { genesis, networkId, nodes }: Testnet,
   { signal }: CommandContext,
 ): Promise<ElectionRecord | undefined> {
@@ -204,7 +218,11 @@ async function sampleRecord(
   }
 }
 
-async function describe(testnet: Opened, unlock: readonly string[], context: CommandContext): Promise<void> {
+async function describeNetwork(
+  testnet: Opened,
+  unlock: readonly string[],
+  context: CommandContext,
+): Promise<void> {
   const { directory, nodes, networkId, passphrase } = testnet
   const page = nodes[0]?.pages
   const keys =
@@ -213,12 +231,14 @@ async function describe(testnet: Opened, unlock: readonly string[], context: Com
         'use it only for tests on this machine (--passphrase-file FILE encrypts them).'
       : 'All its keys are encrypted with the passphrase.'
   const sample = applies('limits', testnet.genesis.protocolVersion ?? 1) ? ['--sample'] : []
+
   const brief = atTerminal(
     `A network of ${count(nodes.length, 'validator')} is in ${shortPath(directory)}.`,
     keys,
     sample.length > 0 ? 'Start it, with a sample election:' : 'Start it:',
     startAdvice(testnet, [...sample, ...unlock]),
   )
+
   const full = inPipe(
     `A network of ${count(nodes.length, 'validator')} is in ${directory} (network id ${toHex(networkId)}).`,
     '',
@@ -245,6 +265,7 @@ async function describe(testnet: Opened, unlock: readonly string[], context: Com
     '',
     keys,
   )
+
   context.say(brief, full)
   context.end(fieldsOf(testnet))
 }

@@ -95,6 +95,7 @@ export async function sampleAdvice(
     `To ${goal}, type in another terminal:`,
     ...[shell`cd ${directory}`, ...commands].map((command) => `  ${command}`),
   ]
+
   const draft = shell`psephos election draft election.json --key administrator.key --home node-1 ${unlock}`
   if (!(await read('election.json')).includes(`"${SAMPLE_ID}"`)) return steps('draft your election', draft)
   const voter = (await read('voters.csv')) === VOTERS ? '1-Ada' : 'VOTER'
@@ -106,6 +107,7 @@ export async function sampleAdvice(
       ...steps('see how the sample election ended', shell`psephos election show ${SAMPLE_ID} --home node-1`),
       'To hold it again, start a network in a new directory.',
     ]
+
   const generate = shell`psephos credentials generate --voters voters.csv --election ${SAMPLE_ID} --out letters`
   return steps(
     'hold the sample election',

@@ -74,21 +74,23 @@ export async function loadTestnet(path: string): Promise<Testnet> {
       'not-a-testnet',
       `${path} is not a complete test network, because ${why}; choose a new directory`,
     )
-  const homeOf = async (name: string): ReturnType<typeof readHome> => {
+  const loadHome = async (name: string): ReturnType<typeof readHome> => {
     const file = join(name, 'genesis.json')
     if (!(await pathExists(join(directory, file)))) throw refusal(`${file} is missing`)
     return readHome(join(directory, name))
   }
-  const { genesis, networkId } = await homeOf('node-1')
+
+  const { genesis, networkId } = await loadHome('node-1')
   const nodes: TestnetNode[] = []
   for (let i = 1; i <= genesis.validators.length; i++) {
     const name = `node-${i}`
-    const home = await homeOf(name)
-    const validator = genesis.validators.find((one) => one.name === name)
+    const home = await loadHome(name)
+    const validator = genesis.validators.find((candidate) => candidate.name === name)
     if (validator === undefined || !equalBytes(home.networkId, networkId))
       throw refusal(`${name} belongs to another network`)
     nodes.push(nodeOf(home.directory, home.settings, validator.addresses))
   }
+
   return {
     directory,
     genesis,
@@ -113,26 +115,29 @@ export async function createTestnet(
   const directory = resolve(path)
   await makePrivateDirectory(directory)
   await requireFree(join(directory, 'genesis.json'))
-  const ports = await portsFor(options)
+
+  const ports = await choosePorts(options)
   const sites =
     options.pages === true ? ports.splice(-options.validators).map((port) => siteAt(`127.0.0.1:${port}`)) : []
-  const made: { readonly node: TestnetNode; readonly card: Card }[] = []
+  const created: { readonly node: TestnetNode; readonly card: Card }[] = []
   for (let i = 0; i < options.validators; i++) {
-    const own = ports.filter((_, index) => index % options.validators === i)
+    const nodePorts = ports.filter((_, index) => index % options.validators === i)
     const settings = { logLevel, ...(sites.length > 0 && { pages: pagesSettings(sites, i) }) }
-    made.push(await createNode(join(directory, `node-${i + 1}`), own, settings, protection))
+    created.push(await createNode(join(directory, `node-${i + 1}`), nodePorts, settings, protection))
   }
-  const nodes = made.map(({ node }) => node)
-  const cards = made.map(({ card }) => card)
-  const officeKey = async (office: OfficeCard['office'], name: string): Promise<string> => {
+  const nodes = created.map(({ node }) => node)
+  const cards = created.map(({ card }) => card)
+
+  const createKey = async (office: OfficeCard['office'], name: string): Promise<string> => {
     const path = join(directory, `${name}.key`)
     cards.push(await createOfficeKey(path, { office, name }, protection))
     return path
   }
-  const administratorKey = await officeKey('administrator', 'administrator')
+  const administratorKey = await createKey('administrator', 'administrator')
   const registrarKeys: string[] = []
   for (let i = 1; i <= options.registrars; i++)
-    registrarKeys.push(await officeKey('registrar', `registrar-${i}`))
+    registrarKeys.push(await createKey('registrar', `registrar-${i}`))
+
   const { protocol = NEWEST_VERSION } = options
   const parameters = { ...DEFAULT_PARAMETERS, noticeBlocks: TESTNET_NOTICE_BLOCKS }
   const genesis = orFail(foundNetwork(options.name, cards, Date.now(), { parameters, protocol }))
@@ -140,6 +145,7 @@ export async function createTestnet(
   const genesisPath = join(directory, 'genesis.json')
   await writeNewFile(genesisPath, file, 0o644)
   for (const { home } of nodes) await joinNetwork(home, file)
+
   return {
     directory,
     genesis,
@@ -205,7 +211,7 @@ function pagesSettings(sites: readonly string[], index: number): PagesSettings {
  * Picks one port per node for each service, in this order: TCP, WebSockets (if requested), HTTP, and web
  * pages (if requested).
  */
-export async function portsFor({
+export async function choosePorts({
   validators,
   basePort,
   websockets,

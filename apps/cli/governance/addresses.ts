@@ -18,7 +18,7 @@ export function addressLines(measure: Measure): readonly string[] {
 }
 
 /** Finds an address that nodes cannot use. Any address but the first may be that of the web pages. */
-export function unusableOf(addresses: readonly string[]): string | undefined {
+export function findUnusableAddress(addresses: readonly string[]): string | undefined {
   const usable = selectDialableAddressesOfOnePeer(addresses)
   return addresses.find(
     (address, i) => !usable.includes(address) && (i === 0 || multiaddrToPageUrl(address) === undefined),
@@ -33,19 +33,21 @@ export function requireUsableAddresses(measure: Measure, { validators }: Pick<Ge
   if (measure.kind !== 'offices') return
   for (const { joining, leaving } of measure.changes) {
     if (joining === undefined) continue
-    const unusable = unusableOf(joining.addresses)
+
+    const unusable = findUnusableAddress(joining.addresses)
     if (unusable !== undefined)
       throw new OfficeError(
         'measure-invalid',
         `nodes cannot use the address ${unusable} of "${joining.name}": ` +
           'each address needs a host, a TCP port and the same valid peer id; ask for a new card',
       )
+
     const peers = selectDialableAddressesOfOnePeer(joining.addresses).map(requirePeerIdInAddress)
     const owner = validators
       .filter(({ publicKey }) => leaving === undefined || !equalBytes(publicKey, leaving))
       .find(({ addresses }) =>
-        selectDialableAddressesOfOnePeer(addresses).some((one) =>
-          peers.includes(requirePeerIdInAddress(one)),
+        selectDialableAddressesOfOnePeer(addresses).some((address) =>
+          peers.includes(requirePeerIdInAddress(address)),
         ),
       )
     if (owner !== undefined)

@@ -69,23 +69,23 @@ export function governanceJson(state: GovernanceState): object {
     ...(upgrade && {
       upgrade: { protocol: upgrade.version, from: upgrade.from, decidedAt: upgrade.decided },
     }),
-    coming: comingOf(state).map((one) => decidedView(one, state)),
-    convicted: convictedOf(state),
+    coming: listComing(state).map((amendment) => decidedView(amendment, state)),
+    convicted: listConvicted(state),
     needed: quorum(keys.length),
     motions: motions.map((motion) => motionView(motion, state)),
   }
 }
 
 /** Returns the amendments that are decided but not yet in force. */
-function comingOf({ read }: GovernanceState): readonly Amendment[] {
+function listComing({ read }: GovernanceState): readonly Amendment[] {
   return read.amendments.filter(({ measure }) => measure.from > read.height)
 }
 
 /** Returns the validators that signed conflicting messages, and so can no longer take part in decisions. */
-function convictedOf(state: GovernanceState): readonly ReturnType<typeof convictedView>[] {
+function listConvicted(state: GovernanceState): readonly ReturnType<typeof convictedView>[] {
   const isSeated = ({ validator }: Conviction): boolean =>
     state.read.keys.some((key) => equalBytes(key, validator))
-  return state.convictions.filter(isSeated).map((one) => convictedView(one, state))
+  return state.convictions.filter(isSeated).map((conviction) => convictedView(conviction, state))
 }
 
 type Decided = ReturnType<typeof decidedView>
@@ -106,8 +106,11 @@ function motionView({ id, measure, approvals }: OpenMotion, state: GovernanceSta
   const named = (isIn: (index: number) => boolean): readonly string[] =>
     keys.flatMap((key, i) => (isIn(i) && !isConvicted(key) ? [nameOf(genesis, 'validator', key)] : []))
   // A change of the validator set ends all open motions.
-  const next = amendments.find((one) => changesValidators(one.measure) && one.measure.from > height + 1)
+  const next = amendments.find(
+    (amendment) => changesValidators(amendment.measure) && amendment.measure.from > height + 1,
+  )
   const endOfSet = next === undefined ? Number.POSITIVE_INFINITY : next.measure.from - 1
+
   return {
     id: toHex(id),
     ...measureView(measure, state),
@@ -173,7 +176,10 @@ function measureText(measure: Measure, state: GovernanceState): string {
  */
 function officesText(changes: readonly OfficeChange[], state: GovernanceState): string {
   return [...groupBy(changes, (change) => whoText(change, state))]
-    .map(([who, own]) => `${who} as ${listText(own.map(({ office }) => office))}${reasonText(own, state)}`)
+    .map(
+      ([who, ownChanges]) =>
+        `${who} as ${listText(ownChanges.map(({ office }) => office))}${reasonText(ownChanges, state)}`,
+    )
     .join('; ')
 }
 
@@ -207,13 +213,15 @@ function inTime(at: number, { genesis }: GovernanceState): string {
 export type SentMotion = Pick<OpenMotion, 'id' | 'measure' | 'height'>
 
 /** Finds the amendment that a motion has become. The ledger sets the height of some measures itself. */
-export function amendmentOf(
+export function findAmendment(
   { measure, height }: SentMotion,
   read: CertifiedGovernance,
 ): Amendment | undefined {
   const isExact = measure.kind !== 'addresses' && !canMeasureTakeEffectEarly(measure)
-  return read.amendments.find((one) =>
-    isExact ? isSame(one.measure, measure) : one.decided >= height && isSameChange(one.measure, measure),
+  return read.amendments.find((amendment) =>
+    isExact
+      ? isSame(amendment.measure, measure)
+      : amendment.decided >= height && isSameChange(amendment.measure, measure),
   )
 }
 
@@ -224,20 +232,23 @@ export function outcomeText(
   home = 'DIR',
 ): string {
   const { governance } = state.read
-  const motion = governance.motions.find((one) => equalBytes(one.id, sent.id))
+  const motion = governance.motions.find((openMotion) => equalBytes(openMotion.id, sent.id))
   if (motion !== undefined) return `${waitingText(motion, state)}\n  ${approval}`
+
   if (sent.measure.kind === 'addresses')
     return (
       `Published: ${measureText(sent.measure, state)}.\n` +
       'If the node still runs with its old settings, restart it now. Then check it: ' +
       shell`psephos doctor --home ${home}`
     )
-  const amendment = amendmentOf(sent, state.read)
+
+  const amendment = findAmendment(sent, state.read)
   if (amendment !== undefined) {
     const { measure: what, awaits } = decidedView(amendment, state)
     const acceptance = awaits ? `\n${awaitsText(awaits, state)}` : ''
     return `Decided: ${what}, ${heightText(amendment.measure)}.${acceptance}`
   }
+
   const { upgrade } = governance
   if (upgrade === undefined) return governanceText(state, home)
   return (
@@ -282,14 +293,15 @@ export function governanceText(state: GovernanceState, home = 'DIR'): string {
     )
   if (upgrade !== undefined && upgrade.version > knownTo)
     lines.push(`This release only knows versions up to ${knownTo}: install a newer one before that height.`)
-  const coming = comingOf(state)
+
+  const coming = listComing(state)
   return [
     lines.join('\n'),
     ...(coming.length === 0 ? [] : ['Decided, and not in force yet:']),
-    ...coming.map((one) => indent(comingText(one, state))),
-    ...convictedOf(state).map((one) => convictedText(one, home)),
+    ...coming.map((amendment) => indent(comingText(amendment, state))),
+    ...listConvicted(state).map((conviction) => convictedText(conviction, home)),
     ...(motions.length === 0 ? ['Nothing waits for approvals.'] : ['Proposed, and waiting for approvals:']),
-    ...motions.map((one) => indent(motionText(one, state, home))),
+    ...motions.map((openMotion) => indent(motionText(openMotion, state, home))),
   ].join('\n\n')
 }
 
@@ -332,6 +344,7 @@ export function noticeLines(measure: Measure, { genesis }: GovernanceState): rea
   if (measure.kind !== 'parameters') return []
   const { parameters: before, validators } = genesis.at(measure.from)
   const after = { ...before, ...measure.values }
+
   // A validator that is down lets each of its turns as the proposer time out.
   const noticeMs = (parameters: Parameters, down: number): number =>
     noticeBlocks({ parameters }) *
@@ -354,7 +367,8 @@ export function overtakenLines(measure: Measure, state: GovernanceState): readon
     ? findOvertakenAmendments(state.network, measure)
     : []
   return dropped.map(
-    (one) => `This drops the decision: ${measureText(one.measure, state)}, ${heightText(one.measure)}.`,
+    (amendment) =>
+      `This drops the decision: ${measureText(amendment.measure, state)}, ${heightText(amendment.measure)}.`,
   )
 }
 

@@ -34,7 +34,7 @@ export async function confirmEffects(
 ): Promise<void> {
   const lines = [...noticeLines(measure, state)]
   if (measure.kind === 'offices') {
-    lines.push(...(await officesLines(connection, measure, state, isPlanned)))
+    lines.push(...(await checkOfficeChange(connection, measure, state, isPlanned)))
     const preview = await previewTolerance(measure, state, options, context)
     const facts = [...preview.lines, ...(await listNeededKeys(connection, measure, state))]
     if (facts.length > 0) context.show(...facts)
@@ -48,15 +48,16 @@ export async function confirmEffects(
 }
 
 /** Refuses a distant change. Names the decisions that a change drops and the elections that it blocks. */
-async function officesLines(
+async function checkOfficeChange(
   connection: NetworkConnection,
   measure: Offices,
   state: GovernanceState,
   isPlanned: boolean,
 ): Promise<readonly string[]> {
   orFail(checkMaxOfficeChangeLead(state.network, measure, state.read.height + 1))
+
   const lines = [...overtakenLines(measure, state)]
-  const blocked = (await blockedBy(connection, measure, state)).map(electionName).join(', ')
+  const blocked = (await fetchBlockedElections(connection, measure, state)).map(electionName).join(', ')
   if (blocked !== '') {
     const fault = `too few registrars would remain to seat a successor in ${blocked}`
     if (isPlanned && measure.changes.every(({ joining }) => joining === undefined))
@@ -76,7 +77,7 @@ async function officesLines(
 /**
  * Returns the unfinished elections that could no longer seat a successor. Only protocol version 5 has any.
  */
-async function blockedBy(
+async function fetchBlockedElections(
   { client }: NetworkConnection,
   measure: Offices,
   { read, network }: GovernanceState,
@@ -84,6 +85,7 @@ async function blockedBy(
   const version = versionIn(read)
   const removes = measure.changes.some(({ office, leaving }) => office === 'registrar' && leaving)
   if (!removes || !applies('successors', version) || applies('vacantSeats', version)) return []
+
   const amendments = [...read.amendments, { measure, decided: read.height, isAccepted: true }]
   const blocked: ElectionRecord[] = []
   for (const summary of (await client.currentElections(1)).elections) {

@@ -31,7 +31,7 @@ import { withHomePassphrase } from '../setup/stored-passphrase.ts'
 import { wordingOf } from '../wording.ts'
 import { addressLines, requireUsableAddresses } from './addresses.ts'
 import {
-  amendmentOf,
+  findAmendment,
   type GovernanceState,
   governanceJson,
   governanceText,
@@ -76,14 +76,15 @@ export async function runGovernanceApprove(
       'give the id of a motion, or its first digits: ' +
         `${MOTION_DIGITS_MIN} to 64 lower-case hexadecimal digits, as in psephos governance list`,
     )
+
   await withValidator(options, context, async (connection, validator, state) => {
     const isNamed = (motion: OpenMotion): boolean => toHex(motion.id).startsWith(id)
     const { decisions, motions } = await pollUntil(
       async () => (await connection.client.governance()).governance,
       (read) => read.motions.some(isNamed),
     )
-    const [found, ...others] = motions.filter(isNamed)
-    if (found === undefined)
+    const [namedMotion, ...others] = motions.filter(isNamed)
+    if (namedMotion === undefined)
       throw new OfficeError(
         'unknown-motion',
         `there is no open motion whose id begins with ${id}: ` +
@@ -91,12 +92,13 @@ export async function runGovernanceApprove(
       )
     if (others.length > 0)
       throw new OfficeError('unknown-motion', `the ids of several motions begin with ${id}; give more digits`)
-    requireUsableAddresses(found.measure, state.genesis.at(Number.POSITIVE_INFINITY))
-    if (id.length < SAFE_ID_DIGITS) await requireMeant(id, found, connection.client, state, context)
-    else for (const line of addressLines(found.measure)) context.show(line)
-    await confirmEffects(connection, found.measure, state, options, context)
-    await confirmDelay(found.measure, state, context)
-    await sendApproval(connection, validator, { ...found, decisions }, options, context)
+
+    requireUsableAddresses(namedMotion.measure, state.genesis.at(Number.POSITIVE_INFINITY))
+    if (id.length < SAFE_ID_DIGITS) await requireMeant(id, namedMotion, connection.client, state, context)
+    else for (const line of addressLines(namedMotion.measure)) context.show(line)
+    await confirmEffects(connection, namedMotion.measure, state, options, context)
+    await confirmDelay(namedMotion.measure, state, context)
+    await sendApproval(connection, validator, { ...namedMotion, decisions }, options, context)
   })
 }
 
@@ -111,7 +113,7 @@ export async function sendApproval(
   await confirmUpgrade(motion.measure, options, context)
   const unsigned = { kind: 'approval', validator: validator.publicKey, motion: motion.id } as const
   const approval = signTransaction(connection.trust.networkId, unsigned, validator.privateKey)
-  await decide(connection, approval, motion, options, context)
+  await sendAndReport(connection, approval, motion, options, context)
 }
 
 /**
@@ -126,6 +128,7 @@ async function confirmDelay(
 ): Promise<void> {
   const { from } = measure
   if (measure.kind === 'upgrade' || from <= defaultHeight(genesis.height, genesis.next)) return
+
   const delay = durationText((from - genesis.height) * genesis.next.parameters.heartbeatMs)
   context.warn(`this motion applies only from height ${from} on, in about ${delay} on a quiet network`)
   const what = applies('overtaking', versionIn(read))
@@ -152,12 +155,14 @@ export async function withValidator(
 ): Promise<void> {
   const { home } = options
   if (home === undefined) throw usageError('validators decide with the key in their home: give --home DIR')
+
   const opened = await withHomePassphrase({ ...options, home }, context, (ask) => loadHomeWithKeys(home, ask))
   const reason = `${home} is not the home of a validator of this network`
   const stranger = new OfficeError('unknown-validator', reason)
   const { validator: privateKey } = opened.keys
   if (privateKey === undefined) throw stranger
   const publicKey = publicKeyOf(privateKey)
+
   await withNetwork(options, context, async (connection) => {
     const state = await readGovernanceState(connection)
     if (!state.read.keys.some((key) => equalBytes(key, publicKey))) throw stranger
@@ -169,7 +174,7 @@ export async function withValidator(
 type MotionAtStake = SentMotion & { readonly decisions: number }
 
 /** Sends a motion or an approval, waits until it is final, and reports the state of the motion. */
-export async function decide(
+export async function sendAndReport(
   connection: NetworkConnection,
   transaction: ReturnType<typeof signTransaction>,
   sent: MotionAtStake,
@@ -180,11 +185,12 @@ export async function decide(
   const { validator } = transaction as TransactionOf<'motion' | 'approval'>
   await send(connection, [transaction])
   context.progress('sent; waiting until it is final')
+
   const until = performance.now() + timeout * 1000
   for (;;) {
     const read = await connection.client.governance()
     const { decisions, motions } = read.governance
-    const motion = motions.find((one) => equalBytes(one.id, id))
+    const motion = motions.find((openMotion) => equalBytes(openMotion.id, id))
     const isDecided = hasDecided(read, sent)
     if (decisions > before && !isDecided)
       throw new OfficeError(
@@ -192,12 +198,14 @@ export async function decide(
         'the validators decided another motion first, which ended this one; ' +
           'see psephos governance list, and propose it again if it is still needed',
       )
+
     if (isDecided || (motion !== undefined && hasApproved(read, motion, validator))) {
       const state = await readGovernanceState(connection)
       sayAdvice(context, outcomeText(sent, state, approval, home))
       context.end({ ok: true, motion: toHex(id), decided: isDecided, ...governanceJson(state) })
       return
     }
+
     if (transaction.kind === 'motion' && (transaction.step ?? 0) < nextMotionStep(read))
       throw new OfficeError('wrong-step', 'an earlier decision took effect before the motion was final')
     if (performance.now() >= until)
@@ -216,7 +224,7 @@ export function nextMotionStep(read: CertifiedGovernance): number {
 
 function hasDecided(read: CertifiedGovernance, sent: SentMotion): boolean {
   const { measure } = sent
-  if (measure.kind !== 'upgrade') return amendmentOf(sent, read) !== undefined
+  if (measure.kind !== 'upgrade') return findAmendment(sent, read) !== undefined
   const { upgrade } = read.governance
   return upgrade?.version === measure.version && upgrade.from === measure.from
 }

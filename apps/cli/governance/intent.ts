@@ -59,25 +59,27 @@ const INSTITUTION: readonly Office[] = ['validator', 'trustee']
  * the party with that name, and otherwise fills a vacancy if there is one. `decided` is the genesis file as
  * amended by all decisions so far.
  */
-export function joiningOf(card: Card, inPlaceOf: string | undefined, decided: Genesis): Intended {
+export function buildJoining(card: Card, inPlaceOf: string | undefined, decided: Genesis): Intended {
   const joining = seatsOf(card)
   const seats = joining.map(({ office, holder }) => ({
     office,
     holder,
-    before: holdersOf(decided, office).find((one) =>
-      inPlaceOf === undefined ? isVacancy(one) : one.name === inPlaceOf,
+    before: holdersOf(decided, office).find((party) =>
+      inPlaceOf === undefined ? isVacancy(party) : party.name === inPlaceOf,
     ),
   }))
+
   if (inPlaceOf !== undefined && seats.every(({ before }) => before === undefined))
-    return unknown(
+    return refuseUnknownParty(
       inPlaceOf,
       decided,
       joining.map(({ office }) => office),
     )
   for (const { office, holder, before } of seats) {
-    const fault = seatFault(office, holder, before, decided)
+    const fault = findSeatFault(office, holder, before, decided)
     if (fault !== undefined) return refuse('measure-invalid', fault)
   }
+
   const changes = seats.map(({ office, holder, before }) => ({
     office,
     ...(before && { leaving: before.publicKey }),
@@ -99,7 +101,7 @@ function seatsOf(card: Card): readonly { readonly office: Office; readonly holde
   ]
 }
 
-function seatFault(
+function findSeatFault(
   office: Office,
   { name, publicKey }: Party,
   before: Party | undefined,
@@ -112,6 +114,7 @@ function seatFault(
       `"${same.name}" is already ${office} with the key of this card; ` +
       `for a new key, "${name}" must make a new card`
     )
+
   const namesake = holders.find((holder) => holder.name === name)
   if (namesake === undefined || namesake === before) return undefined
   return (
@@ -124,18 +127,24 @@ function seatFault(
  * Builds the measure that removes a party from the given offices. If `offices` is undefined, an institution
  * stops being both validator and trustee, and any other party leaves its only office.
  */
-export function leavingOf(name: string, offices: readonly Office[] | undefined, decided: Genesis): Intended {
+export function buildLeaving(
+  name: string,
+  offices: readonly Office[] | undefined,
+  decided: Genesis,
+): Intended {
   const held = OFFICES.filter((office) => holdersOf(decided, office).some((holder) => holder.name === name))
-  if (held.length === 0) return unknown(name, decided, offices ?? OFFICES)
+  if (held.length === 0) return refuseUnknownParty(name, decided, offices ?? OFFICES)
   const isClear = held.length === 1 || held.every((office) => INSTITUTION.includes(office))
   if (offices === undefined && !isClear)
     return refuse('office-missing', `"${name}" is ${listText(held)}; say with --office what it gives up`)
+
   const left = offices === undefined ? held : OFFICES.filter((office) => offices.includes(office))
   const missing = left.find((office) => !held.includes(office))
-  if (missing !== undefined) return unknown(name, decided, [missing])
+  if (missing !== undefined) return refuseUnknownParty(name, decided, [missing])
   const last = left.find((office) => office !== 'trustee' && holdersOf(decided, office).length === 1)
   if (last !== undefined)
     return refuse('measure-invalid', `"${name}" is the last ${last}; another one must join first`)
+
   const changes = left.map((office) => ({
     office,
     leaving: holdersOf(decided, office).find((holder) => holder.name === name)!.publicKey,
@@ -143,7 +152,7 @@ export function leavingOf(name: string, offices: readonly Office[] | undefined, 
   return ok({ kind: 'offices', changes })
 }
 
-function unknown(
+function refuseUnknownParty(
   name: string,
   decided: Genesis,
   offices: readonly Office[],
@@ -158,7 +167,11 @@ function unknown(
   return refuse('unknown-party', `nobody with the name "${name}" holds such an office; ${those.join('; ')}`)
 }
 
-export function parameterOf(name: keyof Parameters, value: number, { parameters }: Genesis): Intended {
+export function buildParameterChange(
+  name: keyof Parameters,
+  value: number,
+  { parameters }: Genesis,
+): Intended {
   const fault = parametersFault({ ...parameters, [name]: value })
   if (fault !== undefined) return refuse('measure-invalid', fault)
   return parameters[name] === value
@@ -192,7 +205,11 @@ function admissionHeight(intent: MeasureIntent, amendments: readonly Amendment[]
   const isUndone = ({ office, joining }: OfficeChange): boolean =>
     intent.kind === 'offices' &&
     intent.changes.some(
-      (own) => own.office === office && own.leaving && joining && equalBytes(own.leaving, joining.publicKey),
+      (change) =>
+        change.office === office &&
+        change.leaving &&
+        joining &&
+        equalBytes(change.leaving, joining.publicKey),
     )
   return (
     amendments.findLast(({ measure }) => measure.kind === 'offices' && measure.changes.some(isUndone))
@@ -201,12 +218,12 @@ function admissionHeight(intent: MeasureIntent, amendments: readonly Amendment[]
 }
 
 /** Whether two measures differ at most in when they take effect. */
-export function isSameChange(one: MeasureIntent | Measure, other: MeasureIntent | Measure): boolean {
+export function isSameChange(first: MeasureIntent | Measure, second: MeasureIntent | Measure): boolean {
   const undated = (measure: MeasureIntent | Measure): Measure =>
     measure.kind === 'offices'
       ? { kind: 'offices', changes: measure.changes, from: 0 }
       : { ...measure, from: 0 }
-  return isSame(undated(one), undated(other))
+  return isSame(undated(first), undated(second))
 }
 
 /** Says when a measure takes effect: `from height 9 on`, or `by height 9` if it may do so earlier. */
@@ -219,7 +236,7 @@ export function heightText(measure: Measure): string {
  * validators time to approve. `again` is the advice if the measure must wait for another change of validators.
  * With `overtakes`, it need not wait for one of a later height.
  */
-export function scheduled(
+export function scheduleMeasure(
   intent: MeasureIntent,
   at: number | undefined,
   {
@@ -239,19 +256,23 @@ export function scheduled(
       `height ${wanted} is too early; the first possible is ${first}, ` +
         'and only if all others approve at once; leave out --at to give them time',
     )
+
   // A removal before the key's admission would have no effect. At the same height, the key never takes
   // office.
   const from = Math.max(wanted, admissionHeight(intent, amendments))
   const measure = { ...intent, from }
   if (encodeMeasure(measure).length > MAX_MEASURE_BYTES)
     return refuse('measure-invalid', 'the card has too many addresses; make one with one or two addresses')
-  const other = amendments.find((one) => changesValidators(one.measure) && one.measure.from > height + 1)
-  if (other === undefined || measure.kind === 'upgrade' || !changesValidators(measure)) return ok(measure)
-  if (overtakes && from < other.measure.from) return ok(measure)
-  const time = durationText((other.measure.from - height) * next.parameters.heartbeatMs)
+
+  const pending = amendments.find(
+    (amendment) => changesValidators(amendment.measure) && amendment.measure.from > height + 1,
+  )
+  if (pending === undefined || measure.kind === 'upgrade' || !changesValidators(measure)) return ok(measure)
+  if (overtakes && from < pending.measure.from) return ok(measure)
+  const time = durationText((pending.measure.from - height) * next.parameters.heartbeatMs)
   return refuse(
     'measure-invalid',
-    `only one validator can change at a time, and another change applies ${heightText(other.measure)}, ` +
+    `only one validator can change at a time, and another change applies ${heightText(pending.measure)}, ` +
       `in ${time} at most; ${again}`,
   )
 }

@@ -17,19 +17,20 @@ import type { CommandContext, PromptOptions } from '../context.ts'
 import { requireReachable } from '../founding/genesis.ts'
 import { requireAgreement } from '../setup/prompts.ts'
 import { publicAddresses } from '../setup/settings.ts'
-import { unusableOf } from './addresses.ts'
+import { findUnusableAddress } from './addresses.ts'
 import { type DecideOptions, withValidator } from './governance.ts'
 import { sendMotion } from './propose.ts'
 
 export async function runProposeAddress(
-  given: readonly string[],
+  typed: readonly string[],
   options: DecideOptions & PromptOptions,
   context: CommandContext,
 ): Promise<void> {
   await withValidator(options, context, async (connection, validator, { read, genesis }, home) => {
-    const own = genesis.next.validators.find(({ publicKey }) => equalBytes(publicKey, validator.publicKey))!
-    const addresses = newAddresses(given, home, own)
+    const self = genesis.next.validators.find(({ publicKey }) => equalBytes(publicKey, validator.publicKey))!
+    const addresses = chooseAddresses(typed, home, self)
     requireReachable(addresses, context, '')
+
     const version = versionIn(read)
     if (!applies('membership', version))
       throw new OfficeError(
@@ -38,16 +39,19 @@ export async function runProposeAddress(
           'see psephos help governance propose upgrade. ' +
           `Until then, ask the other operators to add this to peers in their node.yaml: ${addresses[0]}`,
       )
+
     const measure = { kind: 'addresses', validator: validator.publicKey, addresses, from: 0 } as const
     if (encodeMeasure(measure).length > MAX_MEASURE_BYTES)
       throw usageError(`the addresses have more than ${MAX_MEASURE_BYTES} bytes together; give fewer`)
+
     const preview = [
-      `The addresses of ${own.name}:`,
-      ...labelled('before', own.addresses),
+      `The addresses of ${self.name}:`,
+      ...labelled('before', self.addresses),
       ...labelled('new', addresses),
-      ...(await pageLines(own, addresses, connection)),
+      ...(await pageLines(self, addresses, connection)),
     ]
     await requireAgreement(preview, 'Publish these addresses?', context)
+
     // Read again, because the chain has grown while the operator read the preview.
     const now = await connection.client.governance()
     await sendMotion(connection, validator, now, { ...measure, from: now.height }, options, context)
@@ -55,19 +59,20 @@ export async function runProposeAddress(
 }
 
 /** Returns the given addresses, or else those of the settings. Keeps the published pages if none are named. */
-function newAddresses(given: readonly string[], home: Home, own: GenesisValidator): readonly string[] {
-  if (given.length === 0 && home.settings.pages?.address === undefined)
+function chooseAddresses(typed: readonly string[], home: Home, self: GenesisValidator): readonly string[] {
+  if (typed.length === 0 && home.settings.pages?.address === undefined)
     throw usageError(
       'node.yaml has no pages.address; give the address, such as /dns4/vote.example.org/tcp/7000',
     )
-  const named = withPeerId(given.length > 0 ? given : publicAddresses(home.settings), home.peerId)
-  const unusable = unusableOf(named)
+
+  const named = withPeerId(typed.length > 0 ? typed : publicAddresses(home.settings), home.peerId)
+  const unusable = findUnusableAddress(named)
   if (unusable !== undefined)
     throw usageError(
       `nodes cannot use the address ${unusable}; the first needs a host and a TCP port, ` +
         'such as /dns4/vote.example.org/tcp/7000',
     )
-  return named.some(multiaddrToPageUrl) ? named : [...named, ...own.addresses.filter(multiaddrToPageUrl)]
+  return named.some(multiaddrToPageUrl) ? named : [...named, ...self.addresses.filter(multiaddrToPageUrl)]
 }
 
 function labelled(label: string, addresses: readonly string[]): readonly string[] {
@@ -76,11 +81,11 @@ function labelled(label: string, addresses: readonly string[]): readonly string[
 
 /** Says what voters lose if the address of the pages changes. */
 async function pageLines(
-  own: GenesisValidator,
+  self: GenesisValidator,
   addresses: readonly string[],
   { client }: NetworkConnection,
 ): Promise<readonly string[]> {
-  const [before] = listValidatorPageUrls([own])
+  const [before] = listValidatorPageUrls([self])
   if (before === undefined || before === listValidatorPageUrls([{ addresses }])[0]) return []
   const unfinished = (await client.currentElections()).elections.filter(isBeforeCount)
   return [

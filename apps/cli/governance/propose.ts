@@ -27,21 +27,21 @@ import { readCard } from '../founding/genesis.ts'
 import { requireUsableAddresses } from './addresses.ts'
 import type { GovernanceState } from './decisions.ts'
 import { confirmEffects } from './effects.ts'
-import { type DecideOptions, decide, nextMotionStep, withValidator } from './governance.ts'
+import { type DecideOptions, nextMotionStep, sendAndReport, withValidator } from './governance.ts'
 import {
+  buildJoining,
+  buildLeaving,
+  buildParameterChange,
   defaultHeight,
   heightText,
   type IntentRejection,
   isSameChange,
-  joiningOf,
-  leavingOf,
   type MeasureIntent,
-  parameterOf,
-  scheduled,
+  scheduleMeasure,
 } from './intent.ts'
 import { confirmUpgrade } from './releases.ts'
 
-type IntentOf = (decided: Genesis) => Result<MeasureIntent, IntentRejection>
+type BuildIntent = (decided: Genesis) => Result<MeasureIntent, IntentRejection>
 
 export interface ProposeOptions extends DecideOptions {
   /**
@@ -55,7 +55,7 @@ export async function runProposeUpgrade(
   context: CommandContext,
 ): Promise<void> {
   const known = newestOf(RELEASE)
-  const intentOf = (): Result<MeasureIntent, IntentRejection> => {
+  const buildIntent = (): Result<MeasureIntent, IntentRejection> => {
     if (version > known)
       context.warn(
         `this release knows the protocol up to version ${known}: ` +
@@ -63,7 +63,7 @@ export async function runProposeUpgrade(
       )
     return ok({ kind: 'upgrade', version })
   }
-  await propose(intentOf, options, context)
+  await propose(buildIntent, options, context)
 }
 
 export async function runProposeJoin(
@@ -73,7 +73,7 @@ export async function runProposeJoin(
 ): Promise<void> {
   const card = await readCard(file)
   orFail(checkAge(card, Date.now()))
-  await propose((decided) => joiningOf(card, options.inPlaceOf, decided), options, context)
+  await propose((decided) => buildJoining(card, options.inPlaceOf, decided), options, context)
 }
 
 export async function runProposeLeave(
@@ -81,7 +81,7 @@ export async function runProposeLeave(
   options: ProposeOptions & { readonly office?: readonly Office[] },
   context: CommandContext,
 ): Promise<void> {
-  await propose((decided) => leavingOf(name, options.office, decided), options, context)
+  await propose((decided) => buildLeaving(name, options.office, decided), options, context)
 }
 
 export async function runProposeParameter(
@@ -90,16 +90,20 @@ export async function runProposeParameter(
   options: ProposeOptions,
   context: CommandContext,
 ): Promise<void> {
-  const name = PARAMETER_NAMES.find((one) => one === text)
+  const name = PARAMETER_NAMES.find((parameter) => parameter === text)
   if (name === undefined)
     throw usageError(`there is no parameter "${text}"; there are ${PARAMETER_NAMES.join(', ')}`)
-  await propose((decided) => parameterOf(name, value, decided), options, context)
+  await propose((decided) => buildParameterChange(name, value, decided), options, context)
 }
 
-async function propose(intentOf: IntentOf, options: ProposeOptions, context: CommandContext): Promise<void> {
+async function propose(
+  buildIntent: BuildIntent,
+  options: ProposeOptions,
+  context: CommandContext,
+): Promise<void> {
   await withValidator(options, context, async (connection, validator, state) => {
     const { read, genesis } = state
-    const measure = measureOf(intentOf, options.at, state)
+    const measure = buildMeasure(buildIntent, options.at, state)
     requireUsableAddresses(measure, genesis.at(Number.POSITIVE_INFINITY))
     if (options.at === undefined) requireNew(measure, read.governance)
     await confirmEffects(connection, measure, state, options, context, options.at === undefined)
@@ -108,23 +112,28 @@ async function propose(intentOf: IntentOf, options: ProposeOptions, context: Com
 }
 
 /** Builds and schedules a measure. If it overtakes decided ones, its names mean the holders before those. */
-function measureOf(intentOf: IntentOf, at: number | undefined, { read, genesis }: GovernanceState): Measure {
+function buildMeasure(
+  buildIntent: BuildIntent,
+  at: number | undefined,
+  { read, genesis }: GovernanceState,
+): Measure {
   const overtakes = applies('overtaking', versionIn(read))
   const from = at ?? defaultHeight(read.height, genesis.next)
-  const afterAll = intentOf(genesis.at(Number.POSITIVE_INFINITY))
+  const afterAll = buildIntent(genesis.at(Number.POSITIVE_INFINITY))
   const isOffices = !afterAll.ok || afterAll.value.kind === 'offices'
-  const inTime = overtakes && isOffices ? intentOf(genesis.at(from)) : afterAll
+  const inTime = overtakes && isOffices ? buildIntent(genesis.at(from)) : afterAll
   const intent = inTime.ok ? inTime : afterAll
+
   const sooner = overtakes
     ? 'to overtake it, give an earlier height with --at'
     : 'protocol version 6 can overtake it'
-  if (!intent.ok && intent.error.code === 'unknown-party' && intentOf(genesis.next).ok)
+  if (!intent.ok && intent.error.code === 'unknown-party' && buildIntent(genesis.next).ok)
     throw new OfficeError(
       'unknown-party',
       `this party's departure is decided already (psephos governance list); ${sooner}`,
     )
   const again = overtakes ? `${sooner}, or propose this again then` : undefined
-  return orFail(scheduled(orFail(intent), at, { ...read, overtakes }, genesis.next, again))
+  return orFail(scheduleMeasure(orFail(intent), at, { ...read, overtakes }, genesis.next, again))
 }
 
 /**
@@ -147,7 +156,7 @@ export async function sendMotion(
     const motion = signTransaction(connection.trust.networkId, atStep(unsigned, step), validator.privateKey)
     const sent = { id: transactionId(motion), measure, height: read.height + 1, decisions }
     try {
-      return await decide(connection, motion, sent, options, context)
+      return await sendAndReport(connection, motion, sent, options, context)
     } catch (error) {
       if (!isFailure(error, 'wrong-step')) throw error
       const isNewer = (certified: number): boolean => certified > step

@@ -20,6 +20,7 @@ export async function confirmUpgrade(
   context: CommandContext,
 ): Promise<void> {
   if (measure.kind !== 'upgrade') return
+
   const lines = await withNode(options, context, (ask) => ask()).then(
     (report) => stoppedLines(measure, report),
     (error: unknown) => [`The releases of the validators are unknown: ${oneLine(reasonOf(error))}`],
@@ -33,21 +34,24 @@ export function stoppedLines(
   { version, from }: Upgrade,
   { validators, protocol }: Pick<StatusReport, 'validators' | 'protocol'>,
 ): readonly string[] {
-  const all = validators.map(({ name, isSelf, knownTo }) => ({
+  const releases = validators.map(({ name, isSelf, knownTo }) => ({
     name: oneLine(name),
     knownTo: isSelf ? protocol.knownTo : knownTo,
   }))
-  const stopped = all.filter(({ knownTo }) => knownTo !== undefined && knownTo < version)
-  const unknown = all.filter(({ knownTo }) => knownTo === undefined).map(({ name }) => name)
-  const [left, needed] = [all.length - stopped.length - unknown.length, quorum(all.length)]
-  if (left === all.length) return []
+  const stopped = releases.filter(({ knownTo }) => knownTo !== undefined && knownTo < version)
+  const unknown = releases.filter(({ knownTo }) => knownTo === undefined).map(({ name }) => name)
+  const left = releases.length - stopped.length - unknown.length
+  const needed = quorum(releases.length)
+  if (left === releases.length) return []
+
   const lines = stopped.map(({ name, knownTo }) => `  ${name} knows protocol versions up to ${knownTo}`)
   if (stopped.length > 0)
     lines.unshift(
       `These validators would stop at height ${from}, unless they install a newer release by then:`,
     )
   if (unknown.length > 0) lines.push(`Your node has not heard which release runs at ${listText(unknown)}.`)
+
   const outcome = left >= needed ? 'go on' : 'stand still'
-  const sum = `${left} of ${all.length} would be left, and the quorum is ${needed}`
+  const sum = `${left} of ${releases.length} would be left, and the quorum is ${needed}`
   return [...lines, `Without these validators, ${sum}: the network would ${outcome}.`]
 }

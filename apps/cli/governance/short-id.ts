@@ -34,6 +34,7 @@ export async function requireMeant(
       `the chain has had another motion whose id begins with ${digits}, so a validator ` +
         `may be cheating; read psephos governance list again, and give the whole id`,
     )
+
   const text = [`Motion ${id}:`, ...proposalLines(motion, state)].join('\n')
   if (context.terminal === undefined || context.isJson) {
     context.show(text)

@@ -62,11 +62,11 @@ function textOf(lines: readonly string[]): string {
 function firstExamples(command: Command): readonly string[] {
   const { exampleLines, subcommands } = command
   const index = exampleLines.findIndex((line) => isExampleOf(command, line))
-  const [before, own] = [exampleLines[index - 1], exampleLines[index]]
-  if (own === undefined) return subcommands.slice(0, 1).flatMap(firstExamples)
+  const [before, example] = [exampleLines[index - 1], exampleLines[index]]
+  if (example === undefined) return subcommands.slice(0, 1).flatMap(firstExamples)
 
-  const files = own.match(/ [\w-]+\.[a-z]+\b/g) ?? []
-  return before !== undefined && files.some((file) => before.includes(file)) ? [before, own] : [own]
+  const files = example.match(/ [\w-]+\.[a-z]+\b/g) ?? []
+  return before !== undefined && files.some((file) => before.includes(file)) ? [before, example] : [example]
 }
 
 function isExampleOf(command: Command, line: string): boolean {
@@ -127,13 +127,14 @@ function listOptions(command: Command, width: number, room: number): readonly st
     ...required.map(optionTerm),
     '[options]',
   ]
+
   const described = terms.filter(({ argument }) => argument.description !== '')
-  const place = ({ long = '', mandatory }: Option): number => (mandatory ? -2 : USUAL.indexOf(long))
-  const ordered = command.options.toSorted((a, b) => place(a) - place(b))
+  const rankOf = ({ long = '', mandatory }: Option): number => (mandatory ? -2 : USUAL.indexOf(long))
+  const ordered = command.options.toSorted((a, b) => rankOf(a) - rankOf(b))
   const draw = (options: readonly Option[]): readonly string[] => {
     const rows: readonly Row[] = [
       ...described.map(({ argument, term }): Row => [term, HELP.argumentDescription(argument)]),
-      ...ordered.filter((one) => options.includes(one)).map((one) => optionRow(command, one)),
+      ...ordered.filter((option) => options.includes(option)).map((option) => optionRow(command, option)),
     ]
     return [...fill(['Usage:', ...usage.map((part) => ` ${part}`)], width, 7), ...drawRows(rows, width)]
   }
@@ -156,7 +157,7 @@ function rankOptions(command: Command): readonly Option[] {
     ...first,
     ...USUAL,
     ...others.flat(),
-    ...plain.filter((one) => !isRare(one)).map(({ long }) => long),
+    ...plain.filter((option) => !isRare(option)).map(({ long }) => long),
   ]
   return [...new Set(flags)].flatMap((flag) => optional.filter(({ long }) => long === flag))
 }

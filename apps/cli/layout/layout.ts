@@ -3,7 +3,7 @@
  * from a {@link MarkedText}, so no string of another party can cause it.
  */
 import { oneLine, printable, table } from '../../office/format/text.ts'
-import { drawTable, tableAt } from './tables.ts'
+import { drawTable, findTable } from './tables.ts'
 import { blanksBefore, wrapLine } from './wrap.ts'
 
 /** The width of a terminal that reports none. */
@@ -49,12 +49,12 @@ export function inPipe(...passages: readonly Passage[]): OutputPassage {
 }
 
 /** Returns the passages that a terminal or a pipe gets. */
-export function passagesFor(
+export function selectPassages(
   reader: 'atTerminal' | 'inPipe',
   passages: readonly OutputPassage[],
 ): readonly Passage[] {
-  return passages.flatMap((one) =>
-    typeof one === 'object' && 'isChoice' in one ? (one[reader] ?? []) : [one],
+  return passages.flatMap((passage) =>
+    typeof passage === 'object' && 'isChoice' in passage ? (passage[reader] ?? []) : [passage],
   )
 }
 
@@ -78,7 +78,7 @@ export function columnsOf({ isTTY, columns }: OutputSink): number | undefined {
 /** Returns the text for a pipe, which is neither wrapped nor coloured. */
 export function plainText(passages: readonly OutputPassage[]): string {
   const textOf = (span: TextSpan): string => (typeof span === 'string' ? span : span.text)
-  const texts = passagesFor('inPipe', passages).map((passage) => {
+  const texts = selectPassages('inPipe', passages).map((passage) => {
     if (typeof passage === 'string') return passage
     if ('verbatim' in passage) return passage.verbatim
     return 'rows' in passage
@@ -98,7 +98,8 @@ export function layOut(
     // Each word has its own codes, because a line can break between them.
     return clean(span.text).replace(/\S+/g, hasColours ? `\x1b[${COLOURS[span.state]}m$&\x1b[39m` : '$&')
   }
-  return withTextsJoined(passagesFor('atTerminal', passages)).flatMap((passage) => {
+
+  return joinTexts(selectPassages('atTerminal', passages)).flatMap((passage) => {
     if (typeof passage === 'string') return fitLines(printable(passage).split('\n'), columns)
     if ('verbatim' in passage) return printable(passage.verbatim).split('\n')
     if ('rows' in passage) {
@@ -115,7 +116,7 @@ export function layOut(
 }
 
 /** Joins neighbouring strings, because a table or a sentence can go on in the next one. */
-function withTextsJoined(passages: readonly Passage[]): readonly Passage[] {
+function joinTexts(passages: readonly Passage[]): readonly Passage[] {
   const joined: Passage[] = []
   for (const passage of passages) {
     const isSequel = typeof passage === 'string' && typeof joined.at(-1) === 'string'
@@ -127,15 +128,15 @@ function withTextsJoined(passages: readonly Passage[]): readonly Passage[] {
 function fitLines(lines: readonly string[], columns: number): readonly string[] {
   const parts: (readonly string[])[] = []
   for (let at = 0; at < lines.length; at++) {
-    const found = tableAt(lines, at)
-    if (found === undefined) {
+    const foundTable = findTable(lines, at)
+    if (foundTable === undefined) {
       let line = lines[at]!
       while (line.length > columns && goesOn(lines[at]!, lines[at + 1] ?? '')) line += ` ${lines[++at]}`
       parts.push(wrapLine(line, columns))
     } else {
       const indent = ' '.repeat(blanksBefore(lines[at + 1]!))
-      parts.push(drawTable(found, columns - indent.length).map((line) => line && indent + line))
-      at += found[0]!.cells.length
+      parts.push(drawTable(foundTable, columns - indent.length).map((line) => line && indent + line))
+      at += foundTable[0]!.cells.length
     }
   }
   return parts.flat()

@@ -22,9 +22,10 @@ const WRAPPED_WIDTH_MIN = 16
  * Reads the table whose heading is `lines[at]`, if `table` of `apps/office/format/text.ts` has written one
  * there.
  */
-export function tableAt(lines: readonly string[], at: number): readonly TerminalColumn[] | undefined {
+export function findTable(lines: readonly string[], at: number): readonly TerminalColumn[] | undefined {
   const rule = lines[at + 1] ?? ''
   if (!/^ *-+(?: {2,}-+)+ *$/.test(rule)) return undefined
+
   const rows: (readonly string[])[] = []
   for (let i = at; lines[i]; i++) {
     const characters = [...lines[i]!]
@@ -32,6 +33,7 @@ export function tableAt(lines: readonly string[], at: number): readonly Terminal
     if (i !== at + 1) rows.push(characters)
   }
   if (rows.length === 0) return undefined
+
   return [...rule.matchAll(/-+/g)].map(({ index, 0: { length } }, k) => {
     const cells = rows.map((row) =>
       row
@@ -50,8 +52,10 @@ export function tableAt(lines: readonly string[], at: number): readonly Terminal
 export function drawTable(table: readonly TerminalColumn[], room: number): readonly string[] {
   const fits = (some: readonly TerminalColumn[]): boolean => totalOf(some.map(minWidth)) <= room
   if (totalOf(table.map(({ cells }) => widest(cells))) <= room || fits(table)) return drawGrid(table, room)
+
   const [first, ...others] = table as readonly [TerminalColumn, ...TerminalColumn[]]
   if (!others.every((column) => fits([first, column]))) return drawLists(first, others, room)
+
   const parts = [[first]]
   for (const column of others) {
     if (fits([...parts.at(-1)!, column])) parts.at(-1)!.push(column)
@@ -61,7 +65,7 @@ export function drawTable(table: readonly TerminalColumn[], room: number): reado
 }
 
 function drawGrid(table: readonly TerminalColumn[], room: number): readonly string[] {
-  const widths = widthsOf(table, room)
+  const widths = fitWidths(table, room)
   const [head = [], ...body] = table[0]!.cells.map((_, row) => {
     const cells = table.map(({ cells }, i) => wrapCell(cells[row]!, widths[i]!))
     return Array.from({ length: Math.max(...cells.map(({ length }) => length)) }, (_, line) =>
@@ -91,7 +95,7 @@ function drawLists(
 }
 
 /** Narrows the widest columns until the table fits, which it must do with the minimum widths. */
-function widthsOf(table: readonly TerminalColumn[], room: number): readonly number[] {
+function fitWidths(table: readonly TerminalColumn[], room: number): readonly number[] {
   const widths = table.map(({ cells }) => Math.min(room, widest(cells)))
   if (totalOf(widths) <= room) return widths
   const minima = table.map(minWidth)

@@ -26,12 +26,14 @@ export function wrapLine(
   { hang = HANG, split = wordsOfLine }: WrapOptions = {},
 ): readonly string[] {
   if (widthOf(line) <= columns) return [line]
+
   const words = split(line)
   const indent = blanksBefore(line)
   const gap = words.findIndex((word, i) => i > 0 && blanksBefore(word) > 1)
   if (gap < 0) return fill(words, columns, /^ +(?:\d+\.|->?) /.exec(line)?.[0].length ?? indent + hang)
   const start = lastColumnStart(words, columns / 2)
   if (start !== undefined) return fill(words, columns, start)
+
   // The first column is wide, so the second one gets lines of its own.
   const below = indent + BELOW
   const second = [' '.repeat(below) + words[gap]!.trimStart(), ...words.slice(gap + 1)]

@@ -10,7 +10,7 @@ export function defineLight(program: Command): void {
     .summary('follow the chain by its signatures alone')
     .description('follow a network by its headers, trusting no peer, only the signatures of a quorum')
 
-  following(light.command('sync'))
+  addFollowOptions(light.command('sync'))
     .description('fetch the newest head of two peers, and verify it from the checkpoint or the store')
     .explain(`
 From a trusted header, the client can jump to one far ahead if a quorum of the validators that it
@@ -33,7 +33,7 @@ follow from there, and a fork that former validators have signed no longer stops
     )
     .runs(async () => (await import('./light.ts')).runLightSync)
 
-  following(light.command('watch'))
+  addFollowOptions(light.command('watch'))
     .description('follow the newest heads until SIGINT, with a line for each on stderr')
     .examples('psephos light watch --genesis genesis.json --store ./light')
     .runs(async () => (await import('./light.ts')).runLightWatch)
@@ -56,7 +56,7 @@ The exit code is 1 if a fork was found.`)
 }
 
 function defineBlock(light: Command): void {
-  following(light.command('block'))
+  addFollowOptions(light.command('block'))
     .description('fetch a block, verify it, and show its header and its transactions')
     .argument('<height>', 'the height of the block; light sync shows the newest', wholeNumber(1, HEIGHT_MAX))
     .explain(`
@@ -86,7 +86,7 @@ function defineCheck(light: Command): void {
     .runs(async () => (await import('./light.ts')).runLightCheck)
 }
 
-function following(command: Command): Command {
+function addFollowOptions(command: Command): Command {
   return command
     .network()
     .option('--store <dir>', STORE)

@@ -49,13 +49,15 @@ const DAY_MS = 86_400_000
 
 export async function runLightSync(options: LightOptions, context: CommandContext): Promise<void> {
   await withLight(options, context, async ({ trust, store, client }) => {
-    context.progress(`following the chain from ${wordsOf(store, wordingOf(context, 'stderr'))} on`)
+    context.progress(`following the chain from ${describeStart(store, wordingOf(context, 'stderr'))} on`)
     const followed = await client.light.sync({ signal: context.signal() }).catch(interrupted)
-    await keepFork(store.fork() ?? store.settledFork(), options, context)
+    await saveFork(store.fork() ?? store.settledFork(), options, context)
     const result = orFail(followed)
+
     const { head, from, peers, blocks, requests, bytes } = result
     const now = Date.now()
-    tellDoubts(result, longestRestMs(store.at(head.height)?.header.version), now, context)
+    warnOfDoubts(result, longestRestMs(store.at(head.height)?.header.version), now, context)
+
     // Fetching the validators' names can fail even though the sync has succeeded. The output then uses the
     // names from the original genesis file, and shows the key of any validator that is not in that file.
     const genesis = await asResult(client.genesis())
@@ -66,6 +68,7 @@ export async function runLightSync(options: LightOptions, context: CommandContex
       height,
       durationText(now - time),
     ])
+
     context.say(
       headText(head, members, now, wordingOf(context)),
       '',
@@ -85,6 +88,7 @@ export async function runLightWatch(options: LightOptions, context: CommandConte
     const { network, validators } = trust.genesis
     const isTerminal = context.columns('stderr') !== undefined
     if (isTerminal) context.show(`following ${network}; Ctrl+C stops`)
+
     let last: TrustedHead | undefined
     let heads = 0
     let trouble = ''
@@ -92,7 +96,7 @@ export async function runLightWatch(options: LightOptions, context: CommandConte
       const followed = await client.light.sync({ signal }).catch(unlessAborted)
       if (followed === undefined) break
       if (!followed.ok) {
-        await keepFork(client.light.fork(), options, context)
+        await saveFork(client.light.fork(), options, context)
         const { code, detail } = followed.error
         // Keep watching after `no-peer` and `untrusted-answer`, because the peers may recover.
         if (code !== 'no-peer' && code !== 'untrusted-answer') orFail(followed)
@@ -111,6 +115,7 @@ export async function runLightWatch(options: LightOptions, context: CommandConte
       }
       await wait(LIGHT_WATCH_MS, undefined, { signal }).catch(unlessAborted)
     }
+
     context.end({ ok: true, network: toHex(trust.networkId), heads, ...(last && { head: headJson(last) }) })
   })
 }
@@ -128,10 +133,13 @@ export async function runLightBlock(
           'unknown-block',
           `there is no block ${height} yet: the peers' newest is ${head.height}; name a lower height`,
         )
+
       const block = await client.block(height)
-      const [view, genesis] = [await buildBlockJson(block), await client.genesis()]
+      const view = await buildBlockJson(block)
+      const genesis = await client.genesis()
       const { network, validators } = genesis.at(height)
       const signers = block.head.certificate.signatures.map(({ validator }) => validators[validator]?.name)
+
       context.say(
         pairs([
           ['network', network],
@@ -147,7 +155,7 @@ export async function runLightBlock(
       )
       context.end({ ok: true, ...view })
     } finally {
-      await keepFork(store.fork() ?? store.settledFork(), options, context)
+      await saveFork(store.fork() ?? store.settledFork(), options, context)
     }
   })
 }
@@ -157,20 +165,22 @@ export async function runLightShow(
   context: CommandContext,
 ): Promise<void> {
   const trust = await trustOf(options)
-  if ((await filesIn(options.store)) === undefined)
+  if ((await listFiles(options.store)) === undefined)
     throw new OfficeError(
       'store-missing',
       `there is no store at ${options.store}; make one with ` +
         shell`psephos light sync --store ${options.store} ${context.given.network}`,
     )
+
   await withStore(trust, options.store, context, async (store) => {
     const head = store.newest()
     const fork = store.fork()
     const heights = store.blocks().map(({ header }) => header.height)
     context.say(headText(head, foundersOf(trust), Date.now(), wordingOf(context)))
-    const kept = heights.length === 0 ? 'none, only the genesis' : heights.join(', ')
-    context.say(`\nKept headers: ${kept}`)
+    const heightsText = heights.length === 0 ? 'none, only the genesis' : heights.join(', ')
+    context.say(`\nKept headers: ${heightsText}`)
     context.say(fork === undefined ? 'No fork was found.' : forkText(fork))
+
     context.end({
       ok: fork === undefined,
       network: toHex(trust.networkId),
@@ -231,13 +241,14 @@ async function withStore(
   use: (store: LightStore) => Promise<void>,
 ): Promise<void> {
   if (directory === undefined) return use(memoryLightStore(trust))
-  const files = (await filesIn(directory)) ?? []
+  const files = (await listFiles(directory)) ?? []
   if (files.length > 0 && !files.includes('CURRENT'))
     throw new OfficeError(
       'store-foreign',
       `${directory} has something else in it than a store; ` +
         'name an empty directory, or one that does not exist yet',
     )
+
   await makePrivateDirectory(directory)
   const database = await openLevelDatabase(directory)
   try {
@@ -248,7 +259,7 @@ async function withStore(
 }
 
 /** Lists the files of a directory; undefined if the directory does not exist. */
-async function filesIn(directory: string): Promise<readonly string[] | undefined> {
+async function listFiles(directory: string): Promise<readonly string[] | undefined> {
   return readdir(directory).catch((error: NodeJS.ErrnoException) => {
     if (error.code === 'ENOENT') return undefined
     throw new OfficeError('file-unreadable', `${directory} cannot be read as a directory (${error.code})`)
@@ -259,7 +270,7 @@ async function filesIn(directory: string): Promise<readonly string[] | undefined
  * Saves the proof of a fork next to the `--store` directory, or in the working directory if there is no
  * store. An existing file is not overwritten.
  */
-async function keepFork(
+async function saveFork(
   fork: ForkEvidence | undefined,
   { store }: LightOptions,
   context: CommandContext,
@@ -274,7 +285,7 @@ async function keepFork(
   }
 }
 
-function tellDoubts(
+function warnOfDoubts(
   { head, peers }: LightSyncResult,
   restMs: number,
   now: number,
@@ -335,7 +346,7 @@ function forkText({ first, second }: ForkEvidence): string {
   )
 }
 
-function wordsOf(store: LightStore, wording: Wording): string {
+function describeStart(store: LightStore, wording: Wording): string {
   const { height, time } = store.newest()
   return height === 0 ? 'the genesis file' : `height ${height} of ${wording.time(time)}`
 }

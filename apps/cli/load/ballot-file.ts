@@ -58,10 +58,10 @@ export async function* encodeBallotFile(
   batches: AsyncIterable<readonly OfferedTransaction[]> | Iterable<readonly OfferedTransaction[]>,
 ): AsyncGenerator<Uint8Array> {
   let written = 0
-  yield headerOf(purpose, count)
+  yield encodeHeader(purpose, count)
   for await (const batch of batches) {
     written += batch.length
-    yield concatAll(batch.map(framed))
+    yield concatAll(batch.map(frameBallot))
   }
   assert(written === count, 'a file has as many ballots as its header says')
 }
@@ -74,25 +74,29 @@ export function decodeBallotFile(
   if (header === undefined) return malformed('it is not a file of prepared ballots')
   const { purpose, count } = header
   if (count > MAX_PREPARED_BALLOTS) return malformed(`${count} ballots, at most ${MAX_PREPARED_BALLOTS}`)
+
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
   const starts = new Float64Array(count)
   let at = header.length
   for (let i = 0; i < count; i++) {
     const hasLengths = at + LENGTHS_BYTES <= bytes.length
     const length = hasLengths ? view.getUint32(at, true) : 0
-    const beside = hasLengths ? view.getUint32(at + 4, true) : 0
+    const acceleratorLength = hasLengths ? view.getUint32(at + 4, true) : 0
     const middle = at + LENGTHS_BYTES + length
-    const end = middle + beside
-    const isTooLong = length > MAX_TRANSACTION_BYTES || beside > MAX_ACCELERATOR_BYTES || end > bytes.length
+    const end = middle + acceleratorLength
+    const isTooLong =
+      length > MAX_TRANSACTION_BYTES || acceleratorLength > MAX_ACCELERATOR_BYTES || end > bytes.length
     if (!hasLengths || isTooLong) return malformed(`ballot ${i + 1} of ${count} is cut off or too long`)
+
     const ballot = bytes.subarray(middle - length, middle)
-    const problem = problemOf(ballot, purpose)
+    const problem = findProblem(ballot, purpose)
     if (problem !== undefined) return malformed(`ballot ${i + 1} of ${count}: ${problem}`)
     starts[i] = at
     at = end
   }
+
   if (at !== bytes.length) return malformed(`${bytes.length - at} bytes after the last ballot`)
-  return ok({ ...purpose, ballots: listIn(bytes, view, starts) })
+  return ok({ ...purpose, ballots: createLazyList(bytes, view, starts) })
 }
 
 /**
@@ -100,10 +104,10 @@ export function decodeBallotFile(
  * `bytes`. Keeping an object for each ballot would make the load test spend a third of its CPU time on
  * garbage collection.
  */
-function listIn(bytes: Uint8Array, view: DataView, starts: Float64Array): BallotList {
+function createLazyList(bytes: Uint8Array, view: DataView, starts: Float64Array): BallotList {
   return {
     length: starts.length,
-    slice: (from, to) => listIn(bytes, view, starts.subarray(from, to)),
+    slice: (from, to) => createLazyList(bytes, view, starts.subarray(from, to)),
     at: (index) => {
       const at = starts.at(index)
       if (at === undefined) return undefined
@@ -115,7 +119,7 @@ function listIn(bytes: Uint8Array, view: DataView, starts: Float64Array): Ballot
   }
 }
 
-function problemOf(bytes: Uint8Array, { uuid, electionHash }: BallotTarget): string | undefined {
+function findProblem(bytes: Uint8Array, { uuid, electionHash }: BallotTarget): string | undefined {
   const transaction = decodeTransaction(bytes)
   if (!transaction.ok) return transaction.error.detail
   if (transaction.value.kind !== 'ballot') return `a transaction "${transaction.value.kind}"`
@@ -129,7 +133,7 @@ function malformed(detail: string): Result<never, CodedError<'ballots-malformed'
   return refuse('ballots-malformed', detail)
 }
 
-function headerOf({ networkId, uuid, electionHash }: BallotTarget, count: number): Uint8Array {
+function encodeHeader({ networkId, uuid, electionHash }: BallotTarget, count: number): Uint8Array {
   assert(networkId.length === HASH_BYTES && electionHash.length === HASH_BYTES, 'ids have 32 bytes')
   const name = utf8(uuid)
   assert(name.length <= PREPARED_UUID_BYTES_MAX, 'a uuid is short')
@@ -144,6 +148,7 @@ function decodeHeader(
 ): { readonly purpose: BallotTarget; readonly count: number; readonly length: number } | undefined {
   const fixed = MAGIC.length + 2 * HASH_BYTES + 5
   if (bytes.length < fixed || !equalBytes(bytes.subarray(0, MAGIC.length), MAGIC)) return undefined
+
   const view = new DataView(bytes.buffer, bytes.byteOffset, fixed)
   const length = fixed + view.getUint8(fixed - 1)
   const uuid = fromUtf8(bytes.subarray(fixed, length))
@@ -157,7 +162,7 @@ function decodeHeader(
   }
 }
 
-function framed({ bytes, accelerator = new Uint8Array() }: OfferedTransaction): Uint8Array {
+function frameBallot({ bytes, accelerator = new Uint8Array() }: OfferedTransaction): Uint8Array {
   const lengths = new DataView(new ArrayBuffer(LENGTHS_BYTES))
   lengths.setUint32(0, bytes.length, true)
   lengths.setUint32(4, accelerator.length, true)

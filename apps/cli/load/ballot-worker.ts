@@ -23,11 +23,11 @@ const election = electionOf(unwrap(decodeRecord(workerData as Uint8Array)))
 assert(port !== null && election !== undefined, 'a thread for a frozen election')
 
 port.on('message', (credentials: CredentialBatch) => {
-  const made: BallotBatch = credentials.map(ballotOf)
-  port.postMessage(made)
+  const ballots: BallotBatch = credentials.map(makeBallot)
+  port.postMessage(ballots)
 })
 
-function ballotOf(credential: string): OfferedTransaction {
+function makeBallot(credential: string): OfferedTransaction {
   assert(election !== undefined, 'an election to vote in')
   const secret = credentialSecret(election.uuid, credential)
   const answers = randomChoice(election.questions, systemRandom)

@@ -7,7 +7,7 @@ import type { OfferedTransaction } from '../../../network/index.ts'
 import { CROWD_POLL_MS, LOAD_PROGRESS_MS } from '../limits.ts'
 import { type DeviceOptions, SimulatedBrowser } from './device.ts'
 import type { LoadSite, ReadyBallot } from './page-session.ts'
-import { evenly, type Percentiles, percentilesOf } from './recorder.ts'
+import { computePercentiles, type Percentiles, scheduleEvenly } from './recorder.ts'
 import { ballotsNeeded, type LoadSettings } from './run.ts'
 
 export interface CrowdOptions extends Omit<LoadSettings, 'ballots'>, LoadSite {
@@ -33,7 +33,7 @@ export interface CrowdOutcome {
 }
 
 /** Adds to a prepared ballot what the requests about it need. */
-export function readyBallot(election: AnyElection, offered: OfferedTransaction): ReadyBallot {
+export function prepareBallot(election: AnyElection, offered: OfferedTransaction): ReadyBallot {
   const transaction = unwrap(decodeLazily(offered.bytes, () => election))
   assert(transaction.kind === 'ballot', 'a file of ballots has only ballots')
   const { uuid, credential } = transaction.ballot
@@ -59,7 +59,7 @@ export async function runCrowd(
   const { ballots, networkId, nodes, olderNodes = [], rate, warmUp, seconds, settle } = crowd
   const atOnce = openFilesMax() / (nodes.length + 1)
   const start = performance.now()
-  const schedule = evenly(start, rate, Math.min(ballots.length, ballotsNeeded(crowd)))
+  const schedule = scheduleEvenly(start, rate, Math.min(ballots.length, ballotsNeeded(crowd)))
   const [from, to] = [start + 1000 * warmUp, start + 1000 * (warmUp + seconds)]
   // The voters open the pages of all nodes in equal parts.
   const sites = nodes.map((_, i) => ({
@@ -67,10 +67,11 @@ export async function runCrowd(
     olderNodes,
     nodes: [...nodes.slice(i), ...nodes.slice(0, i)],
   }))
+
   const devices = new Set<SimulatedBrowser>()
   const failed: Record<string, number> = {}
   const times: number[] = []
-  let [due, receipts, inWindow, requests, toldAt] = [0, 0, 0, 0, start]
+  let [due, receipts, inWindow, requests, reportedAt] = [0, 0, 0, 0, start]
   const visit = async (voter: number): Promise<void> => {
     const device = new SimulatedBrowser(crowd.deviceOf?.(voter))
     devices.add(device)
@@ -84,15 +85,17 @@ export async function runCrowd(
     if (code === 'final' && now >= from && now < to) inWindow++
     if (code === 'final' && schedule.dueAt(voter) >= from) times.push(now - schedule.dueAt(voter))
   }
+
   for (let now = start; !signal.aborted && now < to + 1000 * settle; now = performance.now()) {
     while (due < schedule.dueBy(now) && devices.size < atOnce) void visit(due++)
     if (due === schedule.total && devices.size === 0) break
-    if (now - toldAt >= LOAD_PROGRESS_MS) {
-      toldAt = now
+    if (now - reportedAt >= LOAD_PROGRESS_MS) {
+      reportedAt = now
       onProgress(due, due - devices.size)
     }
     await sleep(CROWD_POLL_MS)
   }
+
   const unbegun = signal.aborted ? 0 : schedule.total - due
   due += unbegun
   if (devices.size + unbegun > 0)
@@ -102,12 +105,13 @@ export async function runCrowd(
     device.close()
   }
   devices.clear()
+
   return {
     voters: due,
     receipts,
     failed,
     receiptsPerSecond: inWindow / seconds,
-    fromDue: percentilesOf(times),
+    fromDue: computePercentiles(times),
     requestsPerVoter: requests / due,
     seconds: (performance.now() - start) / 1000,
   }

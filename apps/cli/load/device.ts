@@ -91,8 +91,9 @@ export class SimulatedBrowser {
   }
 
   #freeSession(node: URL, isForFiles: boolean): HttpSession | undefined {
-    for (const one of this.#open)
-      if (one.node === node && one.isForFiles === isForFiles && one.session?.isFree()) return one.session
+    for (const connection of this.#open)
+      if (connection.node === node && connection.isForFiles === isForFiles && connection.session?.isFree())
+        return connection.session
     return undefined
   }
 
@@ -109,6 +110,7 @@ export class SimulatedBrowser {
       })
       connection.session.send(first)
     }
+
     const { socket, send } = openSocket(node, this.#options, { onData, onSecure })
     const connection: Connection = { node, socket, isForFiles }
     socket.setNoDelay(true)
@@ -136,19 +138,21 @@ function openSocket(
     else tls.receive(READ_BUFFER.subarray(0, length))
     return true
   }
-  const place = {
+
+  const target = {
     host,
     port: Number(node.port || (hasTls ? 443 : 80)),
     ...(localAddress && { localAddress }),
     onread: { buffer: READ_BUFFER, callback: onRead },
   }
   const name = /[a-z]$/i.test(host) && { servername: host }
+
   const socket: Socket =
     hasTls && startTls === undefined
-      ? connectTls({ ...place, ...name, secureContext, ALPNProtocols: ['h2', 'http/1.1'] }, () =>
+      ? connectTls({ ...target, ...name, secureContext, ALPNProtocols: ['h2', 'http/1.1'] }, () =>
           events.onSecure((socket as TLSSocket).alpnProtocol || 'http/1.1'),
         )
-      : connect(place)
+      : connect(target)
   const write = (bytes: Buffer): void => void socket.write(bytes)
   const tls = hasTls ? startTls?.({ ...events, write }) : undefined
   return { socket, send: tls === undefined ? write : (bytes) => tls.send(bytes) }

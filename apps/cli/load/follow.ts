@@ -27,7 +27,7 @@ const QUIET_SHARE = 0.6
  * switches to another if that peer stops answering or has had no new block for `LOAD_QUIET_MS`. Throws if the
  * network has forked. If no peer answers, it keeps polling.
  */
-export async function follow(
+export async function followBlocks(
   { from, blockIntervalMs, lookMs }: FollowOptions,
   { client, clock, signal }: { readonly client: Client; readonly clock: Clock; readonly signal: AbortSignal },
   onBlock: (block: FinalisedBlock, noticedAt: number) => void,
@@ -35,6 +35,7 @@ export async function follow(
   const quietAfter = ({ transactions }: FinalisedBlock): number =>
     QUIET_SHARE *
     computeBlockIntervalMs(transactions.length, { blockIntervalMs, heartbeatMs: Number.POSITIVE_INFINITY })
+
   const quiet = new Set<PeerName>()
   let peer: PeerName | undefined
   const onAsk = (asked: PeerName): void => {
@@ -42,6 +43,7 @@ export async function follow(
   }
   let newsAt = clock.now()
   let next = from
+
   while (!signal.aborted) {
     const read = await asResult(client.blocks(next, { askedLast: quiet, onAsk, timeoutMs: LOAD_RESPONSE_MS }))
     const noticedAt = clock.now()
@@ -49,6 +51,7 @@ export async function follow(
     const blocks = read.ok ? read.value : []
     for (const block of blocks) onBlock(block, noticedAt)
     next += blocks.length
+
     if (blocks.length > 0) newsAt = noticedAt
     else if (peer !== undefined && noticedAt - newsAt >= LOAD_QUIET_MS) {
       // This peer has no new blocks, so ask all other peers before asking it again.

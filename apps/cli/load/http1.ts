@@ -39,6 +39,7 @@ export class Http1Session implements HttpSession {
     if (this.#head === undefined) this.#takeHead()
     else this.#head.missing -= bytes.length
     if (this.#head === undefined || this.#head.missing > 0) return
+
     const { status, missing } = this.#head
     const isChunked = Number.isNaN(missing)
     if (isChunked && this.#received.subarray(-LAST_CHUNK.length).toString('latin1') !== LAST_CHUNK) return

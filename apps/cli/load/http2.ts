@@ -23,12 +23,12 @@ const [INDEXED, REMEMBERED] = [0x80, 0x40]
 const PREFACE = Buffer.concat([
   Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n'),
   // A table of 64 KiB, no push, 6 MiB for each stream, and headers up to 256 KiB.
-  frame(TYPE.settings, 0, 0, Buffer.from('000100010000000200000000000400600000000600040000', 'hex')),
-  frame(TYPE.windowUpdate, 0, 0, Buffer.from('00ef0001', 'hex')),
+  encodeFrame(TYPE.settings, 0, 0, Buffer.from('000100010000000200000000000400600000000600040000', 'hex')),
+  encodeFrame(TYPE.windowUpdate, 0, 0, Buffer.from('00ef0001', 'hex')),
 ])
 /** The browser's headers in the first request of a connection, and in later ones. Characters stand for bytes. */
 const FIRST_HEADERS = BROWSER_HEADERS.map(
-  ([name, value]) => byte(REMEMBERED) + text(name) + text(value),
+  ([name, value]) => byte(REMEMBERED) + encodeString(name) + encodeString(value),
 ).join('')
 const LATER_HEADERS = BROWSER_HEADERS.map((_, i) => byte(INDEXED + INDEX.own + i)).join('')
 
@@ -72,15 +72,16 @@ export class Http2Session implements HttpSession {
     const headers = [
       byte(INDEXED + (body === undefined ? INDEX.get : INDEX.post)),
       byte(INDEXED + INDEX.https),
-      field(INDEX.authority, this.#host),
-      field(INDEX.path, path),
+      encodeField(INDEX.authority, this.#host),
+      encodeField(INDEX.path, path),
       id === 1 ? FIRST_HEADERS : LATER_HEADERS,
-      body === undefined ? '' : field(INDEX.length, String(body.length)),
-      contentType === undefined ? '' : field(INDEX.type, contentType),
+      body === undefined ? '' : encodeField(INDEX.length, String(body.length)),
+      contentType === undefined ? '' : encodeField(INDEX.type, contentType),
     ]
+
     const flags = FLAG.endHeaders | (body === undefined ? FLAG.endStream : 0)
     this.#streams.set(id, { request, chunks: [], status: 0, unsent: body, credit: 0 })
-    this.#outbox.push(frame(TYPE.headers, flags, id, Buffer.from(headers.join(''), 'latin1')))
+    this.#outbox.push(encodeFrame(TYPE.headers, flags, id, Buffer.from(headers.join(''), 'latin1')))
     this.#flush()
   }
 
@@ -121,8 +122,9 @@ export class Http2Session implements HttpSession {
       for (let at = 0; at + 6 <= payload.length; at += 6)
         if (payload.readUInt16BE(at) === INITIAL_WINDOW_SETTING)
           this.#initialWindow = payload.readUInt32BE(at + 2)
-      this.#outbox.push(frame(type, FLAG.ack, 0, FAILED.body))
-    } else if (type === TYPE.ping && !(flags & FLAG.ack)) this.#outbox.push(frame(type, FLAG.ack, 0, payload))
+      this.#outbox.push(encodeFrame(type, FLAG.ack, 0, FAILED.body))
+    } else if (type === TYPE.ping && !(flags & FLAG.ack))
+      this.#outbox.push(encodeFrame(type, FLAG.ack, 0, payload))
     else if (type === TYPE.goAway && payload.length >= 4) this.#failAbove(payload.readUInt32BE())
     else if (type === TYPE.windowUpdate && payload.length >= 4) {
       if (id === 0) this.#window += payload.readUInt32BE()
@@ -138,13 +140,16 @@ export class Http2Session implements HttpSession {
       if (first === 2 ** bits - 1) while ((block[at++] ?? 0) >= 0x80);
       return first
     }
+
     // Changes of the table's size come first.
     while ((block[at] ?? 0) >> 5 === 1) integer(5)
     const kind = block[at] ?? 0
     if (kind & INDEXED) return STATIC_STATUSES[integer(7) - INDEX.status] ?? this.#lastStatus
     integer(kind & REMEMBERED ? 6 : 4)
     const digits = block.subarray(at + 1, at + 4)
-    this.#lastStatus = Number((block[at] ?? 0) & 0x80 ? huffmanDigits(digits) : digits.toString('latin1'))
+    this.#lastStatus = Number(
+      (block[at] ?? 0) & 0x80 ? decodeHuffmanDigits(digits) : digits.toString('latin1'),
+    )
     return this.#lastStatus
   }
 
@@ -164,13 +169,13 @@ export class Http2Session implements HttpSession {
         stream.unsent = room < stream.unsent.length ? stream.unsent.subarray(room) : undefined
         stream.credit -= chunk.length
         this.#window -= chunk.length
-        this.#outbox.push(frame(TYPE.data, stream.unsent ? 0 : FLAG.endStream, id, chunk))
+        this.#outbox.push(encodeFrame(TYPE.data, stream.unsent ? 0 : FLAG.endStream, id, chunk))
       }
     if (this.#outbox.length > 0) this.#write(Buffer.concat(this.#outbox.splice(0)))
   }
 }
 
-function frame(type: number, flags: number, id: number, payload: Uint8Array): Buffer {
+function encodeFrame(type: number, flags: number, id: number, payload: Uint8Array): Buffer {
   const bytes = Buffer.allocUnsafe(FRAME_HEAD_BYTES + payload.length)
   bytes.writeUIntBE(payload.length, 0, 3)
   bytes[3] = type
@@ -185,25 +190,25 @@ function byte(value: number): string {
 }
 
 /** Encodes a number whose first byte has this many bits for it (RFC 7541, 5.1). */
-function prefixed(value: number, bits: number): string {
+function encodeInteger(value: number, bits: number): string {
   const max = 2 ** bits - 1
   const tail = (rest: number): string =>
     rest < 0x80 ? byte(rest) : byte(0x80 | (rest % 0x80)) + tail(rest >> 7)
   return value < max ? byte(value) : byte(max) + tail(value - max)
 }
 
-function text(value: string): string {
-  return prefixed(value.length, 7) + value
+function encodeString(value: string): string {
+  return encodeInteger(value.length, 7) + value
 }
 
 /** Encodes a header whose name is in the static table, and which the node need not remember. */
-function field(index: number, value: string): string {
-  return prefixed(index, 4) + text(value)
+function encodeField(index: number, value: string): string {
+  return encodeInteger(index, 4) + encodeString(value)
 }
 
 /** Decodes three digits (RFC 7541, appendix B): 0 to 2 are themselves in 5 bits, and 3 to 9 are 25 to 31 in 6. */
-function huffmanDigits(bytes: Buffer): string {
-  const bits = [...bytes].map((one) => one.toString(2).padStart(8, '0')).join('')
+function decodeHuffmanDigits(bytes: Buffer): string {
+  const bits = [...bytes].map((value) => value.toString(2).padStart(8, '0')).join('')
   const codes = (bits.match(/000..|011.../gy) ?? []).slice(0, 3)
   return codes.map((code) => Number.parseInt(code, 2) - (code.length === 5 ? 0 : 22)).join('')
 }

@@ -13,7 +13,7 @@ import { libp2pNetworkOf } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { PREPARED_BYTES_MAX } from '../limits.ts'
 import { type BallotTarget, decodeBallotFile, type PreparedBallots } from './ballot-file.ts'
-import { purposeOf } from './prepare.ts'
+import { requireBallotTarget } from './prepare.ts'
 import type { Percentiles } from './recorder.ts'
 import { ballotsNeeded, type LoadOutcome, type LoadSettings, runLoad } from './run.ts'
 import { reachTargets } from './submit.ts'
@@ -80,7 +80,7 @@ export function requirePurpose(
   networkId: Uint8Array,
   { ballots: path, warmUp, seconds }: LoadRunOptions,
 ): void {
-  const here = purposeOf(record, networkId)
+  const here = requireBallotTarget(record, networkId)
   if (!equalBytes(purpose.networkId, here.networkId))
     throw new OfficeError('wrong-network', `${path} is for network ${toHex(purpose.networkId)}`)
   if (!equalBytes(purpose.electionHash, here.electionHash))

@@ -75,10 +75,13 @@ export class PageSession {
     const freshMs = longestAwakeBlockGapMs(DEFAULT_PARAMETERS, version) + DEFAULT_PARAMETERS.roundTimeoutMs
     this.#freshUntil = Math.max(this.#freshUntil, time + freshMs)
     this.#shown.add(`${node.host} ${height}`)
-    const [other] = [...this.#newest].filter(([one]) => one !== node).sort((a, b) => b[1] - a[1])
+
+    const [highest] = [...this.#newest]
+      .filter(([otherNode]) => otherNode !== node)
+      .sort((a, b) => b[1] - a[1])
     this.#newest.set(node, height)
-    if (other === undefined || other[1] === height) return
-    const [higher, to] = other[1] > height ? [other[0], height] : [node, other[1]]
+    if (highest === undefined || highest[1] === height) return
+    const [higher, to] = highest[1] > height ? [highest[0], height] : [node, highest[1]]
     if (this.#shown.has(`${higher.host} ${to}`)) return
     this.#shown.add(`${higher.host} ${to}`)
     await this.ask(higher, 'light', encodeLightRequest({ from: to - 1, to }))
@@ -129,10 +132,11 @@ export class PageSession {
         attempts++
         const reply = await this.ask(nodes[peer]!, 'cast', encodeCastRequest({ ...ballot, waitMs }))
         if (isOver) return
+
         const [outcomes, proof] = chunksOf(reply)
-        const said = codeOf(reply, outcomes)
-        const isOld = said === 'known' && attempts === 1
-        const code = isOld || proof === undefined ? said : 'final'
+        const answerCode = codeOf(reply, outcomes)
+        const isOld = answerCode === 'known' && attempts === 1
+        const code = isOld || proof === undefined ? answerCode : 'final'
         const end = isOld ? undefined : ENDS[code]
         clearTimeout(timer)
         if (end !== undefined) {
@@ -143,6 +147,7 @@ export class PageSession {
         if (proof !== undefined) await this.compare(nodes[peer]!, proof)
         resolve(code)
       }
+
       const begin = (): void => {
         if (this.#device.isClosed) return
         const now = performance.now()

@@ -34,15 +34,17 @@ export async function runLoadPrepare(
   const signal = context.signal()
   const { record, purpose } = await withNetwork(options, context, async ({ client, trust }) => {
     const { record } = await client.election(uuid)
-    return { record, purpose: purposeOf(record, trust.networkId) }
+    return { record, purpose: requireBallotTarget(record, trust.networkId) }
   })
-  const credentials = await firstCredentials(options)
+  const credentials = await loadCredentials(options)
+
   const total = credentials.length
   const began = performance.now()
-  const tell = (done: number): void => context.progress(`ballots: ${done} of ${total} made`)
-  const made = told(makeBallots(record, credentials), tell, signal)
-  await writeNewFileOf(out, encodeBallotFile(purpose, total, made), 0o600)
+  const onProgress = (done: number): void => context.progress(`ballots: ${done} of ${total} made`)
+  const batches = withProgress(makeBallots(record, credentials), onProgress, signal)
+  await writeNewFileOf(out, encodeBallotFile(purpose, total, batches), 0o600)
   const seconds = (performance.now() - began) / 1000
+
   context.say(
     `${out}: ${total} ballots for election ${uuid}, made in ${seconds.toFixed(1)} s. Anybody who has ` +
       'this file can cast them:\n',
@@ -55,7 +57,7 @@ export async function runLoadPrepare(
  * Returns the network and the election that the ballots are for. Fails if the election does not have its key
  * and roll yet, or is an exchange.
  */
-export function purposeOf(
+export function requireBallotTarget(
   { draft, electionHash, phase }: ElectionRecord,
   networkId: Uint8Array,
 ): BallotTarget {
@@ -74,38 +76,35 @@ export function purposeOf(
   return { networkId, uuid: draft.uuid, electionHash }
 }
 
-async function firstCredentials({
-  credentials: path,
-  count,
-}: LoadPrepareOptions): Promise<readonly string[]> {
+async function loadCredentials({ credentials: path, count }: LoadPrepareOptions): Promise<readonly string[]> {
   const read = await readBytesAs(path, CREDENTIALS_BYTES_MAX, readCredentials)
-  const there = read.length
-  const wanted = count ?? Math.min(there, MAX_PREPARED_BALLOTS)
-  if (wanted > there)
+  const available = read.length
+  const wanted = count ?? Math.min(available, MAX_PREPARED_BALLOTS)
+  if (wanted > available)
     throw new OfficeError(
       'too-few-credentials',
-      `${path} has ${there} credentials, but ${wanted} ballots need one each; lower --count, or use ` +
+      `${path} has ${available} credentials, but ${wanted} ballots need one each; lower --count, or use ` +
         'a file with more credentials',
     )
   return read.slice(0, wanted).map(({ credential }) => credential)
 }
 
-async function* told(
+async function* withProgress(
   batches: AsyncIterable<readonly OfferedTransaction[]>,
-  tell: (done: number) => void,
+  onProgress: (done: number) => void,
   signal: AbortSignal,
 ): AsyncGenerator<readonly OfferedTransaction[]> {
   let done = 0
-  let toldAt = performance.now()
+  let reportedAt = performance.now()
   for await (const batch of batches) {
     if (signal.aborted) throw new OfficeError('interrupted', 'stopped on request; no file is left')
     done += batch.length
     yield batch
-    if (performance.now() - toldAt < LOAD_PROGRESS_MS) continue
-    toldAt = performance.now()
-    tell(done)
+    if (performance.now() - reportedAt < LOAD_PROGRESS_MS) continue
+    reportedAt = performance.now()
+    onProgress(done)
   }
-  tell(done)
+  onProgress(done)
 }
 
 /**
@@ -117,10 +116,13 @@ export function makeBallots(
   credentials: readonly string[],
 ): AsyncGenerator<BallotBatch> {
   const encoded = encodeRecord(record)
-  return runOnThreads(() => startThread('ballot-worker', import.meta.url, encoded), ordersOf(credentials))
+  return runOnThreads(
+    () => startThread('ballot-worker', import.meta.url, encoded),
+    splitIntoOrders(credentials),
+  )
 }
 
-function* ordersOf(credentials: readonly string[]): Generator<CredentialBatch> {
+function* splitIntoOrders(credentials: readonly string[]): Generator<CredentialBatch> {
   for (let from = 0; from < credentials.length; from += BALLOTS_PER_ORDER)
     yield credentials.slice(from, from + BALLOTS_PER_ORDER)
 }

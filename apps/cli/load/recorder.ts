@@ -82,7 +82,7 @@ export function createLoadRecorder(ballots: BallotList, schedule: LoadSchedule):
   assert(ballots.length >= total, 'there are as many ballots as are due')
   /** Maps a ballot's hash to its index, for the ballots that have been submitted but are not final yet. */
   const byHash = new Map<string, number>()
-  const [handedInAt, acceptedAt, finalAt] = [never(total), never(total), never(total)]
+  const [handedInAt, acceptedAt, finalAt] = [createTimes(total), createTimes(total), createTimes(total)]
   const isRefused = new Uint8Array(total)
   const isUnsure = new Uint8Array(total)
   const refused = new Map<string, number>()
@@ -155,6 +155,7 @@ export function createLoadRecorder(ballots: BallotList, schedule: LoadSchedule):
         // `handedInAt` is set for every final ballot, even if the peer has not answered the request yet.
         fromHandingIn.push(finalAt[i]! - handedInAt[i]!)
       }
+
       return {
         offered,
         finalised: ballotsInside,
@@ -162,14 +163,14 @@ export function createLoadRecorder(ballots: BallotList, schedule: LoadSchedule):
         blocks: inside.length,
         ballotsPerBlock: inside.length === 0 ? 0 : ballotsInside / inside.length,
         behind,
-        fromDue: percentilesOf(fromDue),
-        fromHandingIn: percentilesOf(fromHandingIn),
+        fromDue: computePercentiles(fromDue),
+        fromHandingIn: computePercentiles(fromHandingIn),
       }
     },
   }
 }
 
-function never(count: number): Float64Array {
+function createTimes(count: number): Float64Array {
   return new Float64Array(count).fill(Number.NaN)
 }
 
@@ -180,7 +181,7 @@ export interface LoadSchedule {
   dueBy(time: number): number
 }
 
-export function evenly(startMs: number, perSecond: number, total: number): LoadSchedule {
+export function scheduleEvenly(startMs: number, perSecond: number, total: number): LoadSchedule {
   return {
     total,
     dueAt: (ballot) => startMs + (1000 * ballot) / perSecond,
@@ -197,7 +198,7 @@ export interface Percentiles {
   readonly max: number | null
 }
 
-export function percentilesOf(durations: readonly number[]): Percentiles {
+export function computePercentiles(durations: readonly number[]): Percentiles {
   const at = (share: number): number | null => (durations.length === 0 ? null : percentile(durations, share))
   return { p50: at(0.5), p95: at(0.95), p99: at(0.99), max: at(1) }
 }

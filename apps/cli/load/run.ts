@@ -6,12 +6,12 @@ import type { Client } from '../../../client/index.ts'
 import { type Clock, sleep } from '../../../node/system/index.ts'
 import { LOAD_POLL_MS, LOAD_PROGRESS_MS } from '../limits.ts'
 import type { BallotList } from './ballot-file.ts'
-import { follow } from './follow.ts'
+import { followBlocks } from './follow.ts'
 import {
   createLoadRecorder,
-  evenly,
   type LoadRecorder,
   type OutcomeCounts,
+  scheduleEvenly,
   type WindowFigures,
 } from './recorder.ts'
 import { type PeerSubmitCounts, type SubmitTarget, submitBallots } from './submit.ts'
@@ -60,24 +60,26 @@ export async function runLoad(
 ): Promise<LoadOutcome> {
   const { ballots, rate, warmUp, seconds, settle } = load
   const start = clock.now() + LOAD_POLL_MS
-  const schedule = evenly(start, rate, Math.min(ballots.length, ballotsNeeded(load)))
+  const schedule = scheduleEvenly(start, rate, Math.min(ballots.length, ballotsNeeded(load)))
   const book = createLoadRecorder(ballots, schedule)
   const [from, to] = [start + 1000 * warmUp, start + 1000 * (warmUp + seconds)]
+
   const stop = new AbortController()
   const until = AbortSignal.any([signal, stop.signal])
-  const end = async (): Promise<void> => {
-    let toldAt = clock.now()
+  const awaitEnd = async (): Promise<void> => {
+    let reportedAt = clock.now()
     while (!until.aborted && clock.now() < to + 1000 * settle) {
       if (clock.now() >= to && book.settled() === schedule.total) break
-      if (clock.now() - toldAt >= LOAD_PROGRESS_MS) {
-        toldAt = clock.now()
-        onProgress(book, schedule.dueBy(toldAt))
+      if (clock.now() - reportedAt >= LOAD_PROGRESS_MS) {
+        reportedAt = clock.now()
+        onProgress(book, schedule.dueBy(reportedAt))
       }
       await sleep(clock, SETTLE_LOOK_MS, until)
     }
     stop.abort()
   }
-  const following = follow(
+
+  const following = followBlocks(
     { from: network.height + 1, blockIntervalMs: network.blockIntervalMs, lookMs: LOAD_POLL_MS },
     { client: network.client, clock, signal: until },
     book.noticed,
@@ -87,7 +89,7 @@ export async function runLoad(
     const [shares] = await Promise.all([
       submitBallots({ ballots, schedule, takers, book }, { clock, signal: until }),
       following,
-      end(),
+      awaitEnd(),
     ])
     return { fates: book.fates(), window: book.window(from, to), shares, book }
   } finally {

@@ -8,7 +8,7 @@ import { count, pairs } from '../../office/format/text.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { LOAD_RESPONSE_MS } from '../limits.ts'
-import { type CrowdOptions, readyBallot, runCrowd } from './crowd.ts'
+import { type CrowdOptions, prepareBallot, runCrowd } from './crowd.ts'
 import { SimulatedBrowser } from './device.ts'
 import { ballotsFor, type LoadRunOptions, requirePurpose } from './load.ts'
 import { type LoadSite, PageSession, type ReadyBallot } from './page-session.ts'
@@ -26,7 +26,7 @@ export async function runLoadCrowd(
 ): Promise<void> {
   const { rate, seconds, warmUp } = load
   const signal = context.signal()
-  const nodes = load.pages.split(',').map(nodeAt)
+  const nodes = load.pages.split(',').map(requireNodeUrl)
   const { ballots: prepared, ...purpose } = await ballotsFor(uuid, load)
   const { networkId } = purpose
   const election = await withNetwork(load, context, async ({ client, trust }) => {
@@ -34,8 +34,9 @@ export async function runLoadCrowd(
     requirePurpose(purpose, record, trust.networkId, load)
     return electionOf(record)!
   })
-  const ballots = Array.from({ length: prepared.length }, (_, i) => readyBallot(election, prepared.at(i)!))
+  const ballots = Array.from({ length: prepared.length }, (_, i) => prepareBallot(election, prepared.at(i)!))
   const olderNodes = await findOlderNodes({ networkId, nodes }, ballots[0]!)
+
   context.show(`load: ${ballots.length} voters, ${rate} a second, at ${count(nodes.length, 'node')}`)
   const vote: CrowdOptions['vote'] = (device, site, ballot) => new PageSession(device, site).vote(ballot)
   const unanswered = new Map<string, number>()
@@ -47,6 +48,7 @@ export async function runLoadCrowd(
   const next = shell`use --skip ${load.skip + outcome.voters} for the next run`
   if (signal.aborted)
     throw new OfficeError('interrupted', `stopped on request; accepted ballots still become final; ${next}`)
+
   const { voters, receipts, failed, receiptsPerSecond, fromDue, requestsPerVoter } = outcome
   const failures = Object.entries(failed).map(([code, many]) => `${many} ${code}`)
   const times = Object.entries(fromDue).map(([name, ms]) => `${name} ${ms === null ? '-' : Math.round(ms)}`)
@@ -62,10 +64,12 @@ export async function runLoadCrowd(
       ['milliseconds to a receipt', times.join(', ')],
     ]),
   )
+
   const window = { seconds, warmUp, receiptsPerSecond, fromDue }
   const ok = receipts === voters
   context.end({ ok, election: uuid, rate, voters, receipts, failed, requestsPerVoter, window })
   if (ok) return
+
   const advice =
     failed.known === undefined
       ? 'their ballots may still become final; see psephos status, or raise --settle'
@@ -76,7 +80,7 @@ export async function runLoadCrowd(
   )
 }
 
-function nodeAt(text: string): URL {
+function requireNodeUrl(text: string): URL {
   const address = normaliseWebAddress(text.trim())
   if (address !== undefined) return new URL(address)
   throw new OfficeError(

@@ -73,28 +73,28 @@ export async function submitBallots(
   { ballots, schedule, takers, book }: LoadSubmitOptions,
   { clock, signal }: { readonly clock: Clock; readonly signal: AbortSignal },
 ): Promise<readonly PeerSubmitCounts[]> {
-  const desks = takers.map(stateOf)
+  const targets = takers.map(createTargetState)
   const ready = new Waiting()
   const resting: { readonly ballot: number; readonly until: number }[] = []
   let next = 0
   let turn = 0
 
-  const again = (ballot: number): void => {
+  const retryLater = (ballot: number): void => {
     resting.push({ ballot, until: clock.now() + LOAD_REST_MS })
   }
   /**
    * Stops sending to a peer for a while. The pause grows with each consecutive failure. The ballots that the
    * peer did not accept are back in the queue before the pause ends, so other peers get them.
    */
-  const rest = (desk: TargetState): void => {
-    if (desk.restsUntil > clock.now()) return
-    desk.restMs = Math.min(LOAD_REST_MAX_MS, 2 * desk.restMs)
-    desk.restsUntil = clock.now() + desk.restMs
+  const rest = (target: TargetState): void => {
+    if (target.restsUntil > clock.now()) return
+    target.restMs = Math.min(LOAD_REST_MAX_MS, 2 * target.restMs)
+    target.restsUntil = clock.now() + target.restMs
   }
-  const handIn = async (desk: TargetState, batch: readonly number[]): Promise<void> => {
-    const { share, taker } = desk
+  const handIn = async (target: TargetState, batch: readonly number[]): Promise<void> => {
+    const { share, taker } = target
     share.handedIn += batch.length
-    desk.underWay++
+    target.underWay++
     for (const ballot of batch) book.handedIn(ballot, clock.now())
     try {
       const outcomes = await taker.submit(batch.map((ballot) => ballots.at(ballot)!))
@@ -102,25 +102,25 @@ export async function submitBallots(
       for (const [i, outcome] of outcomes.entries()) {
         const reception = book.answered(batch[i]!, outcome, at)
         share[reception]++
-        if (reception === 'busy') again(batch[i]!)
+        if (reception === 'busy') retryLater(batch[i]!)
       }
-      if (outcomes.some(({ code }) => code === 'busy')) rest(desk)
-      else desk.restMs = LOAD_REST_MS
+      if (outcomes.some(({ code }) => code === 'busy')) rest(target)
+      else target.restMs = LOAD_REST_MS
     } catch {
       share.unanswered += batch.length
       for (const ballot of batch) book.unanswered(ballot)
-      for (const ballot of batch) again(ballot)
-      rest(desk)
+      for (const ballot of batch) retryLater(ballot)
+      rest(target)
     } finally {
-      desk.underWay--
+      target.underWay--
     }
   }
-  const freeDesk = (): TargetState | undefined => {
-    for (let i = 0; i < desks.length; i++) {
-      const desk = desks[(turn + i) % desks.length]!
-      if (desk.underWay >= LOAD_REQUESTS_PER_PEER || desk.restsUntil > clock.now()) continue
+  const findFreeTarget = (): TargetState | undefined => {
+    for (let i = 0; i < targets.length; i++) {
+      const target = targets[(turn + i) % targets.length]!
+      if (target.underWay >= LOAD_REQUESTS_PER_PEER || target.restsUntil > clock.now()) continue
       turn += i + 1
-      return desk
+      return target
     }
     return undefined
   }
@@ -131,21 +131,21 @@ export async function submitBallots(
     while (resting[0] !== undefined && resting[0].until <= now) ready.add(resting.shift()!.ballot)
     for (const due = schedule.dueBy(now); next < due; next++) ready.add(next)
     while (ready.length > 0) {
-      const desk = freeDesk()
-      if (desk === undefined) break
-      void handIn(desk, ready.take(ballots))
+      const target = findFreeTarget()
+      if (target === undefined) break
+      void handIn(target, ready.take(ballots))
     }
     const isOver = next === schedule.total && ready.length === 0 && resting.length === 0
-    if (isOver && desks.every(({ underWay }) => underWay === 0)) break
+    if (isOver && targets.every(({ underWay }) => underWay === 0)) break
     // Wake up as soon as enough ballots are due to fill a request. After a longer sleep, the extra ballots
     // would need a second request, and a small request has as much overhead as a full one.
     const fullInMs = schedule.dueAt(next + LOAD_BATCH_BALLOTS - FULL_MARGIN) - clock.now()
     await sleep(clock, Math.min(LOAD_GATHER_MS, Math.max(LOAD_POLL_MS, fullInMs)), signal)
   }
-  return desks.map(({ share }) => ({ ...share }))
+  return targets.map(({ share }) => ({ ...share }))
 }
 
-function stateOf(taker: SubmitTarget): TargetState {
+function createTargetState(taker: SubmitTarget): TargetState {
   const share = { peer: taker.name, handedIn: 0, taken: 0, refused: 0, busy: 0, unanswered: 0 }
   return { taker, share, underWay: 0, restMs: LOAD_REST_MS, restsUntil: 0 }
 }
@@ -204,6 +204,7 @@ export async function reachTargets(
       'no-peer',
       'no peer answers; check the connection and the addresses, or name other peers with --peer',
     )
+
   return [...names].sort().map((name) => ({
     name,
     submit: async (ballots) => {

@@ -1,6 +1,6 @@
 /** Defines the commands of `psephos meeting`. */
 import type { Command } from '../command.ts'
-import { declaring } from '../election/commands.ts'
+import { addDeclaring } from '../election/commands.ts'
 
 const ID = ['<id>', 'the id of the meeting'] as const
 const NUMBER = ['<number>', 'the number of the motion'] as const
@@ -17,7 +17,8 @@ export function defineMeeting(program: Command): void {
   defineSetup(meeting)
   defineWording(meeting)
   defineActs(meeting)
-  declaring(
+
+  addDeclaring(
     meeting
       .command('declare')
       .networkWithKey(REGISTRAR)
@@ -94,7 +95,7 @@ function defineWording(meeting: Command): void {
 }
 
 function defineActs(meeting: Command): void {
-  const act = (name: string, description: string, more: string): Command =>
+  const addAct = (name: string, description: string, more: string): Command =>
     meeting
       .command(name)
       .networkWithKey(REGISTRAR)
@@ -105,16 +106,17 @@ function defineActs(meeting: Command): void {
       .timeout()
       .explain('\nIt takes effect when as many registrars have run it as the roll of the meeting needed.')
       .examples(`psephos meeting ${name} ID 1 ${more}--key registrar.key ${NETWORK}`)
-  act('sign', "show a motion's wording, and sign its roll", '--motions motions.json ')
+
+  addAct('sign', "show a motion's wording, and sign its roll", '--motions motions.json ')
     .requiredOption(...MOTIONS)
     .runs(async () => (await import('./motions.ts')).runSign)
-  act('open', 'sign a motion if necessary, and open its vote', '--motions motions.json ')
+  addAct('open', 'sign a motion if necessary, and open its vote', '--motions motions.json ')
     .requiredOption(...MOTIONS)
     .runs(async () => (await import('./motions.ts')).runOpen)
-  act('close', 'close the vote on a motion, and wait for the verdict', '').runs(
+  addAct('close', 'close the vote on a motion, and wait for the verdict', '').runs(
     async () => (await import('./motions.ts')).runClose,
   )
-  act('cancel', 'cancel a motion, so that its ballots are never counted', '--reason Amended ')
+  addAct('cancel', 'cancel a motion, so that its ballots are never counted', '--reason Amended ')
     .requiredOption('--reason <text>', 'the public reason, which each registrar must give in the same words')
     .runs(async () => (await import('./motions.ts')).runCancel)
 }

@@ -80,7 +80,8 @@ export async function runMotion(
     throw usageError('say what the motion needs, such as --majority "more than 1/2 of valid votes"')
   if (seats !== undefined && options.answers === undefined)
     throw usageError('name the candidates with --answers')
-  await seated('administrator', id, options, context, async (session, meeting) => {
+
+  await withMeeting('administrator', id, options, context, async (session, meeting) => {
     const plan = planWording(
       meeting,
       { question, description, answers, seats, cannotWin, majority, quorum },
@@ -99,7 +100,7 @@ export async function runShow(
   options: ConnectionOptions,
   context: CommandContext,
 ): Promise<void> {
-  report(await withNetwork(options, context, ({ client }) => followMeeting(client, id)), context)
+  printMeeting(await withNetwork(options, context, ({ client }) => followMeeting(client, id)), context)
 }
 
 /** Returns the reason of a request that the registrar was shown, or else the usual one. */
@@ -109,18 +110,18 @@ function reasonIn({ record, time }: MeetingMotion, kind: MotionAct, { key }: Sig
   return [...unsigned, ...signed][0]?.reason ?? 'In the meeting'
 }
 
-export const runSign = commandOf('sign')
-export const runOpen = commandOf('open')
-export const runClose = commandOf('close')
-export const runCancel = commandOf('cancel')
+export const runSign = createRunner('sign')
+export const runOpen = createRunner('open')
+export const runClose = createRunner('close')
+export const runCancel = createRunner('cancel')
 
 type ActOptions = OfficeKeyOptions & { readonly motions?: string; readonly reason?: string }
 
-function commandOf(
+function createRunner(
   act: MotionAct,
 ): (id: string, number: string, options: ActOptions, context: CommandContext) => Promise<void> {
   return (id, number, options, context) =>
-    seated('registrar', id, options, context, async (session, meeting) => {
+    withMeeting('registrar', id, options, context, async (session, meeting) => {
       const { client, timeoutS } = session
       const motion = motionOnFloor(meeting, Number(number))
       const { motions: path, reason = reasonIn(motion, act, session) } = options
@@ -135,14 +136,17 @@ function commandOf(
           planMotion(read, motionOnFloor(read, motion.number), act, reason, roll),
         )
       }
+
       const shown = await planIn(meeting)
       requireMotionAllowed(shown)
       const lines = [...wordingLines(motion.record), ...standingLines(motion, wordingOf(context, 'stderr'))]
       const approved = await requireApproval(context, shown, lines, `${VERBS[act]} motion ${motion.number}?`)
+
       // The question may have stayed on the screen for a long time.
       const plan = await planIn(await followMeeting(client, id, meeting))
       const status = await signMotion(requireUnchanged(approved, plan), session)
       if (act !== 'close' || status?.state !== 'made') return
+
       context.progress('the closing is signed; waiting for the verdict')
       const counted = await asResult(client.waitFor(motion.record.draft.uuid, hasResult, timeoutS * 1000))
       if (!counted.ok) context.warn(counted.error.detail)
@@ -150,7 +154,7 @@ function commandOf(
 }
 
 /** Unlocks the key, runs `act`, and prints the meeting's status. */
-function seated(
+function withMeeting(
   office: 'administrator' | 'registrar',
   id: string,
   options: OfficeKeyOptions,
@@ -160,7 +164,7 @@ function seated(
   return withOffice(office, options, context, async (session) => {
     const meeting = await followMeeting(session.client, id)
     await act(session, meeting)
-    report(await followMeeting(session.client, id, meeting), context)
+    printMeeting(await followMeeting(session.client, id, meeting), context)
   })
 }
 
@@ -188,7 +192,7 @@ function standingLines({ record, time, number, stage }: MeetingMotion, wording: 
   return [`Motion ${number} ${STAGES[stage]}.`, ...turnout, ...requests]
 }
 
-function report({ id, roster, motions }: MeetingProceedings, context: CommandContext): void {
+function printMeeting({ id, roster, motions }: MeetingProceedings, context: CommandContext): void {
   const { draft } = roster.record
   const current = currentMotion(motions)
   const isOver = hasEndedWithoutResult(roster.record)
@@ -201,6 +205,7 @@ function report({ id, roster, motions }: MeetingProceedings, context: CommandCon
       '',
       ...standingLines(current, wordingOf(context)),
     )
+
   const act = current && !isOver && NEXT_ACTS[current.stage]
   if (act) {
     const args = [act, id, `${current.number}`, ...(act === 'close' ? [] : ['--motions', 'FILE'])]
@@ -211,6 +216,7 @@ function report({ id, roster, motions }: MeetingProceedings, context: CommandCon
       ),
     )
   }
+
   context.end({
     ok: true,
     meeting: id,

@@ -23,6 +23,7 @@ export async function runDraft(
   const drafted = await publishFile(file, options, context, async (json, around) =>
     ok(planMeeting(json, around)),
   )
+
   const roster = drafted!.plan.content.drafts[0]!
   const { uuid } = roster
   const id = seriesIdIn(uuid)!
@@ -32,6 +33,7 @@ export async function runDraft(
   const roll = `${folder}/roll.json`
   const generate = shell`  psephos credentials generate --voters members.csv --election ${uuid} --out ${folder} ${more}`
   const hall = `The screen for the hall is results.html#${id}/hall`
+
   context.say(
     inPipe(
       `Meeting ${id} is drafted. Before it begins:`,
@@ -63,6 +65,7 @@ export async function runPrepare(
   const meeting = await withNetwork(options, context, ({ client }) => followMeeting(client, id))
   const { record } = meeting.roster
   acceptedRoll(record)
+
   const file = join(directory, MOTIONS_FILE)
   await replaceFile(file, await motionsText(record, directory), 0o600)
   context.say(

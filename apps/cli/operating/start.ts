@@ -19,7 +19,7 @@ import {
   type RootLogger,
 } from '../../../node/system/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
-import { daemonLog } from '../daemon-log.ts'
+import { openDaemonLog } from '../daemon-log.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
 import { collectWithoutHelpers } from '../memory.ts'
 import { presentPassphrase } from '../passphrase.ts'
@@ -105,7 +105,7 @@ export async function prepareDaemon(
   const { settings } = home
   const logger = createLogger(
     options.logLevel ?? settings.logLevel,
-    await daemonLog(applyDefaultSettings(settings).logFormat, context, home.genesis.validators),
+    await openDaemonLog(applyDefaultSettings(settings).logFormat, context, home.genesis.validators),
   )
   const stop = new AbortController()
   if (input) void atEnd(input).then(() => stop.abort())

@@ -11,7 +11,7 @@ import type { CredentialsOptions } from '../../office/register/codes/credentials
 import { rollOfPeople } from '../../office/register/codes/roll.ts'
 import { generatePapers } from '../../office/register/rolls/series/codes.ts'
 import type { CommandContext } from '../context.ts'
-import { secretText } from '../credentials/printers-key.ts'
+import { describeSecret } from '../credentials/printers-key.ts'
 import { inPipe } from '../layout/layout.ts'
 import { returnKeyAdvice } from '../roll/return-key.ts'
 import { confirmAllotment, votersForLetters } from '../voters.ts'
@@ -40,7 +40,7 @@ export async function runGeneratePapers(
     `  ${options.out}  ${wording.stress('private')}: psephos credentials letters prints them, credentials forget removes them`,
     `  ${made.roll}  ${wording.stress('confidential')}: all rolls and registers, for the other registrars`,
     shell`    psephos roll publish ${id} ${made.roll} --voters ${options.voters} ${key} ${network}`,
-    ...(await secretText(options.out, wording)),
+    ...(await describeSecret(options.out, wording)),
   )
   context.end({ ok: true, election: id, ...made })
 }

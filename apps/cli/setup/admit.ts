@@ -28,7 +28,7 @@ import type { CommandContext, PromptOptions } from '../context.ts'
 import { addressLines, requireUsableAddresses } from '../governance/addresses.ts'
 import { type GovernanceState, outcomeText, readGovernanceState } from '../governance/decisions.ts'
 import { type DecideOptions, hasApproved, sendApproval, withValidator } from '../governance/governance.ts'
-import { isSameChange, joiningOf, type MeasureIntent, scheduled } from '../governance/intent.ts'
+import { buildJoining, isSameChange, type MeasureIntent, scheduleMeasure } from '../governance/intent.ts'
 import { sendMotion } from '../governance/propose.ts'
 import { ADMISSION_BLOCKS_MIN } from '../limits.ts'
 import { requireAgreement, requireDictated } from './prompts.ts'
@@ -66,7 +66,8 @@ export async function runAdmit(
       return context.end({ ok: true, motion: toHex(open.id), decided: false })
     }
     const again = `then run: ${commandLine(files, cards, options)}`
-    const measure = open?.measure ?? orFail(scheduled(intent, read.height + delay, read, genesis.next, again))
+    const measure =
+      open?.measure ?? orFail(scheduleMeasure(intent, read.height + delay, read, genesis.next, again))
     requireUsableAddresses(measure, decided)
     const time = durationText((measure.from - read.height) * genesis.next.parameters.heartbeatMs)
     if (measure.from > read.height + delay)
@@ -130,7 +131,7 @@ function isAdmitted(card: Card, { read, genesis }: GovernanceState): boolean {
 
 function changesFor(card: Card, inPlaceOf: string | undefined, decided: Genesis): readonly OfficeChange[] {
   orFail(checkAge(card, Date.now()))
-  const intent = orFail(joiningOf(card, inPlaceOf, decided))
+  const intent = orFail(buildJoining(card, inPlaceOf, decided))
   return intent.kind === 'offices' ? intent.changes : []
 }
 

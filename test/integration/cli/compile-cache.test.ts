@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { chmodSync, mkdirSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { privateFolderIn } from '../../../apps/cli/compile-cache.ts'
+import { createPrivateFolder } from '../../../apps/cli/compile-cache.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
 describe('the folder of the compile cache', () => {
@@ -12,16 +12,16 @@ describe('the folder of the compile cache', () => {
 
   it('is created for the user alone', () =>
     inTemporaryDirectory(async (directory) => {
-      assert.equal(privateFolderIn(directory), join(directory, 'psephos'))
+      assert.equal(createPrivateFolder(directory), join(directory, 'psephos'))
       assert.equal(statSync(join(directory, 'psephos')).mode & 0o777, 0o700)
     }))
 
   it('is not created in a directory that is shared, missing or relative', () =>
     inTemporaryDirectory(async (directory) => {
-      assert.throws(() => privateFolderIn(join(directory, 'missing')), /ENOENT/)
-      assert.equal(privateFolderIn('.'), undefined)
+      assert.throws(() => createPrivateFolder(join(directory, 'missing')), /ENOENT/)
+      assert.equal(createPrivateFolder('.'), undefined)
       chmodSync(directory, 0o1777)
-      assert.equal(privateFolderIn(directory), undefined)
+      assert.equal(createPrivateFolder(directory), undefined)
       assert.deepEqual(readdirSync(directory), [])
     }))
 
@@ -29,6 +29,6 @@ describe('the folder of the compile cache', () => {
     inTemporaryDirectory(async (directory) => {
       mkdirSync(join(directory, 'psephos'))
       chmodSync(join(directory, 'psephos'), 0o770)
-      assert.equal(privateFolderIn(directory), undefined)
+      assert.equal(createPrivateFolder(directory), undefined)
     }))
 })

@@ -7,7 +7,7 @@
  * Each round starts four new daemons for this build and for the release with many elections, and for this
  * build with one. They are warmed up for `--seconds`, and then measured for as long.
  */
-import { readyBallot } from '../../../apps/cli/load/crowd.ts'
+import { prepareBallot } from '../../../apps/cli/load/crowd.ts'
 import { PageSession, type ReadyBallot } from '../../../apps/cli/load/page-session.ts'
 import { ballotsNeeded } from '../../../apps/cli/load/run.ts'
 import { assert } from '../../../core/base/index.ts'
@@ -129,7 +129,7 @@ function withElections<T>(
       const make = quickBallots(election, systemRandom)
       for (const [voter, credential] of credentials.slice(0, Math.ceil(ballotCount / count)).entries()) {
         const ballot = make(BigInt(voter + 1), credential, voter % 2 === 0)
-        ballots[voter * count + index] = readyBallot(election, offer(election, ballot))
+        ballots[voter * count + index] = prepareBallot(election, offer(election, ballot))
       }
     }
   }

@@ -6,7 +6,7 @@
  * daemons are warmed up by a crowd of other voters, and share this machine with the imitated telephones.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { readyBallot } from '../../../apps/cli/load/crowd.ts'
+import { prepareBallot } from '../../../apps/cli/load/crowd.ts'
 import { SimulatedBrowser } from '../../../apps/cli/load/device.ts'
 import {
   chunksOf,
@@ -133,7 +133,7 @@ async function aVote(
   const election = choiceElectionOf(record)!
   const make = quickBallots(election, systemRandom)
   const ballots = credentials.map((credential, i) =>
-    readyBallot(election, offer(election, make(BigInt(i + 1), credential, i % 2 === 0))),
+    prepareBallot(election, offer(election, make(BigInt(i + 1), credential, i % 2 === 0))),
   )
   return { ballots, height }
 }

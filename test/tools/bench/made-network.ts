@@ -1,7 +1,7 @@
 import { cp, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
-import { purposeOf } from '../../../apps/cli/load/prepare.ts'
+import { requireBallotTarget } from '../../../apps/cli/load/prepare.ts'
 import { freePorts } from '../../../apps/cli/ports.ts'
 import { type Certificate, statementBytes } from '../../../consensus/index.ts'
 import { assert, fromHex, unwrap } from '../../../core/base/index.ts'
@@ -263,7 +263,7 @@ async function makeChain(
     const record = electionRecord(chain.state(), draft.uuid)
     const election = record && choiceElectionOf(record)
     assert(record?.phase === 'open' && election !== undefined, 'the election is open')
-    const { electionHash } = purposeOf(record, networkId)
+    const { electionHash } = requireBallotTarget(record, networkId)
 
     const cycle = areDistinct ? DISTINCT_BALLOTS : 2
     const make = ballotMaker(election, credentials, cycle)

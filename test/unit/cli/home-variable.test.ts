@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { completeCommands, givenIn } from '../../../apps/cli/advice.ts'
+import { completeCommands, repeatOptions } from '../../../apps/cli/advice.ts'
 import { omitHome } from '../../../apps/cli/home-variable.ts'
 import { type CommandRun, runCommand, runCommandIn } from '../../support/processes/command-line.ts'
 
@@ -66,7 +66,7 @@ describe('PSEPHOS_HOME', () => {
     const { stdout } = await withHome('node-1', ...generate, '--out', at('letters'))
     assert.match(stdout, /psephos roll publish .* --key REGISTRAR\.key$/m)
 
-    const given = givenIn({ home: 'town', usesHomeVariable: true })
+    const given = repeatOptions({ home: 'town', usesHomeVariable: true })
     assert.equal(completeCommands('psephos election show E --home DIR', given), 'psephos election show E')
     assert.deepEqual(given.genesis, ['--genesis', 'town/genesis.json'])
   })

@@ -3,8 +3,8 @@ import { strict as assert } from 'node:assert'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { earlierEntry, writeEnrolmentFile } from '../../../../apps/cli/credentials/enrolment-file.ts'
-import { logInResultIn, OTHER_NONCE } from '../../../../apps/cli/credentials/redirect-server.ts'
+import { loadEarlierEntry, writeEnrolmentFile } from '../../../../apps/cli/credentials/enrolment-file.ts'
+import { findLogInResult, OTHER_NONCE } from '../../../../apps/cli/credentials/redirect-server.ts'
 import type { EvidenceHead } from '../../../../apps/enrolment/evidence/file.ts'
 import { LATE_ENTRY_MS } from '../../../../apps/enrolment/limits.ts'
 import { enrolmentLine } from '../../../../apps/office/register/codes/enrolments-file.ts'
@@ -26,15 +26,15 @@ describe('psephos credentials enrol, after a log-in at a cheating server', () =>
   it('takes no reference and no token that was made for another nonce', () => {
     const tokenFor = (nonce: string): string =>
       `a.${Buffer.from(JSON.stringify({ nonce })).toString('base64url')}.c`
-    assert.deepEqual(logInResultIn('#log-in-reference=aa.r', 'aa'), { reference: 'r' })
-    assert.deepEqual(logInResultIn(`#log-in=${tokenFor('aa')}`, 'aa'), { token: tokenFor('aa') })
+    assert.deepEqual(findLogInResult('#log-in-reference=aa.r', 'aa'), { reference: 'r' })
+    assert.deepEqual(findLogInResult(`#log-in=${tokenFor('aa')}`, 'aa'), { token: tokenFor('aa') })
     for (const hash of [
       '#log-in-reference=bb.r',
       '#log-in-reference=r',
       `#log-in=${tokenFor('bb')}`,
       '#log-in=x',
     ])
-      assert.deepEqual(logInResultIn(hash, 'aa'), { refused: OTHER_NONCE }, hash)
+      assert.deepEqual(findLogInResult(hash, 'aa'), { refused: OTHER_NONCE }, hash)
   })
 
   it('repeats its doubt when the voter runs it again', () =>
@@ -100,8 +100,8 @@ describe('a device whose entry a server has refused', () => {
       }
       await writeFile(join(directory, 'damaged.enrolment.json'), '{')
       await writeEnrolmentFile(join(directory, 'first'), file)
-      assert.equal(await earlierEntry(join(directory, 'second'), 'E'), JSON.stringify(entry))
-      assert.equal(await earlierEntry(join(directory, 'second'), 'other'), undefined)
+      assert.equal(await loadEarlierEntry(join(directory, 'second'), 'E'), JSON.stringify(entry))
+      assert.equal(await loadEarlierEntry(join(directory, 'second'), 'other'), undefined)
     }))
 })
 

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import type { CommandContext } from '../../../../apps/cli/context.ts'
-import { planTimes, slownessOf } from '../../../../apps/cli/demo/plan.ts'
-import { ceremonyWatcher } from '../../../../apps/cli/demo/prepare.ts'
+import { estimateSlowness, planTimes } from '../../../../apps/cli/demo/plan.ts'
+import { createCeremonyWatcher } from '../../../../apps/cli/demo/prepare.ts'
 import { DEFAULT_DEMO_ELECTION, readDemoElection } from '../../../../apps/cli/demo/questions.ts'
 import { type DemoStage, withRetries } from '../../../../apps/cli/demo/stage.ts'
 import { castBallots } from '../../../../apps/cli/demo/story.ts'
@@ -174,9 +174,9 @@ describe("a demo's times", () => {
 
 describe('a demo on a busy machine', () => {
   it('knows how much slower it runs beside other programs, and ignores what its own daemons take', () => {
-    assert.equal(slownessOf(200, 190), 1)
-    assert.equal(slownessOf(200, 170), 1)
-    assert.equal(slownessOf(1000, 200), 3)
+    assert.equal(estimateSlowness(200, 190), 1)
+    assert.equal(estimateSlowness(200, 170), 1)
+    assert.equal(estimateSlowness(1000, 200), 3)
   })
 
   it('takes it for a failure when the election closes before all ballots are final, and so holds another one', async () => {
@@ -232,7 +232,7 @@ describe("a demo's ceremony", () => {
     const draft = aDraft({ ...thresholdTrustees(3, 2), ...LATE_OPENING })
     extend(chain, [aPreparation(chain.networkId, draft, aRoll(1)).draft])
     const lines: string[] = []
-    const watch = ceremonyWatcher(
+    const watch = createCeremonyWatcher(
       (line) => lines.push(line),
       (fault) => faultText(draft, fault),
     )

@@ -7,7 +7,7 @@ import {
   decodeBallotFile,
   encodeBallotFile,
 } from '../../../../apps/cli/load/ballot-file.ts'
-import { makeBallots, purposeOf } from '../../../../apps/cli/load/prepare.ts'
+import { makeBallots, requireBallotTarget } from '../../../../apps/cli/load/prepare.ts'
 import { writeNewFileOf } from '../../../../apps/office/files/read-write.ts'
 import { randomChoice } from '../../../../apps/office/random-choice.ts'
 import { uncountableIn } from '../../../../client/queries/counting-method.ts'
@@ -157,7 +157,7 @@ describe('threads that make ballots', () => {
 
   it('are not started for an exchange', () => {
     const record = { ...recordOf(chain, uuid), draft: anExchangeDraft(1) }
-    assert.throws(() => purposeOf(record, chain.networkId), /only exchanges credentials/)
+    assert.throws(() => requireBallotTarget(record, chain.networkId), /only exchanges credentials/)
   })
 
   it('end when nobody wants more of them', async () => {

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { LOAD_POLL_MS, LOAD_QUIET_MS } from '../../../../apps/cli/limits.ts'
-import { follow } from '../../../../apps/cli/load/follow.ts'
+import { followBlocks } from '../../../../apps/cli/load/follow.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import { aHub, aPeer, type PeerView, viewOf } from '../../../support/client/certified-peers.ts'
 import { createClient } from '../../../support/client/client.ts'
@@ -20,7 +20,7 @@ describe('a load that reads from one peer', () => {
     const stop = new AbortController()
     const heights: number[] = []
     const looks = { from: 1, blockIntervalMs: 0, lookMs: LOAD_POLL_MS }
-    const following = follow(looks, { client, clock, signal: stop.signal }, ({ height }) =>
+    const following = followBlocks(looks, { client, clock, signal: stop.signal }, ({ height }) =>
       heights.push(height),
     )
     const until = async (height: number): Promise<number> => {

@@ -2,7 +2,7 @@
 
 import { strict as assert } from 'node:assert'
 import { LOAD_BATCH_BALLOTS, LOAD_GATHER_MS, LOAD_REQUESTS_PER_PEER } from '../../../../apps/cli/limits.ts'
-import { evenly } from '../../../../apps/cli/load/recorder.ts'
+import { scheduleEvenly } from '../../../../apps/cli/load/recorder.ts'
 import { type LoadOutcome, type LoadSettings, runLoad } from '../../../../apps/cli/load/run.ts'
 import type { SubmitTarget } from '../../../../apps/cli/load/submit.ts'
 import type { Client, FinalisedBlock } from '../../../../client/index.ts'
@@ -110,7 +110,7 @@ async function loaded(
 
 describe('a schedule', () => {
   it('has its times whatever happens: the first ballot at the start, the others at even distances', () => {
-    const schedule = evenly(500, 4, 3)
+    const schedule = scheduleEvenly(500, 4, 3)
     assert.deepEqual([0, 1, 2].map(schedule.dueAt), [500, 750, 1000])
     assert.deepEqual([499, 500, 749, 750, 1000, 9000].map(schedule.dueBy), [0, 1, 1, 2, 3, 3])
   })

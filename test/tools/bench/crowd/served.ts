@@ -5,7 +5,7 @@ import type { BallotList } from '../../../../apps/cli/load/ballot-file.ts'
 import {
   type CrowdOptions,
   type CrowdOutcome,
-  readyBallot,
+  prepareBallot,
   runCrowd,
 } from '../../../../apps/cli/load/crowd.ts'
 import type { LoadSite, ReadyBallot } from '../../../../apps/cli/load/page-session.ts'
@@ -53,7 +53,7 @@ export async function withServedPages<T>(
     const election = electionOf((await daemons.client.election(network.uuid)).record)!
     let used = 0
     const take = (count: number): readonly ReadyBallot[] =>
-      Array.from({ length: count }, () => readyBallot(election, ballots.at(used++)!))
+      Array.from({ length: count }, () => prepareBallot(election, ballots.at(used++)!))
     const nodes = addresses.map((address) => new URL(address))
     return use({ networkId: network.trust.networkId, nodes, pids: daemons.pids, take }, daemons)
   }

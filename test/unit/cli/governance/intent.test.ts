@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert'
 import {
-  joiningOf,
-  leavingOf,
+  buildJoining,
+  buildLeaving,
+  buildParameterChange,
   type MeasureIntent,
-  parameterOf,
-  scheduled,
+  scheduleMeasure,
 } from '../../../../apps/cli/governance/intent.ts'
 import { toHex, unwrap } from '../../../../core/base/index.ts'
 import type { Genesis } from '../../../../core/ledger/index.ts'
@@ -34,7 +34,7 @@ function changesOf(intent: MeasureIntent): readonly string[] {
 const short = (name: string): string => toHex(aTrustee(name).publicKey).slice(0, 8)
 
 function assertRefused(
-  result: ReturnType<typeof joiningOf>,
+  result: ReturnType<typeof buildJoining>,
   code: 'measure-invalid' | 'unknown-party' | 'office-missing',
   detail: RegExp,
 ): void {
@@ -45,21 +45,21 @@ function assertRefused(
 
 describe('a proposal that somebody joins', () => {
   it('is for both offices of an institution, and for the one of others', () => {
-    assert.deepEqual(changesOf(unwrap(joiningOf(anInstitution('Opera'), undefined, GENESIS))), [
+    assert.deepEqual(changesOf(unwrap(buildJoining(anInstitution('Opera'), undefined, GENESIS))), [
       `validator - ${short('Opera')}`,
       `trustee - ${short('trustee of Opera')}`,
     ])
-    const clerk = joiningOf(anOffice('administrator', 'Clerk'), undefined, GENESIS)
+    const clerk = buildJoining(anOffice('administrator', 'Clerk'), undefined, GENESIS)
     assert.deepEqual(changesOf(unwrap(clerk)), [`administrator - ${short('Clerk')}`])
   })
 
   it('gives an institution new keys in its old place, and the seats of another to it', () => {
-    const rotated = joiningOf(anInstitution('validator 2', { owner: 'second' }), 'validator 2', GENESIS)
+    const rotated = buildJoining(anInstitution('validator 2', { owner: 'second' }), 'validator 2', GENESIS)
     assert.deepEqual(changesOf(unwrap(rotated)), [
       `validator ${short('validator 2')} ${short('second')}`,
       `trustee ${short('validator 2')} ${short('trustee of second')}`,
     ])
-    const promoted = joiningOf(anInstitution('Observatory'), 'observatory', GENESIS)
+    const promoted = buildJoining(anInstitution('Observatory'), 'observatory', GENESIS)
     assert.deepEqual(changesOf(unwrap(promoted)), [
       `validator - ${short('Observatory')}`,
       `trustee ${short('observatory')} ${short('trustee of Observatory')}`,
@@ -69,19 +69,19 @@ describe('a proposal that somebody joins', () => {
   it('is refused where name or key are taken, or nobody has the place that it is to get', () => {
     const namesake = anInstitution('validator 2', { owner: 'second' })
     assertRefused(
-      joiningOf(namesake, undefined, GENESIS),
+      buildJoining(namesake, undefined, GENESIS),
       'measure-invalid',
       /a new validator needs another name.* add --in-place-of "validator 2"$/,
     )
-    assertRefused(joiningOf(namesake, 'validator 1', GENESIS), 'measure-invalid', /another name/)
+    assertRefused(buildJoining(namesake, 'validator 1', GENESIS), 'measure-invalid', /another name/)
     const known = anOffice('registrar', 'registrar 1')
     assertRefused(
-      joiningOf(known, 'registrar 1', GENESIS),
+      buildJoining(known, 'registrar 1', GENESIS),
       'measure-invalid',
       /is already registrar with the key of this card/,
     )
     assertRefused(
-      joiningOf(anOffice('administrator', 'Clerk'), 'registrar 1', GENESIS),
+      buildJoining(anOffice('administrator', 'Clerk'), 'registrar 1', GENESIS),
       'unknown-party',
       /nobody with the name "registrar 1" holds such an office; administrators are administrator 1/,
     )
@@ -91,29 +91,29 @@ describe('a proposal that somebody joins', () => {
 describe('a proposal that somebody leaves', () => {
   it('is for both offices of an institution, unless it says for which', () => {
     const both = [`validator ${short('validator 2')} -`, `trustee ${short('validator 2')} -`]
-    assert.deepEqual(changesOf(unwrap(leavingOf('validator 2', undefined, GENESIS))), both)
-    assert.deepEqual(changesOf(unwrap(leavingOf('validator 2', ['trustee'], GENESIS))), both.slice(1))
+    assert.deepEqual(changesOf(unwrap(buildLeaving('validator 2', undefined, GENESIS))), both)
+    assert.deepEqual(changesOf(unwrap(buildLeaving('validator 2', ['trustee'], GENESIS))), both.slice(1))
   })
 
   it('has to say for which offices where somebody holds different ones', () => {
     assertRefused(
-      leavingOf('validator 1', undefined, GENESIS),
+      buildLeaving('validator 1', undefined, GENESIS),
       'office-missing',
       /is validator, registrar and trustee; say with --office what it gives up/,
     )
-    const left = leavingOf('validator 1', ['registrar'], GENESIS)
+    const left = buildLeaving('validator 1', ['registrar'], GENESIS)
     assert.deepEqual(changesOf(unwrap(left)), [`registrar ${short('validator 1')} -`])
   })
 
   it('is refused for strangers, and for the last of an office', () => {
     assertRefused(
-      leavingOf('Opera', undefined, GENESIS),
+      buildLeaving('Opera', undefined, GENESIS),
       'unknown-party',
       /nobody with the name "Opera" holds such an office; validators are validator 1, validator 2;/,
     )
-    assertRefused(leavingOf('validator 2', ['registrar'], GENESIS), 'unknown-party', /registrars are/)
+    assertRefused(buildLeaving('validator 2', ['registrar'], GENESIS), 'unknown-party', /registrars are/)
     assertRefused(
-      leavingOf('administrator 1', undefined, GENESIS),
+      buildLeaving('administrator 1', undefined, GENESIS),
       'measure-invalid',
       /the last administrator; another one must join first/,
     )
@@ -124,11 +124,11 @@ describe('a proposal', () => {
   const read = { height: 100, amendments: [] } as const
 
   it('leaves the others time to approve, unless it names a height', () => {
-    const intent = unwrap(parameterOf('heartbeatMs', 2000, GENESIS))
-    assert.equal(unwrap(scheduled(intent, undefined, read, GENESIS)).from, 351)
-    assert.equal(unwrap(scheduled(intent, 111, read, GENESIS)).from, 111)
+    const intent = unwrap(buildParameterChange('heartbeatMs', 2000, GENESIS))
+    assert.equal(unwrap(scheduleMeasure(intent, undefined, read, GENESIS)).from, 351)
+    assert.equal(unwrap(scheduleMeasure(intent, 111, read, GENESIS)).from, 111)
     assertRefused(
-      scheduled(intent, 110, read, GENESIS) as never,
+      scheduleMeasure(intent, 110, read, GENESIS) as never,
       'measure-invalid',
       /height 110 is too early; the first possible is 111/,
     )
@@ -142,7 +142,7 @@ describe('a proposal', () => {
       [1, 60],
     ].map(([validators = 0, noticeBlocks = 0]) => {
       const genesis = aGenesis({ validators, noticeBlocks })
-      return unwrap(scheduled({ kind: 'upgrade', version: 6 }, undefined, read, genesis)).from
+      return unwrap(scheduleMeasure({ kind: 'upgrade', version: 6 }, undefined, read, genesis)).from
     })
     assert.deepEqual(heights, [90_101, 86_561, 351, 221])
   })
@@ -155,9 +155,9 @@ describe('a proposal', () => {
     const peer = `p2p/${derivePeerName(privateKeyOf('host'))}`
     const addresses = (count: number): readonly string[] =>
       Array.from({ length: count }, (_, i) => `/dns4/${'a'.repeat(200)}.example/tcp/${i + 1}/${peer}`)
-    const join = (count: number): ReturnType<typeof scheduled> =>
-      scheduled(
-        unwrap(joiningOf(anInstitution('Opera', { addresses: addresses(count) }), undefined, GENESIS)),
+    const join = (count: number): ReturnType<typeof scheduleMeasure> =>
+      scheduleMeasure(
+        unwrap(buildJoining(anInstitution('Opera', { addresses: addresses(count) }), undefined, GENESIS)),
         undefined,
         read,
         GENESIS,
@@ -167,7 +167,7 @@ describe('a proposal', () => {
   })
 
   it('is refused for a parameter that a genesis file could not have, or has', () => {
-    assertRefused(parameterOf('heartbeatMs', 50, GENESIS), 'measure-invalid', /must not be below/)
-    assertRefused(parameterOf('heartbeatMs', 1000, GENESIS), 'measure-invalid', /already is 1000/)
+    assertRefused(buildParameterChange('heartbeatMs', 50, GENESIS), 'measure-invalid', /must not be below/)
+    assertRefused(buildParameterChange('heartbeatMs', 1000, GENESIS), 'measure-invalid', /already is 1000/)
   })
 })

@@ -6,7 +6,7 @@ import { wrapLine } from './layout/wrap.ts'
 import { peerName } from './peer-names.ts'
 
 /** Opens the log. At a terminal, the nodes of `validators` appear by their names. */
-export async function openDaemonLog(
+export async function createDaemonLog(
   format: LogFormat,
   context: CommandContext,
   validators: readonly GenesisValidator[] = [],

@@ -69,11 +69,12 @@ export function createOutput(
   }
   const print = (sink: OutputSink, passages: readonly OutputPassage[]): void => {
     const columns = columnsOf(sink)
-    const own = selectPassages(columns === undefined ? 'inPipe' : 'atTerminal', passages)
-    if (own.length === 0 && passages.length > 0) return
+    const selected = selectPassages(columns === undefined ? 'inPipe' : 'atTerminal', passages)
+    if (selected.length === 0 && passages.length > 0) return
+
     endProgress()
     sink.write(
-      `${columns === undefined ? plainText(own) : layOut(own, { columns, hasColours }).join('\n')}\n`,
+      `${columns === undefined ? plainText(selected) : layOut(selected, { columns, hasColours }).join('\n')}\n`,
     )
   }
   const progress = (line: string): void => {
@@ -92,6 +93,7 @@ export function createOutput(
     endProgress()
     if (isJson) stdout.write(`${toJson({ ...value, ...included })}\n`)
   }
+
   return {
     isJson,
     columns: (stream) => columnsOf({ stdout, stderr }[stream]),

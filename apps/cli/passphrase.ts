@@ -23,7 +23,7 @@ type Sources = Pick<CommandContext, 'stdin' | 'terminal' | 'warn'>
  * Reads the passphrase that protects existing keys. `of` describes the keys in the prompt, such as `the keys
  * in ./home`. If there is neither a file nor a terminal, the error suggests the flag in `option`.
  */
-export async function presentPassphrase(
+export async function loadPresentPassphrase(
   file: string | undefined,
   of: string,
   sources: Sources,
@@ -31,14 +31,14 @@ export async function presentPassphrase(
 ): Promise<string> {
   const passphrase =
     file === undefined
-      ? await typed(`Passphrase of ${of}: `, sources, of, option)
+      ? await askPassphrase(`Passphrase of ${of}: `, sources, of, option)
       : await readPassphrase(file, sources)
   if (passphrase !== '') return passphrase
   throw new OfficeError('passphrase-missing', `${of}: ${file ?? 'the answer'} has no passphrase`)
 }
 
 /** Reads a new passphrase and checks its length. A person at the terminal types it twice. */
-export async function newPassphrase(
+export async function loadNewPassphrase(
   file: string | undefined,
   of: string,
   context: Sources & Pick<CommandContext, 'scryptN'>,
@@ -47,17 +47,23 @@ export async function newPassphrase(
   const { scryptN } = context
   const passphrase =
     file === undefined
-      ? await typed(`New passphrase of ${of}: `, context, of, option)
+      ? await askPassphrase(`New passphrase of ${of}: `, context, of, option)
       : await readPassphrase(file, context)
-  if (file === undefined && (await typed('The same again: ', context, of, option)) !== passphrase)
+  if (file === undefined && (await askPassphrase('The same again: ', context, of, option)) !== passphrase)
     throw new OfficeError('passphrase-invalid', 'the two passphrases differ; nothing was written')
+
   const fault = findPassphraseError(passphrase)
   if (fault !== undefined)
     throw new OfficeError('passphrase-invalid', `${file ?? 'what was typed'}: ${fault}; nothing was written`)
   return { passphrase, ...(scryptN === undefined ? {} : { scryptN }) }
 }
 
-async function typed(question: string, { terminal }: Sources, of: string, option: string): Promise<string> {
+async function askPassphrase(
+  question: string,
+  { terminal }: Sources,
+  of: string,
+  option: string,
+): Promise<string> {
   if (terminal === undefined) {
     const text = `a passphrase is needed for ${of}: give ${option} FILE (- for standard input)`
     throw new OfficeError('passphrase-missing', text)
@@ -69,7 +75,7 @@ async function typed(question: string, { terminal }: Sources, of: string, option
  * Gets the passphrase for the keys of a new home directory. Returns undefined only if the user has asked for
  * `--unencrypted`.
  */
-export async function chosenProtection(
+export async function chooseProtection(
   { passphraseFile, unencrypted }: ProtectionOptions,
   context: Sources & Pick<CommandContext, 'scryptN'>,
   directory: string,
@@ -81,7 +87,7 @@ export async function chosenProtection(
   }
   if (passphraseFile === undefined && context.terminal === undefined)
     throw usageError('give --passphrase-file FILE (- for stdin) to encrypt the new keys, or --unencrypted')
-  return newPassphrase(passphraseFile, `the keys in ${directory}`, context)
+  return loadNewPassphrase(passphraseFile, `the keys in ${directory}`, context)
 }
 
 export function requireOneStdin(...files: readonly (string | undefined)[]): void {
@@ -112,8 +118,9 @@ async function readSecretText(file: string, bytesMax: number, { stdin }: Sources
   const bytes = await (file === '-' ? readAtMost(stdin, bytesMax) : readInput(file, bytesMax))
   if (bytes === undefined)
     throw new OfficeError('file-too-large', 'standard input is too long for a secret of one line')
-  const read = unicodeText(bytes)
-  if (read !== undefined) return read.text
+
+  const decoded = unicodeText(bytes)
+  if (decoded !== undefined) return decoded.text
   const source = file === '-' ? 'standard input' : file
   throw new OfficeError('file-unreadable', `${source} is not a text in UTF-8; save it in that encoding`)
 }

@@ -9,7 +9,7 @@ import { FREE_PORTS, MAX_PORT_TRIES } from './limits.ts'
  * Finds distinct free ports in {@link FREE_PORTS}. Operating systems do not use that range for outgoing
  * connections, so the ports stay free while a node restarts.
  */
-export async function freePorts(count: number): Promise<readonly number[]> {
+export async function findFreePorts(count: number): Promise<readonly number[]> {
   const held = new Map<number, Server>()
   try {
     for (let tries = 0; held.size < count; tries++) {
@@ -26,9 +26,12 @@ export async function freePorts(count: number): Promise<readonly number[]> {
 }
 
 /** Returns where to listen on a port, so that both IPv4 and, if this machine has it, IPv6 reach it. */
-export function everywhere(port: number): { readonly peers: readonly string[]; readonly http: string } {
-  const hasIp6 = Object.values(networkInterfaces()).some((all) =>
-    all?.some(({ family }) => family === 'IPv6'),
+export function wildcardAddresses(port: number): {
+  readonly peers: readonly string[]
+  readonly http: string
+} {
+  const hasIp6 = Object.values(networkInterfaces()).some((addresses) =>
+    addresses?.some(({ family }) => family === 'IPv6'),
   )
   const ip4 = `/ip4/0.0.0.0/tcp/${port}`
   // Unlike libp2p, an HTTP server that listens on `::` also takes IPv4.

@@ -55,6 +55,7 @@ export async function runProcess(version: string): Promise<void> {
     process.on('uncaughtException', reject)
   })
   uncaught.catch(() => undefined)
+
   // Ignore EPIPE, so that the command ends normally when its output is piped to a program that stops reading
   // early, such as `head`.
   for (const stream of [process.stdout, process.stderr]) {
@@ -62,6 +63,7 @@ export async function runProcess(version: string): Promise<void> {
       if (error.code !== 'EPIPE' && !isDaemon) throw error
     })
   }
+
   const exitCode = await runCommandLine(process.argv.slice(2), {
     stdout: process.stdout,
     stderr: process.stderr,
@@ -82,6 +84,7 @@ export async function runProcess(version: string): Promise<void> {
     self: [process.execPath, ...process.execArgv, process.argv[1] ?? ''],
     version,
   })
+
   // Exit after all output is written. Exit explicitly, because an open socket or timer could keep the process
   // alive.
   process.stdout.write('', () => process.stderr.write('', () => process.exit(exitCode)))

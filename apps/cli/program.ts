@@ -83,6 +83,7 @@ export function createProgram(version: string, invoke: Invoke, wanted?: string):
     .showHelpAfterError(false)
     .configureHelp({ showGlobalOptions: true, subcommandTerm: (command) => command.name() })
     .explain(OVERVIEW)
+
   const isWanted = ([, ...names]: Definition): boolean => wanted !== undefined && names.includes(wanted)
   const isKnown = Object.values(GROUPS).flat().some(isWanted)
   for (const [heading, definitions] of Object.entries(GROUPS)) {

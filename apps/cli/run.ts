@@ -16,7 +16,7 @@ import { atTerminal, COLUMNS_USUAL, columnsOf, type OutputSink } from './layout/
 import { type CommandOutput, createOutput } from './output.ts'
 import { createProgram } from './program.ts'
 import { createQuestions } from './prompter.ts'
-import { commandOf, describeMistake, nestHelp, refuseTilde } from './usage.ts'
+import { describeMistake, findCommand, nestHelp, refuseTilde } from './usage.ts'
 
 export interface ProcessEnvironment extends CommandEnvironment {
   readonly stdout: OutputSink
@@ -69,7 +69,7 @@ const CHANGING_HOMES: readonly string[] = [
 ]
 
 function isAmong(commands: readonly string[], command: string): boolean {
-  return commands.some((one) => `${command} `.startsWith(`${one} `))
+  return commands.some((name) => `${command} `.startsWith(`${name} `))
 }
 
 /**
@@ -88,6 +88,7 @@ export async function runCommandLine(
     (invocation) => invoke(invocation, createContext(environment, output, invocation.command.opts())),
     args.find((arg) => !arg.startsWith('-')),
   )
+
   const helpArgs = nestHelp(args, program)
   configureHelp(program, stdout, helpArgs === undefined)
   if (args.length === 0 && stdout.isTTY) program.printHelp = () => stdout.write(WELCOME)
@@ -95,6 +96,7 @@ export async function runCommandLine(
     for (const command of withInner(program)) presetHome(command, defaultHome)
     program.hook('preAction', (_program, command) => settleHome(command))
   }
+
   let isDaemon = false
   program.hook('preAction', (_program, command) => {
     requirePlatform(
@@ -104,6 +106,7 @@ export async function runCommandLine(
     refuseTilde(command)
     isDaemon = DAEMONS.has(fullName(command))
   })
+
   let crash: unknown
   const crashed = uncaught?.catch((error: unknown) => {
     crash = error
@@ -120,8 +123,9 @@ export async function runCommandLine(
       output.fail('usage', describeMistake(error, args, program, defaultHome !== undefined))
       return 2
     }
+
     const failure = isDaemon && error === crash ? describeCrash(error) : failureOf(error, isDaemon)
-    const command = commandOf(args, program)
+    const command = findCommand(args, program)
     output.fail(failure.code, nameHomeVariable(failure, command))
     const advice = adviceFor(failure, command)
     if (advice !== undefined) output.show(atTerminal(advice))
@@ -170,8 +174,8 @@ function createContext(
     ...output,
     given: repeatOptions(answers),
     passphrase: (of) => async () => {
-      const { presentPassphrase } = await import('./passphrase.ts')
-      return presentPassphrase(passphraseFile, of, { ...environment, ...output })
+      const { loadPresentPassphrase } = await import('./passphrase.ts')
+      return loadPresentPassphrase(passphraseFile, of, { ...environment, ...output })
     },
     ...(person && { ask: (question: string) => person.ask(question, 'shown') }),
     ...createQuestions(person, yes === true, output),

@@ -6,7 +6,7 @@ import { hasSystemd, NodeError } from '../../node/system/index.ts'
 import type { Invocation } from './command.ts'
 import type { CommandContext } from './context.ts'
 import { NOTIFY_ATTEMPTS_MAX } from './limits.ts'
-import { asHomeOwner, otherOwner } from './operating/owner.ts'
+import { asHomeOwner, findOtherOwner } from './operating/owner.ts'
 import { startUnit } from './setup/systemd.ts'
 
 /** With one of these options, `start` does something else than the unit. */
@@ -19,7 +19,7 @@ export async function runInHome(
   context: CommandContext,
 ): Promise<void> {
   if (!process.env.NOTIFY_SOCKET) return runAsOwner(name, invocation, context)
-  return notifying(context, (own) => runAsOwner(name, invocation, own))
+  return runNotifying(context, (notifyingContext) => runAsOwner(name, invocation, notifyingContext))
 }
 
 async function runAsOwner(
@@ -30,18 +30,20 @@ async function runAsOwner(
   const options = command.opts()
   const home: string | undefined = options.home
   if (home === undefined) return run(context)
+
   const isUsualStart = name === 'psephos start' && OWN_RUN.every((option) => options[option] === undefined)
   if (
     isUsualStart &&
     !process.env.NOTIFY_SOCKET &&
     hasSystemd() &&
     isSystemdUnitEnabled(home) &&
-    (await otherOwner(home))
+    (await findOtherOwner(home))
   ) {
     await startUnit(home, false)
     context.say(`The node runs as a service. To stop it: ${detectStartStopCommands(home).stop}`)
     return context.end({ ok: true, ready: true, service: true })
   }
+
   try {
     await asHomeOwner({ ...options, home }, command.args, () => run(context))
   } catch (error) {
@@ -56,7 +58,7 @@ async function runAsOwner(
  * Runs a daemon, and passes its word that it is ready on to systemd. Node.js has no sockets of the needed
  * kind. If that fails, stops the daemon and rejects, because `systemctl start` would wait for ever.
  */
-async function notifying(
+async function runNotifying(
   context: CommandContext,
   run: (context: CommandContext) => Promise<void>,
 ): Promise<void> {
@@ -69,6 +71,7 @@ async function notifying(
       else failed.abort(error)
     })
   }
+
   await run({
     ...context,
     signal: () => AbortSignal.any([context.signal(), failed.signal]),
@@ -77,6 +80,7 @@ async function notifying(
       if ('ready' in result) notify(1)
     },
   })
+
   if (!failed.signal.aborted) return
   const { reason } = failed.signal
   const text = `systemd could not be told that the daemon is ready: ${reasonOf(reason)}; check systemd-notify`

@@ -43,10 +43,10 @@ async function discardTypedAhead(input: Keyboard): Promise<void> {
 
   if (!typed.includes(CTRL_C)) return
   input.setRawMode?.(false)
-  throw unanswered()
+  throw unansweredError()
 }
 
-function unanswered(): OfficeError {
+function unansweredError(): OfficeError {
   return new OfficeError('interrupted', 'the question was not answered')
 }
 
@@ -66,6 +66,7 @@ function ask(
     const prompt = text.slice(text.lastIndexOf('\n') + 1)
     const lines = createInterface({ input, output: echo, prompt, terminal: true, historySize: 0 })
     output.write(text)
+
     let isLineEnded = false
     const close = (): void => lines.close()
     lines.once('line', (line) => {
@@ -78,7 +79,7 @@ function ask(
     signal?.addEventListener('abort', close, { once: true })
     lines.once('close', () => {
       if (!isLineEnded) output.write('\n')
-      reject(unanswered())
+      reject(unansweredError())
     })
   })
 }

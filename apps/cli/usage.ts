@@ -26,9 +26,9 @@ const INSTEAD: ReadonlyMap<string, string> = new Map([
  */
 export function refuseTilde(command: Pick<Command, 'args' | 'options' | 'getOptionValue'>): void {
   const values = command.options.flatMap((option) => {
-    const given = [command.getOptionValue(option.attributeName())].flat()
+    const optionValues = [command.getOptionValue(option.attributeName())].flat()
     // Alone, the sign can also separate names.
-    return option.flags.endsWith('<sign>') ? [] : given
+    return option.flags.endsWith('<sign>') ? [] : optionValues
   })
   const path = [...command.args, ...values].find(
     (value) => typeof value === 'string' && /^~(?:[/\\]|$)/.test(value),
@@ -40,9 +40,10 @@ export function refuseTilde(command: Pick<Command, 'args' | 'options' | 'getOpti
 }
 
 /** Returns the innermost command that the arguments name. */
-export function commandOf(args: readonly string[], program: Command): Command {
+export function findCommand(args: readonly string[], program: Command): Command {
   let command = program
-  for (const arg of args) command = command.subcommands.find((one) => one.name() === arg) ?? command
+  for (const arg of args)
+    command = command.subcommands.find((subcommand) => subcommand.name() === arg) ?? command
   return command
 }
 
@@ -52,10 +53,10 @@ export function commandOf(args: readonly string[], program: Command): Command {
  */
 export function nestHelp(args: readonly string[], program: Command): readonly string[] | undefined {
   const at = args.indexOf('help')
-  if (at < 0 || commandOf(args.slice(0, at), program).commands.length === 0) return undefined
+  if (at < 0 || findCommand(args.slice(0, at), program).commands.length === 0) return undefined
 
   const others = args.toSpliced(at, 1)
-  const last = others.indexOf(commandOf(others, program).name(), at)
+  const last = others.indexOf(findCommand(others, program).name(), at)
   return last < 0 ? args : others.toSpliced(last, 0, 'help')
 }
 
@@ -66,7 +67,7 @@ export function describeMistake(
   program: Command,
   hasHomeVariable: boolean,
 ): string {
-  const command = commandOf(args, program)
+  const command = findCommand(args, program)
   const seeHelp = `see ${fullName(command)} --help`
   const isMissing = error.code === 'commander.help'
 
@@ -75,12 +76,14 @@ export function describeMistake(
     const instead = INSTEAD.get(`${fullName(command)} ${word}`)
     if (instead !== undefined) return `unknown command '${word}'; ${instead}`
 
-    const meant = withInner(command).filter((one) => one !== command && one.name() === word)
+    const meant = withInner(command).filter(
+      (subcommand) => subcommand !== command && subcommand.name() === word,
+    )
     if (meant.length > 0) return `unknown command '${word}'; type ${meant.map(fullName).join(', or ')}`
     if (isMissing && word !== undefined) return `unknown command '${word}'; ${seeHelp}`
   }
   if (isMissing)
-    return `a command is missing: ${command.commands.map((one) => one.name()).join(', ')}; ${seeHelp}`
+    return `a command is missing: ${command.commands.map((subcommand) => subcommand.name()).join(', ')}; ${seeHelp}`
 
   const reason = error.message.replace(/^error: |\.$/g, '').replace(/\n\s*/g, ' ')
   const lacksHome = error.code === 'commander.missingMandatoryOptionValue' && reason.includes("'--home ")

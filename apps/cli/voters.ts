@@ -61,7 +61,7 @@ const PAPER_DOUBTS: readonly MappingWarning['option'][] = [
   'only',
 ]
 
-function doubtsAbout(
+function listDoubts(
   layout: VoterListLayout,
   { mapping, series }: MappingOptions & Pick<VoterListOption, 'series'>,
   isPaper: boolean,
@@ -71,9 +71,9 @@ function doubtsAbout(
   const open = openColumns(layout, [...known, ...audienceColumns(series)])
     // The layout has its own doubt about the selecting column.
     .filter(({ column }) => column !== layout.selection?.column)
-  const all = [...layout.doubts, ...open.map((one) => openColumnWarning(one, layout))]
+  const doubts = [...layout.doubts, ...open.map((column) => openColumnWarning(column, layout))]
   // A heading that is taken for a paper voter is in no register, and so causes an error of its own.
-  return all.filter(
+  return doubts.filter(
     ({ code, option, isBlocking }) =>
       !isPaper || isBlocking || (PAPER_DOUBTS.includes(option) && code !== 'heading-possible'),
   )
@@ -87,37 +87,37 @@ export interface ListSource {
 }
 
 /** Reads a list's file, and its mapping. */
-export async function loadListSource(path: string, given: VoterListOption): Promise<ListSource> {
+export async function loadListSource(path: string, listOptions: VoterListOption): Promise<ListSource> {
   keepHeapSmall()
   return {
     path,
     bytes: await readInput(path, VOTERS_BYTES_MAX),
-    options: await loadVoterOptions(path, given),
+    options: await loadVoterOptions(path, listOptions),
   }
 }
 
 /** Returns the voters in a file. Throws if the file is ambiguous, or if the user says that it was misread. */
 export async function confirmVoters(
   path: string,
-  given: VoterListOption,
+  listOptions: VoterListOption,
   prompter: ListPrompter,
 ): Promise<VotersFile> {
-  const source = await loadListSource(path, given)
-  const read = await readForRegisters(source.bytes, source.options, given.register ?? [])
-  return confirmReading(source, read, given, prompter)
+  const source = await loadListSource(path, listOptions)
+  const read = await readForRegisters(source.bytes, source.options, listOptions.register ?? [])
+  return confirmReading(source, read, listOptions, prompter)
 }
 
 /** Like {@link confirmVoters}, for a list that has been read. */
 export async function confirmReading(
   { path, bytes, options }: ListSource,
   read: Result<VoterList, VoterListRejection>,
-  given: VoterListOption,
+  listOptions: VoterListOption,
   prompter: ListPrompter,
   kind: 'voters' | 'paper' = 'voters',
 ): Promise<VotersFile> {
   const isPaper = kind === 'paper'
   const show = (lines: readonly string[], layout: VoterListLayout): void => {
-    const doubts = doubtsAbout(layout, { ...options, series: given.series }, isPaper)
+    const doubts = listDoubts(layout, { ...options, series: listOptions.series }, isPaper)
     // A terminal lays out a table only if it gets all lines together.
     prompter.show([`${path}:`, ...lines.map(indent)].join('\n'))
     const inError = read.ok ? undefined : doubts.find(({ isBlocking }) => isBlocking)
@@ -127,25 +127,28 @@ export async function confirmReading(
         listDoubts: doubts.map(({ code, message, advice }) => ({ code, detail: textOf(message), advice })),
       })
   }
+
   if (!read.ok) {
     // The table has the letters of the columns, which the options in the error need.
     const layout = mapVoters(bytes, options)
     if (layout.ok) show(describeLayout(layout.value), layout.value)
   }
-  const list = rescaleList(ofFile(path, read), given.weightScale)
+
+  const list = rescaleList(ofFile(path, read), listOptions.weightScale)
   show([...describeLayout(list.layout), ...listSummary(list)], list.layout)
   for (const doubt of isPaper ? cellWarnings(list) : listWarnings(list)) warn(prompter, doubt)
+
   if (!(await prompter.confirms([], `Go on with ${count(list.voters.length, 'voter')} as shown?`)))
     throw new OfficeError(
       'not-confirmed',
       'nothing was done. Correct the reading with options such as --name-column and --weight-column; --help lists them',
     )
-  if (given.saveMapping !== undefined) await saveMapping(given.saveMapping, list.layout.mapping)
+  if (listOptions.saveMapping !== undefined) await saveMapping(listOptions.saveMapping, list.layout.mapping)
   return { ...list, path }
 }
 
 /** Returns the list from which codes or entries have been made, if the options name one. */
-export async function listInUse(
+export async function confirmListInUse(
   options: VoterListOption,
   prompter: ListPrompter,
 ): Promise<VotersFile | undefined> {
@@ -155,7 +158,7 @@ export async function listInUse(
 }
 
 /** Returns the voters who are to get letters, and warns of their postal addresses. */
-export async function votersForLetters(
+export async function confirmLetterVoters(
   options: CredentialsOptions & Pick<VoterListOption, 'series'>,
   prompter: ListPrompter,
 ): Promise<VoterTable> {

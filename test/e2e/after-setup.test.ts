@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { copyFile, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { everywhere } from '../../apps/cli/ports.ts'
+import { wildcardAddresses } from '../../apps/cli/ports.ts'
 import { requireRunnable } from '../../apps/cli/setup/systemd.ts'
 import { readHome, readSettings } from '../../node/home/home.ts'
 import { loadHomeNote } from '../../node/home/notes.ts'
@@ -120,7 +120,7 @@ describe('a home that setup has made', () => {
     inTemporaryDirectory(async (directory) => {
       const { home } = await setUpAlone(directory)
       const copy = join(directory, 'copy')
-      const { peers: listen } = everywhere(await reservePorts(1))
+      const { peers: listen } = wildcardAddresses(await reservePorts(1))
       const observe = ['--observe', '--genesis', join(home, 'genesis.json'), '--listen', ...listen]
       const nodes = [await startNode(home, [], HERE), await startNode(copy, observe, HERE)]
       try {

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import { freePorts } from '../../apps/cli/ports.ts'
+import { findFreePorts } from '../../apps/cli/ports.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { genesisFile } from '../../core/ledger/index.ts'
 import { createHttpTransport } from '../../network/http/transport.ts'
@@ -36,7 +36,7 @@ describe('nginx with the configuration of the manual', () => {
   async function enrolled(block: string, use: (nginx: Nginx, voter: LoggedVoter) => void): Promise<void> {
     await inTemporaryDirectory(async (directory) => {
       const provider = await anIdentityProvider({ ada: { email: 'ada@athens.example', groups: GROUPS } })
-      const [port = 0] = await freePorts(1)
+      const [port = 0] = await findFreePorts(1)
       const nginx = await startNginx(join(directory, 'nginx'), block, port)
       const desk = await anEnrolmentServer({
         provider,
@@ -82,7 +82,7 @@ describe('nginx with the configuration of the manual', () => {
       const [block = ''] = serverBlocks('guides/pages.md')
       const [chain, clock] = [aChain(), createManualClock(0)]
       const node = aWatchedChain(chain, clock)
-      const [port = 0] = await freePorts(1)
+      const [port = 0] = await findFreePorts(1)
       await writeFile(join(directory, 'index.html'), '<!doctype html>')
       const web = await startWebServer({
         directory,
@@ -127,7 +127,7 @@ describe('nginx with the configuration of the manual', () => {
       inTemporaryDirectory(async (directory) => {
         const [block, ...others] = serverBlocks(page)
         assert.ok(block !== undefined && others.length === 0)
-        const nginx = await startNginx(join(directory, 'nginx'), block, (await freePorts(1))[0]!)
+        const nginx = await startNginx(join(directory, 'nginx'), block, (await findFreePorts(1))[0]!)
         assert.equal((await fetch(nginx.address)).status, 502)
         await nginx.stop()
         assert.doesNotMatch(nginx.written(), /client/)

@@ -14,7 +14,7 @@ import { withNetwork } from '../connect.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { readCredential } from '../credential.ts'
 import { requireOneStdin } from '../passphrase.ts'
-import { ballotFiles } from '../voting/ballot-files.ts'
+import { createBallotFiles } from '../voting/ballot-files.ts'
 import { optionToReplace, type ReplacesOption, replacesIn } from '../voting/replaces.ts'
 import { wordingOf } from '../wording.ts'
 
@@ -37,7 +37,7 @@ export async function runExchange(
   await requireFree(out)
 
   const code = await readCredential(letter, uuid, context)
-  const shelf = ballotFiles(keep)
+  const shelf = createBallotFiles(keep)
   await withNetwork(
     options,
     context,

@@ -43,7 +43,7 @@ import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe, type OutputPassage } from '../layout/layout.ts'
 import { runGeneratePapers } from '../series/registrar.ts'
-import { confirmVoters, listInUse, votersForLetters } from '../voters.ts'
+import { confirmLetterVoters, confirmListInUse, confirmVoters } from '../voters.ts'
 import { wordingOf } from '../wording.ts'
 import { describeSecret, type KeyOption, loadEncryptingKey, loadPrintersKey } from './printers-key.ts'
 
@@ -61,7 +61,7 @@ export async function runGenerate(typed: GenerateOptions, context: CommandContex
     context.warn(`${election} looks like the id of a poll. ${CODES_OF_POLLS}`)
 
   const options = await withReturnCodes(keyed)
-  const voters = await votersForLetters(options, context)
+  const voters = await confirmLetterVoters(options, context)
   const { files, isWeighted, ...made } = await generateCredentials(voters, options, context)
 
   const weighted = isWeighted ? `, total weight ${votesText(made.totalWeight, scaleOf(voters.voters))}` : ''
@@ -132,7 +132,7 @@ export async function runCollect(
   context: CommandContext,
 ): Promise<void> {
   const { election } = options
-  const collected = await collectRoll(entries, (await listInUse(options, context))!, options, context)
+  const collected = await collectRoll(entries, (await confirmListInUse(options, context))!, options, context)
   if ('faults' in collected) {
     const { length } = collected.faults
     const faults = collected.faults.slice(0, ENROLMENT_ERRORS_MAX)

@@ -9,7 +9,7 @@ import { publishCommand } from '../advice.ts'
 import { yesAdvice } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe, type OutputPassage } from '../layout/layout.ts'
-import { listInUse, type VoterListOption } from '../voters.ts'
+import { confirmListInUse, type VoterListOption } from '../voters.ts'
 import { wordingOf } from '../wording.ts'
 
 export async function runExport(
@@ -31,7 +31,7 @@ export async function runRoll(
   context: CommandContext,
 ): Promise<void> {
   // Read the list as the enrolment servers have read it.
-  const list = await listInUse({ ...options, isByWords: options.mapping === undefined }, context)
+  const list = await confirmListInUse({ ...options, isByWords: options.mapping === undefined }, context)
   const made = await makeRolls(files, { ...options, list: list! }, context)
 
   const { enrolled, eligible, desks: registrars, electionName, faults, missing, byLetter } = made

@@ -6,7 +6,7 @@ import { readStatus, type StatusOptions } from '../../enrolment/entries/records.
 import { openEnrolmentServer } from '../../enrolment/open.ts'
 import { readSettings } from '../../enrolment/settings.ts'
 import type { CommandContext } from '../context.ts'
-import { openDaemonLog } from '../daemon-log.ts'
+import { createDaemonLog } from '../daemon-log.ts'
 import { wordingOf } from '../wording.ts'
 
 interface Configured {
@@ -22,7 +22,7 @@ export async function runEnrolmentServer(
   context: CommandContext,
 ): Promise<void> {
   const settings = await readSettings(config, (line) => context.warn(line))
-  const logger = createLogger(logLevel, await openDaemonLog(settings.logFormat, context))
+  const logger = createLogger(logLevel, await createDaemonLog(settings.logFormat, context))
   const signal = context.signal()
   const server = await openEnrolmentServer(settings, context, logger)
 

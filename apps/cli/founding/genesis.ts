@@ -19,7 +19,7 @@ import { createFounderHome, joinNetwork } from '../../office/plans/founding/foun
 import { foundNetwork } from '../../office/plans/founding/founding.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
-import { chosenProtection, type ProtectionOptions } from '../passphrase.ts'
+import { chooseProtection, type ProtectionOptions } from '../passphrase.ts'
 import { sayAdvice } from '../say-advice.ts'
 import { wordingOf } from '../wording.ts'
 import { genesisJson, genesisText } from './genesis-text.ts'
@@ -37,7 +37,7 @@ export async function runInit(options: NodeInitOptions, context: CommandContext)
   requireReachable(addresses, context)
   await requireNoEmptyDisk(home, 'home-exists')
 
-  const protection = await chosenProtection(options, context, home)
+  const protection = await chooseProtection(options, context, home)
   const http = httpListen === undefined ? {} : { httpListen }
   const settings = { name, listen, peers: [], logLevel: 'info' as const, ...http }
   const card = await createFounderHome(home, { settings, addresses, now: Date.now() }, protection)

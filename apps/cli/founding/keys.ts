@@ -18,7 +18,12 @@ import { fingerprintOfCards } from '../../office/plans/founding/reply.ts'
 import { cardFileOf, createOfficeKey } from '../../office/signing/keys.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
-import { chosenProtection, newPassphrase, type ProtectionOptions, requireOneStdin } from '../passphrase.ts'
+import {
+  chooseProtection,
+  loadNewPassphrase,
+  type ProtectionOptions,
+  requireOneStdin,
+} from '../passphrase.ts'
 import { homePassphrase, updatePassphrase } from '../setup/stored-passphrase.ts'
 
 export interface KeysCreateOptions extends ProtectionOptions {
@@ -32,7 +37,7 @@ export async function runKeysCreate(options: KeysCreateOptions, context: Command
   const cardFile = cardFileOf(out)
   for (const path of [out, cardFile]) await requireFree(path)
 
-  const protection = await chosenProtection(options, context, out)
+  const protection = await chooseProtection(options, context, out)
   const card = await createOfficeKey(out, { office, name }, protection)
 
   const check = fingerprintOfCards([card])
@@ -65,7 +70,7 @@ export async function runKeysProtect(
   // Check the home directory first, so that the user does not type a passphrase only to get an error.
   if (home !== undefined) await readHomeWithOptionalGenesis(home)
 
-  const protection = await newPassphrase(newPassphraseFile, name, context, '--new-passphrase-file')
+  const protection = await loadNewPassphrase(newPassphraseFile, name, context, '--new-passphrase-file')
   const { changed, unchanged } = await changePassphrase(options, protection, context)
   context.say(
     changed.length === 0

@@ -17,7 +17,7 @@ import type { CommandContext, PromptOptions } from '../context.ts'
 import { logOf, startDaemons } from '../daemons.ts'
 import { atTerminal, inPipe, type OutputPassage } from '../layout/layout.ts'
 import { TESTNET_DEFAULTS } from '../limits.ts'
-import { newPassphrase } from '../passphrase.ts'
+import { loadNewPassphrase } from '../passphrase.ts'
 import { isFree } from '../ports.ts'
 import { keepersLines } from '../watching.ts'
 import { choosePorts, createTestnet, loadTestnet, type Testnet, type TestnetOptions } from './testnet.ts'
@@ -84,7 +84,7 @@ async function createNetwork(
       )
 
   const protection =
-    passphraseFile === undefined ? undefined : await newPassphrase(passphraseFile, 'the keys', context)
+    passphraseFile === undefined ? undefined : await loadNewPassphrase(passphraseFile, 'the keys', context)
   // Catch Ctrl+C from here on, so that it leaves no half-made network.
   context.signal()
   const testnet = await createTestnet(directory, wanted, 'info', protection)

@@ -27,7 +27,7 @@ import { createFounderHome, joinNetwork } from '../../office/plans/founding/foun
 import { foundNetwork } from '../../office/plans/founding/founding.ts'
 import { createOfficeKey } from '../../office/signing/keys.ts'
 import { TESTNET_NOTICE_BLOCKS } from '../limits.ts'
-import { freePorts } from '../ports.ts'
+import { findFreePorts } from '../ports.ts'
 
 export interface TestnetOptions {
   readonly validators: number
@@ -218,7 +218,7 @@ export async function choosePorts({
   pages,
 }: TestnetOptions): Promise<number[]> {
   const count = (2 + Number(websockets === true) + Number(pages === true)) * validators
-  if (basePort === undefined) return [...(await freePorts(count))]
+  if (basePort === undefined) return [...(await findFreePorts(count))]
   if (basePort + count - 1 > 65_535) throw usageError(`${count} ports from ${basePort} on go beyond 65535`)
   return Array.from({ length: count }, (_, i) => basePort + i)
 }

@@ -22,8 +22,8 @@ import type { CommandContext, PromptOptions } from '../context.ts'
 import { sayAdvice } from '../say-advice.ts'
 import { isPassphraseLacking, OLD_PASSPHRASE, withHomePassphrase } from '../setup/stored-passphrase.ts'
 import { wordingOf } from '../wording.ts'
-import { heightsTo } from './db.ts'
-import { asHomeOwner, handOver, ownerBacksUp } from './owner.ts'
+import { createHeightReporter } from './db.ts'
+import { asHomeOwner, canOwnerBackUp, handOver } from './owner.ts'
 import { adviceFields, LOCKED_KEYS, peerCheckOptions } from './repair.ts'
 
 interface BackupOptions extends PromptOptions {
@@ -38,8 +38,9 @@ export async function runBackup(options: BackupOptions, context: CommandContext)
   if ((options.out === undefined) === (into === undefined))
     throw usageError('give --out DIR or --into FOLDER')
   if (keep !== undefined && into === undefined) throw usageError('--keep is for --into FOLDER')
+
   // The nightly backup can only delete the copies that belong to its user.
-  const isOwners = into !== undefined && (await ownerBacksUp(home, into))
+  const isOwners = into !== undefined && (await canOwnerBackUp(home, into))
   await (isOwners
     ? asHomeOwner(options, [], () => makeBackup(options, context))
     : makeBackup(options, context))
@@ -57,9 +58,10 @@ async function makeBackup(options: BackupOptions, context: CommandContext): Prom
       passphrase: ask && { file, ask },
       now,
       release: context.version,
-      onProgress: bytesTo(context, 'copied'),
-      onHeight: heightsTo(context),
+      onProgress: createByteReporter(context, 'copied'),
+      onHeight: createHeightReporter(context),
     })
+
   // Only --keep needs the passphrase, so an outdated stored one must not prevent other backups.
   const { manifest, history, isLocked, skipped, missingKeys, deleted } =
     keep === undefined && file === undefined
@@ -67,8 +69,9 @@ async function makeBackup(options: BackupOptions, context: CommandContext): Prom
       : await withHomePassphrase(options, context, (ask, isKept) => backUp(isKept ? ask : undefined))
   for (const path of skipped) context.warn(`${path} is not in the backup: keep a copy if the node needs it`)
   for (const what of missingKeys) context.warn(`${what}, although the card names it: keep the older backups`)
+
   const { files, ...about } = manifest
-  const bytes = files.reduce((sum, one) => sum + one.bytes, 0)
+  const bytes = files.reduce((sum, backupFile) => sum + backupFile.bytes, 0)
   const what =
     about.height === 0 ? 'without a chain, which it does not have yet' : `up to height ${about.height}`
   sayAdvice(
@@ -107,9 +110,10 @@ export async function runRestore(
     withoutChain,
     lacksPassphrase,
     ...peerCheckOptions(options, context),
-    onProgress: bytesTo(context, 'checked'),
+    onProgress: createByteReporter(context, 'checked'),
   })
   await handOver(home)
+
   const { name, height, blockId, madeAt } = manifest
   const noChain = withoutChain ? 'without its chain' : 'before it had a chain'
   const { isForPerson, time } = wordingOf(context)
@@ -121,7 +125,7 @@ export async function runRestore(
     ...(lines.includes(STOP_THE_OLD) ? lines : [STOP_THE_OLD, ...lines]),
   )
   for (const what of missingKeys) context.warn(`${what}: the card names it, but the backup never had it`)
-  for (const warning of await missingFiles(home, settings)) context.warn(warning)
+  for (const warning of await listMissingFiles(home, settings)) context.warn(warning)
   if (lacksPassphrase) context.warn(OLD_PASSPHRASE)
   context.end({ ok: true, home, name, height, blockId, madeAt, vote, ...(advice && adviceFields(advice)) })
 }
@@ -129,7 +133,7 @@ export async function runRestore(
 const JOINS = 'It belongs to no network yet: psephos genesis join gives it the genesis file.'
 
 /** Says which files the settings name that this machine lacks. */
-async function missingFiles(home: string, settings: NodeSettings): Promise<readonly string[]> {
+async function listMissingFiles(home: string, settings: NodeSettings): Promise<readonly string[]> {
   const warnings: string[] = []
   for (const file of listFilesInSettings(settings)) {
     const path = resolve(home, file)
@@ -142,7 +146,7 @@ async function missingFiles(home: string, settings: NodeSettings): Promise<reado
   return warnings
 }
 
-function bytesTo(context: CommandContext, what: string): (done: number, total: number) => void {
-  const tell = throttleProgress(context)
-  return (done, total) => tell(() => `${what} ${megabytes(done)} of ${megabytes(total)}`)
+function createByteReporter(context: CommandContext, what: string): (done: number, total: number) => void {
+  const progress = throttleProgress(context)
+  return (done, total) => progress(() => `${what} ${megabytes(done)} of ${megabytes(total)}`)
 }

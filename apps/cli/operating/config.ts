@@ -23,25 +23,27 @@ import type { CommandContext } from '../context.ts'
 const SETTINGS_BYTES_MAX = 4 * MAX_SETTINGS_CHARACTERS
 
 export async function runConfigCheck(
-  given: string | undefined,
+  typedFile: string | undefined,
   { home }: { readonly home?: string },
   context: CommandContext,
 ): Promise<void> {
-  if ((given === undefined) === (home === undefined)) throw usageError('give --home DIR, or a file')
-  const file = given ?? settingsPath(home ?? '')
+  if ((typedFile === undefined) === (home === undefined)) throw usageError('give --home DIR, or a file')
+
+  const file = typedFile ?? settingsPath(home ?? '')
   const checked = checkSettings(await readInput(file, SETTINGS_BYTES_MAX))
   const faults =
-    home === undefined ? checked.faults : [...checked.faults, ...(await faultsOfFiles(home, checked))]
+    home === undefined ? checked.faults : [...checked.faults, ...(await checkNamedFiles(home, checked))]
+
   for (const warning of checked.warnings) context.warn(oneLine(formatSettingError(warning, file)))
   for (const fault of faults) context.say(formatSettingError(fault, file))
   context.end({ ok: faults.length === 0, file, faults })
   if (faults.length > 0) {
-    const found = faults.length === 1 ? 'one fault' : `${faults.length} faults`
+    const faultsText = faults.length === 1 ? 'one fault' : `${faults.length} faults`
     const effect =
       checked.settings !== undefined && faults.every(({ setting }) => setting?.startsWith('pages.'))
         ? 'a node starts, but its pages get no certificate'
         : 'a node does not start with this file, and a running node keeps its present settings'
-    throw new OfficeError('settings-invalid', `${found} in ${file}; correct it: ${effect}`)
+    throw new OfficeError('settings-invalid', `${faultsText} in ${file}; correct it: ${effect}`)
   }
   context.say(`${file}: ${checked.warnings.length === 0 ? 'all is well' : 'a node starts with this file'}`)
 }
@@ -50,19 +52,21 @@ export async function runConfigCheck(
  * Checks the files that the settings refer to. Paths are relative to the node's home directory, unless they
  * are absolute.
  */
-async function faultsOfFiles(
+async function checkNamedFiles(
   directory: string,
   { settings, lineOf }: CheckedSettings,
 ): Promise<readonly SettingError[]> {
   const faultAt = (path: readonly string[], reason: string): SettingError =>
     present({ setting: path.join('.'), line: lineOf(path), reason })
   if (settings === undefined) return []
+
   const { pages } = settings
   const certificate = pages === undefined ? undefined : await readAndCheckTlsCertificate(directory, pages)
   const faults =
     certificate?.ok === false ? [faultAt(['pages', certificate.error.code], certificate.error.detail)] : []
   const roots = pages?.acme && (await loadAcmeRootCertificates(directory, pages.acme))
   if (roots?.ok === false) faults.push(faultAt(['pages', 'acme', 'trust'], roots.error.detail))
+
   try {
     await readHttpToken({ directory, settings })
     return faults
@@ -87,6 +91,7 @@ export async function runConfigShow(
       'settings-invalid',
       `${faults.map((fault) => formatSettingError(fault, file)).join('; ')}: correct the file`,
     )
+
   const values = applyDefaultSettings(settings)
   const shown = SETTING_NAMES.map((name) => ({
     name,
@@ -94,6 +99,7 @@ export async function runConfigShow(
     isDefault: lineOf([name]) === undefined,
     description: describeSetting(name),
   }))
+
   for (const { name, value, isDefault, description } of shown) {
     const defaultMark = isDefault ? '  (default)' : ''
     context.say(`${entryText(name, value)}${defaultMark}\n${indent(description)}`)

@@ -23,11 +23,14 @@ export interface DbOptions {
 
 /** Checks the whole home. If it is damaged, lists the faults and fails with an error that names `repair`. */
 export async function runDbCheck({ home }: DbOptions, context: CommandContext): Promise<void> {
-  const checked = await checkHome(home, { onHeight: heightsTo(context) }).catch(rethrowAsNodeError)
+  const checked = await checkHome(home, { onHeight: createHeightReporter(context) }).catch(rethrowAsNodeError)
   const { chain } = checked
   await chain.close()
-  const others = [...checked.findings.faults.map(({ what }) => what), ...guardFaults(checked)]
-  const [height, faults, count] = [chain.height, [...others, ...chain.faults], others.length + chain.count]
+
+  const others = [...checked.findings.faults.map(({ what }) => what), ...listGuardFaults(checked)]
+  const { height } = chain
+  const faults = [...others, ...chain.faults]
+  const count = others.length + chain.count
   if (count > 0) {
     const rest = count > faults.length ? [`and ${count - faults.length} more`] : []
     if (count > 1) context.say([...faults, ...rest].join('\n'))
@@ -41,6 +44,7 @@ export async function runDbCheck({ home }: DbOptions, context: CommandContext): 
     const { database } = dataPaths((await readHome(home)).directory)
     throw new OfficeError('home-missing', `${database}: there is no database yet: start the node first`)
   }
+
   context.say(
     `The database is sound up to height ${height}: each block follows the one before ` +
       'and is signed by a quorum, the indexes are complete, and the state matches its root.',
@@ -48,20 +52,21 @@ export async function runDbCheck({ home }: DbOptions, context: CommandContext): 
   context.end({ ok: true, height })
 }
 
-function guardFaults({ findings, members }: CheckedHome): readonly string[] {
+function listGuardFaults({ findings, members }: CheckedHome): readonly string[] {
   const { database, guards, isRestored } = findings
   if (guards === undefined || isRestored || isNewHome(database, guards)) return []
   if (!areSigningGuardsSound(database, guards))
     return ['the journal or the last-signed record is missing or damaged']
+
   const final = inferFinalHeightFromGuards(database, guards) ?? 0
   // LevelDB drops the rest of a damaged log without a word. Other validators would have those blocks.
   const isShort = members.isLone && database.is === 'sound' && final > database.height
   return isShort ? [`blocks ${database.height + 1} to ${final} are missing`] : []
 }
 
-export function heightsTo(context: CommandContext): (height: number, total: number) => void {
-  const tell = throttleProgress(context)
-  return (height, total) => tell(() => `checked ${height} of ${total} blocks`)
+export function createHeightReporter(context: CommandContext): (height: number, total: number) => void {
+  const progress = throttleProgress(context)
+  return (height, total) => progress(() => `checked ${height} of ${total} blocks`)
 }
 
 const KIND_NAMES: Readonly<Record<keyof DatabaseFigures['kinds'], string>> = {
@@ -86,6 +91,7 @@ export async function runDbStat(options: DbOptions, context: CommandContext): Pr
   ]
   if (growth !== undefined)
     rows.push(['growth', `${megabytes(growth.bytesPerDay)} a day in the last ${growth.days.toFixed(1)} days`])
+
   context.say(pairs(rows))
   context.end({ ok: true, ...figures })
 }

@@ -21,7 +21,7 @@ import { GENESIS_BYTES_MAX } from '../../office/limits.ts'
 import { trustOf } from '../../office/network/connection.ts'
 import { giveCheckpoint } from '../../office/plans/founding/checkpoint.ts'
 import type { CommandContext } from '../context.ts'
-import { everywhere, freePorts } from '../ports.ts'
+import { findFreePorts, wildcardAddresses } from '../ports.ts'
 
 export interface ObserveOptions {
   readonly home: string
@@ -67,6 +67,7 @@ export async function openObserver(
     await createHome(options, file)
     context.show(`made ${options.home} with a network key of its own: it has no vote`)
   }
+
   const home = await loadHomeWithKeys(options.home, ask, 'network key')
   if (file !== undefined && toHex(networkIdOf(file)) !== toHex(home.networkId))
     throw new NodeError(
@@ -74,10 +75,12 @@ export async function openObserver(
       `${options.home} belongs to network ${toHex(home.networkId)}, but ${options.genesis} ` +
         `is the genesis file of network ${toHex(networkIdOf(file))}; give another --home`,
     )
+
   const { genesis, checkpoint } = options
   const source = genesis === undefined ? { home: options.home } : { genesis }
   if ((genesis ?? checkpoint) !== undefined)
     await giveCheckpoint(options.home, await trustOf({ ...source, ...(checkpoint && { checkpoint }) }))
+
   const peers = new Set([...home.settings.peers, ...peer])
   if (peers.size > MAX_PEER_ADDRESSES)
     throw usageError(`${peers.size} peers are too many; name a few, at most ${MAX_PEER_ADDRESSES}`)
@@ -88,7 +91,7 @@ export async function openObserver(
 
 async function createHome(options: ObserveOptions, genesisFile: Uint8Array): Promise<void> {
   ofFile(options.genesis ?? '', parseGenesis(genesisFile))
-  const listen = options.listen ?? everywhere((await freePorts(1))[0]!).peers
+  const listen = options.listen ?? wildcardAddresses((await findFreePorts(1))[0]!).peers
   const settings = {
     name: options.name ?? 'observer',
     listen: [...listen],

@@ -20,12 +20,12 @@ const FILE_OPTIONS = /^(?:out|backup|genesis|checkpoint|invitation|card|\w*[pP]a
 const PROGRAM = fileURLToPath(import.meta.url)
 
 /** Returns the owner of a home, if root runs this command and the home is another user's. */
-export async function otherOwner(home: string): Promise<HomeOwner | undefined> {
+export async function findOtherOwner(home: string): Promise<HomeOwner | undefined> {
   if (process.geteuid?.() !== 0) return undefined
   // A link's owner comes first, because that user chooses where it leads.
-  const found = await Promise.all([lstat, stat].map((look) => look(resolve(home)).catch(() => undefined)))
-  if (found[0] === undefined && isInSystemdHomesFolder(home)) return otherOwner(SERVICE_HOMES)
-  return found.find((about) => about !== undefined && about.uid !== 0)
+  const stats = await Promise.all([lstat, stat].map((look) => look(resolve(home)).catch(() => undefined)))
+  if (stats[0] === undefined && isInSystemdHomesFolder(home)) return findOtherOwner(SERVICE_HOMES)
+  return stats.find((about) => about !== undefined && about.uid !== 0)
 }
 
 /**
@@ -38,8 +38,9 @@ export async function asHomeOwner<T>(
   act: () => Promise<T>,
 ): Promise<T> {
   const { home } = options
-  const owner = await otherOwner(home)
+  const owner = await findOtherOwner(home)
   if (owner === undefined) return act()
+
   const named = [
     ...files,
     ...Object.entries(options).flatMap(([name, value]) => (FILE_OPTIONS.test(name) ? value : [])),
@@ -55,9 +56,10 @@ export async function asHomeOwner<T>(
 }
 
 /** Whether the home's owner can make root's backup in this folder. A new folder becomes that user's. */
-export async function ownerBacksUp(home: string, folder: string): Promise<boolean> {
-  const owner = await otherOwner(home)
+export async function canOwnerBackUp(home: string, folder: string): Promise<boolean> {
+  const owner = await findOtherOwner(home)
   if (owner === undefined) return false
+
   try {
     await mkdir(dirname(resolve(folder)), { recursive: true })
     if (await mkdir(folder, { recursive: true, mode: 0o700 })) await lchown(folder, owner.uid, owner.gid)
@@ -73,6 +75,6 @@ export async function ownerBacksUp(home: string, folder: string): Promise<boolea
 
 /** Gives a home that root has made to the owner of the directory around it. */
 export async function handOver(home: string): Promise<void> {
-  const owner = await otherOwner(dirname(resolve(home)))
+  const owner = await findOtherOwner(dirname(resolve(home)))
   if (owner) await promisify(execFile)('chown', ['-hR', `${owner.uid}:${owner.gid}`, resolve(home)])
 }

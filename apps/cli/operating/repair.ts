@@ -30,7 +30,7 @@ import { yesAdvice } from '../confirm.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { sayAdvice } from '../say-advice.ts'
 import { isPassphraseLacking, OLD_PASSPHRASE, withHomePassphrase } from '../setup/stored-passphrase.ts'
-import { heightsTo } from './db.ts'
+import { createHeightReporter } from './db.ts'
 
 interface Options extends RepairChoices, PromptOptions {
   readonly home: string
@@ -77,7 +77,7 @@ export async function runRepair(options: Options, context: CommandContext): Prom
     await offerBlocks(home, backup, context)
     return prepareRepair(look)
   })
-  await offer(repair, home, context).finally(repair.close)
+  await offerRepair(repair, home, context).finally(repair.close)
   if (lacksPassphrase) context.warn(OLD_PASSPHRASE)
 }
 
@@ -90,13 +90,17 @@ async function offerBlocks(home: string, backup: string, context: CommandContext
     if (context.terminal === undefined) return false
     throw new OfficeError('not-confirmed', 'nothing was changed')
   }
-  const taken = await restoreBlocksFromBackup({ home, backup, agrees, onHeight: heightsTo(context) }).catch(
-    (error) => {
-      if (error.code !== 'backup-invalid') throw error
-      context.warn(`no block can be taken from ${backup}: ${error.message}`)
-      return []
-    },
-  )
+
+  const taken = await restoreBlocksFromBackup({
+    home,
+    backup,
+    agrees,
+    onHeight: createHeightReporter(context),
+  }).catch((error) => {
+    if (error.code !== 'backup-invalid') throw error
+    context.warn(`no block can be taken from ${backup}: ${error.message}`)
+    return []
+  })
   if (taken.length > 0) context.say('Done.', '')
 }
 
@@ -126,22 +130,24 @@ async function giveConsent(home: string, wait: ConsentWait, context: CommandCont
 /** Waits for the node, so that validators that are confirmed in a row act in that order. Returns the outcome. */
 async function awaitEffect(
   consent: OperatorConsent,
-  given: ConsentWait,
+  confirmed: ConsentWait,
   context: CommandContext,
 ): Promise<string> {
   context.progress('waiting for the node')
   const end = systemClock.monotonic() + CONSENT_EFFECT_MS
-  let wait: ConsentWait | undefined = given
-  while (wait?.run === given.run && systemClock.monotonic() < end) {
+  let wait: ConsentWait | undefined = confirmed
+  while (wait?.run === confirmed.run && systemClock.monotonic() < end) {
     await sleep(200)
     wait = await consent.loadRequest()
   }
 
-  if (wait?.run === given.run) return 'The node has not acted on it yet: see psephos status'
+  if (wait?.run === confirmed.run) return 'The node has not acted on it yet: see psephos status'
   if (wait !== undefined)
     throw new OfficeError('other-block', 'the node has restarted or got a later block: see psephos status')
-  if (given.validators?.length) return 'The validator is back. Blocks come once a quorum of validators votes.'
-  const again = given.copies.length > 0 ? ' It waits again at its next start, so replace a lost copy.' : ''
+  if (confirmed.validators?.length)
+    return 'The validator is back. Blocks come once a quorum of validators votes.'
+  const again =
+    confirmed.copies.length > 0 ? ' It waits again at its next start, so replace a lost copy.' : ''
   return `The validator is back.${again}`
 }
 
@@ -183,7 +189,7 @@ export function peerCheckOptions(
       `--peer takes at most ${MAX_PEER_ADDRESSES} multiaddrs, like /dns4/copy.example/tcp/7000/p2p/PEER`,
     )
   const onAsk = (): void => context.progress('asking the other nodes')
-  return { peers, now: systemClock.now(), onAsk, onHeight: heightsTo(context) }
+  return { peers, now: systemClock.now(), onAsk, onHeight: createHeightReporter(context) }
 }
 
 /** Returns the fields that `--json` has for an advice. */
@@ -191,16 +197,17 @@ export function adviceFields({ lines, way, next, loss }: RepairAdvice): object {
   return { advice: [...lines, ...way].join('\n'), next, loss }
 }
 
-async function offer(repair: Repair, home: string, context: CommandContext): Promise<void> {
-  const { context: found, plan, advice } = repair
-  const details = describeDataConditions(found)
-  const report = { found: statesOf(found), details }
+async function offerRepair(repair: Repair, home: string, context: CommandContext): Promise<void> {
+  const { context: conditions, plan, advice } = repair
+  const details = describeDataConditions(conditions)
+  const report = { found: statesOf(conditions), details }
   const refuse = (refusal: RepairAdvice): never => {
     const { code, detail } = refusal.error!
     if (refusal.way.length > 0) sayAdvice(context, '', ...refusal.way)
     context.end({ ok: false, ...report, ...adviceFields(refusal), error: { code, detail } })
     throw new OfficeError(code, detail)
   }
+
   sayAdvice(
     context,
     `Found in ${home}:\n${indent(details.join('\n'))}`,
@@ -208,7 +215,8 @@ async function offer(repair: Repair, home: string, context: CommandContext): Pro
   )
   if (advice.lines.length > 0) sayAdvice(context, '', ...advice.lines)
   if (!plan.ok) return refuse(advice)
-  const steps = describeRepairSteps(plan, found)
+
+  const steps = describeRepairSteps(plan, conditions)
   const result = { ok: true, ...report, steps, ...adviceFields(advice) }
   const what =
     `\nTo be done:\n${indent(steps.join('\n'))}\n` +
@@ -217,13 +225,14 @@ async function offer(repair: Repair, home: string, context: CommandContext): Pro
     context.say(`\nNothing was changed.${yesAdvice(context, 'To repair this')}`)
     return context.end({ ...result, done: false, setAside: [] })
   }
+
   const outcome = await repair.carryOut()
   if ('refusal' in outcome) return refuse(outcome.refusal)
   const { setAside } = outcome
-  const kept =
+  const keptText =
     setAside.length === 0 ? '' : ` Kept, until you no longer need it:\n${indent(setAside.join('\n'))}`
-  const idle = plan.next === 'start' ? `\n${describeSoundHome(found)}` : ''
-  sayAdvice(context, steps.length === 0 ? idle : `\nDone.${kept}`, ...advice.way)
+  const idle = plan.next === 'start' ? `\n${describeSoundHome(conditions)}` : ''
+  sayAdvice(context, steps.length === 0 ? idle : `\nDone.${keptText}`, ...advice.way)
   context.end({ ...result, done: steps.length > 0, setAside })
 }
 

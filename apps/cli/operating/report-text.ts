@@ -37,6 +37,7 @@ export function reportText(report: StatusReport, tasks: readonly OperatorTask[] 
     validatorsTable(report),
     ...detailLines(report, FOR_SCRIPTS),
   ]
+
   if (report.peers.length > 0)
     parts.push(
       '',
@@ -60,12 +61,14 @@ export function detailLines(report: StatusReport, { time }: Wording): readonly s
   if (risks !== undefined) parts.push('', `At risk: ${risks}`)
   const rounds = roundsTable(report)
   if (rounds !== undefined) parts.push('', rounds)
+
   const failures = report.validators.flatMap(({ name, dialFailures = [] }) =>
     dialFailures.map(({ address, reason }) => `No connection to ${name} at ${address}: ${reason}.`),
   )
   if (failures.length > 0) parts.push('', ...failures)
   const contradictions = report.validators.flatMap(contradictionLine)
   if (contradictions.length > 0) parts.push('', ...contradictions)
+
   if (report.waitingElections.length > 0)
     parts.push(
       '',
@@ -74,6 +77,7 @@ export function detailLines(report: StatusReport, { time }: Wording): readonly s
         ...report.waitingElections.map(({ uuid, phase, waiting }) => [uuid, phase, waiting]),
       ]),
     )
+
   const { closedElections = [] } = report
   if (closedElections.length > 0)
     parts.push(
@@ -189,12 +193,16 @@ export function roundRows({
 }: StatusReport): readonly (readonly string[])[] | undefined {
   const n = validators.length
   if (consensus === undefined || consensus.rounds.length === 0 || n === 0) return undefined
+
   const name = (index: number): string => validators[index]?.name ?? `validator ${index}`
-  const who = (said: readonly number[]): string => {
-    if (said.length === n) return 'all'
-    const missing = validators.map(({ index }) => index).filter((index) => !said.includes(index))
-    return said.length > n / 2 ? `all but ${listText(missing.map(name))}` : listText(said.map(name)) || '-'
+  const who = (voters: readonly number[]): string => {
+    if (voters.length === n) return 'all'
+    const missing = validators.map(({ index }) => index).filter((index) => !voters.includes(index))
+    return voters.length > n / 2
+      ? `all but ${listText(missing.map(name))}`
+      : listText(voters.map(name)) || '-'
   }
+
   return [
     [`round of height ${consensus.height}`, 'proposer', 'prepared', 'committed', 'asked for it'],
     ...consensus.rounds.map(({ round, proposal, prepares, commits, roundChanges }) => {

@@ -34,6 +34,7 @@ export function reportView(
     releaseText(release),
     withoutPeerIds(addresses[0] ?? ''),
   ])
+
   return [
     pairs([
       ['network', report.network],
@@ -77,13 +78,13 @@ export function healthErrorsView(report: StatusReport): readonly OutputPassage[]
 }
 
 /** Lists the validators, silent ones first, so that an operator finds them at once even among a hundred. */
-export function silentFirst({ validators }: StatusReport): StatusReport['validators'] {
+export function sortSilentFirst({ validators }: StatusReport): StatusReport['validators'] {
   return [...validators].sort((a, b) => Number(b.isSilent) - Number(a.isSilent) || a.index - b.index)
 }
 
 /** Shows the validators. One is down if this node has not heard it for too long. */
 export function validatorsView(report: StatusReport): OutputPassage {
-  const rows = silentFirst(report).map(
+  const rows = sortSilentFirst(report).map(
     ({ name, isSelf, isSilent, lastHeard, pulseAgoMs, standsAt, ...release }): readonly TextSpan[] => [
       name,
       isSilent ? { state: 'fail', text: 'down' } : { state: 'ok', text: 'up' },

@@ -25,7 +25,7 @@ const LOSS = z.looseObject({ count: NUMBER, agoMs: NUMBER }).optional()
 const RELEASE = { release: TEXT.optional(), knownTo: NUMBER.optional() }
 
 /** Maps each of the named fields of `T` to the same schema. The compiler checks the field names. */
-function all<T>(type: z.ZodType, ...names: readonly (keyof T & string)[]): Record<string, z.ZodType> {
+function fields<T>(type: z.ZodType, ...names: readonly (keyof T & string)[]): Record<string, z.ZodType> {
   return Object.fromEntries(names.map((name) => [name, type]))
 }
 
@@ -39,9 +39,9 @@ type Upgrade = NonNullable<StatusReport['protocol']['upgrade']>
  * JSON output unchanged.
  */
 const REPORT = z.looseObject({
-  ...all<StatusReport>(TEXT, 'name', 'network', 'networkId', 'peerId', 'blockId', 'stateRoot'),
-  ...all<StatusReport>(NUMBER, 'height', 'now', 'clients', 'proofsVerifiedTo'),
-  ...all<StatusReport>(FLAG, 'isTrustee', 'isCatchingUp'),
+  ...fields<StatusReport>(TEXT, 'name', 'network', 'networkId', 'peerId', 'blockId', 'stateRoot'),
+  ...fields<StatusReport>(NUMBER, 'height', 'now', 'clients', 'proofsVerifiedTo'),
+  ...fields<StatusReport>(FLAG, 'isTrustee', 'isCatchingUp'),
   release: TEXT.optional(),
   isResting: FLAG.optional(),
   role: z.enum(['validator', 'observer']),
@@ -50,16 +50,16 @@ const REPORT = z.looseObject({
   peers: listOf(z.looseObject({ id: TEXT, addresses: listOf(TEXT), height: NUMBER.optional(), ...RELEASE })),
   validators: listOf(
     z.looseObject({
-      ...all<Validator>(TEXT, 'name', 'publicKey'),
-      ...all<Validator>(NUMBER, 'index', 'silentMs'),
-      ...all<Validator>(FLAG, 'isSelf', 'isSilent'),
+      ...fields<Validator>(TEXT, 'name', 'publicKey'),
+      ...fields<Validator>(NUMBER, 'index', 'silentMs'),
+      ...fields<Validator>(FLAG, 'isSelf', 'isSilent'),
       ...RELEASE,
       pulseAgoMs: NUMBER.optional(),
       standsAt: NUMBER.optional(),
       dialFailures: listOf(z.looseObject({ address: TEXT, reason: TEXT })).optional(),
       lastHeard: z
         .looseObject({
-          ...all<NonNullable<Validator['lastHeard']>>(NUMBER, 'height', 'round', 'agoMs'),
+          ...fields<NonNullable<Validator['lastHeard']>>(NUMBER, 'height', 'round', 'agoMs'),
           kind: z.enum(['proposal', 'prepare', 'commit', 'roundChange']),
         })
         .optional(),
@@ -69,14 +69,14 @@ const REPORT = z.looseObject({
   tolerance: z
     .looseObject({
       text: TEXT,
-      ...all<Tolerance>(listOf(TEXT), 'weakPoints', 'unknowns', 'stopHarms'),
+      ...fields<Tolerance>(listOf(TEXT), 'weakPoints', 'unknowns', 'stopHarms'),
       servers: listOf(
         z.looseObject({
           name: TEXT,
           publicKey: TEXT.optional(),
           isSeated: FLAG,
           signs: TEXT,
-          ...all<One<Tolerance['servers']>>(listOf(NUMBER), 'unlinked', 'unsure'),
+          ...fields<One<Tolerance['servers']>>(listOf(NUMBER), 'unlinked', 'unsure'),
         }),
       ).refine(({ length }) => length <= MAX_SERVERS),
     })
@@ -88,19 +88,19 @@ const REPORT = z.looseObject({
     version: NUMBER,
     knownTo: NUMBER,
     upgrade: z
-      .looseObject({ ...all<Upgrade>(NUMBER, 'version', 'from', 'blocksLeft', 'aboutMs'), isKnown: FLAG })
+      .looseObject({ ...fields<Upgrade>(NUMBER, 'version', 'from', 'blocksLeft', 'aboutMs'), isKnown: FLAG })
       .optional(),
   }),
   motions: listOf(z.looseObject({ kind: TEXT, proposer: TEXT, until: NUMBER, isAwaited: FLAG })).optional(),
   consensus: z
     .looseObject({
-      ...all<HeightReport>(NUMBER, 'height', 'round', 'proposer'),
+      ...fields<HeightReport>(NUMBER, 'height', 'round', 'proposer'),
       phase: TEXT,
       rounds: listOf(
         z.looseObject({
           round: NUMBER,
           proposal: TEXT.optional(),
-          ...all<One<HeightReport['rounds']>>(listOf(NUMBER), 'prepares', 'commits', 'roundChanges'),
+          ...fields<One<HeightReport['rounds']>>(listOf(NUMBER), 'prepares', 'commits', 'roundChanges'),
         }),
       ),
     })
@@ -110,7 +110,7 @@ const REPORT = z.looseObject({
     .optional(),
   checks: listOf(
     z.looseObject({
-      ...all<One<StatusReport['checks']>>(TEXT, 'name', 'unit'),
+      ...fields<One<StatusReport['checks']>>(TEXT, 'name', 'unit'),
       ok: FLAG,
       state: z.enum(['ok', 'warn', 'fail']),
       value: NUMBER.optional(),
@@ -136,13 +136,13 @@ const REPORT = z.looseObject({
   nearLimits: listOf(
     z.looseObject({ limit: TEXT, name: TEXT.optional(), used: NUMBER, max: NUMBER }),
   ).optional(),
-  pool: z.looseObject(all<StatusReport['pool']>(NUMBER, 'transactions', 'bytes', 'verifying')),
+  pool: z.looseObject(fields<StatusReport['pool']>(NUMBER, 'transactions', 'bytes', 'verifying')),
   elections: recordOf(NUMBER),
   statuses: recordOf(NUMBER).optional(),
   closedElections: listOf(z.looseObject({ uuid: TEXT, awaits: TEXT, until: TIME })).optional(),
   waitingElections: listOf(
     z.looseObject({
-      ...all<One<StatusReport['waitingElections']>>(TEXT, 'uuid', 'name', 'phase', 'waiting'),
+      ...fields<One<StatusReport['waitingElections']>>(TEXT, 'uuid', 'name', 'phase', 'waiting'),
       missing: listOf(TEXT),
     }),
   ),

@@ -52,12 +52,14 @@ export function createScreen(
         input.pause()
         output.write(LEAVE)
       }
+
       process.on('exit', close)
       output.on('resize', onResize)
       input.on('data', onData)
       input.setRawMode(true)
       input.resume()
       output.write(ENTER)
+
       // Some terminals report a size of 0.
       const size = (): FrameSize => ({ columns: output.columns || COLUMNS_USUAL, rows: output.rows || 24 })
       // After a full row, the cursor is still on the last character, which clearing would erase.

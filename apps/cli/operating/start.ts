@@ -19,10 +19,10 @@ import {
   type RootLogger,
 } from '../../../node/system/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
-import { openDaemonLog } from '../daemon-log.ts'
+import { createDaemonLog } from '../daemon-log.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
 import { collectWithoutHelpers } from '../memory.ts'
-import { presentPassphrase } from '../passphrase.ts'
+import { loadPresentPassphrase } from '../passphrase.ts'
 import { withHomePassphrase } from '../setup/stored-passphrase.ts'
 import { type ObserveOptions, openObserver, refuseObserveOptions } from './observe.ts'
 
@@ -59,6 +59,7 @@ export async function runStart(options: StartCommandOptions, context: CommandCon
   collectWithoutHelpers()
   delayJit('daemon')
   endJitDelayAfterTransactions(daemon)
+
   const addresses = daemon.addresses()
   const { networkId, settings } = prepared.home
   const { name } = settings
@@ -76,6 +77,7 @@ export async function runStart(options: StartCommandOptions, context: CommandCon
       ...served.flatMap(([what = '', url]) => (url ? [{ verbatim: `  ${what.padEnd(9)}  ${url}` }] : [])),
     ),
   )
+
   const closedPorts = daemon.diagnostics().faults?.closedPorts
   context.end({
     ok: true,
@@ -98,23 +100,28 @@ export async function prepareDaemon(
   const input = options.stopWithStdin === true ? context.stdin[Symbol.asyncIterator]() : undefined
   const home = await (input && options.passphraseFile === '-'
     ? open(() =>
-        presentPassphrase('-', `the keys in ${options.home}`, { ...context, stdin: firstLine(input) }),
+        loadPresentPassphrase('-', `the keys in ${options.home}`, {
+          ...context,
+          stdin: readFirstLine(input),
+        }),
       )
     : withHomePassphrase(options, context, open))
   dropRootPermanently()
+
   const { settings } = home
   const logger = createLogger(
     options.logLevel ?? settings.logLevel,
-    await openDaemonLog(applyDefaultSettings(settings).logFormat, context, home.genesis.validators),
+    await createDaemonLog(applyDefaultSettings(settings).logFormat, context, home.genesis.validators),
   )
+
   const stop = new AbortController()
-  if (input) void atEnd(input).then(() => stop.abort())
+  if (input) void awaitEnd(input).then(() => stop.abort())
   const signal = AbortSignal.any([context.signal(), stop.signal])
   return { home, logger, signal, releaseName: context.version }
 }
 
 /** Yields the bytes up to the first line feed, and leaves the input open. */
-async function* firstLine(input: AsyncIterator<Uint8Array | string>): AsyncIterable<Uint8Array> {
+async function* readFirstLine(input: AsyncIterator<Uint8Array | string>): AsyncIterable<Uint8Array> {
   for (let next = await input.next(); !next.done; next = await input.next()) {
     const chunk = Buffer.from(next.value)
     const end = chunk.indexOf('\n')
@@ -123,7 +130,7 @@ async function* firstLine(input: AsyncIterator<Uint8Array | string>): AsyncItera
   }
 }
 
-async function atEnd(input: AsyncIterator<unknown>): Promise<void> {
+async function awaitEnd(input: AsyncIterator<unknown>): Promise<void> {
   try {
     while (!(await input.next()).done);
   } catch {

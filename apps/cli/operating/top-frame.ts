@@ -16,7 +16,7 @@ import {
   taskLines,
   toleranceLines,
 } from './report-text.ts'
-import { checksView, healthErrorsView, healthOf, silentFirst, validatorsView } from './report-view.ts'
+import { checksView, healthErrorsView, healthOf, sortSilentFirst, validatorsView } from './report-view.ts'
 import type { FrameSize } from './screen.ts'
 
 export type TopReport = StatusReport & { readonly tasks?: readonly OperatorTask[] }
@@ -25,7 +25,7 @@ export type TopReport = StatusReport & { readonly tasks?: readonly OperatorTask[
 const ROUNDS_MAX = 2
 
 /** Returns the sections for a terminal. `trouble` says why there is no newer report. */
-export function sectionsOf(report: TopReport, trouble?: string): readonly (readonly OutputPassage[])[] {
+export function buildSections(report: TopReport, trouble?: string): readonly (readonly OutputPassage[])[] {
   const { name, network } = report
   const health =
     trouble === undefined
@@ -40,7 +40,7 @@ export function sectionsOf(report: TopReport, trouble?: string): readonly (reado
     trouble === undefined ? healthErrorsView(report) : [trouble],
     taskLines(report.tasks ?? []),
     [validatorsView(report)],
-    [...loadLines(report), checksView(report)],
+    [...workloadLines(report), checksView(report)],
     // The rounds come last, because their number of lines changes with every update.
     [...phaseLines(report), ...recentRounds(report)],
   ].filter((section) => section.length > 0)
@@ -50,7 +50,7 @@ export function sectionsOf(report: TopReport, trouble?: string): readonly (reado
  * Fits the sections on a screen. The empty lines between them go first, then the ends of the longest sections.
  * A long command takes several rows as one line, so that it can be copied.
  */
-export function frameOf(
+export function drawFrame(
   report: TopReport,
   display: DisplayOptions & FrameSize,
   trouble?: string,
@@ -58,7 +58,8 @@ export function frameOf(
   const { columns, rows } = display
   const rowsOf = (lines: readonly string[]): number =>
     lines.reduce((sum, line) => sum + Math.max(1, Math.ceil(widthOf(line) / columns)), 0)
-  const sections = sectionsOf(report, trouble).map((section) => layOut(section, display))
+  const sections = buildSections(report, trouble).map((section) => layOut(section, display))
+
   let lines = sections.flatMap((section) => ['', ...section]).slice(1)
   for (let max = rows; max > 1 && rowsOf(lines) > rows; max--)
     lines = sections.flatMap((section) =>
@@ -80,10 +81,11 @@ export function pipeText(report: TopReport, trouble?: string): string {
     [...phaseLines(report), ...(roundsTable(report)?.split('\n') ?? [])],
     validatorLines(report),
     [
-      ...loadLines(report),
+      ...workloadLines(report),
       `checks: ${report.checks.map(({ name, state }) => `${name} ${state}`).join(', ')}`,
     ],
   ]
+
   return sections
     .filter((section) => section.length > 0)
     .flatMap((section, i) => (i === 0 ? section : ['', ...section]))
@@ -125,7 +127,7 @@ function recentRounds(report: StatusReport): readonly string[] {
 }
 
 function validatorLines(report: StatusReport): readonly string[] {
-  const rows = silentFirst(report).map(({ name, isSelf, isSilent, lastHeard, pulseAgoMs, standsAt }) => [
+  const rows = sortSilentFirst(report).map(({ name, isSelf, isSilent, lastHeard, pulseAgoMs, standsAt }) => [
     name,
     isSelf ? 'this node' : agoText(pulseAgoMs ?? lastHeard?.agoMs),
     lastHeard === undefined ? '' : `${lastHeard.height}`,
@@ -135,7 +137,7 @@ function validatorLines(report: StatusReport): readonly string[] {
   return table([['validator', 'last heard', 'signed', 'stands at', 'state'], ...rows]).split('\n')
 }
 
-function loadLines(report: StatusReport): readonly string[] {
+function workloadLines(report: StatusReport): readonly string[] {
   const { peers, clients } = report
   return [
     `pool: ${mempoolText(report)}; connected: ${count(peers.length, 'node')}, ${count(clients, 'client')}`,
@@ -147,6 +149,7 @@ function loadLines(report: StatusReport): readonly string[] {
 function wrap(line: string, columns: number): readonly string[] {
   if (line.length <= columns) return [line]
   if (/\S {2}/.test(line)) return [`${line.slice(0, columns - 1)}…`]
+
   const lines: string[] = []
   let rest = line
   while (rest.length > columns) {

@@ -10,7 +10,7 @@ import { TOP_INTERVAL_MS } from '../limits.ts'
 import { sayAdvice } from '../say-advice.ts'
 import { withNode } from './ask-node.ts'
 import { loadTasks } from './status.ts'
-import { frameOf, pipeText, sectionsOf, type TopReport } from './top-frame.ts'
+import { buildSections, drawFrame, pipeText, type TopReport } from './top-frame.ts'
 
 export interface TopOptions extends ConnectionOptions {
   readonly once?: boolean
@@ -36,8 +36,9 @@ export async function runTop(options: TopOptions, context: CommandContext): Prom
       const report = await askReport()
       return { ...report, tasks: await loadTasks(report, options) }
     }
+
     let report = await ask()
-    const show = options.once === true ? asText(context) : live(context, () => quit.abort())
+    const show = options.once === true ? showAsText(context) : showLive(context, () => quit.abort())
     try {
       show.draw(report)
       while (options.once !== true && (await passes(TOP_INTERVAL_MS, signal))) {
@@ -56,27 +57,32 @@ export async function runTop(options: TopOptions, context: CommandContext): Prom
     }
     return report
   })
+
   context.end({ ok: true, ...last })
 }
 
-function asText(context: CommandContext): Show {
+function showAsText(context: CommandContext): Show {
   const draw: Show['draw'] = (report, trouble) =>
     context.columns('stdout') === undefined
       ? context.say(pipeText(report, trouble), '')
-      : sayAdvice(context, ...sectionsOf(report, trouble).flatMap((section) => [...section, '']))
+      : sayAdvice(context, ...buildSections(report, trouble).flatMap((section) => [...section, '']))
   return { draw, close: () => undefined }
 }
 
-function live(context: CommandContext, quit: () => void): Show {
-  if (context.screen === undefined || context.isJson) return asText(context)
+function showLive(context: CommandContext, quit: () => void): Show {
+  if (context.screen === undefined || context.isJson) return showAsText(context)
+
   let shown: Parameters<Show['draw']> | undefined
   const redraw = (): void => {
     if (shown !== undefined)
-      screen.draw(frameOf(shown[0], { ...screen.size(), hasColours: context.hasColours === true }, shown[1]))
+      screen.draw(
+        drawFrame(shown[0], { ...screen.size(), hasColours: context.hasColours === true }, shown[1]),
+      )
   }
   const screen = context.screen.open((key) => {
-    if (QUIT_KEYS.some((one) => key.startsWith(one))) quit()
+    if (QUIT_KEYS.some((quitKey) => key.startsWith(quitKey))) quit()
   }, redraw)
+
   return {
     draw: (...args) => {
       shown = args

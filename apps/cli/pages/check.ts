@@ -33,16 +33,18 @@ export async function runPagesCheck(
   const progress = throttleProgress(context)
   const reports = await Promise.all(
     addresses.map((address) =>
-      checkServer(address, signal, (done, all) => progress(() => `${address}: ${done} of ${all} files`)),
+      checkServer(address, signal, (done, total) => progress(() => `${address}: ${done} of ${total} files`)),
     ),
   )
+
   const servers = compareCheckpoints(reports)
   const differences = findContradictions(servers)
   const bad = servers.filter((server) => server.unreachable !== undefined || server.differences.length > 0)
   const ok = bad.length === 0 && differences.length === 0
+
   context.say(servers.map((server) => serverText(server, release, wordingOf(context))).join('\n\n'))
   if (differences.length > 0) context.say('', ...differences)
-  for (const { address } of servers.filter((one) => one.isUnlikeBrowser))
+  for (const { address } of servers.filter((server) => server.isUnlikeBrowser))
     context.warn(
       `${wordingOf(context, 'stderr').stress('not checked')}: what ${address} sends to browsers. ` +
         'It compresses that with Zstandard, so the command ' +
@@ -51,6 +53,7 @@ export async function runPagesCheck(
   if (ok) context.say('', WHAT_IT_SHOWS)
   context.end({ ok, release, servers, differences })
   if (ok) return
+
   const what =
     bad.length === 0
       ? 'the servers are of different networks'
@@ -63,14 +66,16 @@ function serverText(server: ServerReport, release: string, { stress }: Wording):
   const { address, unreachable, differences, site } = server
   const floor = server.changes?.at(-1)
   if (unreachable !== undefined) return `${address}\n  ${stress('does not answer')}: ${unreachable}`
+
   // If the server runs a different release, nearly all files differ, so do not list them.
   const isOther = differences.some(({ what }) => what === 'release')
   const shown = differences.filter(({ what }) => !isOther || !['content', 'missing', 'header'].includes(what))
   const lines = shown.flatMap(({ text, header }) => [
     `- ${text}`,
-    ...(header?.expected === undefined ? [] : [`    expected: ${shortened(header.expected)}`]),
-    ...(header?.found === undefined ? [] : [`    found:    ${shortened(header.found)}`]),
+    ...(header?.expected === undefined ? [] : [`    expected: ${shorten(header.expected)}`]),
+    ...(header?.found === undefined ? [] : [`    found:    ${shorten(header.found)}`]),
   ])
+
   const office = site?.office && Object.values(site.office).join(', ')
   const settings = [
     ...(site === undefined ? [] : [`network: ${site.network}`, `asks:    ${site.hosts.join(', ')}`]),
@@ -80,11 +85,12 @@ function serverText(server: ServerReport, release: string, { stress }: Wording):
       ? []
       : [`present id (validators since height ${floor.height + 1}):`, indent(idText(fromHex(floor.id)!))]),
   ]
+
   const outcome =
     differences.length === 0 ? `sent this command the same pages as release ${release}` : stress('differs')
   return [`${address}\n  ${outcome}`, ...[...lines, ...settings].map(indent)].join('\n')
 }
 
-function shortened(value: string): string {
+function shorten(value: string): string {
   return value.length > VALUE_LENGTH ? `${value.slice(0, VALUE_LENGTH)}...` : value
 }

@@ -16,16 +16,18 @@ export async function runPagesExport(
   const { site, created, replaced, unchanged, others } = plan
   const question = `Replace ${count(replaced.length, 'file')}?`
   const done =
-    replaced.length === 0 || (await context.agrees(preview(path, replaced, plan.hasPages), question))
+    replaced.length === 0 || (await context.agrees(previewText(path, replaced, plan.hasPages), question))
   const end = (): void =>
     context.end({ ok: true, directory: path, site, created, replaced, unchanged, others, done })
   if (!done) {
     context.say(`\nNothing was changed.${yesAdvice(context, 'To replace the files')}`)
     return end()
   }
+
   await exportPages(path, plan)
   if (site.hosts.length === 1)
     context.warn('the pages ask only one node, which could show them an old state: name several with --host')
+
   const stayed = others.length === 0 ? '' : ` ${count(others.length, 'other file')} stayed.`
   context.say(
     `The pages are in ${path}: ${count(created.length, 'new file')}, ` +
@@ -44,7 +46,7 @@ export async function runPagesExport(
   end()
 }
 
-function preview(directory: string, replaced: readonly string[], hasPages: boolean): string {
+function previewText(directory: string, replaced: readonly string[], hasPages: boolean): string {
   const what = hasPages ? 'from an earlier export' : 'not from psephos, because it has no pages there yet'
   return (
     `These files in ${directory} are ${what}, and will be replaced:\n` +

@@ -26,6 +26,7 @@ export function runCarry(uuid: string, options: Options, context: CommandContext
     const read = await client.election(uuid)
     const carried = await paperVotersOf(client, read.record, options)
     const { original, voters, absent } = carried
+
     const advice = 'so no voter was struck off. Give that one'
     const doubts = [
       ...(await checkRegisters(
@@ -44,11 +45,13 @@ export function runCarry(uuid: string, options: Options, context: CommandContext
       )),
     ]
     warnOfAbsent(carried, context)
+
     const common = { ok: true, election: uuid, voters: voters.length, absent } as const
     if (voters.length === 0) {
       context.say(`No voter of the copy was struck off in ${original.record.draft.uuid}.`)
       return context.end({ ...common, done: false })
     }
+
     const plan = await planStrikes(session, [{ read }], voters, context)
     const lines = [
       ...carriedLines(carried),
@@ -62,6 +65,7 @@ export function runCarry(uuid: string, options: Options, context: CommandContext
       context,
       `Strike off ${count(voters.length, 'voter')}?`,
     )
+
     await noteCarried(session, uuid, voters)
     const struck = await signStrikes(approved, session)
     requireAllStruck(struck)

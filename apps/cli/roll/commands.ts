@@ -91,7 +91,7 @@ Registrars know the owner of each ticket, but nobody knows whose credential is w
         '--register letters/register.csv --election UUID --home ./town/node-1',
     )
     .runs(async () => (await import('./roll.ts')).runCheck)
-  signing(roll.command('publish'))
+  addSigningOptions(roll.command('publish'))
     .description('publish the public credentials on the chain, and sign them')
     .argument('<uuid>')
     .argument('<file>', 'the roll.json of `credentials generate` or `collect`, or of `roll exchange`')
@@ -101,7 +101,7 @@ Until a roll is accepted, you can publish another one, which replaces yours. \
 The other registrars must then sign again.`)
     .examples('psephos roll publish UUID letters/roll.json --key ./town/registrar-1.key --home ./town/node-1')
     .runs(async () => (await import('./roll.ts')).runPublish)
-  signing(roll.command('sign'))
+  addSigningOptions(roll.command('sign'))
     .description('co-sign a roll that another registrar published')
     .argument('<uuid>')
     .argument('<file>', 'the same roll, as this registrar received and checked it')
@@ -112,7 +112,7 @@ The other registrars must then sign again.`)
     )
     .runs(async () => (await import('./roll.ts')).runSign)
   defineReturnKey(roll)
-  findingVoters(roll.command('strike'))
+  addRegisterOptions(roll.command('strike'))
     .description('strike off voters who voted on paper, so that their electronic ballots do not count')
     .argument('<uuid>')
     .argument(
@@ -192,7 +192,7 @@ register, which comes from the maker of the codes.`)
 }
 
 /** Adds the options of the commands that sign a roll. */
-function signing(command: Command): Command {
+function addSigningOptions(command: Command): Command {
   return command
     .networkWithKey("a registrar's private key")
     .option(...VOTERS)
@@ -213,7 +213,7 @@ function signing(command: Command): Command {
 }
 
 /** Adds the options of the commands that find the voters of a list in a register. */
-function findingVoters(command: Command): Command {
+function addRegisterOptions(command: Command): Command {
   return command
     .networkWithKey("a registrar's private key")
     .option('--register <file...>', 'who has which credential: register.csv, or the entries of voters')
@@ -224,7 +224,7 @@ function findingVoters(command: Command): Command {
 }
 
 function defineUnstrike(roll: Command): void {
-  findingVoters(roll.command('unstrike'))
+  addRegisterOptions(roll.command('unstrike'))
     .description("take back a wrong strike, so that the voter's electronic ballot counts again")
     .argument('<uuid>')
     .argument('<file>', 'who was struck off by mistake, in the form that `roll strike` reads')

@@ -34,6 +34,7 @@ export async function settleEarlierPaper(
   const originals = (await readOriginals(client, copy)).map(({ record }) => record)
   const voters = earlierPaperVoters(copy, originals)
   if (voters === 0) return undefined
+
   const fact = `${count(voters, 'voter')} voted on paper before the correction`
   // No register links the credentials of an exchange to people.
   const answer = options.earlierPaper ?? (isExchanged ? undefined : await askAbout(fact, context))
@@ -43,6 +44,7 @@ export async function settleEarlierPaper(
     context.warn(`${fact}. If these ballots still count, strike their voters off again: ${command}`)
     return undefined
   }
+
   const { oldRegister } = options
   if (oldRegister === undefined)
     throw usageError('nothing was signed. To find these voters, add --old-register FILE and --voters FILE')
@@ -53,11 +55,13 @@ export async function settleEarlierPaper(
     context.warn(`${oldRegister} has none of them; give an earlier register to psephos roll carry`)
     return undefined
   }
+
   for (const line of carriedLines(carried)) context.show(line)
   return async (roll) => {
     await noteCarried(session, uuid, carried.voters)
     const read = await client.election(uuid)
     if (!canStrikeVotersOff(read.record)) return adviseCarry(copy, register, oldRegister, context)
+
     const plan = await planStrikes(session, [{ read }], carried.voters, context)
     // The registrar has approved these names with the roll.
     const struck = await signStrikes(coveredBy(roll, plan), session)

@@ -10,17 +10,18 @@ import { type ExchangeRollOptions, writeExchangedRoll } from '../../office/regis
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { inPipe } from '../layout/layout.ts'
-import { listInUse, type VoterListOption } from '../voters.ts'
+import { confirmListInUse, type VoterListOption } from '../voters.ts'
 
 export async function runExchange(
   uuid: string,
   options: ExchangeRollOptions & ConnectionOptions & VoterListOption,
   context: CommandContext,
 ): Promise<void> {
-  const list = await listInUse(options, context)
+  const list = await confirmListInUse(options, context)
   const roll = await withNetwork(options, context, ({ client }) =>
     writeExchangedRoll(client, uuid, { ...options, list }, context),
   )
+
   const { file, eligible, exchanges } = roll
   const hash = toHex(roll.hash)
   context.say(

@@ -33,20 +33,20 @@ type Answer = Pick<MappingOptions, 'only' | 'allRows'>
  */
 export async function confirmStationList(
   source: ListSource,
-  given: VoterListOption,
+  listOptions: VoterListOption,
   prompter: ListPrompter,
   compare: (list: VoterList) => VoterListLayout,
 ): Promise<VotersFile> {
   const { path, bytes, options } = source
-  const plain = await readForRegisters(bytes, options, given.register ?? [])
+  const plain = await readForRegisters(bytes, options, listOptions.register ?? [])
   const read = plain.ok ? ok({ ...plain.value, layout: compare(plain.value) }) : plain
   // A list can be unreadable because of rows that are not meant.
   const mapped = read.ok ? ok(read.value.layout) : mapVoters(bytes, options)
   const answer = mapped.ok && (await settleRows({ path, layout: mapped.value }, prompter))
-  if (!answer) return confirmReading(source, read, given, prompter, 'paper')
+  if (!answer) return confirmReading(source, read, listOptions, prompter, 'paper')
 
   // The choice in one column leaves the other columns open.
-  return confirmStationList({ ...source, options: { ...options, ...answer } }, given, prompter, compare)
+  return confirmStationList({ ...source, options: { ...options, ...answer } }, listOptions, prompter, compare)
 }
 
 /** Returns the user's answer as options; undefined if nothing was asked. */
@@ -83,13 +83,14 @@ async function askForRows(
   ])
   const shown = table([['choice', 'column', 'value', 'lines'], ...rows])
   show(`A column of ${path} may say who voted on paper:\n${shown}`)
+
   for (;;) {
     const typed = await ask!(
       'Which lines are meant? Type values or choices with commas between them, or all: ',
     )
     if (isAll(typed)) return { allRows: true }
     // A bare number is never a choice, because values can be numbers, too.
-    const found = typed
+    const matches = typed
       .split(',')
       .map((word) =>
         choices.filter(
@@ -97,7 +98,7 @@ async function askForRows(
             word.trim() === `#${i + 1}` || (value !== '' && valueKey(value) === valueKey(word)),
         ),
       )
-    const only = found.every(({ length }) => length === 1) ? toRowSelection(found.flat()) : undefined
+    const only = matches.every(({ length }) => length === 1) ? toRowSelection(matches.flat()) : undefined
     if (only) return { only }
     show('Type choices of one column, such as #1, or type all.')
   }

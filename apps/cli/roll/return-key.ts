@@ -47,11 +47,13 @@ export async function runReturnKey(
     // The plan leaves the printer no choice, so there is no question.
     return signReturnKeys(await confirmWarnings(context, plan, []), session, options.page)
   })
+
   context.say(...keys.map(({ name, state }) => `${oneLine(name)}: ${STATES[state]}`))
   const isEarly = keys.some(({ state }) => state === 'awaits-roll' || state === 'awaits-ceremony')
   const ok = !isEarly && keys.some(({ state }) => state === 'sent')
   context.end({ ok, keys })
   if (ok) return
+
   const advice = isEarly
     ? 'repeat the command before the opening'
     : 'name the directory whose roll was accepted'

@@ -32,7 +32,7 @@ import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
 import { sayMeetingStep } from '../meeting/setup.ts'
 import { reportPapers } from '../series/registrar.ts'
-import { confirmAllotment, listInUse, type VoterListOption } from '../voters.ts'
+import { confirmAllotment, confirmListInUse, type VoterListOption } from '../voters.ts'
 import { FOR_PERSON, FOR_SCRIPTS, type Wording, wordingOf } from '../wording.ts'
 import { type EarlierPaperOptions, settleEarlierPaper } from './earlier-paper.ts'
 import { returnKeyAdvice } from './return-key.ts'
@@ -46,19 +46,26 @@ export async function runCheck(
   if (election === undefined) {
     if ((options.home ?? options.genesis ?? options.peer) !== undefined)
       throw usageError('say with --election UUID which election of the network the roll is for')
-    const checked = await checkRoll(file, { ...options, list: await listInUse(options, context) }, context)
+    const checked = await checkRoll(
+      file,
+      { ...options, list: await confirmListInUse(options, context) },
+      context,
+    )
     warnOfProblems(context, checked)
-    return context.end(saySound(file, { ...checked, isExchanged: false }, list, context))
+    return context.end(printSoundRoll(file, { ...checked, isExchanged: false }, list, context))
   }
+
   const content = mayNamePapers(election) ? undefined : await readRoll(file)
   await withNetwork(options, context, async ({ client }) => {
     const plan = await showRolls(client, election, file, { ...options, content }, context)
     if (isPaperGroup(plan.group)) return reportPapers(election, plan, context)
+
     const { record, roll, isExchanged } = plan.rolls[0]!
     const status = rollStatusOf(record, roll)
     const signers = namesOf(await client.genesis(), 'registrar', status?.signers ?? [])
     const { registrarThreshold } = record.draft
-    const sound = saySound(file, plan.rolls[0]!, list, context)
+    const sound = printSoundRoll(file, plan.rolls[0]!, list, context)
+
     if (isExchanged)
       context.say(`It follows from the exchanges of election ${election}: their archives were verified here.`)
     const state = status?.accepted
@@ -77,7 +84,7 @@ export async function runCheck(
 }
 
 /** Prints what the check of a file has found, and returns the same for `--json`. */
-function saySound(
+function printSoundRoll(
   file: string,
   { roll, weights, compared, isExchanged }: Omit<CheckedRoll, 'record' | 'terms'>,
   list: string | undefined,
@@ -141,15 +148,19 @@ export async function runSign(
   keepHeapSmall()
   const content = mayNamePapers(id) ? undefined : await readRoll(file)
   await withOffice('registrar', options, context, async (session) => {
-    const own = { registrar: session.key.publicKey, signer: { key: options.key, signingKey: session.key } }
-    const plan = await showRolls(session.client, id, file, { ...options, ...own, content }, context)
+    const signing = {
+      registrar: session.key.publicKey,
+      signer: { key: options.key, signingKey: session.key },
+    }
+    const plan = await showRolls(session.client, id, file, { ...options, ...signing, content }, context)
     if (!options.publishes) await requireReservesRegister(session.client, plan.rolls[0]!, context)
+
     const settle = await settleEarlierPaper(session, plan.rolls[0]!, file, options, context)
     const approved = await confirmRolls(plan, options.voters, context)
     const rolls = await signRolls(approved, session)
     await settle?.(approved)
     if (isPaperGroup(plan.group)) reportPapers(id, { ...plan, rolls }, context)
-    else report(rolls[0]!, options.voters, context)
+    else reportRoll(rolls[0]!, options.voters, context)
   })
 }
 
@@ -167,7 +178,7 @@ async function requireReservesRegister(
   context.warn(text)
 }
 
-function report(
+function reportRoll(
   { roll, record, weights, compared, isExchanged }: CheckedRoll,
   list: string | undefined,
   context: CommandContext,
@@ -181,6 +192,7 @@ function report(
     registrarThreshold,
     ...(awaitsReturnKey(record) && { awaitsReturnKey: true }),
   }
+
   const { voters } = rollOfPeople(roll)
   const hash = toHex(roll.hash)
   const lists = isExchanged ? [] : ['--voters', 'LIST', '--register', 'REGISTER']
@@ -198,6 +210,7 @@ function report(
         `The roll of election ${election} is complete; ${more} must sign it: ` +
           shell`psephos roll sign ${election} FILE ${lists} --key REGISTRAR.key ${context.given.network}`,
       ]
+
   context.say(
     ...outcome,
     // A person has read these lines before the question.
@@ -246,10 +259,11 @@ async function showRolls(
 ): Promise<RollPlan> {
   const group = await fetchCodeGroup(client, id)
   const series = isPaperGroup(group) ? group.series : undefined
-  const list = await listInUse({ ...options, series }, context)
+  const list = await confirmListInUse({ ...options, series }, context)
   if (list && series) await confirmAllotment(series, list, context)
   const hasCards = wordingOf(context, 'stderr').isForPerson
   const plan = await planRolls(client, id, file, { ...options, list, notesPath: true, hasCards }, context)
+
   for (const line of plan.rolls.flatMap(({ terms }) => terms)) {
     const text = completeCommands(line, context.given)
     context.show(options.registrar ? context.preview(text) : text)
@@ -306,7 +320,7 @@ function showComparison(
   const votes = roll.isWeighted ? `, with a total weight of ${votesText(totalWeight, roll.weightScale)}` : ''
   context.show(`The roll has ${count(voters, 'voter')}${votes}.`, ...sparesText(roll))
 
-  const isExchanged = rolls.every((one) => one.isExchanged)
+  const isExchanged = rolls.every((checked) => checked.isExchanged)
   if (compared === 'people') context.show(...comparedText({ compared, isExchanged }, list, FOR_PERSON))
   if (compared === 'people' || (compared === 'nothing' && isExchanged)) return
 

@@ -61,7 +61,7 @@ export async function runStrike(
   const paperFile = await openPaperFile(id, file, options, context)
   await withOffice('registrar', options, context, async (session) => {
     const listed = await findListedVoters(session, id, paperFile, options)
-    if (options.retract) return retract(session, id, listed, context)
+    if (options.retract) return retractStrikes(session, id, listed, context)
 
     const { boxes, voters, doubts } = listed
     const plan = await withConsequences(session.client, await planListStrikes(session, listed), context)
@@ -76,7 +76,7 @@ export async function runStrike(
         return `${who} in ${file} will be struck off the election "${oneLine(draft.name)}".`
       }),
       ...namesText(voters, wordingOf(context)),
-      ...(await codesText(session, plan, wordingOf(context))),
+      ...(await describeCodes(session, plan, wordingOf(context))),
       ...ticketsText(plan.content.flatMap(({ tickets }) => tickets).length),
       ...new Set([...doubtLines(doubts, context), ...plan.records.flatMap(rankingsText)]),
       `After that, no electronic ballot from them counts. ${undoing}`,
@@ -122,7 +122,7 @@ export async function runUnstrike(
   })
 }
 
-async function retract(
+async function retractStrikes(
   session: SigningSession,
   id: string,
   { boxes, voters }: ListedVoters,
@@ -134,16 +134,19 @@ async function retract(
     ...namesText(voters, wordingOf(context)),
     'A voter who is struck off already stays so.',
   ]
+
   const struck = await signStrikes(
     await requireAgreement(session, plan, lines, context, 'Take your signature back?'),
     session,
   )
-  const lists = struck.reduce((sum, one) => sum + one.lists, 0)
+
+  const lists = struck.reduce((sum, outcome) => sum + outcome.lists, 0)
   if (lists === 0)
     throw new OfficeError(
       'nothing-to-retract',
       'no strike of these voters waits with your signature; for one that is made, see psephos roll unstrike',
     )
+
   const undecided = struck.reduce((sum, { record }) => sum + undecidedStrikes(record), 0)
   context.say(`\nYour signatures no longer count. Strikes that still lack signatures: ${undecided}.`)
   const { named = 0, struck: made = 0, withdrawn = 0 } = struck[0]!.record.paper ?? {}
@@ -214,14 +217,15 @@ function ticketsText(tickets: number): readonly string[] {
 }
 
 /** Describes scanned codes, because a voter could show a code that has fewer votes, or that was replaced. */
-async function codesText(
+async function describeCodes(
   { client }: SigningSession,
   { records, content }: StrikePlan,
   { stress }: Wording,
 ): Promise<readonly string[]> {
-  const [weights, invalid]: [string[], string[]] = [[], []]
+  const weights: string[] = []
+  const invalid: string[] = []
   for (const [i, record] of records.entries())
-    for (const { voter, key } of content[i]!.credentials.filter((one) => one.voter.isCode)) {
+    for (const { voter, key } of content[i]!.credentials.filter((strike) => strike.voter.isCode)) {
       const standing = record.roll?.isWeighted ? await client.voter(record.draft.uuid, key) : undefined
       if (standing?.isOnRoll)
         weights.push(`  "${voter.name}" has weight ${votesText(standing.weight, statedScale(record))}`)
@@ -230,6 +234,7 @@ async function codesText(
           `${stress('Not valid')}: "${voter.name}" is revoked or an unused spare. Hand out no paper ballot for it.`,
         )
     }
+
   if (weights.length > 0) weights.unshift('For each code, hand out a paper ballot of its weight only:')
   return [...weights, ...invalid]
 }
@@ -262,6 +267,7 @@ export function reportElection({ lists, record }: StrikeOutcome, context: Comman
   const withdrawn = withdrawnOnPaper(record)
   const { waiting = 0, absent = 0 } = record.tickets ?? {}
   const undecided = undecidedStrikes(record)
+
   const done = undecided > 0 && wordingOf(context).isForPerson ? 'You have signed.' : 'Done, and final.'
   const outcome = lists === 0 ? 'You had already struck off all of them.' : done
   context.say(
@@ -286,9 +292,10 @@ export function reportElection({ lists, record }: StrikeOutcome, context: Comman
             'each registrar runs this command, with a list that they have checked.',
         ]),
   )
+
   const { tickets } = record
   const opening = tickets && { tickets: { named: tickets.named, waiting, absent, opened: tickets.opened } }
   // From protocol version 5 on, the record counts only the made strikes as named.
-  const all = named + (canStrikesLapse(record) && tickets === undefined ? undecided : 0)
-  return { lists, named: all, struck, withdrawn, undecided, registrarThreshold, ...opening }
+  const namedInAll = named + (canStrikesLapse(record) && tickets === undefined ? undecided : 0)
+  return { lists, named: namedInAll, struck, withdrawn, undecided, registrarThreshold, ...opening }
 }

@@ -14,7 +14,8 @@ type VotedOptions = AttendanceOptions &
 export async function runVoted(uuid: string, options: VotedOptions, context: CommandContext): Promise<void> {
   if (!(await isRegisterChecked(uuid, options, context))) warn(context, (t) => t.registerUnchecked)
   const { addresses } = options
-  if (addresses !== undefined) return listForMails(uuid, { ...options, addresses }, context)
+  if (addresses !== undefined) return writeMailingList(uuid, { ...options, addresses }, context)
+
   const { voters, electronic, paper } = await withNetwork(options, context, ({ client }) =>
     writeAttendance(client, uuid, options, context),
   )
@@ -25,7 +26,7 @@ export async function runVoted(uuid: string, options: VotedOptions, context: Com
   context.end({ ok: true, election: uuid, file: options.out, voters, electronic, paper })
 }
 
-async function listForMails(
+async function writeMailingList(
   uuid: string,
   options: VotedOptions & { readonly addresses: string },
   context: CommandContext,

@@ -18,6 +18,7 @@ export async function reportDraftedPapers(
   const { folder } = await codesFolder(id)
   const save = shell`psephos election show ${id} --json ${context.given.network} > papers.json`
   const generate = shell`psephos credentials generate --voters ${voters} --election ${id} --draft papers.json --out ${folder}`
+
   context.say(
     `The ballot papers ${id} are drafted.`,
     `They open on ${localTime(opensAt)} and close on ${localTime(closesAt)}.`,

@@ -14,7 +14,7 @@ import type { CommandContext } from '../context.ts'
 import { describeSecret } from '../credentials/printers-key.ts'
 import { inPipe } from '../layout/layout.ts'
 import { returnKeyAdvice } from '../roll/return-key.ts'
-import { confirmAllotment, votersForLetters } from '../voters.ts'
+import { confirmAllotment, confirmLetterVoters } from '../voters.ts'
 import { wordingOf } from '../wording.ts'
 
 export async function runGeneratePapers(
@@ -30,8 +30,10 @@ export async function runGeneratePapers(
         'For ballot papers, give --draft FILE, and make that file yourself: ' +
         shell`psephos election show ${id} --json ${context.given.network} > FILE`,
     )
-  const voters = await votersForLetters({ ...options, series: plan.series }, context)
+
+  const voters = await confirmLetterVoters({ ...options, series: plan.series }, context)
   await confirmAllotment(plan.series, voters, context)
+
   const { key, network } = context.given
   const wording = wordingOf(context)
   const made = await generatePapers(plan, voters, options, context)
@@ -58,12 +60,13 @@ export function reportPapers(id: string, { all, rolls: papers }: RollPlan, conte
       signatures: signers.length,
     }
   })
+
   const accepted = views.every((paper) => paper.accepted)
   const { registrarThreshold } = papers[0]!.record.draft
   context.say(
     table([
       ['ballot paper', 'voters', 'signatures'],
-      ...views.map((one) => [one.name, one.voters, one.signatures]),
+      ...views.map((view) => [view.name, view.voters, view.signatures]),
     ]),
     '',
     accepted
@@ -79,6 +82,7 @@ export function reportPapers(id: string, { all, rolls: papers }: RollPlan, conte
     ),
     ...(papers.some(({ record }) => awaitsReturnKey(record)) ? returnKeyAdvice(context) : []),
   )
+
   context.end({
     ok: true,
     election: id,

@@ -42,12 +42,12 @@ export interface AdmitOptions extends DecideOptions, PromptOptions {
 
 export async function runAdmit(
   files: readonly string[],
-  given: AdmitOptions,
+  typed: AdmitOptions,
   context: CommandContext,
 ): Promise<void> {
-  const approval = shell`psephos admit FILE --within ${given.within} --home DIR\nSend them the file.`
-  const options = { ...given, approval }
-  const cards = await checkedCards(files, options, context)
+  const approval = shell`psephos admit FILE --within ${typed.within} --home DIR\nSend them the file.`
+  const options = { ...typed, approval }
+  const cards = await loadCheckedCards(files, options, context)
   await withValidator(options, context, async (connection, validator, state) => {
     const { read, genesis } = state
     const decided = genesis.at(Number.POSITIVE_INFINITY)
@@ -56,15 +56,17 @@ export async function runAdmit(
       context.say(`"${cards[0]!.name}" is admitted already. psephos governance list shows what is to come.`)
       return context.end({ ok: true, decided: true })
     }
-    const changes = missing.flatMap((card) => changesFor(card, options.inPlaceOf, decided))
+
+    const changes = missing.flatMap((card) => buildChanges(card, options.inPlaceOf, decided))
     const isEarly = applies('membership', versionIn(read)) && !changes.some(removesHolder)
     const intent = { kind: 'offices', changes, ...(isEarly && { isLatest: true as const }) } as const
     const delay = delayBlocks(options.within, genesis.next, isEarly)
-    const open = openMotion(read.governance.motions, intent, isEarly, read.height + delay)
+    const open = findOpenMotion(read.governance.motions, intent, isEarly, read.height + delay)
     if (open !== undefined && hasApproved(read, open, validator.publicKey)) {
       context.say(outcomeText(open, state, approval))
       return context.end({ ok: true, motion: toHex(open.id), decided: false })
     }
+
     const again = `then run: ${commandLine(files, cards, options)}`
     const measure =
       open?.measure ?? orFail(scheduleMeasure(intent, read.height + delay, read, genesis.next, again))
@@ -75,6 +77,7 @@ export async function runAdmit(
         `another validator has proposed this for height ${measure.from}, in about ${time}; ` +
           'if you agree to wait that long, give a longer --within; else see psephos governance propose join',
       )
+
     const lines = changes.flatMap((change) => changeLines(change, decided))
     const final = `This applies ${whenText(measure, time, state)}. You cannot take back your approval.`
     await requireAgreement([...lines, ...addressLines(measure), final], 'Sign this admission?', context)
@@ -94,7 +97,7 @@ export async function runAdmit(
 }
 
 /** Reads the cards of one sender, and compares their fingerprint. */
-async function checkedCards(
+async function loadCheckedCards(
   files: readonly string[],
   { check }: AdmitOptions,
   context: CommandContext,
@@ -102,9 +105,10 @@ async function checkedCards(
   const cards = (
     await Promise.all(files.map((file) => readBytesAs(file, REPLY_BYTES_MAX, decodeReply)))
   ).flat()
-  cards.sort((one, other) => (one.office < other.office ? -1 : 1))
+  cards.sort((first, second) => (first.office < second.office ? -1 : 1))
   if (cards.length > 1 && cards.map(({ office }) => office).join() !== 'administrator,registrar')
     throw usageError('admit one clerk or one institution at a time')
+
   // The desk shows one fingerprint for its reply, and `keys create` prints one for each card.
   const whole = fingerprintOfCards(cards)
   const expected = files.length === 1 ? whole : cards.map((card) => fingerprintOfCards([card])).join(' ')
@@ -129,7 +133,7 @@ function isAdmitted(card: Card, { read, genesis }: GovernanceState): boolean {
   return [...holders, ...awaited].some(({ publicKey }) => toHex(publicKey) === card.publicKey)
 }
 
-function changesFor(card: Card, inPlaceOf: string | undefined, decided: Genesis): readonly OfficeChange[] {
+function buildChanges(card: Card, inPlaceOf: string | undefined, decided: Genesis): readonly OfficeChange[] {
   orFail(checkAge(card, Date.now()))
   const intent = orFail(buildJoining(card, inPlaceOf, decided))
   return intent.kind === 'offices' ? intent.changes : []
@@ -154,7 +158,7 @@ function delayBlocks(withinS: number, members: Genesis, isEarly: boolean): numbe
  * Finds the open motion to approve. Prefers the form that this command would propose, and then the earliest
  * height, so that one validator cannot put off the admission with a late motion.
  */
-function openMotion(
+function findOpenMotion(
   motions: readonly OpenMotion[],
   intent: MeasureIntent,
   isEarly: boolean,
@@ -162,7 +166,7 @@ function openMotion(
 ): OpenMotion | undefined {
   const same = motions
     .filter(({ measure }) => isSameChange(measure, intent))
-    .sort((one, other) => one.measure.from - other.measure.from)
+    .sort((first, second) => first.measure.from - second.measure.from)
   return (
     same.find(({ measure }) => canMeasureTakeEffectEarly(measure) === isEarly && measure.from <= latest) ??
     same[0]
@@ -180,6 +184,7 @@ function commandLine(files: readonly string[], cards: readonly Card[], options: 
 /** Says when an admission applies. `time` is the time until its height. */
 function whenText(measure: Measure, time: string, { read, genesis }: GovernanceState): string {
   if (measure.kind !== 'offices' || !canMeasureTakeEffectEarly(measure)) return `in about ${time}`
+
   const notice = noticeBlocks(genesis.next)
   const accepted = measure.changes.some(({ office }) => office === 'validator')
     ? ' and its node has accepted'

@@ -6,7 +6,7 @@ import { logPath, pidPath } from '../../../node/home/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { replaceFile } from '../../office/files/read-write.ts'
 import { daemonEnvironment } from '../memory.ts'
-import { asHomeOwner, otherOwner } from '../operating/owner.ts'
+import { asHomeOwner, findOtherOwner } from '../operating/owner.ts'
 
 /** Starts the node, and waits until it is ready. Fails with the node's own error if it cannot start. */
 export async function startInBackground(
@@ -15,7 +15,7 @@ export async function startInBackground(
   [program, ...words]: readonly string[],
 ): Promise<void> {
   const start = [...words, 'start', '--json', '--home', home, '--passphrase-file', passphraseFile]
-  const owner = await otherOwner(home)
+  const owner = await findOtherOwner(home)
   const log = await asHomeOwner({ home }, [], () => open(logPath(home), 'a', 0o600))
   const node = spawn(program!, start, {
     ...(owner && { uid: owner.uid, gid: owner.gid }),
@@ -27,6 +27,7 @@ export async function startInBackground(
   node.stdout!.destroy()
   node.unref()
   await log.close()
+
   const { ok, error } = JSON.parse(first.value ?? '{}') as { ok?: boolean; error?: { detail: string } }
   if (ok === true) return asHomeOwner({ home }, [], () => replaceFile(pidPath(home), `${node.pid}\n`))
   const reason = error?.detail ?? `see ${logPath(home)}`
@@ -34,6 +35,6 @@ export async function startInBackground(
 }
 
 /** Returns the process id of the node that setup started last. */
-export async function lastPid(home: string): Promise<number | undefined> {
+export async function loadLastPid(home: string): Promise<number | undefined> {
   return readFile(pidPath(home), 'utf8').then(Number, () => undefined)
 }

@@ -25,31 +25,36 @@ export interface BackupPlan {
 /** Returns the folder or `none` that this run chooses. Asks only a person who has not answered before. */
 export async function promptBackup(
   home: string,
-  { service, way, backup: kept }: SetupChoices,
-  { backup: given, yes }: SetupOptions,
+  { service, way, backup: stored }: SetupChoices,
+  { backup: typed, yes }: SetupOptions,
   context: CommandContext,
 ): Promise<string | undefined> {
-  const isSettled = kept !== undefined || way === 'copy' || yes === true
-  if (given === undefined && (isSettled || !canPrompt(context))) return undefined
+  const isSettled = stored !== undefined || way === 'copy' || yes === true
+  if (typed === undefined && (isSettled || !canPrompt(context))) return undefined
   const question: SetupPrompt = {
     option: '--backup',
     text: 'Where shall the daily backup go? Name a folder on another disk or a network drive, or type none.',
-    faultOf: (answer) => (answer === NONE ? undefined : folderFault(answer, home, service)),
+    faultOf: (answer) => (answer === NONE ? undefined : findFolderFault(answer, home, service)),
   }
-  const answer = await promptFor(question, given, context)
+  const answer = await promptFor(question, typed, context)
   return answer === NONE ? answer : resolve(answer)
 }
 
-async function folderFault(folder: string, home: string, service: ServiceKind): Promise<string | undefined> {
+async function findFolderFault(
+  folder: string,
+  home: string,
+  service: ServiceKind,
+): Promise<string | undefined> {
   if (!isAbsolute(folder)) return 'give a whole path, such as /mnt/backups/psephos, or none'
   if (/[\p{C}"\\]/u.test(folder)) return 'choose a path without control characters, " and \\'
   if (Buffer.byteLength(folder) > BACKUP_FOLDER_BYTES_MAX)
     return `choose a path of at most ${BACKUP_FOLDER_BYTES_MAX} bytes`
-  const real = await realPlace(resolve(folder))
+
+  const real = await resolveLinks(resolve(folder))
   const passphrase = passphrasePath(home, service)
-  if (isPathInFolder(real, await realPlace(home)))
+  if (isPathInFolder(real, await resolveLinks(home)))
     return `${folder} would be lost with the home; name one outside it`
-  if (isPathInFolder(await realPlace(passphrase), real))
+  if (isPathInFolder(await resolveLinks(passphrase), real))
     return `${folder} holds ${passphrase}, which opens the keys in the backups; name another folder`
   if (service === 'systemd' && isHidden(real))
     return `the service may not write to ${real}; name a folder as in /mnt or /var/backups`
@@ -57,9 +62,9 @@ async function folderFault(folder: string, home: string, service: ServiceKind): 
 }
 
 /** Follows the links in a path whose end may not exist yet. */
-function realPlace(path: string): Promise<string> {
+function resolveLinks(path: string): Promise<string> {
   return realpath(path).catch(async () =>
-    dirname(path) === path ? path : join(await realPlace(dirname(path)), basename(path)),
+    dirname(path) === path ? path : join(await resolveLinks(dirname(path)), basename(path)),
   )
 }
 
@@ -82,7 +87,7 @@ export async function arrangeBackup(plan: BackupPlan, context: CommandContext): 
   let works = true
   if (choices.service === 'systemd') {
     // The service's user can change the stored choice, and root writes it into a unit.
-    const fault = folder && (await folderFault(folder, home, 'systemd'))
+    const fault = folder && (await findFolderFault(folder, home, 'systemd'))
     if (fault) throw usageError(`--backup: ${fault}`)
     if (folder !== undefined) works = await startBackups(home, folder, setsBackup, context)
     else if (setsBackup) await stopBackups(home)
@@ -90,6 +95,7 @@ export async function arrangeBackup(plan: BackupPlan, context: CommandContext): 
     await mkdir(folder, { recursive: true, mode: 0o700 }).catch((error: unknown) =>
       context.warn(`create ${folder} for this user, or no backup can be made: ${reasonOf(error)}`),
     )
+
   if (!setsBackup && (choices.backup !== undefined || choices.way === 'copy')) return
   const lines = folder === undefined ? offerLines(home) : dailyLines(plan, folder, context.self)
   const stored = findStoredFile(home, choices.service) ?? passphrasePath(home, choices.service)
@@ -114,6 +120,7 @@ function dailyLines(
 ): readonly string[] {
   if (choices.service === 'systemd')
     return [`The timer of systemd backs the home up into ${folder} every night.`]
+
   const passphrase = passphrasePath(home, choices.service)
   const words = [
     '--home',
@@ -125,6 +132,7 @@ function dailyLines(
     '--passphrase-file',
     passphrase,
   ]
+
   // Cron has a short PATH, and reads % as the end of the command.
   const line = shell`${self} backup ${words}`.replaceAll('%', '\\%')
   return [

@@ -14,24 +14,24 @@ import { encodeInvitation } from '../../office/plans/founding/invitation.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { sayAdvice } from '../say-advice.ts'
-import { sentryOf } from './options.ts'
+import { loadSentryAddress } from './options.ts'
 
 export async function runInvite(
   { home, out }: { readonly home: string; readonly out: string },
   context: CommandContext,
 ): Promise<void> {
   await withNetwork({ home }, context, async ({ client, trust }) => {
-    await writeNewFile(out, await invitationOf(home, (await client.genesis()).next), 0o644)
+    await writeNewFile(out, await buildInvitation(home, (await client.genesis()).next), 0o644)
     sayAdvice(context, ...invitationLines(home, out, trust))
     context.end({ ok: true, invitation: out, network: toHex(trust.networkId), id: toHex(presentId(trust)) })
   })
 }
 
 /** Returns the file with which this home's institution invites to a network of these members. */
-export async function invitationOf(home: string, members: Genesis): Promise<Uint8Array> {
+export async function buildInvitation(home: string, members: Genesis): Promise<Uint8Array> {
   return encodeInvitation({
     genesis: await readInput(genesisPath(home), GENESIS_BYTES_MAX),
-    page: (await readSettings(home)).pages?.address ?? (await sentryOf(home)),
+    page: (await readSettings(home)).pages?.address ?? (await loadSentryAddress(home)),
     peers: genesisPeers(members).slice(0, INVITATION_PEERS_MAX),
   })
 }

@@ -119,6 +119,7 @@ export function admissionStep(plan: SetupPlan, card: Card, read: CertifiedGovern
     const line = `You are admitted ${heightText(decided.measure)}. The network is at ${read!.height}.`
     return { waitsFor: 'seat', lines: [line, ...again] }
   }
+
   const lines = [
     ...(read ? [] : ['The network has not answered. To see why:', command('status', plan)]),
     `Next: send your card, ${cardPath(plan.home)}, to the network's institutions.`,
@@ -154,6 +155,7 @@ export function invitationStep(
 function standingLines(plan: SetupPlan, members: Genesis | undefined): readonly string[] {
   if (members === undefined)
     return ['The network answers once enough of its nodes run. To see which do:', command('status', plan)]
+
   const n = members.validators.length
   if (n === 1) return [ALONE]
   const seat = `Your node is one of ${n} validators.`

@@ -62,7 +62,7 @@ export async function loadChoices(home: string): Promise<SetupChoices | undefine
 }
 
 /** Returns the web address of the sentry that serves this validator's pages, if it has one. */
-export async function sentryOf(home: string): Promise<string | undefined> {
+export async function loadSentryAddress(home: string): Promise<string | undefined> {
   const choices = await loadChoices(home)
   return choices?.way === 'copy' ? undefined : choices?.address
 }

@@ -42,7 +42,7 @@ import {
   type SetupMode,
   type SetupOptions,
 } from './options.ts'
-import { choiceOf, promptFor, requireDictated, type SetupPrompt } from './prompts.ts'
+import { promptChoice, promptFor, requireDictated, type SetupPrompt } from './prompts.ts'
 import { nameError, portOf, promptSettings } from './settings.ts'
 import { passphrasePath } from './stored-passphrase.ts'
 import { requireSystemd } from './systemd.ts'
@@ -98,45 +98,52 @@ export async function promptPlan(
   const usual = options.service ?? (hasSystemd() ? 'systemd' : 'background')
   const home = resolve(options.home ?? (usual === 'systemd' ? join(SERVICE_HOMES, 'node') : 'node'))
   await requireNoEmptyDisk(home, 'home-exists')
-  const found = (await pathExists(settingsPath(home))) ? await readHomeWithOptionalGenesis(home) : undefined
-  if (found === undefined && (await readdir(home).catch(() => [])).length > 0)
+  const existing = (await pathExists(settingsPath(home)))
+    ? await readHomeWithOptionalGenesis(home)
+    : undefined
+  if (existing === undefined && (await readdir(home).catch(() => [])).length > 0)
     throw new OfficeError('home-exists', `${home} has other files; name a new directory with --home`)
-  const kept = await loadChoices(home)
-  const service = options.service ?? kept?.service ?? usual
+
+  const stored = await loadChoices(home)
+  const service = options.service ?? stored?.service ?? usual
   if (service === 'systemd') await requireSystemd(home, context.self, [])
   if (way === 'copy' && (await pathExists(homeKeyFiles(home).validator.path)))
     throw usageError(`${home} has a validator's key; set up the copy on a second machine`)
-  const hasNetwork = found !== undefined && !(await isHomeWithoutGenesis(home))
-  const isSameWay = way === undefined || kept?.way === undefined || way === kept.way
+
+  const hasNetwork = existing !== undefined && !(await isHomeWithoutGenesis(home))
+  const isSameWay = way === undefined || stored?.way === undefined || way === stored.way
   if (hasNetwork) await requireSameNetwork(await readHome(home), isSameWay, options, context)
   const chosen: SetupChoices = hasNetwork
-    ? { ...kept, service, ...(way === 'copy' && { way }) }
+    ? { ...stored, service, ...(way === 'copy' && { way }) }
     : {
         service,
-        ...(await askWay(way, kept, options, context)),
-        backup: kept?.backup,
-        address: kept?.address,
+        ...(await askWay(way, stored, options, context)),
+        backup: stored?.backup,
+        address: stored?.address,
       }
+
   const isInvited = !hasNetwork && (chosen.way === 'join' || chosen.way === 'copy')
   const invitation = isInvited ? await askInvitation(chosen, options, context) : undefined
-  const { settings, address } = await promptSettings(options, found?.settings, chosen, context)
-  if (found === undefined && !(await isFree(portOf(settings))))
+  const { settings, address } = await promptSettings(options, existing?.settings, chosen, context)
+  if (existing === undefined && !(await isFree(portOf(settings))))
     throw usageError(`port ${portOf(settings)} is not free on this machine; give another one with --port`)
-  if (found?.peerId !== undefined && options.liveCopy?.endsWith(found.peerId))
+  if (existing?.peerId !== undefined && options.liveCopy?.endsWith(existing.peerId))
     throw usageError('--live-copy: this is the peer id of this node; give the one that the copy prints')
-  const setsCertificate = found?.settings.pages === undefined || options.tls !== undefined
+
+  const setsCertificate = existing?.settings.pages === undefined || options.tls !== undefined
   // An old certificate's fault must not stop setup, which starts the node after a reboot or a restore.
   await requireCertificate(home, settings.pages, service, context).catch((error: unknown) => {
     if (setsCertificate || !(error instanceof OfficeError)) throw error
     context.warn(`the pages may have no usable certificate: ${error.message}`)
   })
+
   const backup = await promptBackup(home, chosen, options, context)
   const peers = [...new Set([...settings.peers, ...(invitation ? laterPeers(invitation) : [])])]
   return {
     home,
     choices: { ...chosen, backup: backup ?? chosen.backup, address },
     settings: { ...settings, peers },
-    before: found?.settings,
+    before: existing?.settings,
     invitation,
     setsCertificate,
     setsBackup: backup !== undefined,
@@ -158,13 +165,13 @@ async function requireCertificate(
 }
 
 async function askWay(
-  given: SetupMode | undefined,
-  kept: SetupChoices | undefined,
+  typed: SetupMode | undefined,
+  stored: SetupChoices | undefined,
   options: SetupOptions,
   context: CommandContext,
 ): Promise<Omit<SetupChoices, 'service'>> {
   const how = { option: 'the way, as in psephos setup alone', text: 'How does this node get its network?' }
-  const way = given ?? kept?.way ?? (await choiceOf(how, WAYS, context))
+  const way = typed ?? stored?.way ?? (await promptChoice(how, WAYS, context))
   const unused: Readonly<Record<SetupMode, readonly (keyof SetupOptions)[]>> = {
     found: ['invitation'],
     join: ['card', 'network', 'notice'],
@@ -174,12 +181,13 @@ async function askWay(
   const wrong = unused[way].find((name) => options[name] !== undefined)
   if (wrong !== undefined) throw usageError(`--${wrong} does not belong to ${shell`psephos setup ${way}`}`)
   if (way === 'join' || way === 'copy') return { way }
-  const notice = options.notice ?? kept?.notice
+
+  const notice = options.notice ?? stored?.notice
   const fault = notice && parametersFault({ ...DEFAULT_PARAMETERS, noticeBlocks: notice })
   if (fault) throw usageError(`--notice: ${fault}`)
   const same = way === 'found' ? ' All founders must type the same name.' : ''
   const name = { option: '--network', text: `What is the network called?${same}`, faultOf: nameError }
-  return { way, network: await promptFor(name, options.network ?? kept?.network, context), notice }
+  return { way, network: await promptFor(name, options.network ?? stored?.network, context), notice }
 }
 
 async function askInvitation(
@@ -197,9 +205,9 @@ async function askInvitation(
     options.id,
     context,
     async (typed) => {
-      const found = await dictatedTrust(trust, invitationPeers(invitation), typed)
-      if ('mismatch' in found) return found.mismatch
-      trust = found.trust
+      const dictated = await dictatedTrust(trust, invitationPeers(invitation), typed)
+      if ('mismatch' in dictated) return dictated.mismatch
+      trust = dictated.trust
       return undefined
     },
   )
@@ -226,6 +234,7 @@ async function requireSameNetwork(
     if (!presentIds(networkId, checkpoint).includes(digitsOf(id)))
       await requireDictated(ID, toHex(networkId), id, context)
   }
+
   const invited = invitation && (await readBytesAs(invitation, INVITATION_BYTES_MAX, decodeInvitation))
   const differs =
     !isSameWay ||
@@ -240,7 +249,7 @@ async function requireSameNetwork(
   if (card.length > 0) context.warn('the network is founded, so --card is ignored; see psephos help admit')
 }
 
-export function previewOf({ home, choices, settings, before, invitation }: SetupPlan): readonly string[] {
+export function previewLines({ home, choices, settings, before, invitation }: SetupPlan): readonly string[] {
   const { way, service } = choices
   const invited = invitation && parseGenesisOrThrow(invitation.genesis).genesis
   const network = invited?.network ?? choices.network
@@ -249,6 +258,7 @@ export function previewOf({ home, choices, settings, before, invitation }: Setup
     background: 'a background process; it does not start with the machine, or after a crash',
     none: 'none; you start the node yourself',
   }
+
   const passphrase = passphrasePath(home, service)
   const oldPeers = before?.peers.filter((peer) => !settings.peers.includes(peer)) ?? []
   const rows: (readonly [string, string])[] = [
@@ -262,6 +272,7 @@ export function previewOf({ home, choices, settings, before, invitation }: Setup
     ...oldPeers.map((peer) => ['gives up', peer] as const),
     ...publicRows(choices, settings),
   ]
+
   const warnings = before
     ? ['If settings change, node.yaml is written anew, without comments of your own.']
     : [

@@ -18,14 +18,15 @@ export function canPrompt({ terminal, isJson }: CommandContext): boolean {
 /** Returns the given value, or asks until the answer is valid. */
 export async function promptFor(
   { option, text, faultOf }: SetupPrompt,
-  given: string | undefined,
+  optionValue: string | undefined,
   context: CommandContext,
 ): Promise<string> {
-  if (given !== undefined) {
-    const fault = await faultOf?.(given)
+  if (optionValue !== undefined) {
+    const fault = await faultOf?.(optionValue)
     if (fault !== undefined) throw usageError(`${option}: ${fault}`)
-    return given
+    return optionValue
   }
+
   if (!canPrompt(context)) throw usageError(`give ${option}. ${text}`)
   context.say('', text)
   for (;;) {
@@ -37,7 +38,7 @@ export async function promptFor(
 }
 
 /** Asks for one of the keys of `meanings`. */
-export async function choiceOf<T extends string>(
+export async function promptChoice<T extends string>(
   { option, text }: SetupPrompt,
   meanings: Readonly<Record<T, string>>,
   context: CommandContext,
@@ -58,7 +59,7 @@ export async function choiceOf<T extends string>(
 export async function requireDictated(
   question: SetupPrompt,
   expected: string,
-  given: string | undefined,
+  optionValue: string | undefined,
   context: CommandContext,
   compare: (typed: string) => Promise<DictationMismatch | undefined> = async (typed) =>
     mismatchOf(typed, expected),
@@ -71,8 +72,9 @@ export async function requireDictated(
       : `group ${mismatch.group} differs. Have it read to you again. ` +
           'If it still differs, you two do not have the same files: do not go on'
   }
-  if (given === undefined) return void (await promptFor({ ...question, faultOf }, undefined, context))
-  const fault = await faultOf(given)
+
+  if (optionValue === undefined) return void (await promptFor({ ...question, faultOf }, undefined, context))
+  const fault = await faultOf(optionValue)
   if (fault !== undefined) throw new OfficeError('number-differs', `${question.option}: ${fault}`)
 }
 

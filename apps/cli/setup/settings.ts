@@ -17,9 +17,9 @@ import {
 } from '../../../node/web/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import type { CommandContext } from '../context.ts'
-import { everywhere } from '../ports.ts'
+import { wildcardAddresses } from '../ports.ts'
 import type { SetupChoices, SetupOptions, TlsMode } from './options.ts'
-import { choiceOf, promptFor, type SetupPrompt } from './prompts.ts'
+import { promptChoice, promptFor, type SetupPrompt } from './prompts.ts'
 
 const DEFAULT_PORT = 7000
 
@@ -78,24 +78,26 @@ export async function promptSettings(
   const isCopy = choices.way === 'copy'
   const known = { pages: before?.pages, address: before?.pages?.address ?? choices.address }
   if (before !== undefined) requireSameCard(options, before, known.address)
+
   const name = before?.name ?? (await promptFor(NAME, options.name ?? (isCopy ? 'copy' : undefined), context))
   const { pages, address } = await askSite(options, known, isCopy, context)
   if (pages === undefined && (pagesListen ?? telephone) !== undefined)
     throw usageError('this node serves no pages; give --pages-listen and --telephone where they are served')
+
   const port = before === undefined ? (options.port ?? DEFAULT_PORT) : portOf(before)
   const hasSentry = !isCopy && pages === undefined
   const hadSentry = !isCopy && choices.address !== undefined
-  const { pages: _, ...kept } = before ?? { name, peers: [], logLevel: 'info' as const, pages }
+  const { pages: _, ...otherSettings } = before ?? { name, peers: [], logLevel: 'info' as const, pages }
   const { settings, faults } = checkSettings(
     formatSettingsYaml({
-      ...kept,
+      ...otherSettings,
       listen:
         before && hasSentry === hadSentry
           ? before.listen
           : listenAddresses(hasSentry || isLocal(address!), port),
       ...(httpListen !== undefined && { httpListen }),
       ...(liveCopy !== undefined && {
-        peers: liveCopy === 'none' ? [] : withCopy(kept.peers, liveCopy),
+        peers: liveCopy === 'none' ? [] : addCopy(otherSettings.peers, liveCopy),
       }),
       ...(pages && {
         pages: {
@@ -106,18 +108,19 @@ export async function promptSettings(
       }),
     }),
   )
+
   if (settings !== undefined) return { settings, address: pages === undefined ? address : undefined }
   throw usageError(faults.map(({ setting, reason }) => `${setting}: ${reason}`).join('; '))
 }
 
 /** Adds a copy to the peers. It replaces any other node at its host and port, which can never answer again. */
-function withCopy(peers: readonly string[], copy: string): readonly string[] {
-  const placeOf = (address: string): string => {
+function addCopy(peers: readonly string[], copy: string): readonly string[] {
+  const endpointOf = (address: string): string => {
     const [, , host, transport, port] = address.toLowerCase().split('/')
     return `${host} ${transport} ${port}`
   }
   const idOf = (address: string): string | undefined => address.split('/p2p/').at(-1)
-  const others = peers.filter((peer) => placeOf(peer) !== placeOf(copy) || idOf(peer) === idOf(copy))
+  const others = peers.filter((peer) => endpointOf(peer) !== endpointOf(copy) || idOf(peer) === idOf(copy))
   return [...new Set([...others, copy])]
 }
 
@@ -146,9 +149,9 @@ function requireSameCard(
 
 function refuseOtherSources(options: SetupOptions, tls: TlsMode | undefined): void {
   for (const [source, names] of Object.entries(SOURCE_OPTIONS)) {
-    const given = names.find((name) => options[name] !== undefined)
-    if (given !== undefined && source !== tls)
-      throw usageError(`--${given.replace(/[A-Z]/g, '-$&').toLowerCase()} needs --tls ${source}`)
+    const option = names.find((name) => options[name] !== undefined)
+    if (option !== undefined && source !== tls)
+      throw usageError(`--${option.replace(/[A-Z]/g, '-$&').toLowerCase()} needs --tls ${source}`)
   }
 }
 
@@ -162,12 +165,14 @@ async function askSite(
     refuseOtherSources(options, undefined)
     return known
   }
+
   const domain = known.address === undefined ? await promptFor(DOMAIN, options.domain, context) : undefined
   const source = { option: '--tls', text: 'Where does the certificate for the web pages come from?' }
-  const tls = options.tls ?? (isCopy ? undefined : await choiceOf(source, SOURCES, context))
+  const tls = options.tls ?? (isCopy ? undefined : await promptChoice(source, SOURCES, context))
   if (isCopy && tls === 'sentry')
     throw usageError('--tls sentry is for the validator; give the sentry acme, own or proxy')
   refuseOtherSources(options, tls)
+
   const address = known.address ?? new URL(`${tls === 'none' ? 'http' : 'https'}://${domain}`).href
   if (tls === undefined || tls === 'sentry') return { address, pages: undefined }
   return { address, pages: await askPages(tls, address, options, known.pages, context) }
@@ -181,10 +186,11 @@ async function askPages(
   context: CommandContext,
 ): Promise<PagesSettings> {
   const webPort = webPortOf(address)
-  const listen = isLocal(address) ? `127.0.0.1:${webPort}` : everywhere(webPort).http
+  const listen = isLocal(address) ? `127.0.0.1:${webPort}` : wildcardAddresses(webPort).http
   const pages = { ...before, listen, address, acme: undefined, certificate: undefined, key: undefined }
   const file = async (option: string, what: string, given: string | undefined): Promise<string> =>
     resolve(await promptFor({ option, text: `Which file has the ${what}, in PEM?` }, given, context))
+
   switch (tls) {
     case 'none':
       return pages
@@ -215,6 +221,7 @@ async function askAcme(
     faultOf: (answer) => (answer === 'yes' ? undefined : 'type yes, or stop with Ctrl+C'),
   }
   if (agreeTerms !== true) await promptFor(consent, undefined, context)
+
   return {
     ...(before?.directory === directory && before),
     directory,
@@ -225,7 +232,7 @@ async function askAcme(
 }
 
 function listenAddresses(isPrivate: boolean, port: number): readonly string[] {
-  return isPrivate ? [`/ip4/127.0.0.1/tcp/${port}`] : everywhere(port).peers
+  return isPrivate ? [`/ip4/127.0.0.1/tcp/${port}`] : wildcardAddresses(port).peers
 }
 
 /** Returns the multiaddrs for the card of a new home: that of the node, then that of its web pages. */

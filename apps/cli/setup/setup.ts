@@ -39,15 +39,15 @@ import { withNode } from '../operating/ask-node.ts'
 import { asHomeOwner } from '../operating/owner.ts'
 import { taskLines } from '../operating/report-text.ts'
 import { loadTasks } from '../operating/status.ts'
-import { newPassphrase } from '../passphrase.ts'
+import { loadNewPassphrase } from '../passphrase.ts'
 import { sayAdvice } from '../say-advice.ts'
 import { wordingOf } from '../wording.ts'
-import { lastPid, startInBackground } from './background.ts'
+import { loadLastPid, startInBackground } from './background.ts'
 import { arrangeBackup } from './daily-backup.ts'
-import { invitationOf } from './invite.ts'
+import { buildInvitation } from './invite.ts'
 import * as next from './next-steps.ts'
 import { loadChoices, type SetupMode, type SetupOptions, saveChoices } from './options.ts'
-import { earlyKeyLines, ID, previewOf, promptPlan, type SetupPlan } from './plan.ts'
+import { earlyKeyLines, ID, previewLines, promptPlan, type SetupPlan } from './plan.ts'
 import { canPrompt, requireAgreement, requireDictated } from './prompts.ts'
 import { publicAddresses } from './settings.ts'
 import { type StoredPassphrase, storePassphrase } from './store-passphrase.ts'
@@ -60,31 +60,35 @@ export async function runSetup(
 ): Promise<void> {
   const plan = await promptPlan(way, options, context)
   const { home, choices, before } = plan
-  const kept = await loadChoices(home)
-  const hasNewChoices = !isDeepStrictEqual(present(choices), kept)
+  const storedChoices = await loadChoices(home)
+  const hasNewChoices = !isDeepStrictEqual(present(choices), storedChoices)
   if (hasNewChoices || hasNewSettings(plan))
-    await requireAgreement(previewOf(plan), 'Set up the node in this way?', context)
+    await requireAgreement(previewLines(plan), 'Set up the node in this way?', context)
+
   const stored = await writeHome(plan, options, context)
   // A later run takes a stored choice of backup as arranged, so a run that fails must not store a new one.
-  await asOwner(plan, () => saveChoices(home, { ...choices, backup: kept?.backup }))
+  await asOwner(plan, () => saveChoices(home, { ...choices, backup: storedChoices?.backup }))
+
   const card = choices.way === 'copy' ? undefined : await loadOwnCard(home)
   if (card && before === undefined) sayAdvice(context, '', next.MONTH_KEYS)
   if (choices.service === 'systemd') await tryAsService(plan, context)
   const waiting =
     card && (await isHomeWithoutGenesis(home)) ? await enterNetwork(plan, card, options, context) : undefined
   const { lines, ...step } = waiting ?? (await runNode(plan, card, stored, context))
+
   if (plan.setsBackup) await asOwner(plan, () => saveChoices(home, choices))
   await arrangeBackup(plan, context)
   context.say('', ...stored.lines)
   if (waiting === undefined && step.waitsFor !== 'start') await reportState(plan, context)
   context.say('', ...lines)
+
   context.end({
     ok: true,
     home,
     passphraseFile: stored.path,
     passphraseStore: stored.store,
     ...(card && { cardFile: cardPath(home), check: fingerprintOfCards([card]) }),
-    pid: choices.service === 'background' ? await lastPid(home) : undefined,
+    pid: choices.service === 'background' ? await loadLastPid(home) : undefined,
     ...step,
     next: lines.join('\n'),
   })
@@ -109,9 +113,10 @@ async function writeHome(
   const stored = await (choices.service === 'systemd'
     ? store()
     : asHomeOwner({ ...options, home }, [], store))
+
   if (before === undefined) {
     context.progress('making the keys')
-    const protection = await newPassphrase(stored.path, home, context)
+    const protection = await loadNewPassphrase(stored.path, home, context)
     const founder = { settings, addresses: publicAddresses(settings, choices.address), now: Date.now() }
     if (choices.way === 'copy') await asOwner(plan, () => createCopyHome(plan, protection))
     else await asOwner(plan, () => createFounderHome(home, founder, protection))
@@ -148,7 +153,7 @@ async function tryAsService(plan: SetupPlan, context: CommandContext): Promise<v
 /** Gives the home its genesis file. Returns the next step if that has to wait for the other founders. */
 async function enterNetwork(
   plan: SetupPlan,
-  own: Card,
+  ownCard: Card,
   options: SetupOptions,
   context: CommandContext,
 ): Promise<next.NextStep | undefined> {
@@ -158,10 +163,12 @@ async function enterNetwork(
     await asOwner(plan, () => giveCheckpoint(home, invitation.trust))
     return void (await asOwner(plan, () => joinNetwork(home, invitation.genesis, true)))
   }
+
   const { way, network, notice = way === 'alone' ? LONE_NOTICE_BLOCKS : undefined } = plan.choices
   if (way === 'found' && options.card === undefined) return next.cardsStep(plan)
-  const given = await Promise.all((options.card ?? []).map(readCard))
-  const cards = [own, ...given.filter(({ publicKey }) => publicKey !== own.publicKey)]
+
+  const otherCards = await Promise.all((options.card ?? []).map(readCard))
+  const cards = [ownCard, ...otherCards.filter(({ publicKey }) => publicKey !== ownCard.publicKey)]
   const parameters = { ...DEFAULT_PARAMETERS, ...(notice !== undefined && { noticeBlocks: notice }) }
   const genesis = orFail(foundNetwork(network!, cards, Date.now(), { parameters, allowsVacancies: true }))
   const file = genesisFile(genesis)
@@ -191,6 +198,7 @@ async function runNode(
   const { home, choices } = plan
   const { genesis, networkId, peerId } = await readHome(home)
   const network = toHex(networkId)
+
   if (choices.service === 'systemd') {
     context.progress('starting the service')
     await startService(home, context.self, hasNewSettings(plan) || stored.isChanged)
@@ -201,12 +209,14 @@ async function runNode(
     await startInBackground(home, stored.path, context.self)
   } else return { ...next.startStep(plan), network }
   if (card === undefined) return { ...next.copyStep(plan, peerId!), network }
-  const read = await askNetwork(home, context)
+
+  const read = await fetchGovernance(home, context)
   const offices = read && certifiedGenesis(genesis, read)
   const members = offices?.next ?? genesis
   if (!next.hasSeat(members, card)) return { ...next.admissionStep(plan, card, read), network }
+
   const invitation = join(home, 'invitation.json')
-  const content = await invitationOf(home, members)
+  const content = await buildInvitation(home, members)
   await asOwner(plan, () => replaceFile(invitation, content))
   return {
     ...next.invitationStep(plan, offices?.next, invitation, await trustOf({ home })),
@@ -222,6 +232,7 @@ async function reportState(plan: SetupPlan, context: CommandContext): Promise<vo
   if (choices.service === 'systemd') await requireActive(home)
   else if (report === undefined && !(await isRunning(home, context)))
     throw new OfficeError('start-failed', 'the node has stopped; the last line of its log says why')
+
   const tasks = await loadTasks(report, { home })
   const port = tasks.find(({ code }) => code === 'port')
   if (port !== undefined)
@@ -242,7 +253,10 @@ async function isRunning(home: string, context: CommandContext): Promise<boolean
 }
 
 /** Reads the validators' decisions. Returns undefined if the network has no block yet, or does not answer. */
-async function askNetwork(home: string, context: CommandContext): Promise<CertifiedGovernance | undefined> {
+async function fetchGovernance(
+  home: string,
+  context: CommandContext,
+): Promise<CertifiedGovernance | undefined> {
   context.progress('asking the network')
   const read = await withNetwork({ home }, { ...context, warn: () => {} }, ({ client }) =>
     pollUntil(

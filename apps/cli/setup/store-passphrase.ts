@@ -18,7 +18,7 @@ import {
 import { OfficeError, usageError } from '../../office/error.ts'
 import { makePrivateDirectory, replaceFile, writeNewFile } from '../../office/files/read-write.ts'
 import type { CommandContext } from '../context.ts'
-import { newPassphrase, presentPassphrase } from '../passphrase.ts'
+import { loadNewPassphrase, loadPresentPassphrase } from '../passphrase.ts'
 import { encryptWithTpm, isTpmFile, TPM_SUFFIX } from '../tpm.ts'
 import type { PassphraseStore, ServiceKind, SetupOptions } from './options.ts'
 import { canPrompt } from './prompts.ts'
@@ -90,23 +90,23 @@ export async function storePassphrase(
 async function findPassphrase(
   home: string,
   stored: string | undefined,
-  given: string | undefined,
+  givenFile: string | undefined,
   context: CommandContext,
 ): Promise<KnownPassphrase> {
   const of = `the keys in ${home}`
   const key = homeKeyFiles(home).network
   const hasKeys = await pathExists(key.path)
-  const kept = stored && (await readStored(home, stored, context))
-  if (stored && kept) {
-    if (given === undefined) return { passphrase: kept, path: stored, hasCopy: false }
-    if ((await presentPassphrase(given, of, context)) !== kept)
+  const storedPassphrase = stored && (await readStored(home, stored, context))
+  if (stored && storedPassphrase) {
+    if (givenFile === undefined) return { passphrase: storedPassphrase, path: stored, hasCopy: false }
+    if ((await loadPresentPassphrase(givenFile, of, context)) !== storedPassphrase)
       throw new OfficeError(
         'file-exists',
         `${stored} has another passphrase; leave out --passphrase-file. ` +
           'If you have changed the passphrase of the keys, rename that file, and run this again',
       )
-    const hasCopy = (await realpath(given).catch(() => given)) !== (await realpath(stored))
-    return { passphrase: kept, path: stored, hasCopy }
+    const hasCopy = (await realpath(givenFile).catch(() => givenFile)) !== (await realpath(stored))
+    return { passphrase: storedPassphrase, path: stored, hasCopy }
   }
   if (stored && !hasKeys)
     throw new OfficeError('file-exists', `${stored} belongs to earlier keys; rename it, and run this again`)
@@ -115,10 +115,10 @@ async function findPassphrase(
   if (hasKeys) {
     // Open a key first, so that a wrong passphrase is not stored.
     await loadKey(key.path, key.purpose, async () => {
-      entered = await presentPassphrase(given, of, context)
+      entered = await loadPresentPassphrase(givenFile, of, context)
       return entered
     })
-  } else if (given !== undefined) entered = (await newPassphrase(given, of, context)).passphrase
+  } else if (givenFile !== undefined) entered = (await loadNewPassphrase(givenFile, of, context)).passphrase
   const passphrase = entered ?? randomBytes(RANDOM_BYTES).toString('base64url')
   return { passphrase, path: undefined, hasCopy: entered !== undefined }
 }
@@ -126,7 +126,7 @@ async function findPassphrase(
 /** Returns undefined if an encrypted file is of no use, because only setup can replace such a file. */
 async function readStored(home: string, path: string, context: CommandContext): Promise<string | undefined> {
   try {
-    const passphrase = await presentPassphrase(path, `the keys in ${home}`, context)
+    const passphrase = await loadPresentPassphrase(path, `the keys in ${home}`, context)
     if (isTpmFile(path)) await requireOpensKeys(home, passphrase)
     return passphrase
   } catch (error) {

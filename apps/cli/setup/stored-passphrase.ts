@@ -15,7 +15,7 @@ import { NodeError } from '../../../node/system/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { replaceFile } from '../../office/files/read-write.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
-import { presentPassphrase } from '../passphrase.ts'
+import { loadPresentPassphrase } from '../passphrase.ts'
 import { encryptWithTpm, isTpmFile, TPM_SUFFIX } from '../tpm.ts'
 import { loadChoices, type ServiceKind } from './options.ts'
 
@@ -61,8 +61,9 @@ export async function withHomePassphrase<T>(
   const of = `the keys in ${home}`
   const [path] = passphraseFile === undefined ? await findReadableFiles(home) : []
   if (path === undefined) return open(context.passphrase(of), passphraseFile !== undefined)
+
   try {
-    return await open(() => presentPassphrase(path, of, context), true)
+    return await open(() => loadPresentPassphrase(path, of, context), true)
   } catch (error) {
     if (!isUnusable(error)) throw error
     const text = `the passphrase in ${path} does not open ${of}; ${adviseStoring(home, path)}`

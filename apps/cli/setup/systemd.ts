@@ -59,6 +59,7 @@ export async function requireSystemd(
   if (process.getuid?.() !== 0)
     throw usageError('only root can install a service; use sudo, or give --service background')
   requireVersion(await run('systemctl', '--version'))
+
   if (!isInSystemdHomesFolder(home) || !/^\w[\w-]*$/.test(basename(home)))
     throw usageError(`the service needs a home like ${SERVICE_HOMES}/node; leave out --home`)
   const paths = await Promise.all([...self, ...files].map((path) => realpath(path).catch(() => path)))
@@ -92,6 +93,7 @@ export async function requireRunnable(
     (error: Error & { readonly stdout?: string; readonly stderr?: string }) => error,
   )
   if (failure === undefined) return
+
   const faults = FAULTS.safeParse(jsonOf(failure.stdout ?? '')).data?.faults
   const reason =
     faults?.map((fault) => fault.reason).join('; ') ?? (failure.stderr?.trim() || failure.message)
@@ -116,7 +118,7 @@ async function provideUnit(units: string, name: string, self: readonly string[])
 }
 
 /** Quotes a word of a command. There systemd replaces specifiers (%) and variables ($). */
-function commandWord(word: string): string {
+function quoteWord(word: string): string {
   return JSON.stringify(word).replace(/[%$]/g, '$&$&')
 }
 
@@ -127,7 +129,7 @@ function startLines(
   change = (words: string): string => words,
 ): string {
   const words = change(/^ExecStart=\S+ (.*)$/m.exec(unit)![1]!)
-  const program = isPackaged(self) ? PACKAGED.command : self.map(commandWord).join(' ')
+  const program = isPackaged(self) ? PACKAGED.command : self.map(quoteWord).join(' ')
   return `ExecStart=\nExecStart=${program} ${words}\n`
 }
 
@@ -185,7 +187,7 @@ export async function writeBackupUnits(
 ): Promise<void> {
   await provideUnit(units, 'psephos-backup@.timer', self)
   const unit = await provideUnit(units, 'psephos-backup@.service', self)
-  const start = startLines(unit, self, (words) => words.replace(/(?<=--into )\S+/, () => commandWord(folder)))
+  const start = startLines(unit, self, (words) => words.replace(/(?<=--into )\S+/, () => quoteWord(folder)))
   const path = folder.replaceAll('%', '%%')
   const writable = `ReadWritePaths=\nReadWritePaths="-${path}"\n`
   const text = `[Unit]\nRequiresMountsFor="${path}"\n\n[Service]\n${start}${writable}`
@@ -210,6 +212,7 @@ export async function startBackups(
   await run('systemctl', 'daemon-reload')
   await run('systemctl', 'enable', '--now', `${unit}.timer`)
   if (!isNew) return true
+
   context.progress('making the first backup')
   try {
     if (isChosen && !existsSync(folder))
@@ -242,16 +245,16 @@ export async function startService(home: string, self: readonly string[], restar
 /** Starts the service unless it runs, and waits until the node has told systemd that it is ready. */
 export async function startUnit(home: string, restarts: boolean): Promise<void> {
   await run('systemctl', restarts ? 'restart' : 'start', systemdUnitNameOf(home)).catch(() =>
-    hasStopped(home),
+    failAsStopped(home),
   )
 }
 
 /** Fails if the service has stopped. */
 export async function requireActive(home: string): Promise<void> {
-  await run('systemctl', 'is-active', systemdUnitNameOf(home)).catch(() => hasStopped(home))
+  await run('systemctl', 'is-active', systemdUnitNameOf(home)).catch(() => failAsStopped(home))
 }
 
-function hasStopped(home: string): never {
+function failAsStopped(home: string): never {
   const log = shell`journalctl --no-pager -n 20 -u ${systemdUnitNameOf(home)}`
   throw new OfficeError(
     'start-failed',

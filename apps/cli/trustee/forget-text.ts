@@ -17,8 +17,8 @@ const HEADINGS: Readonly<Record<ShareOutcome, string>> = {
 export function planLines({ from, before, height, elections, givenUp, obstacles }: ForgetPlan): string[] {
   const kept = `${formatMonth(before)} and all later months are kept`
   const groups = (Object.keys(HEADINGS) as readonly ShareOutcome[]).flatMap((fate) => {
-    const own = elections.filter((one) => one.fate === fate)
-    return own.length === 0 ? [] : ['', HEADINGS[fate], ...own.flatMap(electionLines)]
+    const group = elections.filter((election) => election.fate === fate)
+    return group.length === 0 ? [] : ['', HEADINGS[fate], ...group.flatMap(electionLines)]
   })
   return [
     `The trustee has the keys from ${formatMonth(from)} on; ${kept}.`,

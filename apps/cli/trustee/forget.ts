@@ -33,7 +33,7 @@ import { yesAdvice } from '../confirm.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { inPipe } from '../layout/layout.ts'
-import { newPassphrase, requireOneStdin } from '../passphrase.ts'
+import { loadNewPassphrase, requireOneStdin } from '../passphrase.ts'
 import { sayAdvice } from '../say-advice.ts'
 import { homePassphrase } from '../setup/stored-passphrase.ts'
 import { wordingOf } from '../wording.ts'
@@ -63,7 +63,8 @@ export async function runMonthKeys(
             'cannot read month keys. Repeat the command after the upgrade to version 5',
         )
     }
-    const { card, months } = await beginMonthKeys(stopped, await placeOf(out, options, context))
+
+    const { card, months } = await beginMonthKeys(stopped, await askBackupTarget(out, options, context))
     sayAdvice(
       context,
       `The trustee ${card.name} has month keys. It uses them in each key ceremony that begins from now on.`,
@@ -75,7 +76,8 @@ export async function runMonthKeys(
         shell`  psephos trustee forget --home ${directory}`,
       ),
     )
-    const [network, firstMonth] = [toHex(home.networkId), formatMonth(months.month)]
+    const network = toHex(home.networkId)
+    const firstMonth = formatMonth(months.month)
     context.end({ ok: true, backup: out, network, card, firstMonth })
   })
 }
@@ -89,22 +91,30 @@ export interface ForgetOptions extends HomeOptions {
 /** Previews, asks and forgets. Without `before`, it only previews. */
 export async function runForget(options: ForgetOptions, context: CommandContext): Promise<void> {
   const { home: directory, out } = options
-  if (options.before === undefined) return preview(options, context)
+  if (options.before === undefined) return previewForgetting(options, context)
   const before = parseMonth(options.before)
   if (before === undefined) throw usageError('--before takes a month such as 2031-03')
   if (out === undefined)
     throw usageError('give --out FILE for a new backup, because the old backups must be destroyed')
+
   await withStoppedHome(directory, passphraseOf(options, context), async (stopped) => {
     const { home, database } = stopped
     const first = requireMonths(home).month
     if (before <= first)
-      return tell(await loadKeyForgettingRecord(directory, formatMonth(before)), first, directory, context)
-    const plan = await planOf(home, database, { ...options, month: before }, context)
+      return reportForgetting(
+        await loadKeyForgettingRecord(directory, formatMonth(before)),
+        first,
+        directory,
+        context,
+      )
+
+    const plan = await fetchPlan(home, database, { ...options, month: before }, context)
     const [obstacle] = plan.obstacles
     if (obstacle !== undefined) {
       context.say(...planLines(plan), '', ...latestLines(plan, options))
       throw new OfficeError(obstacle.code, `nothing was forgotten, because ${obstacle.detail}`)
     }
+
     const effect = `This destroys the keys of all months before ${options.before}. It cannot be undone.`
     if (
       !(await context.agrees([...planLines(plan), '', effect].join('\n'), 'Destroy these keys for good?'))
@@ -112,17 +122,23 @@ export async function runForget(options: ForgetOptions, context: CommandContext)
       context.say(`\nNothing was forgotten.${yesAdvice(context, 'To do it')}`)
       return context.end(planJson(plan))
     }
-    const record = await forget(stopped, plan, await placeOf(out, options, context), systemClock.now())
+
+    const record = await forget(
+      stopped,
+      plan,
+      await askBackupTarget(out, options, context),
+      systemClock.now(),
+    )
     context.say('')
-    tell(record, before, directory, context)
+    reportForgetting(record, before, directory, context)
   })
 }
 
-async function preview(options: ForgetOptions, context: CommandContext): Promise<void> {
+async function previewForgetting(options: ForgetOptions, context: CommandContext): Promise<void> {
   const home = await loadHomeWithKeys(options.home, passphraseOf(options, context))
   const path = dataPaths(home.directory).database
   const database = (await pathExists(path)) ? await openLevelDatabase(path).catch(unlessInUse) : undefined
-  const plan = await planOf(home, database, options, context).finally(() => database?.close())
+  const plan = await fetchPlan(home, database, options, context).finally(() => database?.close())
   context.say(...planLines(plan), '', 'This was a preview.', ...latestLines(plan, options))
   context.end(planJson(plan))
 }
@@ -132,7 +148,7 @@ function unlessInUse(cause: unknown): undefined {
   if (error.code !== 'home-in-use') throw error
 }
 
-async function planOf(
+async function fetchPlan(
   home: Home,
   database: Database | undefined,
   options: ForgetOptions & { readonly month?: number },
@@ -154,8 +170,8 @@ async function withView<T>(
   use: (view: ChainView) => Promise<T>,
 ): Promise<T> {
   const isOwn = database !== undefined && home.keys.validator !== undefined && options.peer === undefined
-  const own = isOwn ? await viewOfDatabase(database, home) : undefined
-  if (own !== undefined) return use(own)
+  const ownView = isOwn ? await viewOfDatabase(database, home) : undefined
+  if (ownView !== undefined) return use(ownView)
   return withNetwork(options, context, async ({ client }) => use(await viewOfPeers(client, context)))
 }
 
@@ -176,9 +192,13 @@ function passphraseOf(options: HomeOptions, context: CommandContext): () => Prom
   return homePassphrase(options, context)
 }
 
-async function placeOf(out: string, options: HomeOptions, context: CommandContext): Promise<BackupTarget> {
+async function askBackupTarget(
+  out: string,
+  options: HomeOptions,
+  context: CommandContext,
+): Promise<BackupTarget> {
   const file = options.backupPassphraseFile
-  return { out, protection: await newPassphrase(file, 'the backup', context, '--backup-passphrase-file') }
+  return { out, protection: await loadNewPassphrase(file, 'the backup', context, '--backup-passphrase-file') }
 }
 
 function planJson({ from, before, latest, ...rest }: ForgetPlan): object {
@@ -186,7 +206,7 @@ function planJson({ from, before, latest, ...rest }: ForgetPlan): object {
   return { ok: true, forgotten: false, ...months, ...rest }
 }
 
-function tell(
+function reportForgetting(
   record: ForgettingRecord | undefined,
   first: number,
   home: string,

@@ -36,6 +36,7 @@ export async function runTrustee(
   context.onHangUp?.(createSettingsReloader(home, { logger }))
   const peers = options.peer ?? [...settings.peers, ...knownPeers(trust)]
   const trustee = await startTrustee({ home, peers, pollMs: options.poll * 1000, logger, signal })
+
   const publicKey = toHex(trustee.publicKey)
   context.say(`The trustee ${settings.name} is running: ${publicKey}`)
   context.end({ ok: true, ready: true, name: settings.name, trustee: publicKey })
@@ -54,25 +55,30 @@ export async function runAllow(
 ): Promise<void> {
   await readHomeWithOptionalGenesis(home)
   const decryptions = openDecryptionRecords(home)
-  const all = await decryptions.loadAwaitingPermission()
+  const awaiting = await decryptions.loadAwaitingPermission()
   const { isForPerson, time } = wordingOf(context)
-  const textOf = (one: WaitingDecryption): string =>
+  const textOf = (decryption: WaitingDecryption): string =>
     waitingText(
-      isForPerson && one.closedAt !== '' ? { ...one, closedAt: time(Date.parse(one.closedAt)) } : one,
+      isForPerson && decryption.closedAt !== ''
+        ? { ...decryption, closedAt: time(Date.parse(decryption.closedAt)) }
+        : decryption,
     )
+
   if (election === undefined) {
-    context.say(all.map(textOf).join('\n\n') || 'No election waits for your permission.')
-    return context.end({ ok: true, waiting: all, allowed: false })
+    context.say(awaiting.map(textOf).join('\n\n') || 'No election waits for your permission.')
+    return context.end({ ok: true, waiting: awaiting, allowed: false })
   }
-  const waiting = all.filter((one) => one.election === election)
+
+  const waiting = awaiting.filter((decryption) => decryption.election === election)
   if (waiting.length === 0)
     throw new OfficeError(
       'not-waiting',
       `election ${election} does not wait for permission to decrypt with ${home}; ` +
         shell`to list the elections that do, run psephos trustee allow --home ${home}`,
     )
+
   const allowed = await context.agrees(waiting.map(textOf).join('\n\n'), 'Allow this trustee to decrypt?')
-  if (allowed) for (const one of waiting) await decryptions.allow(one, one.hash)
+  if (allowed) for (const decryption of waiting) await decryptions.allow(decryption, decryption.hash)
   const when = waiting.every(({ isEarly }) => isEarly) ? 'at the count' : 'within seconds, or when it starts'
   context.say(
     allowed
@@ -111,6 +117,7 @@ function waitingText(waiting: WaitingDecryption): string {
     ].join('\n')
   if (kind === 'tickets') return ticketsText(waiting)
   if (waiting.isEarly) return `${oneLine(name)} (${election}): the coming count\n  ${markText(waiting)}`
+
   const reasons: Partial<Record<typeof reason, string>> = {
     restored: `${markText(waiting)} Check the number of voters, too: your permission also lifts trusteeMinVoters.`,
     'no-copy': `${NO_COPY} Your permission also lifts trusteeMinVoters.`,
@@ -146,7 +153,7 @@ function ticketsText(waiting: WaitingDecryption): string {
       '  The validators state that these registrars have joined the election as successors. Check their ' +
         'keys with a registrar that you know. If the validators have invented these registrars, the ' +
         "validators could find out each voter's credential.",
-      ...successors.map((one) => `    ${oneLine(one.name)}: ${one.publicKey}`),
+      ...successors.map((successor) => `    ${oneLine(successor.name)}: ${successor.publicKey}`),
     )
   return lines.join('\n')
 }

@@ -28,10 +28,10 @@ import {
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { atTerminal, inPipe, type OutputPassage } from '../layout/layout.ts'
 import {
-  chosenProtection,
-  newPassphrase,
+  chooseProtection,
+  loadNewPassphrase,
+  loadPresentPassphrase,
   type ProtectionOptions,
-  presentPassphrase,
   requireOneStdin,
 } from '../passphrase.ts'
 import { askYesOrNo } from '../prompter.ts'
@@ -52,9 +52,10 @@ export async function runInit(options: TrusteeInitOptions, context: CommandConte
   const { name, home: directory, peer: peers = [] } = options
   const genesisFile = await readInput(options.genesis, GENESIS_BYTES_MAX)
   const trust = await readTrust(options.genesis, options.checkpoint)
-  const protection = await chosenProtection(options, context, directory)
+  const protection = await chooseProtection(options, context, directory)
   const { home, card } = await createTrusteeHome(directory, { genesisFile, name, peers }, protection)
   await giveCheckpoint(directory, trust)
+
   const network = toHex(home.networkId)
   context.say(
     `The home of the trustee ${name} is ${directory} (network id ${network}).`,
@@ -95,9 +96,10 @@ export async function runBackup(options: BackupOptions, context: CommandContext)
   const { passphraseFile, backupPassphraseFile, out } = options
   requireOneStdin(passphraseFile, backupPassphraseFile)
   const home = await loadHomeWithKeys(options.home, homePassphrase(options, context))
-  const protection = await newPassphrase(backupPassphraseFile, 'the backup', context, FILE_OPTION)
+  const protection = await loadNewPassphrase(backupPassphraseFile, 'the backup', context, FILE_OPTION)
   const { file, card } = await backupTrustee(home, protection)
   await writeNewFile(out, file, 0o600)
+
   const network = toHex(home.networkId)
   const firstMonth = home.keys.trusteeMonths && formatMonth(home.keys.trusteeMonths.month)
   context.warn(
@@ -143,12 +145,19 @@ export async function runRestore(
   const genesisFile = genesis === undefined ? undefined : await readInput(genesis, GENESIS_BYTES_MAX)
   const target = await planRestore(home, backup, genesisFile)
   const trust = genesis === undefined ? undefined : await readTrust(genesis, options.checkpoint)
+
   await requireOldIsStopped(backup, options, context)
-  const passphrase = await presentPassphrase(backupPassphraseFile, `the backup ${file}`, context, FILE_OPTION)
+  const passphrase = await loadPresentPassphrase(
+    backupPassphraseFile,
+    `the backup ${file}`,
+    context,
+    FILE_OPTION,
+  )
   const keys = decodeSeedAndMonthKey(ofFile(file, await decryptTrusteeBackup(backup, passphrase)))
-  const protection = await protectionAt(target, options, context)
+  const protection = await chooseSeedProtection(target, options, context)
   const card = await restoreTrustee(target, { name: backup.name, ...keys, peers }, protection)
   if (trust !== undefined) await giveCheckpoint(home, trust)
+
   const { network, firstMonth } = backup
   context.say(
     `The trustee ${card.name} is now in ${home}.`,
@@ -184,13 +193,13 @@ async function requireOldIsStopped(
  * Chooses how a restored seed is encrypted. In a home with encrypted keys, the seed gets the same passphrase
  * as those keys.
  */
-async function protectionAt(
+async function chooseSeedProtection(
   target: RestoreTarget,
   options: RestoreOptions,
   context: CommandContext,
 ): Promise<KeyProtection | undefined> {
   const { directory } = target
-  if (target.kind === 'new' || !target.isEncrypted) return chosenProtection(options, context, directory)
+  if (target.kind === 'new' || !target.isEncrypted) return chooseProtection(options, context, directory)
   if (options.unencrypted === true)
     throw usageError(`the keys in ${directory} are encrypted, so the seed must be too: drop --unencrypted`)
   const passphrase = await homePassphrase(options, context)()

@@ -31,21 +31,21 @@ function ballotDirectory(): string {
  * Opens the store for ballots that are not final yet. It uses the directory `given`, or by default the user's
  * state directory. The directory is created when the first ballot is stored.
  */
-export function ballotFiles(given?: string): BallotStore {
+export function createBallotFiles(given?: string): BallotStore {
   const directoryOf = (): string => given ?? ballotDirectory()
   const pathOf = (name: string): string => join(directoryOf(), `${name}${ENDING}`)
   return {
     entries: async (prefix, limit) => {
       const directory = directoryOf()
       const names = (await unlessMissing(readdir(directory))) ?? []
-      const found: (readonly [string, Uint8Array])[] = []
+      const entries: (readonly [string, Uint8Array])[] = []
       for (const file of names.filter((name) => name.startsWith(prefix) && name.endsWith(ENDING)).sort()) {
-        if (found.length === limit) break
+        if (entries.length === limit) break
         // Another command may have removed the file in the meantime.
         const value = await unlessMissing(readFile(join(directory, file)))
-        if (value !== undefined) found.push([file.slice(0, -ENDING.length), new Uint8Array(value)])
+        if (value !== undefined) entries.push([file.slice(0, -ENDING.length), new Uint8Array(value)])
       }
-      return found
+      return entries
     },
     put: async (name, value) => {
       await makePrivateDirectory(directoryOf())

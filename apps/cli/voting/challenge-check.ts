@@ -42,6 +42,7 @@ export async function runChallengeCheck(
   if (files.length > 1 && options.commitment !== undefined)
     throw usageError('--commitment belongs to one ballot; give only the file of that ballot')
   if (files.length > CHALLENGES_MAX) throw usageError(`at most ${CHALLENGES_MAX} files at once`)
+
   const texts = await Promise.all(
     files.map(async (file) => ({ file, text: await readText(file, CHALLENGE_BYTES_MAX) })),
   )
@@ -50,9 +51,10 @@ export async function runChallengeCheck(
     ? await withNetwork(options, context, (connection) => checkOnline(texts, options, connection))
     : await checkOffline(texts, options)
   requireFresh(opened)
-  for (const one of opened) sayChallenge(one, context)
-  const certifiedAt = Math.min(...opened.map((one) => one.certifiedAt ?? 0))
-  const certified = whatIsCertified(isOnline, certifiedAt)
+
+  for (const challenge of opened) sayChallenge(challenge, context)
+  const certifiedAt = Math.min(...opened.map((challenge) => challenge.certifiedAt ?? 0))
+  const certified = certifiedText(isOnline, certifiedAt)
   context.say(atTerminal(certified), inPipe(certified.replace('was not checked', 'was NOT checked')))
   if (!isOnline && opened.some(({ isOld }) => isOld))
     context.say('These validators have changed since, and could have forged the proof. Ask the network, too.')
@@ -65,7 +67,7 @@ export async function runChallengeCheck(
   })
 }
 
-function whatIsCertified(isOnline: boolean, certifiedAt: number): string {
+function certifiedText(isOnline: boolean, certifiedAt: number): string {
   if (isOnline)
     return (
       'The election and its key are those that a quorum of the validators certified, ' +
@@ -93,7 +95,7 @@ async function checkOffline(
   { genesis, checkpoint, commitment }: ChallengeCheckOptions,
 ): Promise<readonly Opened[]> {
   const trust = genesis === undefined ? undefined : await readTrust(genesis, checkpoint)
-  return texts.map((one) => open(one, { trust, commitment }))
+  return texts.map((challenge) => openChallenge(challenge, { trust, commitment }))
 }
 
 async function checkOnline(
@@ -101,28 +103,29 @@ async function checkOnline(
   { commitment }: ChallengeCheckOptions,
   { client, trust }: NetworkConnection,
 ): Promise<readonly Opened[]> {
-  const all: Opened[] = []
-  for (const one of texts) {
-    const { uuid } = open(one, { trust, commitment })
+  const challenges: Opened[] = []
+  for (const challenge of texts) {
+    const { uuid } = openChallenge(challenge, { trust, commitment })
     const election = electionOf((await client.election(uuid)).record)
     if (election === undefined)
-      throw new OfficeError('not-open', `${one.file}: election ${uuid} has no certified key yet`)
-    const opened = open(one, { trust, commitment, election })
+      throw new OfficeError('not-open', `${challenge.file}: election ${uuid} has no certified key yet`)
+
+    const opened = openChallenge(challenge, { trust, commitment, election })
     const counting = await client.counting(uuid, opened.ballot.credential)
     if (counting !== undefined && shareRandomness(counting, opened.ballot))
       throw new OfficeError(
         'challenge-cast',
-        `${one.file}: the device did not keep its word: ` +
+        `${challenge.file}: the device did not keep its word: ` +
           'it used the same randomness for the ballot that counts for this credential, ' +
           'so anybody who has this file can read that ballot. Vote again with another device. ' +
           'If the election allows one ballot only, tell the registrars instead',
       )
-    all.push(opened)
+    challenges.push(opened)
   }
-  return all
+  return challenges
 }
 
-function open(
+function openChallenge(
   { file, text }: ChallengeText,
   checks: {
     readonly trust: TrustRoot | undefined
@@ -137,6 +140,7 @@ function open(
     ...(election && { election }),
   })
   if (!verified.ok) throw new OfficeError(verified.error.code, `${file}: ${verified.error.detail}`)
+
   const { certifiedAt = Number.POSITIVE_INFINITY } = verified.value
   return {
     ...verified.value,
@@ -150,12 +154,12 @@ function open(
  * reveal the other.
  */
 function requireFresh(opened: readonly Opened[]): void {
-  for (const [i, one] of opened.entries())
-    for (const other of opened.slice(0, i))
-      if (shareRandomness(one.ballot, other.ballot))
+  for (const [i, challenge] of opened.entries())
+    for (const earlier of opened.slice(0, i))
+      if (shareRandomness(challenge.ballot, earlier.ballot))
         throw new OfficeError(
           'device-lies',
-          `${other.file} and ${one.file} were made with the same randomness, so anybody who ` +
+          `${earlier.file} and ${challenge.file} were made with the same randomness, so anybody who ` +
             'sees one of them can read ballots that the device casts; do not vote with this device',
         )
 }

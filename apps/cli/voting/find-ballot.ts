@@ -16,7 +16,7 @@ import type { NetworkConnection } from '../../office/network/connection.ts'
 export type FoundBallot = Pick<BallotName, 'uuid' | 'ballotId'>
 
 /** Says what the argument of `receipt check` is. A file can have the form of a tracker, and then wins. */
-export async function kindOfArgument(
+export async function classifyArgument(
   text: string,
   election: string | undefined,
 ): Promise<'file' | 'name' | 'tracker'> {
@@ -43,7 +43,7 @@ export async function findBallot(
   election: string | undefined,
 ): Promise<FoundBallot> {
   const ballotId = idIn(text)
-  if (ballotId === undefined) return nameIn(text, trust)
+  if (ballotId === undefined) return requireBallotName(text, trust)
   return { uuid: await fetchElectionOfBallot(client, ballotId, election), ballotId }
 }
 
@@ -56,12 +56,12 @@ async function fetchElectionOfBallot(
   ballotId: Uint8Array,
   election: string | undefined,
 ): Promise<string> {
-  const [found, group] = await Promise.all([
+  const [transaction, group] = await Promise.all([
     client.transaction(ballotId),
     election === undefined ? undefined : client.wholeGroup(election),
   ])
-  if (found?.kind === 'ballot') {
-    const { uuid } = found.ballot
+  if (transaction?.kind === 'ballot') {
+    const { uuid } = transaction.ballot
     if (group === undefined || allRecords(group).some(({ draft }) => draft.uuid === uuid)) return uuid
     throw new OfficeError('ballot-missing', `this ballot is of election ${uuid}, and not of ${election}`)
   }
@@ -76,7 +76,7 @@ async function fetchElectionOfBallot(
   )
 }
 
-function nameIn(text: string, { networkId }: TrustRoot): BallotName {
+function requireBallotName(text: string, { networkId }: TrustRoot): BallotName {
   const name = orFail(parseBallotName(text))
   if (toHex(name.networkId) !== toHex(networkId))
     throw new OfficeError(

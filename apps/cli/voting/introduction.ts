@@ -37,7 +37,7 @@ export async function introduceElection(
 ): Promise<ElectionRead> {
   const readAndShow = async (): Promise<ElectionRead> => {
     const read = known ? ok(known) : await asResult(client.election(uuid))
-    if (read.ok) context.show(atTerminal(headingOf(read.value.record)), ...noticesOf(read.value.record))
+    if (read.ok) context.show(atTerminal(headingOf(read.value.record)), ...listNotices(read.value.record))
     return read
   }
   const [read, custody] = await Promise.all([readAndShow(), asResult(client.custody(uuid))])
@@ -59,8 +59,9 @@ function headingOf(record: ElectionRecord): string {
 }
 
 /** Returns the changes and provisions of an open election that could change a voter's choice. */
-function noticesOf(record: ElectionRecord): readonly string[] {
+function listNotices(record: ElectionRecord): readonly string[] {
   if (!takesBallots(record)) return []
+
   const changes = [originLines, courseLines, withdrawalLines].flatMap((of) => of(record, ENGLISH_CHANGES))
   const notices = changes.map((line) => oneLine(line))
   const { leastBallots: count, oneBallot, returnCodes } = provisionsOf(record)
@@ -97,8 +98,8 @@ function secrecyLine({ alone, outsideSuffice, mandatory, members, threshold }: C
     return warning(`one trustee alone could read your ballot: ${namesText(alone.map(({ name }) => name))}.`)
   if (outsideSuffice) return warning('outside trustees, perhaps all one person, could read your ballot.')
   const needed = mandatory.length + Math.min(threshold, members.length)
-  const all = mandatory.length + members.length
-  return [`${needed < all ? `${needed} of its` : 'Its'} ${all} trustees together could read your ballot.`]
+  const total = mandatory.length + members.length
+  return [`${needed < total ? `${needed} of its` : 'Its'} ${total} trustees together could read your ballot.`]
 }
 
 function rollLine({ registrars, registrarThreshold }: Custody): readonly TextSpan[] {

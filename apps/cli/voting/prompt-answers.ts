@@ -52,11 +52,11 @@ export async function promptAnswers(
 ): Promise<readonly TypedChoice[]> {
   const answers: TypedChoice[] = []
   for (const [i, question] of questions.entries()) {
-    const place = questions.length > 1 ? `Question ${i + 1} of ${questions.length}: ` : ''
-    context.show(`\n${place}${oneLine(question.question)}`)
+    const position = questions.length > 1 ? `Question ${i + 1} of ${questions.length}: ` : ''
+    context.show(`\n${position}${oneLine(question.question)}`)
     const { notes = [], rows = rowsOf(question.answers.flat()) } = layouts[i] ?? {}
     for (const line of [...rulePreview(question, rules, i), ...notes]) context.show(line)
-    answers.push(await askOne(question, rules?.questions[i], rows, terminal, context))
+    answers.push(await askQuestion(question, rules?.questions[i], rows, terminal, context))
   }
 
   context.show(questions.length > 1 ? '\nYour vote:' : '')
@@ -80,7 +80,7 @@ function sumText(rule: BudgetRule, choice: TypedChoice): string {
 }
 
 /** Shows the possible answers to one question, and prompts until the voter's input is valid. */
-function askOne(
+function askQuestion(
   question: AnyQuestion,
   rule: QuestionRule | undefined,
   rows: readonly AnswerRow[],
@@ -99,6 +99,7 @@ function askOne(
     const prompt = `Candidates of one list (${labelNoun(names)}s or names; the name of a list means all of it): `
     return askUntil(prompt, (text) => readCandidates(question, text), terminal, context)
   }
+
   showAnswers(question.answers, rows, context, rule)
   const range = ruleText(question).replace('vote blank', 'type blank')
   return askUntil(
@@ -119,6 +120,7 @@ function askNumbers(
   const method = methodOf(toApiQuestion(question))
   context.show(`  (${ruleText(question)})`)
   for (const line of tieLines(question)) context.show(line)
+
   const orBlank = method?.isBlankAllowed ? '; or type blank' : ''
   if (method?.numbers === 'ranking') {
     showAnswers(answers, rows, context)
@@ -136,7 +138,7 @@ function askNumbers(
     }
     return askUntil(`${whatToType(answers)} (as many as you like${orBlank}): `, read, terminal, context)
   }
-  return askEach(answers, rows, method ?? UNKNOWN, terminal, context)
+  return askGrades(answers, rows, method ?? UNKNOWN, terminal, context)
 }
 
 /** The rules for a question whose counting method this release does not know. */
@@ -147,7 +149,7 @@ const UNKNOWN: Pick<QuestionMethod, 'grades' | 'most' | 'isBlankAllowed'> = {
 }
 
 /** Asks for the grade or the points of each answer. */
-async function askEach(
+async function askGrades(
   answers: readonly string[],
   rows: readonly AnswerRow[],
   method: Pick<QuestionMethod, 'grades' | 'most' | 'isBlankAllowed'>,
@@ -157,8 +159,9 @@ async function askEach(
   const { grades, most, isBlankAllowed } = method
   for (const [i, label] of typedGradeLabels(grades).entries())
     context.show(`  ${label}  ${oneLine(grades[i]!)}`)
+
   const what = grades.length > 0 ? 'Number or name of a grade' : `0 to ${most}`
-  const given = answers.map(() => 0)
+  const chosen = answers.map(() => 0)
   for (const row of rows) {
     const answer = answers[row.answer]!
     if (row.statement !== undefined) showRow(`  ${oneLine(answer)}`, row, context)
@@ -170,11 +173,12 @@ async function askEach(
     }
     const [grade] = await askUntil(`${oneLine(answer)} (${rule}): `, read, terminal, context)
     if (grade === undefined) return answers.map(() => 0)
-    given[row.answer] = grade
+    chosen[row.answer] = grade
   }
-  if (isBlankAllowed || given.some((grade) => grade > 0)) return given
+
+  if (isBlankAllowed || chosen.some((grade) => grade > 0)) return chosen
   context.show('A blank vote is not allowed. Give points to at least one answer.')
-  return askEach(answers, rows, method, terminal, context)
+  return askGrades(answers, rows, method, terminal, context)
 }
 
 function rowsOf(answers: readonly string[]): readonly AnswerRow[] {
@@ -192,7 +196,8 @@ function showAnswers(
   context: Display,
   rule?: QuestionRule,
 ): void {
-  const [labels, texts] = [answerLabels(answers), withCosts(answers, rule)]
+  const labels = answerLabels(answers)
+  const texts = withCosts(answers, rule)
   for (const row of rows) showRow(`  ${labels[row.answer]}  ${oneLine(texts[row.answer]!)}`, row, context)
 }
 

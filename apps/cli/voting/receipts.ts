@@ -34,7 +34,7 @@ import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
 import { RECEIPT_BYTES_MAX } from '../limits.ts'
-import { type FoundBallot, findBallot, kindOfArgument } from './find-ballot.ts'
+import { classifyArgument, type FoundBallot, findBallot } from './find-ballot.ts'
 import { localiseTimes } from './local-times.ts'
 
 export interface ReceiptCheckOptions extends ConnectionOptions {
@@ -51,7 +51,7 @@ export async function runReceiptCheck(
   options: ReceiptCheckOptions,
   context: CommandContext,
 ): Promise<void> {
-  const kind = await kindOfArgument(fileOrText, options.election)
+  const kind = await classifyArgument(fileOrText, options.election)
   const texts = kind === 'file' ? await readReceipts(fileOrText, context) : [undefined]
   const checked: CheckedBallot[] = []
   await withNetwork(options, context, async (connection) => {
@@ -70,6 +70,7 @@ export async function runReceiptCheck(
     localiseTimes(failure, context)
     if (checked.length > 1 && failure) context.say(`It does not count: ${failure.message}`)
   }
+
   const failed = checked.filter(({ failure }) => failure !== undefined)
   const receipts = checked.map(checkFields)
   context.end(fileFields(receipts))
@@ -112,10 +113,11 @@ async function checkBallot(
     await asResult(text === undefined ? client.ballotStatus(uuid, ballotId) : client.receiptStatus(text)),
   )
   const { record } = orFail(await asResult(client.election(uuid)))
+
   const isOld =
     text !== undefined && !proved.isOnBoard && isOfFormerValidators(text, { trust, light: client.light })
   const standing = { status: statusOf({ ...record, phase: proved.phase }), ...proved }
-  return { standing, record, failure: failureOf(standing, receipt && { ...receipt, isOld }, record) }
+  return { standing, record, failure: explainUncounted(standing, receipt && { ...receipt, isOld }, record) }
 }
 
 type BallotFields = Readonly<Record<string, unknown>> & { readonly ok: boolean; readonly counts: boolean }
@@ -152,7 +154,7 @@ function ballotOf({ election, tracker }: VerifiedReceipt): FoundBallot {
 
 type FullStanding = Standing & { readonly status: ElectionStatus }
 
-function failureOf(
+function explainUncounted(
   { isOnBoard, counts, isStruckOff, isSealed, height, replacedBy, whyInvalid, status }: FullStanding,
   receipt: { readonly height: number; readonly isOld: boolean } | undefined,
   record: ElectionRecord,
@@ -160,6 +162,7 @@ function failureOf(
   if (counts) return undefined
   if (isOnBoard && hasEndedWithoutResult({ status }))
     return new OfficeError('not-open', notOpenText(record) ?? 'the election was cancelled')
+
   if (isSealed)
     return new OfficeError(
       'ballot-sealed',
@@ -181,6 +184,7 @@ function failureOf(
         'If you did not vote again, somebody else has your credential: ' +
         'vote again, and tell the registrars. After the closing, only tell the registrars',
     )
+
   if (receipt?.isOld)
     return new OfficeError(
       'ballot-missing',
@@ -188,6 +192,7 @@ function failureOf(
         'former validators forged the receipt, or the ballot was dropped. Keep the receipt, tell the ' +
         "registrars, and ask for an audit of the election's archive",
     )
+
   const vote = provisionsOf(record).oneBallot ? 'cast your ballot' : 'vote again'
   if (receipt !== undefined)
     return new OfficeError(
@@ -220,6 +225,7 @@ function sayStanding(
     ...courseLines(record, ENGLISH_CHANGES).map((line) => oneLine(line)),
     ...notes,
   ]
+
   const certified = `At height ${height} (${localTime(time)}), certified by a quorum, this ballot ${where}${counting}.`
   const outcome = counts ? 'This ballot counts.' : 'This ballot does not count.'
   context.say(

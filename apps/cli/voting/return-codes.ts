@@ -43,7 +43,7 @@ const CALL_THE_OFFICE =
   'Call the office before the vote ends, at the telephone number in your letter'
 
 /** Returns the openings that this machine keeps for a voting code. */
-export function storedOpenings(
+export function createOpeningStore(
   shelf: BallotStore,
   { uuid, credential }: { readonly uuid: string; readonly credential: string },
   { warn }: Pick<CommandContext, 'warn'>,
@@ -55,13 +55,15 @@ export function storedOpenings(
       .digest()
   const key = derive('key of openings')
   const prefix = `opening-${derive('name of openings').toString('hex', 0, 16)}-`
+
   const added = new Map<string, string>()
   let saving: Promise<unknown> = Promise.resolve()
-  const stored = async (): ReturnType<BallotStore['entries']> => {
+  const loadStored = async (): ReturnType<BallotStore['entries']> => {
     await saving
     // `add` warns of a disk that fails, and the opening in memory is enough.
     return shelf.entries(prefix, OPENINGS_MAX).catch(() => [])
   }
+
   return {
     add: (tracker, opening) => {
       if (added.has(tracker)) return
@@ -71,9 +73,9 @@ export function storedOpenings(
         warn(`if this command stops, it cannot show your check numbers later (${reasonOf(error)})`)
       })
     },
-    all: async () => new Map([...(await stored()).flatMap(([, bytes]) => decrypt(key, bytes)), ...added]),
+    all: async () => new Map([...(await loadStored()).flatMap(([, bytes]) => decrypt(key, bytes)), ...added]),
     clear: async () => {
-      for (const [name] of await stored()) await shelf.remove(name)
+      for (const [name] of await loadStored()) await shelf.remove(name)
     },
   }
 }
@@ -166,6 +168,7 @@ export async function printCheckNumbers(
 ): Promise<object> {
   const opening = (await openings.all()).get(tracker)
   if (opening === undefined) return {}
+
   context.progress('asking the trustees for your check numbers')
   // Requests to slow trustees overlap and share a signal. Node.js would warn the voter of a leak.
   setMaxListeners(LISTENERS_MAX)
@@ -178,9 +181,9 @@ export async function printCheckNumbers(
     const { questions } = orFail(read).record.draft
     context.say(
       '\nCompare these check numbers with your letter:\n',
-      ...returnCodes.flatMap((one) => [
-        oneLine(questions[one.question]!.question),
-        `  ${one.digits.join('  ')}\n`,
+      ...returnCodes.flatMap((code) => [
+        oneLine(questions[code.question]!.question),
+        `  ${code.digits.join('  ')}\n`,
       ]),
       'Each must stand beside an answer that you chose, or beside how many crosses you made.',
       `If one is different or missing, ${CALL_THE_OFFICE}.`,

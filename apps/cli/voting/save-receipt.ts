@@ -33,21 +33,22 @@ export function savesByDefault(context: Pick<CommandContext, 'isJson' | 'columns
  */
 export async function saveReceipt(
   json: string,
-  { receipt: given, isOnly, hasDigits }: ReceiptOrder,
+  { receipt: path, isOnly, hasDigits }: ReceiptOrder,
   context: CommandContext,
 ): Promise<SavedReceipt> {
-  if (given === undefined && !savesByDefault(context)) {
+  if (path === undefined && !savesByDefault(context)) {
     context.say('With --receipt FILE you get a proof that anyone can verify offline.')
     return {}
   }
+
   try {
-    if (given !== undefined) await writeNewFile(given, json, 0o600)
-    return saySaved(given ?? (await writeUnderFreeName(json)), context)
+    if (path !== undefined) await writeNewFile(path, json, 0o600)
+    return saySaved(path ?? (await writeUnderFreeName(json)), context)
   } catch (error) {
     if (!isFailure(error)) throw error
-    const advice = isOnly || given === undefined ? 'keep its tracker' : 'for a receipt, vote again'
+    const advice = isOnly || path === undefined ? 'keep its tracker' : 'for a receipt, vote again'
     const problem = `the ballot is final, but ${error.message}; ${advice}`
-    if (given !== undefined && !hasDigits) throw new OfficeError(error.code, problem)
+    if (path !== undefined && !hasDigits) throw new OfficeError(error.code, problem)
     context.warn(problem)
     return {}
   }

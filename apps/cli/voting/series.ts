@@ -26,6 +26,7 @@ export async function voteInSeries(
       'unknown-credential',
       `series ${letter.series} has no ballot paper or motion for this credential yet; compare it with your letter`,
     )
+
   for (const paper of papers)
     context.show(`${paper.election.uuid}  ${oneLine(paper.election.name)}: ${stateOf(paper)}`)
   if (voteIn === undefined || context.terminal === undefined) {
@@ -34,6 +35,7 @@ export async function voteInSeries(
       `--answers, --replaces and --challenge need the id of one ballot paper or motion: ${ids}`,
     )
   }
+
   const ballots: object[] = []
   const due = papers.filter((paper) => stateOf(paper) === DUE)
   for (const paper of due) {

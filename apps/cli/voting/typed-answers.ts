@@ -62,10 +62,11 @@ export function labelNoun(answers: readonly string[]): 'number' | 'letter' {
 export function readChoice(question: Question, text: string): TypedChoice | string {
   const { answers, min, max, blank } = question
   if (blank && isBlank(answers, text)) return [1, ...answers.map(() => 0)]
+
   const chosen = new Set<number>()
-  for (const part of partsOf(answers, text)) {
-    const number = numberOf(answers, part)
-    if (number === undefined) return unknown(answers, part)
+  for (const part of splitAnswers(answers, text)) {
+    const number = findAnswer(answers, part)
+    if (number === undefined) return unknownAnswerText(answers, part)
     chosen.add(number)
   }
   if (chosen.size < min || chosen.size > max) return `You chose ${chosen.size}. ${ruleText(question)}.`
@@ -84,9 +85,10 @@ export function readCandidates(
   const names = places.map(({ name }) => name)
   const lists = answers.map(([name = '']) => name)
   const noun = labelNoun(names)
+
   const chosen = new Set<number>()
   const named = new Set<number>()
-  for (const part of partsOf(names, text, lists)) {
+  for (const part of splitAnswers(names, text, lists)) {
     const list = lists.findIndex((name) => nameKey(name) === nameKey(part))
     if (list >= 0) {
       if (hasOnlyLabels(names, part))
@@ -101,19 +103,22 @@ export function readCandidates(
       named.add(list)
       continue
     }
+
     const namesakes = names.filter((name) => nameKey(name) === nameKey(part)).length
     if (namesakes > 1)
       return `There are ${namesakes} candidates with the name "${part.trim()}". Type a ${noun}.`
-    const number = numberOf(names, part)
+    const number = findAnswer(names, part)
     if (number === undefined)
       return `There is no list or candidate "${part.trim()}". Type a ${noun}, or a whole name.`
     chosen.add(number)
     named.add(places[number]!.list)
   }
-  const [list, other] = [...named]
+
+  const [list, otherList] = [...named]
   if (list === undefined) return 'Choose at least one candidate.'
-  if (other !== undefined)
-    return `You chose from the lists "${lists[list]}" and "${lists[other]}". Choose candidates of one list.`
+  if (otherList !== undefined)
+    return `You chose from the lists "${lists[list]}" and "${lists[otherList]}". Choose candidates of one list.`
+
   let next = 0
   return answers.flatMap(([, ...candidates], i) => {
     const marks = candidates.map(() => Number(chosen.size === 0 || chosen.has(next++)))
@@ -131,15 +136,16 @@ export function readRanking(
   text: string,
 ): TypedChoice | string {
   if (isBlankAllowed && isBlank(answers, text)) return answers.map(() => 0)
+
   const places = answers.map(() => 0)
-  const parts = partsOf(answers, text)
+  const parts = splitAnswers(answers, text)
   for (const [i, part] of parts.entries()) {
-    const equal = numberOf(answers, part) === undefined ? part.split(/[=＝]/) : [part]
+    const equal = findAnswer(answers, part) === undefined ? part.split(/[=＝]/) : [part]
     if (equal.length > 1 && !hasEqualPlaces)
       return 'Two answers cannot share a place here. Put one after the other.'
-    for (const one of equal) {
-      const number = numberOf(answers, one)
-      if (number === undefined) return unknown(answers, one)
+    for (const answer of equal) {
+      const number = findAnswer(answers, answer)
+      if (number === undefined) return unknownAnswerText(answers, answer)
       if (places[number] !== 0) return `"${answers[number]}" has two places.`
       places[number] = i + 1
     }
@@ -167,15 +173,19 @@ export function readGrade(
 
 /** Whether the voter typed "blank", and no answer has that name. */
 export function isBlank(answers: readonly string[], text: string): boolean {
-  return nameKey(text) === 'blank' && numberOf(answers, text) === undefined
+  return nameKey(text) === 'blank' && findAnswer(answers, text) === undefined
 }
 
 /**
  * Splits a text at commas, or at spaces if it has only numbers or labels. A text that is exactly the name of
  * one answer or list is not split.
  */
-function partsOf(answers: readonly string[], text: string, lists: readonly string[] = []): readonly string[] {
-  if ((numberOf(answers, text) ?? indexOfName(lists, text)) !== undefined) return [text]
+function splitAnswers(
+  answers: readonly string[],
+  text: string,
+  lists: readonly string[] = [],
+): readonly string[] {
+  if ((findAnswer(answers, text) ?? indexOfName(lists, text)) !== undefined) return [text]
   const words = text.normalize('NFKC').match(/\S+/g) ?? []
   const areLabels = words.every((word) => /^\d+$/.test(word) || indexOfLabel(answers, word) !== undefined)
   return text.split(areLabels ? /\s+/ : /[,;、>，；＞]/).filter((part) => part.trim() !== '')
@@ -185,7 +195,7 @@ function partsOf(answers: readonly string[], text: string, lists: readonly strin
  * Returns the index of the answer with this name or label. Undefined if no answer matches, or if the name is
  * ambiguous.
  */
-function numberOf(answers: readonly string[], text: string): number | undefined {
+function findAnswer(answers: readonly string[], text: string): number | undefined {
   // Names match without their blanks, but the labels "2 1" do not mean the answer "21".
   if (wordsOf(text).length > 1 && hasOnlyLabels(answers, text)) return undefined
   return indexOfName(answers, text) ?? indexOfLabel(answers, text)
@@ -207,7 +217,7 @@ function indexOfName(answers: readonly string[], text: string): number | undefin
   return named.length === 1 ? named[0] : undefined
 }
 
-const unknown = (answers: readonly string[], part: string): string =>
+const unknownAnswerText = (answers: readonly string[], part: string): string =>
   answers.filter((answer) => nameKey(answer) === nameKey(part)).length > 1
     ? `Several answers have the name "${part.trim()}". Type a ${labelNoun(answers)}.`
     : `There is no answer "${part.trim()}". Type its ${labelNoun(answers)}, or its whole name.`

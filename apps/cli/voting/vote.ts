@@ -48,17 +48,17 @@ import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import { requireOneStdin } from '../passphrase.ts'
 import { peerName } from '../peer-names.ts'
 import { askYesOrNo } from '../prompter.ts'
-import { ballotFiles } from './ballot-files.ts'
+import { createBallotFiles } from './ballot-files.ts'
 import { type ElectionRead, introduceElection } from './introduction.ts'
 import { localiseTimes } from './local-times.ts'
 import { awaitOpening } from './opening.ts'
 import { promptAnswers, type QuestionLayout } from './prompt-answers.ts'
 import { optionToReplace, type ReplacesOption, replacesIn } from './replaces.ts'
 import {
+  createOpeningStore,
   finishEarlier,
   printCheckNumbers,
   type StoredOpenings,
-  storedOpenings,
   type VoteFields,
 } from './return-codes.ts'
 import { adviseCheck, type ReceiptOrder, saveReceipt, savesByDefault } from './save-receipt.ts'
@@ -97,13 +97,17 @@ export async function runVote(uuid: string, options: VoteOptions, context: Comma
         'without it the command asks at a terminal, and needs the credential in a file',
     )
   const replaces = replacesIn(options)
+
   let firstReadAt: number | undefined
   const isCopyOf = (linked: string): Promise<boolean> => {
     firstReadAt = Date.now()
-    return withNetwork(options, context, ({ client }) => corrects(client, uuid, linked)).catch(() => false)
+    return withNetwork(options, context, ({ client }) => isCorrectionOf(client, uuid, linked)).catch(
+      () => false,
+    )
   }
   const credential = await readCredential(options.credential, uuid, context, isCopyOf)
   const askedAt = firstReadAt ?? Date.now()
+
   const vote = async (connection: NetworkConnection): Promise<void> => {
     const order = { uuid, credential, given, replaces, askedAt }
     // Reading the group first would cost each voter a round trip, and load the papers of all other wards.
@@ -112,7 +116,7 @@ export async function runVote(uuid: string, options: VoteOptions, context: Comma
     context.end({ ok: true, ...outcome })
   }
   const inLineMs = options.timeout && options.timeout * 1000
-  await withNetwork(options, context, vote, { shelf: ballotFiles(options.keep), inLineMs }).catch(
+  await withNetwork(options, context, vote, { shelf: createBallotFiles(options.keep), inLineMs }).catch(
     (error: unknown) => {
       localiseTimes(error, context)
       throw error
@@ -121,7 +125,7 @@ export async function runVote(uuid: string, options: VoteOptions, context: Comma
 }
 
 /** Whether an election is a corrected copy of the election `linked`, or of a member of that series. */
-async function corrects(client: Client, uuid: string, linked: string): Promise<boolean> {
+async function isCorrectionOf(client: Client, uuid: string, linked: string): Promise<boolean> {
   const originals = await readOriginals(client, (await client.election(uuid)).record)
   if (originals.length === 0) return false
   if (originals.some(({ record }) => record.draft.uuid === linked)) return true
@@ -147,12 +151,14 @@ async function voteOnPapers(
   context: CommandContext,
 ): Promise<VoteFields> {
   if (receipt !== undefined) await requireFree(receipt)
+
   const receipts: string[] = []
   const isSaved = receipt !== undefined || savesByDefault(context)
-  const each = isSaved ? { ...options, onReceipt: (one: string) => receipts.push(one) } : options
+  const each = isSaved ? { ...options, onReceipt: (text: string) => receipts.push(text) } : options
   const voteIn = (uuid: string): Promise<object> => voteOnce(connection, { ...vote, uuid }, each, context)
   const canAsk = [vote.given, vote.replaces, options.challenge].every((option) => option === undefined)
   const letter = { series: vote.uuid, credential: vote.credential }
+
   let written = {}
   const outcome = await voteInSeries(connection.client, letter, canAsk ? voteIn : undefined, context).finally(
     async () => {
@@ -177,7 +183,7 @@ async function voteOnce(
   options: VoteOptions,
   context: CommandContext,
 ): Promise<VoteFields> {
-  const openings = storedOpenings(ballotFiles(options.keep), vote, context)
+  const openings = createOpeningStore(createBallotFiles(options.keep), vote, context)
   const check = {
     ...connection,
     uuid: vote.uuid,
@@ -187,6 +193,7 @@ async function voteOnce(
   }
   const earlier = await finishEarlier(check, context)
   if (earlier !== undefined) return earlier
+
   // Check only now, because a run that got no check numbers has already written its receipt.
   for (const path of [options.receipt, options.challenge]) if (path !== undefined) await requireFree(path)
   try {
@@ -211,30 +218,33 @@ async function castOrChallenge(
 ): Promise<VoteFields> {
   const { uuid, given } = vote
   // Keep this read, because a second one could come from a peer that has not yet seen the opening.
-  const known = given === undefined ? await awaitOpening(client, uuid, context).catch(unsent) : undefined
+  const known =
+    given === undefined ? await awaitOpening(client, uuid, context).catch(rethrowAsUnsent) : undefined
   // With `--answers`, the introduction runs in parallel with the encryption, which saves a round trip.
-  const telling = introduceElection(client, uuid, known, context)
+  const introduction = introduceElection(client, uuid, known, context)
   const mayChallenge = options.challenge !== undefined
   const { answers, replaces } =
     given === undefined
-      ? await askVoter(client, { ...vote, mayChallenge }, telling, context).catch(unsent)
+      ? await askVoter(client, { ...vote, mayChallenge }, introduction, context).catch(rethrowAsUnsent)
       : { answers: given, replaces: vote.replaces }
+
   const [prepared, read] = await Promise.all([
-    prepare(client, { ...vote, answers, mayChallenge }, context).finally(() => telling),
-    telling,
-  ]).catch(unsent)
+    prepareBallot(client, { ...vote, answers, mayChallenge }, context).finally(() => introduction),
+    introduction,
+  ]).catch(rethrowAsUnsent)
   if (options.challenge !== undefined && (await isChallenged(prepared, context)))
     return endChallenged(uuid, prepared, options.challenge, context)
+
   const { oneBallot: isOnly = false, returnCodes: hasDigits = false } = provisionsOf(orFail(read).record)
   const nameOf = (peer: string): string => oneLine(peerName(trust.genesis.validators, peer))
   const describe = (progress: CastProgress): string =>
     context.columns('stderr') === undefined ? logLineOf(progress) : screenLineOf(progress, nameOf)
-  const cast = await castIt(prepared, orFail(read).record, replaces, { ...options, describe }, context)
+  const cast = await castBallot(prepared, orFail(read).record, replaces, { ...options, describe }, context)
   return endCast(uuid, cast, { ...options, isOnly, hasDigits, networkId: trust.networkId }, context)
 }
 
 /** Rethrows an error from before the cast. If no peer has answered, adds that no ballot was sent. */
-function unsent(error: unknown): never {
+function rethrowAsUnsent(error: unknown): never {
   if (!isFailure(error, 'no-peer')) throw error
   throw new OfficeError('no-peer', `${error.message}. No ballot was sent`, error)
 }
@@ -250,11 +260,12 @@ async function readAnswers(text: string): Promise<readonly (readonly number[])[]
 async function askVoter(
   client: Client,
   { uuid, credential, replaces, mayChallenge }: Vote & { readonly mayChallenge: boolean },
-  telling: Promise<ElectionRead>,
+  introduction: Promise<ElectionRead>,
   context: CommandContext,
 ): Promise<Pick<Vote, 'replaces'> & { readonly answers: readonly TypedChoice[] }> {
   const readVoter = async () => client.voter(uuid, credentialOf(uuid, credential).credential)
-  const [voter, read] = await Promise.all([readVoter().finally(() => telling), telling])
+  const [voter, read] = await Promise.all([readVoter().finally(() => introduction), introduction])
+
   const { record } = orFail(read)
   const { draft } = record
   const isNoVote = noVoteText(draft)
@@ -262,9 +273,10 @@ async function askVoter(
   const closed = notOpenText(record)
   if (closed !== undefined) throw new OfficeError('not-open', closed)
   if (!voter.isOnRoll && !isUpcoming(voter)) throw notOnRoll(record)
+
   const { rules } = companionOf(record)
   for (const line of quorumPreview(draft.uuid, rules)) context.show(line)
-  const layouts = await layoutsOf(client, record, context)
+  const layouts = await fetchLayouts(client, record, context)
   const answers = await promptAnswers(draft.questions, context.terminal!, context, rules, layouts)
 
   // A device that may be challenged must not learn before it encrypts whether the ballot will be cast (T39).
@@ -277,7 +289,7 @@ async function askVoter(
  * Casts the ballot and reports its progress. If the user stops the command, the error says what may still
  * happen to the ballot.
  */
-async function castIt(
+async function castBallot(
   prepared: PreparedBallot,
   record: ElectionRecord,
   replaces: CastOptions['replaces'],
@@ -295,6 +307,7 @@ async function castIt(
     if (progress.step === 'sent' && progress.opening) openings.add(progress.tracker, progress.opening)
     context.progress(describe(progress))
   }
+
   try {
     const casting = prepared.cast(timeout && timeout * 1000, { onProgress, ignoreEarlier, replaces })
     const cast = await asResult(casting)
@@ -326,7 +339,7 @@ const ADVICE_AFTER_STOP = {
   last: 'If you vote again, the command first waits until this ballot is final, so that the new one counts',
 } as const
 
-async function prepare(
+async function prepareBallot(
   client: Client,
   vote: Vote & { readonly answers: readonly (readonly number[])[]; readonly mayChallenge: boolean },
   context: CommandContext,
@@ -391,8 +404,10 @@ async function endCast(
     inPipe(`Your ballot is final (height ${height}). Its tracker:\n\n  ${tracker}\n`),
     atTerminal('', 'Your ballot is final. Its tracker:', `  ${tracker}`),
   )
+
   options.onReceipt?.(cast.receipt)
   const receipt = options.onReceipt ? {} : await saveReceipt(cast.receipt, options, context)
+
   const ballotId = fromBase64(tracker) ?? new Uint8Array(32)
   const name = ballotName({ networkId: options.networkId, uuid, ballotId })
   if (options.qr) {
@@ -405,6 +420,7 @@ async function endCast(
       atTerminal('On another device, the text of this code can stand in for the receipt.'),
     )
   }
+
   if (!options.isOnly)
     context.say(
       inPipe(
@@ -475,7 +491,7 @@ function isAnswer(value: unknown): value is readonly number[] {
  * Arranges each question's answers and statements for one voter. Only warns if the statements do not load,
  * because a voter must be able to vote without them.
  */
-async function layoutsOf(
+async function fetchLayouts(
   client: Client,
   record: ElectionRecord,
   context: Pick<CommandContext, 'warn' | 'given'>,
@@ -487,9 +503,12 @@ async function layoutsOf(
     '   To see pictures and documents: ' +
     shell`psephos election files ${record.draft.uuid} --out DIRECTORY ${context.given.network}`
   return record.draft.questions.map(toApiQuestion).map((question, i) => {
-    const own = companionOf(record).appearance?.questions?.[i] ?? {}
-    const order = own.randomOrder ? shownOrder(question, systemRandom) : [...question.answers.keys()]
+    const appearance = companionOf(record).appearance?.questions?.[i] ?? {}
+    const order = appearance.randomOrder ? shownOrder(question, systemRandom) : [...question.answers.keys()]
     const rows = order.map((answer) => ({ answer, statement: profiles?.[i]?.[answer]?.statement }))
-    return { notes: [...questionNotes(own), ...(own.document || own.pictures ? [advice] : [])], rows }
+    return {
+      notes: [...questionNotes(appearance), ...(appearance.document || appearance.pictures ? [advice] : [])],
+      rows,
+    }
   })
 }

@@ -1,12 +1,12 @@
 import { strict as assert } from 'node:assert'
 import { createServer } from 'node:net'
-import { freePorts } from '../../../apps/cli/ports.ts'
+import { findFreePorts } from '../../../apps/cli/ports.ts'
 
 const COUNT = 200
 
 describe('ports for nodes that nobody gave one', () => {
   it('are free, all different, and none that a system gives to whoever asks for any', async () => {
-    const ports = await freePorts(COUNT)
+    const ports = await findFreePorts(COUNT)
     assert.equal(new Set(ports).size, COUNT)
     for (const port of ports) {
       assert.ok(port >= 20_000 && port < 32_768)

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { BACKUP_FOLDER_BYTES_MAX } from '../../../apps/cli/limits.ts'
-import { everywhere } from '../../../apps/cli/ports.ts'
-import { invitationOf } from '../../../apps/cli/setup/invite.ts'
+import { wildcardAddresses } from '../../../apps/cli/ports.ts'
+import { buildInvitation } from '../../../apps/cli/setup/invite.ts'
 import { portOf } from '../../../apps/cli/setup/settings.ts'
 import { requireVersion, startBackups, stopBackups, writeUnit } from '../../../apps/cli/setup/systemd.ts'
 import { encodeReply, fingerprintOfCards } from '../../../apps/office/plans/founding/reply.ts'
@@ -52,7 +52,7 @@ describe('psephos setup', () => {
       const again = await runCommand(['setup', '--home', home], '', aPerson())
       assert.deepEqual([again.exitCode, again.stdout.includes('backup')], [0, false])
       const { genesis, settings } = await readHome(home)
-      assert.deepEqual(settings.listen, everywhere(portOf(settings)).peers)
+      assert.deepEqual(settings.listen, wildcardAddresses(portOf(settings)).peers)
       assert.match(genesis.validators[0]!.addresses[0]!, /^\/dns\/a\.example\/tcp\//)
       assert.ok([...genesis.administrators, ...genesis.registrars].every(isVacancy))
       assert.equal((await stat(`${home}.passphrase`)).mode & 0o777, 0o600)
@@ -127,7 +127,7 @@ describe('psephos setup', () => {
       assert.deepEqual(chooseOtherNodeWebAddresses({ hosts: [] }, genesis), [])
 
       const file = join(directory, 'invitation.json')
-      const invitation = Buffer.from(await invitationOf(b, genesis)).toString()
+      const invitation = Buffer.from(await buildInvitation(b, genesis)).toString()
       const words = `join --invitation ${file} --id ${network} ${await answers('c')}`
       await writeFile(file, invitation.replace('a.example/tcp/443', 'x.example/tcp/443'))
       await refuses(c, words, /group \d+ differs/)
@@ -141,7 +141,7 @@ describe('psephos setup', () => {
       const [home, copy, file] = [join(directory, 'node'), join(directory, 'copy'), join(directory, 'file')]
       await setup(home, `alone --network Votes ${await answers('a')} --tls sentry`)
       const { genesis, networkId } = await readHome(home)
-      await writeFile(file, await invitationOf(home, genesis))
+      await writeFile(file, await buildInvitation(home, genesis))
       assert.equal(JSON.parse(await readFile(file, 'utf8')).page, 'https://a.example/')
       await setup(copy, `copy --invitation ${file} --id ${toHex(networkId)} ${await answers('a')}`)
       assert.deepEqual(await readdir(join(copy, 'keys')), ['network.key'])
@@ -166,7 +166,7 @@ describe('psephos setup', () => {
       await refuses(home, '--telephone 5550100', /serves no pages/)
       await setup(home, '--live-copy none --tls proxy --yes')
       const { listen, peers } = await readSettings(home)
-      assert.deepEqual([listen, peers], [everywhere(portOf(settings)).peers, []])
+      assert.deepEqual([listen, peers], [wildcardAddresses(portOf(settings)).peers, []])
     }))
 
   it('offers a backup instead of asking for one if all is agreed in advance', () =>

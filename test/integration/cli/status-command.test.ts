@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
-import { freePorts } from '../../../apps/cli/ports.ts'
+import { findFreePorts } from '../../../apps/cli/ports.ts'
 import { genesisFile } from '../../../core/ledger/index.ts'
 import { createHome, SILENT, startDaemon } from '../../../node/index.ts'
 import type { RootLogger } from '../../../node/system/index.ts'
@@ -26,7 +26,7 @@ describe('psephos status', () => {
 
   it("reads the report from the node's HTTP server, but not that of another node at this address", () =>
     inTemporaryDirectory(async (directory) => {
-      const httpListen = `127.0.0.1:${(await freePorts(1))[0]}`
+      const httpListen = `127.0.0.1:${(await findFreePorts(1))[0]}`
       // The command cannot dial a random port, so only HTTP is left.
       const makeHome = (name: string) =>
         createHome(join(directory, name), {

@@ -4,7 +4,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { join } from 'node:path'
 import { createTestnet, loadTestnet } from '../../../apps/cli/founding/testnet.ts'
-import { freePorts } from '../../../apps/cli/ports.ts'
+import { findFreePorts } from '../../../apps/cli/ports.ts'
 import { requirePlatform } from '../../../apps/cli/run.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
@@ -69,7 +69,7 @@ describe('a test network', () => {
 
   it('is not created on a busy port', () =>
     inTemporaryDirectory(async (directory) => {
-      const [port] = await freePorts(1)
+      const [port] = await findFreePorts(1)
       const other = createServer().listen(port, '127.0.0.1')
       await once(other, 'listening')
       const said = await refusal(join(directory, 'town'), '--base-port', `${port}`).finally(() =>

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { freePorts } from '../../../apps/cli/ports.ts'
+import { findFreePorts } from '../../../apps/cli/ports.ts'
 import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { anEnrolmentServer } from '../../support/enrolment/enrolment-server.ts'
 import { anIdentityProvider } from '../../support/enrolment/identity-provider.ts'
@@ -15,7 +15,7 @@ describe('the metrics of an enrolment server', () => {
   it('say what works, and show entries only when their day is over (T38)', async () => {
     const provider = await anIdentityProvider({})
     let now = Date.parse('2027-04-01T10:00:00Z')
-    const [port = 0] = await freePorts(1)
+    const [port = 0] = await findFreePorts(1)
     const desk = await anEnrolmentServer({
       provider,
       voters: 'name,email\nAda,ada@x.example\nBen,ben@x.example\n',

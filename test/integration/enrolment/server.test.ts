@@ -6,7 +6,7 @@ import { request as plainRequest } from 'node:http'
 import { request } from 'node:https'
 import { createConnection } from 'node:net'
 import { join } from 'node:path'
-import { freePorts } from '../../../apps/cli/ports.ts'
+import { findFreePorts } from '../../../apps/cli/ports.ts'
 import { ENTRY_BYTES_MAX, ENTRY_VALUES_MAX, UNFINISHED_BYTES_MAX } from '../../../apps/enrolment/limits.ts'
 import { startServer } from '../../../apps/enrolment/server.ts'
 import { anEnrolmentServer } from '../../support/enrolment/enrolment-server.ts'
@@ -30,7 +30,7 @@ function askByTls(url: string): Promise<string> {
 
 describe('the routes of an enrolment server', () => {
   it('speaks TLS with the certificate of the settings', async () => {
-    const [port = 0] = await freePorts(1)
+    const [port = 0] = await findFreePorts(1)
     const settings = { address: `https://localhost:${port}/`, certificate, certificateKey }
     const desk = await anEnrolmentServer({ provider: NO_PROVIDER, voters: VOTERS, port, settings })
     const { desks } = JSON.parse(await askByTls(`${settings.address}enrolment.json`)) as {
@@ -49,7 +49,7 @@ describe('the routes of an enrolment server', () => {
   })
 
   it('answers below the path of its address, whether the proxy removes it or not', async () => {
-    const [port = 0] = await freePorts(1)
+    const [port = 0] = await findFreePorts(1)
     const origin = `http://127.0.0.1:${port}`
     const settings = { address: `${origin}/enrol/` }
     const desk = await anEnrolmentServer({ provider: NO_PROVIDER, voters: VOTERS, port, settings })

@@ -1,7 +1,7 @@
 /** A running enrolment server whose workbook shows M00042, which release 0.5 read as 00042. */
 import { strict as assert } from 'node:assert'
 import { mkdirSync, writeFileSync } from 'node:fs'
-import { freePorts } from '../../../apps/cli/ports.ts'
+import { findFreePorts } from '../../../apps/cli/ports.ts'
 import { openEnrolmentServer } from '../../../apps/enrolment/open.ts'
 import { parseSettings } from '../../../apps/enrolment/settings.ts'
 import type { RunningEnrolmentServer } from '../../../apps/enrolment/start.ts'
@@ -62,7 +62,7 @@ describe('an enrolment server that restarts after each log-in', () => {
       const peers = await peersOfCommands(chain.networkId, () => viewOf(chain))
       try {
         for (const account of accounts) {
-          const listen = `127.0.0.1:${(await freePorts(1))[0]}`
+          const listen = `127.0.0.1:${(await findFreePorts(1))[0]}`
           const text = JSON.stringify({ ...file, listen, address: `http://${listen}/` })
           const desk = await openEnrolmentServer(
             { ...parseSettings(text, path('enrolment.yaml')), peers: peers.options.slice(1) },

@@ -3,7 +3,7 @@
  * one. It needs only an identity provider.
  */
 import { createHash } from 'node:crypto'
-import { freePorts } from '../../../apps/cli/ports.ts'
+import { findFreePorts } from '../../../apps/cli/ports.ts'
 import type { EnrolmentSigner } from '../../../apps/enrolment/serving/enrolment-server.ts'
 import { type EnrolmentSettings, parseSettings } from '../../../apps/enrolment/settings.ts'
 import {
@@ -61,7 +61,7 @@ export async function anEnrolmentServer(options: TestEnrolmentServerOptions): Pr
     settings: changes,
     registrarKey = keyOf('registrar'),
   } = options
-  const port = options.port ?? (await freePorts(1))[0]!
+  const port = options.port ?? (await findFreePorts(1))[0]!
   const address = `http://127.0.0.1:${port}/`
   const network = options.network ?? toHex(keyOf('network'))
   const clientId = changes?.provider?.clientId ?? 'desk-1'

@@ -5,7 +5,7 @@
 import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { freePorts } from '../../../apps/cli/ports.ts'
+import { findFreePorts } from '../../../apps/cli/ports.ts'
 import type { Entry } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { genesisFile } from '../../../core/ledger/index.ts'
@@ -59,7 +59,7 @@ export function inLogInTown(
     ])
     const peer = await aWebPeer(chain.networkId, () => viewOf(chain))
     const provider = await anIdentityProvider(accounts)
-    const ports = await freePorts(3)
+    const ports = await findFreePorts(3)
     const addresses = ports.map((port) => `http://127.0.0.1:${port}/`)
     writeFileSync(path('genesis.json'), genesisFile(chain.genesis))
     writeFileSync(

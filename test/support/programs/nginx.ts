@@ -5,7 +5,7 @@ import { once } from 'node:events'
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import { freePorts } from '../../../apps/cli/ports.ts'
+import { findFreePorts } from '../../../apps/cli/ports.ts'
 import { ROOT } from '../source/source-files.ts'
 import { findProgram, type MachineRequirement } from './needs.ts'
 
@@ -32,7 +32,7 @@ export interface Nginx {
  * on.
  */
 export async function startNginx(directory: string, block: string, upstream: number): Promise<Nginx> {
-  const [port] = await freePorts(1)
+  const [port] = await findFreePorts(1)
   const changes: readonly (readonly [RegExp, string])[] = [
     [/listen 443 ssl.*;/, `listen 127.0.0.1:${port};`],
     [/ssl_certificate .*;/, ''],

@@ -8,7 +8,7 @@ import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { promisify } from 'node:util'
-import { freePorts } from '../../../apps/cli/ports.ts'
+import { findFreePorts } from '../../../apps/cli/ports.ts'
 import { MAX_WAIT_MS } from '../basics/max-wait.ts'
 import { inTemporaryDirectory } from '../basics/temporary-directory.ts'
 import type { MachineRequirement } from './needs.ts'
@@ -80,7 +80,7 @@ export function withPostfix(
     const postfix = (command: string): Promise<unknown> =>
       asRoot('/usr/sbin/postfix', '-c', at('etc'), command)
     const read = (name: string): Promise<string> => readFile(at(name), 'utf8').catch(() => '')
-    const [port = 0] = await freePorts(1)
+    const [port = 0] = await findFreePorts(1)
     for (const name of ['etc', 'queue', 'mail']) await mkdir(at(name))
     await chmod(directory, 0o755)
     await chmod(at('mail'), 0o777)

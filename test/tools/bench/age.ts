@@ -17,7 +17,7 @@ import { appendFile, copyFile, mkdir, open, readdir, readFile } from 'node:fs/pr
 import { type AddressInfo, connect, createServer } from 'node:net'
 import { join } from 'node:path'
 import { pipeline } from 'node:stream'
-import { freePorts } from '../../../apps/cli/ports.ts'
+import { findFreePorts } from '../../../apps/cli/ports.ts'
 import { assert } from '../../../core/base/index.ts'
 import { dataPaths } from '../../../node/home/home.ts'
 import { startChromium } from '../../support/browser/chromium.ts'
@@ -104,7 +104,7 @@ function withWorkingDaemons<T>(network: AgedNetwork, use: (daemons: BenchDaemons
 async function measure(network: AgedNetwork, seconds: number): Promise<Figures> {
   progress(`measuring the network with ${network.old.length} ended elections`)
   const start = await measureStart(network)
-  const relays = await Promise.all((await freePorts(PAGE_NODES)).map(startRelay))
+  const relays = await Promise.all((await findFreePorts(PAGE_NODES)).map(startRelay))
   for (const [i, { port }] of relays.entries()) {
     const pages = { listen: `127.0.0.1:${port}`, hosts: relays.toSpliced(i, 1).map(({ address }) => address) }
     await appendFile(join(network.nodes[i]!.home, 'node.yaml'), `\npages: ${JSON.stringify(pages)}\n`)

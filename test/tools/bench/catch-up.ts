@@ -9,7 +9,7 @@
  */
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import { freePorts } from '../../../apps/cli/ports.ts'
+import { findFreePorts } from '../../../apps/cli/ports.ts'
 import type { NetworkConnection } from '../../../apps/office/network/connection.ts'
 import { fromUtf8 } from '../../../core/base/index.ts'
 import type { Diagnostics } from '../../../node/index.ts'
@@ -63,7 +63,7 @@ export interface NewNode {
 export async function withNewNode<T>(daemons: BenchDaemons, use: (node: NewNode) => Promise<T>): Promise<T> {
   const { directory, genesisPath, nodes } = daemons.network
   const peer = nodes[0]!.address
-  const address = `/ip4/127.0.0.1/tcp/${(await freePorts(1))[0]}`
+  const address = `/ip4/127.0.0.1/tcp/${(await findFreePorts(1))[0]}`
   const options = ['--observe', '--genesis', genesisPath, '--peer', peer, '--listen', address]
   const fresh = { name: 'new', home: join(directory, 'new'), options, log: join(directory, 'new.log') }
   const head = (await diagnosticsOf(daemons, peer)).height

@@ -2,7 +2,7 @@ import { cp, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { requireBallotTarget } from '../../../apps/cli/load/prepare.ts'
-import { freePorts } from '../../../apps/cli/ports.ts'
+import { findFreePorts } from '../../../apps/cli/ports.ts'
 import { type Certificate, statementBytes } from '../../../consensus/index.ts'
 import { assert, fromHex, unwrap } from '../../../core/base/index.ts'
 import {
@@ -169,7 +169,7 @@ async function makeHomes(
     logLevel = 'warn',
   }: MadeNetworkPlan,
 ): Promise<Homes> {
-  const ports = await freePorts(2 * validators)
+  const ports = await findFreePorts(2 * validators)
   const nodes = Array.from({ length: validators }, (_, i) => {
     const name = `validator ${i + 1}`
     const local = `/ip4/127.0.0.1/tcp/${ports[2 * i]}`

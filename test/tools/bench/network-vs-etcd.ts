@@ -20,7 +20,7 @@ import { promisify } from 'node:util'
 import type { BallotList } from '../../../apps/cli/load/ballot-file.ts'
 import { spareProcessors } from '../../../apps/cli/load/load.ts'
 import { ballotsNeeded } from '../../../apps/cli/load/run.ts'
-import { freePorts } from '../../../apps/cli/ports.ts'
+import { findFreePorts } from '../../../apps/cli/ports.ts'
 import { alternate, type Build, createComparer, programOf } from './builds.ts'
 import { withCachedNetwork } from './cached-network.ts'
 import { type BenchDaemons, type CostedOutcome, cast, castWithCosts, withDaemons } from './daemons.ts'
@@ -157,7 +157,7 @@ function castOnNewDaemons(build: Build, { rate, seconds }: Due): Promise<Figures
 /** Runs three members of etcd on this machine, and stops them after `use`. */
 async function withEtcd<T>(use: (endpoints: string) => Promise<T>): Promise<T> {
   const directory = await mkdtemp(join(tmpdir(), 'psephos-etcd-'))
-  const ports = await freePorts(2 * MEMBERS)
+  const ports = await findFreePorts(2 * MEMBERS)
   const members = Array.from({ length: MEMBERS }, (_, i) => ({
     name: `member-${i + 1}`,
     client: `http://127.0.0.1:${ports[2 * i]}`,

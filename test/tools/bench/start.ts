@@ -7,7 +7,7 @@
 import { execFile } from 'node:child_process'
 import { appendFile } from 'node:fs/promises'
 import { promisify } from 'node:util'
-import { freePorts } from '../../../apps/cli/ports.ts'
+import { findFreePorts } from '../../../apps/cli/ports.ts'
 import { settingsPath } from '../../../node/home/home.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { PSEPHOS, withDaemons } from './daemons.ts'
@@ -22,7 +22,7 @@ const DEMO_GOAL_S = 20
 export async function run(report: BenchReporter, _: BenchOptions): Promise<void> {
   await withNetwork({ validators: 4, spare: 1 }, async (network) => {
     const [home = '', other = ''] = network.nodes.map((node) => node.home)
-    const [port] = await freePorts(1)
+    const [port] = await findFreePorts(1)
     await appendFile(settingsPath(home), `\nhttpListen: 127.0.0.1:${port}\n`)
 
     const program = PSEPHOS.slice(1)

@@ -7,7 +7,7 @@
 import { appendFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Browser } from 'playwright-core'
-import { freePorts } from '../../../apps/cli/ports.ts'
+import { findFreePorts } from '../../../apps/cli/ports.ts'
 import { letterLink } from '../../../client/index.ts'
 import { startChromium } from '../../support/browser/chromium.ts'
 import { aCouncil, aCouncilDraft } from '../../support/ledger/appearance.ts'
@@ -70,7 +70,7 @@ async function measure(
 /** Runs the daemons of a build, and gives `use` the link in a voter's letter. */
 function withLink<T>(plan: MadeNetworkPlan, build: Build, use: (link: string) => Promise<T>): Promise<T> {
   return withNetwork(plan, async (network) => {
-    const [port] = await freePorts(1)
+    const [port] = await findFreePorts(1)
     const pages = { listen: `127.0.0.1:${port}`, hosts: [] }
     await appendFile(join(network.nodes[0]!.home, 'node.yaml'), `\npages: ${JSON.stringify(pages)}\n`)
     const link = letterLink(`http://${pages.listen}/`, network.uuid, network.code)

@@ -7,7 +7,7 @@
  * A block's cost includes the daemon's timers until the next block.
  */
 import { setTimeout as wait } from 'node:timers/promises'
-import { freePorts } from '../../../apps/cli/ports.ts'
+import { findFreePorts } from '../../../apps/cli/ports.ts'
 import { type BenchDaemons, cast, cpuMsOf, withDaemons } from './daemons.ts'
 import { withNetwork } from './made-network.ts'
 import { type BenchOptions, type BenchReporter, progress } from './report.ts'
@@ -56,7 +56,7 @@ function paceOf({ validators, seconds }: BenchOptions): Pace {
 /** Runs a network of daemons, and measures it for some seconds after all of them are connected. */
 async function measure(validators: number, { pauseS, ballots }: Pace): Promise<Figures> {
   progress(`${validators} daemons start`)
-  const ports = await freePorts(2 * validators)
+  const ports = await findFreePorts(2 * validators)
   const hosts = ports.slice(validators).map((port) => `127.0.0.1:${port}`)
   const placeOf = (node: number) => {
     const address = `/ip4/127.0.0.1/tcp/${ports[node - 1]}`

@@ -4,9 +4,9 @@ import { join } from 'node:path'
 import type { PromptTerminal } from '../../../apps/cli/context.ts'
 import { PASSPHRASE_BYTES_MAX } from '../../../apps/cli/limits.ts'
 import {
-  chosenProtection,
-  newPassphrase,
-  presentPassphrase,
+  chooseProtection,
+  loadNewPassphrase,
+  loadPresentPassphrase,
   requireOneStdin,
 } from '../../../apps/cli/passphrase.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
@@ -17,7 +17,7 @@ interface Setting {
   readonly terminal?: PromptTerminal
 }
 
-type Sources = Parameters<typeof newPassphrase>[2]
+type Sources = Parameters<typeof loadNewPassphrase>[2]
 
 function sourcesOf({ stdin = [], terminal }: Setting = {}): { sources: Sources; stderr: () => string } {
   let stderr = ''
@@ -34,9 +34,9 @@ function sourcesOf({ stdin = [], terminal }: Setting = {}): { sources: Sources; 
 }
 
 const present = (file: string | undefined, setting: Setting = {}): Promise<string> =>
-  presentPassphrase(file, 'the keys', sourcesOf(setting).sources)
+  loadPresentPassphrase(file, 'the keys', sourcesOf(setting).sources)
 const fresh = async (file: string | undefined, setting: Setting = {}): Promise<string> =>
-  (await newPassphrase(file, 'the keys', sourcesOf(setting).sources, '--new-passphrase-file')).passphrase
+  (await loadNewPassphrase(file, 'the keys', sourcesOf(setting).sources, '--new-passphrase-file')).passphrase
 const fails = (code: string, work: Promise<unknown>, message = /./): Promise<void> =>
   assert.rejects(work, (error: Error & { code?: string }) => {
     assert.equal(error.code, code, error.message)
@@ -103,7 +103,7 @@ describe('a passphrase of keys that are there', () => {
         const file = join(directory, `passphrase-${mode}`)
         writeFileSync(file, 'a passphrase', { mode })
         const { sources, stderr } = sourcesOf()
-        await presentPassphrase(file, 'the keys', sources)
+        await loadPresentPassphrase(file, 'the keys', sources)
         assert.match(stderr(), warning)
       }
     }))
@@ -131,7 +131,7 @@ describe('a new passphrase', () => {
 
 describe('how the keys of a new home lie', () => {
   const chosen = (options: object, setting: Setting = {}): Promise<unknown> =>
-    chosenProtection(options, sourcesOf(setting).sources, './home')
+    chooseProtection(options, sourcesOf(setting).sources, './home')
 
   it('is said, never a default', async () => {
     await fails('usage', chosen({}), /--passphrase-file FILE .*, or --unencrypted/)
@@ -146,7 +146,7 @@ describe('how the keys of a new home lie', () => {
 
   it('is warned of where it is unencrypted', async () => {
     const { sources, stderr } = sourcesOf()
-    await chosenProtection({ unencrypted: true }, sources, './home')
+    await chooseProtection({ unencrypted: true }, sources, './home')
     assert.match(stderr(), /^warning: the keys in \.\/home are unencrypted/)
   })
 })

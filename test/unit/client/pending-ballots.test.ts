@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
 import { IDBFactory, IDBKeyRange } from 'fake-indexeddb'
-import { ballotFiles } from '../../../apps/cli/voting/ballot-files.ts'
+import { createBallotFiles } from '../../../apps/cli/voting/ballot-files.ts'
 import {
   type BallotStore,
   databaseBallotStore,
@@ -25,7 +25,8 @@ const NETWORK = new Uint8Array(32).fill(7)
 
 const SHELVES: Readonly<Record<string, (use: (shelf: BallotStore) => Promise<void>) => Promise<void>>> = {
   memory: (use) => use(memoryBallotStore()),
-  'a directory': (use) => inTemporaryDirectory((directory) => use(ballotFiles(join(directory, 'kept')))),
+  'a directory': (use) =>
+    inTemporaryDirectory((directory) => use(createBallotFiles(join(directory, 'kept')))),
   IndexedDB: async (use) => {
     const database = await openIndexedDatabase('store', { indexedDB: new IDBFactory(), IDBKeyRange })
     await use(databaseBallotStore(database))

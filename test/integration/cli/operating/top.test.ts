@@ -3,7 +3,7 @@ import { layOut } from '../../../../apps/cli/layout/layout.ts'
 import { readReport, type StatusReport } from '../../../../apps/cli/operating/report.ts'
 import { reportView } from '../../../../apps/cli/operating/report-view.ts'
 import { createScreen } from '../../../../apps/cli/operating/screen.ts'
-import { frameOf, pipeText } from '../../../../apps/cli/operating/top-frame.ts'
+import { drawFrame, pipeText } from '../../../../apps/cli/operating/top-frame.ts'
 import { utf8 } from '../../../../core/base/index.ts'
 import { aRunningNetwork } from '../../../support/node/node-network.ts'
 
@@ -46,16 +46,16 @@ describe('a frame of psephos top', () => {
   it('fits terminals of any size, and says what it leaves out', () => {
     for (const columns of [1, 20, 40, 80, 200])
       for (const rows of [1, 5, 24, 100]) {
-        const lines = frameOf(report, { columns, rows })
+        const lines = drawFrame(report, { columns, rows })
         const used = lines.reduce((sum, { length }) => sum + Math.max(1, Math.ceil(length / columns)), 0)
         assert.ok(used <= rows, `${used} rows for ${rows}`)
       }
     const validators = Array.from({ length: 25 }, () => report.validators).flat()
-    assert.match(frameOf({ ...report, validators }, SIZE).join('\n'), / down .*\n\(\d+ more lines.*\npool/)
+    assert.match(drawFrame({ ...report, validators }, SIZE).join('\n'), / down .*\n\(\d+ more lines.*\npool/)
   })
 
   it('shows all in 80 columns and 24 rows while two of four validators are down', () => {
-    const text = frameOf(report, SIZE).join('\n')
+    const text = drawFrame(report, SIZE).join('\n')
     assert.match(text, /^validator 4 +down .*^validator 2 +up .*^checks: progress failed/ms)
     assert.doesNotMatch(text, /more lines|there|.{81}/)
     assert.match(text, /^ {2}round \d+ of validator \d.*: validator 1 and validator 2 /m)
@@ -73,17 +73,17 @@ describe('a frame of psephos top', () => {
   it('keeps the command of a task whole', () => {
     const command = 'psephos trustee allow TheBridgeVote27 --home /var/lib/psephos/city'
     const tasks = [{ code: 'decryption', urgency: 'now', text: 'It waits.', command }] as const
-    const text = frameOf({ ...report, tasks }, { columns: 40, rows: 100 }).join(' ')
+    const text = drawFrame({ ...report, tasks }, { columns: 40, rows: 100 }).join(' ')
     assert.ok(text.includes(`To do now:   It waits.     ${command}`), text)
   })
 
   it('lets no name rule the terminal', () => {
-    const text = frameOf({ ...report, name: '\x1b[2J' }, SIZE).join('')
+    const text = drawFrame({ ...report, name: '\x1b[2J' }, SIZE).join('')
     assert.ok(!text.includes('\x1b'))
   })
 
   it('says that it is old when the node no longer answers', () => {
-    assert.match(frameOf(report, SIZE, 'it does not answer')[0] ?? '', /: no answer; .* old$/)
+    assert.match(drawFrame(report, SIZE, 'it does not answer')[0] ?? '', /: no answer; .* old$/)
   })
 })
 

@@ -10,7 +10,7 @@ import {
 } from '../../../../apps/cli/load/crowd.ts'
 import type { LoadSite, ReadyBallot } from '../../../../apps/cli/load/page-session.ts'
 import { ballotsNeeded } from '../../../../apps/cli/load/run.ts'
-import { freePorts } from '../../../../apps/cli/ports.ts'
+import { findFreePorts } from '../../../../apps/cli/ports.ts'
 import { electionOf } from '../../../../core/ledger/index.ts'
 import { type Build, programOf } from '../builds.ts'
 import { withCachedNetwork } from '../cached-network.ts'
@@ -41,7 +41,7 @@ export async function withServedPages<T>(
   { hasTls = false, program = PSEPHOS }: Serving,
   use: (servers: Servers, daemons: BenchDaemons) => Promise<T>,
 ): Promise<T> {
-  const ports = await freePorts(network.nodes.length)
+  const ports = await findFreePorts(network.nodes.length)
   const addresses = ports.map((port) => `${hasTls ? 'https' : 'http'}://127.0.0.1:${port}/`)
   for (const [i, { home }] of network.nodes.entries()) {
     const hosts = [...addresses.slice(i + 1), ...addresses.slice(0, i)]

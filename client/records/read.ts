@@ -162,11 +162,13 @@ async function collectBlocks(
 ): Promise<void> {
   const { uuid } = record.draft
   const liars = new Set<PeerName>()
+
   for (let from = 1; from <= last; ) {
     const { named, upTo } = await readHeights(reader, { uuid, from }, peers)
     const isWanted = (height: number): boolean =>
       height <= last && !collection.has(height) && !named.get(height)!.every((peer) => liars.has(peer))
     let heights = [...named.keys()].filter(isWanted).sort((a, b) => a - b)
+
     while (heights.length > 0) {
       for await (const block of readOldBlocks(reader, firstRun(heights))) {
         if (collection.take(block)) continue

@@ -250,6 +250,7 @@ function agreedPhrase(
   signers: readonly string[],
 ): readonly [RecordedAct['kind'], ActPhrase] {
   const names = { items: signers, joinedBy: 'and' } as const
+
   switch (act.kind) {
     case 'release':
       return ['released', phrase('released', { names })]

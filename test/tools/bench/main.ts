@@ -60,7 +60,7 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
   },
   'network-vs-etcd': {
     what: 'the most ballots a second that four daemons keep up for a minute, beside the writes of etcd',
-    options: { rate: 6000, rounds: 3 },
+    options: { rate: 4500, rounds: 3 },
     load: () => import('./network-vs-etcd.ts'),
   },
   age: {

@@ -70,10 +70,12 @@ export type PsephosErrorCode =
   /** The peers refuse the transaction; the message has their reason. */
   | 'refused'
   /**
-   * The ballot did not become final in time, but it might become final later. The message names the peers
-   * that accepted the ballot.
+   * The ballot did not become final before the timeout or the abort, but it might become final later. After a
+   * timeout, the message names the peers that accepted the ballot.
    */
   | 'not-final-in-time'
+  /** The signal aborted the casting before the ballot was signed, so the ballot has not left this device. */
+  | 'aborted'
   /**
    * The new ballot was not cast, because an earlier ballot is still pending and could replace the new one.
    * Cast the new ballot again through other peers. Occurs only in elections drafted before protocol version
@@ -107,7 +109,10 @@ export class PsephosError extends Error {
    * against the voting code in their letter.
    */
   readonly isTypingError: boolean
-  /** With the code `other-ballot`: the tracker of the ballot that counts. */
+  /**
+   * With the code `other-ballot`: the tracker of the ballot that counts. With `not-final-in-time`: that of the
+   * ballot that may still become final.
+   */
   declare readonly tracker?: string
 
   constructor(code: PsephosErrorCode, message: string, cause?: unknown, isTypingError = false) {

@@ -368,3 +368,8 @@ export const CACHED_VOTES_PIECES_MAX = 64
 
 /** Maximum number of elections, and of pieces of votes, in a declaration: a large poll with its copies. */
 export const DECLARATION_PARTS_MAX = 4096
+
+/** Maximum number of decryption proofs that a page verifies without the arithmetic kernel, which has 67 kB. */
+export const PLAIN_PROOFS_MAX = 40
+/** Maximum weight of the ballots that a page counts without that kernel. The search for a count grows with it. */
+export const PLAIN_WEIGHT_MAX = 100_000

@@ -1,6 +1,6 @@
 /**
- * The client for web pages, which reach peers over HTTP and WebSockets. `browsers.ts` adds the checks of
- * options, for which the voters' page has no room.
+ * The client for web pages, which reach peers over HTTP and WebSockets. `browsers.ts` adds the wrapper of
+ * `library/`, for which the voters' page has no room.
  */
 import { loadArithmetic, loadSecrets } from '../core/crypto/index.ts'
 import { createPageTransport } from '../network/browser.ts'
@@ -18,7 +18,8 @@ export * from './public.ts'
  */
 const WEB_SOCKET = /^\/.+\/wss?(?:\/|$)/
 
-const BROWSER: ClientPlatform = {
+/** The platform of web pages. */
+export const BROWSER: ClientPlatform = {
   createTransport: createPageTransport,
   // No Web Locks here, because a lock would stop a second tab from opening the store. Sharing is safe: each
   // write is one transaction, and each entry is checked when it is read.

@@ -4,9 +4,9 @@
  */
 import { openLevelDatabase } from '../storage/index.ts'
 import type * as api from './api.ts'
-import { withCheckedOptions } from './connection/arguments.ts'
 import { createClientTransport } from './connection/connect.ts'
-import { type ClientPlatform, openLightClient, openVoter } from './voter.ts'
+import { createLightOpener, createVoterOpener } from './library/opener.ts'
+import type { ClientPlatform } from './voter.ts'
 
 export * from './public.ts'
 
@@ -20,11 +20,9 @@ const NODE: ClientPlatform = {
 /** A light client: follows and verifies the headers of a network. */
 export type LightClient = api.LightClient
 /** Opens a light client. It connects when it is first used. */
-export const LightClient: api.Opener<LightClient> = withCheckedOptions({
-  open: (options) => openLightClient(options, NODE),
-})
+export const LightClient: api.Opener<LightClient> = createLightOpener(NODE)
 
 /** A voter's client: reads elections, casts ballots and verifies receipts. */
 export type Voter = api.Voter
 /** Opens a voter's client. It connects when it is first used. */
-export const Voter: api.Opener<Voter> = withCheckedOptions({ open: (options) => openVoter(options, NODE) })
+export const Voter: api.Opener<Voter> = createVoterOpener(NODE)

@@ -12,6 +12,8 @@ import {
 import { checkedExchangesAmong, exchangeIn } from '../core/election/internal.ts'
 import {
   type ElectionRecord,
+  hasEnded,
+  isPollId,
   isSeriesId,
   memberUuid,
   networkIdOf,
@@ -34,17 +36,14 @@ import {
   toApiElection,
   votesOf,
 } from './queries/api-election.ts'
-import { ballotIdOf, readBallotStatus, readStatus } from './queries/ballots.ts'
 import { electionWithoutVotes, readElection, withVotes } from './queries/certified-reads.ts'
 import type { CertifiedElectionList } from './queries/elections.ts'
-import { readExchanges } from './queries/exchanges.ts'
-import { lookUpElection, lookUpPaper } from './queries/look-up.ts'
+import { lookUpElection } from './queries/look-up-election.ts'
 import { checkpointOrGenesisValidators, interleaveValidatorAddresses } from './rpc/validator-addresses.ts'
 import type { CertifiedElection, TrustRoot } from './types.ts'
-import { resumeBallot } from './voting/cast.ts'
-import { credentialOf, prepareBallot } from './voting/prepare.ts'
+import type { VotingReader } from './voting/cast.ts'
 import { verifyReceipt } from './voting/receipt.ts'
-import { readReceiptStatus } from './voting/receipt-status.ts'
+import { startStopwatch } from './voting/stopwatch.ts'
 
 /** The parts that differ between Node.js and web pages. */
 export interface ClientPlatform
@@ -63,52 +62,68 @@ export interface ClientPlatform
   readonly dials: string
 }
 
+/** The key of `await using`. If the platform lacks it, bundlers use the second symbol. */
+const DISPOSE: typeof Symbol.asyncDispose = Symbol.asyncDispose ?? Symbol.for('Symbol.asyncDispose')
+
 /** Opens a light client on a platform. */
 export async function openLightClient(options: OpenOptions, platform: ClientPlatform): Promise<LightClient> {
   return lightClientOf(await openSession(options, platform))
 }
 
-function lightClientOf({ network, reader, close }: Session): LightClient {
+/** Returns the light client of a session. */
+export function lightClientOf({ network, reader, close }: Session): LightClient {
   return {
     network,
     head: () => headOf(reader().light.head()),
     sync: async (options) => {
-      const { head, from, peers } = orThrow(await reader().light.sync(options))
+      const { head, from, peers } = orThrow(
+        await reader().light.sync(options?.signal && { signal: options.signal }),
+      )
       return { head: headOf(head), from, peers: peers.map(({ peer }) => peer) }
     },
     blocks: async function* ({ from, signal } = {}) {
-      for await (const head of (await follower()).followBlocks(reader, from, signal)) yield headOf(head)
+      for await (const head of (await loaded(import('./queries/follow-blocks.ts'))).followBlocks(
+        reader,
+        from,
+        signal,
+      ))
+        yield headOf(head)
     },
-    transactions: async (height) => (await follower()).readBlockTransactions(reader(), height),
+    transactions: async (height) =>
+      (await loaded(import('./queries/block-transactions.ts'))).readBlockTransactions(reader(), height),
     close,
+    [DISPOSE]: close,
   }
 }
 
-/** Opens a voter's client on a platform. */
+/** Opens a voter's client on a platform, ready to vote. */
 export async function openVoter(options: OpenOptions, platform: ClientPlatform): Promise<Voter> {
-  const session = await openSession(options, platform)
-  const { network, trust, reader, close } = session
-  /** The election that was read last. It is cached because the voter usually votes in it next. */
-  let known: CertifiedElection | undefined
-  /** The ballot papers that were found last. */
-  let papers: readonly ElectionRecord[] = []
-  const loadKernels = (): Promise<unknown> | undefined => {
+  await voting()
+  return voterOf(await openSession(options, platform))
+}
+
+/** Returns the voter's client of a session. */
+export function voterOf(session: Session): Voter {
+  const { network, trust, reader, close, last, loadSecrets } = session
+  const loadKernels = (): Promise<unknown> => {
+    const { known, papers } = last
     const records = known === undefined ? papers : [known.record, ...papers]
     const hasDigits = records.some((record) => provisionsOf(record).returnCodes)
     // If the code for the digits fails to load now, `returnCodes` reports that.
     if (hasDigits) digits().catch(() => undefined)
-    return platform.loadSecrets?.(hasDigits || records.some(({ draft }) => draft.questions.some(isNumbers)))
+    return loadSecrets(hasDigits || records.some(({ draft }) => draft.questions.some(isNumbers)))
   }
   const prepare = async (
     { election, credential, answers }: Choice,
     inLineMs?: number,
   ): Promise<PreparedBallot> => {
-    await loadKernels()
-    return prepareBallot({ ...reader(), inLineMs }, election, credential, answers)
+    const waitedMs = startStopwatch(reader())
+    const [{ prepareBallot }] = await Promise.all([voting(), loadKernels()])
+    return prepareBallot({ ...reader(), inLineMs }, election, credential, answers, waitedMs())
   }
   const ballotOf: Voter['ballotOf'] = async ({ election, credential }) => {
-    await platform.loadSecrets?.()
-    return readStatus(reader(), election, credentialOf(election, credential).credential, known)
+    const [{ readStatus, credentialOf }] = await Promise.all([voting(), loadSecrets()])
+    return readStatus(reader(), election, credentialOf(election, credential).credential, last.known)
   }
   const listed = async (list: CertifiedElectionList): ReturnType<Voter['elections']> => {
     const exchanges = await checkedExchangesAmong(list, async (uuid) => {
@@ -129,10 +144,10 @@ export async function openVoter(options: OpenOptions, platform: ClientPlatform):
       const bare = await lookUpElection(reader(), first)
       // The votes of an exchange mean nothing. A device finds its credential on the election's roll.
       const read = exchangeIn(bare.record.draft.questions) ? bare : await withVotes(reader(), bare)
-      known = read
-      // Load the WebAssembly kernels now, because a voter who views an election usually types a credential
+      last.known = read
+      // Load the WebAssembly kernels now, because a voter who views a running election usually types a credential
       // next.
-      void loadKernels()
+      if (!hasEnded(read.record)) void loadKernels()
       return Object.assign(toApiElection(read), await correctionOf(reader(), read.record))
     },
     booklet: async (election) => (await files()).fetchBooklet(reader(), await recordOf(election)),
@@ -140,23 +155,22 @@ export async function openVoter(options: OpenOptions, platform: ClientPlatform):
     document: async (election, question) =>
       (await files()).fetchDocument(reader(), await recordOf(election), question),
     papers: async (letter) => {
-      const [{ findPapers }] = await Promise.all([
-        loaded(import('./voting/papers.ts')),
-        platform.loadSecrets?.(),
-      ])
+      const [{ findPapers }] = await Promise.all([loaded(import('./voting/papers.ts')), loadSecrets()])
       const found = await findPapers(reader(), letter)
-      papers = found.papers.flatMap(({ election }) => recordBehind(election) ?? [])
+      last.papers = found.papers.flatMap(({ election }) => recordBehind(election) ?? [])
       void loadKernels()
       return found
     },
     followMeeting: async (following) => {
-      const [part] = await Promise.all([loaded(import('./voting/meeting.ts')), platform.loadSecrets?.()])
+      const [part] = await Promise.all([loaded(import('./voting/meeting.ts')), loadSecrets()])
       // `reader()` throws after `close`, which ends the following.
       const sleep = (ms: number): Promise<void> => reader().sleep(ms)
       return part.followMeeting({ ...reader(), sleep }, following)
     },
     exchanges: async (uuid) => {
+      const { known } = last
       const election = known?.record.draft.uuid === uuid ? known : await readElection(reader(), uuid)
+      const { readExchanges } = await voting()
       return (await readExchanges(reader(), election)).map(({ read }) => toApiElection(read))
     },
     custody: async (uuid) => (await loaded(import('./queries/custody.ts'))).fetchCustody(reader(), uuid),
@@ -168,28 +182,35 @@ export async function openVoter(options: OpenOptions, platform: ClientPlatform):
       return { credential, entry: JSON.stringify(enrolmentTexts(enrolment)) }
     },
     lookUp: async ({ election, credential }) => {
-      await platform.loadSecrets?.()
+      const [{ lookUpPaper, credentialOf }] = await Promise.all([voting(), loadSecrets()])
       return lookUpPaper(reader(), election, credentialOf(election, credential).credential)
     },
     isOnRoll: async (voter) => (await ballotOf(voter)).isOnRoll,
     cast: async (order) => (await prepare(order, order.timeoutMs)).cast(order.timeoutMs, order),
     prepare: (choice) => prepare(choice),
     resume: async ({ election, tracker, timeoutMs, ...options }) =>
-      resumeBallot(reader(), election, tracker, timeoutMs, options),
+      (await voting()).resumeBallot(reader(), election, tracker, timeoutMs, options),
     returnCodes: async (order) => {
-      const [{ fetchReturnCodes }] = await Promise.all([digits(), platform.loadSecrets?.(true)])
+      const [{ fetchReturnCodes }] = await Promise.all([digits(), loadSecrets(true)])
       // `reader()` throws after `close`, which ends the asking.
-      return fetchReturnCodes({ ...reader(), sleep: (ms) => reader().sleep(ms) }, order, known)
+      return fetchReturnCodes({ ...reader(), sleep: (ms) => reader().sleep(ms) }, order, last.known)
     },
-    check: async (receipt) => readReceiptStatus(reader(), receipt, known),
+    check: async (receipt) => (await voting()).readReceiptStatus(reader(), receipt, last.known),
     ballotOf,
-    find: async ({ election, tracker }) =>
-      readBallotStatus(reader(), election, ballotIdOf(tracker), undefined, known),
-    result: async (uuid) => {
-      const { readResult } = await results()
-      return votesOf((await readResult(reader(), uuid)).result)
+    find: async ({ election, tracker }) => {
+      const { readBallotStatus, ballotIdOf } = await voting()
+      return readBallotStatus(reader(), election, ballotIdOf(tracker), undefined, last.known)
+    },
+    result: async (id) => {
+      // The code for groups of elections is not needed for one election.
+      if (isPollId(id)) return votesOf(await (await results()).readPollVotes(reader(), id))
+      const { readResult } = await loaded(import('./queries/result.ts'))
+      return votesOf((await readResult(reader(), id)).result)
     },
     decision: async (id) => (await follower()).readDecision(reader(), id),
+    followDecision: async function* (id, options) {
+      yield* (await follower()).followDecision(reader, id, options?.signal)
+    },
     follow: async function* (uuid, options) {
       yield* (await follower()).followElection(reader, uuid, options?.signal)
     },
@@ -205,7 +226,7 @@ export async function openVoter(options: OpenOptions, platform: ClientPlatform):
       }
     },
     prepareLogIn: async ({ election, earlierEntry }) => {
-      const [{ prepareLogIn }] = await Promise.all([logIns(), platform.loadSecrets?.()])
+      const [{ prepareLogIn }] = await Promise.all([logIns(), loadSecrets()])
       return prepareLogIn(reader(), election, earlierEntry)
     },
     readDesk: async (address) => (await logIns()).readDesk(address, network),
@@ -214,7 +235,7 @@ export async function openVoter(options: OpenOptions, platform: ClientPlatform):
     handIn: async (entry) => (await logIns()).handIn(reader(), entry),
     askStanding: async (entry) => (await logIns()).fetchEnrolmentStatus(entry),
     prepareExchange: async ({ election, credential }) => {
-      const [{ prepareExchange }] = await Promise.all([logIns(), platform.loadSecrets?.()])
+      const [{ prepareExchange }] = await Promise.all([logIns(), loadSecrets()])
       return prepareExchange(reader(), election, credential)
     },
     verify: (receipt) => {
@@ -222,7 +243,16 @@ export async function openVoter(options: OpenOptions, platform: ClientPlatform):
       return content
     },
     close,
+    [DISPOSE]: close,
   }
+}
+
+let voterPart: typeof import('./voting/voter-part.ts') | undefined
+
+/** Loads the code that works with a voter's credential or ballot, once. */
+async function voting(): Promise<typeof import('./voting/voter-part.ts')> {
+  voterPart ??= await loaded(import('./voting/voter-part.ts'))
+  return voterPart
 }
 
 /** Loads the code for log-ins and exchanges, which most voters do not need. */
@@ -265,13 +295,21 @@ function headOf({ height, time, blockId, validators }: TrustedHead): Head {
 }
 
 /** The connection on which `LightClient` and `Voter` are built. */
-type Session = Awaited<ReturnType<typeof openSession>>
+export interface Session extends Required<Pick<ClientPlatform, 'loadSecrets'>> {
+  readonly network: string
+  readonly trust: TrustRoot
+  /** Returns the reader; throws `closed` after `close`. */
+  readonly reader: () => VotingReader
+  readonly close: () => Promise<void>
+  /** The election and the ballot papers that were read last, because the voter usually votes in them next. */
+  readonly last: { known?: CertifiedElection; papers: readonly ElectionRecord[] }
+}
 
 /** Connects to the network that `options` describes. */
-async function openSession(
+export async function openSession(
   options: OpenOptions,
-  { canDial, openDatabase, dials, ...platform }: ClientPlatform,
-) {
+  { canDial, openDatabase, dials, loadSecrets = async () => {}, ...platform }: ClientPlatform,
+): Promise<Session> {
   const { peers, ownNode, store, trustingPeriodMs, onWarning, onBusy, onAway, fetch: send } = options
   const trust = trustIn(options)
   const named = peers ?? interleaveValidatorAddresses(checkpointOrGenesisValidators(trust))
@@ -304,7 +342,8 @@ async function openSession(
   return {
     network: toHex(trust.networkId),
     trust,
-    /** Returns the reader; throws `closed` after `close`. */
+    loadSecrets,
+    last: { papers: [] },
     reader: () => {
       if (!isOpen) throw new PsephosError('closed', 'this client was closed; open another one')
       return connection.reader

@@ -58,6 +58,12 @@ export type CastProgress =
 
 /** Options for casting a ballot. */
 export interface CastOptions {
+  /**
+   * Ends the call at once with a `PsephosError`, whose `cause` is the signal's reason. With the code `aborted`,
+   * the ballot has not left this device, and never will. With `not-final-in-time`, it may have left and may still
+   * count. The error then has its `tracker`, for `find` or `resume`.
+   */
+  readonly signal?: AbortSignal | undefined
   /** Called at each step of casting the ballot. */
   readonly onProgress?: ((progress: CastProgress) => void) | undefined
   /**

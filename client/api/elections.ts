@@ -1,6 +1,6 @@
 /** The types of `psephos/client` for elections, polls and their results. */
 import type { Companion } from '../../core/election/rules/index.ts'
-import type { ElectionStatus, Ending, Lot } from '../../core/ledger/index.ts'
+import type { CountAwaits, ElectionStatus, Lot } from '../../core/ledger/index.ts'
 import type { ElectionDecision } from './decision.ts'
 import type { ReadAt } from './light-client.ts'
 
@@ -93,6 +93,9 @@ export interface ChangedPlans {
  */
 export type Votes = readonly (readonly number[])[]
 
+/** The votes of the electronic ballots alone. Paper ballots can give another winner, so show the `decision`. */
+export type ElectronicVotes = Votes
+
 /**
  * The result of counting the paper ballots. The required number of registrars agree on it, but the network
  * cannot verify it.
@@ -121,7 +124,7 @@ export interface Election extends ReadAt, Companion, ChangedPlans {
    * series, more `ballots`, the `release`, `strikes`, a `request`, the time after a `standstill`, a `copy`,
    * or the `others`. Later releases may add values.
    */
-  readonly awaits?: NonNullable<Ending['awaits']>
+  readonly awaits?: CountAwaits
   /** When the registrars released the count, if they did. */
   readonly releasedAt?: number
   /** Set with the result, from protocol version 5 on. A declared result never changes. */
@@ -135,7 +138,7 @@ export interface Election extends ReadAt, Companion, ChangedPlans {
   readonly closesAt: number
   /** Number of people who may vote; 0 until the roll is complete. */
   readonly voters: number
-  /** Number of voters who have a ballot that counts. */
+  /** Number of voters who have an electronic ballot that counts. */
   readonly voted: number
   /** Number of ballots on the board, including replaced ones. */
   readonly ballots: number
@@ -143,7 +146,7 @@ export interface Election extends ReadAt, Companion, ChangedPlans {
    * The result of the electronic ballots, once the election is tallied. Questions of kind `numbers` have an
    * empty row.
    */
-  readonly result?: Votes
+  readonly result?: ElectronicVotes
   /**
    * The decrypted ballots of each question of kind `numbers`, in random order. Other questions have an empty
    * row. Present only if the election is tallied and has a question of kind `numbers`.
@@ -167,6 +170,23 @@ export interface Election extends ReadAt, Companion, ChangedPlans {
   readonly exchangeFor?: string
 }
 
+/** How far an election, a poll or a series has come on the way to its verdict. */
+export interface DecisionProgress {
+  /** The id that is followed. */
+  readonly id: string
+  readonly name: string
+  readonly kind: 'election' | 'poll' | 'papers' | 'meeting'
+  /**
+   * The election, or else the electorates, ballot papers or motions that are drafted. A corrected copy takes the
+   * place of its original as soon as it has a roll.
+   */
+  readonly elections: readonly Election[]
+  /** The verified verdict, as `Voter.decision` gives it. Missing until there is a result. */
+  readonly decision?: ElectionDecision
+  /** Whether the verdict can no longer change. The loop then ends. */
+  readonly isFinal: boolean
+}
+
 /** One electorate of a poll: an election, or its corrected copy, with its own voters and its own result. */
 export interface Electorate {
   readonly name: string
@@ -183,7 +203,7 @@ export interface Poll {
   /** The electorates are read one by one, so they may be certified at different block heights. */
   readonly electorates: readonly Electorate[]
   /** The sum of the electorates' results that are available so far, excluding paper ballots. */
-  readonly result?: Votes
+  readonly result?: ElectronicVotes
   /** The sum of the electorates' paper counts that are available so far. */
   readonly paper?: PaperCount
   /** The names of the electorates whose description or translations differ from the first electorate's. */

@@ -1,5 +1,6 @@
 /** The public types of `psephos/client` for elections in which voters enrol by logging in. */
 import type { DeskNotice, DeskRefusalCode, EntryReceipt } from './enrolment-messages.ts'
+import type { Abortable } from './light-client.ts'
 
 /** A new credential, and the entry to hand in for it after a log-in. */
 export interface PreparedLogIn {
@@ -123,20 +124,22 @@ export interface LogInVoter {
    * Fails with `not-enrolling` if the roll is already complete, or if the trustees are still generating the
    * keys. Fails with `exchange-invalid` if an exchange would not hide who votes.
    */
-  prepareLogIn(voter: {
-    readonly election: string
-    /**
-     * The `entry` from this device's previous attempt. If the exchanges split voters into groups, the new
-     * entry stays in the same groups as the previous one. If each attempt picked new groups, an enrolment
-     * server could steer a voter into one group by refusing entries for all the others.
-     */
-    readonly earlierEntry?: string | undefined
-  }): Promise<PreparedLogIn>
+  prepareLogIn(
+    voter: {
+      readonly election: string
+      /**
+       * The `entry` from this device's previous attempt. If the exchanges split voters into groups, the new
+       * entry stays in the same groups as the previous one. If each attempt picked new groups, an enrolment
+       * server could steer a voter into one group by refusing entries for all the others.
+       */
+      readonly earlierEntry?: string | undefined
+    } & Abortable,
+  ): Promise<PreparedLogIn>
   /**
    * Asks an enrolment server which election it serves, and when enrolment closes. Fails with `desk-failed` if
    * no enrolment server of this network answers at the address.
    */
-  readDesk(address: string): Promise<DeskNotice>
+  readDesk(address: string, options?: Abortable): Promise<DeskNotice>
   /**
    * Returns the address where the voter logs in. Afterwards the voter is sent back to `returnTo`, with
    * `#log-in=TOKEN` or `#log-in-refused=CODE` appended. `returnTo` must be one of the pages listed in the
@@ -147,16 +150,16 @@ export interface LogInVoter {
    * Fetches the log-in token from the enrolment server at which the voter logged in. A reference works only
    * once and expires after five minutes. If it is used up or expired, this method fails with `desk-failed`.
    */
-  takeToken(logIn: { readonly desk: string; readonly reference: string }): Promise<string>
+  takeToken(logIn: { readonly desk: string; readonly reference: string } & Abortable): Promise<string>
   /**
    * Sends an entry to every enrolment server in `desks`, and verifies their receipts. A server that fails is
    * listed in `refusals`, and does not make the call fail. It is safe to send the same entry again. Wait
    * more than a second after the log-in, so that no server can get an equally old token for the nonce.
    * Otherwise a cheating server can enrol the voter's key under another person's name.
    *
-   * After the call, show the voter the name in {@link HandedIn.enrolledAs}.
+   * An aborted call may have delivered the entry. After the call, show the voter the name in {@link HandedIn.enrolledAs}.
    */
-  handIn(entry: LoggedIn & { readonly desks: readonly string[] }): Promise<HandedIn>
+  handIn(entry: LoggedIn & { readonly desks: readonly string[] } & Abortable): Promise<HandedIn>
   /** Asks an enrolment server whether it already has an entry for the person who has logged in. */
-  askStanding(entry: LoggedIn & { readonly desk: string }): Promise<EnrolmentStanding>
+  askStanding(entry: LoggedIn & { readonly desk: string } & Abortable): Promise<EnrolmentStanding>
 }

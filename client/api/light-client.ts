@@ -1,7 +1,16 @@
 /** The types of `psephos/client` for opening a client and following the chain. */
 
-/** How the client finds the network, and what it trusts. */
-export interface OpenOptions {
+/** The option of every call that waits. */
+export interface Abortable {
+  /**
+   * Ends the call at once, which then throws the signal's reason. The client stays open, and asks its peers
+   * nothing further for this call. `CastOptions.signal` says how a call that sends a ballot ends.
+   */
+  readonly signal?: AbortSignal | undefined
+}
+
+/** How the client finds the network, and what it trusts. The signal only aborts the opening. */
+export interface OpenOptions extends Abortable {
   /** The bytes of the genesis file, exactly as published. All trust starts from this file. */
   readonly genesis: Uint8Array
   /**
@@ -128,10 +137,9 @@ export interface LightClient {
   /**
    * Follows the chain to the newest block that the peers report, and stores that block's header. Asks at
    * least two peers. Fails with `fork` if there are two certified blocks at one height. A fork means that
-   * more than a third of the validators are faulty, so all later calls fail too. If the signal is aborted,
-   * the promise rejects.
+   * more than a third of the validators are faulty, so all later calls fail too.
    */
-  sync(options?: { readonly signal?: AbortSignal }): Promise<Followed>
+  sync(options?: Abortable): Promise<Followed>
   /**
    * Yields the verified header of every block once, in order and without gaps. It begins at the height
    * `from`, which is at least 1, or else at the newest block. A network that rests makes no block for
@@ -141,12 +149,14 @@ export interface LightClient {
    * reason. It fails if no peer answers at the start. In a later outage, it calls `onWarning` once and goes
    * on trying.
    */
-  blocks(options?: { readonly from?: number | undefined; readonly signal?: AbortSignal }): AsyncIterable<Head>
+  blocks(options?: { readonly from?: number | undefined } & Abortable): AsyncIterable<Head>
   /**
    * Reads the transactions of the block at a height, in their order, and verifies them against the block's
    * header. Returns undefined if the peers report no such block yet.
    */
-  transactions(height: number): Promise<readonly FinalTransaction[] | undefined>
+  transactions(height: number, options?: Abortable): Promise<readonly FinalTransaction[] | undefined>
   /** Disconnects from all peers and closes the store. */
   close(): Promise<void>
+  /** Closes the client at the end of the block of an `await using`. */
+  [Symbol.asyncDispose](): Promise<void>
 }

@@ -28,8 +28,9 @@ import {
   verifyAuthor,
 } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
-import { type ChainReader, readTransaction } from '../queries/certified-reads.ts'
+import type { ChainReader } from '../queries/certified-reads.ts'
 import { readGovernance } from '../queries/offices.ts'
+import { readTransaction } from '../queries/transactions.ts'
 import {
   agreementsIn,
   isChange,

@@ -29,12 +29,12 @@ import {
   type ChainReader,
   electionCheck,
   queryProved,
-  readTransaction,
   requireElection,
   votesPiecesOf,
   withPieces,
 } from '../queries/certified-reads.ts'
 import { certifiedGenesis } from '../queries/offices.ts'
+import { readTransaction } from '../queries/transactions.ts'
 import { provingBlock } from '../records/proving-block.ts'
 import type { ProvingBlock } from '../records/types.ts'
 import type { CertifiedGenesis, SignedHead, TrustRoot } from '../types.ts'

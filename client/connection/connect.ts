@@ -15,8 +15,8 @@ import type { ClientOptions } from '../light/options.ts'
 import { openLightStore } from '../light/trusted-store.ts'
 import { systemSleep } from '../rpc/hedged-request.ts'
 import { createPeerSet } from '../rpc/peer-set.ts'
+import { databaseBallotStore, memoryBallotStore } from '../voting/ballot-store.ts'
 import type { VotingReader } from '../voting/cast.ts'
-import { databaseBallotStore, memoryBallotStore, pendingBallots } from '../voting/pending-ballots.ts'
 import type { ClientDependencies } from './dependencies.ts'
 
 /**
@@ -109,7 +109,7 @@ export function createReader(options: ClientOptions, dependencies: ClientDepende
     trust,
     peers,
     light: new HeaderClient(options, dependencies, peers),
-    kept: pendingBallots(shelf, trust.networkId),
+    shelf,
     random: dependencies.random ?? randomBytes,
     now: dependencies.now ?? (() => performance.now()),
     timeOfDay: dependencies.wallClock ?? dependencies.timeOfDay ?? (() => 0),

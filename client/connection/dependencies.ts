@@ -1,7 +1,7 @@
 /** Defines the dependencies that a client's caller provides. */
 import type { GenesisValidator } from '../../core/ledger/index.ts'
 import type { LightDependencies } from '../light/options.ts'
-import type { BallotStore } from '../voting/pending-ballots.ts'
+import type { BallotStore } from '../voting/ballot-store.ts'
 
 export interface ClientDependencies extends LightDependencies {
   /** Stores signed ballots until they are final. Default: in memory. */

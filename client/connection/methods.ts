@@ -15,7 +15,6 @@ export {
 } from '../queries/ballots.ts'
 export { readBlock as block, readBlocks as blocks, readHeader as header } from '../queries/blocks.ts'
 export { readGrowth as extends, readTurnout as turnout } from '../queries/boards.ts'
-export { readTransaction as transaction } from '../queries/certified-reads.ts'
 export {
   fetchCheckpoints as checkpoints,
   fetchNewerCheckpoint as newerCheckpoint,
@@ -39,7 +38,9 @@ export {
   readGovernance as governance,
   readValidators as validators,
 } from '../queries/offices.ts'
-export { readPollResult as pollResult, readResult as result } from '../queries/results.ts'
+export { readResult as result } from '../queries/result.ts'
+export { readPollResult as pollResult } from '../queries/results.ts'
+export { readTransaction as transaction } from '../queries/transactions.ts'
 export { waitFor } from '../queries/wait.ts'
 export {
   fetchWithExchanges as election,

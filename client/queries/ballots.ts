@@ -13,12 +13,12 @@ import {
   type ChainReader,
   type ProvedBallot,
   readBallot,
-  readTransaction,
   requireElection,
   requireUuid,
   retryWhileAway,
 } from './certified-reads.ts'
 import { knownOrRead, readElectionStatus, whyInvalidOf } from './status.ts'
+import { readTransaction } from './transactions.ts'
 
 /**
  * Reads whether a public credential (32 bytes) is on the roll, what weight it has, and which of its ballots

@@ -9,6 +9,20 @@ import {
   transactionId,
 } from '../../core/ledger/index.ts'
 import type { FinalTransaction } from '../api.ts'
+import { orThrow } from '../error.ts'
+import { readBlock, requireHeight } from './blocks.ts'
+import type { ChainReader } from './certified-reads.ts'
+
+/** Reads the transactions of a block. Returns undefined if the peers have not reached its height. */
+export async function readBlockTransactions(
+  reader: ChainReader,
+  height: number,
+): Promise<readonly FinalTransaction[] | undefined> {
+  requireHeight('height', height)
+  if (height > reader.light.head().height && height > orThrow(await reader.light.sync()).head.height)
+    return undefined
+  return (await readBlock(reader, height)).transactions.map(describeTransaction)
+}
 
 /** Describes a transaction of a verified block. */
 export function describeTransaction(

@@ -121,3 +121,11 @@ async function verifyBlock(
     ? ok({ height, time: header.time, transactions, head: head.value })
     : refuse('bad-proof', `the transactions of block ${height} are not those of its header`)
 }
+
+/** Throws unless a program's argument is the height of a block. */
+export function requireHeight(name: string, height: number): void {
+  if (Number.isSafeInteger(height) && height >= 1) return
+  throw new RangeError(
+    `"${name}" is ${height}; give the height of a block, which is a whole number from 1 on`,
+  )
+}

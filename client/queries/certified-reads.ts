@@ -21,17 +21,7 @@
  *   chain with another node's block from the last hour. The voters' page skips this comparison for the
  *   node that served it, if their clocks agree, because that node could serve false code anyway.
  */
-import {
-  type CodedError,
-  concatAll,
-  equalBytes,
-  LruMap,
-  memoize,
-  ok,
-  type Result,
-  refuse,
-  toHex,
-} from '../../core/base/index.ts'
+import { type CodedError, concatAll, equalBytes, ok, type Result, refuse } from '../../core/base/index.ts'
 import { isNumbers, isUuid } from '../../core/election/index.ts'
 import {
   type BallotProof,
@@ -40,13 +30,9 @@ import {
   companionOf,
   decodeBallotProof,
   decodeElectionProof,
-  decodeTransaction,
   type ElectionProof,
   type ElectionRecord,
   electionOf,
-  MAX_TRANSACTION_BYTES,
-  type Transaction,
-  transactionId,
   verifyBallot,
   verifyElection,
 } from '../../core/ledger/index.ts'
@@ -54,7 +40,6 @@ import {
   BUSY_LOADING,
   decodeCertifiedResponse,
   encodeBallotRequest,
-  encodeIds,
   encodeUuid,
   type PeerName,
   type Protocol,
@@ -63,16 +48,10 @@ import type { ReadAt } from '../api.ts'
 import { errorOf, PsephosError } from '../error.ts'
 import type { HeaderClient } from '../light/light-client.ts'
 import { queryUntilCurrent } from '../light/reached-heights.ts'
-import {
-  CACHED_VOTES_PIECES_MAX,
-  READ_AWAY_MS,
-  READ_IN_LINE_MS,
-  READ_PEERS,
-  RESPONSE_BYTES_MAX,
-} from '../limits.ts'
+import { READ_AWAY_MS, READ_IN_LINE_MS, READ_PEERS, RESPONSE_BYTES_MAX } from '../limits.ts'
 import { createNoResponseError, type PeerQuery, type PeerResponses, type PeerSet } from '../rpc/peer-set.ts'
 import type { CertifiedElection, ElectionWithCeremony, SignedHead, TrustRoot } from '../types.ts'
-import { backOffMs } from './schedule.ts'
+import { backOffMs } from './back-off.ts'
 
 /**
  * Everything needed to read from a network: its peers, and the light client that verifies the block headers
@@ -95,6 +74,8 @@ export interface ChainReader {
   readonly minTime?: number | undefined
   /** Whether reads may be older than earlier ones. Only the search for further peers needs that. */
   readonly mayGoBack?: boolean
+  /** Once it is aborted, no further read or attempt to cast begins. Set it only in a copy for one call. */
+  readonly signal?: AbortSignal | undefined
 }
 
 /** The functions that decode a proof and verify it against a certified block header. */
@@ -185,6 +166,7 @@ export function queryCertified<T extends ProvedValue<unknown>>(
   query: PeerQuery<T>,
   enough: number,
 ): Promise<PeerResponses<T>> {
+  reader.signal?.throwIfAborted()
   const timed = { ...query, ...reader.light.createQueryWaitRules<T>(({ head }) => head) }
   if (reader.mayGoBack) return reader.peers.query(timed, enough)
   return queryUntilCurrent(reader, timed, enough, ({ head }) => head.header)
@@ -304,9 +286,6 @@ export async function electionWithoutVotes(reader: ChainReader, uuid: string): P
   return requireElection(uuid, await queryProved(reader, 'election', encodeUuid(uuid), electionCheck(uuid)))
 }
 
-/** Caches the pieces of votes by their ids, because screens read a result repeatedly. */
-const piecesOf = memoize((_: PeerSet) => new LruMap<Uint8Array>(CACHED_VOTES_PIECES_MAX))
-
 /**
  * Adds what a verdict needs to a record: the ballots of revoked codes, and the votes of a large count. Checks each
  * piece of those against its certified id.
@@ -324,14 +303,13 @@ export async function withVotes<T extends Pick<ElectionWithCeremony, 'record'>>(
     ? await comparison.addRevokedBallots(reader.peers, fetchRecord, read.record)
     : read.record
 
-  const known = piecesOf(reader.peers)
-  const pieces: Uint8Array[] = []
-  for (const id of votesPiecesOf(read.record)) {
-    const piece =
-      known.get(toHex(id)) ?? credibleResponses(reader, await reader.peers.query(pieceQuery(id), 1))[0]!
-    known.set(toHex(id), piece)
-    pieces.push(piece)
+  const ids = votesPiecesOf(read.record)
+  const ask = async (query: PeerQuery<Uint8Array>): Promise<Uint8Array> => {
+    reader.signal?.throwIfAborted()
+    return credibleResponses(reader, await reader.peers.query(query, 1))[0]!
   }
+  const pieces =
+    ids.length === 0 ? [] : await (await import('./vote-pieces.ts')).fetchPieces(reader.peers, ask, ids)
   return { ...read, record: withPieces(record, pieces) }
 }
 
@@ -349,45 +327,6 @@ export function withPieces(record: ElectionRecord, pieces: readonly Uint8Array[]
   if (votes.length !== voted * answers)
     throw new PsephosError('result-wrong', `the certified votes of ${draft.uuid} are not ${voted} ballots`)
   return { ...record, review: { ...review, votes } }
-}
-
-function pieceQuery(id: Uint8Array): PeerQuery<Uint8Array> {
-  return {
-    protocol: 'transactions',
-    request: encodeIds([id]),
-    chunksMax: 1,
-    bytesMax: MAX_TRANSACTION_BYTES,
-    check: ([chunk]) => {
-      if (chunk === undefined) throw new Error("does not have the election's votes")
-      const sent = decodeTransaction(chunk)
-      return sent.ok && sent.value.kind === 'mixingPiece' && equalBytes(transactionId(sent.value), id)
-        ? ok(sent.value.content)
-        : refuse('bad-proof', 'sends other votes than the certified ones')
-    },
-  }
-}
-
-/**
- * Reads a finalised or pending transaction, and verifies its bytes against the id. Undefined if none of the
- * peers asked has it.
- */
-export async function readTransaction(reader: ChainReader, id: Uint8Array): Promise<Transaction | undefined> {
-  const query: PeerQuery<Transaction | undefined> = {
-    protocol: 'transactions',
-    request: encodeIds([id]),
-    chunksMax: 1,
-    bytesMax: MAX_TRANSACTION_BYTES,
-    settles: (found) => found.some((transaction) => transaction !== undefined),
-    check: ([chunk]) => {
-      const transaction = chunk === undefined ? ok(undefined) : decodeTransaction(chunk)
-      if (!transaction.ok || transaction.value === undefined) return transaction
-      return equalBytes(transactionId(transaction.value), id)
-        ? transaction
-        : refuse('bad-proof', 'answers with another transaction than the one asked for')
-    },
-  }
-  const found = credibleResponses(reader, await reader.peers.query(query, READ_PEERS))
-  return found.find((transaction) => transaction !== undefined)
 }
 
 /**

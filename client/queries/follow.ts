@@ -1,35 +1,33 @@
-/**
- * Reads verdicts, and follows elections and blocks, for the library. Pages load this module on demand.
- *
- * The iterators read only when the caller asks for the next value, so nothing piles up behind a slow caller.
- * After their first read, which shows that the addresses are right, they outlast a lack of peers.
- */
+/** Reads verdicts, and follows elections to them, for the library. Pages load this module on demand. */
 import { equalBytes } from '../../core/base/index.ts'
-import { loadArithmetic } from '../../core/crypto/index.ts'
-import { encodeRecord, hasEndedWithoutResult, transactionsRoot } from '../../core/ledger/index.ts'
-import { type BlocksRequest, MAX_BLOCKS_PER_REQUEST } from '../../network/index.ts'
-import type { Election, ElectionDecision, FinalTransaction } from '../api.ts'
-import { orThrow, PsephosError, type PsephosErrorCode } from '../error.ts'
-import { type TrustedHead, toTrustedHead } from '../light/light-block.ts'
-import { FOLLOW_PAUSE_MS, HEADER_BATCH_MIN, POLL_INTERVAL_MAX_MS } from '../limits.ts'
+import {
+  canElectionBeCopied,
+  type ElectionRecord,
+  encodeRecord,
+  hasEnded,
+  hasEndedWithoutResult,
+  statusOf,
+} from '../../core/ledger/index.ts'
+import type { DecisionProgress, Election, ElectionDecision } from '../api.ts'
+import { PsephosError } from '../error.ts'
+import { FOLLOW_PAUSE_MS } from '../limits.ts'
 import type { CertifiedElection } from '../types.ts'
-import { decide } from '../verdict/decide.ts'
-import { decisionField } from '../verdict/json.ts'
 import { correctionOf, toApiElection } from './api-election.ts'
-import { describeTransaction } from './block-transactions.ts'
-import { readBlock, readBlockBatch } from './blocks.ts'
-import { type ChainReader, credibleResponses, readElection, withVotes } from './certified-reads.ts'
+import { type ChainReader, readElection, retryWhileBusy } from './certified-reads.ts'
+import { type OpenReader, startFollowing } from './following.ts'
+import {
+  contestsIn,
+  currentRecords,
+  type ElectionGroup,
+  followCopies,
+  type GroupSource,
+  groupOfOne,
+  readGroup,
+} from './group.ts'
 import { groupDecision } from './group-decision.ts'
-import { lookUpElection } from './look-up.ts'
-import { recordFigures } from './record-figures.ts'
-import { readGroupResult, requireResult, resultOf } from './results.ts'
+import { groupSource } from './group-source.ts'
+import { countGroup, readGroupResult, requireResult } from './results.ts'
 import { ElectionWatch } from './watch.ts'
-
-/** Returns the client's reader. Throws once the client is closed. */
-type OpenReader = () => ChainReader & { readonly onWarning?: ((warning: string) => void) | undefined }
-
-/** The errors that end when a good peer answers again. */
-const OUTAGES: readonly PsephosErrorCode[] = ['no-peer', 'untrusted-answer']
 
 /** Recomputes the results of what an id names, and applies their rules. */
 export async function readDecision(reader: ChainReader, id: string): Promise<ElectionDecision> {
@@ -44,27 +42,69 @@ export async function* followElection(
   uuid: string,
   signal?: AbortSignal,
 ): AsyncGenerator<Election> {
-  const { reader, unlessEnded, patiently } = following(open, signal)
-  let read = await unlessEnded(async () => withVotes(reader, await lookUpElection(reader, uuid)))
-  const watch = new ElectionWatch(reader, 'record', read.height, false)
-  const nextRecord = async (): Promise<void> => {
-    const known = encodeRecord(read.record)
-    while (equalBytes(known, encodeRecord(read.record))) {
-      await watch.next({
-        subjects: [uuid],
-        pauseMs: FOLLOW_PAUSE_MS,
-        isDue: () => watch.changedAt() > read.height,
-      })
-      read = await patiently(() => readElection(reader, uuid))
+  const find: FindGroup = async (source) => groupOfOne({ read: await source.election(uuid), corrected: [] })
+  for await (const { elections, decision } of followGroup(open, uuid, find, signal)) {
+    const election = elections[0]!
+    yield Object.assign(election, decision && { decision })
+    if (election.finality === 'declared' || hasEndedWithoutResult(election)) return
+  }
+}
+
+/** Yields what an id names, with its corrected copies, until its verdict is final. */
+export function followDecision(
+  open: OpenReader,
+  id: string,
+  signal?: AbortSignal,
+): AsyncGenerator<DecisionProgress> {
+  const find: FindGroup = async (source) => {
+    const group = await readGroup(source, id)
+    return group.kind === 'election' ? groupOfOne(await followCopies(source, group.selected[0]!)) : group
+  }
+  return followGroup(open, id, find, signal)
+}
+
+type FindGroup = (source: GroupSource) => Promise<ElectionGroup>
+
+/** Yields a group after each change. Reads only those members again that a peer names as changed. */
+async function* followGroup(
+  open: OpenReader,
+  id: string,
+  find: FindGroup,
+  signal: AbortSignal | undefined,
+): AsyncGenerator<DecisionProgress> {
+  const { reader, unlessEnded, patiently } = startFollowing(open, signal)
+  const reads = new Map<string, CertifiedElection>()
+  const source = groupSource(reader, async (_, uuid) => {
+    const read = reads.get(uuid) ?? (await readElection(reader, uuid))
+    reads.set(uuid, read)
+    return read
+  })
+  let group = await unlessEnded(() => retryWhileBusy(reader, () => find(source)))
+
+  const since = Math.min(...[...reads.values()].map(({ height }) => height))
+  const watch = new ElectionWatch(reader, 'record', since, false)
+  // A new motion or paper has no read yet that a change could outdate, so any news causes a search.
+  let searchedAt = since
+  const waitForChange = async (): Promise<void> => {
+    const outdated = () => [...reads].filter(([uuid, { height }]) => watch.changedAt(uuid) > height)
+    const isDue = (): boolean => watch.changedAt() > searchedAt || outdated().length > 0
+    for (const known = group; hasSameRecords(known, group); ) {
+      await watch.next({ subjects: [id, ...reads.keys()], pauseMs: FOLLOW_PAUSE_MS, isDue })
+      // A wait that ends without news may have missed any change.
+      for (const [uuid] of isDue() ? outdated() : [...reads]) reads.delete(uuid)
+      if (!watch.isPolling) searchedAt = watch.changedAt()
+      group = await patiently(() => find(source))
     }
   }
+
+  const recomputed = new Set<string>()
   signal?.addEventListener('abort', watch.release)
   try {
-    for (let last = ''; ; await nextRecord()) {
-      const election = await patiently(() => decidedElection(reader, read))
-      const content = contentOf(election)
-      if (content !== last) yield election
-      if (election.finality === 'declared' || hasEndedWithoutResult(read.record)) return
+    for (let last = ''; ; await waitForChange()) {
+      const progress = { id, ...(await patiently(() => describeGroup(reader, group, recomputed))) }
+      const content = contentOf(progress)
+      if (content !== last) yield progress
+      if (progress.isFinal) return
       last = content
     }
   } finally {
@@ -73,106 +113,51 @@ export async function* followElection(
   }
 }
 
-async function decidedElection(reader: ChainReader, read: CertifiedElection): Promise<Election> {
-  const election = Object.assign(toApiElection(read), await correctionOf(reader, read.record))
-  if (read.record.result === undefined) return election
-  await loadArithmetic()
-  return Object.assign(election, resultOf(read) && decisionField(decide(recordFigures(read.record))))
-}
-
-function contentOf({ height, time, ...content }: Election): string {
-  return JSON.stringify(content, (_, value) => (typeof value === 'bigint' ? `${value}` : value))
-}
-
-/** Yields the header of each block from the height `from` on, or else from the newest block on. */
-export async function* followBlocks(
-  open: OpenReader,
-  from?: number,
-  signal?: AbortSignal,
-): AsyncGenerator<TrustedHead> {
-  if (from !== undefined) requireHeight('from', from)
-  const { reader, unlessEnded, patiently } = following(open, signal)
-  const sync = async (): Promise<TrustedHead> => orThrow(await reader.light.sync(signal && { signal })).head
-  let head = await unlessEnded(sync)
-  for (let height = from ?? Math.max(1, head.height); ; ) {
-    for (let pauseMs = FOLLOW_PAUSE_MS; head.height < height; pauseMs = POLL_INTERVAL_MAX_MS) {
-      await reader.sleep(pauseMs)
-      head = await patiently(sync)
-    }
-    const range = { from: height, count: Math.min(head.height - height, MAX_BLOCKS_PER_REQUEST) }
-    const headers = range.count === 0 ? [head] : await patiently(() => readHeaders(reader, range, signal))
-    for (const header of headers) yield await unlessEnded(async () => header)
-    height += headers.length
-  }
-}
-
-/** Reads the transactions of a block. Returns undefined if the peers have not reached its height. */
-export async function readBlockTransactions(
-  reader: ChainReader,
-  height: number,
-): Promise<readonly FinalTransaction[] | undefined> {
-  requireHeight('height', height)
-  if (height > reader.light.head().height && height > orThrow(await reader.light.sync()).head.height)
-    return undefined
-  return (await readBlock(reader, height)).transactions.map(describeTransaction)
-}
-
-function requireHeight(name: string, height: number): void {
-  if (Number.isSafeInteger(height) && height >= 1) return
-  throw new RangeError(
-    `"${name}" is ${height}; give the height of a block, which is a whole number from 1 on`,
+function hasSameRecords(one: ElectionGroup, other: ElectionGroup): boolean {
+  const [before, after] = [currentRecords(one), currentRecords(other)]
+  return (
+    before.length === after.length &&
+    before.every(
+      (record, i) => record === after[i] || equalBytes(encodeRecord(record), encodeRecord(after[i]!)),
+    )
   )
 }
 
-/** Reads at least the first header of a range of blocks that exist. */
-async function readHeaders(
+async function describeGroup(
   reader: ChainReader,
-  range: BlocksRequest,
-  signal?: AbortSignal,
-): Promise<readonly TrustedHead[]> {
-  const query = { ...reader.light.createVerifiedHeaderQuery(range.from), signal }
-  const block = credibleResponses(reader, await reader.peers.query(query, 1))[0]!
-  const first = toTrustedHead(block)
-  // A batch has whole blocks, which are far larger than their headers while people vote.
-  const isEmpty = equalBytes(block.header.transactionsRoot, transactionsRoot([]))
-  if (!isEmpty || range.count < HEADER_BATCH_MIN) return [first]
+  group: ElectionGroup,
+  recomputed: Set<string>,
+): Promise<Omit<DecisionProgress, 'id'>> {
+  const counted = await countGroup(group, recomputed)
+  const hasResult = counted.members.some(({ result }) => result !== undefined)
 
-  const rest = { from: range.from + 1, count: range.count - 1 }
-  // The next call fails, too, unless only whole blocks are out of reach.
-  const blocks = await readBlockBatch(reader, rest, { signal }).catch(() => [])
-  const headers = [first]
-  for (const { height, time, head } of blocks) {
-    // A block names its validators only by their hash, so the batch ends where they change.
-    if (!equalBytes(head.header.nextValidatorsRoot, block.header.nextValidatorsRoot)) break
-    headers.push({ ...first, height, time, blockId: head.id })
-  }
-  return headers
+  const elections: Election[] = []
+  for (const { read } of group.kind === 'meeting' ? contestsIn(group).flat() : group.members)
+    elections.push(Object.assign(toApiElection(read), await correctionOf(reader, read.record)))
+
+  const { name, kind } = group
+  return { name, kind, elections, ...(hasResult && groupDecision(counted)), isFinal: isFinal(group) }
 }
 
-/** Returns a reader whose pauses end with the signal or the client, and two ways to read that end so, too. */
-function following(open: OpenReader, signal: AbortSignal | undefined) {
-  const unlessEnded = <T>(work: () => Promise<T>): Promise<T> =>
-    new Promise((resolve, reject) => {
-      signal?.throwIfAborted()
-      open()
-      const abort = (): void => reject(signal?.reason)
-      signal?.addEventListener('abort', abort)
-      work()
-        .finally(() => signal?.removeEventListener('abort', abort))
-        .then(resolve, reject)
-    })
-  const reader = { ...open(), sleep: (ms: number) => unlessEnded(async () => open().sleep(ms)) }
-  const patiently = async <T>(read: () => Promise<T>): Promise<T> => {
-    for (let isFirst = true; ; isFirst = false) {
-      try {
-        return await unlessEnded(read)
-      } catch (error) {
-        const { onWarning } = open()
-        if (!(error instanceof PsephosError && OUTAGES.includes(error.code))) throw error
-        if (isFirst) onWarning?.(`the client goes on trying, but ${error.message}`)
-      }
-      await reader.sleep(POLL_INTERVAL_MAX_MS)
-    }
-  }
-  return { reader, unlessEnded, patiently }
+/** Whether each member is declared, or has no result and can get no copy. */
+function isFinal(group: ElectionGroup): boolean {
+  const records = currentRecords(group)
+  const isDeclared = (record: ElectionRecord): boolean => statusOf(record) === 'declared'
+  // A meeting gets no further motion after its end, and a poll no copy after a declaration.
+  const isClosed =
+    group.kind === 'meeting' ? records.every(hasEnded) : group.kind === 'poll' && records.some(isDeclared)
+  if (group.missing.length > 0 || (group.kind === 'meeting' && !isClosed)) return false
+
+  return currentRecords({
+    members: group.kind === 'meeting' ? contestsIn(group).flat() : group.members,
+  }).every(
+    (record) =>
+      isDeclared(record) || (hasEndedWithoutResult(record) && (isClosed || !canElectionBeCopied(record))),
+  )
+}
+
+/** Returns a text that changes with all but the heights and times of the reads. */
+function contentOf({ elections, ...rest }: DecisionProgress): string {
+  const content = [rest, elections.map(({ height, time, ...election }) => election)]
+  return JSON.stringify(content, (_, value) => (typeof value === 'bigint' ? `${value}` : value))
 }

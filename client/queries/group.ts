@@ -164,7 +164,8 @@ function firstRecord({ corrected, read }: Holders): ElectionRecord {
   return (corrected[0] ?? read).record
 }
 
-function groupOfOne(holders: Holders): ElectionGroup {
+/** Returns the group that has only this election. */
+export function groupOfOne(holders: Holders): ElectionGroup {
   const { read } = holders
   const { name } = read.record.draft
   return {

@@ -1,5 +1,5 @@
 /**
- * Looks a voter up: reads the election, and later the election and the status of a credential with one
+ * Looks a voter up: reads the election and the status of a credential with one
  * `voter` request.
  *
  * One peer's response is enough if the light client relies on its head (`LightClient.createSinglePeerTrustCheck`) and the
@@ -40,9 +40,7 @@ import {
   oneChunk,
   type ProvedBallot,
   type ProvedValue,
-  provedQuery,
   queryCertified,
-  queryNewest,
   queryPeer,
   requireElection,
   requireUuid,
@@ -102,27 +100,6 @@ export async function lookUp(
   if (takesBallots(read.record) && !hasBadNews(read, voter) && !hasUsedOnlyBallot(read, voter))
     cacheOf(reader.peers).set(uuid, { lookUp: found, credential: toHex(credential), at: reader.now() })
   return found
-}
-
-/**
- * Reads the election that a voter has come for. Asks two peers, unless a page's own node is enough. Waits in
- * line if peers are busy.
- */
-export async function lookUpElection(reader: ChainReader, uuid: string): Promise<CertifiedElection> {
-  requireUuid(uuid)
-  const query = provedQuery(reader, 'election', encodeUuid(uuid), electionCheck(uuid))
-  const found = await retryWhileBusy(reader, () => {
-    const createSinglePeerTrustCheck = reader.light.canTrustServingNode
-      ? reader.light.createSinglePeerTrustCheck()
-      : undefined
-    const suffices: typeof query.suffices = ({ head, value }, peer) =>
-      reader.light.isFreshHeadOfServingNode(head, peer) &&
-      createSinglePeerTrustCheck!(head, peer) &&
-      value !== undefined &&
-      takesBallots(value.record)
-    return queryNewest(reader, { ...query, suffices: createSinglePeerTrustCheck && suffices })
-  })
-  return requireElection(uuid, found)
 }
 
 /** Looks a voter up for a page, which also tells the voter who can decrypt. */

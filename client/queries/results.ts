@@ -1,28 +1,20 @@
-/**
- * Recomputes the results of an election, or of a group, on this device. Verifies every partial decryption in the
- * certified record.
- */
+/** Recomputes the results of an election group on this device, and adds up those of a poll. */
 import { present } from '../../core/base/index.ts'
-import { loadArithmetic } from '../../core/crypto/index.ts'
 import { addCounts, type Counts } from '../../core/election/index.ts'
 import { splitDescription } from '../../core/election/rules/index.ts'
 import {
   agreedTotals,
   companionOf,
   type ElectionRecord,
-  hasEndedWithoutResult,
   hasResult,
   isCancelledAfterCount,
   isPollId,
   lacksRequiredPaperTotals,
   type PaperTotals,
-  recount,
-  statusOf,
 } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import type { gapInSum } from '../result/figures.ts'
-import type { CertifiedElection } from '../types.ts'
-import { type ChainReader, readElection } from './certified-reads.ts'
+import type { ChainReader } from './certified-reads.ts'
 import {
   allRecords,
   contestsIn,
@@ -32,26 +24,15 @@ import {
   readGroup,
 } from './group.ts'
 import { groupSource } from './group-source.ts'
+import { loadKernelFor, notTallied, resultOf } from './result.ts'
 import { withOtherQuestions } from './same-questions.ts'
 
-/**
- * Reads a result. Fails with `not-tallied` if there is none yet, and with `result-wrong` if it does not
- * follow from the decryptions.
- */
-export async function readResult(
-  reader: ChainReader,
-  uuid: string,
-): Promise<CertifiedElection & { readonly result: Counts }> {
-  const [read] = await Promise.all([readElection(reader, uuid), loadArithmetic()])
-  const result = resultOf(read)
-  if (result !== undefined) return { ...read, result }
-  throw notTallied(read)
-}
-
-function notTallied({ record, height }: CertifiedElection): PsephosError {
-  const lack = hasEndedWithoutResult(record) ? 'will have no result' : 'has no result yet'
-  const text = `election ${record.draft.uuid} ${lack}: its status is ${statusOf(record)} at height ${height}`
-  return new PsephosError('not-tallied', text)
+/** Recomputes the electronic votes of all electorates of a poll, or of the election that had its id first. */
+export async function readPollVotes(reader: ChainReader, id: string): Promise<Counts> {
+  const { members, sum } = requireResult(await readGroupResult(reader, id))
+  const lacking = members.filter(({ result }) => result === undefined).map(({ name }) => name)
+  if (lacking.length === 0) return sum ?? members[0]!.result!
+  throw new PsephosError('not-tallied', `poll ${id} lacks the result of ${lacking.join(', ')}`)
 }
 
 /** Returns the group. Fails with `not-tallied` if no member has a result, or if a poll can have no sum. */
@@ -65,17 +46,6 @@ export function requireResult(group: GroupResult): GroupResult {
   if (kind === 'election') throw notTallied(members[0]!.read)
   const member = { poll: 'electorate of poll', papers: 'ballot paper of', meeting: 'motion of meeting' }[kind]
   throw new PsephosError('not-tallied', `no ${member} ${id} has a result`)
-}
-
-/** Recomputes the result of an election; undefined if it has none yet. */
-export function resultOf({ record, ceremony, height }: CertifiedElection): Counts | undefined {
-  const counts = recount(record, ceremony)
-  if (counts.ok) return counts.value
-  if (counts.error.code === 'no-result') return undefined
-  throw new PsephosError(
-    'result-wrong',
-    `a quorum certified a wrong result of ${record.draft.uuid} at height ${height}: ${counts.error.detail}`,
-  )
 }
 
 /** A member with its votes. */
@@ -126,12 +96,13 @@ export async function countGroup(
   group: ElectionGroup,
   recomputed: Set<string> = new Set(),
 ): Promise<GroupResult> {
-  for (const { read } of group.members) {
-    const { draft, result } = read.record
-    if (result === undefined || recomputed.has(draft.uuid)) continue
-    await loadArithmetic()
+  const fresh = group.members
+    .map(({ read }) => read)
+    .filter(({ record }) => record.result !== undefined && !recomputed.has(record.draft.uuid))
+  await loadKernelFor(fresh)
+  for (const read of fresh) {
     resultOf(read)
-    recomputed.add(draft.uuid)
+    recomputed.add(read.record.draft.uuid)
   }
 
   // Voided figures stay public, but they are never added to those of a repeated vote.

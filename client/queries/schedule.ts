@@ -9,26 +9,13 @@
  */
 import { MAX_CAST_WAIT_MS } from '../../network/index.ts'
 import {
-  BACK_OFF_MAX_MS,
-  BACK_OFF_MS,
   FIRST_ROUND_PAUSES_MS,
   GRACE_MS,
   RESUBMIT_AFTER_MS,
   SHORT_CAST_WAIT_MS,
   SUBMIT_PEERS_MAX,
 } from '../limits.ts'
-
-/** Returns the pause before a read is repeated because peers are busy. `pauses` counts the earlier pauses. */
-export function backOffMs(pauses: number, random: () => number): number {
-  return jittered(Math.min(BACK_OFF_MAX_MS, BACK_OFF_MS * 2 ** pauses), random())
-}
-
-/**
- * Spreads a pause by a quarter in both directions, so that voters who came together do not return together.
- */
-function jittered(ms: number, chance: number): number {
-  return Math.round(ms * (0.75 + chance / 2))
-}
+import { backOffMs, jittered } from './back-off.ts'
 
 /** An attempt to begin. `peer` is an index into the client's peers, and `waitMs` goes into the request. */
 export interface CastAttempt {

@@ -17,9 +17,11 @@ import type { Random } from '../../core/crypto/index.ts'
 import { type AnyBallot, ballotId, tracker } from '../../core/election/index.ts'
 import type { CastBallot, CastOptions } from '../api.ts'
 import { PsephosError } from '../error.ts'
-import { type ChainReader, readTransaction, retryWhileLoading } from '../queries/certified-reads.ts'
+import { type ChainReader, retryWhileLoading } from '../queries/certified-reads.ts'
+import { readTransaction } from '../queries/transactions.ts'
+import type { BallotStore } from './ballot-store.ts'
 import { type DeliveryTerms, deliverBallot, receiptIfFinal, startCastDeadline } from './delivery.ts'
-import type { PendingBallots } from './pending-ballots.ts'
+import { type PendingBallots, pendingBallots } from './pending-ballots.ts'
 import type { SignedBallot } from './signed-ballot.ts'
 
 /** A `ChainReader` plus the dependencies that voting needs. */
@@ -28,7 +30,13 @@ export interface VotingReader extends ChainReader {
   /** Unlike `now`, this clock goes on while the device sleeps. */
   readonly timeOfDay: () => number
   readonly onWarning?: ((warning: string) => void) | undefined
-  readonly kept: PendingBallots
+  readonly shelf: BallotStore
+}
+
+/** The options of programs, and a hook for the library. */
+export interface OwnCastOptions extends CastOptions {
+  /** Called at the signature. From then on the ballot may leave, because a stored ballot can be resent. */
+  readonly onSigned?: (ballot: { readonly tracker: string; readonly stored: Promise<unknown> }) => void
 }
 
 /** A ballot to cast. */
@@ -50,10 +58,11 @@ export interface CastOrder extends Pick<DeliveryTerms, 'closing' | 'rule'> {
  * same credential that could override it, first resends them until they are final.
  */
 export async function castBallot(
-  reader: VotingReader,
+  shared: VotingReader,
   { credential, earlier, sign, closesAt, time, timeoutMs, closing, rule }: CastOrder,
-  { ignoreEarlier = false, onProgress = () => {}, leaving, beforeSending }: CastOptions,
+  { ignoreEarlier = false, onProgress = () => {}, leaving, beforeSending, signal, onSigned }: OwnCastOptions,
 ): Promise<CastBallot> {
+  const reader = { ...shared, signal }
   const terms: DeliveryTerms = {
     patience: startCastDeadline(reader, timeoutMs),
     closing,
@@ -68,19 +77,21 @@ export async function castBallot(
 
   await keeping((kept) => kept.removeClosed(time))
   await finishOthers(earlier?.ballot)
+  signal?.throwIfAborted()
   const signed = sign()
-  // The voter has given up the earlier ballots, so this device must not resume them.
-  if (rule === 'named')
-    await keeping(async (kept) => {
-      for (const { ballot } of await kept.of(credential)) await kept.remove(ballot)
-    })
-  await keeping((kept) => kept.add(signed, closesAt))
+  const id = tracker(ballotId(signed.ballot))
+  const stored = keeping(async (kept) => {
+    // The voter has given up the earlier ballots, so this device must not resume them.
+    if (rule === 'named') for (const { ballot } of await kept.of(credential)) await kept.remove(ballot)
+  }).then(() => keeping((kept) => kept.add(signed, closesAt)))
+  onSigned?.({ tracker: id, stored })
+  await stored
 
   // Check again, because another browser tab might have stored a ballot in the meantime. In that case each
   // tab also resends the other's ballot until it is final. Otherwise a delayed ballot could replace one
   // that the voter casts later.
   await finishOthers(signed.ballot)
-  await beforeSending?.({ tracker: tracker(ballotId(signed.ballot)) })
+  await beforeSending?.({ tracker: id })
   return whilePending(signed.ballot, deliverBallot(reader, signed, terms), keeping)
 }
 
@@ -189,7 +200,8 @@ type Keeping = <T>(act: (kept: PendingBallots) => Promise<T>) => Promise<T | und
  * Wraps access to the stored ballots. If the device's storage fails, warns the voter once and lets the vote
  * go on.
  */
-function keepingWith({ kept, onWarning }: VotingReader): Keeping {
+function keepingWith({ shelf, trust, onWarning }: VotingReader): Keeping {
+  const kept = pendingBallots(shelf, trust.networkId)
   let isWarned = false
   return async (act) => {
     try {

@@ -187,12 +187,13 @@ class Delivery {
   }
 
   async #attemptUntilDeadline(): Promise<CastBallot | undefined> {
-    const { now, sleep, light } = this.#reader
+    const { now, sleep, light, signal } = this.#reader
     const { patience, onProgress, leaving, closing } = this.#terms
     // Timers are slow in a hidden page.
     leaving?.addEventListener('abort', () => this.#wake(), { once: true })
 
     for (let waves = 0; ; ) {
+      signal?.throwIfAborted()
       const fork = light.forkError()
       if (fork !== undefined) throw errorOf(fork)
       if (this.#cast !== undefined) return this.#cast
@@ -439,7 +440,9 @@ class Delivery {
       claim === undefined ? '' : `; peer ${claim.peer} says without proof: ${claim.code}: ${claim.detail}`
     const last = trouble === undefined ? '' : `; last problem: ${trouble}`
     const ms = Math.round(patience.deadline - patience.from)
-    const text = `ballot ${tracker(this.#about.ballotId)} was not final after ${ms} ms (${accepted})${claimed}${last}`
-    return new PsephosError('not-final-in-time', `${text}. It may still become final. ${ADVICE[rule]}`)
+    const id = tracker(this.#about.ballotId)
+    const text = `ballot ${id} was not final after ${ms} ms (${accepted})${claimed}${last}`
+    const error = new PsephosError('not-final-in-time', `${text}. It may still become final. ${ADVICE[rule]}`)
+    return Object.assign(error, { tracker: id })
   }
 }

@@ -14,6 +14,7 @@ import { PROMPT_LOOK_UP_MS } from '../limits.ts'
 import { ballotIdOf } from '../queries/ballots.ts'
 import type { CastOrder, VotingReader } from './cast.ts'
 import type { SignedBallot } from './signed-ballot.ts'
+import { startStopwatch } from './stopwatch.ts'
 
 /** What a look-up for a new ballot has found. */
 export interface ReplacementLookUp {
@@ -24,13 +25,10 @@ export interface ReplacementLookUp {
   readonly isPrompt: boolean
 }
 
-/**
- * Call this before the look-up, and its result afterwards: that says whether the look-up was prompt. It reads
- * both clocks, because the monotonic one stands still while a device sleeps, and the other can be set back.
- */
-export function timeLookUp({ now, timeOfDay }: VotingReader, waitedMs = 0): () => boolean {
-  const [monotonic, ofDay] = [now(), timeOfDay()]
-  return () => waitedMs + Math.max(now() - monotonic, timeOfDay() - ofDay) <= PROMPT_LOOK_UP_MS
+/** Call this before the look-up, and its result afterwards: that says whether the look-up was prompt. */
+export function timeLookUp(reader: VotingReader, waitedMs = 0): () => boolean {
+  const elapsedMs = startStopwatch(reader)
+  return () => waitedMs + elapsedMs() <= PROMPT_LOOK_UP_MS
 }
 
 /** Says which of a voter's ballots counts: the first, the one that names its predecessor, or the last. */

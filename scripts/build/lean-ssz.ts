@@ -1,5 +1,5 @@
 /**
- * An esbuild plugin that leaves out the parts of `@chainsafe/ssz` that the voters' page never calls. psephos
+ * An esbuild plugin that leaves out the parts of `@chainsafe/ssz` that the voters' page and the library never call. psephos
  * only encodes, decodes and hashes plain values (`core/base/ssz/codec.ts`). The library's tree-backed views,
  * proofs and JSON are methods of the same classes, and a bundler cannot drop a method.
  *

@@ -4,10 +4,13 @@
  * module, so that a value created by one entry point can be passed to any other. `program.ts` bundles
  * `psephos/office`.
  */
+
+import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { isBuiltin } from 'node:module'
-import { join } from 'node:path'
+import { dirname, join, relative, sep } from 'node:path'
 import { build, type Plugin } from 'esbuild'
-import { OPTIONAL_WEBASSEMBLY } from './optional-webassembly.ts'
+import { directImports } from './direct-imports.ts'
+import { LEAN_SSZ } from './lean-ssz.ts'
 import { BROWSER_ALIASES, bundledIn, EXTERNAL, LIBRARY_ENTRIES, NODE_TARGET, ROOT } from './settings.ts'
 
 const { 'client (browser)': CLIENT_IN_PAGES, office: _, ...FOR_PROGRAMS } = LIBRARY_ENTRIES
@@ -55,6 +58,33 @@ const WITH_KERNEL: Plugin = {
   },
 }
 
+/**
+ * Keeps the first load of a page small. Imports skip `index.ts` files. Each late part of the client also imports
+ * the client's entry, which is loaded anyway. A page's bundler then puts the whole first load into few files, which
+ * compress better than many (`few-files.ts`).
+ */
+const SMALL_FIRST_LOAD: Plugin = {
+  name: 'small-first-load',
+  setup: async ({ onResolve, onLoad }) => {
+    const { browser } = JSON.parse(await readFile(join(ROOT, 'package.json'), 'utf8'))
+    const direct = directImports()
+    const nameOf = (path: string): string => `./${relative(ROOT, path).replaceAll(sep, '/')}`
+    onResolve({ filter: /^\..*\.ts$/ }, ({ path, kind, resolveDir }) => {
+      const name = nameOf(join(resolveDir, path))
+      const isPart = kind === 'dynamic-import' && !name.startsWith('./core/') && browser[name] !== false
+      return isPart ? { path: name, namespace: 'part' } : undefined
+    })
+    onLoad({ filter: /./, namespace: 'part' }, ({ path }) => ({
+      contents: `import './${CLIENT_IN_PAGES}'; export * from '${path}'`,
+      resolveDir: ROOT,
+    }))
+    onLoad({ filter: /\.ts$/, namespace: 'file' }, async ({ path }) => {
+      if (browser[nameOf(path)] === false) return undefined
+      return { contents: direct(path, await readFile(path, 'utf8')), loader: 'ts' }
+    })
+  },
+}
+
 /** Builds the library for Node.js and for browsers, and returns the paths of the bundled source files. */
 export async function buildLibrary(): Promise<readonly string[]> {
   const platforms = await Promise.all([
@@ -69,7 +99,7 @@ async function bundle(
   entryPoints: Readonly<Record<string, string>>,
   target: string,
 ): Promise<readonly string[]> {
-  const { metafile } = await build({
+  const { metafile, outputFiles } = await build({
     absWorkingDir: ROOT,
     entryPoints: { ...entryPoints },
     outdir: join(ROOT, 'dist/library', platform),
@@ -80,10 +110,17 @@ async function bundle(
     platform,
     target,
     metafile: true,
+    // `LEAN_SSZ` checks the output.
+    write: false,
     logLevel: 'warning',
+    logOverride: { 'ignored-bare-import': 'silent' },
     alias: platform === 'node' ? {} : BROWSER_ALIASES,
     external: EXTERNAL,
-    plugins: platform === 'node' ? [BUILTINS] : [WITH_KERNEL, OPTIONAL_WEBASSEMBLY],
+    plugins: platform === 'node' ? [BUILTINS] : [WITH_KERNEL, SMALL_FIRST_LOAD, LEAN_SSZ],
   })
+  for (const { path, contents } of outputFiles) {
+    await mkdir(dirname(path), { recursive: true })
+    await writeFile(path, contents)
+  }
   return bundledIn(metafile)
 }

@@ -1,5 +1,5 @@
 /**
- * An esbuild plugin for all bundles that run in browsers. `@chainsafe/as-sha256` starts its WebAssembly when
+ * An esbuild plugin for the browsers' bundles without `LEAN_SSZ`. `@chainsafe/as-sha256` starts its WebAssembly when
  * it is imported, and the SSZ library always imports it. Without this plugin, no script would load in a
  * browser that lacks or forbids WebAssembly. `core/base/ssz/codec.ts` uses another hasher there.
  */

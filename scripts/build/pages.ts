@@ -26,6 +26,8 @@ const VOTE: PageStages = {
     'apps/pages/vote/network.ts',
     'apps/pages/vote/custody.ts',
     'client/queries/custody.ts',
+    'client/queries/vote-pieces.ts',
+    'client/voting/voter-part.ts',
     'core/crypto/kernel/secrets.json',
   ],
   texts: Object.fromEntries(

@@ -18,6 +18,8 @@ const DECLARED = Object.values(LIBRARY_ENTRIES).map((file) => file.replace(/\.ts
 /** Matches the files that only the client and the office have. */
 const PLAIN = /^(?:client|apps)[/\\]/
 const ENTRIES = DECLARED.filter((file) => !PLAIN.test(file))
+/** Declares `Symbol.asyncDispose`, also in a project whose `lib` lacks it. */
+const DISPOSABLE = '/// <reference lib="esnext.disposable" />\n'
 const TARGET = join(ROOT, 'dist/library/types')
 /**
  * The folder for the dependencies' types. It is not named `node_modules`, because npm leaves such folders out
@@ -74,9 +76,10 @@ async function writePlainTypes(compiled: string): Promise<void> {
     await mkdir(dirname(target), { recursive: true })
     await writeFile(
       target,
-      withImports(text, (specifier) =>
-        relativeImport(target, targetOf(declarationsOf(specifier, source, compiled)!)),
-      ),
+      (text.includes('Symbol.asyncDispose') ? DISPOSABLE : '') +
+        withImports(text, (specifier) =>
+          relativeImport(target, targetOf(declarationsOf(specifier, source, compiled)!)),
+        ),
     )
   }
 }

@@ -77,7 +77,7 @@ await Promise.all([administrator.close(), registrar.close()])
 
 /** Each `@ts-expect-error` fails unless the compiler refuses the next line. */
 const TYPED = `
-import { type Election, type PsephosErrorCode, Voter } from 'psephos/client'
+import { type Election, type PsephosErrorCode, type QuestionDecision, Voter } from 'psephos/client'
 import { type Administrator, type DraftFields, OfficeError, type OfficeErrorCode } from 'psephos/office'
 declare const [administrator, { opensAt, closesAt }, loose, text]: [Administrator, Election, object, string]
 const questions = [{ question: 'Who?', answers: ['Ada', 'Ben'], min: 1, max: 1 }]
@@ -94,6 +94,8 @@ export const known: readonly OfficeErrorCode[] = ['plan-changed', 'no-peer' sati
 export const isOwn: boolean = new OfficeError(text, text).code === 'own-code'
 // @ts-expect-error
 await Voter.open({ genesisFile: text })
+await using voter = await Voter.open({ genesis: new Uint8Array(1), signal: AbortSignal.abort() })
+for await (const { decision } of voter.followDecision(text)) decision?.questions satisfies readonly QuestionDecision[] | undefined
 `
 
 /** Each returns the argument of `npm install`. From a git URL, npm installs all tools and builds psephos. */

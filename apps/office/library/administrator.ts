@@ -78,6 +78,7 @@ export async function openAdministrator(options: OfficeOptions): Promise<Adminis
       })
     },
     close: officer.close,
+    [Symbol.asyncDispose]: officer.close,
   }
 }
 

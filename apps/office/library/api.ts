@@ -208,4 +208,6 @@ export interface Registrar {
   planRetraction(id: string, request: string): Promise<RequestPlan>
   /** Disconnects from all peers. */
   close(): Promise<void>
+  /** Closes at the end of the block of an `await using`. */
+  [Symbol.asyncDispose](): Promise<void>
 }

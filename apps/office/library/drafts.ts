@@ -35,4 +35,6 @@ export interface Administrator {
   ): Promise<Plan & { readonly id: string }>
   /** Disconnects from all peers. */
   close(): Promise<void>
+  /** Closes at the end of the block of an `await using`. */
+  [Symbol.asyncDispose](): Promise<void>
 }

@@ -73,6 +73,7 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
         ),
       ),
     close: officer.close,
+    [Symbol.asyncDispose]: officer.close,
   }
 }
 

@@ -43,9 +43,9 @@ export function errorText(error: unknown, texts: CommonTexts): string {
   const code = codeOf(error)
   if (findBrowserLack(error) !== undefined) return joinSentences([texts.browserLacks, texts.browserNeeded])
 
-  // To a voter, a damaged checkpoint means the same as a damaged genesis file.
-  const text =
-    (code && texts.errors[code === 'checkpoint-invalid' ? 'genesis-invalid' : code]) ?? texts.unknownError
+  // To a voter, a damaged checkpoint means the same as a damaged genesis file. Our pages abort no cast.
+  const key = code === 'checkpoint-invalid' ? 'genesis-invalid' : code === 'aborted' ? undefined : code
+  const text = (key && texts.errors[key]) ?? texts.unknownError
   // In a browser that is too old, requests can fail before they are sent. Chrome 110 introduced `toSorted`.
   return 'toSorted' in [] ? text : joinSentences([text, texts.browserNeeded])
 }

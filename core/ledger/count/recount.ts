@@ -13,12 +13,26 @@
  */
 import { type CodedError, equalBytes, ok, type Result, refuse } from '../../base/index.ts'
 import { encodePoint } from '../../crypto/index.ts'
-import * as belenios from '../../election/index.ts'
+import {
+  type Counts,
+  computeResult,
+  decodeMemberKey,
+  decodePartialDecryption,
+  decodePublicPolynomial,
+  decodeTally,
+  decodeTrusteeCertificate,
+  decodeTrusteeKey,
+  electionKey,
+  type PartialDecryption,
+  verificationKeys,
+  verifyCheckedFactors,
+  verifyPartialDecryption,
+} from '../../election/index.ts'
 import { electionOf } from '../record/belenios-election.ts'
 import { buildBeleniosTrustees } from '../record/trustees.ts'
 import type { Ceremony, ElectionRecord } from '../types.ts'
 
-type Recounted = Result<belenios.Counts, CodedError<'no-result' | 'result-wrong'>>
+type Recounted = Result<Counts, CodedError<'no-result' | 'result-wrong'>>
 
 /**
  * Recomputes the result. Refuses with `no-result` if there is none yet, and with `result-wrong` if something
@@ -31,36 +45,36 @@ export function recount(record: ElectionRecord, ceremony: Ceremony): Recounted {
   if (record.mixing !== undefined) return ok(result)
 
   const election = electionOf(record)
-  const tally = belenios.decodeTally(draft.questions, bytes)
+  const tally = decodeTally(draft.questions, bytes)
   if (election === undefined || !tally.ok || !canDecodeCeremony(ceremony))
     return refuse('result-wrong', 'the record contradicts itself')
 
   const trustees = buildBeleniosTrustees(draft, ceremony)
-  const key = encodePoint(belenios.electionKey(trustees))
+  const key = encodePoint(electionKey(trustees))
   if (record.electionKey === undefined || !equalBytes(key, record.electionKey))
     return refuse('result-wrong', "the election's key does not follow from the trustees' keys")
 
-  const decryptions: { readonly owner: number; readonly decryption: belenios.PartialDecryption }[] = []
-  const keys = belenios.verificationKeys(trustees)
+  const decryptions: { readonly owner: number; readonly decryption: PartialDecryption }[] = []
+  const keys = verificationKeys(trustees)
   for (const { owner, decryption } of record.decryptions) {
     const author = keys[owner - 1]
-    const decoded = belenios.decodePartialDecryption(decryption)
+    const decoded = decodePartialDecryption(decryption)
     if (author === undefined || !decoded.ok)
       return refuse('result-wrong', `decryption ${owner} is unreadable`)
-    const verified = belenios.verifyPartialDecryption(election, tally.value, author, decoded.value)
+    const verified = verifyPartialDecryption(election, tally.value, author, decoded.value)
     if (!verified.ok)
       return refuse('result-wrong', `decryption ${owner} does not verify: ${verified.error.detail}`)
 
     const proof = record.safeguards?.factorProofs.find((given) => given.owner === owner)?.proof
     if (
       proof !== undefined &&
-      !belenios.verifyCheckedFactors(election, tally.value, author, decoded.value.factors, proof)
+      !verifyCheckedFactors(election, tally.value, author, decoded.value.factors, proof)
     )
       return refuse('result-wrong', `decryption ${owner} has false factors`)
     decryptions.push({ owner, decryption: decoded.value })
   }
 
-  const counts = belenios.computeResult(trustees, tally.value, decryptions, record.votedWeight)
+  const counts = computeResult(trustees, tally.value, decryptions, record.votedWeight)
   if (!counts.ok) return refuse('result-wrong', counts.error.detail)
   return areSameCounts(counts.value, result)
     ? ok(counts.value)
@@ -73,17 +87,17 @@ function canDecodeCeremony({ members, mandatory }: Ceremony): boolean {
     decode: (bytes: Uint8Array) => { readonly ok: boolean },
   ) => bytes !== undefined && decode(bytes).ok
   return (
-    mandatory.every(({ key }) => canDecode(key, belenios.decodeTrusteeKey)) &&
+    mandatory.every(({ key }) => canDecode(key, decodeTrusteeKey)) &&
     members.every(
       ({ certificate, dealing, key }) =>
-        canDecode(certificate, belenios.decodeTrusteeCertificate) &&
-        canDecode(dealing?.polynomial, belenios.decodePublicPolynomial) &&
-        canDecode(key, belenios.decodeMemberKey),
+        canDecode(certificate, decodeTrusteeCertificate) &&
+        canDecode(dealing?.polynomial, decodePublicPolynomial) &&
+        canDecode(key, decodeMemberKey),
     )
   )
 }
 
-function areSameCounts(a: belenios.Counts, b: belenios.Counts): boolean {
+function areSameCounts(a: Counts, b: Counts): boolean {
   return (
     a.length === b.length &&
     a.every((counts, i) => counts.length === b[i]?.length && counts.every((count, j) => count === b[i]?.[j]))

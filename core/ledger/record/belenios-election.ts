@@ -3,11 +3,11 @@
 import { equalBytes, present } from '../../base/index.ts'
 import type { Point } from '../../crypto/index.ts'
 import { decodePoint } from '../../crypto/index.ts'
-import * as belenios from '../../election/index.ts'
+import { type AnyElection, createAnyElection, type Election, isHomomorphic } from '../../election/index.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 
-export function createElectionWithKey(draft: ElectionDraft, publicKey: Point): belenios.AnyElection {
-  return belenios.createAnyElection(
+export function createElectionWithKey(draft: ElectionDraft, publicKey: Point): AnyElection {
+  return createAnyElection(
     present({
       description: draft.description,
       name: draft.name,
@@ -24,13 +24,13 @@ export function createElectionWithKey(draft: ElectionDraft, publicKey: Point): b
  * Caches Belenios elections. The draft serves as the key, because all versions of an election's record share
  * the same draft object.
  */
-const electionsByDraft = new WeakMap<ElectionDraft, belenios.AnyElection>()
+const electionsByDraft = new WeakMap<ElectionDraft, AnyElection>()
 
 /**
  * Returns the Belenios election of a record. Returns undefined before the phase `frozen`, or if the record is
  * inconsistent.
  */
-export function electionOf(record: ElectionRecord): belenios.AnyElection | undefined {
+export function electionOf(record: ElectionRecord): AnyElection | undefined {
   const { draft, electionKey, electionHash } = record
   if (electionHash === undefined || electionKey === undefined) return undefined
   const cached = electionsByDraft.get(draft)
@@ -47,7 +47,7 @@ export function electionOf(record: ElectionRecord): belenios.AnyElection | undef
 /**
  * Like {@link electionOf}, but returns undefined if a question has lists of candidates, rankings or grades.
  */
-export function choiceElectionOf(record: ElectionRecord): belenios.Election | undefined {
+export function choiceElectionOf(record: ElectionRecord): Election | undefined {
   const election = electionOf(record)
-  return election !== undefined && belenios.isHomomorphic(election) ? election : undefined
+  return election !== undefined && isHomomorphic(election) ? election : undefined
 }

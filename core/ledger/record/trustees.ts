@@ -11,7 +11,19 @@
  */
 import { assert, equalBytes, memoize, toHex, unwrap } from '../../base/index.ts'
 import { type Point, pointToHex } from '../../crypto/index.ts'
-import * as belenios from '../../election/index.ts'
+import {
+  canCombine,
+  decodeMemberKey,
+  decodePublicPolynomial,
+  decodeTrusteeCertificate,
+  decodeTrusteeKey,
+  electionKey,
+  type PublicPolynomial,
+  type TrusteeCertificate,
+  type TrusteeKind,
+  thresholdParameters,
+  verificationKeys,
+} from '../../election/index.ts'
 import { type Cause, createFailureCause } from '../reasons.ts'
 import type { Ceremony, CeremonyMember, ElectionDraft, ElectionRecord, Party } from '../types.ts'
 
@@ -45,36 +57,33 @@ export function placeOfOwner(draft: ElectionDraft, ceremony: Ceremony, owner: nu
   return member.place
 }
 
-const decodeCertificate = memoize((bytes: Uint8Array) => unwrap(belenios.decodeTrusteeCertificate(bytes)))
-const decodePolynomial = memoize((bytes: Uint8Array) => unwrap(belenios.decodePublicPolynomial(bytes)))
+const decodeCertificate = memoize((bytes: Uint8Array) => unwrap(decodeTrusteeCertificate(bytes)))
+const decodePolynomial = memoize((bytes: Uint8Array) => unwrap(decodePublicPolynomial(bytes)))
 
 /** Decodes a member's certificate without verifying it; the ledger verified it on arrival. */
-export function certificateOf({ certificate }: CeremonyMember): belenios.TrusteeCertificate {
+export function certificateOf({ certificate }: CeremonyMember): TrusteeCertificate {
   assert(certificate !== undefined, 'every member has a certificate from the second step on')
   return decodeCertificate(certificate)
 }
 
 /** Decodes a member's polynomial without verifying it; the ledger verified it on arrival. */
-export function polynomialOf({ dealing }: CeremonyMember): belenios.PublicPolynomial {
+export function polynomialOf({ dealing }: CeremonyMember): PublicPolynomial {
   assert(dealing !== undefined, 'every member has dealt')
   return decodePolynomial(dealing.polynomial)
 }
 
-const structures = new WeakMap<Ceremony, readonly belenios.TrusteeKind[]>()
+const structures = new WeakMap<Ceremony, readonly TrusteeKind[]>()
 
 /**
  * Builds the Belenios structure from the trustees' published keys. The key ceremony must have ended. Throws
  * if anything that a trustee published is missing or cannot be decoded.
  */
-export function buildBeleniosTrustees(
-  draft: ElectionDraft,
-  ceremony: Ceremony,
-): readonly belenios.TrusteeKind[] {
+export function buildBeleniosTrustees(draft: ElectionDraft, ceremony: Ceremony): readonly TrusteeKind[] {
   const cached = structures.get(ceremony)
   if (cached !== undefined) return cached
-  const singles = ceremony.mandatory.map(({ key }): belenios.TrusteeKind => {
+  const singles = ceremony.mandatory.map(({ key }): TrusteeKind => {
     assert(key !== undefined, 'every mandatory trustee has published a key')
-    return { kind: 'single', key: unwrap(belenios.decodeTrusteeKey(key)) }
+    return { kind: 'single', key: unwrap(decodeTrusteeKey(key)) }
   })
   const structure =
     ceremony.members.length === 0 ? singles : [...singles, buildPedersenTrusteeGroup(draft, ceremony)]
@@ -82,22 +91,19 @@ export function buildBeleniosTrustees(
   return structure
 }
 
-function buildPedersenTrusteeGroup(
-  { trusteeThreshold }: ElectionDraft,
-  { members }: Ceremony,
-): belenios.TrusteeKind {
+function buildPedersenTrusteeGroup({ trusteeThreshold }: ElectionDraft, { members }: Ceremony): TrusteeKind {
   const parts = members.map((member) => {
     const { key } = member
     assert(key !== undefined, 'every member went through the ceremony')
     return {
       certificate: certificateOf(member),
       polynomial: polynomialOf(member),
-      key: unwrap(belenios.decodeMemberKey(key)),
+      key: unwrap(decodeMemberKey(key)),
     }
   })
 
   const context = { size: members.length, threshold: trusteeThreshold }
-  return { kind: 'pedersen', parameters: belenios.thresholdParameters(context, parts) }
+  return { kind: 'pedersen', parameters: thresholdParameters(context, parts) }
 }
 
 /**
@@ -110,7 +116,7 @@ export function findTrusteeKeyConflict(draft: ElectionDraft, ceremony: Ceremony)
   const doMembersShareKey = draft.trusteeThreshold === 1
 
   const placeByKey = new Map<string, number>()
-  for (const [i, key] of belenios.verificationKeys(trustees).entries()) {
+  for (const [i, key] of verificationKeys(trustees).entries()) {
     const place = placeOfOwner(draft, ceremony, i + 1)
     const earlierPlace = placeByKey.get(pointToHex(key))
     if (earlierPlace === undefined) placeByKey.set(pointToHex(key), place)
@@ -120,11 +126,11 @@ export function findTrusteeKeyConflict(draft: ElectionDraft, ceremony: Ceremony)
     }
   }
 
-  return belenios.electionKey(trustees).is0() ? createFailureCause('neutralKey', {}) : undefined
+  return electionKey(trustees).is0() ? createFailureCause('neutralKey', {}) : undefined
 }
 
 export function computeVerificationKey(draft: ElectionDraft, ceremony: Ceremony, owner: number): Point {
-  const key = belenios.verificationKeys(buildBeleniosTrustees(draft, ceremony))[owner - 1]
+  const key = verificationKeys(buildBeleniosTrustees(draft, ceremony))[owner - 1]
   assert(key !== undefined, 'an owner number is one of the structure')
   return key
 }
@@ -169,7 +175,7 @@ export function neededOwners(record: GivenParts, ceremony: Ceremony): readonly n
 }
 
 export function areDecryptionsComplete(record: ElectionRecord, ceremony: Ceremony): boolean {
-  return belenios.canCombine(
+  return canCombine(
     buildBeleniosTrustees(record.draft, ceremony),
     new Set(record.decryptions.map(({ owner }) => owner)),
   )

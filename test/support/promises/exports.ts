@@ -3,14 +3,58 @@ import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { LibraryEntry } from '../../../scripts/build/settings.ts'
 
+const CLIENT_TYPES = [
+  'Abortable',
+  'Appearance',
+  'BasePart',
+  'BudgetRule',
+  'ClosingRange',
+  'Companion',
+  'ContestRule',
+  'CountAwaits',
+  'DecidedList',
+  'DecidedTie',
+  'DecisionProgress',
+  'ElectionOrganiser',
+  'ElectionRules',
+  'ElectionSeries',
+  'ElectronicVotes',
+  'FileReference',
+  'ListsRule',
+  'Lot',
+  'Majority',
+  'MajorityBase',
+  'MeetingSeries',
+  'MemberDecision',
+  'MistakeRule',
+  'MotionRule',
+  'NamedAnswer',
+  'NoRule',
+  'PaperAudience',
+  'PaperSeries',
+  'Provisions',
+  'QuestionAppearance',
+  'QuestionDecision',
+  'QuestionRule',
+  'RankedRule',
+  'RequiredShare',
+  'SeatsRule',
+  'StatedBase',
+  'TieRule',
+  'Translations',
+  'TurnoutQuorum',
+  'Uncertainty',
+  'VerdictGap',
+]
+
 /** Values and types that are new since the last release. The next release promises them for good. */
 export const ADDED: Readonly<Record<LibraryEntry, readonly string[]>> = {
   election: [],
   ledger: [],
   consensus: [],
   office: [],
-  client: [],
-  'client (browser)': [],
+  client: CLIENT_TYPES,
+  'client (browser)': CLIENT_TYPES,
 }
 
 /** Returns the sorted names of the values and types that a source file exports. */

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import type { CastOptions } from '../../../client/api.ts'
 import { asResult, type Client, verifyChallenge, verifyReceipt } from '../../../client/index.ts'
-import { memoryBallotStore } from '../../../client/voting/pending-ballots.ts'
+import { memoryBallotStore } from '../../../client/voting/ballot-store.ts'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { ballotId, tracker } from '../../../core/election/index.ts'
 import type { Transaction } from '../../../core/ledger/index.ts'

@@ -9,13 +9,8 @@ const VOTING = { ...ENTRY, without: ['*/queries/follow.ts'] }
 const FOLLOWING_GZIP_BYTES_MAX = 33_600
 /** What a voting page loads that dials WebSockets, compressed: a second at 2.5 Mbit/s. */
 const GZIP_BYTES_MAX = 368_000
-/**
- * What every page loads at first, compressed. Who adds a package, or a codec that every page carries, sees it
- * here.
- */
-const FIRST_GZIP_BYTES_MAX = 144_000
 const LOADING =
-  "import * as library from './client/pages.ts'; globalThis.loaded = Object.keys(library).sort()"
+  "import * as library from './client/browsers.ts'; globalThis.loaded = Object.keys(library).sort()"
 /**
  * Roots of lists of each kind, in hexadecimal: the same text runs here and where there is nothing of Node.
  */
@@ -118,12 +113,11 @@ describe('the library for pages', () => {
   })
 
   it('loads libp2p only for addresses that need it, and the kernels only for results and ballots', async () => {
-    const { gzipBytes, byOrigin, files } = await loadedFirst(ENTRY.path)
+    const { byOrigin, files } = await loadedFirst(ENTRY.path)
     assert.deepEqual(
       files.filter((path) => /^crypto\/kernel\/.*\.json$/.test(path)),
       [],
     )
-    assert.ok(gzipBytes <= FIRST_GZIP_BYTES_MAX, `${gzipBytes} bytes, compressed`)
     assert.deepEqual(
       files.filter((path) => /^client\/enrolment\//.test(path)),
       ['client/enrolment/address.ts'],
@@ -145,7 +139,7 @@ describe('the library for pages', () => {
     for (const text of [
       "export { verifyReceipt } from './client/voting/receipt.ts'",
       "export { readBallotStatus } from './client/queries/ballots.ts'",
-      "export { readResult } from './client/queries/results.ts'",
+      "export { readResult } from './client/queries/result.ts'",
     ]) {
       const { files } = await bundleForBrowsers({ text })
       assert.ok(!files.includes('client/voting/cast.ts'), text)

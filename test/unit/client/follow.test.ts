@@ -2,16 +2,33 @@
 import { strict as assert } from 'node:assert'
 import { getEventListeners } from 'node:events'
 import { createReader } from '../../../client/connection/connect.ts'
-import { followBlocks, followElection } from '../../../client/queries/follow.ts'
+import { followDecision, followElection } from '../../../client/queries/follow.ts'
+import { followBlocks } from '../../../client/queries/follow-blocks.ts'
 import { toHex } from '../../../core/base/index.ts'
-import { blockId } from '../../../core/ledger/index.ts'
+import { blockId, pollIdIn, seriesIdIn } from '../../../core/ledger/index.ts'
 import { aHub, aPeer, flipped, viewOf } from '../../support/client/certified-peers.ts'
 import { aVoterOf } from '../../support/client/chain-voter.ts'
 import { aClosedMayor, aFailedCount, countMayor, declareMayor } from '../../support/client/declared.ts'
 import { watchingPeers } from '../../support/client/watching-peers.ts'
-import { castVotes } from '../../support/ledger/endings.ts'
+import { atSecond, frozenPoll, frozenWith } from '../../support/ledger/changes.ts'
+import { aDraftWith } from '../../support/ledger/companions.ts'
+import {
+  agreeOn,
+  CANCEL,
+  castVotes,
+  declaring,
+  electorateDrafts,
+  meetingDraft,
+  releaseAndCount,
+} from '../../support/ledger/endings.ts'
 import { aChange, changeOffices } from '../../support/ledger/governance-builders.ts'
-import { aChain, aGenesis, anOpenElection, extend } from '../../support/ledger/ledger-builders.ts'
+import {
+  aChain,
+  aGenesis,
+  anOpenElection,
+  extend,
+  type TestChain,
+} from '../../support/ledger/ledger-builders.ts'
 
 /** Runs a loop in the background. `ended` has its error, or 'done'. */
 function looping<T>(values: AsyncIterable<T>, isLast = (_: T) => false) {
@@ -38,6 +55,98 @@ describe('the verdict of the library', () => {
     const { finality, questions } = await voter.decision(uuid)
     assert.deepEqual([finality, questions[0]?.winners[0]?.number], ['declared', 1])
     await voter.close()
+  })
+})
+
+describe('following any id to its verdict', () => {
+  const provisions = { release: true } as const
+
+  /** Adds the blocks from the opening of these elections to their results. */
+  function holdVote(chain: TestChain, ...uuids: readonly string[]): void {
+    extend(chain, [], atSecond(10))
+    for (const uuid of uuids) castVotes(chain, uuid, 0, 1, 2)
+    extend(chain, [], atSecond(20))
+    releaseAndCount(chain, ...uuids)
+  }
+
+  it('waits at a cancelled election, goes on with its copy, and ends with the declaration', async () => {
+    const chain = aChain()
+    const uuid = frozenWith(chain, aDraftWith({ provisions }))
+    const { reader, run } = await watchingPeers(chain, [{}, {}])
+    const loop = looping(followDecision(() => reader, uuid))
+    await run(5000)
+    agreeOn(chain, [uuid], CANCEL)
+    await run(60_000)
+    const copy = frozenWith(chain, aDraftWith({ provisions, corrects: uuid }, { uuid: 'Second1Bridge2' }))
+    await run(5000)
+    holdVote(chain, copy)
+    // The verdict of a copy needs a module that loads in real time.
+    while (loop.ended === undefined && loop.seen.length < 4) await run(1000)
+    agreeOn(chain, [copy], declaring())
+    while (loop.ended === undefined && loop.seen.length < 5) await run(1000)
+    await run(1000)
+
+    assert.deepEqual(
+      loop.seen.map(({ elections: [one], decision, isFinal }) => [
+        one?.uuid,
+        one?.status,
+        decision?.finality,
+        isFinal,
+      ]),
+      [
+        [uuid, 'frozen', undefined, false],
+        [uuid, 'cancelled', undefined, false],
+        [copy, 'frozen', undefined, false],
+        [copy, 'tallied', 'provisional', false],
+        [copy, 'declared', 'declared', true],
+      ],
+    )
+    assert.equal(loop.ended, 'done')
+  })
+
+  it("reads only a poll's changed electorate again, and ends with the poll's verdict", async () => {
+    const chain = aChain()
+    const uuids = frozenPoll(chain, electorateDrafts(chain, provisions, [{}, {}, {}, {}]))
+    const id = pollIdIn(uuids[0]!)!
+    extend(chain, [], atSecond(10))
+    const { reader, run, requests } = await watchingPeers(chain, [{}])
+    const loop = looping(followDecision(() => reader, id))
+    await run(5000)
+    const countReads = (): number => requests.splice(0).filter((protocol) => protocol === 'election').length
+    const readsOfAll = countReads()
+    castVotes(chain, uuids[1]!, 3)
+    await run(5000)
+    assert.equal(countReads(), readsOfAll - 3)
+
+    for (const uuid of uuids) castVotes(chain, uuid, 0, 1, 2)
+    extend(chain, [], atSecond(20))
+    releaseAndCount(chain, ...uuids)
+    agreeOn(chain, uuids, declaring())
+    await run(5000)
+    assert.deepEqual(
+      loop.seen.map(({ elections }) => elections.map(({ voted }) => voted).join()),
+      ['0,0,0,0', '0,1,0,0', '3,4,3,3'],
+    )
+    await using voter = await aVoterOf(chain)
+    assert.deepEqual([loop.ended, loop.seen.at(-1)?.decision], ['done', await voter.decision(id)])
+  })
+
+  it('finds a motion that is drafted later, and ends with its meeting', async () => {
+    const chain = aChain()
+    const roster = frozenWith(chain, meetingDraft(chain, 0))
+    const { reader, run } = await watchingPeers(chain, [{}, {}])
+    const loop = looping(followDecision(() => reader, seriesIdIn(roster)!))
+    await run(5000)
+    const motion = frozenWith(chain, meetingDraft(chain, 1))
+    await run(5000)
+    assert.deepEqual(
+      loop.seen.map(({ elections }) => elections.map(({ uuid }) => uuid)),
+      [[], [motion]],
+    )
+
+    extend(chain, [], atSecond(60))
+    await run(5000)
+    assert.equal(loop.ended, 'done')
   })
 })
 

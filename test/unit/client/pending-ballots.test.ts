@@ -6,8 +6,8 @@ import {
   type BallotStore,
   databaseBallotStore,
   memoryBallotStore,
-  pendingBallots,
-} from '../../../client/voting/pending-ballots.ts'
+} from '../../../client/voting/ballot-store.ts'
+import { pendingBallots } from '../../../client/voting/pending-ballots.ts'
 import type { SignedBallot } from '../../../client/voting/signed-ballot.ts'
 import { type AnyBallot, type Ballot, ballotId } from '../../../core/election/index.ts'
 import { openIndexedDatabase } from '../../../storage/browser.ts'

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { createReader } from '../../../client/connection/connect.ts'
 import { READ_AWAY_MS } from '../../../client/limits.ts'
-import { lookUpElection } from '../../../client/queries/look-up.ts'
+import { lookUpElection } from '../../../client/queries/look-up-election.ts'
 import { createHttpTransport, type Fetch } from '../../../network/index.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'
 import { aWebPeer } from '../../support/client/web-peers.ts'

@@ -9,7 +9,7 @@ import {
   SUBMIT_PEERS_MAX,
   verifyChallenge,
 } from '../../../client/index.ts'
-import { type BallotStore, memoryBallotStore } from '../../../client/voting/pending-ballots.ts'
+import { type BallotStore, memoryBallotStore } from '../../../client/voting/ballot-store.ts'
 import { toBase64, toHex, unwrap } from '../../../core/base/index.ts'
 import {
   ballotCommitment,

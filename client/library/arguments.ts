@@ -3,33 +3,50 @@
  * because programs pass wider objects, and values that happen to work. A call that fails gets the explanation
  * as its error, and any other as a warning. No message has a value, because that could be a credential.
  */
-import type { CastOptions, Choice, LightClient, Opener, OpenOptions, PreparedBallot, Voter } from '../api.ts'
+import type {
+  Abortable,
+  CastOptions,
+  Choice,
+  LightClient,
+  OpenOptions,
+  PreparedBallot,
+  Voter,
+} from '../api.ts'
 import { PsephosError } from '../error.ts'
 
-const KINDS = {
-  'a string': (value: unknown) => typeof value === 'string',
-  'a number': (value: unknown) => typeof value === 'number' && !Number.isNaN(value),
-  'a boolean': (value: unknown) => typeof value === 'boolean',
-  'a function': (value: unknown) => typeof value === 'function',
-  'an array': Array.isArray,
-  'an array of strings': (value: unknown) =>
-    Array.isArray(value) && value.every((one) => typeof one === 'string'),
-  "the file's bytes, as a Uint8Array": ArrayBuffer.isView,
-  'an AbortSignal': (value: unknown) => 'aborted' in Object(value),
-  'the result of election()': (value: unknown) => 'uuid' in Object(value),
-} as const
+type Kind =
+  | 'a string'
+  | 'a number'
+  | 'a boolean'
+  | 'a function'
+  | 'an array'
+  | 'an array of strings'
+  | "the file's bytes, as a Uint8Array"
+  | 'an AbortSignal'
+  | 'the result of election()'
 
-type Kind = keyof typeof KINDS
+const KINDS: Readonly<Record<Kind, (value: unknown) => boolean>> = {
+  'a string': (value) => typeof value === 'string',
+  'a number': (value) => typeof value === 'number' && !Number.isNaN(value),
+  'a boolean': (value) => typeof value === 'boolean',
+  'a function': (value) => typeof value === 'function',
+  'an array': Array.isArray,
+  'an array of strings': (value) => Array.isArray(value) && value.every((one) => typeof one === 'string'),
+  "the file's bytes, as a Uint8Array": ArrayBuffer.isView,
+  'an AbortSignal': (value) => 'aborted' in Object(value),
+  'the result of election()': (value) => 'uuid' in Object(value),
+}
+
 /** A kind in brackets may be left out. */
 type Field = Kind | readonly [Kind]
 type Fields<T> = Readonly<Record<keyof NonNullable<T>, Field>>
-type Argument = Field | Readonly<Record<string, Field>>
+export type Argument = Field | Readonly<Record<string, Field>>
 
 /** The arguments of each method. The compiler demands every method, and every field of its options. */
 type Methods<T> = {
-  readonly [Name in keyof T as T[Name] extends (...args: never) => unknown ? Name : never]: T[Name] extends (
-    ...args: infer Given
-  ) => unknown
+  readonly [Name in keyof T & string as T[Name] extends (...args: never) => unknown
+    ? Name
+    : never]: T[Name] extends (...args: infer Given) => unknown
     ? { readonly [I in keyof Given]-?: Field | Fields<Given[I]> }
     : never
 }
@@ -39,18 +56,19 @@ const BYTES = "the file's bytes, as a Uint8Array"
 const ELECTION = 'the result of election()'
 const SIGNAL = { signal: ['an AbortSignal'] } as const
 const TIMEOUT = { timeoutMs: ['a number'] } as const
-const LETTER = { election: TEXT, credential: TEXT } as const
-const BALLOT = { election: TEXT, tracker: TEXT } as const
-const ENTRY = { entry: TEXT, token: TEXT } as const
-const CHOICE: Fields<Choice> = { ...LETTER, answers: 'an array' }
+const LETTER = { election: TEXT, credential: TEXT, ...SIGNAL } as const
+const BALLOT = { election: TEXT, tracker: TEXT, ...SIGNAL } as const
+const ENTRY = { entry: TEXT, token: TEXT, ...SIGNAL } as const
+const CHOICE: Fields<Choice & Abortable> = { ...LETTER, answers: 'an array' }
 const CASTING: Fields<CastOptions> = {
+  ...SIGNAL,
   onProgress: ['a function'],
   ignoreEarlier: ['a boolean'],
   replaces: [TEXT],
   leaving: ['an AbortSignal'],
   beforeSending: ['a function'],
 }
-const OPENING: Fields<OpenOptions> = {
+export const OPENING: Fields<OpenOptions> = {
   genesis: BYTES,
   network: [TEXT],
   checkpoint: [BYTES],
@@ -62,23 +80,24 @@ const OPENING: Fields<OpenOptions> = {
   onBusy: ['a function'],
   onAway: ['a function'],
   fetch: ['a function'],
+  ...SIGNAL,
 }
-const PREPARED: Methods<PreparedBallot> = { cast: [['a number'], CASTING], challenge: [] }
-const LIGHT: Methods<LightClient> = {
+export const PREPARED: Methods<PreparedBallot> = { cast: [['a number'], CASTING], challenge: [] }
+export const LIGHT: Methods<LightClient> = {
   head: [],
   sync: [SIGNAL],
   blocks: [{ ...SIGNAL, from: ['a number'] }],
-  transactions: ['a number'],
+  transactions: ['a number', SIGNAL],
   close: [],
 }
-const VOTER: Methods<Voter> = {
-  elections: [],
-  currentElections: [['a number']],
-  election: [TEXT],
-  booklet: [ELECTION],
-  logo: [ELECTION],
-  document: [ELECTION, 'a number'],
-  papers: [{ series: TEXT, credential: TEXT }],
+export const VOTER: Methods<Voter> = {
+  elections: [SIGNAL],
+  currentElections: [['a number'], SIGNAL],
+  election: [TEXT, SIGNAL],
+  booklet: [ELECTION, SIGNAL],
+  logo: [ELECTION, SIGNAL],
+  document: [ELECTION, 'a number', SIGNAL],
+  papers: [{ series: TEXT, credential: TEXT, ...SIGNAL }],
   followMeeting: [
     {
       series: TEXT,
@@ -88,7 +107,7 @@ const VOTER: Methods<Voter> = {
       onTrouble: ['a function'],
     },
   ],
-  exchanges: [TEXT],
+  exchanges: [TEXT, SIGNAL],
   enrol: [{ election: TEXT, name: TEXT }],
   prepareExchange: [LETTER],
   isOnRoll: [LETTER],
@@ -96,64 +115,28 @@ const VOTER: Methods<Voter> = {
   cast: [{ ...CHOICE, ...CASTING, ...TIMEOUT }],
   prepare: [CHOICE],
   resume: [{ ...BALLOT, ...TIMEOUT, onProgress: ['a function'] }],
-  returnCodes: [{ election: TEXT, opening: TEXT, ...TIMEOUT }],
-  check: [TEXT],
+  returnCodes: [{ election: TEXT, opening: TEXT, ...TIMEOUT, ...SIGNAL }],
+  check: [TEXT, SIGNAL],
   ballotOf: [LETTER],
   find: [BALLOT],
-  result: [TEXT],
-  decision: [TEXT],
+  result: [TEXT, SIGNAL],
+  decision: [TEXT, SIGNAL],
+  followDecision: [TEXT, SIGNAL],
   follow: [TEXT, SIGNAL],
-  poll: [TEXT],
-  custody: [TEXT],
+  poll: [TEXT, SIGNAL],
+  custody: [TEXT, SIGNAL],
   verify: [TEXT],
-  prepareLogIn: [{ election: TEXT, earlierEntry: [TEXT] }],
-  readDesk: [TEXT],
+  prepareLogIn: [{ election: TEXT, earlierEntry: [TEXT], ...SIGNAL }],
+  readDesk: [TEXT, SIGNAL],
   logInAddress: [TEXT, TEXT, TEXT, { isByReference: ['a boolean'] }],
-  takeToken: [{ desk: TEXT, reference: TEXT }],
+  takeToken: [{ desk: TEXT, reference: TEXT, ...SIGNAL }],
   handIn: [{ ...ENTRY, desks: 'an array of strings' }],
   askStanding: [{ ...ENTRY, desk: TEXT }],
   close: [],
 }
 
-type Warn = (warning: string) => void
-type Method = (...args: readonly unknown[]) => unknown
-
-/** Returns an opener that explains wrong arguments, as do the clients that it opens. */
-export function withCheckedOptions<T extends LightClient | Voter>({ open }: Opener<T>): Opener<T> {
-  return {
-    open: async (options) => {
-      // biome-ignore lint/suspicious/noConsole: a programmer who gives no `onWarning` must still see the mistake
-      const warn = typeof options?.onWarning === 'function' ? options.onWarning : console.warn
-      const client = await explained(faultsOf('open', [OPENING], [options]), warn, () => open(options))
-      checkMethods('light' in client ? client.light : client, LIGHT, warn)
-      if ('light' in client) checkMethods(client, VOTER, warn)
-      return client
-    },
-  }
-}
-
-function checkMethods(
-  object: object,
-  methods: Readonly<Record<string, readonly Argument[]>>,
-  warn: Warn,
-): void {
-  const own = object as Record<string, Method | undefined>
-  for (const [name, shapes] of Object.entries(methods)) {
-    const method = own[name]
-    if (method === undefined || shapes.length === 0) continue
-    own[name] = (...args) => {
-      const result = explained(faultsOf(name, shapes, args), warn, () => method.apply(object, [...args]))
-      if (name !== 'prepare' && name !== 'prepareExchange') return result
-      return (result as Promise<object>).then((prepared) => {
-        checkMethods(prepared, PREPARED, warn)
-        return prepared
-      })
-    }
-  }
-}
-
 /** Makes a call, and adds `faults` to its error, or else warns of them. */
-function explained<T>(faults: string, warn: Warn, call: () => T): T {
+export function explainFaults<T>(faults: string, warn: (warning: string) => void, call: () => T): T {
   if (faults === '') return call()
   const fail = (cause: unknown): never => {
     if (cause instanceof PsephosError) throw Object.assign(cause, { message: `${faults}. ${cause.message}` })
@@ -171,8 +154,13 @@ function explained<T>(faults: string, warn: Warn, call: () => T): T {
   }
 }
 
+/** Whether a method with these arguments waits, and so takes a signal. */
+export function takesSignal(shapes: readonly Argument[]): boolean {
+  return shapes.some((shape) => !isField(shape) && 'signal' in shape)
+}
+
 /** Describes the wrong arguments of a call; empty if there are none. */
-function faultsOf(method: string, shapes: readonly Argument[], args: readonly unknown[]): string {
+export function faultsOf(method: string, shapes: readonly Argument[], args: readonly unknown[]): string {
   const faults = shapes.flatMap((shape, i) => {
     if (isField(shape)) return fits(shape, args[i]) ? [] : [`give ${shape} as argument ${i + 1}`]
     const given = args[i] ?? {}

@@ -1,0 +1,35 @@
+/** Reads transactions by their ids. */
+import { equalBytes, ok, refuse } from '../../core/base/index.ts'
+import {
+  decodeTransaction,
+  MAX_TRANSACTION_BYTES,
+  type Transaction,
+  transactionId,
+} from '../../core/ledger/index.ts'
+import { encodeIds } from '../../network/index.ts'
+import { READ_PEERS } from '../limits.ts'
+import type { PeerQuery } from '../rpc/peer-set.ts'
+import { type ChainReader, credibleResponses } from './certified-reads.ts'
+
+/**
+ * Reads a finalised or pending transaction, and verifies its bytes against the id. Undefined if none of the
+ * peers asked has it.
+ */
+export async function readTransaction(reader: ChainReader, id: Uint8Array): Promise<Transaction | undefined> {
+  const query: PeerQuery<Transaction | undefined> = {
+    protocol: 'transactions',
+    request: encodeIds([id]),
+    chunksMax: 1,
+    bytesMax: MAX_TRANSACTION_BYTES,
+    settles: (found) => found.some((transaction) => transaction !== undefined),
+    check: ([chunk]) => {
+      const transaction = chunk === undefined ? ok(undefined) : decodeTransaction(chunk)
+      if (!transaction.ok || transaction.value === undefined) return transaction
+      return equalBytes(transactionId(transaction.value), id)
+        ? transaction
+        : refuse('bad-proof', 'answers with another transaction than the one asked for')
+    },
+  }
+  const found = credibleResponses(reader, await reader.peers.query(query, READ_PEERS))
+  return found.find((transaction) => transaction !== undefined)
+}

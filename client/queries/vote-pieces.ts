@@ -1,0 +1,41 @@
+/** Fetches the votes of a large count. A page that reads other results does not load the codec of transactions. */
+import { equalBytes, LruMap, memoize, ok, refuse, toHex } from '../../core/base/index.ts'
+import { decodeTransaction, MAX_TRANSACTION_BYTES, transactionId } from '../../core/ledger/index.ts'
+import { encodeIds } from '../../network/index.ts'
+import { CACHED_VOTES_PIECES_MAX } from '../limits.ts'
+import type { PeerQuery, PeerSet } from '../rpc/peer-set.ts'
+
+/** Caches the pieces of votes by their ids, because screens read a result repeatedly. */
+const piecesOf = memoize((_: PeerSet) => new LruMap<Uint8Array>(CACHED_VOTES_PIECES_MAX))
+
+/** Fetches each piece with `ask`, and checks it against its certified id. */
+export async function fetchPieces(
+  peers: PeerSet,
+  ask: (query: PeerQuery<Uint8Array>) => Promise<Uint8Array>,
+  ids: readonly Uint8Array[],
+): Promise<readonly Uint8Array[]> {
+  const known = piecesOf(peers)
+  const pieces: Uint8Array[] = []
+  for (const id of ids) {
+    const piece = known.get(toHex(id)) ?? (await ask(pieceQuery(id)))
+    known.set(toHex(id), piece)
+    pieces.push(piece)
+  }
+  return pieces
+}
+
+function pieceQuery(id: Uint8Array): PeerQuery<Uint8Array> {
+  return {
+    protocol: 'transactions',
+    request: encodeIds([id]),
+    chunksMax: 1,
+    bytesMax: MAX_TRANSACTION_BYTES,
+    check: ([chunk]) => {
+      if (chunk === undefined) throw new Error("does not have the election's votes")
+      const sent = decodeTransaction(chunk)
+      return sent.ok && sent.value.kind === 'mixingPiece' && equalBytes(transactionId(sent.value), id)
+        ? ok(sent.value.content)
+        : refuse('bad-proof', 'sends other votes than the certified ones')
+    },
+  }
+}

@@ -180,9 +180,18 @@ function planDataFolderRepair(state: HomeState, choices: RepairChoices): RepairP
 
   if (members.isLone && database.is === 'damaged') return planLoneDatabaseRepair(state, choices)
   const mend: readonly RepairStep[] = database.is === 'damaged' ? [{ act: 'mend-database' }] : []
-  if (guards === undefined) return createRepairPlan(mend)
+  return guards === undefined ? createRepairPlan(mend) : planValidatorRepair(state, guards, choices, mend)
+}
 
-  const [ahead, height] = [findNodeAhead(state), databaseHeightOf(database)]
+/** Plans for a validator on the right chain. `mend` has the steps that its database needs. */
+function planValidatorRepair(
+  state: HomeState,
+  guards: GuardConditions,
+  choices: RepairChoices,
+  mend: readonly RepairStep[],
+): RepairPlan {
+  const { database, members, isRestored } = state
+  const ahead = findNodeAhead(state)
   const wouldGoOn = choices.alone === true || choices.giveUpAfter !== undefined
   if (ahead !== undefined && wouldGoOn) return createRefusedRepairPlan('behind')
   if (ahead !== undefined && members.isLone) {
@@ -194,7 +203,7 @@ function planDataFolderRepair(state: HomeState, choices: RepairChoices): RepairP
 
   const mayLose = members.isLone
     ? choices.signedUpTo !== undefined ||
-      (inferLastPossiblyFinalHeight(state) ?? Number.POSITIVE_INFINITY) > height
+      (inferLastPossiblyFinalHeight(state) ?? Number.POSITIVE_INFINITY) > databaseHeightOf(database)
     : isRestored && wouldGoOn && !canOthersFormQuorum(members.count) && database.is === 'sound'
   if (mayLose) return planGivingUpLostBlocks(state, guards, choices)
   const plan = planSigningGuardsRepair(state, guards, choices)

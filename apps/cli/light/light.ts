@@ -89,29 +89,34 @@ export async function runLightWatch(options: LightOptions, context: CommandConte
     const isTerminal = context.columns('stderr') !== undefined
     if (isTerminal) context.show(`following ${network}; Ctrl+C stops`)
 
+    let trouble = ''
+    const showTrouble = (detail: string): void => {
+      if (detail !== trouble)
+        context.warn(isTerminal ? detail.replace(/\w+/g, (word) => peerName(validators, word)) : detail)
+      trouble = detail
+    }
+
     let last: TrustedHead | undefined
     let heads = 0
-    let trouble = ''
+    const showHead = ({ head, peers }: LightSyncResult): void => {
+      trouble = ''
+      if (head.blockId === last?.blockId) return
+      heads++
+      last = head
+      const line = watchLine(head, peers.length, isTerminal ? clockTime : isoTime)
+      context.show(isTerminal ? line : `${network}  ${line}`)
+    }
+
     while (!signal.aborted) {
       const followed = await client.light.sync({ signal }).catch(unlessAborted)
       if (followed === undefined) break
-      if (!followed.ok) {
+      if (followed.ok) showHead(followed.value)
+      else {
         await saveFork(client.light.fork(), options, context)
         const { code, detail } = followed.error
         // Keep watching after `no-peer` and `untrusted-answer`, because the peers may recover.
         if (code !== 'no-peer' && code !== 'untrusted-answer') orFail(followed)
-        if (detail !== trouble)
-          context.warn(isTerminal ? detail.replace(/\w+/g, (word) => peerName(validators, word)) : detail)
-        trouble = detail
-      } else {
-        trouble = ''
-        const { head, peers } = followed.value
-        if (head.blockId !== last?.blockId) {
-          heads++
-          last = head
-          const line = watchLine(head, peers.length, isTerminal ? clockTime : isoTime)
-          context.show(isTerminal ? line : `${network}  ${line}`)
-        }
+        showTrouble(detail)
       }
       await wait(LIGHT_WATCH_MS, undefined, { signal }).catch(unlessAborted)
     }

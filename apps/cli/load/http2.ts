@@ -108,14 +108,8 @@ export class Http2Session implements HttpSession {
 
   #takeFrame(type: number, flags: number, id: number, payload: Buffer): void {
     const stream = this.#streams.get(id)
-    if (stream !== undefined && (type === TYPE.data || type === TYPE.headers)) {
-      const content = flags & FLAG.padded ? payload.subarray(1, payload.length - (payload[0] ?? 0)) : payload
-      if (type === TYPE.data) stream.chunks.push(content)
-      else if (stream.status < 200) stream.status = this.#statusIn(content, flags & FLAG.priority ? 5 : 0)
-      if (!(flags & FLAG.endStream)) return
-      this.#streams.delete(id)
-      stream.request.resolve({ status: stream.status, body: Buffer.concat(stream.chunks) })
-    } else if (type === TYPE.reset) {
+    if (type === TYPE.data || type === TYPE.headers) this.#takeReply(type, flags, id, payload)
+    else if (type === TYPE.reset) {
       this.#streams.delete(id)
       stream?.request.resolve(FAILED)
     } else if (type === TYPE.settings && !(flags & FLAG.ack)) {
@@ -130,6 +124,19 @@ export class Http2Session implements HttpSession {
       if (id === 0) this.#window += payload.readUInt32BE()
       else if (stream !== undefined) stream.credit += payload.readUInt32BE()
     }
+  }
+
+  #takeReply(type: number, flags: number, id: number, payload: Buffer): void {
+    const stream = this.#streams.get(id)
+    if (stream === undefined) return
+
+    const content = flags & FLAG.padded ? payload.subarray(1, payload.length - (payload[0] ?? 0)) : payload
+    if (type === TYPE.data) stream.chunks.push(content)
+    else if (stream.status < 200) stream.status = this.#statusIn(content, flags & FLAG.priority ? 5 : 0)
+    if (!(flags & FLAG.endStream)) return
+
+    this.#streams.delete(id)
+    stream.request.resolve({ status: stream.status, body: Buffer.concat(stream.chunks) })
   }
 
   /** Reads the first header of a reply, which is its status. */

@@ -29,7 +29,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { runsByDepth } from '../../support/basics/depth.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { atADesk } from '../../support/desk/desk.ts'
+import { atADesk, type DeskScene } from '../../support/desk/desk.ts'
 import { paperTotals, replaceRegistrar } from '../../support/desk/ending.ts'
 import { visibleHtml } from '../../support/desk/page-rules.ts'
 import { aGroup } from '../../support/groups.ts'
@@ -128,13 +128,14 @@ function* play(
     ...times(made.replace, 'letter'),
     ...times(Math.min(made.extend, 1) + made.withdraw, 'message'),
   ]
-  for (const [i, [act, by]] of steps.entries()) {
+  // Each of these returns false if the registrar cannot do this now.
+  const tryStrike = (act: 'strike' | 'unstrike', by: number): boolean => {
     if (act === 'strike') {
-      if (strikers.has(by)) continue
+      if (strikers.has(by)) return false
       strikers.add(by)
       extend(chain, [aStrike(chain, uuid, `registrar ${by}`, [3])])
-    } else if (act === 'unstrike' && strikers.size === 2) {
-      if (undoers.has(by)) continue
+    } else if (strikers.size === 2) {
+      if (undoers.has(by)) return false
       extend(chain, [
         requestedBy(
           chain,
@@ -144,16 +145,21 @@ function* play(
         ),
       ])
       if (undoers.add(by).size === 2) for (const signers of [strikers, undoers]) signers.clear()
-    } else if (act === 'unstrike') {
-      if (!strikers.delete(by)) continue
+    } else {
+      if (!strikers.delete(by)) return false
       extend(chain, [aStrike(chain, uuid, `registrar ${by}`, [3], true)])
-    } else if (act === 'retract') {
+    }
+    return true
+  }
+  const tryAct = ([act, by]: Script['steps'][number], i: number): boolean => {
+    if (act === 'strike' || act === 'unstrike') return tryStrike(act, by)
+    if (act === 'retract') {
       const own = [...asked].find(([, one]) => one.by === by)
-      if (own === undefined) continue
+      if (own === undefined) return false
       extend(chain, [aSignature(chain, uuid, by, own[1].request, true)])
       asked.delete(own[0])
     } else {
-      if (made[act] === limits[act] || asked.get(act)?.by === by) continue
+      if (made[act] === limits[act] || asked.get(act)?.by === by) return false
       const changes: Record<typeof act, PlanChange> = {
         replace: replacing(made.replace, 4 + made.replace),
         extend: { kind: 'move', from: hour(2 + made.extend), to: hour(3 + made.extend) },
@@ -164,8 +170,9 @@ function* play(
       if (asked.delete(act)) made[act]++
       else asked.set(act, { by, request })
     }
-    yield [uuid, book()]
+    return true
   }
+  for (const [i, step] of steps.entries()) if (tryAct(step, i)) yield [uuid, book()]
 
   if (end === 'count') {
     closeElection(chain, uuid)
@@ -230,6 +237,26 @@ function* ending(
 }
 
 const kinds = Object.keys(SHOWN) as readonly Owed[]
+
+/** Checks that an election's page shows what is owed, and that the list of elections then leads to `listed`. */
+async function checkPages(
+  desk: DeskScene,
+  uuid: string,
+  listed: string,
+  owed: readonly string[],
+): Promise<void> {
+  const browser = await desk.restart()
+  const page = visibleHtml((await browser.open(`election?election=${uuid}`)).text)
+  const due = /id="due".*?<\/ul>/s.exec(page)?.[0] ?? ''
+  const shown = kinds.flatMap((kind) => (due.match(SHOWN[kind][1]) ?? []).map(() => kind))
+  assert.deepEqual(shown.sort(), owed.toSorted())
+  if (owed.length === 0) return
+  assert.doesNotMatch(page, /nothing to do/)
+  assert.match(
+    (await browser.open('elections')).text,
+    new RegExp(`\\): <a href="(?:election|voters)\\?election=${listed}`),
+  )
+}
 
 describe('an outstanding signature, spare letter or message to voters', () => {
   it('is a task of both registrars', () =>
@@ -315,6 +342,39 @@ describe('an outstanding signature, spare letter or message to voters', () => {
           aDraftWith({ series }, { ...times, name, uuid: memberUuid(id, i) }),
         )
         const signRoll = drafts.map((draft) => published(chain, draft))
+        const checkTasks = async (act: Owed, isOwed: boolean): Promise<void> => {
+          const papers = drafts.map(({ uuid }) => ({
+            record: recordOf(chain, uuid),
+            ceremony: electionCeremony(chain.state, uuid)!,
+          }))
+          const members = paperMembers(
+            {
+              ...aGroup([]),
+              members: papers.map((read, number) => ({
+                number,
+                name: '',
+                read: read as CertifiedElection,
+                corrected: [],
+              })),
+            },
+            {},
+          )
+          assert.equal(members.acceptedRoll === undefined, act === 'roll' && isOwed)
+          const status = await paperStatus(desk, id, recordsOf(members))
+          const files = { hasDraft: false, isDraftComplete: false, isPrinted: false, paper: status }
+          for (const registrar of drafts[0]!.registrars) {
+            const due = dueTasks({
+              ...members,
+              now: chain.state.head.time,
+              files,
+              registrar,
+              nameOf: toHex,
+            })
+            const shown = due.flatMap((task) => kinds.filter((kind) => SHOWN[kind][0].test(task.id)))
+            assert.deepEqual(shown, isOwed ? [act] : [])
+          }
+        }
+
         for (const act of ['roll', 'strike'] as const) {
           if (act === 'strike') extend(chain, [], times.opensAt)
           const signed = [0, 0]
@@ -327,36 +387,7 @@ describe('an outstanding signature, spare letter or message to voters', () => {
                 : aStrike(chain, drafts[paper]!.uuid, `registrar ${by}`, [3]),
             ])
             const isOwed = signed.includes(1) || (act === 'roll' && signed.includes(0))
-            const papers = drafts.map(({ uuid }) => ({
-              record: recordOf(chain, uuid),
-              ceremony: electionCeremony(chain.state, uuid)!,
-            }))
-            const members = paperMembers(
-              {
-                ...aGroup([]),
-                members: papers.map((read, number) => ({
-                  number,
-                  name: '',
-                  read: read as CertifiedElection,
-                  corrected: [],
-                })),
-              },
-              {},
-            )
-            assert.equal(members.acceptedRoll === undefined, act === 'roll' && isOwed)
-            const status = await paperStatus(desk, id, recordsOf(members))
-            const files = { hasDraft: false, isDraftComplete: false, isPrinted: false, paper: status }
-            for (const registrar of drafts[0]!.registrars) {
-              const due = dueTasks({
-                ...members,
-                now: chain.state.head.time,
-                files,
-                registrar,
-                nameOf: toHex,
-              })
-              const shown = due.flatMap((task) => kinds.filter((kind) => SHOWN[kind][0].test(task.id)))
-              assert.deepEqual(shown, isOwed ? [act] : [])
-            }
+            await checkTasks(act, isOwed)
           }
         }
       })
@@ -382,19 +413,7 @@ describe('an outstanding signature, spare letter or message to voters', () => {
               const lacksStrikes = corrects && record.roll && namedIn(recordOf(first.chain, corrects)) > 0
               const owed = [...own, ...(corrects ? letters : []), ...(lacksStrikes ? ['strike'] : [])]
               Object.assign(second.chain, first.chain)
-              for (const desk of [first, second]) {
-                const browser = await desk.restart()
-                const page = visibleHtml((await browser.open(`election?election=${uuid}`)).text)
-                const due = /id="due".*?<\/ul>/s.exec(page)?.[0] ?? ''
-                const shown = kinds.flatMap((kind) => (due.match(SHOWN[kind][1]) ?? []).map(() => kind))
-                assert.deepEqual(shown.sort(), owed.toSorted())
-                if (owed.length === 0) continue
-                assert.doesNotMatch(page, /nothing to do/)
-                assert.match(
-                  (await browser.open('elections')).text,
-                  new RegExp(`\\): <a href="(?:election|voters)\\?election=${corrects ?? uuid}`),
-                )
-              }
+              for (const desk of [first, second]) await checkPages(desk, uuid, corrects ?? uuid, owed)
             }
           },
           { registrar: 'registrar 2' },

@@ -168,7 +168,7 @@ class Progress implements PlainRequested {
 
   /** Makes an act if it is agreed with this signature, and returns whether it is. */
   #make(last: PlainAct, act: Hex, seats: ReadonlySet<number>): boolean {
-    const { draft, ending, changes, requests } = this.#record
+    const { draft, ending, changes } = this.#record
     const { parts, reason, expiresAt } = last.whole!
     const kind = act.slice(0, 2)
     const isListed = (listed: PlainAgreed | undefined, needed = draft.registrarThreshold): boolean =>
@@ -177,20 +177,8 @@ class Progress implements PlainRequested {
       listed.signers.every((seat) => seats.has(seat))
     const isCertain = parts.length === 1 && seats.size >= draft.registrarThreshold
     const made = { act, reason, last, revision: this.revision }
-    if (kind === SUCCEED) {
-      const { office, leaving, joining } = bodyOf(SUCCESSION_BODY, act)
-      const listed = requests?.[0]?.successions[this.successions]
-      const seat = office === REGISTRAR ? this.#holders.indexOf(leaving) : -1
-      // If all registrars must sign, all others are enough to replace one of them.
-      const others =
-        seat < 0 || listed?.signers.includes(seat) ? Infinity : Math.max(1, this.#holders.length - 1)
-      const isSame = listed?.office === office && listed.leaving === leaving && listed.joining === joining
-      // From version 6 on, the validators may have removed the keys of all seats that have not signed.
-      const remaining =
-        seat >= 0 && this.#record.reconciliation ? Number(!isStandIn(last, this.#record)) : others
-      if (!isSame || !isListed(listed, Math.min(draft.registrarThreshold, remaining))) return false
-      this.#succeed(last, seat, joining)
-    } else if (kind === TOTALS) {
+    if (kind === SUCCEED) return this.#makeSuccession(last, act, isListed)
+    if (kind === TOTALS) {
       if (!isCertain) return false
       this.totalsAct = act
       if (provisionsOf(this.#record).reconcile && last.time < ending![0]!.count[0]!.begunAt) this.revision++
@@ -215,6 +203,27 @@ class Progress implements PlainRequested {
       if (!isNext && (!isCertain || kind === CLOSE || kind === MOVE)) return false
       this.#change(request)
     }
+    return true
+  }
+
+  #makeSuccession(
+    last: PlainAct,
+    act: Hex,
+    isListed: (listed: PlainAgreed | undefined, needed: number) => boolean,
+  ): boolean {
+    const { draft, requests } = this.#record
+    const { office, leaving, joining } = bodyOf(SUCCESSION_BODY, act)
+    const listed = requests?.[0]?.successions[this.successions]
+    const seat = office === REGISTRAR ? this.#holders.indexOf(leaving) : -1
+    // If all registrars must sign, all others are enough to replace one of them.
+    const others =
+      seat < 0 || listed?.signers.includes(seat) ? Infinity : Math.max(1, this.#holders.length - 1)
+    const isSame = listed?.office === office && listed.leaving === leaving && listed.joining === joining
+    // From version 6 on, the validators may have removed the keys of all seats that have not signed.
+    const remaining =
+      seat >= 0 && this.#record.reconciliation ? Number(!isStandIn(last, this.#record)) : others
+    if (!isSame || !isListed(listed, Math.min(draft.registrarThreshold, remaining))) return false
+    this.#succeed(last, seat, joining)
     return true
   }
 

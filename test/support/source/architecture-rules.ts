@@ -170,14 +170,18 @@ export function checkFolders(files: readonly SourceFile[]): readonly string[] {
         return [`${place}: imports ${target}, outside the product`]
       if (target === OPERATOR_TYPES && file.path.startsWith('apps/pages/operator/')) return []
       if (!ALLOWED_IMPORTS[own].includes(folder)) return [`${place}: ${own} may not import ${folder}`]
-      if (target === `${folder}/index.ts` || FURTHER_ENTRIES.includes(target)) return []
-      if (OPEN_FOLDERS.includes(folder)) return []
-      if (target === `${folder}/${BROWSER_ENTRY}` && (file.path === FOR_PAGES || own === 'apps/pages'))
-        return []
-      if (target === FOR_PAGES && own === 'apps/pages') return []
+      if (mayEnter(file.path, folder, target)) return []
       return [`${place}: imports ${target} past ${folder}/index.ts`]
     })
   })
+}
+
+/** Whether the file at `path` may enter another folder at `target`. */
+function mayEnter(path: string, folder: NonNullable<ReturnType<typeof folderOf>>, target: string): boolean {
+  const isPage = folderOf(path) === 'apps/pages'
+  if (target === `${folder}/index.ts` || FURTHER_ENTRIES.includes(target)) return true
+  if (target === `${folder}/${BROWSER_ENTRY}` && (path === FOR_PAGES || isPage)) return true
+  return OPEN_FOLDERS.includes(folder) || (target === FOR_PAGES && isPage)
 }
 
 /** The folders of the ledger, from the lowest layer up. The files at its top count as `types`. */

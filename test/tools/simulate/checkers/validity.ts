@@ -150,6 +150,23 @@ function transactionJudge({ election, networkId, tickets }: SimulationFacts): Ju
     return undefined
   }
 
+  /** Checks a transaction that is no ballot. */
+  function otherFlaws(bytes: Uint8Array, time: number): readonly (string | undefined)[] {
+    const kind = bytes[0]!
+    if (PARTIAL_DECRYPTIONS.includes(kind)) return [decryptionFlaw(bytes, time)]
+    if (kind === EVIDENCE) return [evidenceFlaw(bytes)]
+    if (tickets === undefined || (kind !== TICKET_STRIKE && !TICKET_WORK.includes(kind)))
+      return GOVERNING.includes(kind) ? [] : [`a transaction of kind ${kind}, which nobody makes here`]
+
+    const isLate = kind === TICKET_STRIKE && time >= election.closesAt
+    return [
+      readTicketAct(bytes, networkId).isSigned
+        ? undefined
+        : 'what is said of tickets is not signed by its author',
+      isLate ? 'a voter on paper named after the closing' : undefined,
+    ]
+  }
+
   return (block, offered) => {
     const flaws: (string | undefined)[] = []
     let previous = ''
@@ -164,15 +181,7 @@ function transactionJudge({ election, networkId, tickets }: SimulationFacts): Ju
         if (ballot !== undefined && ballot.id <= previous) flaws.push('ballots out of order')
         previous = ballot?.id ?? previous
       } else if (previous !== '') flaws.push('another transaction after a ballot')
-      else if (PARTIAL_DECRYPTIONS.includes(kind!)) flaws.push(decryptionFlaw(bytes, block.time))
-      else if (kind === EVIDENCE) flaws.push(evidenceFlaw(bytes))
-      else if (tickets !== undefined && (kind === TICKET_STRIKE || TICKET_WORK.includes(kind!))) {
-        if (!readTicketAct(bytes, networkId).isSigned)
-          flaws.push('what is said of tickets is not signed by its author')
-        if (kind === TICKET_STRIKE && block.time >= election.closesAt)
-          flaws.push('a voter on paper named after the closing')
-      } else if (!GOVERNING.includes(kind!))
-        flaws.push(`a transaction of kind ${kind}, which nobody makes here`)
+      else flaws.push(...otherFlaws(bytes, block.time))
     }
     return flaws.filter((flaw) => flaw !== undefined)
   }

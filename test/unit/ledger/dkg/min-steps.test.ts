@@ -165,37 +165,39 @@ const PART: Readonly<Record<string, Omit<CeremonyMember, 'place'>>> = {
   keys: { key: ZEROS },
 }
 
+/** Plays a ceremony with so many seconds, in which members fall silent in one step. Checks each step's length. */
+function playSlowCeremony(seconds: number, silentIn: string): 'done' | 'ended' {
+  const opensAt = 1000 * seconds
+  const draft = aDraft({ ...thresholdTrustees(5, 3), opensAt, closesAt: opensAt + 1 })
+  let begun = 0
+  let outcome: { readonly ceremony: Ceremony; readonly failure?: unknown } = {
+    ceremony: newCeremony(draft, { time: 0, bounds: parameters }),
+  }
+  while (outcome.failure === undefined && outcome.ceremony.step !== 'done') {
+    let { ceremony } = outcome
+    const { step, deadline, members } = ceremony
+    assert.ok(deadline - begun >= LEAST_MS, `${step} has ${deadline - begun} ms of ${seconds} s`)
+    const silent = step === silentIn && members.length > 3 ? members.at(-1)!.place : undefined
+    begun = silent === undefined ? deadline - 1 : deadline
+    const moment = { time: deadline - 1, bounds: parameters }
+    for (const place of awaitedPlaces(ceremony))
+      if (place !== silent) ceremony = recordCeremonyContribution(draft, ceremony, place, PART[step]!, moment)
+    outcome =
+      silent === undefined
+        ? { ceremony }
+        : enforceStepDeadline(draft, ceremony, { time: deadline, bounds: parameters, stalledMs: 0 })
+  }
+  const named = outcome.ceremony.faults.map(({ place }) => place)
+  assert.deepEqual(named, [4, 3].slice(0, named.length))
+  assert.ok(begun < opensAt)
+  return outcome.failure === undefined ? 'done' : 'ended'
+}
+
 describe('members who delay each step to its last millisecond and fall silent one after another, in version 2', () => {
   it('leave each step of the honest ones its minimum, or are named when that no longer fits', () => {
     const ends = new Set<string>()
     for (let seconds = 40; seconds < 500; seconds += 7)
-      for (const silentIn of Object.keys(PART)) {
-        const opensAt = 1000 * seconds
-        const draft = aDraft({ ...thresholdTrustees(5, 3), opensAt, closesAt: opensAt + 1 })
-        let begun = 0
-        let outcome: { readonly ceremony: Ceremony; readonly failure?: unknown } = {
-          ceremony: newCeremony(draft, { time: 0, bounds: parameters }),
-        }
-        while (outcome.failure === undefined && outcome.ceremony.step !== 'done') {
-          let { ceremony } = outcome
-          const { step, deadline, members } = ceremony
-          assert.ok(deadline - begun >= LEAST_MS, `${step} has ${deadline - begun} ms of ${seconds} s`)
-          const silent = step === silentIn && members.length > 3 ? members.at(-1)!.place : undefined
-          begun = silent === undefined ? deadline - 1 : deadline
-          const moment = { time: deadline - 1, bounds: parameters }
-          for (const place of awaitedPlaces(ceremony))
-            if (place !== silent)
-              ceremony = recordCeremonyContribution(draft, ceremony, place, PART[step]!, moment)
-          outcome =
-            silent === undefined
-              ? { ceremony }
-              : enforceStepDeadline(draft, ceremony, { time: deadline, bounds: parameters, stalledMs: 0 })
-        }
-        const named = outcome.ceremony.faults.map(({ place }) => place)
-        assert.deepEqual(named, [4, 3].slice(0, named.length))
-        assert.ok(begun < opensAt)
-        ends.add(outcome.failure === undefined ? 'done' : 'ended')
-      }
+      for (const silentIn of Object.keys(PART)) ends.add(playSlowCeremony(seconds, silentIn))
     assert.deepEqual([...ends].sort(), ['done', 'ended'])
   })
 })

@@ -49,6 +49,16 @@ export function startEnding(world: ElectionWorld, dice: Dice): PartyStep | undef
     sentAt.set(key, world.height)
     await world.send(name, signedRequest(world, name, request))
   }
+  const signWhenDue = async (parts: Parts, isOver: boolean): Promise<void> => {
+    const { uuid, act } = parts[0]!
+    const from = since.get(`${act.kind} ${uuid}`) ?? world.height
+    since.set(`${act.kind} ${uuid}`, from)
+    const waited = world.height - from - (isOver && act.kind === 'totals' ? 0 : delays[act.kind]!)
+    // The last registrar signs only if it is still needed.
+    for (const name of inTurn.slice(0, waited < 0 ? 0 : waited + 2)) await sign(name, parts, false)
+    if (isOver && waited < RESEND_BLOCKS) world.stayAwake()
+  }
+
   return async () => {
     const contests = heldContests(world)
     const held = contests.flatMap((contest) => {
@@ -66,15 +76,8 @@ export function startEnding(world: ElectionWorld, dice: Dice): PartyStep | undef
     const voiding = wouldVoid && isOver ? voidingOf(held) : []
     const last = voiding.length > 0 ? voiding : results
     const declaration = totals.length === 0 ? last : []
-    for (const parts of [...totals, releaseOf(world, held), declaration].filter((one) => one.length > 0)) {
-      const { uuid, act } = parts[0]!
-      const from = since.get(`${act.kind} ${uuid}`) ?? world.height
-      since.set(`${act.kind} ${uuid}`, from)
-      const waited = world.height - from - (isOver && act.kind === 'totals' ? 0 : delays[act.kind]!)
-      // The last registrar signs only if it is still needed.
-      for (const name of inTurn.slice(0, waited < 0 ? 0 : waited + 2)) await sign(name, parts, false)
-      if (isOver && waited < RESEND_BLOCKS) world.stayAwake()
-    }
+    for (const parts of [...totals, releaseOf(world, held), declaration].filter((one) => one.length > 0))
+      await signWhenDue(parts, isOver)
     for (const one of isCareless ? held.filter(({ record }) => record.ending?.declaration) : [])
       for (const name of inTurn.slice(0, 2)) await sign(name, otherTotals(one), true)
   }

@@ -20,7 +20,7 @@ import type { Prompter } from './prompter.ts'
  * Reads the genesis file and the peers' addresses for the network that the options identify. If the options
  * give a node's home, that node's addresses come first in `peers`, and are also returned as `ownPeers`.
  */
-export async function networkOf(
+export async function loadNetwork(
   options: ConnectionOptions,
   prompter: Pick<Prompter, 'passphrase'>,
 ): Promise<{
@@ -32,19 +32,20 @@ export async function networkOf(
     const trust = await trustOf(options)
     return { trust, peers: options.peer ?? knownPeers(trust), ownPeers: [] }
   }
+
   const home = await readHome(options.home)
   const trust = await trustOf(options)
-  const ownPeers = await ownAddresses(home, prompter)
-  const known = [...ownPeers, ...home.settings.peers, ...knownPeers(trust)]
-  return { trust, peers: options.peer ?? known, ownPeers }
+  const ownPeers = await loadOwnAddresses(home, prompter)
+  const addresses = [...ownPeers, ...home.settings.peers, ...knownPeers(trust)]
+  return { trust, peers: options.peer ?? addresses, ownPeers }
 }
 
-/** Like {@link networkOf}, but has web addresses only if `--peer` names them. */
-export async function libp2pNetworkOf(
+/** Like {@link loadNetwork}, but has web addresses only if `--peer` names them. */
+export async function loadLibp2pNetwork(
   options: ConnectionOptions,
   prompter: Pick<Prompter, 'passphrase'>,
-): ReturnType<typeof networkOf> {
-  const network = await networkOf(options, prompter)
+): ReturnType<typeof loadNetwork> {
+  const network = await loadNetwork(options, prompter)
   return { ...network, peers: options.peer ?? network.peers.filter((address) => !isWebAddress(address)) }
 }
 
@@ -54,7 +55,7 @@ export async function withNetwork<T>(
   use: (connection: NetworkConnection) => Promise<T>,
   more: Pick<ClientDependencies, 'shelf' | 'inLineMs'> = {},
 ): Promise<T> {
-  const { trust, peers } = await networkOf(options, prompter)
+  const { trust, peers } = await loadNetwork(options, prompter)
   // With `canDial`, the client may also ask validators that joined later. Leave it unset if the user names
   // peers, so that the client asks only those peers.
   const canDial = options.peer === undefined ? (address: string) => !isWebSocket(address) : undefined
@@ -72,16 +73,16 @@ export async function withNetwork<T>(
  * Returns the local addresses of the node that runs from this home. The addresses include the peer id. The
  * node's keys are decrypted only if none of the home's public files contains that id.
  */
-async function ownAddresses(
+async function loadOwnAddresses(
   { directory, settings, peerId }: PublicHome,
   prompter: Pick<Prompter, 'passphrase'>,
 ): Promise<readonly string[]> {
-  const name =
+  const ownPeerId =
     peerId ?? (await loadHomeWithKeys(directory, prompter.passphrase(`the keys in ${directory}`))).peerId
   return omitWebSocketsIfPossible(settings.listen)
     .filter((address) => !/\/tcp\/0(?:\/|$)/.test(address))
     .map((address) => address.replace('/ip4/0.0.0.0/', '/ip4/127.0.0.1/').replace('/ip6/::/', '/ip6/::1/'))
-    .map((address) => (address.includes('/p2p/') ? address : `${address}/p2p/${name}`))
+    .map((address) => (address.includes('/p2p/') ? address : `${address}/p2p/${ownPeerId}`))
 }
 
 export interface OfficeKeyOptions extends ConnectionOptions {

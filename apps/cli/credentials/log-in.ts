@@ -91,32 +91,39 @@ const NAMED_SERVERS_MAX = 64
 export async function enrolWithLogIn(options: LogInCommandOptions, context: CommandContext): Promise<void> {
   const { election: uuid, out } = options
   requireUuid(uuid)
-  const before = await readEnrolmentFile(out)
-  if (before === undefined) await requireFree(out)
-  else if (before.election !== uuid)
-    throw usageError(`${out} is your credential for election ${before.election}; give another --out`)
-  if (before !== undefined && before.receipts.length > 0 && before.failedAt === undefined)
-    return printHandedIn(out, before, context)
+
+  const earlier = await readEnrolmentFile(out)
+  if (earlier === undefined) await requireFree(out)
+  else if (earlier.election !== uuid)
+    throw usageError(`${out} is your credential for election ${earlier.election}; give another --out`)
+  if (earlier !== undefined && earlier.receipts.length > 0 && earlier.failedAt === undefined)
+    return printHandedIn(out, earlier, context)
+
   await withNetwork(options, context, async (connection) => {
     const { client } = connection
-    const logIn = serversAfter(options.logIn, before?.failedAt ?? before?.begunAt)
+    const logIn = serversAfter(options.logIn, earlier?.failedAt ?? earlier?.begunAt)
     const server = await chooseServer({ ...options, logIn }, toHex(connection.trust.networkId), context)
-    const kept = before?.failedAt === undefined && before?.begunAt === server.address ? before : undefined
-    if (before !== undefined && kept === undefined) await setAside(out, before, context)
-    const file = kept ?? (await prepare(client, options, server, context))
-    if (kept !== undefined) context.show(`${out} has your credential already, so this log-in goes on with it`)
+    const resumed =
+      earlier?.failedAt === undefined && earlier?.begunAt === server.address ? earlier : undefined
+    if (earlier !== undefined && resumed === undefined) await setAside(out, earlier, context)
+    const file = resumed ?? (await prepareEntry(client, options, server, context))
+    if (resumed !== undefined)
+      context.show(`${out} has your credential already, so this log-in goes on with it`)
+
     await printCustody(client, uuid, context)
-    const handed = await logInAndHandIn(connection, file, server, options, context)
-    const { receipts, refusals, hasMajority } = handed
-    const isSure = hasMajority && warningsIn(handed, server.address, options.logIn).length === 0
+    const handedIn = await enrolAtServer(connection, file, server, options, context)
+
+    const { receipts, refusals, hasMajority } = handedIn
+    const isSure = hasMajority && warningsIn(handedIn, server.address, options.logIn).length === 0
     const outcome = hasMajority ? !isSure && { isInDoubt: true } : { failedAt: server.address }
     await writeEnrolmentFile(out, { ...file, receipts, ...outcome })
-    if (!hasMajority) throw unconfirmedError(handed, contactText(server.notice))
+    if (!hasMajority) throw unconfirmedError(handedIn, contactText(server.notice))
+
     const advice = isSure ? 'Most servers have, which is enough' : UNCONFIRMED_ADVICE
     for (const { desk: address, message } of refusals)
       context.warn(`server ${address} has not stored your entry: ${message}. ${advice}`)
-    printEnrolledAs(handed, context)
-    await sayWhatNow(client, { ...file, receipts }, isSure, options, context)
+    printEnrolledAs(handedIn, context)
+    await printNextSteps(client, { ...file, receipts }, isSure, options, context)
     context.end({
       ok: true,
       election: uuid,
@@ -126,7 +133,7 @@ export async function enrolWithLogIn(options: LogInCommandOptions, context: Comm
       closesAt: file.closesAt,
       desks: receipts.map(({ desk: address }) => address),
       refusals,
-      enrolledAs: handed.enrolledAs,
+      enrolledAs: handedIn.enrolledAs,
     })
   })
 }
@@ -167,21 +174,22 @@ function requireOpen({ opensAt, closesAt, contact, time: now = Date.now() }: Des
 }
 
 /** Makes the credential and writes it to its file. Then writes the enrolment file with the entry to send. */
-async function prepare(
+async function prepareEntry(
   client: Client,
   { election, out }: LogInCommandOptions,
   { address, notice: { registrar, contact, closesAt } }: ChosenServer,
   { progress }: CommandContext,
 ): Promise<EnrolmentFile> {
   progress('reading the election, and making your credential on this machine')
-  const made = await client.prepareLogIn(election, await loadEarlierEntry(out, election))
-  await writeNewFile(out, `${made.credential}\n`, 0o600)
-  const { nonce, hidesWhoVotes } = made
+  const prepared = await client.prepareLogIn(election, await loadEarlierEntry(out, election))
+  await writeNewFile(out, `${prepared.credential}\n`, 0o600)
+
+  const { nonce, hidesWhoVotes } = prepared
   const file: EnrolmentFile = {
     election,
     hidesWhoVotes,
     nonce,
-    entry: JSON.parse(made.entry) as EnrolmentFile['entry'],
+    entry: JSON.parse(prepared.entry) as EnrolmentFile['entry'],
     registrar,
     ...(contact !== undefined && { contact }),
     closesAt,
@@ -193,7 +201,7 @@ async function prepare(
 }
 
 /** Lets the voter try to log in until a token arrives, and then sends the entry exactly once. */
-async function logInAndHandIn(
+async function enrolAtServer(
   { client }: NetworkConnection,
   file: EnrolmentFile,
   { address, notice }: ChosenServer,
@@ -204,14 +212,16 @@ async function logInAndHandIn(
   try {
     const logInUrl = logInAddress(address, file.nonce, redirects.address, { isByReference: true })
     await showLogInUrl(logInUrl, notice, options, context)
+
     for (;;) {
-      const result = await withToken(await nextLogIn(redirects, options, context), address)
+      const result = await resolveToken(await awaitLogIn(redirects, options, context), address)
       if ('refused' in result) {
         if (result.refused === OTHER_NONCE) throw otherLogInError(address)
         const otherServer = options.logIn.length > 1 ? OR_NEXT : ''
         context.warn(`${explainRejection(result.refused)}. ${AGAIN}${otherServer}`)
         continue
       }
+
       context.progress(`logged in; handing your entry in at ${count(notice.desks.length, 'server')}`)
       const servers = [address, ...notice.desks.slice(0, NAMED_SERVERS_MAX), ...options.logIn]
       const entry = { entry: JSON.stringify(file.entry), token: result.token, desks: servers }
@@ -228,7 +238,7 @@ async function logInAndHandIn(
  * Fetches the token if the log-in returned only a reference to it. Returns a refusal if the enrolment server
  * no longer has the token, so that the voter logs in again.
  */
-async function withToken(
+async function resolveToken(
   result: LogInResult,
   server: string,
 ): Promise<Exclude<LogInResult, { reference: string }>> {
@@ -261,7 +271,7 @@ async function showLogInUrl(
  * Waits for the result of the next log-in. If this machine has no browser, the voter can log in on another
  * device, and then paste the URL to which that device's browser was redirected.
  */
-async function nextLogIn(
+async function awaitLogIn(
   redirects: RedirectServer,
   { out }: LogInCommandOptions,
   { signal, terminal }: CommandContext,
@@ -279,8 +289,9 @@ async function nextLogIn(
     if (stop.aborted) fail()
     stop.addEventListener('abort', fail, { once: true, signal: done.signal })
   })
+
   const hasBrowser = desktopOpener(process.platform, process.env) !== undefined
-  const pasted = async (): Promise<LogInResult> => {
+  const askForAddress = async (): Promise<LogInResult> => {
     for (
       let text = PASTE;
       ;
@@ -290,8 +301,10 @@ async function nextLogIn(
       if (result !== undefined) return result
     }
   }
+
   try {
-    const results = terminal === undefined || hasBrowser ? [redirects.next()] : [redirects.next(), pasted()]
+    const results =
+      terminal === undefined || hasBrowser ? [redirects.next()] : [redirects.next(), askForAddress()]
     return await Promise.race([stopped, ...results])
   } finally {
     done.abort()
@@ -303,7 +316,7 @@ browser ends at a page that it cannot show, because that page is
 on this machine: copy the page's whole address, which begins with http://127.0.0.1, and paste it here (it \
 stays hidden): `
 
-async function sayWhatNow(
+async function printNextSteps(
   client: Client,
   { hidesWhoVotes, closesAt, receipts }: EnrolmentFile,
   isSure: boolean,
@@ -317,6 +330,7 @@ async function sayWhatNow(
       `the election has ${draft.registrars.length} registrars. If more of them have published a server, ` +
         'enrol again with another --out and all servers after --log-in: one server can conceal the others',
     )
+
   const state = isSure ? 'You have enrolled' : 'A server has refused your entry, so you may not be enrolled'
   const serversHave = servers === 1 ? 'One server has' : `${servers} servers have`
   context.say(

@@ -6,7 +6,7 @@ import { loadHomeNote, type PublicHome, readHome } from '../../../node/home/inde
 import { listRuntimeWarnings } from '../../../node/system/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { serverAddress } from '../../office/output/pages/check.ts'
-import { networkOf } from '../connect.ts'
+import { loadNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import type { StatusReport } from '../operating/report.ts'
 import { loadTasks } from '../operating/status.ts'
@@ -61,22 +61,25 @@ export async function runDoctor(
   options: DoctorOptions,
   context: CommandContext,
 ): Promise<void> {
-  const target = await targetOf(url, options, context)
+  const target = await loadTarget(url, options, context)
   context.progress(`checking ${target.address ?? options.home}`)
+
   // These are no results, because the node may run on another Node.js than this command.
   for (const { message, advice } of listRuntimeWarnings(Date.now())) context.warn(`${message}; ${advice}`)
-  const findings = completeResults(await examine(target, options, context))
+  const findings = completeResults(await examineNode(target, options, context))
   if (context.signal().aborted) throw new OfficeError('interrupted', 'stopped on request before it was done')
-  const bad = findings.filter(({ state }) => state === 'fail' || (options.strict && state === 'warn'))
+
+  const failures = findings.filter(({ state }) => state === 'fail' || (options.strict && state === 'warn'))
   const isSeen = findings.some(({ check, state }) => check === 'ports' && state === 'ok')
   sayAdvice(context, ...resultsView(findings, wordingOf(context)))
-  context.end({ ok: bad.length === 0 && isSeen, address: target.address, findings })
-  const checks = [...new Set(bad.map(({ check }) => check))].join(', ')
-  if (bad.length > 0) throw new OfficeError('checks-failed', `follow the advice for: ${checks}`)
+  context.end({ ok: failures.length === 0 && isSeen, address: target.address, findings })
+
+  const checks = [...new Set(failures.map(({ check }) => check))].join(', ')
+  if (failures.length > 0) throw new OfficeError('checks-failed', `follow the advice for: ${checks}`)
   if (!isSeen) throw new OfficeError('no-peer', 'this machine cannot reach the node: try from another one')
 }
 
-async function targetOf(
+async function loadTarget(
   url: string | undefined,
   options: DoctorOptions,
   context: CommandContext,
@@ -88,6 +91,7 @@ async function targetOf(
     throw usageError('--network takes the whole network id, which has 64 hexadecimal digits')
   if (options.peer !== undefined && selectDialableAddressesOfOnePeer([options.peer]).length === 0)
     throw usageError('--peer takes a multiaddr, like /dns4/vote.athens.example/tcp/7000/p2p/12D3KooW...')
+
   const home = options.home === undefined ? undefined : await readHome(options.home)
   const network = home === undefined ? typedId : toHex(home.networkId)
   if (typedId !== undefined && typedId !== network)
@@ -95,14 +99,16 @@ async function targetOf(
       'wrong-network',
       `${options.home} is of network ${network}: check --network and --home`,
     )
+
   const pages = home?.settings.pages
   const address = url ?? (pages && (pages.address ?? `http://${pages.listen}/`))
-  const own = home?.peerId === undefined ? [] : (await networkOf({ home: home.directory }, context)).ownPeers
-  const peers = options.peer === undefined ? own : [options.peer]
+  const ownPeers =
+    home?.peerId === undefined ? [] : (await loadNetwork({ home: home.directory }, context)).ownPeers
+  const peers = options.peer === undefined ? ownPeers : [options.peer]
   return { address: address === undefined ? undefined : serverAddress(address), home, network, peers }
 }
 
-async function examine(
+async function examineNode(
   target: Target,
   options: DoctorOptions,
   context: CommandContext,
@@ -112,6 +118,7 @@ async function examine(
   const site = reach.isOpen ? await checkSite(address!, network, context) : undefined
   const findings = [...reach.findings, ...(site?.findings ?? []), ...(home ? await checkHomeFiles(home) : [])]
   const isHere = home !== undefined || reach.hosts.some(isThisMachine)
+
   const trust = home ?? site?.trust
   let { peers } = target
   let report: StatusReport | undefined
@@ -128,6 +135,7 @@ async function examine(
     findings.push(
       resultMakers('ports').notChecked('its port for other nodes is unknown', 'mend the pages first'),
     )
+
   const isProtocolTold = findings.some(({ check, state }) => check === 'protocol' && state === 'warn')
   const tasks = await loadTasks(report, options)
   findings.push(...taskResults(tasks.filter(({ code }) => code !== 'protocol' || !isProtocolTold)))
@@ -138,6 +146,7 @@ async function examine(
         'repeat this on another machine',
       ),
     )
+
   const owner = {
     network: trust ? toHex(trust.networkId) : network,
     peerId: home?.peerId ?? peers.map(requirePeerIdInAddress)[0],

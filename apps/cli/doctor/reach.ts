@@ -30,12 +30,13 @@ const CERTIFICATE = resultMakers('certificate')
 /** Tries each IP address of a web address, because a browser or an authority may choose any of them. */
 export async function checkReach(address: string): Promise<Reachability> {
   const name = hostnameOfUrl(address)
-  const found = await lookup(name, { all: true }).catch(() => [])
-  const all = [...new Set(found.map((one) => one.address))]
-  const ips = all.slice(0, ADDRESSES_MAX)
-  const named = nameFinding(name, all)
+  const records = await lookup(name, { all: true }).catch(() => [])
+  const allIps = [...new Set(records.map((record) => record.address))]
+  const ips = allIps.slice(0, ADDRESSES_MAX)
+
+  const named = judgeName(name, allIps)
   const tried = await Promise.all(ips.map((ip) => checkIp(new URL(address), ip)))
-  const findings = [named, ...tried.flatMap((one) => one.findings)]
+  const findings = [named, ...tried.flatMap((result) => result.findings)]
   const direct = { findings, hosts: [name, ...ips], isOpen: tried.some(({ isOpen }) => isOpen) }
 
   const server = serverOf(new URL(address))
@@ -67,11 +68,11 @@ async function checkThroughProxy(
 }
 
 export function isThisMachine(host: string): boolean {
-  const own = Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? [])
-  return (isIP(host) === 4 && host.startsWith('127.')) || own.some(({ address }) => address === host)
+  const ownAddresses = Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? [])
+  return (isIP(host) === 4 && host.startsWith('127.')) || ownAddresses.some(({ address }) => address === host)
 }
 
-function nameFinding(name: string, ips: readonly string[]): DoctorResult {
+function judgeName(name: string, ips: readonly string[]): DoctorResult {
   if (isIP(name) !== 0) return NAME.notChecked(`${name} is no name`, 'give the address that voters use')
   if (ips.length === 0)
     return NAME.fail(
@@ -86,8 +87,9 @@ function nameFinding(name: string, ips: readonly string[]): DoctorResult {
 async function checkIp(url: URL, ip: string): Promise<Omit<Reachability, 'hosts'>> {
   const hasTls = url.protocol === 'https:'
   const port = Number(url.port || (hasTls ? 443 : 80))
-  const fault = await portFault(ip, port)
-  if (fault !== undefined) return { findings: [closedPort(ip, port, fault)], isOpen: false }
+  const fault = await probePort(ip, port)
+  if (fault !== undefined) return { findings: [judgeClosedPort(ip, port, fault)], isOpen: false }
+
   const certificate = hasTls
     ? await checkCertificate(hostnameOfUrl(url.href), ip, port)
     : CERTIFICATE.notChecked('the address has no TLS', 'set pages.acme or pages.certificate for real voters')
@@ -96,7 +98,7 @@ async function checkIp(url: URL, ip: string): Promise<Omit<Reachability, 'hosts'
   return { findings, isOpen: certificate.state !== 'fail' }
 }
 
-function closedPort(ip: string, port: number, fault: string): DoctorResult {
+function judgeClosedPort(ip: string, port: number, fault: string): DoctorResult {
   if (isIP(ip) === 6 && /ENETUNREACH|EADDRNOTAVAIL/.test(fault))
     return PORTS.notChecked(`this machine has no route to ${ip}`, 'repeat this on a machine with IPv6')
   return PORTS.fail(
@@ -106,18 +108,18 @@ function closedPort(ip: string, port: number, fault: string): DoctorResult {
 }
 
 async function checkPlainPort(ip: string): Promise<DoctorResult> {
-  const fault = await portFault(ip, 80)
+  const fault = await probePort(ip, 80)
   if (fault === undefined) return PORTS.ok(`port 80 of ${ip} is open`)
   return PORTS.warn(`port 80 of ${ip} is closed (${fault})`, 'open it if the certificate comes by pages.acme')
 }
 
-function portFault(host: string, port: number): Promise<string | undefined> {
+function probePort(host: string, port: number): Promise<string | undefined> {
   const socket = connect({ host, port })
-  return faultBefore('connect', socket).finally(() => socket.destroy())
+  return awaitSocketEvent('connect', socket).finally(() => socket.destroy())
 }
 
 /** Waits for an event of a socket. Returns the error's code if the event does not come. */
-function faultBefore(event: string, socket: Socket): Promise<string | undefined> {
+function awaitSocketEvent(event: string, socket: Socket): Promise<string | undefined> {
   return once(socket, event, { signal: AbortSignal.timeout(CONNECT_MS) }).then(
     () => undefined,
     ({ code = 'unknown' }: NodeJS.ErrnoException) => (code === 'ABORT_ERR' ? 'no answer' : code),
@@ -149,7 +151,7 @@ async function checkCertificate(name: string, ip: string, port: number): Promise
   const secureContext = loadSecureContext()
   const socket = connectTls({ host: ip, port, servername, rejectUnauthorized: true, secureContext })
   try {
-    const fault = await faultBefore('secureConnect', socket)
+    const fault = await awaitSocketEvent('secureConnect', socket)
     if (fault !== undefined) {
       const [, text, advice] = TLS_FAULTS.find(([code]) => code.test(fault))!
       return CERTIFICATE.fail(`${ip} ${text} (${fault})`, advice)

@@ -19,7 +19,7 @@ const NO_ELECTION = '11111111111111'
 type Probe = readonly [name: string, protocol: Protocol, request: Uint8Array]
 
 /** Returns bytes of all values that are no request, so that the node refuses them at once and keeps nothing. */
-const filler = (length: number): Uint8Array => Uint8Array.from({ length }, (_, i) => 255 - i)
+const makeFiller = (length: number): Uint8Array => Uint8Array.from({ length }, (_, i) => 255 - i)
 
 /** Stops at the first request that gets no answer of the node. The node's own refusal is an answer. */
 export async function checkRequests(
@@ -27,15 +27,16 @@ export async function checkRequests(
   networkId: Uint8Array,
   signal: AbortSignal,
 ): Promise<DoctorResult> {
-  const voter = encodeVoterRequest({ uuid: NO_ELECTION, credential: filler(32), wantsOffices: false })
-  const large: Probe = ['a large ballot', 'cast', filler(LARGE_BALLOT_BYTES)]
+  const voter = encodeVoterRequest({ uuid: NO_ELECTION, credential: makeFiller(32), wantsOffices: false })
+  const large: Probe = ['a large ballot', 'cast', makeFiller(LARGE_BALLOT_BYTES)]
   const probes: readonly Probe[] = [
     ['the request for an election', 'election', encodeUuid(NO_ELECTION)],
     ['the check of a voting code', 'voter', voter],
-    ['the wait for a change', 'watch', filler(32)],
-    ['a ballot', 'cast', filler(SMALL_BALLOT_BYTES)],
+    ['the wait for a change', 'watch', makeFiller(32)],
+    ['a ballot', 'cast', makeFiller(SMALL_BALLOT_BYTES)],
     large,
   ]
+
   const last = { status: 0 }
   const send: Fetch = async (url, request) => {
     last.status = 0
@@ -45,6 +46,7 @@ export async function checkRequests(
   }
   const transport = createHttpTransport(networkId, send, await loadFailureExplainer())
   const peer = await transport.dial(address)
+
   for (const probe of probes) {
     const [name, protocol, request] = probe
     try {

@@ -31,7 +31,7 @@ import { clockTime } from '../../office/format/local-time.ts'
 import { pairs, table } from '../../office/format/text.ts'
 import { type ConnectionOptions, trustOf, withClient } from '../../office/network/connection.ts'
 import { foundersOf, namesOf } from '../../office/network/party-names.ts'
-import { networkOf } from '../connect.ts'
+import { loadNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
 import { LIGHT_WATCH_MS } from '../limits.ts'
@@ -228,7 +228,7 @@ async function withLight(
     readonly client: Client
   }) => Promise<void>,
 ): Promise<void> {
-  const { trust, peers } = await networkOf(options, context)
+  const { trust, peers } = await loadNetwork(options, context)
   const { trustingPeriod } = options
   await withStore(trust, options.store, context, (store) =>
     withClient(trust, peers, context, ({ client }) => use({ trust, store, client }), {

@@ -9,7 +9,7 @@ import { readInput } from '../../office/files/read-write.ts'
 import { localTime } from '../../office/format/local-time.ts'
 import { pairs, table } from '../../office/format/text.ts'
 import { type ConnectionOptions, withClient } from '../../office/network/connection.ts'
-import { libp2pNetworkOf } from '../connect.ts'
+import { loadLibp2pNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { PREPARED_BYTES_MAX } from '../limits.ts'
 import { type BallotTarget, decodeBallotFile, type PreparedBallots } from './ballot-file.ts'
@@ -35,8 +35,9 @@ export async function runLoadRun(
 ): Promise<void> {
   const signal = context.signal()
   await spareProcessors()
-  const { ballots, ...purpose } = await ballotsFor(uuid, options)
-  const { trust, peers } = await libp2pNetworkOf(options, context)
+  const { ballots, ...purpose } = await loadBallots(uuid, options)
+  const { trust, peers } = await loadLibp2pNetwork(options, context)
+
   const outcome = await withClient(trust, peers, context, async ({ client, transport }) => {
     const { record, height } = await client.election(uuid)
     const { blockIntervalMs } = (await client.genesis()).next.parameters
@@ -50,18 +51,20 @@ export async function runLoadRun(
       (book, due) => context.progress(`load: ${due} due, ${book.settled()} final or refused`),
     )
   })
+
   if (signal.aborted)
     throw new OfficeError('interrupted', 'stopped on request; accepted ballots still become final')
-  report(uuid, options, outcome, context)
+  printOutcome(uuid, options, outcome, context)
 }
 
 /** Reads as many prepared ballots as the load needs. */
-export async function ballotsFor(uuid: string, options: LoadRunOptions): Promise<PreparedBallots> {
+export async function loadBallots(uuid: string, options: LoadRunOptions): Promise<PreparedBallots> {
   const { ballots: path, skip, rate } = options
-  const read = ofFile(path, decodeBallotFile(await readInput(path, PREPARED_BYTES_MAX)))
-  const { ballots, ...purpose } = read
+  const prepared = ofFile(path, decodeBallotFile(await readInput(path, PREPARED_BYTES_MAX)))
+  const { ballots, ...purpose } = prepared
   if (purpose.uuid !== uuid)
     throw new OfficeError('wrong-election', `the ballots in ${path} are for election ${purpose.uuid}`)
+
   const needed = ballotsNeeded(options)
   if (ballots.length < skip + needed)
     throw new OfficeError(
@@ -80,14 +83,15 @@ export function requirePurpose(
   networkId: Uint8Array,
   { ballots: path, warmUp, seconds }: LoadRunOptions,
 ): void {
-  const here = requireBallotTarget(record, networkId)
-  if (!equalBytes(purpose.networkId, here.networkId))
+  const expected = requireBallotTarget(record, networkId)
+  if (!equalBytes(purpose.networkId, expected.networkId))
     throw new OfficeError('wrong-network', `${path} is for network ${toHex(purpose.networkId)}`)
-  if (!equalBytes(purpose.electionHash, here.electionHash))
+  if (!equalBytes(purpose.electionHash, expected.electionHash))
     throw new OfficeError(
       'wrong-election',
       `the ballots in ${path} do not fit the questions or the key of this election; prepare them again`,
     )
+
   const { uuid, opensAt } = record.draft
   const closesAt = closingOf(record)
   if (statusOf(record) === 'frozen' && !record.course?.awaitsOpening)
@@ -98,7 +102,12 @@ export function requirePurpose(
     throw new OfficeError('closes-too-soon', `election ${uuid} already closes on ${localTime(closesAt)}`)
 }
 
-function report(uuid: string, options: LoadRunOptions, outcome: LoadOutcome, context: CommandContext): void {
+function printOutcome(
+  uuid: string,
+  options: LoadRunOptions,
+  outcome: LoadOutcome,
+  context: CommandContext,
+): void {
   const { fates, window, shares } = outcome
   const refusals = Object.entries(fates.refused).map(([code, count]) => `${count} ${code}`)
   const busy = shares.reduce((sum, share) => sum + share.busy, 0)
@@ -120,6 +129,7 @@ function report(uuid: string, options: LoadRunOptions, outcome: LoadOutcome, con
       ],
     ]),
   )
+
   const row = (name: string, { p50, p95, p99, max }: Percentiles): readonly (string | number)[] => [
     name,
     ...[p50, p95, p99, max].map((ms) => (ms === null ? '-' : Math.round(ms))),
@@ -138,6 +148,7 @@ function report(uuid: string, options: LoadRunOptions, outcome: LoadOutcome, con
       ...shares.map((share) => [share.peer, ...columns.map((column) => share[column])]),
     ])}`,
   )
+
   const { seconds, rate, warmUp } = options
   const isOk = fates.lost === 0 && fates.finalised > 0
   context.end({

@@ -10,7 +10,7 @@ import type { CommandContext } from '../context.ts'
 import { LOAD_RESPONSE_MS } from '../limits.ts'
 import { type CrowdOptions, prepareBallot, runCrowd } from './crowd.ts'
 import { SimulatedBrowser } from './device.ts'
-import { ballotsFor, type LoadRunOptions, requirePurpose } from './load.ts'
+import { type LoadRunOptions, loadBallots, requirePurpose } from './load.ts'
 import { type LoadSite, PageSession, type ReadyBallot } from './page-session.ts'
 
 export interface LoadCrowdOptions extends LoadRunOptions {
@@ -27,7 +27,7 @@ export async function runLoadCrowd(
   const { rate, seconds, warmUp } = load
   const signal = context.signal()
   const nodes = load.pages.split(',').map(requireNodeUrl)
-  const { ballots: prepared, ...purpose } = await ballotsFor(uuid, load)
+  const { ballots: prepared, ...purpose } = await loadBallots(uuid, load)
   const { networkId } = purpose
   const election = await withNetwork(load, context, async ({ client, trust }) => {
     const { record } = await client.election(uuid)

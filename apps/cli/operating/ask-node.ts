@@ -6,7 +6,7 @@ import { isWebAddress, type Transport } from '../../../network/index.ts'
 import { detectStartStopCommands, readHome } from '../../../node/home/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { type ConnectionOptions, withClient } from '../../office/network/connection.ts'
-import { libp2pNetworkOf } from '../connect.ts'
+import { loadLibp2pNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { arePeersNamed } from '../peer-names.ts'
 import { fetchReport, type StatusReport } from './report.ts'
@@ -46,14 +46,17 @@ export async function withNode<T>(
     client: Client,
   ) => Promise<T>,
 ): Promise<T> {
-  const { trust, peers, ownPeers } = await libp2pNetworkOf(options, context)
-  const own = ownPeers.length > 0 && options.peer === undefined
-  if (!own && options.home !== undefined && options.peer === undefined) await requireNoNode(options.home)
-  const asked = own ? ownPeers : peers
+  const { trust, peers, ownPeers } = await loadLibp2pNetwork(options, context)
+  const isOwnNode = ownPeers.length > 0 && options.peer === undefined
+  if (!isOwnNode && options.home !== undefined && options.peer === undefined)
+    await requireNoNode(options.home)
+
+  const asked = isOwnNode ? ownPeers : peers
   const isBrief = context.columns('stderr') !== undefined && !context.isJson
   return withClient(trust, asked, context, ({ transport, client }) =>
     use(
-      (fetch = fetchReport) => firstReport(fetch, transport, asked, own ? options.home : undefined, isBrief),
+      (fetch = fetchReport) =>
+        fetchFirstReport(fetch, transport, asked, isOwnNode ? options.home : undefined, isBrief),
       trust,
       client,
     ),
@@ -80,7 +83,7 @@ async function requireNoNode(home: string): Promise<void> {
  * Returns the report of the first node that answers. `home` is set only when `addresses` belong to the node
  * in that home directory.
  */
-async function firstReport(
+async function fetchFirstReport(
   fetch: typeof fetchReport,
   transport: Transport,
   addresses: readonly string[],
@@ -98,6 +101,7 @@ async function firstReport(
       reasons.push(error instanceof Error ? error.message : 'no answer')
     }
   }
+
   const why = reasons.join('; ') || 'no address is known'
   if (home === undefined) throw new OfficeError('no-peer', `no node answers: ${why}`)
   const start = `To start it: ${detectStartStopCommands(home).start}`

@@ -29,7 +29,7 @@ import { giveCheckpoint } from '../../office/plans/founding/checkpoint.ts'
 import { createFounderHome, joinNetwork, loadOwnCard } from '../../office/plans/founding/founder-home.ts'
 import { foundNetwork } from '../../office/plans/founding/founding.ts'
 import { fingerprintOfCards } from '../../office/plans/founding/reply.ts'
-import { networkOf, withNetwork } from '../connect.ts'
+import { loadNetwork, withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { readCard } from '../founding/genesis.ts'
 import { genesisText } from '../founding/genesis-text.ts'
@@ -243,7 +243,7 @@ async function reportState(plan: SetupPlan, context: CommandContext): Promise<vo
 
 /** Whether the node of this home, and not just any program, answers on its port. */
 async function isRunning(home: string, context: CommandContext): Promise<boolean> {
-  const { trust, ownPeers } = await networkOf({ home }, context)
+  const { trust, ownPeers } = await loadNetwork({ home }, context)
   return withClient(trust, ownPeers, context, ({ transport }) =>
     transport.dial(ownPeers[0]!, AbortSignal.timeout(SETUP_WAIT_MS)).then(
       () => true,

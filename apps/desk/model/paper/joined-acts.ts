@@ -90,8 +90,8 @@ export function expectStrikes(record: ElectionRecord, strikes: TicksPlan | undef
 
 /** Returns the record as it will be once these totals are agreed. */
 export function expectTotals(record: ElectionRecord, totals: PaperTotals | undefined): ElectionRecord {
-  if (totals === undefined || record.safeguards === undefined) return record
-  return { ...record, safeguards: { ...record.safeguards, agreement: { totals, numbers: [] } } }
+  if (totals === undefined) return record
+  return { ...record, safeguards: { ...record.safeguards!, agreement: { totals, numbers: [] } } }
 }
 
 /** Returns all that a release means, without the revision, which the strikes and the totals advance. */

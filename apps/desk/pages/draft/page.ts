@@ -172,7 +172,8 @@ async function submit(
   const focus = focusAfter(form, saved)
   // The first number in an element's id is that of its question.
   const shown = Number(/\d+/.exec(focus ?? '')?.[0] ?? open)
-  const goTo = `${address}${shown > 1 ? `&open=${shown}` : ''}${focus ? `#${focus}` : ''}`
+  const page = shown > 1 ? `${address}&open=${shown}` : address
+  const goTo = focus ? `${page}#${focus}` : page
   return (await onward(request, election, form, saved)) ?? { goTo }
 }
 

@@ -176,7 +176,7 @@ function ballotFrom(
 function electorateFields(texts: Texts, { draft, errors, hasRules, voters }: DraftView): PageContent {
   const list =
     voters === undefined
-      ? [paragraph(texts.draft.importNow), listFields(texts, errors)]
+      ? [listFields(texts, errors), paragraph(texts.draft.importNow)]
       : [facts([[texts.voters.count, voters]]), actions(button(texts.voters.title, 'voters', 'secondary'))]
   const hasList = voters !== undefined && draft.electorates === undefined
   const hasScale = draft.weightScale !== undefined

@@ -4,7 +4,7 @@ import { withdrawalLines } from '../../../../client/changes/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import { companionOf, type ElectionRecord, hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, listed, userText } from '../../../office/format/html.ts'
+import { html, listed, userText } from '../../../office/format/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
 import { labelParts, sheetOf } from '../../../office/reading/ballots/paper-figures.ts'
 import { languageOf, votersTexts } from '../../languages.ts'
@@ -13,16 +13,8 @@ import { rowsLeft } from '../../model/paper/double-entry.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { loadDraftLocale, questionsHtml } from '../draft/preview.ts'
 import { electionPage } from '../elections/election-page.ts'
-import {
-  actions,
-  heading,
-  link,
-  type PageContent,
-  paragraph,
-  stack,
-  subheading,
-} from '../frame/components.ts'
-import { type DeskPage, linkTo } from '../page.ts'
+import { actions, heading, type PageContent, paragraph, stack, subheading } from '../frame/components.ts'
+import type { DeskPage } from '../page.ts'
 import { type LabelledNumbers, numbersTable } from '../results/totals-tables.ts'
 
 /** The number of empty lines for different rankings on a counting sheet. */
@@ -46,14 +38,6 @@ export const paperFormsPage: DeskPage = electionPage({
     return { title, statesDeadline: true, body: [actions(print), await Promise.all(forms)] }
   },
 })
-
-/** Draws the links to both forms. */
-export function drawFormLinks({ paperTotals: t }: Texts, election: string): Html {
-  return actions(
-    link(linkTo('paper-forms', { election }), t.printBallot),
-    link(linkTo('paper-forms', { election, sheet: 'yes' }), t.printSheet),
-  )
-}
 
 /** Draws the questions as the review shows them. The style sheet puts a box before each answer. */
 async function drawBallot(texts: Texts, record: ElectionRecord): Promise<PageContent> {

@@ -76,7 +76,6 @@ import { noRegisterHtml } from '../safekeeping/restore.ts'
 import { absentHtml, FOUND_MAX, nameHtml, type SearchResult, searchForm, voterButton } from './look-up.ts'
 import { saveFile, saveHtml, sourceHtml, sourcesHtml, takeOver, takeOverHtml } from './others.ts'
 import { hasNamelessCodes } from './paper-codes.ts'
-import { drawFormLinks } from './paper-forms.ts'
 import { importFormHtml, mapList, previewScreen, takeList } from './paper-list.ts'
 import { canRetract, lapsedHtml } from './retract.ts'
 import { rankingsHtml } from './strike.ts'
@@ -313,7 +312,7 @@ async function tickHtml(
     waitingHtml(request, election, file, people),
     sourcesHtml(request, uuid, file),
     people && importFormHtml(request, uuid, errors),
-    isFirst && drawFormLinks(texts, uuid),
+    paragraph(link(linkTo('paper-forms', { election: uuid }), texts.paperTotals.printBallot)),
     offersCodes && paragraph(link(linkTo('paper-codes', { election: uuid }), texts.paperCodes.title)),
     !provisionsOf(snapshot.slowest!.record).reconcile && remark(t.margin({ minutes: MARGIN_MINUTES })),
   ]

@@ -82,7 +82,7 @@ export function lightClientOf({ network, reader, close }: Session): LightClient 
       return { head: headOf(head), from, peers: peers.map(({ peer }) => peer) }
     },
     blocks: async function* ({ from, signal } = {}) {
-      for await (const head of (await loaded(import('./queries/follow-blocks.ts'))).followBlocks(
+      for await (const head of (await awaitModule(import('./queries/follow-blocks.ts'))).followBlocks(
         reader,
         from,
         signal,
@@ -90,7 +90,7 @@ export function lightClientOf({ network, reader, close }: Session): LightClient 
         yield headOf(head)
     },
     transactions: async (height) =>
-      (await loaded(import('./queries/block-transactions.ts'))).readBlockTransactions(reader(), height),
+      (await awaitModule(import('./queries/block-transactions.ts'))).readBlockTransactions(reader(), height),
     close,
     [DISPOSE]: close,
   }
@@ -98,7 +98,7 @@ export function lightClientOf({ network, reader, close }: Session): LightClient 
 
 /** Opens a voter's client on a platform, ready to vote. */
 export async function openVoter(options: OpenOptions, platform: ClientPlatform): Promise<Voter> {
-  await voting()
+  await loadVoting()
   return voterOf(await openSession(options, platform))
 }
 
@@ -110,21 +110,24 @@ export function voterOf(session: Session): Voter {
     const records = known === undefined ? papers : [known.record, ...papers]
     const hasDigits = records.some((record) => provisionsOf(record).returnCodes)
     // If the code for the digits fails to load now, `returnCodes` reports that.
-    if (hasDigits) digits().catch(() => undefined)
+    if (hasDigits) loadDigits().catch(() => undefined)
     return loadSecrets(hasDigits || records.some(({ draft }) => draft.questions.some(isNumbers)))
   }
+
   const prepare = async (
     { election, credential, answers }: Choice,
     inLineMs?: number,
   ): Promise<PreparedBallot> => {
     const waitedMs = startStopwatch(reader())
-    const [{ prepareBallot }] = await Promise.all([voting(), loadKernels()])
+    const [{ prepareBallot }] = await Promise.all([loadVoting(), loadKernels()])
     return prepareBallot({ ...reader(), inLineMs }, election, credential, answers, waitedMs())
   }
+
   const ballotOf: Voter['ballotOf'] = async ({ election, credential }) => {
-    const [{ readStatus, credentialOf }] = await Promise.all([voting(), loadSecrets()])
+    const [{ readStatus, credentialOf }] = await Promise.all([loadVoting(), loadSecrets()])
     return readStatus(reader(), election, credentialOf(election, credential).credential, last.known)
   }
+
   const listed = async (list: CertifiedElectionList): ReturnType<Voter['elections']> => {
     const exchanges = await checkedExchangesAmong(list, async (uuid) => {
       const read = await electionWithoutVotes(reader(), uuid).catch(() => undefined)
@@ -134,11 +137,13 @@ export function voterOf(session: Session): Voter {
   }
   const recordOf = async (election: Election): Promise<ElectionRecord> =>
     recordBehind(election) ?? (await readElection(reader(), election.uuid)).record
+
   return {
     network,
     light: lightClientOf(session),
-    elections: async () => listed(await (await lists()).listElections(reader())),
-    currentElections: async (newest) => listed(await (await lists()).listCurrentElections(reader(), newest)),
+    elections: async () => listed(await (await loadLists()).listElections(reader())),
+    currentElections: async (newest) =>
+      listed(await (await loadLists()).listCurrentElections(reader(), newest)),
     election: async (uuid) => {
       const first = isSeriesId(uuid) ? memberUuid(uuid, 0) : uuid
       const bare = await lookUpElection(reader(), first)
@@ -150,19 +155,19 @@ export function voterOf(session: Session): Voter {
       if (!hasEnded(read.record)) void loadKernels()
       return Object.assign(toApiElection(read), await correctionOf(reader(), read.record))
     },
-    booklet: async (election) => (await files()).fetchBooklet(reader(), await recordOf(election)),
-    logo: async (election) => (await files()).fetchLogo(reader(), await recordOf(election)),
+    booklet: async (election) => (await loadFiles()).fetchBooklet(reader(), await recordOf(election)),
+    logo: async (election) => (await loadFiles()).fetchLogo(reader(), await recordOf(election)),
     document: async (election, question) =>
-      (await files()).fetchDocument(reader(), await recordOf(election), question),
+      (await loadFiles()).fetchDocument(reader(), await recordOf(election), question),
     papers: async (letter) => {
-      const [{ findPapers }] = await Promise.all([loaded(import('./voting/papers.ts')), loadSecrets()])
+      const [{ findPapers }] = await Promise.all([awaitModule(import('./voting/papers.ts')), loadSecrets()])
       const found = await findPapers(reader(), letter)
       last.papers = found.papers.flatMap(({ election }) => recordBehind(election) ?? [])
       void loadKernels()
       return found
     },
     followMeeting: async (following) => {
-      const [part] = await Promise.all([loaded(import('./voting/meeting.ts')), loadSecrets()])
+      const [part] = await Promise.all([awaitModule(import('./voting/meeting.ts')), loadSecrets()])
       // `reader()` throws after `close`, which ends the following.
       const sleep = (ms: number): Promise<void> => reader().sleep(ms)
       return part.followMeeting({ ...reader(), sleep }, following)
@@ -170,10 +175,10 @@ export function voterOf(session: Session): Voter {
     exchanges: async (uuid) => {
       const { known } = last
       const election = known?.record.draft.uuid === uuid ? known : await readElection(reader(), uuid)
-      const { readExchanges } = await voting()
+      const { readExchanges } = await loadVoting()
       return (await readExchanges(reader(), election)).map(({ read }) => toApiElection(read))
     },
-    custody: async (uuid) => (await loaded(import('./queries/custody.ts'))).fetchCustody(reader(), uuid),
+    custody: async (uuid) => (await awaitModule(import('./queries/custody.ts'))).fetchCustody(reader(), uuid),
     enrol: ({ election, name }) => {
       if (!isUuid(election))
         throw new PsephosError('unknown-election', `"${election}" is not the id of an election`)
@@ -182,41 +187,41 @@ export function voterOf(session: Session): Voter {
       return { credential, entry: JSON.stringify(enrolmentTexts(enrolment)) }
     },
     lookUp: async ({ election, credential }) => {
-      const [{ lookUpPaper, credentialOf }] = await Promise.all([voting(), loadSecrets()])
+      const [{ lookUpPaper, credentialOf }] = await Promise.all([loadVoting(), loadSecrets()])
       return lookUpPaper(reader(), election, credentialOf(election, credential).credential)
     },
     isOnRoll: async (voter) => (await ballotOf(voter)).isOnRoll,
     cast: async (order) => (await prepare(order, order.timeoutMs)).cast(order.timeoutMs, order),
     prepare: (choice) => prepare(choice),
     resume: async ({ election, tracker, timeoutMs, ...options }) =>
-      (await voting()).resumeBallot(reader(), election, tracker, timeoutMs, options),
+      (await loadVoting()).resumeBallot(reader(), election, tracker, timeoutMs, options),
     returnCodes: async (order) => {
-      const [{ fetchReturnCodes }] = await Promise.all([digits(), loadSecrets(true)])
+      const [{ fetchReturnCodes }] = await Promise.all([loadDigits(), loadSecrets(true)])
       // `reader()` throws after `close`, which ends the asking.
       return fetchReturnCodes({ ...reader(), sleep: (ms) => reader().sleep(ms) }, order, last.known)
     },
-    check: async (receipt) => (await voting()).readReceiptStatus(reader(), receipt, last.known),
+    check: async (receipt) => (await loadVoting()).readReceiptStatus(reader(), receipt, last.known),
     ballotOf,
     find: async ({ election, tracker }) => {
-      const { readBallotStatus, ballotIdOf } = await voting()
+      const { readBallotStatus, ballotIdOf } = await loadVoting()
       return readBallotStatus(reader(), election, ballotIdOf(tracker), undefined, last.known)
     },
     result: async (id) => {
       // The code for groups of elections is not needed for one election.
-      if (isPollId(id)) return votesOf(await (await results()).readPollVotes(reader(), id))
-      const { readResult } = await loaded(import('./queries/result.ts'))
+      if (isPollId(id)) return votesOf(await (await loadResults()).readPollVotes(reader(), id))
+      const { readResult } = await awaitModule(import('./queries/result.ts'))
       return votesOf((await readResult(reader(), id)).result)
     },
-    decision: async (id) => (await follower()).readDecision(reader(), id),
+    decision: async (id) => (await loadFollower()).readDecision(reader(), id),
     followDecision: async function* (id, options) {
-      yield* (await follower()).followDecision(reader, id, options?.signal)
+      yield* (await loadFollower()).followDecision(reader, id, options?.signal)
     },
     follow: async function* (uuid, options) {
-      yield* (await follower()).followElection(reader, uuid, options?.signal)
+      yield* (await loadFollower()).followElection(reader, uuid, options?.signal)
     },
     poll: async (id) => {
       const { sum, paper, members, kind, missing, selected, ...poll } = await (
-        await results()
+        await loadResults()
       ).readPollResult(reader(), id)
       return {
         ...poll,
@@ -226,16 +231,16 @@ export function voterOf(session: Session): Voter {
       }
     },
     prepareLogIn: async ({ election, earlierEntry }) => {
-      const [{ prepareLogIn }] = await Promise.all([logIns(), loadSecrets()])
+      const [{ prepareLogIn }] = await Promise.all([loadLogIns(), loadSecrets()])
       return prepareLogIn(reader(), election, earlierEntry)
     },
-    readDesk: async (address) => (await logIns()).readDesk(address, network),
+    readDesk: async (address) => (await loadLogIns()).readDesk(address, network),
     logInAddress,
-    takeToken: async (logIn) => (await logIns()).fetchToken(logIn),
-    handIn: async (entry) => (await logIns()).handIn(reader(), entry),
-    askStanding: async (entry) => (await logIns()).fetchEnrolmentStatus(entry),
+    takeToken: async (logIn) => (await loadLogIns()).fetchToken(logIn),
+    handIn: async (entry) => (await loadLogIns()).handIn(reader(), entry),
+    askStanding: async (entry) => (await loadLogIns()).fetchEnrolmentStatus(entry),
     prepareExchange: async ({ election, credential }) => {
-      const [{ prepareExchange }] = await Promise.all([logIns(), loadSecrets()])
+      const [{ prepareExchange }] = await Promise.all([loadLogIns(), loadSecrets()])
       return prepareExchange(reader(), election, credential)
     },
     verify: (receipt) => {
@@ -250,39 +255,39 @@ export function voterOf(session: Session): Voter {
 let voterPart: typeof import('./voting/voter-part.ts') | undefined
 
 /** Loads the code that works with a voter's credential or ballot, once. */
-async function voting(): Promise<typeof import('./voting/voter-part.ts')> {
-  voterPart ??= await loaded(import('./voting/voter-part.ts'))
+async function loadVoting(): Promise<typeof import('./voting/voter-part.ts')> {
+  voterPart ??= await awaitModule(import('./voting/voter-part.ts'))
   return voterPart
 }
 
 /** Loads the code for log-ins and exchanges, which most voters do not need. */
-function logIns(): Promise<typeof import('./enrolment/log-ins.ts')> {
-  return loaded(import('./enrolment/log-ins.ts'))
+function loadLogIns(): Promise<typeof import('./enrolment/log-ins.ts')> {
+  return awaitModule(import('./enrolment/log-ins.ts'))
 }
 
 /** Loads the code for lists of elections, which a voter with a link does not need. */
-function lists(): Promise<typeof import('./queries/elections.ts')> {
-  return loaded(import('./queries/elections.ts'))
+function loadLists(): Promise<typeof import('./queries/elections.ts')> {
+  return awaitModule(import('./queries/elections.ts'))
 }
 
-function results(): Promise<typeof import('./queries/results.ts')> {
-  return loaded(import('./queries/results.ts'))
+function loadResults(): Promise<typeof import('./queries/results.ts')> {
+  return awaitModule(import('./queries/results.ts'))
 }
 
-function follower(): Promise<typeof import('./queries/follow.ts')> {
-  return loaded(import('./queries/follow.ts'))
+function loadFollower(): Promise<typeof import('./queries/follow.ts')> {
+  return awaitModule(import('./queries/follow.ts'))
 }
 
-function digits(): Promise<typeof import('./voting/return-codes.ts')> {
-  return loaded(import('./voting/return-codes.ts'))
+function loadDigits(): Promise<typeof import('./voting/return-codes.ts')> {
+  return awaitModule(import('./voting/return-codes.ts'))
 }
 
-function files(): Promise<typeof import('./queries/files.ts')> {
-  return loaded(import('./queries/files.ts'))
+function loadFiles(): Promise<typeof import('./queries/files.ts')> {
+  return awaitModule(import('./queries/files.ts'))
 }
 
 /** Awaits a module that web pages load on demand. Throws `no-peer` if it fails to load. */
-async function loaded<T>(part: Promise<T>): Promise<T> {
+async function awaitModule<T>(part: Promise<T>): Promise<T> {
   try {
     return await part
   } catch (error) {
@@ -311,7 +316,7 @@ export async function openSession(
   { canDial, openDatabase, dials, loadSecrets = async () => {}, ...platform }: ClientPlatform,
 ): Promise<Session> {
   const { peers, ownNode, store, trustingPeriodMs, onWarning, onBusy, onAway, fetch: send } = options
-  const trust = trustIn(options)
+  const trust = parseTrustRoot(options)
   const named = peers ?? interleaveValidatorAddresses(checkpointOrGenesisValidators(trust))
   const dialled = named.filter(canDial)
   if (dialled.length === 0)
@@ -319,6 +324,7 @@ export async function openSession(
       'no-peer',
       `none of the peers' addresses can be dialled from here: ${named.join(', ') || 'there are none'}. Possible are ${dials}`,
     )
+
   const connection = await connect(
     // If the caller names peers, the client asks only those peers, and looks for no others.
     {
@@ -337,7 +343,8 @@ export async function openSession(
       onAway,
       send,
     },
-  ).catch(rethrown)
+  ).catch(rethrowStoreError)
+
   let isOpen = true
   return {
     network: toHex(trust.networkId),
@@ -359,7 +366,7 @@ export async function openSession(
  * Parses the genesis file and the checkpoint, which are the client's root of trust. Throws if one is invalid,
  * or the network id does not match `network`.
  */
-function trustIn({ genesis, network, checkpoint }: OpenOptions): TrustRoot {
+function parseTrustRoot({ genesis, network, checkpoint }: OpenOptions): TrustRoot {
   const networkId = networkIdOf(genesis)
   const named = network === undefined ? networkId : parseNetworkId(network)
   if (named === undefined)
@@ -372,6 +379,7 @@ function trustIn({ genesis, network, checkpoint }: OpenOptions): TrustRoot {
       'wrong-network',
       `this is the genesis file of network ${toHex(networkId)}, not of ${toHex(named)}: believe nothing that comes with it`,
     )
+
   const parsed = parseGenesis(genesis)
   if (!parsed.ok) throw new PsephosError('genesis-invalid', `the genesis file: ${parsed.error.detail}`)
   const trust = { genesis: parsed.value, networkId }
@@ -396,7 +404,7 @@ export function parseNetworkId(text: string): Uint8Array | undefined {
 /**
  * Rethrows an error. A database error is converted to a `PsephosError`; any other error is left unchanged.
  */
-function rethrown(error: unknown): never {
+function rethrowStoreError(error: unknown): never {
   if (!(error instanceof Error) || error.name !== 'StorageError' || !('code' in error)) throw error
   const codes = { locked: 'store-in-use', damaged: 'store-damaged' } as const
   const code = codes[error.code as keyof typeof codes] ?? 'store-failed'

@@ -62,6 +62,7 @@ export async function connect(
       await database?.close()
     }
   }
+
   try {
     database = await openDatabase?.()
     const stores = database && {
@@ -93,18 +94,20 @@ async function openStore(
 export function createReader(options: ClientOptions, dependencies: ClientDependencies): VotingReader {
   const { trust, canDial, rotates } = options
   const { transport, shelf = memoryBallotStore(), onWarning, now, setTimer } = dependencies
-  const more = async (): Promise<readonly string[]> => {
+  const fetchMore = async (): Promise<readonly string[]> => {
     const addresses = await import('../queries/addresses.ts')
       .then(({ fetchAddresses }) => fetchAddresses(reader, dependencies.listAddresses))
       .catch(() => [])
     return addresses.filter((address) => canDial?.(address))
   }
+
   const peers = createPeerSet(options.peers, transport, onWarning, {
     rotates,
-    more: canDial && more,
+    more: canDial && fetchMore,
     now,
     setTimer,
   })
+
   const reader: VotingReader = {
     trust,
     peers,

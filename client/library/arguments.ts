@@ -31,7 +31,7 @@ const KINDS: Readonly<Record<Kind, (value: unknown) => boolean>> = {
   'a boolean': (value) => typeof value === 'boolean',
   'a function': (value) => typeof value === 'function',
   'an array': Array.isArray,
-  'an array of strings': (value) => Array.isArray(value) && value.every((one) => typeof one === 'string'),
+  'an array of strings': (value) => Array.isArray(value) && value.every((item) => typeof item === 'string'),
   "the file's bytes, as a Uint8Array": ArrayBuffer.isView,
   'an AbortSignal': (value) => 'aborted' in Object(value),
   'the result of election()': (value) => 'uuid' in Object(value),
@@ -146,6 +146,7 @@ export function explainFaults<T>(faults: string, warn: (warning: string) => void
     warn(faults)
     return value
   }
+
   try {
     const result = call()
     return result instanceof Promise ? (result.then(pass, fail) as T) : pass(result)
@@ -186,10 +187,10 @@ function fits(field: Field, value: unknown): boolean {
 }
 
 /** Whether two names differ only in case, an ending such as `File` or `Ms`, and one letter. */
-function isAlike(one: string, other: string): boolean {
+function isAlike(a: string, b: string): boolean {
   const variants = (name: string): readonly string[] => {
     const stem = name.replace(/(?:File|Path|Id|Ms|s)$/, '').toLowerCase()
     return [stem, ...[...stem].map((_, i) => stem.slice(0, i) + stem.slice(i + 1))]
   }
-  return one.length <= 2 * other.length + 4 && variants(one).some((form) => variants(other).includes(form))
+  return a.length <= 2 * b.length + 4 && variants(a).some((form) => variants(b).includes(form))
 }

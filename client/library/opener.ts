@@ -99,10 +99,10 @@ function signalIn(args: readonly unknown[]): AbortSignal | undefined {
 
 function callVoter(session: Session, { name, args, signal }: Call, warn: Warn): unknown {
   // A prepared ballot keeps its reader, so the reader has a signal of its own that only this call can abort.
-  const own = new AbortController()
+  const callStop = new AbortController()
   const reader: Session['reader'] = () => {
-    own.signal.throwIfAborted()
-    return { ...session.reader(), signal: own.signal }
+    callStop.signal.throwIfAborted()
+    return { ...session.reader(), signal: callStop.signal }
   }
   const voter = withCopyInSeries(voterOf({ ...session, reader }))
   const explain = async (error: unknown): Promise<never> => {
@@ -116,7 +116,7 @@ function callVoter(session: Session, { name, args, signal }: Call, warn: Warn): 
   const call = <T>(given: readonly unknown[]): Promise<T> =>
     untilAborted(signal, async () => (invoke(voter, name, given) as Promise<T>).catch(explain)).catch(
       (error) => {
-        if (signal?.aborted) own.abort(signal.reason)
+        if (signal?.aborted) callStop.abort(signal.reason)
         throw error
       },
     )

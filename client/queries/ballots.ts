@@ -41,6 +41,7 @@ export function certifiedVoterIn(uuid: string, proved: ProvedBallot): CertifiedV
   const { counting, height, time } = read
   const about = { election: uuid, phase: read.election.phase, height, time }
   if (counting === undefined) return { ...about, isOnRoll: false, isStruckOff: false }
+
   const { weight } = counting.entry
   const { ballotId, isStruckOff } = countedBallotIn(counting)
   const isSealed = read.election.reconciliation?.sealed !== undefined
@@ -69,6 +70,7 @@ export async function statusFrom(
   const read = mayBeInvalid ? await knownOrRead(reader, standing.election, known) : known
   const status = await readElectionStatus(reader, standing, read)
   if (!standing.isOnRoll) return { ...standing, ...status }
+
   const { weight, place, tracker, ...voter } = { ...standing, ...status }
   if (tracker !== undefined) return hasEndedWithoutResult(voter) ? voter : { ...voter, tracker }
   const whyInvalid = await whyInvalidOf(reader, { ...standing, credential }, read)
@@ -99,19 +101,19 @@ export function ballotIdOf(tracker: string): Uint8Array {
 }
 
 /**
- * Reads the status of a ballot. `given` is the ballot's public credential. If `given` is missing, the client
+ * Reads the status of a ballot. `claimed` is the ballot's public credential. If it is missing, the client
  * fetches the ballot from peers to find the credential. Pass the election as `known` to get its status.
  */
 export async function readBallotStatus(
   reader: ChainReader,
   uuid: string,
   id: Uint8Array,
-  given?: Uint8Array,
+  claimed?: Uint8Array,
   known?: CertifiedElection,
 ): Promise<Standing> {
   requireUuid(uuid)
   const proved = await retryWhileAway(reader, async () => {
-    const credential = given ?? (await storedBallot(reader, uuid, id))?.credential
+    const credential = claimed ?? (await fetchBallot(reader, uuid, id))?.credential
     return readBallot(reader, { uuid, ballotId: id, ...(credential && { credential }) })
   })
   const { election, onBoard, counting, height, time } = requireElection(uuid, proved)
@@ -121,21 +123,24 @@ export async function readBallotStatus(
       'untrusted-answer',
       'the ballot is on the board, but no peer shows which credential cast it; try again, or name other peers',
     )
-  const now = counting && countedBallotIn(counting)
-  const isLast = isOnBoard && now?.ballotId !== undefined && equalBytes(now.ballotId, id)
-  if (isOnBoard && !isLast && given !== undefined) {
+
+  const counted = counting && countedBallotIn(counting)
+  const isLast = isOnBoard && counted?.ballotId !== undefined && equalBytes(counted.ballotId, id)
+  if (isOnBoard && !isLast && claimed !== undefined) {
     // Check that the ballot was cast with the given credential. This is needed because anyone can combine the
     // proof for a ballot with the proof for an unrelated credential.
-    const own = (await storedBallot(reader, uuid, id))?.credential
-    if (own !== undefined && !equalBytes(own, given))
+    const actual = (await fetchBallot(reader, uuid, id))?.credential
+    if (actual !== undefined && !equalBytes(actual, claimed))
       throw new PsephosError('bad-proof', 'the receipt names another credential than the one of its ballot')
   }
+
   const isCancelled = hasEndedWithoutResult(election)
   const isSealed = isLast && election.reconciliation?.sealed !== undefined
-  const isStruckOff = now?.isStruckOff === true
+  const isStruckOff = counted?.isStruckOff === true
   const entry = counting && { ...counting.entry, election: uuid, place: counting.place, isStruckOff, height }
   const whyInvalid = entry && isStruckOff ? await whyInvalidOf(reader, entry) : undefined
   const about = { election: uuid, tracker: trackerOf(id), height, time, phase: election.phase }
+
   return {
     ...about,
     ...(await readElectionStatus(reader, about, known)),
@@ -144,19 +149,22 @@ export async function readBallotStatus(
     ...(isSealed && { isSealed }),
     isStruckOff: isStruckOff && whyInvalid === undefined,
     ...(whyInvalid && { whyInvalid }),
-    ...(isOnBoard && !isLast && !isCancelled && now?.ballotId && { replacedBy: trackerOf(now.ballotId) }),
+    ...(isOnBoard &&
+      !isLast &&
+      !isCancelled &&
+      counted?.ballotId && { replacedBy: trackerOf(counted.ballotId) }),
   }
 }
 
 /** Returns the ballot with this id; undefined if no peer has it. */
-async function storedBallot(
+async function fetchBallot(
   reader: ChainReader,
   uuid: string,
   id: Uint8Array,
 ): Promise<AnyBallot | undefined> {
-  const found = await readTransaction(reader, id)
-  if (found?.kind !== 'ballot' || found.ballot.uuid !== uuid) return undefined
-  return equalBytes(ballotId(found.ballot), id) ? found.ballot : undefined
+  const transaction = await readTransaction(reader, id)
+  if (transaction?.kind !== 'ballot' || transaction.ballot.uuid !== uuid) return undefined
+  return equalBytes(ballotId(transaction.ballot), id) ? transaction.ballot : undefined
 }
 
 /**
@@ -171,7 +179,8 @@ export async function readCounting(
   const { value } = await readBallot(reader, { uuid, credential })
   const id = value?.counting && countedBallotIn(value.counting).ballotId
   if (id === undefined) return undefined
-  const ballot = await storedBallot(reader, uuid, id)
+
+  const ballot = await fetchBallot(reader, uuid, id)
   if (ballot !== undefined) return ballot
   const text = `ballot ${trackerOf(id)} counts for this credential, but no peer shows it; try again, or name other peers`
   throw new PsephosError('untrusted-answer', text)

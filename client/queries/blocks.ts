@@ -98,6 +98,7 @@ async function queryBlocks(
       return ok(blocks)
     },
   }
+
   return credibleResponses(reader, await reader.peers.query(query, 1))[0]!
 }
 
@@ -111,9 +112,11 @@ async function verifyBlock(
   if (!sent.ok) return sent
   const block = decodeBlock(sent.value.block)
   if (!block.ok) return block
+
   const { header, transactions } = block.value
   if (header.height !== height)
     return refuse('bad-proof', `a block of height ${header.height} in place of ${height}`)
+
   const { certificate } = sent.value
   const head = await reader.light.verifyReceivedPastHead({ header: encodeHeader(header), certificate }, peer)
   if (!head.ok) return head

@@ -113,8 +113,9 @@ async function* followGroup(
   }
 }
 
-function hasSameRecords(one: ElectionGroup, other: ElectionGroup): boolean {
-  const [before, after] = [currentRecords(one), currentRecords(other)]
+function hasSameRecords(a: ElectionGroup, b: ElectionGroup): boolean {
+  const before = currentRecords(a)
+  const after = currentRecords(b)
   return (
     before.length === after.length &&
     before.every(

@@ -19,16 +19,14 @@ import {
 export async function lookUpElection(reader: ChainReader, uuid: string): Promise<CertifiedElection> {
   requireUuid(uuid)
   const query = provedQuery(reader, 'election', encodeUuid(uuid), electionCheck(uuid))
-  const found = await retryWhileBusy(reader, () => {
-    const createSinglePeerTrustCheck = reader.light.canTrustServingNode
-      ? reader.light.createSinglePeerTrustCheck()
-      : undefined
+  const proved = await retryWhileBusy(reader, () => {
+    const isTrusted = reader.light.canTrustServingNode ? reader.light.createSinglePeerTrustCheck() : undefined
     const suffices: typeof query.suffices = ({ head, value }, peer) =>
       reader.light.isFreshHeadOfServingNode(head, peer) &&
-      createSinglePeerTrustCheck!(head, peer) &&
+      isTrusted!(head, peer) &&
       value !== undefined &&
       takesBallots(value.record)
-    return queryNewest(reader, { ...query, suffices: createSinglePeerTrustCheck && suffices })
+    return queryNewest(reader, { ...query, suffices: isTrusted && suffices })
   })
-  return requireElection(uuid, found)
+  return requireElection(uuid, proved)
 }

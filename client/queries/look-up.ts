@@ -78,28 +78,28 @@ export async function lookUp(
   { wantsOffices = false, since = 0, ...hints }: ChangeHint & { readonly wantsOffices?: boolean } = {},
 ): Promise<VoterLookUp> {
   requireUuid(uuid)
-  const query = voterQuery(reader, uuid, credential, wantsOffices)
+  const query = buildVoterQuery(reader, uuid, credential, wantsOffices)
   const responses = await retryWhileBusy(reader, async () => {
     reader.light.preferPeerWithHighestHead()
-    const createSinglePeerTrustCheck = reader.light.createSinglePeerTrustCheck()
+    const isTrusted = reader.light.createSinglePeerTrustCheck()
     const suffices =
-      createSinglePeerTrustCheck &&
+      isTrusted &&
       (({ head, election, voter }: Shown, peer: PeerName): boolean =>
-        head.header.height >= since &&
-        createSinglePeerTrustCheck(head, peer) &&
-        !hasBadNews(election.value, voter))
+        head.header.height >= since && isTrusted(head, peer) && !hasBadNews(election.value, voter))
     return credibleResponses(
       reader,
       await queryCertified(reader, { ...query, ...hints, suffices }, READ_PEERS),
     )
   })
-  const { voter, offices } = newest(responses, (one) => one.voter.head)
-  const read = requireElection(uuid, newest(responses, (one) => one.election.head).election)
-  const found = { read, voter, offices }
+
+  const { voter, offices } = newest(responses, (response) => response.voter.head)
+  const read = requireElection(uuid, newest(responses, (response) => response.election.head).election)
+  const lookedUp = { read, voter, offices }
+
   forgetLookUp(reader, uuid)
   if (takesBallots(read.record) && !hasBadNews(read, voter) && !hasUsedOnlyBallot(read, voter))
-    cacheOf(reader.peers).set(uuid, { lookUp: found, credential: toHex(credential), at: reader.now() })
-  return found
+    cacheOf(reader.peers).set(uuid, { lookUp: lookedUp, credential: toHex(credential), at: reader.now() })
+  return lookedUp
 }
 
 /** Looks a voter up for a page, which also tells the voter who can decrypt. */
@@ -121,12 +121,12 @@ export function recentLookUp(
   uuid: string,
   credential?: Uint8Array,
 ): VoterLookUp | undefined {
-  const kept = cacheOf(reader.peers).get(uuid)
-  if (kept === undefined || (credential !== undefined && toHex(credential) !== kept.credential)) return
+  const cached = cacheOf(reader.peers).get(uuid)
+  if (cached === undefined || (credential !== undefined && toHex(credential) !== cached.credential)) return
   // The opening of a refused ballot would stay on the device, so return codes need the newest status.
-  if (credential !== undefined && provisionsOf(kept.lookUp.read.record).returnCodes) return
-  const isNear = reader.light.estimateNetworkTime() >= closingOf(kept.lookUp.read.record) - CLOSING_NEAR_MS
-  return isNear || reader.now() - kept.at > LOOK_UP_CACHE_MS ? undefined : kept.lookUp
+  if (credential !== undefined && provisionsOf(cached.lookUp.read.record).returnCodes) return
+  const isNear = reader.light.estimateNetworkTime() >= closingOf(cached.lookUp.read.record) - CLOSING_NEAR_MS
+  return isNear || reader.now() - cached.at > LOOK_UP_CACHE_MS ? undefined : cached.lookUp
 }
 
 /** Drops the latest look-up in an election, for example because a ballot was sent since. */
@@ -156,13 +156,15 @@ function newest(responses: readonly Shown[], headOf: (response: Shown) => Signed
   return [...responses].sort((a, b) => headOf(b).header.height - headOf(a).header.height)[0]!
 }
 
-function voterQuery(
+function buildVoterQuery(
   reader: ChainReader,
   uuid: string,
   credential: Uint8Array,
   wantsOffices: boolean,
 ): PeerQuery<Shown> {
-  const [ofVoter, ofElection] = [ballotCheck({ uuid, credential }), electionCheck(uuid)]
+  const ofVoter = ballotCheck({ uuid, credential })
+  const ofElection = electionCheck(uuid)
+
   return {
     protocol: 'voter',
     request: encodeVoterRequest({ uuid, credential, wantsOffices }),

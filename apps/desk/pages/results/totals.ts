@@ -99,9 +99,11 @@ async function showTotals(
 /** Links to the counting sheet, and to the strikes of the ticked voters alone. */
 function drawOtherWays({ texts }: DeskPageRequest, { uuid, snapshot }: DeskElection): PageContent {
   const count = snapshot.files.paper?.waiting ?? 0
+  const strikes = link(linkTo('strike', { election: uuid }), texts.paper.goOn({ count }))
   return actions(
     link(linkTo('paper-forms', { election: uuid, sheet: 'yes' }), texts.paperTotals.printSheet),
-    count > 0 && link(linkTo('strike', { election: uuid }), texts.paper.goOn({ count })),
+    // The id keeps a second main button, for the task of striking off, from the page.
+    count > 0 && paragraph(strikes, { id: 'due' }),
   )
 }
 

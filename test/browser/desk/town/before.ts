@@ -36,7 +36,7 @@ export async function publish({ pat }: TownScene, list: string): Promise<string>
     const texts = [
       ['Ballot paper', name],
       ['Question', question],
-      ...answers.map((one, k) => [`Answer ${k + 1}`, one]),
+      ...(answers[0] === 'Yes' ? [] : answers).map((one, k) => [`Answer ${k + 1}`, one]),
     ]
     for (const [label, text] of texts) await part.getByLabel(label!, { exact: true }).fill(text!)
     if (ward) await tick(pat, part.getByLabel(`${ward} 30 voters`))

@@ -67,7 +67,7 @@ function parseProxy(text: string): URL {
 }
 
 /** Asks a proxy for a tunnel to a server. `options` are for the connection to the proxy. */
-export async function openTunnel(
+export async function connectTunnel(
   proxyText: string,
   server: TlsServer,
   options: ConnectionOptions,

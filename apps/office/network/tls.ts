@@ -11,7 +11,7 @@ import { isIP } from 'node:net'
 import tls, { type ConnectionOptions, type SecureContext, type TLSSocket } from 'node:tls'
 import { FAMILY_ATTEMPT_MS, raceStaggered } from '../../../network/index.ts'
 import { DIRECT_FALLBACK_MS, PROXY_HEAD_START_MS, TLS_CONNECT_MS } from '../limits.ts'
-import { openTunnel, proxyFor, type TlsServer } from './proxy.ts'
+import { connectTunnel, proxyFor, type TlsServer } from './proxy.ts'
 
 /** Where Debian, Red Hat, SUSE, and Alpine or macOS keep the machine's certificate authorities. */
 const SYSTEM_BUNDLES: readonly string[] = [
@@ -90,7 +90,7 @@ export async function connectOneWay(
 
   let socket: TLSSocket | undefined
   try {
-    if (proxy !== undefined) options.socket = await openTunnel(proxy, server, options, signal)
+    if (proxy !== undefined) options.socket = await connectTunnel(proxy, server, options, signal)
     const servername = isIP(server.host) === 0 ? server.host : ''
     socket = tls.connect({ ...options, ...server, servername, ALPNProtocols: ['http/1.1'] })
     await once(socket, 'secureConnect', { signal })

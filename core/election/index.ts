@@ -7,7 +7,7 @@
  *     4.8          voters/                 credentials and the roll
  *     4.9, 4.10    setup/                  questions and elections
  *     4.11         ballots/elgamal.ts      encryption; the answers are in homomorphic/, numbers/ and lists/
- *     4.12 to 4.14 proofs/disjunction.ts   these proofs; each answer's proofs.ts has their statements
+ *     4.12 to 4.14 proofs/disjunction.ts   interval, blank and list proofs, stated in each answer's proofs.ts
  *     4.15         lists/                  the proof of a non-zero plaintext
  *     4.16, 4.17   ballots/                start with create-ballot.ts and verify-ballot.ts
  *     4.18         tally/                  the encrypted tally
@@ -20,6 +20,8 @@
  *
  * Verifiers recompute commitments with `GroupArithmetic`. `core/crypto/plain-arithmetic.ts` implements it
  * with the specification's formulas, and the kernels are tested against that file.
+ *
+ * Numbers such as T05 name the attacks that `test/claims.md` lists.
  */
 
 export {

@@ -193,7 +193,7 @@ export function signBallot(
     [[GENERATOR, eighthOf(w)]],
   ]) as [Point, Point]
 
-  // A = g^w, and challenge = H("sig|hash|A").
+  // A = g^w, and challenge = H("sig|hash|A"), where `hash` is that of the unsigned ballot's JSON (4.17).
   const challenge = hashToScalar(buildSignaturePrefix(unsigned) + pointToHex(octupled(commitmentEighth)))
   return {
     ballot: { ...unsigned, signature: { challenge, response: modOrder(w - secret * challenge) } },

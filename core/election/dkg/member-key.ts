@@ -31,9 +31,9 @@ export interface MemberKeyPlace {
   readonly combined: readonly Point[]
 }
 
-/** Creates a member's signed public key. `share` is S_j, in 1..q-1. */
-export function createMemberKey(signing: bigint, share: bigint, random: Random): TrusteePublicKey {
-  const key = createTrusteeKey(share, random)
+/** Creates a member's signed public key. `privateKey` is S_j, in 1..q-1. */
+export function createMemberKey(signing: bigint, privateKey: bigint, random: Random): TrusteePublicKey {
+  const key = createTrusteeKey(privateKey, random)
   return { ...key, signature: signMessage(signing, pointToHex(key.publicKey), random) }
 }
 

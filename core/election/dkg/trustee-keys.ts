@@ -3,7 +3,8 @@
  * two kinds of items. A `Single` item is one trustee, who must take part in decryption. A `Pedersen` item is
  * a group, of which `threshold` members must take part. The election key is the product of the public keys of
  * all items. Each trustee proves that it knows its private key, so no trustee can choose a key that cancels
- * out the other trustees' keys.
+ * out the other trustees' keys. Section 4.7 requires a `Single` key for the server. psephos has no central
+ * server, so a list without a `Single` item is valid.
  *
  * The official Belenios server adds the field `name`, which is not in the specification. This module has
  * three rules that are stricter than the specification:

@@ -208,8 +208,8 @@ export function ballotCommitment(ballot: UnsignedBallot): Uint8Array {
 }
 
 /**
- * Returns the prefix of the text that a ballot's signature hashes (4.16). The signature's commitment A
- * follows the prefix.
+ * Returns `sig|hash|`, the prefix of the text of H_signature (4.16). A = g^w follows the prefix. The code
+ * calls `hash` the ballot's commitment, which is unrelated to the proof's commitment A.
  */
 export function buildSignaturePrefix(ballot: UnsignedAnyBallot): string {
   return `sig|${signedHashes.get(ballot) ?? toBase64(anyBallotCommitment(ballot))}|`

@@ -9,8 +9,8 @@ import { choiceCount } from '../setup/questions.ts'
 import type { EncodedCiphertext, EncryptedAnswer, Proof, Question } from '../types.ts'
 
 /**
- * One branch of a proof: the claim that a ciphertext encrypts `value`. `of` is the index of a choice, or
- * "sum" for the sum of all choices except the blank vote.
+ * One branch of a proof: the claim that a ciphertext encrypts `value`, the specification's M_j. `of` is the
+ * index of a choice, or "sum" for (alpha_Sigma, beta_Sigma), the sum of all choices except the blank vote.
  */
 export interface ProofBranch {
   readonly of: number | 'sum'
@@ -71,19 +71,19 @@ export function assembleAnswer(
 }
 
 /**
- * Returns the specification's `S0`: the election's fingerprint, "|" and the credential. Every proof of a
- * ballot is bound to this text.
+ * Returns the specification's `S0`: the election's fingerprint, "|" and the public credential (4.11). Every
+ * proof of a ballot is bound to this text.
  */
 export function buildS0(fingerprint: string, credential: string): string {
   return `${fingerprint}|${credential}`
 }
 
-/** Returns `S` = S0|alpha1,beta1,alpha2,beta2,... The proofs over a whole answer are bound to this text. */
+/** Returns `S` = S0|alpha,beta,alpha,beta,... over all ciphertexts, also that of the blank vote (4.11.1). */
 export function buildS(s0: string, ciphertexts: readonly string[]): string {
   return `${s0}|${ciphertexts.join(',')}`
 }
 
-/** Returns the prefix of the text of H_iprove (4.12). `ciphertext` is `alpha,beta`. */
+/** Returns the prefix of the text of H_iprove (4.12). `s` is S0 or S, and `ciphertext` is `alpha,beta`. */
 export function buildIntervalPrefix(s: string, ciphertext: string): string {
   return `prove|${s}|${ciphertext}|`
 }

@@ -12,7 +12,7 @@ import {
   type Point,
 } from '../../crypto/index.ts'
 import { pointCode, refuseBallot } from '../ballots/rejection.ts'
-import { formatPoints, isChallenge } from '../proofs/disjunction.ts'
+import { formatPoints, verifyChallengeSum } from '../proofs/disjunction.ts'
 import type { BallotRefusal, EncryptedAnswer, Question } from '../types.ts'
 import { buildProofPrefixes, firstCounted, listAnswerProofs, listAnswerStatements } from './proofs.ts'
 
@@ -48,6 +48,7 @@ export function verifyChoices(
 export function buildCiphertextGroup(question: Question, answer: EncryptedAnswer): CiphertextGroup {
   const { choices } = answer
   const proofs = listAnswerProofs(answer)
+  // The sum comes after the choices, so its index is `choices.length`.
   const equations = listAnswerStatements(question).flatMap(({ branches }, index) =>
     branches.map(({ of, value }, branch) => {
       return { of: of === 'sum' ? choices.length : of, value, ...proofs[index]![branch]! }
@@ -85,7 +86,7 @@ function findAnswerFaults(
   return listAnswerStatements(question).flatMap(({ branches, ...statement }, index) => {
     const branchCommitments = commitments.subarray(from, from + 2 * POINT_BYTES * branches.length)
     from += branchCommitments.length
-    return isChallenge(prefixes[index]!, branchCommitments, proofs[index]!)
+    return verifyChallengeSum(prefixes[index]!, branchCommitments, proofs[index]!)
       ? []
       : [
           refuseBallot(`${statement.proof}-proof`, UNPROVED[statement.proof], { question: at, ...statement })

@@ -15,7 +15,7 @@ import {
   pointsToHex,
 } from '../../crypto/index.ts'
 import { describeAnswerFault, describePointFault } from '../ballots/rejection.ts'
-import { formatPoints, isChallenge } from '../proofs/disjunction.ts'
+import { formatPoints, verifyChallengeSum } from '../proofs/disjunction.ts'
 import type { ListsAnswer } from '../question-types.ts'
 import type { BallotRefusal } from '../types.ts'
 import {
@@ -66,7 +66,7 @@ export function verifyLists(
     const commitments = recomputed.commitments.subarray(from, from + 2 * POINT_BYTES * branches.length)
     from += commitments.length
     const [code, detail] = UNPROVED[proof]
-    return isChallenge(prefixes[index]!, commitments, proofs[index]!)
+    return verifyChallengeSum(prefixes[index]!, commitments, proofs[index]!)
       ? []
       : [describeAnswerFault(at, code, detail)]
   })

@@ -86,10 +86,14 @@ export function draftDisjunction(
 }
 
 /**
- * Whether the challenges add up to the hash of the prefix and the commitments. `commitments` holds
- * concatenated encoded points.
+ * Checks that the challenges add up to the hash of the prefix and the commitments (4.12, 4.13.3).
+ * `commitments` holds the recomputed A_j and B_j, as concatenated encoded points.
  */
-export function isChallenge(prefix: string, commitments: Uint8Array, proofs: readonly Proof[]): boolean {
+export function verifyChallengeSum(
+  prefix: string,
+  commitments: Uint8Array,
+  proofs: readonly Proof[],
+): boolean {
   let challenges = 0n
   for (const { challenge } of proofs) challenges += challenge
   return hashToScalar(prefix + formatPoints(commitments)) === modOrder(challenges)

@@ -1,5 +1,5 @@
 /**
- * Creates and verifies Schnorr proofs the way Belenios does (specification 4.5, 4.6.1).
+ * Creates and verifies Schnorr proofs the way Belenios does (specification 4.5, 4.6.1, 4.16, 4.20).
  *
  * To prove that it knows x in X = g^x, the prover picks a random w and computes A = g^w. The proof consists
  * of challenge = H(A) and response = w - x * challenge. The verifier recomputes A = g^response X^challenge,
@@ -87,7 +87,7 @@ export function verifySamePower(
   return hashToScalar(buildText([A, B])) === challenge
 }
 
-/** Builds the text of `Hpok` (4.5), for proofs of knowledge of a trustee's private key. */
+/** Builds the text of H_pok (4.5), for proofs of knowledge of a trustee's private key. */
 export function buildPokText(key: Point): (commitment: string) => string {
   const prefix = `pok|Ed25519|${pointToHex(key)}|`
   return (commitment) => prefix + commitment

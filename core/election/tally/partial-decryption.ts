@@ -7,7 +7,8 @@
  *     verifier   A = g^response X^challenge    B = alpha^response factor^challenge
  *
  * If a proof fails, the refusal names the ciphertext, and the public key identifies the trustee at fault
- * (T19). The hash does not cover the factor, so psephos also requires `../proofs/factor-proof.ts`.
+ * (T19). The hash does not cover the factor, so a false factor can pass this module's checks. If an election
+ * has safeguards, the ledger therefore also requires `../proofs/factor-proof.ts`.
  */
 import { assert, type CodedError, memoize, ok, type Result } from '../../base/index.ts'
 import {
@@ -89,7 +90,7 @@ export function verifyPartialDecryption(
   const alphas = encodedAlphas(tally)
   const lengthsOf = (rows: readonly (readonly unknown[])[]): readonly number[] =>
     rows.map(({ length }) => length)
-  const powers = factors.flat()
+  const allFactors = factors.flat()
   const allProofs = proofs.flat()
 
   const [first] = findDecryptionFaults(election, publicKey, {
@@ -99,7 +100,7 @@ export function verifyPartialDecryption(
     statements: ([from, to]) =>
       allProofs
         .slice(from, to)
-        .map((proof, i) => ({ ...proof, base: wordAt(alphas, from + i), power: powers[from + i]! })),
+        .map((proof, i) => ({ ...proof, base: wordAt(alphas, from + i), power: allFactors[from + i]! })),
   })
   return first === undefined ? ok(undefined) : { ok: false, error: first }
 }
@@ -115,7 +116,10 @@ const VERIFIED_AT_ONCE = 256
 /** A partial decryption with its tally: the lengths of their rows, and any chunk of their proofs. */
 export interface StatedDecryption
   extends Readonly<Record<'ciphertexts' | 'factors' | 'proofs', readonly number[]>> {
-  /** Counts through all rows. It is called only if the lengths agree. */
+  /**
+   * Returns a chunk of the proofs, counted through all rows. `base` is alpha, and `power` is the factor. It
+   * is called only if the lengths agree.
+   */
   readonly statements: (chunk: RecordChunk) => readonly PowerStatement[]
 }
 

@@ -5,8 +5,8 @@
  *
  * F is the product of a sub-factor for each item in the list of trustees. A `Single` trustee's factor is used
  * as it is, like that of a group of one. For a threshold group (`Pedersen`), the sub-factor is the product of
- * factor_delta^lambda_delta over `threshold` members delta. This code picks the lowest-numbered members who
- * have decrypted, but any other choice would give the same product.
+ * factor_delta^lambda_delta over a set I of `threshold` = t + 1 members delta. This code picks the
+ * lowest-numbered members who have decrypted, but any other choice would give the same product.
  */
 import { assert, type CodedError, concatAll, ok, type Result, refuse } from '../../base/index.ts'
 import { arithmetic, modOrder, ORDER, type Point } from '../../crypto/index.ts'
@@ -128,11 +128,11 @@ export function combineDecryptions(
   tally: EncryptedTally,
   decryptions: readonly OwnedDecryption[],
 ): Result<readonly (readonly Point[])[], CodedError<'not-enough-decryptions'>> {
-  const shares = selectDecryptions(trustees, decryptions)
-  if (!shares.ok) return shares
+  const selected = selectDecryptions(trustees, decryptions)
+  if (!selected.ok) return selected
 
   const betas = tally.ciphertexts.flatMap((row) => row.map(({ beta }) => beta))
-  const rows = shares.value.map(({ decryption, coefficient }) => ({
+  const rows = selected.value.map(({ decryption, coefficient }) => ({
     points: concatAll(decryption.factors.flat()),
     weight: -coefficient,
   }))
@@ -144,8 +144,9 @@ export function combineDecryptions(
 }
 
 interface Lagrange {
+  /** The specification's lambda_delta, modulo q. */
   readonly coefficient: bigint
-  /** A denominator of the coefficient as a fraction of integers. It is 1 for a whole number. */
+  /** A denominator of lambda_delta as a fraction, or 1 if it is whole. Only `mixnet/` uses it. */
   readonly denominator: bigint
 }
 
@@ -164,7 +165,7 @@ export function selectDecryptions<T>(
   return ok(
     numberTrustees(trustees).flatMap(({ members, threshold }) => {
       const chosen = filterPresent(members, available).slice(0, threshold)
-      // A group numbers its members from 1, whatever their numbers among all trustees are.
+      // The set I. A group numbers its members from 1, whatever their numbers among all trustees are.
       const numbers = chosen.map((owner) => owner - members[0]! + 1)
       return chosen.map((owner, at) => ({
         decryption: byOwner.get(owner)!,

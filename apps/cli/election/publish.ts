@@ -11,7 +11,7 @@ import { DRAFT_BYTES_MAX } from '../../office/limits.ts'
 import { planLines } from '../../office/output/text/publication.ts'
 import { type PublicationPlan, planPublication } from '../../office/plans/drafts/plan.ts'
 import {
-  planContextOf,
+  fetchPlanContext,
   requireUnusedUuid,
   signPublication,
   storeTranslations,
@@ -54,7 +54,7 @@ export async function publishFile(
     options.voters === undefined ? undefined : await confirmVoters(options.voters, options, context)
 
   return withOffice('administrator', options, context, async (session) => {
-    const plan = ofFile(file, await planFile(json, { ...(await planContextOf(session, list)), files }))
+    const plan = ofFile(file, await planFile(json, { ...(await fetchPlanContext(session, list)), files }))
     if (options.dryRun !== true) await requireUnusedUuid(plan, session)
 
     const wording = wordingOf(context, 'stderr')

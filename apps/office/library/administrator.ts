@@ -6,10 +6,10 @@ import { OfficeError, ofFile } from '../error.ts'
 import { machineTimeZone } from '../format/local-time.ts'
 import { planLines } from '../output/text/publication.ts'
 import { electionName } from '../plans/changes/requests.ts'
-import { earlierPlan, publishedRecords } from '../plans/drafts/earlier-run.ts'
+import { fetchEarlierPlan, fetchPublishedRecords } from '../plans/drafts/earlier-run.ts'
 import { type PlanContext, type PublicationPlan, planPublication } from '../plans/drafts/plan.ts'
 import {
-  planContextOf,
+  fetchPlanContext,
   requireUnusedUuid,
   signPublication,
   storeTranslations,
@@ -24,7 +24,7 @@ import type { OfficeOptions } from './api.ts'
 import { checkArgument, TIME } from './arguments.ts'
 import type { Administrator } from './drafts.ts'
 import { openOfficer, toPublicPlan } from './officer.ts'
-import { listOf } from './voters.ts'
+import { buildVoterList } from './voters.ts'
 
 const TIMES = ['opensAt', 'closesAt', 'earliestClosing', 'latestClosing']
 const DRAFTING = z.strictObject({ voters: z.unknown().optional(), directory: z.string().default('.') })
@@ -34,20 +34,23 @@ export async function openAdministrator(options: OfficeOptions): Promise<Adminis
   return {
     planDraft: async (draft, drafting = {}) => {
       const { voters, directory } = checkArgument('options', DRAFTING, drafting)
-      const [json, list] = [asInFile(draft), voters === undefined ? undefined : listOf(voters)]
+      const json = normaliseDraft(draft)
+      const list = voters === undefined ? undefined : buildVoterList(voters)
       const files = await officer.run(() => loadDraftFiles(json, directory))
-      const contextOf = async (session: SigningSession): Promise<PlanContext> => ({
-        ...(await planContextOf(session, list)),
+
+      const fetchContext = async (session: SigningSession): Promise<PlanContext> => ({
+        ...(await fetchPlanContext(session, list)),
         files,
       })
-      const keep = async (plan: PublicationPlan, { reporter }: SigningSession): Promise<void> => {
+      const keepTranslations = async (plan: PublicationPlan, { reporter }: SigningSession): Promise<void> => {
         for (const path of await storeTranslations(plan, directory))
           reporter.warn(`copy ${path} to translations/ on each node and server that serves pages`)
       }
+
       // A second plan would have other times.
       let planned: PublicationPlan | undefined
       return toPublicPlan(officer, {
-        plan: async (session) => (planned ??= await planOf(json, await contextOf(session), session)),
+        plan: async (session) => (planned ??= await planDraft(json, await fetchContext(session), session)),
         show: (plan) => ({
           id: plan.poll?.id ?? plan.papers?.id ?? plan.elections[0]!,
           text: planLines(plan, timeZoneOf(json) ?? machineTimeZone()).join('\n'),
@@ -55,7 +58,8 @@ export async function openAdministrator(options: OfficeOptions): Promise<Adminis
         sign: async (plan, session) => {
           await requireUnusedUuid(plan, session)
           const { uuid } = (await signPublication(plan, session))[0]!.record.draft
-          await keep(plan, session)
+          await keepTranslations(plan, session)
+
           if (!plan.elections.includes(uuid))
             throw new OfficeError(
               'election-exists',
@@ -63,7 +67,7 @@ export async function openAdministrator(options: OfficeOptions): Promise<Adminis
             )
         },
         earlier: async (plan, session) => {
-          const records = await recordsOf(plan, await contextOf(session), session)
+          const records = await fetchPlannedRecords(plan, await fetchContext(session), session)
           if (records === undefined) return undefined
           if (records.every(hasEndedWithoutResult))
             throw new OfficeError(
@@ -71,9 +75,10 @@ export async function openAdministrator(options: OfficeOptions): Promise<Adminis
               `${electionName(records[0]!)} was published before, and is ${statusOf(records[0]!)}. ` +
                 'For a new election, give another "uuid", or another name if the draft has none',
             )
+
           for (const record of records.filter(hasEndedWithoutResult))
             session.reporter.warn(`${electionName(record)} was published before, and is ${statusOf(record)}`)
-          return { outcome: await keep(plan, session) }
+          return { outcome: await keepTranslations(plan, session) }
         },
       })
     },
@@ -83,7 +88,7 @@ export async function openAdministrator(options: OfficeOptions): Promise<Adminis
 }
 
 /** Reads the fields as those of a file, so that numbers, dates and texts mean the same in both. */
-function asInFile(draft: object): unknown {
+function normaliseDraft(draft: object): unknown {
   const fields = withTimeTexts('draft', checkArgument('draft', z.looseObject({}), draft))
   const text = JSON.stringify(fields, (_, value) => (typeof value === 'bigint' ? `${value}` : value))
   return ofFile('the draft', readStructured(utf8(text)))
@@ -101,26 +106,28 @@ function withTimeTexts(path: string, fields: object): object {
 }
 
 /** Finds a plan's elections on the chain. Under the same id, an earlier run has counted `+2m` from its own start. */
-async function recordsOf(
+async function fetchPlannedRecords(
   plan: PublicationPlan,
   context: PlanContext,
   session: SigningSession,
 ): Promise<readonly ElectionRecord[] | undefined> {
   const [uuid = ''] = plan.elections
   if (!(await context.findRecord(uuid))) return undefined
-  const records = await publishedRecords(plan, context)
-  const earlier = records ? undefined : await earlierPlan(plan.json, context, session)
-  return earlier?.elections[0] === uuid ? publishedRecords(earlier, context) : records
+
+  const records = await fetchPublishedRecords(plan, context)
+  const earlier = records ? undefined : await fetchEarlierPlan(plan.json, context, session)
+  return earlier?.elections[0] === uuid ? fetchPublishedRecords(earlier, context) : records
 }
 
 /** Plans a publication. Fails if the list of voters does not fit its ballot papers. */
-async function planOf(
+async function planDraft(
   json: unknown,
   context: PlanContext,
   session: SigningSession,
 ): Promise<PublicationPlan> {
   const plan =
-    (await earlierPlan(json, context, session)) ?? ofFile('the draft', await planPublication(json, context))
+    (await fetchEarlierPlan(json, context, session)) ??
+    ofFile('the draft', await planPublication(json, context))
   if (context.list && plan.papers) requireAllotment(plan.papers.series, context.list)
   return plan
 }

@@ -21,9 +21,10 @@ export const TIME: z.ZodType<string> = z.union(
 export function checkArgument<T>(name: string, schema: z.ZodType<T>, value: unknown): T {
   const read = schema.safeParse(value)
   if (read.success) return read.data
+
   // A misspelt option explains why another one is missing.
   const { issues } = read.error
-  const { path, message, code } = issues.find((one) => one.code === 'unrecognized_keys') ?? issues[0]!
+  const { path, message, code } = issues.find((issue) => issue.code === 'unrecognized_keys') ?? issues[0]!
   const isOption = code === 'unrecognized_keys' && path.length === 0 && schema instanceof z.ZodObject
   const known = isOption ? `; known are ${Object.keys(schema.shape).join(', ')}` : ''
   throw usageError(`correct ${toDotPath([...name.split('.'), ...path])}: ${message}${known}`)

@@ -33,6 +33,7 @@ const FINISHED = '.finished-codes'
 export async function fillAtomically(out: string, fill: (draft: string) => Promise<unknown>): Promise<void> {
   await makePrivateDirectory(out)
   const draft = await mkdtemp(join(out, UNFINISHED)).catch(unwritable(out))
+
   try {
     await fill(draft)
     for (const name of await readdir(draft)) await requireFree(join(out, name))
@@ -40,17 +41,19 @@ export async function fillAtomically(out: string, fill: (draft: string) => Promi
   } finally {
     await rm(draft, { recursive: true, force: true })
   }
+
   await finishFilling(out)
 }
 
 /** Moves complete files to their places, and deletes what an interrupted run has left incomplete. */
 export async function finishFilling(out: string): Promise<void> {
-  const namesIn = (directory: string): Promise<readonly string[]> => readdir(directory).catch(() => [])
-  for (const name of await namesIn(join(out, FINISHED))) {
+  const listNames = (directory: string): Promise<readonly string[]> => readdir(directory).catch(() => [])
+  for (const name of await listNames(join(out, FINISHED))) {
     await requireFree(join(out, name))
     await moveDurably(join(out, FINISHED, name), join(out, name)).catch(unwritable(out))
   }
-  for (const name of await namesIn(out))
+
+  for (const name of await listNames(out))
     if (name === FINISHED || name.startsWith(UNFINISHED))
       await rm(join(out, name), { recursive: true, force: true }).catch(unwritable(out))
 }
@@ -59,7 +62,7 @@ export async function finishFilling(out: string): Promise<void> {
  * Returns the codes in `out`, in the order of the list. Undefined if it has none that a program may hand out,
  * or the chain has accepted other ones. Fails if they are those of another election or of other voters.
  */
-export async function earlierCodes(
+export async function loadEarlierCodes(
   id: string,
   out: string,
   list: VotersFile,
@@ -69,22 +72,26 @@ export async function earlierCodes(
   const path = join(out, 'credentials.csv')
   const needsLetters = provisionsOf(records[0]!).returnCodes
   if (needsLetters || records.every(hasEndedWithoutResult) || !(await pathExists(path))) return undefined
-  const taken = (why: string, cause?: unknown): OfficeError =>
+
+  const existsError = (why: string, cause?: unknown): OfficeError =>
     new OfficeError('file-exists', `${path} is kept, so name another "out" for new codes: ${why}`, cause)
   try {
-    const [file, register] = [join(out, 'roll.json'), [join(out, 'register.csv')]]
+    const file = join(out, 'roll.json')
+    const register = [join(out, 'register.csv')]
     const roll = { ...(await readRoll(file)), file }
     const { people } = await withProblems(reporter, (findings) =>
       compareWithList(roll, undefined, { list, register, unproven: 'refuse' }, findings),
     )
+
     const { credentials, points } = pointsFor(id, await allCodesIn(out))
     const codeOf = new Map(credentials.map((code, i) => [toHex(pointAt(points, i)), code]))
     const codes = people.flatMap(({ credential }) => codeOf.get(credential) ?? [])
     if (codes.length === list.voters.length) return (await isOutdated(id, out, records)) ? undefined : codes
   } catch (error) {
-    throw isFailure(error) ? taken(error.message, error) : error
+    throw isFailure(error) ? existsError(error.message, error) : error
   }
-  throw taken(`it does not have these voters' codes for ${id}`)
+
+  throw existsError(`it does not have these voters' codes for ${id}`)
 }
 
 /** Fails if an election has replaced or removed one of these codes, which are in the order of the list. */
@@ -95,6 +102,7 @@ export function requireUnrevoked(
 ): void {
   for (const record of records) {
     if (!madeChanges(record).some(({ request }) => 'credential' in request.change)) continue
+
     const { points } = pointsFor(record.draft.uuid, codes)
     const revoked = voters.filter((_, i) => revocationOf(record, pointAt(points, i)) !== undefined)
     if (revoked.length > 0)

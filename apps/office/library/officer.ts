@@ -43,12 +43,18 @@ export async function openOfficer(office: SigningOffice, options: api.OfficeOpti
     OPTIONS,
     options,
   )
-  const ask = async (): Promise<string> => {
+
+  const askPassphrase = async (): Promise<string> => {
     if (passphrase !== undefined) return passphrase
     throw new OfficeError('passphrase-missing', `${keyFile} is encrypted; give the option "passphrase"`)
   }
-  const key = { office, privateKey: await loadKey(keyFile, office, ask).catch(rethrown), path: keyFile }
-  const trust = await readTrust(genesisFile, checkpointFile).catch(rethrown)
+  const key = {
+    office,
+    privateKey: await loadKey(keyFile, office, askPassphrase).catch(rethrowAsOfficeError),
+    path: keyFile,
+  }
+  const trust = await readTrust(genesisFile, checkpointFile).catch(rethrowAsOfficeError)
+
   const closing = new AbortController()
   const reporter = {
     progress: () => {},
@@ -56,20 +62,24 @@ export async function openOfficer(office: SigningOffice, options: api.OfficeOpti
     signal: () => closing.signal,
   }
   const more = peers ? {} : { canDial: (address: string) => !isWebSocket(address) }
-  const connection = await openClient(trust, peers ?? knownPeers(trust), reporter, more).catch(rethrown)
+  const connection = await openClient(trust, peers ?? knownPeers(trust), reporter, more).catch(
+    rethrowAsOfficeError,
+  )
+
   const officer: Officer = {
     keyFile,
     run: async (work) => {
       if (closing.signal.aborted) throw new OfficeError('closed', `this ${office} was closed; open it again`)
       return openSession(connection, key, { timeoutS: timeoutMs / 1000, reporter })
         .then(work)
-        .catch(rethrown)
+        .catch(rethrowAsOfficeError)
     },
     close: () => {
       closing.abort()
       return connection.close()
     },
   }
+
   try {
     return await officer.run(async () => officer)
   } catch (error) {
@@ -79,7 +89,7 @@ export async function openOfficer(office: SigningOffice, options: api.OfficeOpti
 }
 
 /** Gives the errors of all layers one class. */
-function rethrown(error: unknown): never {
+function rethrowAsOfficeError(error: unknown): never {
   if (error instanceof OfficeError || !hasStableCode(error)) throw error
   throw new OfficeError(error.code, error.message, error)
 }
@@ -111,23 +121,27 @@ export function toPublicPlan<P extends ActPlan, Shown extends { readonly text: s
 ): Promise<api.Plan<Outcome> & Shown> {
   const makePlan = async (session: SigningSession): Promise<P> =>
     withConsequences(session.client, await steps.plan(session), session.reporter)
+
   return officer.run(async (session) => {
     const plan = await makePlan(session)
     const binding = plan.problems.filter(({ isAdvisory }) => !isAdvisory)
     const advisory = plan.problems.filter(({ isAdvisory }) => isAdvisory)
     for (const warning of [...advisory, ...(plan.warnings ?? [])]) session.reporter.warn(problemLine(warning))
+
     const hash = hashOfPlan(plan)
-    const problems = binding.map((one) => ({
-      code: one.code,
-      message: describeProblem(one),
-      ...present({ field: one.field }),
+    const problems = binding.map((problem) => ({
+      code: problem.code,
+      message: describeProblem(problem),
+      ...present({ field: problem.field }),
     }))
+
     const sign: api.Plan<Outcome>['sign'] = async (options = {}) => {
       const { accept } = checkArgument('options', SIGNING, options)
       return officer.run(async (now) => {
         const earlier = () => steps.earlier(plan, now)
         const before = await earlier()
         if (before) return before.outcome
+
         requireAccepted(binding, accept)
         try {
           return await steps.sign(approve(await makePlan(now), hash), now)
@@ -140,6 +154,7 @@ export function toPublicPlan<P extends ActPlan, Shown extends { readonly text: s
         }
       })
     }
+
     return {
       ...structuredClone({ ...steps.show(plan, session), elections: plan.elections, problems }),
       hash,
@@ -158,7 +173,8 @@ function describeProblem(problem: Problem): string {
 function requireAccepted(problems: ActPlan['problems'], accepted: readonly string[]): void {
   const open = problems.filter(({ code }) => !accepted.includes(code))
   if (open.length === 0) return
-  const lines = open.map((one) => `\n${one.code}: ${describeProblem(one)}`).join('')
+
+  const lines = open.map((problem) => `\n${problem.code}: ${describeProblem(problem)}`).join('')
   throw new OfficeError(
     'not-accepted',
     `nothing was signed. Solve these problems, or name their codes in sign({ accept: [...] }):${lines}`,

@@ -23,7 +23,7 @@ import type { SigningSession } from '../signing/session.ts'
 import type { OfficeOptions, Registrar, RequestPlan } from './api.ts'
 import { checkArgument, TIME } from './arguments.ts'
 import { type Officer, openOfficer, toPublicPlan } from './officer.ts'
-import { codeMaker, rollPlanner } from './rolls.ts'
+import { createCodeMaker, createRollPlanner } from './rolls.ts'
 
 const ID = z.string()
 const REASON = z.strictObject({ reason: z.string().optional() })
@@ -46,10 +46,11 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
     id: string,
     input: T,
   ) => offerRequest(officer, checkArgument('id', ID, id), (session) => plan(session, id, input))
+
   return {
-    makeCodes: codeMaker(officer),
-    planRoll: rollPlanner(officer, true),
-    planRollSignature: rollPlanner(officer, false),
+    makeCodes: createCodeMaker(officer),
+    planRoll: createRollPlanner(officer, true),
+    planRollSignature: createRollPlanner(officer, false),
     planChange: async (id, change, more = {}) => {
       const { reason, mayRelease } = checkArgument('options', CHANGING, more)
       // A time such as +1h must stay the same when the plan is made again.
@@ -68,8 +69,8 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
       ask(orEnded(planNamedRetraction, 'isRetracted'), id, checkArgument('request', ID, request)),
     requests: (id) =>
       officer.run(async ({ client, genesis }) =>
-        waitingActs(selectedRecords(await client.group(checkArgument('id', ID, id)))).map((one) =>
-          outcomeJson(one, genesis),
+        waitingActs(selectedRecords(await client.group(checkArgument('id', ID, id)))).map((status) =>
+          outcomeJson(status, genesis),
         ),
       ),
     close: officer.close,
@@ -95,18 +96,19 @@ function orEnded(plan: Planner, goal: 'isMade' | 'isRetracted'): Planner {
 function offerRequest(
   officer: Officer,
   id: string,
-  planOf: (session: SigningSession) => Promise<EndedPlan>,
+  makePlan: (session: SigningSession) => Promise<EndedPlan>,
 ): Promise<RequestPlan> {
-  const resultOf = (plan: EndedPlan, outcomes: readonly AnyStatus[], { genesis }: SigningSession) => ({
+  const toResult = (plan: EndedPlan, outcomes: readonly AnyStatus[], { genesis }: SigningSession) => ({
     // A program must not take a removal for the release that it asked for.
     isMade: plan.isMade ?? (!plan.revocation && isMade(plan, outcomes)),
-    requests: outcomes.map((one) => outcomeJson(one, genesis)),
+    requests: outcomes.map((status) => outcomeJson(status, genesis)),
   })
+
   return toPublicPlan(officer, {
-    plan: planOf,
+    plan: makePlan,
     show: (plan, session) => ({
-      text: linesOf(plan, id, session).join('\n'),
-      requests: plan.requests.map((one) => outcomeJson(outcomeOf(one), session.genesis)),
+      text: describePlan(plan, id, session).join('\n'),
+      requests: plan.requests.map((request) => outcomeJson(outcomeOf(request), session.genesis)),
       reconciliations: plan.requests.flatMap(({ record, request }) => {
         const { counting, struckOff, paperBallots } = reconciliationOf(record)
         return request.change.kind === 'release'
@@ -118,16 +120,16 @@ function offerRequest(
     sign: async (plan, session) => {
       const outcomes = settledOutcomes(plan) ?? (await signChange(plan, session))
       requireInTime(plan, outcomes)
-      return resultOf(plan, outcomes, session)
+      return toResult(plan, outcomes, session)
     },
     earlier: async (plan, session) => {
       const outcomes = await earlierOutcomes(plan, session)
-      return outcomes && { outcome: resultOf(plan, outcomes, session) }
+      return outcomes && { outcome: toResult(plan, outcomes, session) }
     },
   })
 }
 
-function linesOf(plan: CosigningPlan, id: string, session: SigningSession): readonly string[] {
+function describePlan(plan: CosigningPlan, id: string, session: SigningSession): readonly string[] {
   if (plan.requests.length === 0) return ['Nothing is left to sign.']
   return plan.act === 'retraction'
     ? retractionLines(plan, session)

@@ -26,19 +26,19 @@ import { generatePapers } from '../register/rolls/series/codes.ts'
 import { REGISTERS_FILE } from '../register/rolls/series/registers.ts'
 import type { Registrar } from './api.ts'
 import { checkArgument } from './arguments.ts'
-import { earlierCodes, fillAtomically, finishFilling, requireUnrevoked } from './codes.ts'
+import { fillAtomically, finishFilling, loadEarlierCodes, requireUnrevoked } from './codes.ts'
 import { type Officer, toPublicPlan } from './officer.ts'
-import { listOf } from './voters.ts'
+import { buildVoterList } from './voters.ts'
 
 const MAKING = z.strictObject({ voters: z.unknown(), out: z.string().min(1), page: z.string().optional() })
 const REGISTERS = z.strictObject({ roll: z.string(), register: z.undefined().optional() })
 const FILES = REGISTERS.extend({ register: z.string() })
 
 /** Returns `makeCodes` of a registrar. */
-export function codeMaker(officer: Officer): Registrar['makeCodes'] {
+export function createCodeMaker(officer: Officer): Registrar['makeCodes'] {
   return async (id, making) => {
     const { out, page } = checkArgument('options', MAKING, making)
-    const list = listOf(making.voters)
+    const list = buildVoterList(making.voters)
     const voters = [...making.voters]
     const options = {
       election: checkArgument('id', z.string(), id),
@@ -47,6 +47,7 @@ export function codeMaker(officer: Officer): Registrar['makeCodes'] {
       listOnly: true,
       ...(page && { page: [page] }),
     }
+
     const { files, credentials } = await officer.run(async ({ client, reporter }) => {
       const group = await client.group(id)
       const records = currentRecords(group)
@@ -54,17 +55,20 @@ export function codeMaker(officer: Officer): Registrar['makeCodes'] {
       const files = papers
         ? { roll: join(out, REGISTERS_FILE) }
         : { roll: join(out, 'roll.json'), register: join(out, 'register.csv') }
+
       await finishFilling(out)
-      const earlier = await earlierCodes(id, out, list, records, reporter)
+      const earlier = await loadEarlierCodes(id, out, list, records, reporter)
       if (earlier) {
         requireUnrevoked(earlier, list, records)
         return { files, credentials: earlier }
       }
+
       for (const record of records) {
-        const obstacle = await obstacleToCodes(client, group, record)
+        const obstacle = await fetchObstacleToCodes(client, group, record)
         if (obstacle !== undefined)
           throw usageError(`no codes were made: ${electionName(record)} ${obstacle}`)
       }
+
       const table = tableOf(rescaleList(list, requiredScale(records[0]!)))
       for (const column of openColumns(list.layout, audienceColumns(papers?.series)))
         warn(reporter, openColumnWarning(column, list.layout).message)
@@ -76,6 +80,7 @@ export function codeMaker(officer: Officer): Registrar['makeCodes'] {
       )
       return { files, credentials: await allCodesIn(out) }
     })
+
     const linkOf = linksFor(options)
     const codes = voters.map((voter, i) => {
       const credential = credentials[i]!
@@ -86,7 +91,7 @@ export function codeMaker(officer: Officer): Registrar['makeCodes'] {
 }
 
 /** Says why new codes that a program hands out would be the wrong ones for this election. */
-async function obstacleToCodes(
+async function fetchObstacleToCodes(
   client: Client,
   { kind }: ElectionGroup,
   record: ElectionRecord,
@@ -96,28 +101,31 @@ async function obstacleToCodes(
     kind === 'election' && !isCorrectedElectionCopy(record) && (await fetchPapersAround(client, record))
   if (papers) return `is a ballot paper; give the id of all, ${papers.id}`
   if (kind === 'poll') return 'is one electorate of this poll; make the codes for the uuid of each'
+
   if (hasEndedWithoutResult(record)) return `is ${statusOf(record)}; it needs a new draft`
   if (record.roll !== undefined) return 'has accepted its roll already, and "out" does not have its codes'
   if (isCorrectedElectionCopy(record)) return 'is a corrected copy; use psephos credentials copy'
   if (provisionsOf(record).returnCodes)
     return 'has return codes, which need printed letters; use psephos credentials generate'
+
   const hasExchanges =
     exchangeIn(questions) || (await client.exchanges(await client.election(uuid))).length > 0
   return hasExchanges ? 'needs tickets for an exchange; use psephos credentials tickets' : undefined
 }
 
 /** Returns `planRoll` or `planRollSignature` of a registrar. */
-export function rollPlanner(officer: Officer, publishes: boolean): Registrar['planRoll'] {
+export function createRollPlanner(officer: Officer, publishes: boolean): Registrar['planRoll'] {
   return async (id, files, voters) => {
     const { roll, register } = mayNamePapers(checkArgument('id', z.string(), id))
       ? checkArgument('files', REGISTERS, files)
       : checkArgument('files', FILES, files)
-    const list = listOf(voters)
+    const list = buildVoterList(voters)
+
     return toPublicPlan(officer, {
       plan: async ({ client, key, reporter }) => {
-        const own = { registrar: key.publicKey, signer: { key: officer.keyFile, signingKey: key } }
+        const signing = { registrar: key.publicKey, signer: { key: officer.keyFile, signingKey: key } }
         const compared = { list, ...(register !== undefined && { register: [register] }) }
-        const input = { ...own, ...compared, publishes, isRepeatable: true, notesPath: true }
+        const input = { ...signing, ...compared, publishes, isRepeatable: true, notesPath: true }
         return planRolls(client, id, roll, input, reporter)
       },
       show: ({ rolls, custody }) => ({

@@ -36,24 +36,29 @@ const RECORDS = z
   .min(1)
 
 /** Returns the list with one voter for each record, in the same order. */
-export function listOf(voters: unknown): VotersFile {
+export function buildVoterList(voters: unknown): VotersFile {
   const records = checkArgument('voters', RECORDS, voters)
-  const fields = FIELDS.filter((field) => records.some((one) => (one[field] ?? '') !== ''))
+  const fields = FIELDS.filter((field) => records.some((record) => (record[field] ?? '') !== ''))
   const unweighted = records.findIndex(({ weight }) => weight === undefined)
   if (fields.includes('weight') && unweighted >= 0)
     throw usageError(`voters[${unweighted}] has no weight; give one for all voters or for none`)
-  const others = [...new Set(records.flatMap(({ columns = {} }) => Object.keys(columns)))]
+
+  const headings = [...new Set(records.flatMap(({ columns = {} }) => Object.keys(columns)))]
   const length = records.reduce((most, { address }) => Math.max(most, address.length), 0)
   const lines = Array.from({ length }, (_, i) => `address ${i + 1}`)
-  const taken = [...FIELDS, ...lines].find((field) => others.includes(field))
+  const taken = [...FIELDS, ...lines].find((field) => headings.includes(field))
   if (taken !== undefined)
     throw usageError(`give "${taken}" as a field of the voter, not among its "columns"`)
-  const rows = records.map((one) => [
-    ...fields.map((field) => `${one[field] ?? ''}`),
-    ...lines.map((_, i) => one.address[i] ?? ''),
-    ...others.map((heading) => one.columns?.[heading] ?? ''),
+
+  const rows = records.map((record) => [
+    ...fields.map((field) => `${record[field] ?? ''}`),
+    ...lines.map((_, i) => record.address[i] ?? ''),
+    ...headings.map((heading) => record.columns?.[heading] ?? ''),
   ])
-  const text = [[...fields, ...lines, ...others], ...rows].map((row) => row.map(quoted).join()).join('\n')
+  const text = [[...fields, ...lines, ...headings], ...rows]
+    .map((row) => row.map(quoteCell).join())
+    .join('\n')
+
   const columns = { ...Object.fromEntries(fields.map((field) => [field, [field]])), line: lines }
   const mapping: VoterMapping = {
     encoding: 'utf-8',
@@ -63,12 +68,13 @@ export function listOf(voters: unknown): VotersFile {
     skippedRows: [],
     columns,
   }
+
   const path = 'the list of voters'
   const list = ofFile(path, readVoterList(utf8(text), { mapping }))
   assert(list.voters.length === records.length, 'a complete mapping leaves no voter out')
   return { ...list, path }
 }
 
-function quoted(cell: string): string {
+function quoteCell(cell: string): string {
   return `"${cell.replaceAll('"', '""')}"`
 }

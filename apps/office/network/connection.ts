@@ -100,6 +100,7 @@ export async function openClient(
 ): Promise<NetworkConnection & { close(): Promise<void> }> {
   if (peers.length === 0)
     throw new OfficeError('no-peer', 'the genesis file has no address of a peer; give one with --peer')
+
   const signal = reporter.signal()
   const { trustingPeriodMs, canDial, ...dependencies } = more
   const { reader, transport, close } = await connectToValidators(

@@ -28,16 +28,19 @@ export async function readSite(typed: string, signal: AbortSignal): Promise<Foun
   const text = typed.trim()
   const scheme = /^(?:127\.0\.0\.1|localhost)(?::\d+)?(?:\/|$)/i.test(text) ? 'http' : 'https'
   const address = orFail(parsePageAddress(/^\w+:\/\//.test(text) ? text : `${scheme}://${text}`))
+
   // Node.js 20 collects a timeout's signal if only `AbortSignal.any` refers to it.
   const timeout = AbortSignal.timeout(SITE_TIMEOUT_MS)
-  const file = (name: string, bytesMax: number): Promise<Uint8Array> =>
+  const fetchNamed = (name: string, bytesMax: number): Promise<Uint8Array> =>
     fetchFile(new URL(name, address), bytesMax, AbortSignal.any([signal, timeout]))
-  const site = parseSite(jsonOf(new TextDecoder().decode(await file(SITE_FILE, SITE_BYTES_MAX))))
+
+  const site = parseSite(jsonOf(new TextDecoder().decode(await fetchNamed(SITE_FILE, SITE_BYTES_MAX))))
   if (site === undefined || !site.hosts.every((host) => URL.canParse(host, address))) throw notASite(address)
+
   const hosts = site.hosts.map((host) => new URL(host, address).href).filter(isWebAddress)
   return {
     address,
-    genesis: await file(GENESIS_FILE, GENESIS_BYTES_MAX),
+    genesis: await fetchNamed(GENESIS_FILE, GENESIS_BYTES_MAX),
     peers: [...new Set([address, ...hosts])],
     hosts,
     office: site.office,

@@ -38,13 +38,13 @@ export function loadSecureContext(): SecureContext {
   // This function came with Node.js 22.15. It also reads the stores of Windows and macOS.
   const { getCACertificates: list } = tls as { getCACertificates?: (store: string) => string[] }
   const { NODE_EXTRA_CA_CERTS, CURL_CA_BUNDLE, SSL_CERT_FILE } = process.env
-  const all = [
+  const certificates = [
     ...(list ? ['default', 'system'].flatMap((store) => list(store)) : tls.rootCertificates),
     ...[NODE_EXTRA_CA_CERTS, CURL_CA_BUNDLE, SSL_CERT_FILE, ...SYSTEM_BUNDLES].flatMap(readCertificates),
   ]
 
   // Parsing takes most of the time, and the lists overlap.
-  const distinct = new Map(all.map((pem) => [pem.replace(/\s/g, ''), pem]))
+  const distinct = new Map(certificates.map((pem) => [pem.replace(/\s/g, ''), pem]))
   context = tls.createSecureContext({ ca: [...distinct.values()] })
   return context
 }

@@ -40,26 +40,29 @@ export async function send(
     const submitted = await asResult(client.submit(waiting.map(({ transaction }) => transaction)))
     if (!submitted.ok && waiting.every(({ takers }) => takers.size > 0)) return
     const submissions = orFail(submitted)
+
     waiting = waiting.filter(({ takers }, i) => {
       const fate = summariseSubmission(submissions, i)
       for (const peer of fate.takenBy) takers.add(peer)
       const attempts = fate.isAnyBusy ? BUSY_ATTEMPTS : fate.isAgreed ? 1 : DOUBT_ATTEMPTS
       if (takers.size > 0) return takers.size === 1 && fate.isAnyBusy && attempt < attempts
-      if (attempt >= attempts) throw failureOf(fate)
+      if (attempt >= attempts) throw toFailure(fate)
       return true
     })
+
     if (waiting.length === 0) return
     await wait(BUSY_WAIT_MS)
   }
 }
 
-function failureOf({ reason, isAgreed, isAnyBusy }: ReturnType<typeof summariseSubmission>): OfficeError {
+function toFailure({ reason, isAgreed, isAnyBusy }: ReturnType<typeof summariseSubmission>): OfficeError {
   if (reason === undefined) return new OfficeError('busy', 'all peers are too busy; try again later')
   if (isAgreed) return new OfficeError(reason.code, reason.detail)
-  const said = `peer ${reason.peer} says: ${reason.detail}. Too few other peers confirm this`
+
+  const claim = `peer ${reason.peer} says: ${reason.detail}. Too few other peers confirm this`
   return isAnyBusy
-    ? new OfficeError('busy', `peers are too busy; try again later (${said})`)
-    : new UnconfirmedRejectionError(reason.code, `${said}; try again with more peers`)
+    ? new OfficeError('busy', `peers are too busy; try again later (${claim})`)
+    : new UnconfirmedRejectionError(reason.code, `${claim}; try again with more peers`)
 }
 
 /** Submits transactions and waits until the election's record satisfies `isDone`. */

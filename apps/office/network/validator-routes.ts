@@ -175,7 +175,7 @@ async function dialFirst(
     const whys = [...failures.values()].map((error) =>
       error instanceof NetworkError ? error.why : undefined,
     )
-    const why = whys.find((one) => one === 'busy' || one === 'away')
+    const why = whys.find((reason) => reason === 'busy' || reason === 'away')
     throw new NetworkError('unreachable', reasons.join('; '), cause, why)
   })
 }

@@ -22,14 +22,17 @@ export async function fetchLoweredHurdles(
 ): Promise<readonly TranslatableMessage[]> {
   const { rules } = companionOf(record)
   if (rules === undefined || !dependsOnEligible(rules)) return []
+
   const group = await readGroupForActs(client, record.draft.uuid)
   const contest =
-    group.kind === 'poll' ? currentRecords(group).filter((one) => !hasEndedWithoutResult(one)) : [record]
+    group.kind === 'poll'
+      ? currentRecords(group).filter((electorate) => !hasEndedWithoutResult(electorate))
+      : [record]
   const rolls = contest.map(eligibleOf)
   const roll = {
     ...eligibleOf(record)!,
-    voters: rolls.reduce((sum, one) => sum + (one?.voters ?? 0), 0),
-    totalWeight: rolls.reduce((sum, one) => sum + (one?.totalWeight ?? 0n), 0n),
+    voters: rolls.reduce((sum, eligible) => sum + (eligible?.voters ?? 0), 0),
+    totalWeight: rolls.reduce((sum, eligible) => sum + (eligible?.totalWeight ?? 0n), 0n),
   }
 
   return lowerHurdles({ rules, roll }, { voters: 1, weight }).map(({ question, counts, before, after }) => {

@@ -87,6 +87,7 @@ export function changePlan<A extends WholeAct = PlanChange>(
     .filter(hastensCount)
     .some(({ record }) => provisionsOf(record).returnCodes && statusOf(record) !== 'on-hold')
   const earlierEnd: Problem = { code: 'earlier-end', message: (t) => t.returnCodes.earlierEnd }
+
   return {
     act,
     office: act === 'draft-withdrawal' ? 'administrator' : 'registrar',
@@ -133,10 +134,12 @@ export function planChange(
   signer: RequestSigner,
 ): ChangePlan {
   if (intent.kind === 'cancel') requireVoidable(records, records)
+
   const wishes = wishesOf(records, intent)
-  const wanted = wishes.filter((wish) => fulfilmentOf(wish) === undefined)
+  const wanted = wishes.filter((wish) => findFulfilment(wish) === undefined)
   if (wanted.length === 0)
-    return { ...changePlan([]), fulfilled: wishes.map((one) => ({ ...one, ...fulfilmentOf(one)! })) }
+    return { ...changePlan([]), fulfilled: wishes.map((wish) => ({ ...wish, ...findFulfilment(wish)! })) }
+
   const leftOut = wanted.flatMap((wish) => {
     const { record, change } = wish
     const fault = faultOfChange(record, change, Date.now())
@@ -145,11 +148,13 @@ export function planChange(
         record,
         wishes.length > 1 ? `${fault}. So none of the elections was changed` : fault,
       )
+
     const isForeign = !isJoint(wish) && registrarIndex(record, signer) < 0
     const why = fault ?? (isForeign ? 'its own registrars must sign' : undefined)
     return why === undefined ? [] : [{ record, why }]
   })
-  const possible = wanted.filter(({ record }) => !leftOut.some((one) => one.record === record))
+
+  const possible = wanted.filter(({ record }) => !leftOut.some((omitted) => omitted.record === record))
   const requests = planRequests(possible.length > 0 ? possible : wanted, reason, signer)
   return withLeftOut(changePlan(requests), leftOut)
 }
@@ -162,12 +167,14 @@ function canDoWithout({ record, change }: ProposedChange): boolean {
 }
 
 /** Returns the earlier change that fulfils a wish, so that a repeated command does not fail. */
-function fulfilmentOf({ record, change }: ProposedChange): MadeChange | undefined {
+function findFulfilment({ record, change }: ProposedChange): MadeChange | undefined {
   if (faultOfChange(record, change, Date.now()) === undefined) return undefined
   if (hasEndedWithoutResult(record) && change.kind !== 'cancel') return undefined
+
   const made = madeChanges(record)
   if (change.kind !== 'move' && change.kind !== 'close')
     return made.find(({ request }) => isSameRegistrarAct(request.change, change))
+
   const last = made.findLast(({ request }) => ['move', 'close'].includes(request.change.kind))
   const isReached = change.kind === 'close' || change.to === change.from
   return isReached && last?.request.change.kind === change.kind ? last : undefined
@@ -178,16 +185,19 @@ function fulfilmentOf({ record, change }: ProposedChange): MadeChange | undefine
  * names. Fails if none has it.
  */
 export function requestsCalled(id: string, records: Records, now: number = Date.now()): readonly AnyStatus[] {
-  const all = records.flatMap((record): readonly AnyRequested[] => [
+  const requests = records.flatMap((record): readonly AnyRequested[] => [
     ...madeChanges(record).map(({ request }) => ({ record, request })),
     ...pendingIn(record),
   ])
-  const named = all.filter((one) => idOf(one) === id.toLowerCase())
+  const named = requests.filter((part) => idOf(part) === id.toLowerCase())
   const wholes = new Set(named.flatMap(({ whole }) => (whole ? [toHex(whole.id)] : [])))
-  const found = all.filter((one) => named.includes(one) || (one.whole && wholes.has(toHex(one.whole.id))))
-  if (found.length > 0) return found.map((one) => outcomeOf(one, now, records))
+  const parts = requests.filter(
+    (part) => named.includes(part) || (part.whole && wholes.has(toHex(part.whole.id))),
+  )
+  if (parts.length > 0) return parts.map((part) => outcomeOf(part, now, records))
+
   const isOver = records.some((record) =>
-    record.requests?.spent.some((one) => id.length > 8 && toHex(one.id).startsWith(id.toLowerCase())),
+    record.requests?.spent.some((spent) => id.length > 8 && toHex(spent.id).startsWith(id.toLowerCase())),
   )
   throw new OfficeError(
     'unknown-request',
@@ -198,72 +208,80 @@ export function requestsCalled(id: string, records: Records, now: number = Date.
 }
 
 /** Splits parts into their requests, the one with the most elections first. Fails if a request lacks a part. */
-function wholesAmong<T extends AnyRequested>(parts: readonly T[]): readonly (readonly T[])[] {
+function splitIntoRequests<T extends AnyRequested>(parts: readonly T[]): readonly (readonly T[])[] {
   const wholes = [
-    ...groupBy(parts, (one) => (one.whole ? toHex(one.whole.id) : one.record.draft.uuid)).values(),
+    ...groupBy(parts, (part) => (part.whole ? toHex(part.whole.id) : part.record.draft.uuid)).values(),
   ]
-  if (wholes.some((own) => own.length < (own[0]!.whole?.elections ?? 1)))
+  if (wholes.some((parts) => parts.length < (parts[0]!.whole?.elections ?? 1)))
     throw usageError('this request names further elections; give the id of their poll or series')
-  return wholes.sort((one, other) => other.length - one.length)
+  return wholes.sort((a, b) => b.length - a.length)
 }
 
 /** Plans a further signature under a change. Refuses changes that the signer cannot judge by their text. */
 export function planCosigning(group: ElectionGroup, id: string, signer: RequestSigner): ChangePlan {
   const records = currentRecords(group)
-  const found = requestsCalled(id, records).filter(isChange)
-  if (found.length === 0) throw usageError(`request ${id} is no change of plans`)
-  if (found.every(({ state }) => state === 'made')) return { ...changePlan([]), fulfilled: found }
-  const { change } = found[0]!.request
+  const parts = requestsCalled(id, records).filter(isChange)
+  if (parts.length === 0) throw usageError(`request ${id} is no change of plans`)
+  if (parts.every(({ state }) => state === 'made')) return { ...changePlan([]), fulfilled: parts }
+
+  const { change } = parts[0]!.request
   if (isVoterChange(change))
     throw usageError(
       'this request is about a voter, who must be found in your own register. ' +
         shell`Sign it with psephos change ${change.kind}`,
     )
-  const member = group.members.find(({ read }) => read.record === found[0]!.record)
+  const member = group.members.find(({ read }) => read.record === parts[0]!.record)
   if (change.kind === 'open' && group.kind === 'meeting' && member !== undefined)
     throw usageError(
       'this request opens a motion, whose codes must still be valid. Sign it with ' +
         shell`psephos meeting open ${group.id} ${member.number} --motions FILE ` +
         '--key REGISTRAR.key --home DIR',
     )
-  const own = signable(found, signer)
+
+  const signed = signable(parts, signer)
   if (change.kind === 'cancel')
     requireVoidable(
-      own.map(({ record }) => record),
+      signed.map(({ record }) => record),
       records,
     )
+
   // Before protocol version 5, the first signer may have asked in only some electorates of a poll.
   if (change.kind === 'withdraw' && group.kind === 'poll')
     for (const record of records)
-      if (!hasEndedWithoutResult(record) && !fulfilmentOf({ record, change }))
+      if (!hasEndedWithoutResult(record) && !findFulfilment({ record, change }))
         requirePossible({ record, change }, Date.now())
+
   const leftOut = records
-    .filter((record) => !hasEndedWithoutResult(record) && !own.some((one) => one.record === record))
+    .filter((record) => !hasEndedWithoutResult(record) && !signed.some((part) => part.record === record))
     .filter(
       (record) => !madeChanges(record).some(({ request }) => isSameRegistrarAct(request.change, change)),
     )
     .map((record) => ({ record, why: 'the request does not wait for your signature there' }))
-  return withLeftOut(changePlan<PlanChange>(own), leftOut)
+  return withLeftOut(changePlan<PlanChange>(signed), leftOut)
 }
 
 /** Returns the parts that a registrar signs for one id. Fails if the act has become impossible in one of them. */
-export function signable<T extends AnyStatus>(found: readonly T[], signer: RequestSigner): readonly T[] {
-  const open = found.filter(({ state }) => state !== 'made')
+export function signable<T extends AnyStatus>(statuses: readonly T[], signer: RequestSigner): readonly T[] {
+  const open = statuses.filter(({ state }) => state !== 'made')
+
   // Before protocol version 5, an election whose voting has ended can no longer follow the others.
   const lapsed = open.find(
-    (one) =>
-      one.state === 'lapsed' &&
-      (one.whole !== undefined || one.outdatedBy !== undefined || !isChange(one) || !canWaive(one)),
+    (part) =>
+      part.state === 'lapsed' &&
+      (part.whole !== undefined || part.outdatedBy !== undefined || !isChange(part) || !canWaive(part)),
   )
   if (lapsed !== undefined || open.every(({ state }) => state === 'lapsed'))
-    throw new OfficeError('change-invalid', lapseLine(lapsed ?? found[0]!))
-  const wholes = wholesAmong(open.filter(({ state }) => state === 'waiting')).filter((parts) =>
+    throw new OfficeError('change-invalid', lapseLine(lapsed ?? statuses[0]!))
+
+  const wholes = splitIntoRequests(open.filter(({ state }) => state === 'waiting')).filter((parts) =>
     parts.some(({ record }) => registrarIndex(record, signer) >= 0),
   )
   if (wholes.length === 0)
     throw new OfficeError('unknown-registrar', 'this request waits for other registrars')
+
   // Equal changes of different elections have one id. The signer gets the widest of their requests.
-  return wholes.filter((parts) => parts === wholes.find((one) => one[0]!.whole) || !parts[0]!.whole).flat()
+  const widest = wholes.find((parts) => parts[0]!.whole)
+  return wholes.filter((parts) => parts === widest || !parts[0]!.whole).flat()
 }
 
 function canWaive({ record, request: { change } }: RequestedChange): boolean {
@@ -272,11 +290,11 @@ function canWaive({ record, request: { change } }: RequestedChange): boolean {
 
 /** Plans to take a signature back, whatever the request asks for. */
 export function planRetraction(records: Records, id: string, signer: RequestSigner): AnyPlan {
-  const own = wholesAmong(requestsCalled(id, records)).filter((parts) =>
+  const signed = splitIntoRequests(requestsCalled(id, records)).filter((parts) =>
     parts.some(({ record, signers }) => signers.includes(registrarIndex(record, signer))),
   )
-  if (own.length === 0) throw new OfficeError('change-invalid', 'this request has no signature of yours')
-  return changePlan(own.flat(), 'retraction')
+  if (signed.length === 0) throw new OfficeError('change-invalid', 'this request has no signature of yours')
+  return changePlan(signed.flat(), 'retraction')
 }
 
 /** Plans the administrator's withdrawal of those drafts that have not ended. */
@@ -296,6 +314,7 @@ export async function signChange<A extends WholeAct>(
 ): Promise<readonly ChangeStatus<A>[]> {
   if (group?.kind === 'papers') requireSameHolders(group, await session.client.group(group.id))
   if (act !== 'draft-withdrawal') return signRequests(session, requests, act === 'retraction')
+
   const records = requests.map(({ record }) => record)
   await withdrawDrafts(session, records, requests[0]!.request.reason)
   return []
@@ -306,6 +325,7 @@ function requireSameHolders(planned: ElectionGroup, now: ElectionGroup): void {
   const known = currentRecords(planned).map(({ draft }) => draft.uuid)
   const copy = currentRecords(now).find(({ draft }) => !known.includes(draft.uuid))
   if (copy === undefined) return
+
   throw new OfficeError(
     'plan-changed',
     `nothing was signed, because the copy ${electionName(copy)} has just got its roll. ` +
@@ -315,8 +335,8 @@ function requireSameHolders(planned: ElectionGroup, now: ElectionGroup): void {
 
 /** Returns how the requests of a plan stand if nothing is left to sign or to retract; otherwise undefined. */
 export function settledOutcomes({ act, requests, fulfilled }: AnyPlan): readonly AnyStatus[] | undefined {
-  if (requests.length === 0) return fulfilled.map((one) => outcomeOf(one))
-  const outcomes = requests.map((one) => outcomeOf(one))
+  if (requests.length === 0) return fulfilled.map((request) => outcomeOf(request))
+  const outcomes = requests.map((request) => outcomeOf(request))
   return act === 'retraction' && outcomes.every(({ state }) => state === 'made') ? outcomes : undefined
 }
 
@@ -329,6 +349,7 @@ export function isMade({ leftOut }: AnyPlan, outcomes: readonly AnyStatus[]): bo
 export function requireInTime({ act }: AnyPlan, outcomes: readonly AnyStatus[]): void {
   const late = outcomes.find(({ state }) => state === (act === 'retraction' ? 'made' : 'lapsed'))
   if (late === undefined) return
+
   const name = electionName(late.record)
   if (act === 'retraction')
     throw new OfficeError('change-made', `it is too late: the change is made in ${name}`)

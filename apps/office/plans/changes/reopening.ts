@@ -10,15 +10,17 @@ import type { Problem } from '../../diagnostics/problem.ts'
 import { oneLine } from '../../format/text.ts'
 
 /** Returns the closed elections of a group that have too few ballots, while a reopening can bring more. */
-export function reopenableAmong(all: readonly ElectionRecord[], now: number): readonly ElectionRecord[] {
-  const closed = all.filter(awaitsCount)
+export function reopenableAmong(records: readonly ElectionRecord[], now: number): readonly ElectionRecord[] {
+  const closed = records.filter(awaitsCount)
   if (closed.some(({ ending }) => ending?.totals ?? ending?.release)) return []
-  return closed.filter((one) => findBallotShortage(one) && now < (provisionsOf(one).closing?.latest ?? 0))
+  return closed.filter(
+    (record) => findBallotShortage(record) && now < (provisionsOf(record).closing?.latest ?? 0),
+  )
 }
 
 /** Says which reopenings the first agreed paper totals of a group would rule out. */
-export function reopeningProblems(all: readonly ElectionRecord[], now: number): readonly Problem[] {
-  const names = reopenableAmong(all, now).map(({ draft }) => oneLine(draft.name))
+export function reopeningProblems(records: readonly ElectionRecord[], now: number): readonly Problem[] {
+  const names = reopenableAmong(records, now).map(({ draft }) => oneLine(draft.name))
   if (names.length === 0) return []
   return [{ code: 'last-reopening', message: (t) => t.ending.lastReopening({ names: quotedList(t, names) }) }]
 }

@@ -51,26 +51,32 @@ export function planRequests<A extends WholeAct>(
 ): readonly RequestedChange<A>[] {
   const stated = reason === undefined ? undefined : checkedReason(reason)
   const records = wishes.map(({ record }) => record)
-  const planned = jointGroups(wishes).flatMap((group) => {
+
+  const planned = groupJointWishes(wishes).flatMap((group) => {
     const { record, change } = group[0]!
-    if (group.every((one) => registrarIndex(one.record, signer) < 0))
+    if (group.every((wish) => registrarIndex(wish.record, signer) < 0))
       throw new OfficeError('unknown-registrar', `you are no registrar of ${electionName(record)}`)
     for (const wish of group) requirePossible(wish, now)
-    const joined = waitingFor(group, stated, signer, now)
+
+    const joined = findWaitingRequest(group, stated, signer, now)
     if (joined !== undefined) return joined
+
     if (stated === undefined && doesActNeedPublicReason(change))
       throw usageError(`${electionName(record)}: no request for this change waits; give a --reason`)
     return newRequest(group, stated ?? '', chooseExpiry(records, change.kind, now))
   })
-  return wishes.map(({ record }) => planned.find((one) => one.record === record)!)
+
+  return wishes.map(({ record }) => planned.find((part) => part.record === record)!)
 }
 
-function jointGroups<T extends ProposedChange<WholeAct>>(wishes: readonly T[]): readonly (readonly T[])[] {
+function groupJointWishes<T extends ProposedChange<WholeAct>>(
+  wishes: readonly T[],
+): readonly (readonly T[])[] {
   return [...groupBy(wishes, (wish) => (isJoint(wish) ? '' : wish.record.draft.uuid)).values()]
 }
 
 /** Returns the waiting request for exactly these wishes that lacks the fewest signatures after the signer's. */
-function waitingFor<A extends WholeAct>(
+function findWaitingRequest<A extends WholeAct>(
   wishes: readonly ProposedChange<A>[],
   reason: string | undefined,
   signer: RequestSigner,
@@ -82,11 +88,15 @@ function waitingFor<A extends WholeAct>(
         ({ request }) =>
           isSameRegistrarAct(request.change, change) && (reason ?? request.reason) === request.reason,
       )
-      .filter((one) => !retractorsOf(one).includes(registrarIndex(record, signer)))
-      .filter((one) => awaitedBy(one).length >= one.missing && (one.whole?.elections ?? 1) === wishes.length)
-      .map((one) => ({ ...one, request: { ...one.request, change } })),
+      .filter((status) => !retractorsOf(status).includes(registrarIndex(record, signer)))
+      .filter(
+        (status) =>
+          awaitedBy(status).length >= status.missing && (status.whole?.elections ?? 1) === wishes.length,
+      )
+      .map((status) => ({ ...status, request: { ...status.request, change } })),
   )
-  const lacked = (parts: readonly AnyStatus[]): number =>
+
+  const countMissing = (parts: readonly AnyStatus[]): number =>
     parts.reduce((sum, { record, missing, signers }) => {
       const seat = registrarIndex(record, signer)
       return sum + Math.max(0, seat < 0 || signers.includes(seat) ? missing : missing - 1)
@@ -96,7 +106,7 @@ function waitingFor<A extends WholeAct>(
   )
   return [...requests.values()]
     .filter((parts) => parts.length === wishes.length)
-    .sort((one, other) => lacked(one) - lacked(other))[0]
+    .sort((a, b) => countMissing(a) - countMissing(b))[0]
 }
 
 /** Makes one request for these wishes. It expires a little after `earliest` if an equal one was used before. */
@@ -107,7 +117,8 @@ export function newRequest<A extends WholeAct>(
 ): readonly RequestedChange<A>[] {
   const parts = wishes
     .map(({ record, change }) => ({ uuid: record.draft.uuid, act: change }))
-    .sort((one, other) => (one.uuid < other.uuid ? -1 : 1))
+    .sort((a, b) => (a.uuid < b.uuid ? -1 : 1))
+
   for (let expiresAt = earliest; ; expiresAt++) {
     const id = requestId({ parts, reason, expiresAt })
     const whole = isJoint(wishes[0]!) ? { id, elections: parts.length } : undefined
@@ -119,7 +130,9 @@ export function newRequest<A extends WholeAct>(
     const isUsed = asked.some(
       ({ record, request }) =>
         isRequestSpent(record, id) ||
-        [...madeChanges(record), ...pendingIn(record)].some((one) => isSameRequested(one.request, request)),
+        [...madeChanges(record), ...pendingIn(record)].some((earlier) =>
+          isSameRequested(earlier.request, request),
+        ),
     )
     if (!isUsed) return asked
   }

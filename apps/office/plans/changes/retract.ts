@@ -37,16 +37,17 @@ export function signedRollOf(record: ElectionRecord, { publicKey }: RequestSigne
 
 /** Plans the retraction in each election whose roll waits with this registrar's signature. */
 export function planRollRetraction(
-  all: readonly ElectionRecord[],
+  candidates: readonly ElectionRecord[],
   signer: RequestSigner,
 ): RollRetractionPlan {
-  const records = all.filter((record) => signedRollOf(record, signer) !== undefined)
+  const records = candidates.filter((record) => signedRollOf(record, signer) !== undefined)
   if (records.length === 0)
     throw rejectionError(
-      all[0]!,
-      all[0]!.roll ? 'the roll is accepted already' : 'no roll has a signature of yours',
+      candidates[0]!,
+      candidates[0]!.roll ? 'the roll is accepted already' : 'no roll has a signature of yours',
     )
   for (const record of records) requireRetractable(record)
+
   const dropsOthers = (record: ElectionRecord): boolean =>
     isNamedCodeMaker(record, signer.publicKey) && record.rolls.some(({ signers }) => signers.length > 1)
   return {
@@ -71,6 +72,7 @@ export async function signRollRetraction(
     const read = await client.election(uuid)
     const step = read.record.safeguards!.signatureSteps[registrarSeatOf(read.record, key.publicKey)]!
     const retraction = signedAtOnce(session, read, { kind: 'roll', step }, true)
+
     const isGone = (record: ElectionRecord): boolean => signedRollOf(record, key) === undefined
     const { record } = await sendAndWait(session, uuid, [retraction], isGone, timeoutS)
     if (record.roll !== undefined)

@@ -95,39 +95,42 @@ export async function signRequests<A extends AnyRequested['request']['change']>(
       retractorsOf(signing).includes(registrarSeatOf(signing.record, session.key.publicKey))
     )
       throw rejectionError(signing.record, 'you have retracted from this request; ask for the change again')
+
   // In protocol version 4, the end of another election can end a hold. The count would then overtake the request.
   const isHeld = ({ record }: AnyRequested): boolean => statusOf(record) === 'on-hold'
   const outcomes = new Map<AnyRequested, ChangeStatus<A>>()
-  for (const group of [signings.filter(isHeld), signings.filter((one) => !isHeld(one))]) {
-    const open = group.filter((one) => !isDone(one, session, isRetraction))
-    const transactions = transactionsFor(session, group, open, isRetraction)
+  for (const group of [signings.filter(isHeld), signings.filter((signing) => !isHeld(signing))]) {
+    const open = group.filter((signing) => !isDone(signing, session, isRetraction))
+    const transactions = signTransactions(session, group, open, isRetraction)
     const size = outcomes.size + transactions.length
     if (transactions.length > 0)
       await send(session, transactions).catch((error) => rethrowPartial(error, size))
+
     // Only an election in which the signer has a seat shows that the signature is final.
-    for (const one of [...open, ...group.filter((other) => !open.includes(other))])
-      outcomes.set(one, await settled(session, one, isRetraction))
+    for (const signing of [...open, ...group.filter((part) => !open.includes(part))])
+      outcomes.set(signing, await awaitOutcome(session, signing, isRetraction))
   }
-  return signings.map((one) => outcomes.get(one)!)
+
+  return signings.map((signing) => outcomes.get(signing)!)
 }
 
-/** Returns the transactions for those requests of `all` that have a part in `open`. */
-function transactionsFor(
+/** Returns the transactions for those requests of `signings` that have a part in `open`. */
+function signTransactions(
   author: Author,
-  all: readonly AnyRequested[],
+  signings: readonly AnyRequested[],
   open: readonly AnyRequested[],
   isRetraction: boolean,
 ): readonly Transaction[] {
-  const requests = groupBy(all, ({ record, whole }) => (whole ? toHex(whole.id) : record.draft.uuid))
+  const requests = groupBy(signings, ({ record, whole }) => (whole ? toHex(whole.id) : record.draft.uuid))
   return [...requests.values()]
-    .filter((parts) => parts.some((one) => open.includes(one)))
-    .map((parts) => signRequest(author, parts[0]!.record, joined(parts), isRetraction))
+    .filter((parts) => parts.some((part) => open.includes(part)))
+    .map((parts) => signRequest(author, parts[0]!.record, joinParts(parts), isRetraction))
 }
 
-function joined(parts: readonly AnyRequested[]): Request {
+function joinParts(parts: readonly AnyRequested[]): Request {
   const { reason, expiresAt } = parts[0]!.request
   const named = parts.map(({ record, request }) => ({ uuid: record.draft.uuid, act: request.change }))
-  return { parts: named.sort((one, other) => (one.uuid < other.uuid ? -1 : 1)), reason, expiresAt }
+  return { parts: named.sort((a, b) => (a.uuid < b.uuid ? -1 : 1)), reason, expiresAt }
 }
 
 /** Whether the registrar has nothing to send for this election. */
@@ -135,15 +138,17 @@ function isDone(signing: AnyRequested, { key }: Author, isRetraction: boolean): 
   const { record, whole, request, vacant = [] } = signing
   if (isAdminStandInForRegistrars(record, request.change, vacant, key.publicKey))
     return agreementOn(signing) !== undefined
+
   const seat = registrarSeatOf(record, key.publicKey)
   if (seat < 0 || agreementOn(signing) !== undefined || (whole && isRequestSpent(record, whole.id)))
     return true
+
   const pending = pendingOf(signing)
   if (pending === undefined) return isRetraction
   return isRetraction ? !supportersOf(pending).includes(seat) : pending.signers.includes(seat)
 }
 
-async function settled<A extends AnyRequested['request']['change']>(
+async function awaitOutcome<A extends AnyRequested['request']['change']>(
   session: SigningSession,
   signing: RequestedChange<A>,
   isRetraction: boolean,
@@ -155,9 +160,10 @@ async function settled<A extends AnyRequested['request']['change']>(
     if (signing.whole !== undefined)
       return !isRetraction && obstacleTo(record, act, timeAfter(session.genesis.time)) !== undefined
     const since = madeChanges(record).slice(madeChanges(before).length)
-    const isMade = isPlanChange(act) && since.some((one) => isSameRegistrarAct(one.request.change, act))
+    const isMade = isPlanChange(act) && since.some((made) => isSameRegistrarAct(made.request.change, act))
     return isDecryptingOrTallied(record) || hasEnded(record) || (!isRetraction && isMade)
   }
+
   const { record, time } = await session.client.waitFor(
     before.draft.uuid,
     (now) => isDone({ ...signing, record: now }, session, isRetraction) || isOvertaken(now),

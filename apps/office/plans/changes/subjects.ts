@@ -74,11 +74,12 @@ export function affectedBy(
   group: ElectionGroup,
   now: number,
 ): readonly ElectionRecord[] {
-  const [all, selected] = [currentRecords(group), selectedRecords(group)]
+  const members = currentRecords(group)
+  const selected = selectedRecords(group)
   if (group.kind !== 'meeting')
-    return group.kind === 'papers' && (kind === 'cancel' || kind === 'withdraw') ? selected : all
+    return group.kind === 'papers' && (kind === 'cancel' || kind === 'withdraw') ? selected : members
   if (!selected.some(isRoster)) return selected
-  return all.filter((record) => isRoster(record) || (isBeforeCount(record) && isChangeable(record, now)))
+  return members.filter((record) => isRoster(record) || (isBeforeCount(record) && isChangeable(record, now)))
 }
 
 /** An answer, a list or a candidate on a list, with its withdrawal from each election that has it. */
@@ -93,7 +94,7 @@ export function candidatesOf(
   records: readonly ElectionRecord[],
   kind: ElectionGroup['kind'],
 ): readonly WithdrawableCandidate[] {
-  const all = new Map<string, WithdrawableCandidate>()
+  const candidates = new Map<string, WithdrawableCandidate>()
   const isOneBallot = kind === 'poll' && haveSameQuestions(records)
   for (const record of records)
     for (const [question, { answers }] of record.draft.questions.entries())
@@ -106,9 +107,13 @@ export function candidatesOf(
             ...(i > 0 && { candidate: i - 1 }),
           }
           const id = [isOneBallot ? 'all' : record.draft.uuid, question, answer, change.candidate].join()
-          all.set(id, { id, name, wishes: [...(all.get(id)?.wishes ?? []), { record, change }] })
+          candidates.set(id, {
+            id,
+            name,
+            wishes: [...(candidates.get(id)?.wishes ?? []), { record, change }],
+          })
         }
-  return [...all.values()]
+  return [...candidates.values()]
 }
 
 /** What a registrar wants to happen to some elections. */

@@ -30,10 +30,10 @@ function isUncertain(contest: readonly ElectionRecord[]): boolean {
   return questions.some(({ verdict }) => verdict.status === 'withheld' && verdict.gap === 'uncertain')
 }
 
-/** Fails if cancelling `cancelled` would void a verdict that stands. `all` has their whole poll. */
-export function requireVoidable(cancelled: readonly ElectionRecord[], all: readonly ElectionRecord[]): void {
+/** Fails if cancelling `cancelled` would void a verdict that stands. `poll` has all their electorates. */
+export function requireVoidable(cancelled: readonly ElectionRecord[], poll: readonly ElectionRecord[]): void {
   const counted = cancelled.filter(canResultBeVoided)
-  const voidable = counted.length > 0 ? voidableAmong(all) : []
+  const voidable = counted.length > 0 ? voidableAmong(poll) : []
   const standing = counted.find((record) => !voidable.includes(record))
   if (standing !== undefined)
     throw rejectionError(

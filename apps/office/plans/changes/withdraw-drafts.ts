@@ -22,10 +22,12 @@ export async function withdrawDrafts(
     reason: checkedReason(reason),
   } as const
   for (const record of records) requireWithdrawable(record, key)
+
   const signed = records.map(({ draft }) =>
     signTransaction(trust.networkId, { ...body, uuid: draft.uuid }, key.privateKey),
   )
   await send({ client }, signed).catch((error) => rethrowPartial(error, records.length))
+
   const isSettled = (record: ElectionRecord): boolean =>
     statusOf(record) === 'cancelled' || record.roll !== undefined
   for (const { draft } of records) {

@@ -70,22 +70,25 @@ export async function withConsequences<P extends ActPlan>(
     )
   }
 
-  const problems = [...groupBy(consequences, ({ code }) => code)].map(([code, all]) => describe(code, all))
+  const problems = [...groupBy(consequences, ({ code }) => code)].map(([code, alike]) =>
+    toProblem(code, alike),
+  )
   return { ...plan, acts: undefined, problems: [...problems, ...plan.problems] }
 }
 
 /** Words one kind of harm for all the elections that have it. */
-function describe(code: Consequence['code'], all: readonly Consequence[]): Problem {
-  const records = all.map(({ record }) => record)
+function toProblem(code: Consequence['code'], consequences: readonly Consequence[]): Problem {
+  const records = consequences.map(({ record }) => record)
   const names = [...new Set(records.map(({ draft }) => oneLine(draft.name)))]
-  const voters = [...new Set(all.flatMap((one) => one.voters ?? []).map(oneLine))]
+  const voters = [...new Set(consequences.flatMap((consequence) => consequence.voters ?? []).map(oneLine))]
+
   const message: Problem['message'] = (t) =>
     t.consequences[code]({
       names: someOf(t, names, (text) => t.list.quoted({ text })),
       voters: someOf(t, voters, (text) => t.list.quoted({ text })),
-      count: all.reduce((sum, { ballots = 0 }) => sum + ballots, 0),
+      count: consequences.reduce((sum, { ballots = 0 }) => sum + ballots, 0),
       least: records.reduce((most, record) => Math.max(most, leastToDecrypt(record)), 0),
-      isByWeight: all.some(({ isByWeight }) => isByWeight),
+      isByWeight: consequences.some(({ isByWeight }) => isByWeight),
       isMovable: records.every(canMoveClosing),
     })
   return { code, message, isAdvisory: true, ...(voters.length > 0 && { field: voters }) }
@@ -113,13 +116,13 @@ async function fetchDiscardedBallots(
 
   const keys = voters.map(({ key }) => key)
   const standings = await lookUpVoters(client, record, keys, reporter)
-  const ballots = standings.flatMap((standing, i) =>
-    standing.isOnRoll && standing.tracker !== undefined
-      ? [[standing.tracker, { name: voters[i]?.name ?? '', weight: Number(standing.weight) }] as const]
-      : [],
-  )
-  // A list can name a voter twice.
-  return [...new Map(ballots).values()]
+
+  // A list can name a voter twice, so the ballots are collected by their trackers.
+  const ballots = new Map<string, DiscardedBallot>()
+  for (const [i, standing] of standings.entries())
+    if (standing.isOnRoll && standing.tracker !== undefined)
+      ballots.set(standing.tracker, { name: voters[i]?.name ?? '', weight: Number(standing.weight) })
+  return [...ballots.values()]
 }
 
 /** Lists the cast ballots that stop counting. */
@@ -139,7 +142,7 @@ function listLostBallots(planned: PlannedAct, discarded: readonly DiscardedBallo
     )
 
   const voted = record.voted - discarded.length
-  if (changesCount(planned, discarded, (ballots) => isShort(record, ballots)))
+  if (causesFault(planned, discarded, (ballots) => isShort(record, ballots)))
     lost.push({ code: 'ballots-too-few', record, ballots: voted })
   return lost
 }
@@ -149,7 +152,7 @@ function isShort(record: ElectionRecord, voted: number): boolean {
 }
 
 /** Whether the number of ballots after the act has a fault, and this act causes it or makes it final. */
-function changesCount(
+function causesFault(
   planned: PlannedAct,
   discarded: readonly DiscardedBallot[],
   hasFault: (ballots: number) => boolean,
@@ -180,6 +183,7 @@ async function fetchValidRevokedCodes(client: Client, planned: PlannedAct): Prom
     )
     return isRevoked ? [{ code: 'code-stays-valid', record }] : []
   }
+
   return missedPapers.map((paper) => ({ code: 'held-paper', record: paper }))
 }
 
@@ -196,7 +200,7 @@ async function fetchReadableVotes(
   // The ledger seals or refuses too few ballots, so the trustees never see them.
   const needsPermission = (ballots: number): boolean =>
     revealsVotes(ballots, leastToDecrypt(record)) && !isShort(record, ballots)
-  if (changesCount(planned, discarded, needsPermission)) return [{ code: 'count-needs-permission', record }]
+  if (causesFault(planned, discarded, needsPermission)) return [{ code: 'count-needs-permission', record }]
 
   const restored = await fetchRestoredWeights(client, planned, reporter)
   // Without a release, this can be the last signature before the count.
@@ -210,11 +214,11 @@ async function fetchReadableVotes(
   const fewest = Math.max(1, provisionsOf(record).leastBallots ?? 0, voted - (record.tickets?.waiting ?? 0))
   if (fewest <= MAX_FEW_BALLOTS) return [{ code: 'count-revealing', record }]
 
-  const before = await fetchOnlineWeights(client, record, reporter)
-  if (before === undefined) return []
+  const weights = await fetchOnlineWeights(client, record, reporter)
+  if (weights === undefined) return []
   const lost = discarded.map(({ weight }) => weight)
-  const isNew = leadsToCount(planned) || !weightsEndangerVotes(before)
-  const isReadable = isNew && weightsEndangerVotes([...withoutWeights(before, lost), ...restored])
+  const isNew = leadsToCount(planned) || !weightsEndangerVotes(weights)
+  const isReadable = isNew && weightsEndangerVotes([...withoutWeights(weights, lost), ...restored])
   return isReadable ? [{ code: 'count-revealing', record, isByWeight: true }] : []
 }
 

@@ -29,8 +29,8 @@ export interface PaperHistory {
 
 /** Fetches all earlier statements about an election's paper ballots, and the weights of its paper voters. */
 export async function fetchPaperHistory(client: Client, record: ElectionRecord): Promise<PaperHistory> {
-  const own = await fetchStatements(client, record.draft.uuid)
-  const earlier = [...own.earlier]
+  const history = await fetchStatements(client, record.draft.uuid)
+  const earlier = [...history.earlier]
   for (const { record: original } of await readOriginals(client, record)) {
     const statements = (await fetchStatements(client, original.draft.uuid)).earlier
     const isRearranged = hasMovedAnswers(original, record)
@@ -43,7 +43,7 @@ export async function fetchPaperHistory(client: Client, record: ElectionRecord):
   const fitted = earlier.map((statement) =>
     statement.totals.ballots === votersOnPaper(record) ? statement : { ...statement, isRearranged: true },
   )
-  return { ...own, earlier: fitted }
+  return { ...history, earlier: fitted }
 }
 
 /** Whether a copy has other places for its choices. A corrected spelling moves nothing. */
@@ -62,11 +62,12 @@ async function fetchStatements(client: Client, uuid: string): Promise<PaperHisto
   const { read, acts, genesis } = history
   const roll = await fetchUnequalRoll(client, history)
   const weights = new Map(roll?.map(({ credential, weight }) => [toHex(credential), Number(weight)]))
-  const votersBefore = (index: number): readonly string[] => [
+
+  const listStruckKeys = (index: number): readonly string[] => [
     ...namedByEnough(read.record, { genesis, acts: acts.slice(0, index) }),
   ]
-  const struckBefore = (index: number): PaperStatement['struck'] =>
-    roll && votersBefore(index).flatMap((key) => weights.get(key) ?? [])
+  const listStruckWeights = (index: number): PaperStatement['struck'] =>
+    roll && listStruckKeys(index).flatMap((key) => weights.get(key) ?? [])
 
   const earlier: EarlierStatement[] = []
   const requests = new Set<string | undefined>()
@@ -74,15 +75,16 @@ async function fetchStatements(client: Client, uuid: string): Promise<PaperHisto
     const id = act.request?.id ?? act.transaction
     if (act.kind !== 'paperTotals' || requests.has(id)) continue
     requests.add(id)
-    const totals = totalsIn(await fetchTransaction(client, act), uuid)
+
+    const totals = extractTotals(await fetchTransaction(client, act), uuid)
     const isTakenBack = (read.record.unstrikes ?? []).some(({ time }) => time > (act.signedAt ?? 0))
-    const fitsStrikes = votersBefore(index).length === totals.ballots
-    earlier.push({ totals, struck: struckBefore(index), isRearranged: isTakenBack || !fitsStrikes })
+    const fitsStrikes = listStruckKeys(index).length === totals.ballots
+    earlier.push({ totals, struck: listStruckWeights(index), isRearranged: isTakenBack || !fitsStrikes })
   }
-  return { earlier, struck: struckBefore(acts.length) }
+  return { earlier, struck: listStruckWeights(acts.length) }
 }
 
-function totalsIn(transaction: Transaction, uuid: string): PaperTotals {
+function extractTotals(transaction: Transaction, uuid: string): PaperTotals {
   const isSignature = transaction.kind === 'request' || transaction.kind === 'paperTotals'
   const act = isSignature ? signatureIn(transaction, uuid).act : undefined
   if (act?.kind === 'totals') return act.totals
@@ -140,15 +142,12 @@ async function fetchUnequalRoll(
   return entries.some(({ weight }) => weight !== entries[0]?.weight) ? entries : undefined
 }
 
-async function fetchTransaction(
-  client: Client,
-  { transaction = '', height }: HistoryAct,
-): Promise<Transaction> {
-  const id = fromHex(transaction, 32)
+async function fetchTransaction(client: Client, act: HistoryAct): Promise<Transaction> {
+  const id = fromHex(act.transaction ?? '', 32)
   const found = id && (await client.transaction(id))
   if (found !== undefined) return found
   throw new OfficeError(
     'untrusted-answer',
-    `no peer shows a transaction of block ${height}; name other peers`,
+    `no peer shows a transaction of block ${act.height}; name other peers`,
   )
 }

@@ -39,7 +39,7 @@ type WeightGroups = ReturnType<typeof weightGroups>
 
 /** Whether paper totals show a vote by themselves. */
 export function totalsRevealVotes(statement: PaperStatement): boolean {
-  return figuresRevealVotes(figuresOf(statement))
+  return figuresRevealVotes(computeFigures(statement))
 }
 
 /**
@@ -52,7 +52,7 @@ export function differenceRevealsVotes(
   later: PaperStatement,
   isRearranged: boolean,
 ): boolean {
-  const [small, large] = [earlier, later].map(figuresOf).sort((a, b) => a.ballots - b.ballots)
+  const [small, large] = [earlier, later].map(computeFigures).sort((a, b) => a.ballots - b.ballots)
   if (small === undefined || large === undefined || small.ballots === 0) return false
 
   const ballots = large.ballots - small.ballots
@@ -110,7 +110,7 @@ export function withoutWeights(weights: readonly number[], others: readonly numb
   })
 }
 
-function figuresOf({ totals: { ballots, counts, details }, struck }: PaperStatement): BallotFigures {
+function computeFigures({ totals: { ballots, counts, details }, struck }: PaperStatement): BallotFigures {
   const questions = counts.map((row, question) => {
     const marks = new Map(row.map((votes, choice) => [`${choice}`, Number(votes)]))
     for (const { numbers, count } of details?.numbers[question] ?? [])
@@ -132,8 +132,8 @@ function subtractMarks(question: QuestionFigures, earlier: QuestionFigures | und
   return { marks, invalid: question.invalid - (earlier?.invalid ?? 0) }
 }
 
-function figuresRevealVotes({ ballots, weight, questions: all, weights }: BallotFigures): boolean {
-  const questions = all.filter(({ marks }) => marks.size > 0)
+function figuresRevealVotes({ ballots, weight, questions: allQuestions, weights }: BallotFigures): boolean {
+  const questions = allQuestions.filter(({ marks }) => marks.size > 0)
   if (ballots === 0 || questions.length === 0) return false
   if (ballots <= MAX_FEW_BALLOTS || questions.some((question) => isUnanimous(question, weight))) return true
   if (weights === undefined) return false
@@ -165,7 +165,7 @@ function forcesChoice(
 ): boolean {
   const whole = sum(groups.map(({ weight, voters }) => weight * voters))
   return groups.some((group) => {
-    const sums = canEnumerate ? sumsWithoutVoter(groups, group) : undefined
+    const sums = canEnumerate ? computeSumsWithoutVoter(groups, group) : undefined
     const canOthersGive = (votes: number): boolean =>
       votes >= 0 &&
       votes <= whole - group.weight &&
@@ -179,7 +179,7 @@ function forcesChoice(
 }
 
 /** Returns the sums that the voters can make without one voter of `group`. Bit n stands for the sum n. */
-function sumsWithoutVoter(groups: WeightGroups, group: WeightGroups[number]): bigint {
+function computeSumsWithoutVoter(groups: WeightGroups, group: WeightGroups[number]): bigint {
   let sums = 1n
   for (const other of groups) {
     // Bundles of 1, 2, 4… voters make up every number of voters.

@@ -56,7 +56,8 @@ export function unusualFacts(custody: Custody): readonly string[] {
 }
 
 function trusteesText({ mandatory, members, threshold }: Custody): string {
-  const names = (holders: Custody['members']): string => holders.map((one) => holderText(one)).join(', ')
+  const names = (holders: Custody['members']): string =>
+    holders.map((holder) => holderText(holder)).join(', ')
   const some = threshold >= members.length ? names(members) : `any ${threshold} of ${names(members)}`
   const needed = [names(mandatory), some].filter((text) => text !== '').join(' and ')
   return `${needed} could read ballots${mandatory.length + threshold > 1 ? ' together' : ''}`

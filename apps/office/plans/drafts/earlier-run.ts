@@ -20,24 +20,26 @@ import { type PlanContext, type PublicationPlan, planPublication } from './plan.
 const PLANNING_MS = 3_600_000
 
 /** Reads a draft as the run did that has published its first election. Undefined if no run has. */
-export async function earlierPlan(
+export async function fetchEarlierPlan(
   json: unknown,
   context: PlanContext,
   session: SigningSession,
 ): Promise<PublicationPlan | undefined> {
   if (!isFields(json)) return undefined
+
   const { uuid } = json
   const stated = typeof uuid === 'string' && isUuid(uuid) ? await context.findRecord(uuid) : undefined
   // At the time 0, no opening is in the past.
   const then = stated
-    ? { now: plannedAt(json, stated), genesis: await genesisOf(stated, session) }
+    ? { now: findPlanningTime(json, stated), genesis: await fetchDraftGenesis(stated, session) }
     : { now: 0 }
+
   const plan = await planPublication(json, { ...context, ...then })
   return plan.ok && (await context.findRecord(plan.value.elections[0]!)) ? plan.value : undefined
 }
 
 /** Returns the moment from which times such as `+2m` give the times of this election; 0 if there is none. */
-function plannedAt(json: Readonly<Record<string, unknown>>, record: ElectionRecord): number {
+function findPlanningTime(json: Readonly<Record<string, unknown>>, record: ElectionRecord): number {
   const { opensAt, closesAt } = record.draft
   const { earliest = closesAt, latest = closesAt } = provisionsOf(record).closing ?? {}
   const times = Object.entries({ opensAt, closesAt, earliestClosing: earliest, latestClosing: latest })
@@ -49,7 +51,10 @@ function plannedAt(json: Readonly<Record<string, unknown>>, record: ElectionReco
 }
 
 /** Returns the network as it was when an election was drafted, because its officers are a draft's defaults. */
-async function genesisOf({ draft }: ElectionRecord, { client, genesis }: SigningSession): Promise<Genesis> {
+async function fetchDraftGenesis(
+  { draft }: ElectionRecord,
+  { client, genesis }: SigningSession,
+): Promise<Genesis> {
   if (genesis.at(0) === genesis.next) return genesis.next
   const read = await asResult(client.records(draft.uuid))
   const drafted = read.ok ? read.value.acts.find(({ kind }) => kind === 'draft') : undefined
@@ -57,7 +62,7 @@ async function genesisOf({ draft }: ElectionRecord, { client, genesis }: Signing
 }
 
 /** Returns the records of a plan's elections, if the chain has them all, with their exchanges and files. */
-export async function publishedRecords(
+export async function fetchPublishedRecords(
   { content: { drafts, exchanges } }: PublicationPlan,
   context: PlanContext,
 ): Promise<readonly ElectionRecord[] | undefined> {

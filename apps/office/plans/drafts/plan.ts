@@ -47,7 +47,7 @@ import { allot } from '../../register/rolls/series/allot.ts'
 import type { ActPlan } from '../../signing/plan.ts'
 import { custodyProblems } from './custody.ts'
 import { rulesIn } from './preview.ts'
-import { namesakesOf, namesakeWarnings, signerWarnings, timeWarnings, zoneWarnings } from './warnings.ts'
+import { findNamesakes, namesakeWarnings, signerWarnings, timeWarnings, zoneWarnings } from './warnings.ts'
 
 interface Elections {
   /** One election, the electorates of a poll, several ballot papers, or the roster of a meeting. */
@@ -101,18 +101,24 @@ export async function planPublication(
   const { corrects } = CORRECTS.safeParse(json).data ?? {}
   const original = corrects === undefined ? undefined : await context.findRecord(corrects)
   const file = withRelease(json, original, context)
-  const read = await readElections(file, { ...context, vacantSeats: vacantSeatsOf(original, context) })
+  const read = await readElections(file, { ...context, vacantSeats: listVacantSeats(original, context) })
   if (!read.ok) return read
+
   const plan = publicationOf(read.value, context)
   const draft = plan.content.drafts[0]!
   if (corrects === undefined) return ok(plan)
   if (original === undefined)
     return refuse('unknown-election', `"corrects": there is no election ${corrects}`)
+
   const fault = correctionRejection(original, draft, context)
   // A copy that is published may have taken the place of its original.
   if (fault && !(await context.findRecord(draft.uuid)))
     return refuse('draft-invalid', `"corrects": election ${corrects} ${fault}`)
-  return ok({ ...plan, original, problems: [...plan.problems, ...makerProblems(original, draft, context)] })
+  return ok({
+    ...plan,
+    original,
+    problems: [...plan.problems, ...findMakerProblems(original, draft, context)],
+  })
 }
 
 /** Lets a copy wait for its release if it must, unless its file says otherwise. */
@@ -122,7 +128,7 @@ function withRelease(json: unknown, original: ElectionRecord | undefined, { vers
   return { ...(json as object), release: file.release ?? 'true' }
 }
 
-function makerProblems(
+function findMakerProblems(
   original: ElectionRecord,
   draft: AccompaniedDraft,
   { offices }: PlanContext,
@@ -134,7 +140,7 @@ function makerProblems(
 }
 
 /** Returns the removed registrars of a copy's original, if the copy can name them. */
-function vacantSeatsOf(
+function listVacantSeats(
   original: ElectionRecord | undefined,
   { genesis, version }: PlanContext,
 ): readonly Uint8Array[] {
@@ -162,7 +168,7 @@ export function publicationOf({ drafts, ...more }: Elections, context: PlanConte
     ...problem,
     message: (t) => `${name}: ${problem.message(t)}`,
   })
-  const namesakes = namesakesOf(drafts, json, context.liveElections)
+  const namesakes = findNamesakes(drafts, json, context.liveElections)
   // People vote in a meeting while it lasts, however soon or short that is.
   const isMeeting = isRoster({ ...first, draft: first })
 
@@ -171,12 +177,12 @@ export function publicationOf({ drafts, ...more }: Elections, context: PlanConte
     act: 'publish',
     office: 'administrator',
     elections: drafts.map(({ uuid }) => uuid),
-    content: { drafts, exchanges: schedules.map((one, i) => exchangeDrafts(drafts[i]!, one)) },
+    content: { drafts, exchanges: schedules.map((schedule, i) => exchangeDrafts(drafts[i]!, schedule)) },
     problems: [
       ...byElectorate(names, ofEach, problemLine, named),
       ...labelProblems([{ kind: poll ? 'electorates' : 'papers', texts: names ?? [] }], translations),
-      ...commonProblems(first, timeZone, context),
-      ...listProblems(context.list, papers),
+      ...findCommonProblems(first, timeZone, context),
+      ...findListProblems(context.list, papers),
     ],
     warnings: [
       ...namesakeWarnings(namesakes, first),
@@ -192,19 +198,19 @@ export function publicationOf({ drafts, ...more }: Elections, context: PlanConte
 /** Joins the items of all electorates. An item that all share appears once; the others get their electorate's name. */
 export function byElectorate<T>(
   names: readonly string[] | undefined,
-  all: readonly (readonly T[])[],
+  itemLists: readonly (readonly T[])[],
   keyOf: (item: T) => string,
   named: (item: T, name: string) => T,
 ): readonly T[] {
-  const keys = all.map((items) => items.map(keyOf))
-  const isCommon = (item: T): boolean => keys.every((own) => own.includes(keyOf(item)))
-  const own = names?.flatMap((name, i) =>
-    (all[i] ?? []).flatMap((item) => (isCommon(item) ? [] : named(item, name))),
+  const keys = itemLists.map((items) => items.map(keyOf))
+  const isCommon = (item: T): boolean => keys.every((itemKeys) => itemKeys.includes(keyOf(item)))
+  const particular = names?.flatMap((name, i) =>
+    (itemLists[i] ?? []).flatMap((item) => (isCommon(item) ? [] : named(item, name))),
   )
-  return [...(all[0] ?? []).filter(isCommon), ...(own ?? [])]
+  return [...(itemLists[0] ?? []).filter(isCommon), ...(particular ?? [])]
 }
 
-function commonProblems(
+function findCommonProblems(
   draft: AccompaniedDraft,
   timeZone: string,
   { now, version }: PlanContext,
@@ -225,7 +231,10 @@ function commonProblems(
   return problems
 }
 
-function listProblems(list: VoterList | undefined, papers: PlannedPapers | undefined): readonly Problem[] {
+function findListProblems(
+  list: VoterList | undefined,
+  papers: PlannedPapers | undefined,
+): readonly Problem[] {
   if (list === undefined) return []
   const revealing = weightWarning(weightReport(list.voters.map(({ weight }) => weight)), scaleOf(list.voters))
   const doubts = papers ? allot(papers.series, list).doubts : []
@@ -240,12 +249,15 @@ async function readElections(json: unknown, context: PlanContext): Promise<Plann
     const papers = planPapers(json, context, context)
     return papers.ok ? ok({ json, drafts: papers.value.drafts, papers: papers.value }) : papers
   }
+
   const file = splitExchange(json)
   if (!file.ok) return file
   const { exchange, ofElectorates: fields = exchange ? [exchange] : [] } = file.value
+
   const read = (isPollFile(json) ? readPoll : readSingle)(file.value, context)
   if (!read.ok) return read
   const first = read.value.drafts[0]!
+
   const { weightScale = 1 } = rulesIn(first) ?? {}
   const factor = BigInt(weightScale) / (context.listedScale ?? 1n)
   const listed = context.listed?.map((weight) => weight * factor)
@@ -255,6 +267,7 @@ async function readElections(json: unknown, context: PlanContext): Promise<Plann
     // The list of a poll can be that of one electorate.
     checkQuorumUnit(rulesIn(first), read.value.poll ? undefined : listed),
   ]
+
   const plan = { json, ...read.value }
   return (
     checks.find((check) => !check.ok) ??
@@ -277,6 +290,7 @@ function readPoll({ draft, exchange }: DividedFile, context: PlanContext): Plann
         'from one list; say in the draft how many voters each electorate has, such as { name: ' +
         'Athens, exchange: { voters: 240 } }',
     )
+
   const read = readPollDraft(draft, context)
   if (!read.ok) return read
   const poll = identifyDrafts(read.value, context)
@@ -298,6 +312,7 @@ async function addExchanges(
       `this network has protocol version ${version}, and an exchange needs version 2; its validators ` +
         'decide on that (psephos governance --help). Without "exchange", registrars can see who voted',
     )
+
   const findExchange = async (number: number): Promise<ElectionDraft | undefined> => {
     const record = await findRecord(exchangeUuid(plan.drafts[0]!.uuid, number))
     return record && equalBytes(record.administrator, administrator) ? record.draft : undefined
@@ -305,6 +320,7 @@ async function addExchanges(
   const drafted = await findExchange(0)
   // A run that began before an upgrade goes on with its groups.
   const isLarge = drafted ? exchangeIn(drafted.questions)?.isLarge === true : hasLargeExchanges
+
   const elections = plan.drafts.map((election, i) => ({ election, exchange: fields[i]! }))
   const settings = { ...context, parameters: genesis.parameters, timeZone: timeZoneOf(plan.json), isLarge }
   let plans = planExchanges(elections, { ...settings, drafted })

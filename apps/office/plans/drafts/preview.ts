@@ -74,6 +74,7 @@ export function ballotPreview(
   const { text } = readDescription(draft.description)
   const { rules, appearance } = companionOf({ ...draft, draft })
   const quorum = quorumPreview(uuid, rules)
+
   return [
     oneLine(name),
     ...organiserLines(appearance),
@@ -202,11 +203,13 @@ function countingText(question: NumbersQuestion): string {
   if (exchangeIn([question]) !== undefined) return 'each voter hands in one, which nobody can link to a name'
   const stated = statedMethod(question)
   if (stated === undefined) return 'give each answer a number; no known method counts them'
+
   const { method, settings, grades, isBlankAllowed } = stated
   const { seats = 1, most = 1 } = settings
   const blank = isBlankAllowed ? '' : '; no blank vote'
   const seatCount = seats > 1 ? `, ${seats} seats` : ''
   const counted = `counted by ${METHOD_NAMES[method]}${seatCount}${blank}`
+
   const best = `"${oneLine(grades[0] ?? '')}" counts as the best`
   if (grades.length > 0) return `give each answer a grade: ${oneLine(grades.join(', '))}; ${best}; ${counted}`
   if (method === 'approval') return `mark each answer that you accept; ${counted}`

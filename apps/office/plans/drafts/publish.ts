@@ -39,7 +39,7 @@ import { idTaken, requireUncancelled, sendDrafts } from './send-drafts.ts'
 import { sendFiles } from './send-files.ts'
 
 /** Reads what a plan must know of the network, and adds the list of voters if there is one. */
-export async function planContextOf(
+export async function fetchPlanContext(
   { client, trust, key, genesis }: SigningSession,
   list?: VoterList,
 ): Promise<PlanContext> {
@@ -65,13 +65,16 @@ export async function requireUnusedUuid(plan: PublicationPlan, session: SigningS
   const { uuid } = draft
   if (!isFields(plan.json) || plan.json.uuid !== uuid) return
   if ((await unlessUnknown(session.client.election(uuid))) === undefined) return
-  const record = await ownRecord(session, uuid)
+
+  const record = await fetchOwnRecord(session, uuid)
   const advice = 'For a new election, change or delete "uuid" in the file, and make new codes for the new id'
   if (hasEndedWithoutResult(record))
-    throw exists(`election ${uuid} has ended without a result, and its id cannot be used again. ${advice}`)
+    throw existsError(
+      `election ${uuid} has ended without a result, and its id cannot be used again. ${advice}`,
+    )
   if ((await findEarlierRun(session, plan)).known.has(uuid)) return
   if (serialiseDraft(record.draft) !== serialiseDraft(draft))
-    throw exists(`you have already drafted election ${uuid}, and a draft cannot be changed. ${advice}`)
+    throw existsError(`you have already drafted election ${uuid}, and a draft cannot be changed. ${advice}`)
 }
 
 /** Returns the elections of the plan, once they are final with their exchanges and files. */
@@ -84,10 +87,12 @@ export async function signPublication(
   // Exchanges go first. A device that saw the election without them would hand in a credential that the
   // registrars can link to its voter.
   if (plan.content.exchanges.length > 0) await publishExchanges(session, plan, known)
+
   const existing = drafts.filter(({ uuid }) => known.has(uuid))
   const missing = drafts.filter(({ uuid }) => !known.has(uuid))
-  for (const draft of existing) requireSameDraft(await ownRecord(session, draft.uuid), draft, plan)
+  for (const draft of existing) requireSameDraft(await fetchOwnRecord(session, draft.uuid), draft, plan)
   if (poll && known.has(poll.id)) await requireOwnId(session, poll.id)
+
   const final: CertifiedElection[] = []
   for (const draft of existing) final.push(await sendFiles(session, draft))
   for (const { uuid } of missing) session.reporter.progress(`drafting election ${uuid}`)
@@ -114,12 +119,14 @@ async function findEarlierRun(
 ): Promise<{ readonly drafts: readonly AccompaniedDraft[]; readonly known: ReadonlySet<string> }> {
   const { elections, administrators, omitted } = await client.currentElections(1)
   const draft = drafts[0]!
+
   if (drafts.length > 1 || exchanges.length > 0 || isRoster({ ...draft, draft })) {
     const known = new Set(elections.map(({ uuid }) => uuid))
     // The ledger refuses a draft with the uuid of an old election, but not a poll with that id.
     if (poll && omitted > 0 && (await unlessUnknown(client.election(poll.id)))) known.add(poll.id)
     return { drafts, known }
   }
+
   // A plain election can have a random uuid, so a run that has left files unsent is found by its content.
   for (const [i, listed] of elections.entries()) {
     const { uuid, name } = listed
@@ -141,16 +148,17 @@ async function publishExchanges(
   for (const [i, election] of drafts.entries())
     for (const exchange of exchanges[i]!)
       if (known.has(exchange.uuid))
-        requireSameExchange(await ownRecord(session, exchange.uuid), exchange, election)
+        requireSameExchange(await fetchOwnRecord(session, exchange.uuid), exchange, election)
       // Devices may already have handed in credentials that the registrars can link to their voters.
       else if (known.has(election.uuid))
-        throw exists(
+        throw existsError(
           `there is already an election ${election.uuid} without these exchanges; ` +
             'draft this one with another name, or another "uuid"',
         )
-  const all = exchanges.flat()
-  const missing = all.filter(({ uuid }) => !known.has(uuid))
-  const existing = all.length - missing.length
+
+  const planned = exchanges.flat()
+  const missing = planned.filter(({ uuid }) => !known.has(uuid))
+  const existing = planned.length - missing.length
   const whose = poll ? `${drafts.length} elections` : `election ${drafts[0]!.uuid}`
   const verb = existing === 1 ? 'is' : 'are'
   const others = existing === 0 ? '' : `; ${existing} ${verb} there already`
@@ -158,9 +166,9 @@ async function publishExchanges(
   await sendDrafts(session, missing)
 }
 
-const exists = (message: string): OfficeError => new OfficeError('election-exists', message)
+const existsError = (message: string): OfficeError => new OfficeError('election-exists', message)
 
-async function ownRecord({ client, key }: SigningSession, uuid: string): Promise<ElectionRecord> {
+async function fetchOwnRecord({ client, key }: SigningSession, uuid: string): Promise<ElectionRecord> {
   const { record } = await client.election(uuid)
   if (!equalBytes(record.administrator, key.publicKey)) throw idTaken(record)
   return record
@@ -173,14 +181,14 @@ function requireSameDraft(
   { papers, poll }: PublicationPlan,
 ): void {
   if (papers && hasEndedWithoutResult(record))
-    throw exists(
+    throw existsError(
       `you have drafted this file before, and its paper "${draft.name}" has ended without a result. ` +
         'To draft all papers anew, add a line such as "nonce: 2" to the file',
     )
   requireUncancelled(record)
   if (serialiseDraft(record.draft) === serialiseDraft(draft)) return
   const advice = poll || papers ? 'another name or other times' : 'another "uuid", or none'
-  throw exists(
+  throw existsError(
     `you have already drafted "${draft.name}" with other registrars, trustees or texts, and a draft cannot ` +
       `be changed; give the new one ${advice}`,
   )
@@ -195,7 +203,8 @@ function requireSameExchange(record: ElectionRecord, exchange: ElectionDraft, el
       : 'it is for other voters') ??
     (opensAt === exchange.opensAt && closesAt === exchange.closesAt ? undefined : 'it has other times')
   if (fault === undefined) return
-  throw exists(
+
+  throw existsError(
     `there is already an election ${exchange.uuid}, where an exchange for ${election.uuid} belongs, ` +
       `but ${fault}; draft the election with another "uuid"`,
   )
@@ -205,8 +214,10 @@ function requireSameExchange(record: ElectionRecord, exchange: ElectionDraft, el
 async function requireOwnId(session: SigningSession, id: string): Promise<void> {
   const { client } = session
   if (!(await asResult(client.election(id))).ok || (await client.group(id)).kind === 'poll') return
-  const { name } = (await ownRecord(session, id)).draft
-  throw exists(`your election "${name}" has the id of this poll; give the poll another name or other times`)
+  const { name } = (await fetchOwnRecord(session, id)).draft
+  throw existsError(
+    `your election "${name}" has the id of this poll; give the poll another name or other times`,
+  )
 }
 
 async function requireWholePoll(session: SigningSession, id: string, size: number): Promise<void> {

@@ -28,6 +28,7 @@ export async function sendDrafts(
   drafts: readonly AccompaniedDraft[],
 ): Promise<readonly CertifiedElection[]> {
   if (drafts.every(({ files }) => files === undefined)) return sendTogether(session, drafts)
+
   const final: CertifiedElection[] = []
   // The first draft goes ahead, so that the others can share its files.
   for (const group of [drafts.slice(0, 1), drafts.slice(1)]) {
@@ -50,6 +51,7 @@ async function sendTogether(
     if (isFailure(error, 'election-exists')) await requireUntaken(session, signed)
     throw error
   })
+
   const final: CertifiedElection[] = []
   for (const [i, { uuid }] of drafts.entries()) {
     const election = await client.waitFor(uuid, () => true, timeoutS * 1000)

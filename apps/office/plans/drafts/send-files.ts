@@ -24,29 +24,37 @@ export async function sendFiles(
   const { client, trust, key, timeoutS, reporter } = session
   const waitFor = async (isDone: (record: ElectionRecord) => boolean): Promise<CertifiedElection> =>
     orFail(await asResult(client.waitFor(uuid, isDone, timeoutS * 1000)).then(withAdvice))
+
   let read = await waitFor(() => true)
   if (missingPieces(read.record) === 0) return read
+
   const contents = new Map(files.flatMap(piecesOf).map((content) => [pieceName(content), content]))
-  const all = [...pieceNumbers(read.record)]
-  const lackedBy = ({ pieces }: ElectionRecord): typeof all => all.filter(([, index]) => !pieces?.ids[index])
+  const numbered = [...pieceNumbers(read.record)]
+  const lackedBy = ({ pieces }: ElectionRecord): typeof numbered =>
+    numbered.filter(([, index]) => !pieces?.ids[index])
+
   while (missingPieces(read.record) > 0) {
-    const done = all.length - missingPieces(read.record)
-    reporter.progress(`publishing pictures and documents: ${done} of ${all.length} pieces`, done / all.length)
+    const done = numbered.length - missingPieces(read.record)
+    reporter.progress(
+      `publishing pictures and documents: ${done} of ${numbered.length} pieces`,
+      done / numbered.length,
+    )
     const batch = lackedBy(read.record).slice(0, PIECES_AT_ONCE)
     for (const [name, index] of batch) {
       const content = contents.get(name)
       if (content === undefined)
         throw new OfficeError('files-missing', `election ${uuid} was drafted with other files; withdraw it`)
       const body = { kind: 'filePiece', uuid, administrator: key.publicKey, index, content } as const
-      await send(session, [signTransaction(trust.networkId, body, key.privateKey)]).catch(unlessFinal)
+      await send(session, [signTransaction(trust.networkId, body, key.privateKey)]).catch(ignoreExistingPiece)
     }
+
     read = await waitFor((record) => !lackedBy(record).some((piece) => batch.includes(piece)))
   }
   return read
 }
 
 /** Ignores the refusal of a piece that an interrupted run has sent. The record shows whether that is true. */
-function unlessFinal(error: unknown): void {
+function ignoreExistingPiece(error: unknown): void {
   if (!isFailure(error, 'piece-exists')) throw error
 }
 

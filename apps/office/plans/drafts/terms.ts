@@ -44,7 +44,8 @@ export function termsLines(
 ): readonly string[] {
   const { draft, companion } = record
   const { stress } = custody ? FOR_PERSON : FOR_SCRIPTS
-  const [whole, timeZone] = [{ ...draft, ...present({ companion }) }, machineTimeZone()]
+  const whole = { ...draft, ...present({ companion }) }
+  const timeZone = machineTimeZone()
   const { uuid, description } = draft
   const lines = [
     ...translationLines(companionOf(record).translations, stress),
@@ -53,6 +54,7 @@ export function termsLines(
       ? electionCard(whole, custody, { timeZone, booklet })
       : draftPreview(whole, timeZone, oneLine, booklet)),
   ]
+
   return [
     `The network has election ${uuid} as follows. Compare it with what voters are told.`,
     ...lines.map((line) => line && `  ${line}`),

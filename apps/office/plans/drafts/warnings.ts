@@ -27,7 +27,7 @@ const PREPARATION_DAYS = 10
 const LETTER_DAYS = 4
 
 /** Returns the other coming or open elections that voters could take for one of the drafts. */
-export function namesakesOf(
+export function findNamesakes(
   drafts: readonly ElectionDraft[],
   json: unknown,
   liveElections: readonly ElectionSummary[] = [],
@@ -45,9 +45,10 @@ export function namesakeWarnings(namesakes: readonly ElectionSummary[], draft: E
   const twin = namesakes.find(
     ({ opensAt, closesAt }) => opensAt === draft.opensAt && closesAt === draft.closesAt,
   )
-  const other = twin ?? namesakes[0]
-  if (other === undefined) return []
-  const advice = `the other election is ${other.uuid}`
+  const namesake = twin ?? namesakes[0]
+  if (namesake === undefined) return []
+
+  const advice = `the other election is ${namesake.uuid}`
   if (twin) return [{ code: 'drafted-twice', message: (t) => t.publish.draftedTwice, advice }]
   return [{ code: 'same-name', message: (t) => t.publish.sameName, advice }]
 }
@@ -59,7 +60,8 @@ export function signerWarnings(
   genesis: Genesis,
 ): Problem[] {
   const names = electorates.filter((_, i) => drafts[i]?.registrarThreshold === 1)
-  if (names.length === 0 || genesis.registrars.filter((one) => !isVacancy(one)).length < 2) return []
+  if (names.length === 0 || genesis.registrars.filter((registrar) => !isVacancy(registrar)).length < 2)
+    return []
   return [{ code: 'group-alone', message: (t) => t.draft['group-alone']({ name: someOf(t, names, String) }) }]
 }
 
@@ -71,11 +73,13 @@ export function timeWarnings(
   now: number,
 ): Problem[] {
   const { opensAt, closesAt } = draft
-  const [begin, end] = [partsAt(opensAt, timeZone), partsAt(closesAt, timeZone)]
+  const begin = partsAt(opensAt, timeZone)
+  const end = partsAt(closesAt, timeZone)
   const days = (opensAt - now) / DAY_MS
   const hasLetters = !isFields(json) || json.exchange === undefined
   // The plan has problems of their own for an early exchange, and for an end at midnight.
   const hasEarlyExchange = schedules.some(({ first }) => isKeyGapLong(first.opensAt, opensAt))
+
   const checks = [
     ['letters-late', hasLetters && days < LETTER_DAYS],
     ['short', isShortElection(draft)],

@@ -1,7 +1,7 @@
 /** Loads the key of `--key` for the commands that write or read the secret of return codes. */
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import { decodeOrDecryptKeyFile, isKeystore, readKeyFile } from '../../../node/home/index.ts'
-import { isEncrypted, returnSecretsIn } from '../../office/register/codes/return-secret.ts'
+import { isEncrypted, loadReturnSecrets } from '../../office/register/codes/return-secret.ts'
 import type { SigningKey } from '../../office/signing/session.ts'
 import type { Prompter } from '../prompter.ts'
 import type { Wording } from '../wording.ts'
@@ -33,7 +33,7 @@ export async function loadEncryptingKey(
 
 /** Says whether the new secret in a directory is encrypted. Empty without return codes. */
 export async function describeSecret(directory: string, { stress }: Wording): Promise<readonly string[]> {
-  const [secret] = await returnSecretsIn(directory)
+  const [secret] = await loadReturnSecrets(directory)
   if (secret === undefined) return []
   return [
     isEncrypted(secret)

@@ -33,7 +33,7 @@ import {
 } from '../../office/register/codes/credentials.ts'
 import { forgetCredentials, planForgetting } from '../../office/register/codes/forget.ts'
 import { MATCHES_SHOWN_MAX, matchRows } from '../../office/register/codes/matches.ts'
-import { returnSecretsIn } from '../../office/register/codes/return-secret.ts'
+import { loadReturnSecrets } from '../../office/register/codes/return-secret.ts'
 import { type CollectOptions, collectRoll } from '../../office/register/rolls/collect.ts'
 import { requireAcceptedCodes } from '../../office/register/rolls/series/codes.ts'
 import { generateTickets, type TicketsOptions } from '../../office/register/rolls/tickets.ts'
@@ -310,7 +310,7 @@ export async function runForget(
   options: ConnectionOptions & { readonly keepRegister?: boolean },
   context: CommandContext,
 ): Promise<void> {
-  if ((await returnSecretsIn(directory)).length > 0) {
+  if ((await loadReturnSecrets(directory)).length > 0) {
     if ((options.home ?? options.genesis) === undefined)
       throw usageError(
         `${directory} has the secret of return codes, which is needed until its key is on the chain. ` +

@@ -39,7 +39,7 @@ import {
   signMotion,
   signWording,
 } from '../../office/plans/meeting/acts.ts'
-import { type MotionWording, motionDraft } from '../../office/plans/meeting/drafts.ts'
+import { buildMotionDraft, type MotionWording } from '../../office/plans/meeting/drafts.ts'
 import { MOTIONS_BYTES_MAX } from '../../office/plans/meeting/limits.ts'
 import { motionRoll, motionRollsIn } from '../../office/plans/meeting/rolls.ts'
 import type { SigningSession } from '../../office/signing/session.ts'
@@ -87,7 +87,7 @@ export async function runMotion(
       { question, description, answers, seats, cannotWin, majority, quorum },
       'Reworded',
     )
-    const draft = motionDraft(meeting, plan.content.wording)
+    const draft = buildMotionDraft(meeting, plan.content.wording)
     await signWording(
       await requireApproval(context, plan, wordingLines({ ...draft, draft }), 'Publish this motion?'),
       session,

@@ -3,7 +3,7 @@
 import { count, oneLine } from '../../office/format/text.ts'
 import { electionName } from '../../office/plans/changes/requests.ts'
 import { noteCarried } from '../../office/plans/ending/carried-notes.ts'
-import { type CarriedStrikes, paperVotersOf } from '../../office/plans/voters/carried-strikes.ts'
+import { type CarriedStrikes, fetchCarriedStrikes } from '../../office/plans/voters/carried-strikes.ts'
 import {
   checkRegisters,
   planStrikes,
@@ -24,7 +24,7 @@ export function runCarry(uuid: string, options: Options, context: CommandContext
   return withOffice('registrar', options, context, async (session) => {
     const { client, key } = session
     const read = await client.election(uuid)
-    const carried = await paperVotersOf(client, read.record, options)
+    const carried = await fetchCarriedStrikes(client, read.record, options)
     const { original, voters, absent } = carried
 
     const advice = 'so no voter was struck off. Give that one'

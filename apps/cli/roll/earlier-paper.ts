@@ -8,7 +8,7 @@ import { count } from '../../office/format/text.ts'
 import { noteCarried } from '../../office/plans/ending/carried-notes.ts'
 import { earlierPaperVoters } from '../../office/plans/ending/release.ts'
 import type { CheckedRoll, RollInput } from '../../office/plans/rolls/roll-signing.ts'
-import { paperVotersOf } from '../../office/plans/voters/carried-strikes.ts'
+import { fetchCarriedStrikes } from '../../office/plans/voters/carried-strikes.ts'
 import { planStrikes, requireAllStruck, signStrikes } from '../../office/plans/voters/strike.ts'
 import { registerIn } from '../../office/register/codes/credentials-file.ts'
 import { type ActPlan, type ApprovedPlan, coveredBy } from '../../office/signing/plan.ts'
@@ -49,7 +49,7 @@ export async function settleEarlierPaper(
   if (oldRegister === undefined)
     throw usageError('nothing was signed. To find these voters, add --old-register FILE and --voters FILE')
   const register = options.register?.[0] ?? (await registerIn(dirname(file)))
-  const carried = await paperVotersOf(client, copy, { register, oldRegister })
+  const carried = await fetchCarriedStrikes(client, copy, { register, oldRegister })
   warnOfAbsent(carried, context)
   if (carried.voters.length === 0) {
     context.warn(`${oldRegister} has none of them; give an earlier register to psephos roll carry`)

@@ -29,7 +29,7 @@ import { readBytesAs } from '../../office/files/read-write.ts'
 import { indent, pairs } from '../../office/format/text.ts'
 import { INVITATION_BYTES_MAX } from '../../office/limits.ts'
 import { trustOf } from '../../office/network/connection.ts'
-import { dictatedTrust, presentIds } from '../../office/plans/founding/checkpoint.ts'
+import { fetchDictatedTrust, presentIds } from '../../office/plans/founding/checkpoint.ts'
 import { digitsOf } from '../../office/plans/founding/dictation.ts'
 import { decodeInvitation, type Invitation, invitationPeers } from '../../office/plans/founding/invitation.ts'
 import type { CommandContext } from '../context.ts'
@@ -205,7 +205,7 @@ async function askInvitation(
     options.id,
     context,
     async (typed) => {
-      const dictated = await dictatedTrust(trust, invitationPeers(invitation), typed)
+      const dictated = await fetchDictatedTrust(trust, invitationPeers(invitation), typed)
       if ('mismatch' in dictated) return dictated.mismatch
       trust = dictated.trust
       return undefined

@@ -20,7 +20,7 @@ import { openDecryptionRecords } from '../../../node/safety/index.ts'
 import { systemClock, toNodeErrorWithAdvice } from '../../../node/system/index.ts'
 import { type Database, openLevelDatabase } from '../../../storage/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
-import { type ChainView, viewOfDatabase, viewOfPeers } from '../../office/plans/trustee/chain-view.ts'
+import { type ChainView, fetchChainView, loadChainView } from '../../office/plans/trustee/chain-view.ts'
 import {
   type BackupTarget,
   beginMonthKeys,
@@ -170,9 +170,9 @@ async function withView<T>(
   use: (view: ChainView) => Promise<T>,
 ): Promise<T> {
   const isOwn = database !== undefined && home.keys.validator !== undefined && options.peer === undefined
-  const ownView = isOwn ? await viewOfDatabase(database, home) : undefined
+  const ownView = isOwn ? await loadChainView(database, home) : undefined
   if (ownView !== undefined) return use(ownView)
-  return withNetwork(options, context, async ({ client }) => use(await viewOfPeers(client, context)))
+  return withNetwork(options, context, async ({ client }) => use(await fetchChainView(client, context)))
 }
 
 function requireMonths(home: Home): MonthKey {

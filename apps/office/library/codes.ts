@@ -19,7 +19,7 @@ import { compareWithList } from '../plans/rolls/roll-list.ts'
 import type { VotersFile } from '../reading/voters/voters-file.ts'
 import { labelOf, quotedNames } from '../register/codes/compare.ts'
 import { pointAt } from '../register/codes/credentials.ts'
-import { allCodesIn } from '../register/codes/credentials-file.ts'
+import { loadAllCodes } from '../register/codes/credentials-file.ts'
 import { pointsFor } from '../register/codes/issue.ts'
 import { asAccepted, readRoll } from '../register/codes/roll.ts'
 import { withProblems } from '../register/rolls/problem-collector.ts'
@@ -83,7 +83,7 @@ export async function loadEarlierCodes(
       compareWithList(roll, undefined, { list, register, unproven: 'refuse' }, findings),
     )
 
-    const { credentials, points } = pointsFor(id, await allCodesIn(out))
+    const { credentials, points } = pointsFor(id, await loadAllCodes(out))
     const codeOf = new Map(credentials.map((code, i) => [toHex(pointAt(points, i)), code]))
     const codes = people.flatMap(({ credential }) => codeOf.get(credential) ?? [])
     if (codes.length === list.voters.length) return (await isOutdated(id, out, records)) ? undefined : codes

@@ -17,7 +17,7 @@ import {
   planNamedSignature,
 } from '../plans/requests/by-name.ts'
 import type { CosigningPlan } from '../plans/requests/cosign.ts'
-import { earlierOutcomes, historyOf } from '../plans/requests/earlier-run.ts'
+import { fetchEarlierOutcomes, fetchRequestHistory } from '../plans/requests/earlier-run.ts'
 import { type AnyStatus, outcomeOf, waitingActs } from '../reading/chain/request-status.ts'
 import type { SigningSession } from '../signing/session.ts'
 import type { OfficeOptions, Registrar, RequestPlan } from './api.ts'
@@ -87,7 +87,11 @@ function orEnded(plan: Planner, goal: 'isMade' | 'isRetracted'): Planner {
   return (session, id, request) =>
     plan(session, id, request).catch(async (error: unknown) => {
       if (!isFailure(error, 'unknown-request', 'change-invalid')) throw error
-      const history = await historyOf(session, selectedRecords(await session.client.group(id)), request)
+      const history = await fetchRequestHistory(
+        session,
+        selectedRecords(await session.client.group(id)),
+        request,
+      )
       if (!history[goal]) throw error
       return { ...changePlan([]), isMade: history.isMade }
     })
@@ -123,7 +127,7 @@ function offerRequest(
       return toResult(plan, outcomes, session)
     },
     earlier: async (plan, session) => {
-      const outcomes = await earlierOutcomes(plan, session)
+      const outcomes = await fetchEarlierOutcomes(plan, session)
       return outcomes && { outcome: toResult(plan, outcomes, session) }
     },
   })

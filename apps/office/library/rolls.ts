@@ -14,13 +14,13 @@ import { warn } from '../diagnostics/message.ts'
 import { usageError } from '../error.ts'
 import { electionName } from '../plans/changes/requests.ts'
 import { custodyText } from '../plans/drafts/custody.ts'
-import { type CheckedRoll, planRolls, signedRolls, signRolls } from '../plans/rolls/roll-signing.ts'
+import { type CheckedRoll, fetchSignedRolls, planRolls, signRolls } from '../plans/rolls/roll-signing.ts'
 import { rollStatusOf } from '../plans/rolls/roll-transactions.ts'
 import { fetchPapersAround, mayNamePapers, papersPlan, requirePapers } from '../reading/chain/papers.ts'
 import { openColumns, openColumnWarning } from '../reading/voters/open-columns.ts'
 import { requiredScale, rescaleList } from '../reading/voters/scale.ts'
 import { generateCredentials, linksFor, tableOf } from '../register/codes/credentials.ts'
-import { allCodesIn } from '../register/codes/credentials-file.ts'
+import { loadAllCodes } from '../register/codes/credentials-file.ts'
 import { audienceColumns } from '../register/rolls/series/allot.ts'
 import { generatePapers } from '../register/rolls/series/codes.ts'
 import { REGISTERS_FILE } from '../register/rolls/series/registers.ts'
@@ -78,7 +78,7 @@ export function createCodeMaker(officer: Officer): Registrar['makeCodes'] {
           ? generatePapers(papers, table, { ...options, out: draft }, reporter)
           : generateCredentials(table, { ...options, out: draft, spares }, reporter),
       )
-      return { files, credentials: await allCodesIn(out) }
+      return { files, credentials: await loadAllCodes(out) }
     })
 
     const linkOf = linksFor(options)
@@ -133,7 +133,7 @@ export function createRollPlanner(officer: Officer, publishes: boolean): Registr
       }),
       sign: async (plan, session) => outcomeOf(await signRolls(plan, session)),
       earlier: async (plan, session) => {
-        const signed = await signedRolls(plan, session)
+        const signed = await fetchSignedRolls(plan, session)
         return signed && { outcome: outcomeOf(signed) }
       },
     })

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { unzipSync } from 'fflate'
 import { RecipientCodes } from '../../../apps/office/output/mail/recipients.ts'
-import { returnSecretsIn, secretOf } from '../../../apps/office/register/codes/return-secret.ts'
+import { loadReturnSecrets, secretOf } from '../../../apps/office/register/codes/return-secret.ts'
 import { saveOfficeKey } from '../../../apps/office/signing/keys.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'
 import { credentialSecret, publicCredential } from '../../../core/election/index.ts'
@@ -219,7 +219,7 @@ describe('return codes by commands', () => {
           assert.match(tested.stderr.replace(/\s+/g, ' '), /its nodes did not answer/)
         }
       })
-      assert.ok(isKeyOf(secretOf((await returnSecretsIn(codes))[0]!), recordOf(chain, uuid).returnKey!))
+      assert.ok(isKeyOf(secretOf((await loadReturnSecrets(codes))[0]!), recordOf(chain, uuid).returnKey!))
       succeeded(await run('credentials', 'forget', codes, '--yes'))
       assert.deepEqual(readdirSync(codes), ['roll.json'])
     }))
@@ -258,7 +258,7 @@ describe('return codes by commands', () => {
 
       assert.match(await generate('codes', ...printer), /is\s+encrypted/)
       const key = { privateKey: privateKeyOf('registrar 1'), publicKey: keyOf('registrar 1') }
-      const secret = secretOf((await returnSecretsIn(path('codes')))[0]!, key)
+      const secret = secretOf((await loadReturnSecrets(path('codes')))[0]!, key)
       const stored = secretFile('codes')
       assert.ok(!stored.includes(`${secret}`) && !stored.includes(secret.toString(16)))
       const out = path('codes/letters.html')
@@ -356,7 +356,7 @@ describe('return codes by commands', () => {
         assert.match(name, /(roll\.json|register\.csv)$/)
       for (const uuid of uuids) finishCeremony(uuid)
       assert.doesNotMatch(succeeded(await as(1, 'roll', 'publish', id, zip)), /return-key/)
-      const secrets = await returnSecretsIn(path('codes'))
+      const secrets = await loadReturnSecrets(path('codes'))
       const [code] = codesIn(path('codes/credentials.csv'))
       const expected = uuids.flatMap((uuid, i) => {
         const secret = secretOf(secrets.find(({ election }) => election === uuid)!)

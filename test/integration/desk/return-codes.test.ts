@@ -4,7 +4,7 @@ import { strict as assert } from 'node:assert'
 import { readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { DraftContent } from '../../../apps/desk/store/draft.ts'
-import { returnSecretsIn, secretOf } from '../../../apps/office/register/codes/return-secret.ts'
+import { loadReturnSecrets, secretOf } from '../../../apps/office/register/codes/return-secret.ts'
 import { saveOfficeKey } from '../../../apps/office/signing/keys.ts'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import {
@@ -172,7 +172,7 @@ describe('return codes at the desk', () => {
           /key .* is not sent yet.*Print on both sides/,
         )
         const codes = plainCodes(folder, election)
-        const stored = (await returnSecretsIn(codes))[0]!
+        const stored = (await loadReturnSecrets(codes))[0]!
         assert.throws(() => secretOf(stored), { code: 'passphrase-missing' })
         const secret = secretOf(stored, {
           privateKey: privateKeyOf('registrar 2'),

@@ -1,7 +1,7 @@
 /** The trustees of a meeting's motions, if one of them is down or some homes were restored. */
 
 import { strict as assert } from 'node:assert'
-import { motionDraft } from '../../../apps/office/plans/meeting/drafts.ts'
+import { buildMotionDraft } from '../../../apps/office/plans/meeting/drafts.ts'
 import type { MeetingProceedings } from '../../../client/index.ts'
 import {
   type AccompaniedDraft,
@@ -57,7 +57,7 @@ async function aMotion({ down = 0, restored = 0 }): Promise<{ keyMs: number; sta
 
   const roster = { record: recordOn(on, memberUuid(id, 0)), time: on.clock.now() }
   const meeting = { roster, motions: [], uuids: memberUuids(id, series).slice(1) }
-  const draft = motionDraft(meeting as unknown as MeetingProceedings, WORDING)
+  const draft = buildMotionDraft(meeting as unknown as MeetingProceedings, WORDING)
   const keyMs = await untilKey(on, draft)
   const agree = (change: PlanChange): Promise<void> =>
     nextBlock(

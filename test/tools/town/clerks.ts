@@ -11,7 +11,7 @@ import { planRelease } from '../../../apps/office/plans/ending/release.ts'
 import { planSuccession, readDecisions } from '../../../apps/office/plans/ending/succession.ts'
 import { planTotals, signTotals } from '../../../apps/office/plans/paper/paper-count.ts'
 import { planRolls, signRolls } from '../../../apps/office/plans/rolls/roll-signing.ts'
-import { paperVotersOf } from '../../../apps/office/plans/voters/carried-strikes.ts'
+import { fetchCarriedStrikes } from '../../../apps/office/plans/voters/carried-strikes.ts'
 import { planVoterChange } from '../../../apps/office/plans/voters/code-change.ts'
 import { planStrikes, requireAllStruck, signStrikes } from '../../../apps/office/plans/voters/strike.ts'
 import { planUnstrike } from '../../../apps/office/plans/voters/unstrike.ts'
@@ -321,7 +321,7 @@ export class TownClerks {
     const files = { register: copy.codes.register, oldRegister: original.codes.register }
     const isSigned = await this.#each(`carry the strikes over to ${copy.uuid}`, async (session) => {
       const read = await session.client.election(copy.uuid)
-      const { voters } = await paperVotersOf(session.client, read.record, files)
+      const { voters } = await fetchCarriedStrikes(session.client, read.record, files)
       if (voters.length === 0) return
       const plan = await planStrikes(session, [{ read }], voters)
       await signStrikes(await this.#approve(plan, session), session)

@@ -4,13 +4,13 @@ import { isFailure } from '../../../office/error.ts'
 import {
   type CarryComparison,
   checkCarried,
-  uncarriedAmong,
+  fetchUncarried,
 } from '../../../office/plans/ending/carried-notes.ts'
 import type { Registers } from '../../../office/plans/ending/release.ts'
-import { paperVotersOf } from '../../../office/plans/voters/carried-strikes.ts'
+import { fetchCarriedStrikes } from '../../../office/plans/voters/carried-strikes.ts'
 import {
+  fetchMissedRevocations,
   type MissedRevocation,
-  missedRevocations,
 } from '../../../office/register/codes/changes/later-changes.ts'
 import { finderOf } from '../../../office/register/codes/compare.ts'
 import { ElectionFolder } from '../../store/election.ts'
@@ -34,14 +34,16 @@ async function compareWithOriginal(
   const [register, oldRegister] = [await registerFor(home, copy), await registerFor(home, original)]
   if (register === undefined || oldRegister === undefined) return undefined
   const { client } = await network!.connection()
-  const carried = await paperVotersOf(client, copy, { register, oldRegister }).catch((error: unknown) => {
-    // A voter who showed a code from a telephone can be in no register.
-    if (isFailure(error, 'register-unfit')) return undefined
-    throw error
-  })
+  const carried = await fetchCarriedStrikes(client, copy, { register, oldRegister }).catch(
+    (error: unknown) => {
+      // A voter who showed a code from a telephone can be in no register.
+      if (isFailure(error, 'register-unfit')) return undefined
+      throw error
+    },
+  )
   if (carried === undefined) return undefined
   const find = finderOf((await paperPeopleOf(home)) ?? [])
-  const lacking = await uncarriedAmong(client, copy, carried.voters)
+  const lacking = await fetchUncarried(client, copy, carried.voters)
   const people = lacking.flatMap(({ person }) => find(person) ?? [])
   // A cancelled ballot paper keeps a wrong strike that the registrars later take back on the other papers.
   const ended = original.course?.cancelledAt ?? Infinity
@@ -88,5 +90,5 @@ export function registersOf(desk: Desk, homes: readonly DeskElection[]): Registe
 export async function missedIn({ network }: Desk, home: DeskElection): Promise<readonly MissedRevocation[]> {
   const register =
     home.papers && recordsOf(home).some(isCorrectedElectionCopy) && (await changedRegisterOf(home))
-  return register ? missedRevocations((await network!.connection()).client, register) : []
+  return register ? fetchMissedRevocations((await network!.connection()).client, register) : []
 }

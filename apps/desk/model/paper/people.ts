@@ -9,7 +9,7 @@ import { personKey } from '../../../office/reading/voters/directory.ts'
 import type { ListedVoter } from '../../../office/reading/voters/voter-list.ts'
 import { registersIn } from '../../../office/register/codes/forget.ts'
 import { readRegister } from '../../../office/register/codes/register.ts'
-import { enrolledBeside, missingBeside } from '../../../office/register/turnout/missing.ts'
+import { loadEnrolledVoters, loadMissingVoters } from '../../../office/register/turnout/missing.ts'
 import {
   electorateOf,
   electorateWithMissing,
@@ -121,5 +121,5 @@ async function othersOf(
   const counted = await countedIn(folder)
   const rolls = counted?.rolls.filter(({ election }) => registers.has(election)) ?? []
   const paths = [...registers.values(), ...rolls.map((roll) => registerPath(folder, counted!, roll))]
-  return [...(await missingBeside(paths)), ...(await enrolledBeside(paths))]
+  return [...(await loadMissingVoters(paths)), ...(await loadEnrolledVoters(paths))]
 }

@@ -13,7 +13,7 @@ import { isFirstPaper, papersPlan } from '../../../office/reading/chain/papers.t
 import { personKey } from '../../../office/reading/voters/directory.ts'
 import { requiredScale, rescaleList } from '../../../office/reading/voters/scale.ts'
 import type { VotersFile } from '../../../office/reading/voters/voters-file.ts'
-import { copyCodes, correctedList, originalRegister } from '../../../office/register/codes/changes/copy.ts'
+import { copyCodes, correctList, loadOriginalRegister } from '../../../office/register/codes/changes/copy.ts'
 import { generateCredentials, tableOf } from '../../../office/register/codes/credentials.ts'
 import { readRoll } from '../../../office/register/codes/roll.ts'
 import { withProblems } from '../../../office/register/rolls/problem-collector.ts'
@@ -56,9 +56,9 @@ export function planCodes(
     const old = await oldFilesOf(desk, election)
     if (old === undefined) return { count: voters.voters, keepsCodes: false }
     const { client } = await desk.network!.connection()
-    const former = await originalRegister(client, ownRecord(election)!, old)
+    const former = await loadOriginalRegister(client, ownRecord(election)!, old)
     const listed = (await votersOf(election.folder, voters)).voters
-    const list = correctedList(listed, former, findings.under('corrected-list'))
+    const list = correctList(listed, former, findings.under('corrected-list'))
     const people = sha256Hex(JSON.stringify(list.map((one) => [personKey(one), `${one.weight}`])))
     return { count: list.length, keepsCodes: old.oldCodes !== undefined, people }
   })

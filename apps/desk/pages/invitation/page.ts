@@ -5,7 +5,7 @@ import { parseGenesisOrThrow } from '../../../../node/home/index.ts'
 import { SITE_TIMEOUT_MS } from '../../../office/limits.ts'
 import { genesisPeers, withClient } from '../../../office/network/connection.ts'
 import { readSite } from '../../../office/network/site.ts'
-import { dictatedTrust } from '../../../office/plans/founding/checkpoint.ts'
+import { fetchDictatedTrust } from '../../../office/plans/founding/checkpoint.ts'
 import {
   decodeInvitation,
   type Invitation,
@@ -55,7 +55,7 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
   if (!invitation.ok) return wrong({ invitation: t.badFile })
   const founding = parseGenesisOrThrow(invitation.value.genesis)
   if (founding.genesis.practice) return wrong({ invitation: texts.practice.notReal })
-  const found = await dictatedTrust(founding, invitationPeers(invitation.value), form.text('id'))
+  const found = await fetchDictatedTrust(founding, invitationPeers(invitation.value), form.text('id'))
   if ('mismatch' in found) {
     const { mismatch } = found
     return wrong({ id: 'count' in mismatch ? texts.network.idLength(mismatch) : t.otherNetwork(mismatch) })

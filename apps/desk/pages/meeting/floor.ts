@@ -33,7 +33,7 @@ import { lineHtml } from '../../../office/output/report/custody.ts'
 import { proseHtml } from '../../../office/output/report/drawing.ts'
 import { hasTooFewBallots } from '../../../office/plans/ending/release.ts'
 import { type MotionAct, planMotion, requestsFor } from '../../../office/plans/meeting/acts.ts'
-import { unusualTerms } from '../../../office/plans/meeting/drafts.ts'
+import { listUnusualTerms } from '../../../office/plans/meeting/drafts.ts'
 import { rollStatusOf } from '../../../office/plans/rolls/roll-transactions.ts'
 import type { RollFile } from '../../../office/register/codes/roll.ts'
 import { hashOfPlan } from '../../../office/signing/plan.ts'
@@ -183,7 +183,8 @@ function nextStep(floor: MotionFloor): PageContent {
     const count = provisionsOf(record).closing?.leastVoters ?? 0
     return [outdated, record.voted < count ? remark(t.tooFew({ count })) : offer('close')]
   }
-  if (unusualTerms(meeting.roster.record, motion).length > 0) return reminder(texts.errors['motion-unusual'])
+  if (listUnusualTerms(meeting.roster.record, motion).length > 0)
+    return reminder(texts.errors['motion-unusual'])
   if (stage !== 'unsigned') return outdated || offer('open')
   if (hasSignedRoll(record, registrar, roll.hash, [])) return waiting
   const isLast = (standing?.signers.length ?? 0) + 1 >= record.draft.registrarThreshold

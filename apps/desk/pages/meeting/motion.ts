@@ -13,7 +13,11 @@ import {
   signWording,
   type WordingPlan,
 } from '../../../office/plans/meeting/acts.ts'
-import { type MotionWording, motionDraft, writtenQuestion } from '../../../office/plans/meeting/drafts.ts'
+import {
+  buildMotionDraft,
+  type MotionWording,
+  writtenQuestion,
+} from '../../../office/plans/meeting/drafts.ts'
 import { readRuled } from '../../../office/reading/drafts/rules.ts'
 import { wholeIn } from '../../../office/reading/drafts/shares.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
@@ -140,7 +144,7 @@ async function submit(
   const errors = mistakesIn(wording, texts, meeting)
   if (Object.keys(errors).length > 0) return screenOf(request, meeting, wording, errors)
   try {
-    motionDraft(meeting, wording)
+    buildMotionDraft(meeting, wording)
   } catch (error) {
     const screen = await screenOf(request, meeting, wording)
     return { ...screen, body: [largePanel(errorHtml(texts, error)), screen.body] }

@@ -2,7 +2,7 @@
  * The form with which a clerk replaces the desk's checkpoint. It heals a desk that former validators have
  * deceived or stopped, because the desk by itself only extends its checkpoint.
  */
-import { dictatedTrust } from '../../../office/plans/founding/checkpoint.ts'
+import { fetchDictatedTrust } from '../../../office/plans/founding/checkpoint.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, details, type PageContent, paragraph } from '../frame/components.ts'
 import { button, field, postForm, VERBATIM } from '../frame/fields.ts'
@@ -39,7 +39,7 @@ export async function renewCheckpoint(
   form: SubmittedForm,
 ): Promise<FieldErrors | undefined> {
   const t = texts.network
-  const found = await dictatedTrust(network!.trust, network!.peers, form.text('present'))
+  const found = await fetchDictatedTrust(network!.trust, network!.peers, form.text('present'))
   if ('mismatch' in found)
     return { present: 'count' in found.mismatch ? t.idLength(found.mismatch) : t.unknownId(found.mismatch) }
   // The network id says nothing about changes, so it must not take a checkpoint away.

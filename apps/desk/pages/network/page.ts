@@ -9,7 +9,11 @@ import { type Html, html } from '../../../office/format/html.ts'
 import { idText } from '../../../office/format/text.ts'
 import { knownPeers } from '../../../office/network/connection.ts'
 import { readSite } from '../../../office/network/site.ts'
-import { dictatedTrust, hasOtherValidators, presentId } from '../../../office/plans/founding/checkpoint.ts'
+import {
+  fetchDictatedTrust,
+  hasOtherValidators,
+  presentId,
+} from '../../../office/plans/founding/checkpoint.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
   actions,
@@ -163,7 +167,7 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
   if (!parsed.ok) return wrong({ [place]: t.genesisInvalid })
   if (parsed.value.practice) return wrong({ [place]: texts.practice.notReal })
   const founding = { genesis: parsed.value, networkId: networkIdOf(found.genesis) }
-  const dictated = await dictatedTrust(
+  const dictated = await fetchDictatedTrust(
     founding,
     found.peers.length > 0 ? found.peers : knownPeers(founding),
     typed,

@@ -12,7 +12,7 @@ import {
 } from '../../../../node/home/index.ts'
 import { isFailure } from '../../../office/error.ts'
 import { knownPeers } from '../../../office/network/connection.ts'
-import { dictatedTrust } from '../../../office/plans/founding/checkpoint.ts'
+import { fetchDictatedTrust } from '../../../office/plans/founding/checkpoint.ts'
 import { claimsOf, openHandover } from '../../../office/signing/handover.ts'
 import type { SigningKey } from '../../../office/signing/session.ts'
 import { resolveElection } from '../../model/members.ts'
@@ -156,7 +156,7 @@ async function trustedNetwork(
   if (equalBytes(sender, key.publicKey)) return carried
   if (id === '') return { errors: { id: t.noId } }
   const { peers } = carried.settings
-  const dictated = await dictatedTrust(
+  const dictated = await fetchDictatedTrust(
     carried.trust,
     peers.length > 0 ? peers : knownPeers(carried.trust),
     id,

@@ -19,8 +19,8 @@ import { DESCRIBED } from '../../reading/drafts/translations.ts'
 import {
   belongsTo,
   isSharedBy,
+  loadReturnSecrets,
   type ReturnSecret,
-  returnSecretsIn,
   secretOf,
 } from '../../register/codes/return-secret.ts'
 import { type RollFile, readRoll } from '../../register/codes/roll.ts'
@@ -78,7 +78,7 @@ export async function verifySheets(
   sheets: ReturnCodeSheets,
   directory: string,
 ): Promise<readonly CertifiedElection[]> {
-  const secrets = await returnSecretsIn(directory)
+  const secrets = await loadReturnSecrets(directory)
   const reads: CertifiedElection[] = []
   for (const uuid of new Set([...sheets.papers, ...secrets].map(({ election }) => election)))
     reads.push(await client.election(uuid))
@@ -121,7 +121,7 @@ export async function loadBack(
   sheets: ReturnCodeSheets | undefined,
   hasReturnCodes: boolean,
 ): Promise<ReadyBack | undefined> {
-  const secrets = await returnSecretsIn(directory)
+  const secrets = await loadReturnSecrets(directory)
   if (secrets.length === 0 && !hasReturnCodes) return undefined
   if (secrets.length === 0)
     throw new OfficeError(

@@ -22,7 +22,7 @@ import {
   registerIn,
 } from '../../register/codes/credentials-file.ts'
 import { type RegisterEntry, readRegister } from '../../register/codes/register.ts'
-import { returnSecretsIn } from '../../register/codes/return-secret.ts'
+import { loadReturnSecrets } from '../../register/codes/return-secret.ts'
 
 export interface MailRecipient extends ListedPerson {
   /** The public credential in hexadecimal, which identifies the voter in the e-mail log (`mail-log.ts`). */
@@ -93,7 +93,7 @@ export class RecipientCodes {
   }
 
   static async open(uuid: string, directory: string): Promise<RecipientCodes> {
-    if ((await returnSecretsIn(directory)).length > 0)
+    if ((await loadReturnSecrets(directory)).length > 0)
       throw new OfficeError(
         'only-letters',
         textOf((t) => t.returnCodes.onlyLetters),

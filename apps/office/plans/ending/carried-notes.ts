@@ -28,7 +28,7 @@ interface Carried {
 /** The endings of the files beside a key. Each has one line of words for an election, which begins with its id. */
 type NotesFile = 'carried' | 'paths'
 
-async function notesOf(
+async function loadNotes(
   { keyFile }: SigningSession,
   file: NotesFile,
 ): Promise<readonly (readonly string[])[]> {
@@ -43,7 +43,7 @@ export async function loadNote(
   file: NotesFile,
   id: string,
 ): Promise<readonly string[] | undefined> {
-  return (await notesOf(session, file)).find(([noted]) => noted === id)?.slice(1)
+  return (await loadNotes(session, file)).find(([noted]) => noted === id)?.slice(1)
 }
 
 /** Replaces the line of an election. Skips a read-only folder. */
@@ -54,8 +54,9 @@ export async function saveNote(
 ): Promise<void> {
   const { keyFile } = session
   if (keyFile === undefined || !(await canNote(keyFile))) return
+
   await changeFile(`${keyFile}.${file}`, async () => {
-    const others = (await notesOf(session, file)).filter(([id]) => id !== line[0])
+    const others = (await loadNotes(session, file)).filter(([id]) => id !== line[0])
     return [...others, line].map((words) => `${words.join(' ')}\n`).join('')
   })
 }
@@ -70,12 +71,13 @@ export function noteCarried(
 }
 
 /** Returns those of the voters who lack a strike in a copy, unless they are removed or it was taken back. */
-export async function uncarriedAmong<V extends Carried>(
+export async function fetchUncarried<V extends Carried>(
   client: Client,
   copy: ElectionRecord,
   voters: readonly V[],
 ): Promise<readonly V[]> {
   if (voters.length === 0) return []
+
   const settled = [await struckKeys(client, copy.draft.uuid), await takenBackKeys(client, copy)]
   return voters.filter(
     ({ credential }) =>
@@ -102,6 +104,7 @@ export async function checkCarried<V>(
   const compared = await compare(copy)
   if (compared === 'void') return []
   if (compared === undefined || compared.uncarried.length > 0) return compared?.uncarried
+
   const originals = (await readOriginals(client, copy)).map(({ record }) => record)
   const original = originals.at(-1)!
   if (compared.found < reconciliationOf(original).struckOff + undecidedStrikes(original)) return undefined

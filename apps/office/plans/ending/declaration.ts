@@ -86,16 +86,17 @@ export function contestsOf(
 ): readonly DeclaredContest[] {
   if (group.kind === 'poll') requireSameQuestions(currentRecords(group))
   return contestsIn(group).flatMap((members) => {
-    const all = currentRecords({ members })
-    const records = all.filter((record) => statusOf(record) === 'tallied')
+    const electorates = currentRecords({ members })
+    const records = electorates.filter((record) => statusOf(record) === 'tallied')
     const [first] = records
     if (first === undefined) return []
 
     const election = first.draft.uuid
-    const own = group.kind === 'poll' ? addFigures(all.map(recordFigures))! : recordFigures(first)
-    const figures: ElectionFigures = records.some((one) => accepted.includes(one))
-      ? { ...own, isAccepted: true }
-      : own
+    const counted = group.kind === 'poll' ? addFigures(electorates.map(recordFigures))! : recordFigures(first)
+    const figures: ElectionFigures = records.some((record) => accepted.includes(record))
+      ? { ...counted, isAccepted: true }
+      : counted
+
     const lots = drawn[election] ?? []
     const unfit = lots.find((lot) => !fitsTies(figures, lot))
     if (unfit !== undefined)
@@ -103,8 +104,9 @@ export function contestsOf(
         'lot-unfit',
         `${electionName(first)}: the lot for question ${unfit.question + 1} must order exactly the tied answers`,
       )
+
     const decided = decide({ ...figures, lots })
-    const isUncertain = decided.questions.some((one) => one.isUncertain)
+    const isUncertain = decided.questions.some((question) => question.isUncertain)
     // A declaration accepts no ballots that cannot change a verdict.
     const harmless = !isUncertain && decided.uncertain
     const decision = harmless ? { ...decided, uncertain: { ...harmless, isAccepted: false } } : decided
@@ -116,7 +118,7 @@ export function contestsOf(
 function fitsTies(figures: ElectionFigures, { question, order }: Lot): boolean {
   let used: readonly Lot[] = []
   for (const _ of order) {
-    const tie = openTies(decide({ ...figures, lots: used })).find((one) => one.question === question)
+    const tie = openTies(decide({ ...figures, lots: used })).find((open) => open.question === question)
     if (!tie?.answers.every((answer) => order.includes(answer))) break
     used = withLot(used, { question, order: order.filter((answer) => tie.answers.includes(answer)) })
   }
@@ -133,38 +135,42 @@ export function planDeclaration(
   input: DeclarationInput = {},
 ): DeclarationPlan {
   const { lots, leavesTies = false, acceptsDifference = false, reason, now = Date.now() } = input
-  const all = currentRecords(group)
-  const members = all.filter(
-    (record) => all.length === 1 || !(isRoster(record) || hasEndedWithoutResult(record)),
+  const current = currentRecords(group)
+  const members = current.filter(
+    (record) => current.length === 1 || !(isRoster(record) || hasEndedWithoutResult(record)),
   )
   const open = members.filter((record) => statusOf(record) !== 'declared')
+
   const leftOut = open.flatMap((record) => {
-    const why = obstacleTo(record, declarationOf(record, []), now)
+    const why = obstacleTo(record, buildDeclaration(record, []), now)
     return why === undefined ? [] : [{ record, why }]
   })
   const [first] = leftOut
-  if (members.length === 0) throw rejectionError(all[0]!, 'there is no result to declare')
+  if (members.length === 0) throw rejectionError(current[0]!, 'there is no result to declare')
   if (first !== undefined && (group.kind === 'poll' || leftOut.length === open.length))
     throw rejectionError(first.record, first.why)
-  const ready = all.filter((record) => !leftOut.some((one) => one.record === record))
+
+  const ready = current.filter((record) => !leftOut.some((omitted) => omitted.record === record))
   const contests = contestsOf(narrowGroup(group, ready), lots, ready)
   const uncertain = contests.find(({ isUncertain }) => isUncertain)
-  if (uncertain !== undefined && !acceptsDifference) throw differenceOpen(uncertain, group)
+  if (uncertain !== undefined && !acceptsDifference) throw differenceError(uncertain, group)
   const tied = contests.find(({ ties }) => ties.length > 0)
-  if (tied !== undefined && !leavesTies) throw tieOpen(tied)
-  const wishes = contests.flatMap(({ records, lots: own, isUncertain }) =>
-    records.map((record) => ({ record, change: declarationOf(record, own, isUncertain) })),
+  if (tied !== undefined && !leavesTies) throw tieError(tied)
+
+  const wishes = contests.flatMap(({ records, lots: drawn, isUncertain }) =>
+    records.map((record) => ({ record, change: buildDeclaration(record, drawn, isUncertain) })),
   )
   const requests = planRequests(wishes, reason, signer, now)
   if (uncertain !== undefined && requests.some(({ request }) => request.reason === ''))
     throw usageError('accepting the difference needs a public reason; give a --reason')
+
   return withLeftOut(
     { ...changePlan(requests), contests, problems: declarationProblems(contests, input) },
     leftOut,
   )
 }
 
-function declarationOf(record: ElectionRecord, lots: readonly Lot[], accepts = false): DeclarationAct {
+function buildDeclaration(record: ElectionRecord, lots: readonly Lot[], accepts = false): DeclarationAct {
   const acceptsDifference = accepts && takesAcceptance(record)
   return {
     kind: 'declare',
@@ -184,7 +190,7 @@ export function isVoidable({ records, isUncertain }: DeclaredContest): boolean {
   return isUncertain && records.every(canResultBeVoided)
 }
 
-function differenceOpen(contest: DeclaredContest, group: ElectionGroup): OfficeError {
+function differenceError(contest: DeclaredContest, group: ElectionGroup): OfficeError {
   const { election, records, decision } = contest
   const isPoll = group.kind === 'poll'
   const id = isPoll ? group.id : election
@@ -199,7 +205,7 @@ function differenceOpen(contest: DeclaredContest, group: ElectionGroup): OfficeE
   )
 }
 
-function tieOpen({ records, ties: [tie] }: DeclaredContest): OfficeError {
+function tieError({ records, ties: [tie] }: DeclaredContest): OfficeError {
   const lot = shell`"${optionArgs('--lot', tie!.names)}"`
   return new OfficeError(
     'tie-open',
@@ -221,6 +227,7 @@ export function declarationProblems(
       tie: ties.length > 0,
       totals: waitingActs(records, now).some(({ request }) => request.change.kind === 'totals'),
     }
+
     return (['withheld', 'difference', 'tie', 'totals'] as const)
       .filter((fact) => facts[fact])
       .map(

@@ -13,13 +13,15 @@ export function lotsFrom(group: ElectionGroup, names: readonly string[], lots: D
   const contests = contestsOf(group, lots, currentRecords(group))
   // A repeated command finds the result declared.
   if (contests.length === 0) return lots
+
   for (const { election, ties } of contests)
     for (const tie of ties) {
-      const order = orderIn(tie, names)
+      const order = findOrder(tie, names)
       if (order === undefined) continue
-      const own = withLot(lots[election] ?? [], { question: tie.question, order })
-      return lotsFrom(group, names.slice(order.length), { ...lots, [election]: own })
+      const drawn = withLot(lots[election] ?? [], { question: tie.question, order })
+      return lotsFrom(group, names.slice(order.length), { ...lots, [election]: drawn })
     }
+
   const open = contests.flatMap(({ ties }) => ties.map((tie) => lotOption(tie.names)))
   throw new OfficeError(
     'lot-unfit',
@@ -31,7 +33,10 @@ export function lotsFrom(group: ElectionGroup, names: readonly string[], lots: D
 }
 
 /** Returns the tied answers in the order of the first names; undefined if these are not exactly their names. */
-function orderIn({ answers, names: tied }: OpenTie, names: readonly string[]): readonly number[] | undefined {
+function findOrder(
+  { answers, names: tied }: OpenTie,
+  names: readonly string[],
+): readonly number[] | undefined {
   const indexes = names.slice(0, tied.length).map((name) => {
     const exact = tied.indexOf(name)
     return exact >= 0 ? exact : tied.map(nameKey).indexOf(nameKey(name))
@@ -50,6 +55,7 @@ export function requireDeclaredLot(group: ElectionGroup, names: readonly string[
     ),
   )
   if (drawn.map(nameKey).join('\n') === names.map(nameKey).join('\n')) return
+
   const how = drawn.length === 0 ? 'without a lot' : `with ${lotOption(drawn)}`
   throw new OfficeError(
     'lot-unfit',

@@ -32,9 +32,9 @@ import type { Problem } from '../../diagnostics/problem.ts'
 import { oneLine } from '../../format/text.ts'
 import { obstacleTo, outcomeOf, waitingActs } from '../../reading/chain/request-status.ts'
 import {
+  fetchMissedRevocations,
   type MissedRevocation,
   mayMissRevocations,
-  missedRevocations,
 } from '../../register/codes/changes/later-changes.ts'
 import { labelOf } from '../../register/codes/compare.ts'
 import type { VoterRegister } from '../../register/codes/voter-register.ts'
@@ -107,6 +107,7 @@ export async function loadReleaseFacts<Voter>(
   const isComplete = group.every(
     (record) => hasEndedWithoutResult(record) || known.includes(record.draft.uuid),
   )
+
   return {
     group,
     originals,
@@ -124,7 +125,7 @@ async function fetchRemovals(
 ): Promise<Pick<ReleaseFacts, 'missed' | 'unremovable'>> {
   const missed: ReleaseFacts['missed'][number][] = []
   const unremovable: ReleaseFacts['unremovable'][number][] = []
-  for (const ballot of voters ? await missedRevocations(client, voters) : []) {
+  for (const ballot of voters ? await fetchMissedRevocations(client, voters) : []) {
     const { record, change } = ballot
     const why = obstacleTo(record, change, Date.now())
     if (why !== undefined) {
@@ -158,7 +159,8 @@ export function planRelease(
     const why = obstacleTo(record, change, now)
     return why === undefined ? [] : [{ record, why }]
   })
-  const possible = wishes.filter(({ record }) => !leftOut.some((one) => one.record === record))
+  const possible = wishes.filter(({ record }) => !leftOut.some((omitted) => omitted.record === record))
+
   const isHopeless = leftOut.length === members.length
   const requests = planRequests(isHopeless ? wishes : possible, reason, signer, now)
   return withLeftOut(checkRelease(changePlan(requests), options), leftOut)
@@ -169,10 +171,10 @@ export function planRevocation(
   signer: RequestSigner,
   { missed = [], registerWarnings = [], now = Date.now() }: ReleaseOptions,
 ): ReleasePlan {
-  const removals = missed.map((one) => {
-    const requests = planRequests([one], one.reason, signer, now)
-    const isSigned = outcomeOf(requests[0]!, now).signers.includes(registrarIndex(one.record, signer))
-    return { ...one, requests, isSigned }
+  const removals = missed.map((ballot) => {
+    const requests = planRequests([ballot], ballot.reason, signer, now)
+    const isSigned = outcomeOf(requests[0]!, now).signers.includes(registrarIndex(ballot.record, signer))
+    return { ...ballot, requests, isSigned }
   })
   const unsigned = removals.filter(({ isSigned }) => !isSigned)
   const { requests, hurdles, ...next } = unsigned[0] ?? removals[0]!
@@ -213,13 +215,13 @@ export function checkRelease(plan: AnyPlan, options: ReleaseOptions): ReleasePla
   if (records.length === 0) return plan
 
   const problems = [
-    ...records.flatMap((record) => [...unfinishedWork(record, options), ...differenceIn(record)]),
-    ...uncorrectedIn(group),
+    ...records.flatMap((record) => [...findUnfinishedWork(record, options), ...findDifference(record)]),
+    ...findUncorrected(group),
     ...group.filter(awaitsTotals).map(missingTotalsProblem),
     ...unremovable.map(countingBallotProblem),
   ]
   const warnings: Problem[] = records
-    .filter((one) => !uncarried?.has(one.draft.uuid) && earlierPaperVoters(one, originals) > 0)
+    .filter((record) => !uncarried?.has(record.draft.uuid) && earlierPaperVoters(record, originals) > 0)
     .map(({ draft }) => ({
       code: 'copy-unchecked',
       message: (t) => t.ending.uncompared({ name: oneLine(draft.name) }),
@@ -264,7 +266,7 @@ function countingBallotProblem({ record, person, why }: ReleaseFacts['unremovabl
 }
 
 /** Names the cancelled elections that no copy replaces yet. A meeting's motions are counted one by one anyway. */
-function uncorrectedIn(group: readonly ElectionRecord[]): readonly Problem[] {
+function findUncorrected(group: readonly ElectionRecord[]): readonly Problem[] {
   if (group.some(isRoster)) return []
   return group
     .filter((record) => statusOf(record) === 'cancelled')
@@ -276,7 +278,7 @@ function uncorrectedIn(group: readonly ElectionRecord[]): readonly Problem[] {
     }))
 }
 
-function unfinishedWork(
+function findUnfinishedWork(
   record: ElectionRecord,
   { originals = [], uncarried, now = Date.now() }: ReleaseOptions,
 ): readonly Problem[] {
@@ -285,11 +287,14 @@ function unfinishedWork(
   const missing = uncarried?.get(uuid)?.length
   const count =
     missing === undefined
-      ? countUnfinishedVoterStrikes(record, (other) => originals.find(({ draft }) => draft.uuid === other))
+      ? countUnfinishedVoterStrikes(record, (originalUuid) =>
+          originals.find(({ draft }) => draft.uuid === originalUuid),
+        )
       : undecidedStrikes(record)
   const isCutOff = waitingActs([record], now).some(
     ({ request }) => !['release', 'totals', 'succeed'].includes(request.change.kind),
   )
+
   const problems: Problem[] = []
   if (count > 0)
     problems.push({
@@ -309,9 +314,10 @@ function unfinishedWork(
 }
 
 /** Returns a problem if an election's paper ballots and strikes differ in number or weight. */
-function differenceIn(record: ElectionRecord): readonly Problem[] {
+function findDifference(record: ElectionRecord): readonly Problem[] {
   const { struckOff: voters, paperBallots: ballots = voters } = reconciliationOf(record)
   if (ballots === voters && !countUnmatchedAndSealedBallots(record).weightDifference) return []
+
   const name = oneLine(record.draft.name)
   const message: Problem['message'] = ({ ending: t }) =>
     ballots === voters ? t.weightDiffers({ name }) : t.differs({ name, ballots, voters })

@@ -36,7 +36,7 @@ export function findPriorCancellation(
   now: number = Date.now(),
 ): SignatureRequest | undefined {
   const requests = requestsOf(findHeldUpPapers(group)?.short ?? [], now)
-  return requests.find((one) => one.asked?.change.kind === 'cancel' && awaits(one, publicKey))
+  return requests.find((request) => request.asked?.change.kind === 'cancel' && awaits(request, publicKey))
 }
 
 /**

@@ -88,23 +88,27 @@ export function requireSuccessors({ version }: ValidatorDecisions): void {
 
 /** Lists the vacant seats of these elections. There are none before protocol version 5. */
 export function vacanciesOf(
-  all: readonly ElectionRecord[],
+  elections: readonly ElectionRecord[],
   decisions: ValidatorDecisions,
 ): readonly VacantSeat[] {
   if (!offersOf(decisions.version).hasSuccessors) return []
-  const seats = all.filter(needsOfficers).flatMap((record) =>
+
+  const seats = elections.filter(needsOfficers).flatMap((record) =>
     OFFICES.flatMap((office) =>
       listOfficeSeatHolders(record, office)
         .filter((key) => hasLeftOffice(decisions, office, key, Infinity))
         .map((leaving) => ({ office, leaving, record })),
     ),
   )
-  return [...groupBy(seats, ({ office, leaving }) => office + toHex(leaving)).values()].map((own) => {
-    const { office, leaving } = own[0]!
-    const records = own.map(({ record }) => record)
+
+  return [...groupBy(seats, ({ office, leaving }) => office + toHex(leaving)).values()].map((alike) => {
+    const { office, leaving } = alike[0]!
+    const records = alike.map(({ record }) => record)
     const successors = holdersOf(computeGenesisAfterAllDecisions(decisions), office).filter(
       ({ publicKey: joining }) =>
-        records.every((record) => !faultOf(record, { kind: 'succeed', office, leaving, joining }, decisions)),
+        records.every(
+          (record) => !findFault(record, { kind: 'succeed', office, leaving, joining }, decisions),
+        ),
     )
     const orphans = records.filter((record) => office === 'registrar' && isOrphan(record, decisions))
     return { office, leaving, records, successors, orphans }
@@ -112,13 +116,13 @@ export function vacanciesOf(
 }
 
 /** Returns the seats without which a registrar's succession is made. */
-function vacantIn(record: ElectionRecord, decisions: ValidatorDecisions): readonly number[] {
+function findVacantSeats(record: ElectionRecord, decisions: ValidatorDecisions): readonly number[] {
   const { version, height = Infinity } = decisions
   return offersOf(version).skipsVacantSeats ? findVacantRegistrarSeatsAt(decisions, record, height) : []
 }
 
 function isOrphan(record: ElectionRecord, decisions: ValidatorDecisions): boolean {
-  return vacantIn(record, decisions).length === record.draft.registrars.length
+  return findVacantSeats(record, decisions).length === record.draft.registrars.length
 }
 
 /** Whether this administrator must sign for a seat. */
@@ -132,7 +136,7 @@ function needsOfficers(record: ElectionRecord): boolean {
   return findActStatusError(record, 'succeed', 0) === undefined
 }
 
-function faultOf(
+function findFault(
   record: ElectionRecord,
   act: SuccessionAct,
   decisions: ValidatorDecisions,
@@ -145,7 +149,7 @@ function faultOf(
  * administrator signs for those in which no registrar remains, and registrars sign for the others.
  */
 export function planSuccession(
-  all: readonly ElectionRecord[],
+  elections: readonly ElectionRecord[],
   { office, leaving, joining }: Omit<SuccessionAct, 'kind'>,
   decisions: ValidatorDecisions,
   signer: RequestSigner,
@@ -153,32 +157,37 @@ export function planSuccession(
 ): SuccessionPlan {
   requireSuccessors(decisions)
   const change = { kind: 'succeed', office, leaving, joining } as const
-  const seated = all.filter((record) =>
+  const seated = elections.filter((record) =>
     listOfficeSeatHolders(record, office).some((key) => equalBytes(key, leaving)),
   )
   const records = seated.filter(needsOfficers)
   if (records.length === 0)
-    throw rejectionError(all[0]!, `the leaving ${office} has no seat that needs a successor`)
+    throw rejectionError(elections[0]!, `the leaving ${office} has no seat that needs a successor`)
   for (const record of records) {
-    const fault = faultOf(record, change, decisions)
+    const fault = findFault(record, change, decisions)
     if (fault !== undefined) throw rejectionError(record, fault)
   }
-  const own = records.filter((one) =>
-    isAdminStandInForRegistrars(one, change, vacantIn(one, decisions), signer.publicKey),
+
+  const orphans = records.filter((record) =>
+    isAdminStandInForRegistrars(record, change, findVacantSeats(record, decisions), signer.publicKey),
   )
-  const isAdministrator = own.length > 0
-  const signed = isAdministrator ? own : records.filter((record) => !isOrphan(record, decisions))
+  const isAdministrator = orphans.length > 0
+  const signed = isAdministrator ? orphans : records.filter((record) => !isOrphan(record, decisions))
   if (signed.length === 0) throw rejectionError(records[0]!, NO_REGISTRAR)
+
   const wishes = signed.map((record) => ({ record, change }))
   const requests = isAdministrator
     ? newRequest(wishes, reason === undefined ? '' : checkedReason(reason), now + PROMPT_REQUEST_MS)
     : planRequests(wishes, reason, signer, now)
   const why = isAdministrator ? 'its own registrars must sign' : NO_REGISTRAR
   const plan: SuccessionPlan = {
-    ...changePlan(requests.map((one) => ({ ...one, vacant: vacantIn(one.record, decisions) }))),
+    ...changePlan(
+      requests.map((request) => ({ ...request, vacant: findVacantSeats(request.record, decisions) })),
+    ),
     office: isAdministrator ? 'administrator' : 'registrar',
     leftOut: records.filter((record) => !signed.includes(record)).map((record) => ({ record, why })),
   }
+
   const dropsRoll = (record: ElectionRecord): boolean =>
     office === 'registrar' &&
     isDraft(record) &&

@@ -55,24 +55,26 @@ export function presentId({ networkId, checkpoint }: TrustRoot): Uint8Array {
  * Checks an id that a person has heard. If it is a present id, asks these peers for its checkpoint. Returns
  * the genesis with that checkpoint, or says where the typed id differs.
  */
-export async function dictatedTrust(
+export async function fetchDictatedTrust(
   { genesis, networkId }: TrustRoot,
   peers: readonly string[],
   typed: string,
 ): Promise<{ readonly trust: TrustRoot } | { readonly mismatch: DictationMismatch }> {
-  const [trust, digits] = [{ genesis, networkId }, digitsOf(typed)]
+  const trust = { genesis, networkId }
+  const digits = digitsOf(typed)
   const mismatch = mismatchOf(typed, toHex(networkId))
   if (mismatch === undefined) return { trust }
   if ('count' in mismatch || !digits.startsWith(markOf(networkId)) || peers.length === 0) return { mismatch }
-  const countHeard = (one: Checkpoint): number => presentIds(networkId, one).indexOf(digits) + 1
+
+  const countHeard = (offered: Checkpoint): number => presentIds(networkId, offered).indexOf(digits) + 1
   const quiet = { warn: () => {}, signal: () => AbortSignal.timeout(SITE_TIMEOUT_MS) }
   const shown = await withClient(trust, peers, quiet, ({ client }) => client.checkpoints(countHeard))
-  const checkpoint = shown.find((one) => countHeard(one) > 0)
+  const checkpoint = shown.find((offered) => countHeard(offered) > 0)
   if (checkpoint !== undefined) return { trust: { ...trust, checkpoint } }
   // Name the group in the id that the person has most likely heard.
-  const groups = shown.map((one) => {
-    const other = mismatchOf(typed, toHex(presentId({ ...trust, checkpoint: one })))
-    return other !== undefined && 'group' in other ? other.group : 0
+  const groups = shown.map((offered) => {
+    const difference = mismatchOf(typed, toHex(presentId({ ...trust, checkpoint: offered })))
+    return difference !== undefined && 'group' in difference ? difference.group : 0
   })
   return { mismatch: { group: Math.max(MARK_DIGITS / 4 + 1, ...groups) } }
 }
@@ -94,10 +96,14 @@ export async function newerCheckpoint({
   const floor = lastCheckpointChangeOf({ checkpoint })
   const offices = floor && (await asResult(client.genesis()))
   if (checkpoint === undefined || floor === undefined || !offices?.ok) return undefined
+
   const { validators }: Genesis = offices.value.at(floor.header.height + 1)
   const areThose =
-    toHex(validatorsRoot(validators.map((one) => one.publicKey))) === toHex(floor.header.nextValidatorsRoot)
-  return areThose ? { ...checkpoint, addresses: validators.map((one) => one.addresses) } : undefined
+    toHex(validatorsRoot(validators.map((validator) => validator.publicKey))) ===
+    toHex(floor.header.nextValidatorsRoot)
+  return areThose
+    ? { ...checkpoint, addresses: validators.map((validator) => validator.addresses) }
+    : undefined
 }
 
 /**
@@ -107,9 +113,10 @@ export async function newerCheckpoint({
 export async function giveCheckpoint(home: string, trust: TrustRoot): Promise<void> {
   const { networkId, checkpoint } = trust
   if (checkpoint === undefined || checkpoint.changes.length === 0) return
-  const ifNewer = async (): Promise<Uint8Array | undefined> => {
-    const own = await loadCheckpointIntoTrustRoot(home, trust).catch(() => undefined)
-    const relation = classifyCheckpointRelation(checkpoint, own?.checkpoint ?? NO_CHANGES)
+
+  const encodeIfNewer = async (): Promise<Uint8Array | undefined> => {
+    const stored = await loadCheckpointIntoTrustRoot(home, trust).catch(() => undefined)
+    const relation = classifyCheckpointRelation(checkpoint, stored?.checkpoint ?? NO_CHANGES)
     if (relation === 'conflicting')
       throw new NodeError(
         'checkpoint-conflict',
@@ -119,7 +126,8 @@ export async function giveCheckpoint(home: string, trust: TrustRoot): Promise<vo
     return relation === 'newer' ? encodeCheckpointFile(networkId, checkpoint) : undefined
   }
   // A home that needs no change can be read-only.
-  if ((await ifNewer()) !== undefined) await changeFile(checkpointPath(home), ifNewer, { mode: 0o644 })
+  if ((await encodeIfNewer()) !== undefined)
+    await changeFile(checkpointPath(home), encodeIfNewer, { mode: 0o644 })
 }
 
 /** Asks the reader to compare the present id. Returns no lines if the validators have never changed. */

@@ -5,7 +5,8 @@ export type DictationMismatch = { readonly count: number } | { readonly group: n
 
 /** Returns undefined if both have the same digits. Ignores case, blanks and punctuation. */
 export function mismatchOf(typed: string, expected: string): DictationMismatch | undefined {
-  const [heard, digits] = [digitsOf(typed), digitsOf(expected)]
+  const heard = digitsOf(typed)
+  const digits = digitsOf(expected)
   if (heard.length !== digits.length) return { count: heard.length }
   const index = [...digits].findIndex((digit, i) => digit !== heard[i])
   return index === -1 ? undefined : { group: Math.floor(index / 4) + 1 }

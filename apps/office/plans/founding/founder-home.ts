@@ -53,6 +53,7 @@ export async function createFounderHome(
   const keys = generateNodeKeys(systemRandom)
   const peerId = derivePeerName(keys.network)
   withPeerId(listen, peerId)
+
   const card = signCard(
     {
       office: 'validator',
@@ -64,6 +65,7 @@ export async function createFounderHome(
     },
     [keys.validator, deriveTrusteeSigningKey(keys.trusteeSeed)],
   )
+
   await createDirectoryAtomically(directory, 'home-exists', (draft) =>
     createHomeWithoutGenesis(draft, { settings, keys, card: encodeCard(card) }, protection),
   )
@@ -78,6 +80,7 @@ export function withPeerId(addresses: readonly string[], peerId: string): readon
   const invalid = (why: string): NodeError => new NodeError('address-invalid', why)
   if (addresses.length === 0 || addresses.length > MAX_LISTEN_ADDRESSES)
     throw invalid(`a node has 1 to ${MAX_LISTEN_ADDRESSES} addresses, not ${addresses.length}`)
+
   return addresses.map((address) => {
     const whole = address.includes('/p2p/') ? address : `${address}/p2p/${peerId}`
     if (whole.length > MAX_ADDRESS_LENGTH)
@@ -108,6 +111,7 @@ export async function joinNetwork(
         'send that card to the founder who made the file, and do not start a node with this file. ' +
         'If the network runs already, add --newcomer',
     )
+
   const path = genesisPath(directory)
   if (await pathExists(path)) {
     const present = toHex(networkIdOf(new Uint8Array(await readFile(path))))
@@ -118,6 +122,7 @@ export async function joinNetwork(
           `and the genesis file is of network ${toHex(networkId)}`,
       )
   } else await createFileAtomically(path, genesisFile, 0o644)
+
   return { genesis, networkId, card }
 }
 
@@ -130,6 +135,7 @@ export async function loadOwnCard(directory: string): Promise<ValidatorCard> {
       `there is no ${path}. To make an institution's home and card: ` +
         shell`psephos init --home ${directory} --name NAME`,
     )
+
   const card = decodeCard(new Uint8Array(await readFile(path)))
   if (!card.ok) throw new NodeError(card.error.code, `${path}: ${card.error.detail}`)
   if (card.value.office !== 'validator')

@@ -47,12 +47,13 @@ export function foundNetwork(
   now: number,
   { parameters = DEFAULT_PARAMETERS, protocol = NEWEST_VERSION, allowsVacancies = false }: Choices = {},
 ): Result<Genesis, FoundingRejection> {
-  const twice = repeated(cards)
+  const twice = findRepetition(cards)
   if (twice !== undefined) return refuse('card-repeated', twice)
   for (const card of cards) {
     const age = checkAge(card, now)
     if (!age.ok) return age
   }
+
   const sorted = [...cards].sort(byName)
   const validators = sorted.filter((card): card is ValidatorCard => card.office === 'validator')
   const offices = (office: OfficeCard['office']): readonly Party[] => {
@@ -73,6 +74,7 @@ export function foundNetwork(
     parameters,
     ...(protocol !== OLDEST_VERSION && { protocolVersion: protocol }),
   }
+
   // Encode and parse the genesis, because `parseGenesis` checks all limits.
   const checked = parseGenesis(genesisFile(genesis))
   return checked.ok ? ok(genesis) : checked
@@ -103,14 +105,17 @@ export function checkAge(
  */
 export function differenceTo({ validators, trustees }: Genesis, card: ValidatorCard): string | undefined {
   const { name, publicKey, addresses, trustee } = card
-  const same = (key: string) => (party: Party) => party.name === name || equal(party, key)
+  const same = (key: string) => (party: Party) => party.name === name || hasKey(party, key)
   const validator = validators.find(same(publicKey))
   if (validator === undefined) return `it has no validator "${name}"`
   if (validator.name !== name) return `it calls "${name}" "${validator.name}"`
-  if (!equal(validator, publicKey)) return `it has another validator key for "${name}"`
+  if (!hasKey(validator, publicKey)) return `it has another validator key for "${name}"`
   if (validator.addresses.join() !== addresses.join()) return `it has other addresses for "${name}"`
-  const own = trustees.find(same(trustee))
-  return own?.name === name && equal(own, trustee) ? undefined : `it has another trustee for "${name}"`
+
+  const namesake = trustees.find(same(trustee))
+  return namesake?.name === name && hasKey(namesake, trustee)
+    ? undefined
+    : `it has another trustee for "${name}"`
 }
 
 const party = (name: string, publicKey: string): Party => ({
@@ -118,7 +123,7 @@ const party = (name: string, publicKey: string): Party => ({
   publicKey: fromHex(publicKey) ?? new Uint8Array(0),
 })
 
-const equal = ({ publicKey }: Party, key: string): boolean => toHex(publicKey) === key
+const hasKey = ({ publicKey }: Party, key: string): boolean => toHex(publicKey) === key
 
 /**
  * Orders cards by name. Numbers within names are compared by value, so node-2 comes before node-10. The order
@@ -132,10 +137,10 @@ function byName(a: Card, b: Card): number {
   return (x ?? '') < (y ?? '') ? -1 : 1
 }
 
-function repeated(cards: readonly Card[]): string | undefined {
+function findRepetition(cards: readonly Card[]): string | undefined {
   const owners = new Map<string, string>()
   for (const card of cards) {
-    const own = [
+    const claims = [
       ['name', `${card.office} ${card.name}`],
       ...listCardPublicKeys(card).map((key) => ['key', key]),
       ...(card.office === 'validator' ? card.addresses : []).map((text) => [
@@ -143,7 +148,7 @@ function repeated(cards: readonly Card[]): string | undefined {
         text.replace(/\/p2p\/.*/, ''),
       ]),
     ]
-    for (const [what = '', value = ''] of own) {
+    for (const [what = '', value = ''] of claims) {
       const owner = owners.get(value)
       if (owner === card.name) return `the ${card.office} "${owner}" is there twice`
       if (owner !== undefined) return `"${owner}" and "${card.name}" have the same ${what}: ${value}`

@@ -47,6 +47,7 @@ export function decodeInvitation(file: Uint8Array): Result<Invitation, CodedErro
   const parsed = INVITATION.safeParse(file.length > INVITATION_BYTES_MAX ? undefined : unicodeJson(file))
   if (!parsed.success)
     return refuse('invitation-invalid', 'not an invitation, or damaged; ask for a new one (psephos invite)')
+
   const { page, peers } = parsed.data
   const genesis = utf8(parsed.data.genesis)
   const checked = parseGenesis(genesis)
@@ -61,6 +62,6 @@ export function invitationPeers({ genesis, page, peers }: Invitation): readonly 
   const founders = [...listValidatorPageUrls(founding.validators), ...genesisPeers(founding)]
   // Try web addresses first, because the firewalls of offices often block other ports.
   return [...new Set([...founders, ...(named ? [named] : []), ...peers])].sort(
-    (one, other) => Number(isWebAddress(other)) - Number(isWebAddress(one)),
+    (a, b) => Number(isWebAddress(b)) - Number(isWebAddress(a)),
   )
 }

@@ -28,6 +28,7 @@ export function decodeReply(
   const items = file.length > REPLY_BYTES_MAX ? [] : [unicodeJson(file) ?? []].flat()
   if (items.length === 0 || items.length > REPLY_CARDS_MAX)
     return refuse('card-invalid', "neither a card nor a clerk's reply, or damaged; ask for the file again")
+
   const cards: Card[] = []
   for (const item of items) {
     const card = verifyCard(item)

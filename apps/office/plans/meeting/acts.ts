@@ -33,7 +33,7 @@ import { signRequests } from '../changes/send.ts'
 import { withdrawDrafts } from '../changes/withdraw-drafts.ts'
 import { sendDrafts } from '../drafts/send-drafts.ts'
 import { despiteCopies, publishRoll, rollStatusOf, signRoll } from '../rolls/roll-transactions.ts'
-import { type MotionWording, motionDraft, unusualTerms } from './drafts.ts'
+import { buildMotionDraft, listUnusualTerms, type MotionWording } from './drafts.ts'
 import { MOTION_REQUEST_MS } from './limits.ts'
 import { acceptedRoll, MOTIONS_FILE } from './rolls.ts'
 
@@ -86,20 +86,21 @@ export async function signWording(
 ): Promise<MeetingMotion> {
   const { number, wording, reason } = content
   const { key } = session
-  const draft = motionDraft(meeting, wording)
+  const draft = buildMotionDraft(meeting, wording)
   requireSitting(meeting)
   if (!equalBytes(key.publicKey, administratorOf(meeting.roster.record)))
     throw new OfficeError(
       'unknown-administrator',
       'only the administrator who drafted a meeting words its motions',
     )
+
   const unsigned = meeting.motions.filter(({ stage }) => stage === 'unsigned').map(({ record }) => record)
   if (unsigned.length > 0) await withdrawDrafts(session, unsigned, reason)
-  const [read] = await sendDrafts(session, [draft]).catch(withAdviceOnSeats)
+  const [read] = await sendDrafts(session, [draft]).catch(rethrowWithSeatAdvice)
   return { ...read!, number, stage: 'unsigned' }
 }
 
-function withAdviceOnSeats(error: unknown): never {
+function rethrowWithSeatAdvice(error: unknown): never {
   if (!isFailure(error, 'unknown-registrar', 'draft-invalid') || !/registrar|trustee/.test(error.message))
     throw error
   const advice = 'If an officer has left, the registrars name a successor: psephos change successor --help'
@@ -144,7 +145,8 @@ export function requireMotionAllowed({ act, meeting, motion, roll }: MotionPlan)
       `motion ${onFloor} is still on the floor; close or cancel it first`,
     )
   requireSitting(meeting)
-  const unusual = unusualTerms(meeting.roster.record, motion).join(', and ')
+
+  const unusual = listUnusualTerms(meeting.roster.record, motion).join(', and ')
   if (unusual !== '')
     throw new OfficeError('motion-unusual', `motion ${number} has ${unusual}; ask the chair to reword it`)
   if (roll === undefined) throw new OfficeError('motions-unfit', `signing a motion needs ${MOTIONS_FILE}`)
@@ -199,8 +201,9 @@ async function startMotion(plan: MotionPlan, session: SigningSession): Promise<v
   if (plan.motion.stage === 'open') return
   let record = await signMotionRoll(plan, session)
   if (record.roll === undefined) return
+
   if (isDraft(record)) {
-    const hasKey = (one: ElectionRecord): boolean => !isDraft(one)
+    const hasKey = (now: ElectionRecord): boolean => !isDraft(now)
     record = (await session.client.waitFor(record.draft.uuid, hasKey, session.timeoutS * 1000)).record
   }
   requireChangeAllowed(record, 'open', plan.meeting.roster.time)
@@ -214,7 +217,7 @@ export function requestsFor(
   registrar: Uint8Array,
   time: number,
 ): Readonly<Record<'signed' | 'unsigned', readonly ChangeRequest[]>> {
-  const own = registrarIndex(record, { publicKey: registrar })
+  const seat = registrarIndex(record, { publicKey: registrar })
   // Ignore long-lived requests, because a third registrar could complete them much later.
   const open = waitingRequests([record], time).filter(
     ({ request, whole }) =>
@@ -223,8 +226,8 @@ export function requestsFor(
       (kind === 'cancel' || request.expiresAt <= time + 2 * MOTION_REQUEST_MS),
   )
   return {
-    signed: open.filter((one) => one.signers.includes(own)).map(({ request }) => request),
-    unsigned: open.filter((one) => awaitedBy(one).includes(own)).map(({ request }) => request),
+    signed: open.filter((status) => status.signers.includes(seat)).map(({ request }) => request),
+    unsigned: open.filter((status) => awaitedBy(status).includes(seat)).map(({ request }) => request),
   }
 }
 
@@ -238,7 +241,8 @@ async function requestOnMotion(
   const { key } = session
   const { time } = meeting.roster
   const { signed, unsigned } = requestsFor(record, kind, key.publicKey, time)
-  const known = [...unsigned, ...signed].find((one) => one.reason === reason)
+  const known = [...unsigned, ...signed].find((request) => request.reason === reason)
+
   // The expiry is a full minute, so that registrars who press at the same moment make the same request.
   const expiresAt = time - (time % 60_000) + MOTION_REQUEST_MS
   const asked = known

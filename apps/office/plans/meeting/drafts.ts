@@ -51,11 +51,13 @@ export function planMeeting(json: unknown, around: PlanContext): PublicationPlan
       `${path.join('.') || 'the meeting'}: ${message}; see psephos meeting draft --help`,
     )
   }
+
   const { motions, leastVoters, ...fields } = parsed.data
   const { name } = fields
   // Every election needs a question, but the roster never asks it.
   const file = { ...fields, questions: [{ question: name, answers: ['–'], min: 0, max: 1, blank: false }] }
   const plain = orFail(readDraft(file, around))
+
   const series = { kind: 'meeting', name, nonce: plain.uuid, motions } as const
   const uuid = memberUuid(seriesId(around.networkId, around.administrator, plain, series), 0)
   const closing = { earliest: around.now, latest: plain.closesAt, reopenMs: 0, leastVoters }
@@ -65,6 +67,7 @@ export function planMeeting(json: unknown, around: PlanContext): PublicationPlan
     closing,
     ...(offersOf(around.version).hasReleases && ending),
   }
+
   const roster = readDraft({ ...file, uuid }, { ...around, series, provisions })
   return publicationOf({ json, drafts: [orFail(roster)] }, around)
 }
@@ -103,7 +106,7 @@ export function writtenQuestion({
 }
 
 /** Returns the draft of a meeting's next motion. */
-export function motionDraft(meeting: MeetingProceedings, wording: MotionWording): AccompaniedDraft {
+export function buildMotionDraft(meeting: MeetingProceedings, wording: MotionWording): AccompaniedDraft {
   const { record, time } = meeting.roster
   const number = meeting.motions.length + 1
   const uuid = meeting.uuids[number - 1]
@@ -112,6 +115,7 @@ export function motionDraft(meeting: MeetingProceedings, wording: MotionWording)
       'motions-used',
       `all ${number - 1} motions of this meeting are used; draft a new meeting`,
     )
+
   const { questions, rules } = orFail(
     readRuled({
       questions: [writtenQuestion(wording)],
@@ -119,6 +123,7 @@ export function motionDraft(meeting: MeetingProceedings, wording: MotionWording)
       weightScale: companionOf(record).rules?.weightScale,
     }),
   )
+
   const draft = {
     ...buildDraftWithCurrentOfficers(record),
     uuid,
@@ -127,6 +132,7 @@ export function motionDraft(meeting: MeetingProceedings, wording: MotionWording)
     questions,
     opensAt: Math.min(time + MOTION_PREPARATION_MS, record.draft.closesAt - 1),
   }
+
   const { series, timeZone } = companionOf(record)
   return orFail(
     attachCompanion(
@@ -144,7 +150,10 @@ export function motionDraft(meeting: MeetingProceedings, wording: MotionWording)
 }
 
 /** Lists anything in a motion that a registrar who reads only its wording and rules would overlook. */
-export function unusualTerms(roster: ElectionRecord, { record, number }: MeetingMotion): readonly string[] {
+export function listUnusualTerms(
+  roster: ElectionRecord,
+  { record, number }: MeetingMotion,
+): readonly string[] {
   const { name, questions, description, closesAt } = record.draft
   const { provisions, translations, corrects, rules, appearance } = companionOf(record)
   // An earliest closing after the wording could keep the registrars from closing the motion.
@@ -160,7 +169,7 @@ export function unusualTerms(roster: ElectionRecord, { record, number }: Meeting
     rules?.eligible !== undefined && 'its own number of eligible voters',
     !isDeepStrictEqual(appearance, motionAppearance(roster)) && 'another appearance than the meeting',
     corrects !== undefined && 'a link to another election',
-  ].filter((one) => one !== false)
+  ].filter((term) => term !== false)
 }
 
 /** A trustee whose home was restored decrypts only elections that could not have closed before that. */

@@ -29,7 +29,7 @@ import {
 import { type ElectionRecord, membershipOf, memberUuid } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
 import { pointAt } from '../../register/codes/credentials.ts'
-import { allCodesIn } from '../../register/codes/credentials-file.ts'
+import { loadAllCodes } from '../../register/codes/credentials-file.ts'
 import { POINT_BYTES, pointsFor } from '../../register/codes/issue.ts'
 import { asAccepted, type RollFile, readRoll } from '../../register/codes/roll.ts'
 import { openSeal, sealCell } from '../../register/codes/seal.ts'
@@ -49,11 +49,12 @@ const FILE = z.strictObject({
 /** Returns the text of `motions.json`. `directory` has the roster's roll and voting codes. */
 export async function motionsText(record: ElectionRecord, directory: string): Promise<string> {
   const roll = asAccepted(await readRoll(join(directory, 'roll.json')), record)
-  const codes = await allCodesIn(directory)
+  const codes = await loadAllCodes(directory)
   const uuids = motionUuids(record)
   const { uuid } = record.draft
   const { hash, isWeighted } = record.roll ?? roll
   requireRoom(codes.length, uuids.length)
+
   const inRoster = pointsFor(uuid, codes).points
   const codeOf = new Map(codes.map((code, i) => [toHex(pointAt(inRoster, i)), code]))
   const entries = rollEntries(roll)
@@ -63,6 +64,7 @@ export async function motionsText(record: ElectionRecord, directory: string): Pr
       'motions-unfit',
       "these are not all the voting codes of the meeting's accepted roll",
     )
+
   const columns: Uint8Array[] = []
   for (const motion of uuids) {
     columns.push(pointsFor(motion, sorted).points)
@@ -72,9 +74,10 @@ export async function motionsText(record: ElectionRecord, directory: string): Pr
     ...entry,
     inMotions: concatAll(columns.map((points) => pointAt(points, i))),
   }))
+
   return JSON.stringify({
     seal: sealCell({ uuid, isWeighted, roll: toHex(hash), lines: sealedLines(rolls) }, sorted),
-    codes: rolls.map((one) => [toHex(one.credential), Number(one.weight), toBase64(one.inMotions)]),
+    codes: rolls.map((entry) => [toHex(entry.credential), Number(entry.weight), toBase64(entry.inMotions)]),
   })
 }
 
@@ -99,8 +102,10 @@ export function motionRollsIn(
       'motions-unfit',
       `${path} ${why}; get ${MOTIONS_FILE} from the registrar who made the codes`,
     )
-  const file = contentOf(text)
+
+  const file = FILE.safeParse(jsonOf(text)).data
   if (file === undefined) throw unfit('is another kind of file')
+
   // The seal does not cover the order of the lines, but spares are known by their places.
   const rolls = file.codes
     .map(([credential, weight, points]) => ({
@@ -109,7 +114,8 @@ export function motionRollsIn(
       inMotions: fromBase64(points) ?? new Uint8Array(),
     }))
     .sort((a, b) => compareCredentials(a.credential, b.credential))
-  if (!equalBytes(rollOf(rolls, isWeighted).hash, hash)) throw unfit('is for another roll')
+
+  if (!equalBytes(buildRoll(rolls, isWeighted).hash, hash)) throw unfit('is for another roll')
   const isWhole = rolls.every(({ inMotions }) => inMotions.length === uuids.length * POINT_BYTES)
   if (!isWhole || openSeal(sealedLines(rolls), file.seal)?.uuid !== record.draft.uuid)
     throw unfit('was changed after it was sealed')
@@ -121,7 +127,7 @@ export function motionRoll(rolls: MotionRolls, roster: ElectionRecord, number: n
   const entries = rolls
     .filter(({ credential }, index) => isValidCode(roster, credential, index))
     .map(({ inMotions, weight }) => ({ credential: pointAt(inMotions, number - 1), weight }))
-  return rollOf(entries, acceptedRoll(roster).isWeighted)
+  return buildRoll(entries, acceptedRoll(roster).isWeighted)
 }
 
 /** Returns the roster's roll. Fails if registrars have not accepted one yet. */
@@ -137,11 +143,7 @@ function motionUuids(roster: ElectionRecord): readonly string[] {
   )
 }
 
-function contentOf(text: string): z.infer<typeof FILE> | undefined {
-  return FILE.safeParse(jsonOf(text)).data
-}
-
-function rollOf(entries: readonly RollEntry[], isWeighted: boolean): RollFile {
+function buildRoll(entries: readonly RollEntry[], isWeighted: boolean): RollFile {
   return hashedRoll(flatRoll(entries, isWeighted))
 }
 

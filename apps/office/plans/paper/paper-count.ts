@@ -61,20 +61,24 @@ export function planTotals(
 ): TotalsPlan {
   const fault = totals.details && faultOfTotals(record, totals)
   if (fault !== undefined) throw new OfficeError('totals-invalid', fault)
+
   const last = lastTotals(record, registrar, time)
-  const standing = statedTotals(record, time).filter((one) => totalsOutcome(record, one) !== 'overruled')
-  const same = standing.filter((one) => areSameTotals(one.totals, totals))
-  const rivals = standing.filter((one) => one.registrar !== last?.registrar && !same.includes(one))
+  const standing = statedTotals(record, time).filter(
+    (stated) => totalsOutcome(record, stated) !== 'overruled',
+  )
+  const same = standing.filter((stated) => areSameTotals(stated.totals, totals))
+  const rivals = standing.filter((stated) => stated.registrar !== last?.registrar && !same.includes(stated))
   const ifOther = (other?: PaperTotals): PaperTotals | undefined =>
     other && !areSameTotals(other, totals) ? other : undefined
+
   const problems = [...totalsWarnings(record, totals), ...findUnusualShares(record, totals)]
   // A registrar who changes totals that the others share, as for a late letter, has no dispute with them.
-  if (rivals.some((one) => last === undefined || !areSameTotals(one.totals, last.totals)))
+  if (rivals.some((stated) => last === undefined || !areSameTotals(stated.totals, last.totals)))
     problems.push({ code: 'totals-differ', message: (t) => t.totals.differ, isAdvisory: true })
   const warnings = [...reopeningProblems(group, time)]
   if (sheetOf(record).hasDetails && totals.details === undefined) warnings.push(WITHOUT_RANKINGS)
 
-  const signers = same.map((one) => one.registrar)
+  const signers = same.map((stated) => stated.registrar)
   return {
     act: 'totals',
     office: 'registrar',
@@ -84,7 +88,7 @@ export function planTotals(
     warnings,
     acts: [{ record, act: { kind: 'totals', totals } }],
     isStated: isJoint({ record, change: { kind: 'totals', totals } })
-      ? nextSignature(record, registrar, totals, time) === undefined
+      ? findNextSignature(record, registrar, totals, time) === undefined
       : signers.includes(registrarSeatOf(record, registrar)),
     replaced: ifOther(last?.totals),
     agreed: ifOther(agreedTotals(record)),
@@ -97,23 +101,24 @@ export function planTotals(
  * Returns what a registrar must sign to stand for these totals; undefined if it does so already. To return to
  * the agreed totals, it retracts its signature under other ones.
  */
-function nextSignature(
+function findNextSignature(
   record: ElectionRecord,
   publicKey: Uint8Array,
   totals: PaperTotals,
   time: number,
 ): { readonly asked: AnyRequested; readonly isRetraction: boolean } | { readonly fault: string } | undefined {
   const seat = registrarSeatOf(record, publicKey)
-  const own = waitingActs([record], time).find(
+  const signed = waitingActs([record], time).find(
     ({ request, signers }) => request.change.kind === 'totals' && signers.includes(seat),
   )
   if (totalsOutcome(record, { registrar: seat, totals }) === 'agreed')
-    return own && { asked: own, isRetraction: true }
+    return signed && { asked: signed, isRetraction: true }
+
   const change = { kind: 'totals', totals } as const
   const fault = findRegistrarActError(record, change, time)
   if (fault !== undefined) return { fault }
   const asked = planRequests([{ record, change }], undefined, { publicKey }, time)[0]!
-  return own && idOf(own) === idOf(asked) ? undefined : { asked, isRetraction: false }
+  return signed && idOf(signed) === idOf(asked) ? undefined : { asked, isRetraction: false }
 }
 
 /** Publishes the totals, and returns the record that has them. */
@@ -162,7 +167,7 @@ async function publishTotals(plan: TotalsPlan, session: SigningSession): Promise
   const older = await publishOlderTotals(session, record, plan.content)
   if (older !== undefined) return older
 
-  const next = nextSignature(record, session.key.publicKey, plan.content.totals, timeAfter(time))
+  const next = findNextSignature(record, session.key.publicKey, plan.content.totals, timeAfter(time))
   if (next !== undefined && 'fault' in next) throw new OfficeError('totals-invalid', next.fault)
   return next ? (await signRequests(session, [next.asked], next.isRetraction))[0]!.record : record
 }

@@ -21,7 +21,7 @@ export function findUnusualShares(record: ElectionRecord, totals: PaperTotals): 
     const hasBlank = !isNumbers(asked) && !isLists(asked) && asked.blank
     const votes = { invalid: details?.invalid[question] ?? 0n, blank: hasBlank ? (row[0] ?? 0n) : 0n }
     // Totals without details do not state their weight.
-    const sum = row.reduce((all, count) => all + count, 0n)
+    const sum = row.reduce((total, count) => total + count, 0n)
     const whole = details?.weight ?? (record.roll?.isWeighted ? sum : BigInt(ballots))
 
     return (['invalid', 'blank'] as const).flatMap((kind): readonly Problem[] => {

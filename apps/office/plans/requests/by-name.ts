@@ -65,10 +65,11 @@ export async function planNamedChange(
   const { client, key } = session
   const named = groupForActs(await client.group(id))
   const group = isOfAllElectorates(change.kind, named) ? await readWithPoll(client, named) : named
-  const all = currentRecords(group)
-  if (change.kind === 'close' && mayRelease && isOnlyCountLeft(all))
+
+  const records = currentRecords(group)
+  if (change.kind === 'close' && mayRelease && isOnlyCountLeft(records))
     return planNamedRelease(session, id, reason)
-  return planChange(all, intentOf(group, id, change), reason, key)
+  return planChange(records, resolveIntent(group, id, change), reason, key)
 }
 
 /** Plans the release of the counts that wait. `files` stand in for the registers that are noted beside the key. */
@@ -78,10 +79,10 @@ export async function planNamedRelease(
   reason: string | undefined,
   files?: readonly string[],
 ): Promise<NamedRelease> {
-  const all = await session.client.wholeGroup(id)
-  const group = groupForActs(all)
+  const whole = await session.client.wholeGroup(id)
+  const group = groupForActs(whole)
   const records = selectedRecords(group)
-  if (files && all.kind !== 'papers')
+  if (files && whole.kind !== 'papers')
     throw usageError('--register is only for several ballot papers; give the id of their series')
 
   const facts = await loadReleaseFacts(session.client, group, notedRegisters(session, files))
@@ -119,6 +120,7 @@ export async function planNamedDeclaration(
     acceptsDifference,
     reason,
   })
+
   if (plan.requests.length === 0 && lot.length > 0) requireDeclaredLot(group, lot)
   return plan
 }
@@ -175,13 +177,13 @@ async function readWithPoll(client: Client, named: ElectionGroup): Promise<Elect
 }
 
 /** Whether all voting has ended, and a count of protocol version 5 waits. */
-function isOnlyCountLeft(all: readonly ElectionRecord[]): boolean {
-  const isVoting = all.some((record) => isBeforeClosing(record) && !isRoster(record))
-  return !isVoting && all.some((record) => statusOf(record) === 'closed')
+function isOnlyCountLeft(records: readonly ElectionRecord[]): boolean {
+  const isVoting = records.some((record) => isBeforeClosing(record) && !isRoster(record))
+  return !isVoting && records.some((record) => statusOf(record) === 'closed')
 }
 
-function intentOf(group: ElectionGroup, id: string, change: NamedChange): ChangeIntent {
-  if (change.kind === 'withdraw') return { kind: 'withdraw', candidate: candidateIn(group, id, change) }
+function resolveIntent(group: ElectionGroup, id: string, change: NamedChange): ChangeIntent {
+  if (change.kind === 'withdraw') return { kind: 'withdraw', candidate: findCandidate(group, id, change) }
   if (change.kind !== 'move') return { kind: change.kind }
   const to = readTime(
     change.to,
@@ -192,32 +194,36 @@ function intentOf(group: ElectionGroup, id: string, change: NamedChange): Change
   return { kind: 'move', to: to.value }
 }
 
-function candidateIn(
+function findCandidate(
   group: ElectionGroup,
   id: string,
   { name, question }: NamedCandidate,
 ): WithdrawableCandidate {
   // A candidate on a list is also called "Name (List)".
-  const found = candidatesOf(currentRecords(group), group.kind).filter((one) => {
-    const { record, change } = one.wishes[0]!
+  const matches = candidatesOf(currentRecords(group), group.kind).filter((candidate) => {
+    const { record, change } = candidate.wishes[0]!
     const isAsked = question === undefined || question === change.question + 1
-    return isAsked && [one.name, withdrawnName(change, record.draft)].map(nameKey).includes(nameKey(name))
+    return (
+      isAsked && [candidate.name, withdrawnName(change, record.draft)].map(nameKey).includes(nameKey(name))
+    )
   })
-  if (found.length === 0)
+  if (matches.length === 0)
     throw usageError(
       `no candidate or list is called "${name}"; for the names, run ` +
         shell`psephos election show ${id} --home DIR`,
     )
-  if (found.length === 1) return found[0]!
+  if (matches.length === 1) return matches[0]!
+
   // A list has no longer name, so only the question tells it from a candidate who has its name.
-  const lists = found.filter(({ wishes }) => wishes[0]!.change.candidate === undefined)
-  const papers = new Set(found.map(({ wishes }) => wishes[0]!.record))
+  const lists = matches.filter(({ wishes }) => wishes[0]!.change.candidate === undefined)
+  const papers = new Set(matches.map(({ wishes }) => wishes[0]!.record))
   if (question !== undefined && lists.length === 1 && papers.size === 1) return lists[0]!
-  const places = found
+
+  const choices = matches
     .flatMap(({ wishes }) => wishes)
     .map(({ record: { draft }, change }) => {
       const called = lastArgument(withdrawnName(change, draft))
       return shell`${group.series ? draft.uuid : id} --question ${change.question + 1} "${called}"`
     })
-  throw usageError(`several have this name; give one of these: ${[...new Set(places)].join(' or ')}`)
+  throw usageError(`several have this name; give one of these: ${[...new Set(choices)].join(' or ')}`)
 }

@@ -35,11 +35,12 @@ export function planSignature(
   signer: RequestSigner,
   options: Omit<ReleaseOptions, 'reason'> & Pick<DeclarationInput, 'castMail'> = {},
 ): CosigningPlan {
-  const all = currentRecords(group)
+  const current = currentRecords(group)
   const { missed = [], now = Date.now() } = options
-  const found = requestsCalled(id, all, now)
-  if (found.some(isChange)) return planCosigning(group, id, signer)
-  const parts = signable(found, signer)
+  const statuses = requestsCalled(id, current, now)
+  if (statuses.some(isChange)) return planCosigning(group, id, signer)
+
+  const parts = signable(statuses, signer)
   const plan = changePlan(parts)
   const records = parts.map(({ record }) => record)
   const act = parts[0]!.request.change
@@ -50,16 +51,18 @@ export function planSignature(
     )
   if (act.kind === 'release')
     return missed.length > 0 ? planRevocation(signer, options) : checkRelease(plan, options)
+
   if (act.kind === 'totals') {
     const { problems, warnings = [] } = planTotals(
       records[0]!,
       signer.publicKey,
       act.totals,
       now,
-      options.group ?? all,
+      options.group ?? current,
     )
     return { ...plan, problems, warnings }
   }
+
   if (act.kind !== 'declare') return plan
   const lots = parts.map(({ record, request: { change } }) => [
     record.draft.uuid,
@@ -71,6 +74,7 @@ export function planSignature(
   const accepted = parts.flatMap(({ record, request }) =>
     isDeclarationAcceptingDifference(request.change) || !needsAcceptance(record) ? [record] : [],
   )
+
   const declared = group.kind === 'poll' ? group : narrowGroup(group, records)
   const contests = contestsOf(declared, Object.fromEntries(lots), accepted)
   return { ...plan, contests, problems: declarationProblems(contests, options) }

@@ -24,27 +24,30 @@ import type { AnyPlan } from '../changes/plan.ts'
  * Returns how the requests of a plan stand, if the chain has its act in all elections: each is made as it was
  * shown, or waits with the registrar's signature. A retraction must be the registrar's last word on it.
  */
-export async function earlierOutcomes(
+export async function fetchEarlierOutcomes(
   { act, requests }: AnyPlan,
   session: SigningSession,
 ): Promise<readonly AnyStatus[] | undefined> {
   if (requests.length === 0) return undefined
+
   const { client, key } = session
   const outcomes: AnyStatus[] = []
   for (const shown of requests) {
     const { record } = await client.election(shown.record.draft.uuid)
-    const outcome = outcomeOf({ ...shown, record, request: madeSince(shown, record) ?? shown.request })
+    const outcome = outcomeOf({ ...shown, record, request: findMadeRequest(shown, record) ?? shown.request })
     if (outcome.state === 'made' && act !== 'retraction' && !isAsShown(shown, record)) return undefined
     outcomes.push(outcome)
   }
+
   const hasSeat = ({ record }: AnyStatus): boolean => registrarSeatOf(record, key.publicKey) >= 0
   const isSigned = ({ record, signers }: AnyStatus): boolean =>
     signers.includes(registrarSeatOf(record, key.publicKey))
-  const isDone = (one: AnyStatus): boolean =>
-    one.state === 'made' || (one.state === 'waiting' && (isSigned(one) || !hasSeat(one)))
+  const isDone = (outcome: AnyStatus): boolean =>
+    outcome.state === 'made' || (outcome.state === 'waiting' && (isSigned(outcome) || !hasSeat(outcome)))
   if (act !== 'retraction') return outcomes.every(isDone) ? outcomes : undefined
+
   if (outcomes.some(isSigned)) return undefined
-  const { isRetracted } = await historyOf(
+  const { isRetracted } = await fetchRequestHistory(
     session,
     outcomes.map(({ record }) => record),
     idOf(requests[0]!),
@@ -53,13 +56,13 @@ export async function earlierOutcomes(
 }
 
 /** Finds the request that has made a change since it was shown. It can differ in its expiry. */
-function madeSince(
+function findMadeRequest(
   { record: before, request }: AnyRequested,
   record: ElectionRecord,
 ): ChangeRequest | undefined {
   const since = madeChanges(record).slice(madeChanges(before).length)
   return since
-    .map((one) => one.request)
+    .map((made) => made.request)
     .find(({ change, reason }) => reason === request.reason && isSameRegistrarAct(change, request.change))
 }
 
@@ -75,7 +78,7 @@ function isAsShown(
 }
 
 /** Reads what became of a request from the acts of its elections. Their records forget it when it ends. */
-export async function historyOf(
+export async function fetchRequestHistory(
   { client, key }: SigningSession,
   records: readonly ElectionRecord[],
   request: string,

@@ -33,7 +33,7 @@ export async function planNamedVoterChange(
   options: NamedVoterChange,
 ): Promise<VoterPlan & { readonly person: ListedPerson }> {
   const { client, key } = session
-  const typed = kind === 'add' ? newVoter(voter, options) : undefined
+  const typed = kind === 'add' ? checkNewVoter(voter, options) : undefined
   const group = await fetchVoterGroup(client, id)
   const { voters, doubts } = await withRegistersOf(group, options.register, async (registers) => {
     const papers = [...registers.papers, ...(registers.cancelled ?? [])]
@@ -42,9 +42,9 @@ export async function planNamedVoterChange(
     return { voters: await loadVoterRegister(registers), doubts }
   })
 
-  const person = typed ?? voterIn(voters, voter)
+  const person = typed ?? findVoter(voters, voter)
   requireNameless(options.reason, person)
-  const addition = typed && { weight: weightOf(voters, options), papers: papersOf(voters, options) }
+  const addition = typed && { weight: chooseWeight(voters, options), papers: choosePapers(voters, options) }
   const plan = await planVoterChange(
     client,
     voters,
@@ -85,17 +85,18 @@ export async function withRegistersOf<T>(
   return use({ all: register, papers: group.selected.map((read) => ({ read, register })) })
 }
 
-function newVoter(typed: string, { number = '' }: NamedVoterChange): ListedPerson {
-  const [name, id] = [cleanName(typed), cleanName(number)]
+function checkNewVoter(typed: string, { number = '' }: NamedVoterChange): ListedPerson {
+  const name = cleanName(typed)
+  const id = cleanName(number)
   const fault = voterNameError(name) ?? (id === '' ? undefined : voterNameError(id))
   if (fault !== undefined) throw usageError(`correct the name or number of the new voter: ${fault}`)
   return { name, id }
 }
 
-function voterIn({ people }: VoterRegister, name: string): ListedPerson {
-  const found = new PersonDirectory(people).find({ name })
-  if (typeof found === 'object') return found
-  const who = found === undefined ? 'no voter in the register is' : 'several voters are'
+function findVoter({ people }: VoterRegister, name: string): ListedPerson {
+  const match = new PersonDirectory(people).find({ name })
+  if (typeof match === 'object') return match
+  const who = match === undefined ? 'no voter in the register is' : 'several voters are'
   throw new OfficeError(
     'voters-unknown',
     `${who} "${oneLine(name)}"; give the voter's number or e-mail address`,
@@ -113,17 +114,18 @@ export function requireNameless(reason: string | undefined, { name }: ListedPers
     throw usageError("the reason stays public for ever; leave the voter's name out of it")
 }
 
-function papersOf({ elections }: VoterRegister, { paper = [] }: NamedVoterChange): readonly string[] {
+function choosePapers({ elections }: VoterRegister, { paper = [] }: NamedVoterChange): readonly string[] {
   const drafts = elections.map(({ record }) => record.draft)
   if (drafts.length === 1 && paper.length === 0) return [drafts[0]!.uuid]
   const chosen = drafts.filter(({ name }) => paper.includes(name))
   if (chosen.length > 0 && chosen.length === paper.length) return chosen.map(({ uuid }) => uuid)
+
   const names = drafts.map(({ name }) => name)
   const option = shell`"${optionArgs('--paper', names)}"`
   throw usageError(`name the voter's ballot papers; for all of them, add ${option}`)
 }
 
-function weightOf({ weightScale }: VoterRegister, { weight: typed = '1' }: NamedVoterChange): bigint {
+function chooseWeight({ weightScale }: VoterRegister, { weight: typed = '1' }: NamedVoterChange): bigint {
   const weight = weightIn(typed, weightScale)
   if (weight) return BigInt(weight)
   throw usageError(`--weight: no spare code has ${typed} votes; give a number as on the list of voters`)

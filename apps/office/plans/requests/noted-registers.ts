@@ -11,7 +11,7 @@ import { cancelledWithSpares, requirePapers } from '../../reading/chain/papers.t
 import { loadVoterRegister, type VoterRegister } from '../../register/codes/voter-register.ts'
 import { type RegisteredPaper, withGroupRegisters } from '../../register/rolls/series/people.ts'
 import type { SigningSession } from '../../signing/session.ts'
-import { checkCarried, loadNote, uncarriedAmong } from '../ending/carried-notes.ts'
+import { checkCarried, fetchUncarried, loadNote } from '../ending/carried-notes.ts'
 import type { Registers } from '../ending/release.ts'
 import { checkRegisters } from '../voters/strike.ts'
 
@@ -29,7 +29,7 @@ export function notedRegisters(session: SigningSession, files?: readonly string[
         if (keys === undefined) return undefined
         if (keys.length === 0) return 'void'
         const voters = keys.flatMap((key) => fromHex(key) ?? []).map((credential) => ({ credential }))
-        return { found: voters.length, uncarried: await uncarriedAmong(client, copy, voters) }
+        return { found: voters.length, uncarried: await fetchUncarried(client, copy, voters) }
       }),
   }
 }
@@ -78,8 +78,8 @@ export async function checkOwnRegisters(
   const { key, keyFile = '' } = session
   const doubts = new Set<string>()
   for (const { read, register } of papers) {
-    const own = { key: keyFile, register: [register] }
-    for (const doubt of await checkRegisters(session, read, key, own, advice)) doubts.add(doubt)
+    const files = { key: keyFile, register: [register] }
+    for (const doubt of await checkRegisters(session, read, key, files, advice)) doubts.add(doubt)
   }
   return [...doubts].map((doubt) => ({ code: 'register-unchecked', message: () => doubt }))
 }

@@ -32,11 +32,12 @@ export async function checkAcceptedRegister(
 ): Promise<AcceptedRegister> {
   const { uuid } = record.draft
   const roll = asAccepted(await readRoll(files.roll), record)
-  if (!equalBytes(roll.hash, record.roll!.hash)) throw differs(uuid)
-  const register = await registerOfRoll(uuid, roll, files.register)
+  if (!equalBytes(roll.hash, record.roll!.hash)) throw unsignedError(uuid)
+
+  const register = await loadRollRegister(uuid, roll, files.register)
   const lines = linesIn(register)
   if (!provisionsOf(record).maker) return { roll, lines, proof: register.hasSeal ? 'sealed' : 'none' }
-  if (!isAsMakerSigned(record, withFingerprint(roll, uuid, [register]))) throw differs(uuid)
+  if (!isAsMakerSigned(record, withFingerprint(roll, uuid, [register]))) throw unsignedError(uuid)
   return { roll, lines, proof: 'signed' }
 }
 
@@ -47,27 +48,28 @@ export async function checkJointRegister(
   papers: readonly AcceptedRegister[],
 ): Promise<Omit<AcceptedRegister, 'proof'>> {
   const roll = await readRoll(files.roll)
-  const lines = linesIn(await registerOfRoll(id, roll, files.register))
+  const lines = linesIn(await loadRollRegister(id, roll, files.register))
   const people = new Set(lines.map(personKey))
   const hasAll = papers.every((paper) => paper.lines.every((line) => people.has(personKey(line))))
-  if (!hasAll || people.size < lines.length) throw differs(id)
+  if (!hasAll || people.size < lines.length) throw unsignedError(id)
   return { roll, lines }
 }
 
-async function registerOfRoll(uuid: string, roll: RollFile, path: string): Promise<RegisterFile> {
+async function loadRollRegister(uuid: string, roll: RollFile, path: string): Promise<RegisterFile> {
   const register = await readRegisterFile(uuid, path)
   const lines = linesIn(register)
   if (lines.some(({ isSecret }) => isSecret))
     throw new OfficeError('register-secret', "the file has the voters' secret codes; ask for register.csv")
+
   const listed = new Set(lines.map((line) => toHex(line.credentialOf())))
   const fits =
     lines.length === roll.voters && rollEntries(roll).every(({ credential }) => listed.has(toHex(credential)))
-  if (!fits || (register.hasSeal && register.proven()?.uuid !== uuid)) throw differs(uuid)
+  if (!fits || (register.hasSeal && register.proven()?.uuid !== uuid)) throw unsignedError(uuid)
   compareSpares(roll, [register])
   return register
 }
 
-function differs(uuid: string): OfficeError {
+function unsignedError(uuid: string): OfficeError {
   return new OfficeError(
     'register-unsigned',
     `this is not the register that the registrars have signed for ${uuid}`,

@@ -54,6 +54,7 @@ function isSealedFor(register: RegisterFile, roll: RollFile, uuid: string): bool
   const entries = rollEntries(roll)
   if (sealed?.uuid !== uuid || sealed.isWeighted !== roll.isWeighted || sealed.roll !== rollDigest(entries))
     return false
+
   const lines = linesIn(register)
   const listed = new Set(lines.map((line) => toHex(line.credentialOf())))
   return lines.length === entries.length && entries.every(({ credential }) => listed.has(toHex(credential)))
@@ -67,11 +68,12 @@ export async function requireMakerFirst(
 ): Promise<void> {
   const { record, registrar, series } = election
   if (registrar === undefined || record.roll !== undefined) return
+
   // A new roll drops signatures. Papers that are signed one by one could end up with different codes.
   if (series !== undefined && id !== series)
     throw usageError(`these ballot papers name a maker, so give their common id ${series} and registers.zip`)
   if (!publishes) return
-  if (!isNamedCodeMaker(record, registrar)) throw await notMaker(election)
+  if (!isNamedCodeMaker(record, registrar)) throw await fetchNotMakerError(election)
   if (isNewRoll(record, roll) && rollsLeft(record) === 0)
     throw new OfficeError(
       'refused',
@@ -107,12 +109,14 @@ export async function requireMakersRegister(election: MakersElection, roll: Roll
     const isUnsigned = lacksCodeMakerRollSignature(record) || isNewRoll(record, roll)
     if (registrar === undefined ? isUnsigned : isNamedCodeMaker(record, registrar)) return
   }
+
   const read = async (): Promise<ElectionRecord> => (await client.election(record.draft.uuid)).record
   // The maker's signature follows its roll, and may not have reached these peers yet.
   const now = lacksCodeMakerRollSignature(record)
-    ? await pollUntil(read, (one) => !lacksCodeMakerRollSignature(one))
+    ? await pollUntil(read, (latest) => !lacksCodeMakerRollSignature(latest))
     : record
-  if (lacksCodeMakerRollSignature(now)) throw await notMaker(election)
+
+  if (lacksCodeMakerRollSignature(now)) throw await fetchNotMakerError(election)
   if (isAsMakerSigned(now, roll)) return
   throw new OfficeError(
     'register-differs',
@@ -121,7 +125,7 @@ export async function requireMakersRegister(election: MakersElection, roll: Roll
   )
 }
 
-async function notMaker({ client, record }: MakersElection): Promise<OfficeError> {
+async function fetchNotMakerError({ client, record }: MakersElection): Promise<OfficeError> {
   const name = nameOf(await client.genesis(), 'registrar', findNamedCodeMaker(record)!)
   return new OfficeError(
     'not-maker',
@@ -132,7 +136,7 @@ async function notMaker({ client, record }: MakersElection): Promise<OfficeError
 
 /** Whether the maker has not begun to publish this roll, or has replaced it. */
 function isNewRoll({ roll, rolls }: ElectionRecord, { hash }: Pick<RollFile, 'hash'>): boolean {
-  return roll === undefined && !rolls.some((one) => equalBytes(one.hash, hash))
+  return roll === undefined && !rolls.some((begun) => equalBytes(begun.hash, hash))
 }
 
 /** Counts the rolls that the maker's seat can still begin. */
@@ -142,12 +146,13 @@ export function rollsLeft({ safeguards }: ElectionRecord): number {
 
 /** Returns what a maker must know before it signs these rolls. Without a `roll`, it makes new codes. */
 export function replacementProblems(
-  all: readonly { readonly record: ElectionRecord; readonly roll?: RollFile }[],
+  rolls: readonly { readonly record: ElectionRecord; readonly roll?: RollFile }[],
 ): readonly Problem[] {
-  const open = all.filter(
+  const open = rolls.filter(
     ({ record }) => findNamedCodeMaker(record) !== undefined && record.roll === undefined,
   )
   const replaced = open.filter(({ record, roll }) => !roll || !rollStatusOf(record, roll)?.signers.length)
+
   const problems: Problem[] = []
   if (replaced.some(({ record }) => record.rolls.some(({ signers }) => signers.length > 1)))
     problems.push({ code: 'signatures-lapse', message: (t) => t.maker.lapses })

@@ -26,9 +26,9 @@ import { returnCodesError } from '../../reading/drafts/return-codes.ts'
 import {
   belongsTo,
   isSharedBy,
+  loadReturnSecrets,
   type ReturnSecret,
   requireOwner,
-  returnSecretsIn,
   secretOf,
 } from '../../register/codes/return-secret.ts'
 import type { RollFile } from '../../register/codes/roll.ts'
@@ -77,16 +77,19 @@ export async function requirePrintersRoll(
   publicKey: Uint8Array,
 ): Promise<void> {
   if (!provisionsOf(record).returnCodes || record.roll !== undefined) return
+
   const { uuid, registrars } = record.draft
   if (isPrinter(record, publicKey)) {
-    const own = (await returnSecretsIn(directory)).find(({ election }) => election === uuid)
-    if (own !== undefined && (await belongsTo(own, roll.hash))) return requireOwner(own, publicKey)
+    const returnSecret = (await loadReturnSecrets(directory)).find(({ election }) => election === uuid)
+    if (returnSecret !== undefined && (await belongsTo(returnSecret, roll.hash)))
+      return requireOwner(returnSecret, publicKey)
     throw new OfficeError(
       'return-secret-missing',
       `election ${uuid} has return codes, but ${directory} lacks the secret of this roll. Make the codes ` +
         'yourself with psephos credentials generate --draft FILE, and give the roll in their directory',
     )
   }
+
   const hasSigned = (now: ElectionRecord): boolean =>
     rollStatusOf(now, roll)?.signers.some((signer) => isPrinter(now, signer)) === true
   const read = async (): Promise<ElectionRecord> => (await client.election(uuid)).record
@@ -102,17 +105,23 @@ export async function requirePrintersRoll(
 
 /** Finds the return keys that are due for the codes in a directory. */
 export async function planReturnKeys(client: Client, directory: string): Promise<ReturnKeyPlan> {
-  const found = await returnSecretsIn(directory)
-  if (found.length === 0)
+  const stored = await loadReturnSecrets(directory)
+  if (stored.length === 0)
     throw new OfficeError(
       'return-secret-missing',
       `${directory} has no secret of return codes; name the directory that psephos credentials generate wrote`,
     )
+
   const secrets = await Promise.all(
-    found.map(async (own) => ({ ...own, read: await client.election(own.election) })),
+    stored.map(async (returnSecret) => ({
+      ...returnSecret,
+      read: await client.election(returnSecret.election),
+    })),
   )
-  const content = await Promise.all(secrets.map((own) => stateOf(own.read, own)))
-  const elections = found.map(({ election }) => election)
+  const content = await Promise.all(
+    secrets.map((returnSecret) => fetchKeyState(returnSecret.read, returnSecret)),
+  )
+  const elections = stored.map(({ election }) => election)
   return { act: 'return-key', office: 'registrar', elections, content, problems: [], secrets }
 }
 
@@ -123,45 +132,53 @@ export async function signReturnKeys(
   pages: readonly string[] = [],
 ): Promise<readonly ReturnKeyStatus[]> {
   const standings: ReturnKeyStatus[] = []
-  for (const [i, own] of secrets.entries()) {
-    const { uuid: election, name } = own.read.record.draft
+  for (const [i, returnSecret] of secrets.entries()) {
+    const { uuid: election, name } = returnSecret.read.record.draft
     const state = content[i]!
-    if (state === 'due') await sendKey(own.read, own, session)
+    if (state === 'due') await sendKey(returnSecret.read, returnSecret, session)
     standings.push({ election, name, state: state === 'due' ? 'sent' : state })
   }
+
   const keyed = secrets.filter((_, i) => standings[i]!.state === 'sent').map(({ read }) => read)
   await testTrustees(session, keyed, pages, session.reporter)
   return standings
 }
 
 /** Sends the keys that the printer's own signatures have made due. Returns the records after that. */
-export async function afterSigning(
+export async function sendDueReturnKeys(
   signed: readonly ElectionRecord[],
   directory: string,
   session: ApprovedSession,
 ): Promise<readonly ElectionRecord[]> {
   const { client, key } = session
-  const isDue = signed.some((one) => one.roll && awaitsReturnKey(one) && isPrinter(one, key.publicKey))
-  if (!isDue || (await returnSecretsIn(directory)).length === 0) return signed
+  const isDue = signed.some(
+    (record) => record.roll && awaitsReturnKey(record) && isPrinter(record, key.publicKey),
+  )
+  if (!isDue || (await loadReturnSecrets(directory)).length === 0) return signed
+
   // The approval of a roll covers its return key, without which the election cannot open.
   const plan = await planReturnKeys(client, directory)
   await signReturnKeys(coveredBy(session.approved, plan), session)
   return Promise.all(signed.map(async ({ draft }) => (await client.election(draft.uuid)).record))
 }
 
-async function stateOf(
+async function fetchKeyState(
   { record, ceremony }: CertifiedElection,
-  own: ReturnSecret,
+  returnSecret: ReturnSecret,
 ): Promise<ReturnKeyStatus['state'] | 'due'> {
   const { returnKey, roll } = record
-  if (returnKey && !hasEndedWithoutResult(record) && isSharedBy(own, returnKey)) return 'sent'
+  if (returnKey && !hasEndedWithoutResult(record) && isSharedBy(returnSecret, returnKey)) return 'sent'
   if (!awaitsReturnKey(record)) return 'unneeded'
   if (roll === undefined) return 'awaits-roll'
-  if (!(await belongsTo(own, roll.hash))) return 'unneeded'
+  if (!(await belongsTo(returnSecret, roll.hash))) return 'unneeded'
   return ceremony.step === 'done' ? 'due' : 'awaits-ceremony'
 }
 
-async function sendKey(read: CertifiedElection, own: ReturnSecret, session: SigningSession): Promise<void> {
+async function sendKey(
+  read: CertifiedElection,
+  returnSecret: ReturnSecret,
+  session: SigningSession,
+): Promise<void> {
   const { uuid, name } = read.record.draft
   const { publicKey, privateKey } = session.key
   session.reporter.progress(`sending the return key of "${oneLine(name)}"`)
@@ -170,8 +187,9 @@ async function sendKey(read: CertifiedElection, own: ReturnSecret, session: Sign
       'not-printer',
       `only the first registrar of ${uuid} can send its return key; use that registrar's key`,
     )
+
   const { networkId } = session.trust
-  const secret = secretOf(own, session.key)
+  const secret = secretOf(returnSecret, session.key)
   const key = signTransaction(networkId, returnKeyBody(networkId, read, secret, systemRandom), privateKey)
   const { record } = await sendAndWait(session, uuid, [key], (now) => !awaitsReturnKey(now), session.timeoutS)
   if (lacksReturnKey(record))

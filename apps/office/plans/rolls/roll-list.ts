@@ -10,7 +10,7 @@ import { OfficeError, usageError } from '../../error.ts'
 import { rescale } from '../../reading/voters/scale.ts'
 import type { VoterList } from '../../reading/voters/voter-list.ts'
 import type { VotersFile } from '../../reading/voters/voters-file.ts'
-import { correctedList, type OldFiles, originalRegister } from '../../register/codes/changes/copy.ts'
+import { correctList, loadOriginalRegister, type OldFiles } from '../../register/codes/changes/copy.ts'
 import {
   type ComparedPeople,
   type ComparedVoter,
@@ -98,8 +98,9 @@ export async function compareWithList(
 ): Promise<RollComparison> {
   const { file, hash } = roll
   if (target !== undefined) requireSpares(roll, target.record, collector.under('no-spares'))
-  const expected = await expectedVoters(target, options, collector.under('original-voters'))
+  const expected = await fetchExpectedVoters(target, options, collector.under('original-voters'))
   const list = expected && rescale(expected, roll.weightScale)
+
   const { register: files = [], despiteExchange = false, signer } = options
   const path = options.list?.path
   if (path === undefined && files.length > 0)
@@ -107,32 +108,37 @@ export async function compareWithList(
   const mayOmit = options.missing === 'omit'
   if (mayOmit && files.length === 0)
     throw usageError('--missing omit names the voters who are left out: add --voters FILE --register FILE')
+
   if (path === undefined || list === undefined)
     return { roll, compared: 'nothing', people: [], lines: [], registers: [] }
   if (files.length === 0) {
     compareNumbers(file, rollOfPeople(roll), path, list)
     return { roll, compared: 'numbers', people: [], lines: [], registers: [] }
   }
+
   const entries = rollEntries(rollOfPeople(roll))
   if (target !== undefined) await requireNoExchanges(target, entries.length)
   const record = target?.record
   const uuid = record?.draft.uuid ?? ''
-  const read: RegisterFile[] = []
-  for (const one of files) read.push(await readRegisterFile(uuid, one))
-  const all = read.map(({ people }) => people)
+  const loaded: RegisterFile[] = []
+  for (const registerFile of files) loaded.push(await readRegisterFile(uuid, registerFile))
+  const peopleByFile = loaded.map(({ people }) => people)
+
   const exchange = record && exchangeIn(record.draft.questions)
   const others = target === undefined ? [] : await otherExchanges(target.client, target.record)
-  const { own: registers, given } = splitRegisters(all, hash, others, list, signer)
-  const spares = compareSpares(roll, read)
-  const found = comparePeople(entries, registers.flat(), list, exchange, mayOmit)
-  const proofs = read.map((one) => one.proven())
-  const own = proofs.filter((_, i) => registers.includes(all[i]!))
+  const { own: registers, given } = splitRegisters(peopleByFile, hash, others, list, signer)
+  const spares = compareSpares(roll, loaded)
+  const compared = comparePeople(entries, registers.flat(), list, exchange, mayOmit)
+  const proofs = loaded.map((register) => register.proven())
+  const ownProofs = proofs.filter((_, i) => registers.includes(peopleByFile[i]!))
+
   const isOpen = !exchange && !record?.roll
-  for (const [i, people] of all.entries())
+  for (const [i, people] of peopleByFile.entries())
     if (registers.includes(people))
       requireOwnRoll(roll, uuid, proofs[i], people.length + spares.length, isOpen)
-  const sealed = record && provisionsOf(record).maker ? withFingerprint(roll, uuid, read) : roll
-  const people = found.voters
+  const fingerprinted = record && provisionsOf(record).maker ? withFingerprint(roll, uuid, loaded) : roll
+
+  const people = compared.voters
   const holders = exchange && {
     uuid,
     hash,
@@ -143,16 +149,18 @@ export async function compareWithList(
   const groups = { others, given, list, signer, despiteExchange }
   const comparedRolls =
     holders === undefined ? [] : await requireOneGroupEach(holders, groups, collector.under('other-groups'))
-  noteGaps(found, collector)
+
+  noteGaps(compared, collector)
   // Anybody could have written a register without a valid seal.
   const unproven = options.unproven === 'trust' ? [] : files.filter((_, i) => proofs[i] === undefined)
   if (unproven.length > 0 && options.unproven === 'refuse')
     throw new OfficeError('register-unproven', 'the register has no valid seal')
-  for (const one of unproven) collector.add('unsealed', (t) => t.unsealed({ file: one }))
-  if (isOpen && isPartlySealed(own)) collector.add('partly-sealed', (t) => t.partlySealed)
-  const whole = read.filter((one) => registers.includes(one.people)).map(linesIn)
+  for (const unsealed of unproven) collector.add('unsealed', (t) => t.unsealed({ file: unsealed }))
+  if (isOpen && isPartlySealed(ownProofs)) collector.add('partly-sealed', (t) => t.partlySealed)
+
+  const whole = loaded.filter((register) => registers.includes(register.people)).map(linesIn)
   return {
-    roll: sealed,
+    roll: fingerprinted,
     compared: 'people',
     people,
     lines: [...people, ...spares],
@@ -162,7 +170,7 @@ export async function compareWithList(
 }
 
 /** Returns the registrar's list; for a corrected copy, after the changes of the cancelled election. */
-async function expectedVoters(
+async function fetchExpectedVoters(
   target: RollTarget | undefined,
   options: ListInput,
   reporter: Reporter,
@@ -172,14 +180,16 @@ async function expectedVoters(
   if (oldRegister === undefined) return listed
   if (target === undefined || listed === undefined)
     throw usageError('--old-register needs the election and your list of voters (--voters)')
+
   const { client, record } = target
-  const book = await originalRegister(client, record, { ...options, oldRegister })
+  const book = await loadOriginalRegister(client, record, { ...options, oldRegister })
   const { draft, roll } = book.elections[0]!.record
   if (roll === undefined)
     throw usageError(
       `${draft.uuid} accepted no roll, so leave out --old-register. ` +
         'For a ballot paper, give a list with only the voters of that paper',
     )
+
   if (signer !== undefined) {
     // The old register says who was removed, so a later one could take any voter off the list.
     const original = await client.election(draft.uuid)
@@ -188,7 +198,7 @@ async function expectedVoters(
     for (const doubt of await checkRegisters(target, original, signer.signingKey, files, advice))
       reporter.warn(`${oldRegister}: ${doubt}`)
   }
-  return correctedList(listed, book, reporter)
+  return correctList(listed, book, reporter)
 }
 
 /**
@@ -209,6 +219,7 @@ function requireOwnRoll(
       `the register was made for election ${sealed?.uuid}, so its codes cannot vote in ${uuid}. ` +
         'Ask for new codes',
     )
+
   if (!comparesForm || lines !== roll.voters || sealed?.roll === undefined) return
   if (sealed.isWeighted !== roll.isWeighted || sealed.roll !== rollDigest(rollEntries(roll)))
     throw new OfficeError(

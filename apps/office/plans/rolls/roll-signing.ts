@@ -73,11 +73,11 @@ import { readTerms } from '../drafts/terms.ts'
 import { saveNote } from '../ending/carried-notes.ts'
 import { replacementProblems, requireMakerFirst, requireMakersRegister, withOwnRegister } from './maker.ts'
 import {
-  afterSigning,
   awaitsReturnKey,
   isPrinter,
   requireFitForReturnCodes,
   requirePrintersRoll,
+  sendDueReturnKeys,
 } from './return-key.ts'
 import { compareWithList, type ListInput, type RollComparison } from './roll-list.ts'
 import { despiteCopies, publishRoll, rollStatusOf, signRoll } from './roll-transactions.ts'
@@ -149,21 +149,21 @@ export async function planRolls(
   const around = papers ?? (await fetchPapersAround(client, group.members[0]!.read.record))
 
   const plan = await withProblems(reporter, async (collector) => {
-    const check = async (uuid: string, files: RollPaths, own: ListInput): Promise<CheckedRoll> => {
+    const check = async (uuid: string, files: RollPaths, listInput: ListInput): Promise<CheckedRoll> => {
       const roll = { ...(input.content ?? (await readRoll(files.roll))), file }
-      return checkFor(
+      return checkMemberRoll(
         client,
         uuid,
         roll,
-        { ...input, ...own, id, around, ownRegister: files.register },
+        { ...input, ...listInput, id, around, ownRegister: files.register },
         collector,
       )
     }
     if (papers) return { ...(await comparePapers(papers, file, input, check, collector)), register: file }
 
-    const own = await registerIn(dirname(file))
-    const all = await check(id, { roll: file, register: own }, input)
-    return { all, rolls: [all], register: input.register?.[0] ?? own }
+    const ownRegister = await registerIn(dirname(file))
+    const all = await check(id, { roll: file, register: ownRegister }, input)
+    return { all, rolls: [all], register: input.register?.[0] ?? ownRegister }
   })
 
   const { all, rolls, register } = plan
@@ -173,12 +173,14 @@ export async function planRolls(
     ...plan.problems,
     ...custodyProblems(custody),
     ...(registrar ? replacementProblems(rolls) : []),
-    ...(list ? listProblems(list, papers) : []),
+    ...(list ? findListProblems(list, papers) : []),
     ...(around && !papers ? await checkRevocations(client, record, around, register, input) : []),
   ]
+
   // A release trusts only a register that this registrar has published or compared.
   const isNoted =
     input.notesPath && (publishes || compared === 'people') && (papers || isCorrectedElectionCopy(record))
+
   return {
     act: 'roll',
     office: 'registrar',
@@ -196,7 +198,7 @@ export async function planRolls(
 }
 
 /** Returns the doubts about the lines of a list, and about the values that decide who gets which paper. */
-function listProblems(list: VotersFile, papers: PaperGroup | undefined): readonly Problem[] {
+function findListProblems(list: VotersFile, papers: PaperGroup | undefined): readonly Problem[] {
   return [
     ...listWarnings(list).map((message) => ({ code: 'voters', message })),
     ...(papers ? allot(papers.series, list).doubts : []).map((message) => ({ code: 'papers', message })),
@@ -252,10 +254,10 @@ interface MemberInput extends Omit<RollInput, 'list'>, ListInput {
   readonly ownRegister: string
 }
 
-async function checkFor(
+async function checkMemberRoll(
   client: Client,
   uuid: string,
-  given: NamedRoll,
+  offered: NamedRoll,
   input: MemberInput,
   collector: ProblemCollector,
 ): Promise<CheckedRoll> {
@@ -266,17 +268,20 @@ async function checkFor(
       !registrar ||
       publishes ||
       hasEndedWithoutResult(now) ||
-      (now.roll ?? rollStatusOf(now, given)) !== undefined,
+      (now.roll ?? rollStatusOf(now, offered)) !== undefined,
   )
-  const accepted = { ...given, ...asAccepted(given, record) }
+
+  const accepted = { ...offered, ...asAccepted(offered, record) }
   requireTakes(record, accepted, input)
   await requireFitForPoll(client, record)
   const roll = await withScale(client, record, accepted, input)
+
   const papers = isCorrectedElectionCopy(record) ? undefined : input.around
-  const made = provisionsOf(record).maker && { client, record, registrar, series: papers?.id }
-  if (made) await requireMakerFirst(made, roll, input)
+  const makersElection = provisionsOf(record).maker && { client, record, registrar, series: papers?.id }
+  if (makersElection) await requireMakerFirst(makersElection, roll, input)
   requireEnoughVoters(record, rollOfPeople(roll).voters)
   await requireFitForReturnCodes(client, record)
+
   if (registrar !== undefined) {
     await requirePrintersRoll(client, record, { roll, directory: dirname(roll.file) }, registrar)
     if (id === uuid && papers) requireSameTerms(requirePapers(papers))
@@ -284,12 +289,17 @@ async function checkFor(
     if (input.earlyReserve !== 'sign')
       await checkReserve(client, record, input.earlyReserve === 'refuse', collector)
   }
+
   const terms = await readTerms(client, record, input.hasCards)
   const isExchanged = await checkExchanges(client, record, roll, input, collector)
   const comparison = await compareWithList(roll, { client, record }, input, collector)
-  const own = { directory: dirname(roll.file), register: input.ownRegister }
-  const sealed = made ? await withOwnRegister(made, comparison.roll, own) : comparison.roll
-  if (made) await requireMakersRegister(made, sealed)
+
+  const ownFiles = { directory: dirname(roll.file), register: input.ownRegister }
+  const fingerprinted = makersElection
+    ? await withOwnRegister(makersElection, comparison.roll, ownFiles)
+    : comparison.roll
+  if (makersElection) await requireMakersRegister(makersElection, fingerprinted)
+
   // Do not warn about weights for an exchange, because its result contains no votes.
   const isExchange = exchangeIn(record.draft.questions) !== undefined
   const weights = warnOfWeights(
@@ -297,7 +307,7 @@ async function checkFor(
     isExchange ? { warn: () => {} } : collector.under('weights'),
     papers && limitedPaperName(papers.series, memberOf(papers, record)!.number),
   )
-  return { ...comparison, roll: sealed, record, terms, weights, isExchanged }
+  return { ...comparison, roll: fingerprinted, record, terms, weights, isExchanged }
 }
 
 /**
@@ -306,7 +316,8 @@ async function checkFor(
  */
 async function requireFitForPoll(client: Client, record: ElectionRecord): Promise<void> {
   const originals = record.roll === undefined ? await readOriginals(client, record) : []
-  const [origin, original] = [originals[0]?.record, originals.at(-1)?.record]
+  const origin = originals[0]?.record
+  const original = originals.at(-1)?.record
   if (origin === undefined || original === undefined) return
 
   if (isElectorateOfIncompletePoll(origin)) throw new ImpossibleError((t) => t.earlyCopy, 'poll-incomplete')
@@ -337,6 +348,7 @@ function requireTakes(
   const { uuid } = record.draft
   const isKnown = rollStatusOf(record, roll) !== undefined
   if (isRepeatable && isKnown && record.roll !== undefined && !hasEndedWithoutResult(record)) return
+
   const cosigns = registrar !== undefined && !publishes
   if (hasEndedWithoutResult(record) && (cosigns || (publishes && record.roll === undefined)))
     throw new OfficeError(
@@ -388,6 +400,7 @@ async function checkExchanges(
     reporter.warn('this roll is not compared with the exchanges of the election, as you asked')
     return false
   }
+
   const listed = input.list && rescale(input.list.voters, roll.weightScale)
   if (!(await requireExchanged(client, uuid, roll, { listed, ...input }, reporter))) return false
   reportFact(reporter, `${roll.file} is the roll that follows from the exchanges of the election`)
@@ -410,20 +423,21 @@ async function noteRegisters({ rolls, notes, pathNote }: RollPlan, session: Sign
 }
 
 /** Returns what {@link signRolls} would, if the chain has the registrar's signatures and no return key is due. */
-export async function signedRolls(
+export async function fetchSignedRolls(
   plan: RollPlan,
   session: SigningSession,
 ): Promise<readonly CheckedRoll[] | undefined> {
   const { client, key } = session
   const rolls: CheckedRoll[] = []
-  for (const one of plan.rolls) {
-    const { record } = await client.election(one.record.draft.uuid)
-    const { accepted, signers = [] } = rollStatusOf(record, one.roll) ?? {}
+  for (const checked of plan.rolls) {
+    const { record } = await client.election(checked.record.draft.uuid)
+    const { accepted, signers = [] } = rollStatusOf(record, checked.roll) ?? {}
     const isKeyDue = accepted && awaitsReturnKey(record) && isPrinter(record, key.publicKey)
     const isSigned = signers.some((signer) => equalBytes(signer, key.publicKey))
     if (!isSigned || isKeyDue || hasEndedWithoutResult(record)) return undefined
-    rolls.push({ ...one, record })
+    rolls.push({ ...checked, record })
   }
+
   await noteRegisters(plan, session)
   return rolls
 }
@@ -436,6 +450,7 @@ export async function signRolls(
   const { reporter } = session
   const { rolls } = plan
   await noteRegisters(plan, session)
+
   const signed: ElectionRecord[] = []
   for (const { record, roll } of rolls) {
     const { uuid } = record.draft
@@ -447,6 +462,7 @@ export async function signRolls(
     })
     signed.push(await (rolls.length > 1 ? signing.catch(ofPaper(record)) : signing))
   }
-  const now = await afterSigning(signed, plan.directory, { ...session, approved: plan })
-  return rolls.map((one, i) => ({ ...one, record: now[i]! }))
+
+  const now = await sendDueReturnKeys(signed, plan.directory, { ...session, approved: plan })
+  return rolls.map((checked, i) => ({ ...checked, record: now[i]! }))
 }

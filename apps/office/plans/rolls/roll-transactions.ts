@@ -41,18 +41,19 @@ export async function despiteCopies<T>(
   uuid: string,
   work: () => Promise<T>,
 ): Promise<T> {
-  const begunByOthers = async (): Promise<number> => {
+  const countOthersSteps = async (): Promise<number> => {
     const { record } = await client.election(uuid)
     const { roll, safeguards } = record
     if (roll !== undefined) return 0
     const steps = (safeguards?.rollSteps ?? []).filter((_, i) => i !== registrarSeatOf(record, publicKey))
     return steps.reduce((sum, step) => sum + step, 0)
   }
-  for (let before = await begunByOthers(); ; ) {
+
+  for (let before = await countOthersSteps(); ; ) {
     try {
       return await work()
     } catch (error) {
-      const now = isFailure(error) && LOST.includes(error.code) ? await begunByOthers() : 0
+      const now = isFailure(error) && LOST.includes(error.code) ? await countOthersSteps() : 0
       if (now <= before) throw error
       before = now
     }
@@ -72,20 +73,23 @@ export async function publishRoll(
   const { record: before } = await client.election(uuid)
   const count = chunkCount(roll)
   const signer = createSigner(key.privateKey)
-  const signed = (index: number): Transaction => {
+  const signChunk = (index: number): Transaction => {
     const chunk = withStep(before, rollChunk(uuid, key.publicKey, roll, index))
     return signTransactionBy(trust.networkId, chunk, signer)
   }
+
   for (let from = 0, sent = 0; from < count; from += BATCH_CHUNKS) {
     const upTo = Math.min(from + BATCH_CHUNKS, count)
     const length = Math.min(upTo + BATCH_CHUNKS, count) - sent
     if (length > 0)
       await sendChunks(
         client,
-        Array.from({ length }, (_, i) => signed(sent + i)),
+        Array.from({ length }, (_, i) => signChunk(sent + i)),
       )
     sent += length
-    const isThere = (record: ElectionRecord): boolean => receivedOf(record, roll, key.publicKey) >= upTo
+
+    const isThere = (record: ElectionRecord): boolean =>
+      countReceivedChunks(record, roll, key.publicKey) >= upTo
     await client.waitFor(uuid, isThere, timeoutS * 1000)
     onProgress?.(`roll: chunk ${upTo} of ${count} is final`)
   }
@@ -93,14 +97,14 @@ export async function publishRoll(
 
 /** Sends chunks. Ignores the error for a chunk that an earlier, interrupted run has already sent. */
 async function sendChunks(client: Client, chunks: readonly Transaction[]): Promise<void> {
-  const unlessThere = (error: unknown): void => {
+  const ignoreExisting = (error: unknown): void => {
     if (!isFailure(error, 'roll-exists')) throw error
   }
   try {
     await send({ client }, chunks)
   } catch (error) {
-    unlessThere(error)
-    for (const chunk of chunks) await send({ client }, [chunk]).catch(unlessThere)
+    ignoreExisting(error)
+    for (const chunk of chunks) await send({ client }, [chunk]).catch(ignoreExisting)
   }
 }
 
@@ -120,11 +124,16 @@ export async function signRoll(
   } as const
   const { record: before } = await client.election(uuid)
   const transaction = signTransaction(trust.networkId, withStep(before, body), privateKey)
+
   const hasSigned = (record: ElectionRecord): boolean => {
     const standing = rollStatusOf(record, roll)
-    return standing?.accepted === true || standing?.signers.some((one) => equalBytes(one, publicKey)) === true
+    return (
+      standing?.accepted === true ||
+      standing?.signers.some((signer) => equalBytes(signer, publicKey)) === true
+    )
   }
   if (hasSigned(before)) return before
+
   await send({ client }, [transaction]).catch((error: unknown) => {
     if (!isFailure(error, 'already-signed')) throw error
   })
@@ -161,10 +170,10 @@ export function rollStatusOf(record: ElectionRecord, file: RollFile): RollStatus
  * Returns how many chunks of a roll this registrar has already put on the chain. Returns infinity if any
  * registrar has published the whole roll.
  */
-function receivedOf(record: ElectionRecord, roll: RollFile, registrar: Uint8Array): number {
+function countReceivedChunks(record: ElectionRecord, roll: RollFile, registrar: Uint8Array): number {
   if (rollStatusOf(record, roll) !== undefined) return Number.POSITIVE_INFINITY
-  const own = record.rolls.find(
-    (one) => equalBytes(one.registrar, registrar) && equalBytes(one.hash, roll.hash),
+  const published = record.rolls.find(
+    (begun) => equalBytes(begun.registrar, registrar) && equalBytes(begun.hash, roll.hash),
   )
-  return own?.received ?? 0
+  return published?.received ?? 0
 }

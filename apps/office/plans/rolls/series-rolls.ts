@@ -28,29 +28,33 @@ export async function comparePapers<Roll extends PaperRoll>(
   if (register !== undefined || missing !== undefined)
     throw usageError(`leave out --register and --missing: ${file} has the registers of all voters`)
   requireSameTerms(group)
+
   const indexes = list && requireAllotment(series, list)
-  const inputOf = (files: RollPaths, own: ListInput['list']): ListInput => ({
-    list: own,
-    register: own ? [files.register] : [],
+  const inputOf = (files: RollPaths, voters: ListInput['list']): ListInput => ({
+    list: voters,
+    register: voters ? [files.register] : [],
     unproven: 'refuse',
   })
+
   return withRegisters(file, group, async (files) => {
     const roll = { ...(await readRoll(files.get(id)!.roll)), file }
     const all = await compareWithList(roll, undefined, inputOf(files.get(id)!, list), collector)
-    const lines = linesOf(all)
+    const lines = mapLines(all)
+
     const rolls: Roll[] = []
     for (const { number, read } of members) {
       const { record } = read
-      const own = files.get(record.draft.uuid)
-      if (own === undefined || hasEndedWithoutResult(record)) continue
+      const paths = files.get(record.draft.uuid)
+      if (paths === undefined || hasEndedWithoutResult(record)) continue
       const part = list && { ...list, voters: indexes![number]!.map((index) => list.voters[index]!) }
-      const paper = await check(record.draft.uuid, own, inputOf(own, part)).catch(ofPaper(record))
+      const paper = await check(record.draft.uuid, paths, inputOf(paths, part)).catch(ofPaper(record))
       requireSameLines(lines, paper)
       requireSameSpares(all.lines, paper.lines, paper.record)
       const title = hasCards ? 'Ballot paper' : 'BALLOT PAPER'
       const head = `${title} ${number + 1} of ${members.length}, for ${audienceText(audienceOf(series, number))}`
       rolls.push({ ...paper, terms: [head, ...paper.terms] })
     }
+
     if (rolls.length > 0) return { all, rolls }
     throw new OfficeError('refused', `no ballot paper of ${id} can take these rolls any more; draft new ones`)
   })
@@ -74,15 +78,17 @@ export function ofPaper({ draft }: ElectionRecord): (error: unknown) => never {
 }
 
 /** Maps each voter of the own list to the way in which the register writes that voter. */
-function linesOf({ people, registers }: RollComparison): ReadonlyMap<string, string | undefined> {
+function mapLines({ people, registers }: RollComparison): ReadonlyMap<string, string | undefined> {
   const written = new Map(registers.flat().map((line) => [toHex(line.credentialOf()), personKey(line)]))
   return new Map(people.map((voter) => [personKey(voter), written.get(voter.credential)]))
 }
 
 /** Fails if a paper's register writes a voter differently. A later strike would then miss this paper. */
-function requireSameLines(all: ReturnType<typeof linesOf>, paper: PaperRoll): void {
-  const own = linesOf(paper)
-  const odd = paper.people.find((voter) => own.get(personKey(voter)) !== all.get(personKey(voter)))
+function requireSameLines(allLines: ReturnType<typeof mapLines>, paper: PaperRoll): void {
+  const paperLines = mapLines(paper)
+  const odd = paper.people.find(
+    (voter) => paperLines.get(personKey(voter)) !== allLines.get(personKey(voter)),
+  )
   if (odd === undefined) return
   throw new OfficeError(
     'register-unfit',

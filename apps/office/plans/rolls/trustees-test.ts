@@ -29,21 +29,24 @@ export async function testTrustees(
 ): Promise<void> {
   if (elections.length === 0) return
   if (pages.length === 0) {
-    const found = await silentIn(client, elections).catch(unlessInterrupted)
-    if (found === undefined) warn(reporter, (t) => t.returnCodes.untested)
-    for (const silent of found ?? []) warn(reporter, (t) => t.returnCodes.silent(silent))
+    const silences = await fetchSilent(client, elections).catch(unlessInterrupted)
+    if (silences === undefined) warn(reporter, (t) => t.returnCodes.untested)
+    for (const silent of silences ?? []) warn(reporter, (t) => t.returnCodes.silent(silent))
     warn(reporter, (t) => t.returnCodes.noPage)
   }
+
   for (const address of pages) {
     const page = oneLine(address)
-    const found = await silentAtPage(address, trust, elections, reporter.signal()).catch(unlessInterrupted)
-    if (found === undefined) warn(reporter, (t) => t.returnCodes.pageUntested({ page }))
-    for (const silent of found ?? []) warn(reporter, (t) => t.returnCodes.pageSilent({ page, ...silent }))
+    const silences = await fetchSilentAtPage(address, trust, elections, reporter.signal()).catch(
+      unlessInterrupted,
+    )
+    if (silences === undefined) warn(reporter, (t) => t.returnCodes.pageUntested({ page }))
+    for (const silent of silences ?? []) warn(reporter, (t) => t.returnCodes.pageSilent({ page, ...silent }))
   }
 }
 
 /** Asks exactly the nodes that a page asks. Returns undefined if they take too long. */
-async function silentAtPage(
+async function fetchSilentAtPage(
   address: string,
   trust: TrustRoot,
   elections: readonly CertifiedElection[],
@@ -53,19 +56,23 @@ async function silentAtPage(
     if (signal.aborted) interrupted(signal.reason)
     throw error
   })
+
   const ask = async (client: Client): Promise<readonly Silent[]> => {
     // A key that was just sent may not have reached these nodes yet.
     for (const { record } of elections)
       await client.waitFor(record.draft.uuid, (now) => now.returnKey !== undefined, PAGE_TEST_TIMEOUT_MS)
-    return silentIn(client, elections)
+    return fetchSilent(client, elections)
   }
   return withClient(trust, hosts, { signal: () => signal, warn: () => undefined }, ({ client }) =>
     Promise.race([ask(client), wait(PAGE_TEST_TIMEOUT_MS, undefined, { ref: false })]),
   )
 }
 
-async function silentIn(client: Client, elections: readonly CertifiedElection[]): Promise<readonly Silent[]> {
-  const all = await Promise.all(
+async function fetchSilent(
+  client: Client,
+  elections: readonly CertifiedElection[],
+): Promise<readonly Silent[]> {
+  const silences = await Promise.all(
     elections.map(async ({ record: { draft }, ceremony }) => {
       const { answering, threshold } = await client.returnMembers(draft.uuid)
       const silent = ceremony.members.filter((_, i) => !answering.includes(i + 1))
@@ -73,7 +80,7 @@ async function silentIn(client: Client, elections: readonly CertifiedElection[])
       return silent.length === 0 ? [] : [{ names, threshold }]
     }),
   )
-  return all.flat()
+  return silences.flat()
 }
 
 function unlessInterrupted(error: unknown): undefined {

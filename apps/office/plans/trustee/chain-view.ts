@@ -15,9 +15,10 @@ export interface ChainView {
 }
 
 /** Returns the view of a stopped node's database; undefined if it has no block. */
-export async function viewOfDatabase(database: Database, trust: TrustRoot): Promise<ChainView | undefined> {
+export async function loadChainView(database: Database, trust: TrustRoot): Promise<ChainView | undefined> {
   const store = await openAndMigrateChainStore(database, trust.networkId)
   if (store.height() === 0) return undefined
+
   const state = await loadCheckedState(store, trust)
   const { height, time } = state.head
   return {
@@ -30,7 +31,7 @@ export async function viewOfDatabase(database: Database, trust: TrustRoot): Prom
 }
 
 /** Returns the view that a quorum has certified. */
-export async function viewOfPeers(
+export async function fetchChainView(
   client: Pick<Client, 'everyElection' | 'election'>,
   reporter: Reporter,
 ): Promise<ChainView> {

@@ -66,7 +66,7 @@ export function createClientBoard(
   { client, clock, onPeers, checkTally }: Dependencies,
 ): TrusteeBoard {
   /** The latest known state of each unfinished election in which this trustee takes part. */
-  const own = new Map<string, CertifiedElection>()
+  const unfinished = new Map<string, CertifiedElection>()
   /**
    * Whether each election got its roll from an exchange. Until such an election closes, registrars can strike
    * off tickets, which the trustee must then open.
@@ -78,16 +78,16 @@ export function createClientBoard(
    * administrator.
    */
   const unread = new Map<string, string>()
-  const list = listInPasses(client)
+  const list = createElectionLister(client)
   const ownReads = new ReadQueues(clock)
   const newReads = new ReadQueues(clock)
   const exchangeReads = new ReadQueues(clock)
-  const takeOwn = inTurn(MAX_OWN_READS, ownReads)
-  const takeNew = inTurn(MAX_NEW_READS, newReads)
+  const takeOwn = createRoundRobin(MAX_OWN_READS, ownReads)
+  const takeNew = createRoundRobin(MAX_NEW_READS, newReads)
   let areThere = true
   let chainTime = 0
 
-  const tell = (now: boolean, reason: string): void => {
+  const reportPeers = (now: boolean, reason: string): void => {
     if (now !== areThere) onPeers(now, reason)
     areThere = now
   }
@@ -100,7 +100,7 @@ export function createClientBoard(
     if (error.code === 'fork' || error.code === 'upgrade-needed')
       throw new NodeError(error.code, error.detail)
     if (error.code === 'unknown-election') return false
-    tell(false, error.detail)
+    reportPeers(false, error.detail)
     return true
   }
 
@@ -110,10 +110,10 @@ export function createClientBoard(
     unread.delete(draft.uuid)
     const isOurs = allTrustees(draft).some((trustee) => equalBytes(trustee.publicKey, publicKey))
     if (!isOurs || hasEnded(read.record)) {
-      own.delete(draft.uuid)
+      unfinished.delete(draft.uuid)
       settled.set(draft.uuid, true)
-    } else if (!settled.has(draft.uuid) && (own.get(draft.uuid)?.height ?? -1) <= read.height)
-      own.set(draft.uuid, read)
+    } else if (!settled.has(draft.uuid) && (unfinished.get(draft.uuid)?.height ?? -1) <= read.height)
+      unfinished.set(draft.uuid, read)
   }
 
   /** Reads the elections that may have changed. Returns false if no peer answers. */
@@ -125,11 +125,11 @@ export function createClientBoard(
     for (const [i, election] of elections.entries()) {
       const { uuid } = election
       if (hasEnded(election)) unread.delete(uuid)
-      else if (!own.has(uuid) && !settled.has(uuid)) unread.set(uuid, administrators[i] ?? '')
+      else if (!unfinished.has(uuid) && !settled.has(uuid)) unread.set(uuid, administrators[i] ?? '')
     }
 
     const wanted = new Set(elections.filter(mayHaveDuty).map(({ uuid }) => uuid))
-    const known = [...own.values()].filter(
+    const known = [...unfinished.values()].filter(
       ({ record }) =>
         mayHaveDuty(record) ||
         wanted.has(record.draft.uuid) ||
@@ -152,14 +152,14 @@ export function createClientBoard(
     return read.ok || !isAlone(read.error)
   }
 
-  const ownRecords = (): ElectionRecord[] => [...own.values()].map(({ record }) => record)
+  const ownRecords = (): ElectionRecord[] => [...unfinished.values()].map(({ record }) => record)
 
   /**
    * Finds out which elections got their roll from an exchange. Each election is checked only once, because no
    * exchange can be added after an election has its roll.
    */
   const lookForExchanges = (): Promise<boolean> => {
-    for (const uuid of hasExchange.keys()) if (!own.has(uuid)) hasExchange.delete(uuid)
+    for (const uuid of hasExchange.keys()) if (!unfinished.has(uuid)) hasExchange.delete(uuid)
     const unknown = ownRecords().filter(
       (record) => record.roll !== undefined && !mayHaveDuty(record) && !hasExchange.has(record.draft.uuid),
     )
@@ -176,8 +176,8 @@ export function createClientBoard(
   return {
     elections: async () => {
       // If no peer answers, the trustee continues with the elections that were certified earlier.
-      if (await refreshElections()) tell(true, '')
-      return [...own.values()].filter(({ record }) => mayHaveDuty(record))
+      if (await refreshElections()) reportPeers(true, '')
+      return [...unfinished.values()].filter(({ record }) => mayHaveDuty(record))
     },
     chainTime: () => chainTime,
     live: ownRecords,
@@ -243,6 +243,7 @@ function createBatchReader(
     const uuidOf = (number: number): string => exchangeUuid(election.draft.uuid, number)
     const known = counting.get(uuidOf(last))
     if (known !== undefined) return known
+
     const numbered: CertifiedElection[] = []
     while (numbered.length <= last) {
       const read = await asResult(client.election(uuidOf(numbered.length)))
@@ -311,7 +312,7 @@ function mayHaveDuty(election: WithStatus): boolean {
  * Returns a function that lists the elections, to be called once per pass. If the list is long, most calls
  * fetch only the new elections, and the others only the live ones.
  */
-function listInPasses(
+function createElectionLister(
   client: Pick<Client, 'elections' | 'currentElections'>,
 ): () => Promise<Result<Awaited<ReturnType<Client['elections']>>, ClientError>> {
   let total = 0
@@ -335,7 +336,7 @@ function listInPasses(
  * Returns a function that picks up to `max` elections per call. It picks round-robin: administrators take
  * turns, and so do the elections of each administrator.
  */
-function inTurn(
+function createRoundRobin(
   max: number,
   reads: ReadQueues,
 ): (administrators: ReadonlyMap<string, string>) => readonly string[] {

@@ -88,7 +88,7 @@ export interface ForgetRequest {
 }
 
 /** An election in which the trustee has a part. */
-interface Own extends Omit<PlannedElection, 'month' | 'fate' | 'need'> {
+interface Share extends Omit<PlannedElection, 'month' | 'fate' | 'need'> {
   readonly month: number
   readonly source: 'month' | 'seed' | 'unknown'
   /** For an exchange with a result, the uuid of the election whose tickets its key opens. */
@@ -105,36 +105,41 @@ export async function planForgetting(
   view: ChainView,
   wish: ForgetRequest,
 ): Promise<ForgetPlan> {
-  const [all, own] = [new Map<string, WithStatus>(), [] as Own[]]
+  const statuses = new Map<string, WithStatus>()
+  const shares: Share[] = []
   const publicKey = deriveTrusteePublicKey(holder.seed)
   for await (const election of view.elections()) {
-    all.set(election.record.draft.uuid, { status: statusOf(election.record) })
+    statuses.set(election.record.draft.uuid, { status: statusOf(election.record) })
     const index = trusteePlace(election.record.draft, publicKey)
-    const part = index === undefined ? undefined : partIn(holder, index, election)
-    if (part !== undefined) own.push(part)
+    const part = index === undefined ? undefined : findShare(holder, index, election)
+    if (part !== undefined) shares.push(part)
   }
-  const isGivenUp = (uuid: string): boolean => !all.has(uuid) && wish.giveUp.includes(uuid)
-  const needs = own.map((one) => needOf(one, all, isGivenUp))
-  const missing = wish.recorded.filter((uuid) => !all.has(uuid))
+
+  const isGivenUp = (uuid: string): boolean => !statuses.has(uuid) && wish.giveUp.includes(uuid)
+  const needs = shares.map((share) => explainNeed(share, statuses, isGivenUp))
+  const missing = wish.recorded.filter((uuid) => !statuses.has(uuid))
   const unexplained = missing.filter((uuid) => !isGivenUp(uuid))
+
   const from = holder.months.month
-  const limit = own.reduce(
+  const limit = shares.reduce(
     (least, { month }, i) => (needs[i] === undefined ? least : Math.min(least, month)),
     timeToMonthNumber(Math.min(wish.now, view.time)),
   )
-  const elsewhere = own.flatMap(({ uuid, source }, i) =>
+  const elsewhere = shares.flatMap(({ uuid, source }, i) =>
     source === 'unknown' && needs[i] !== undefined ? keyNeeded(uuid, `${needs[i]}. ${ELSEWHERE}`) : [],
   )
   const latest = unexplained.length + elsewhere.length > 0 ? from : Math.max(from, limit)
+
   const { before = latest } = wish
-  const elections = own.map(({ source, serves: _, ...one }, i): PlannedElection => {
+  const elections = shares.map(({ source, serves: _, ...share }, i): PlannedElection => {
     const affected = needs[i] === undefined ? 'forgotten' : 'needed'
-    const fate = source !== 'month' ? source : one.month < before ? affected : 'later'
-    return { ...one, month: formatMonth(one.month), fate, need: needs[i] }
+    const fate = source !== 'month' ? source : share.month < before ? affected : 'later'
+    return { ...share, month: formatMonth(share.month), fate, need: needs[i] }
   })
-  const served = own.flatMap(({ serves }, i) => (elections[i]!.fate === 'forgotten' && serves) || [])
+  const served = shares.flatMap(({ serves }, i) => (elections[i]!.fate === 'forgotten' && serves) || [])
+
   const obstacles = [
-    ...timeObstacles(before, wish.now, view),
+    ...findTimeObstacles(before, wish.now, view),
     ...elsewhere,
     ...elections.flatMap(({ uuid, fate, need }) => (fate === 'needed' ? keyNeeded(uuid, need!) : [])),
     ...unexplained.map((uuid) =>
@@ -146,10 +151,10 @@ export async function planForgetting(
 }
 
 /** Returns undefined if the trustee has no share and will get none, or has forgotten it already. */
-function partIn(holder: SecretHolder, index: number, election: ElectionWithCeremony): Own | undefined {
+function findShare(holder: SecretHolder, index: number, election: ElectionWithCeremony): Share | undefined {
   const { record, ceremony } = election
   const { uuid, name, closesAt, questions, trusteeThreshold } = record.draft
-  const source = sourceOf(holder, index, election)
+  const source = findSource(holder, index, election)
   const members = ceremony.members.length
   const enough = fewestToBlock(members, trusteeThreshold)
   return (
@@ -166,11 +171,11 @@ function partIn(holder: SecretHolder, index: number, election: ElectionWithCerem
   )
 }
 
-function sourceOf(
+function findSource(
   holder: SecretHolder,
   index: number,
   election: ElectionWithCeremony,
-): Own['source'] | undefined {
+): Share['source'] | undefined {
   const secrets = hasTrusteePublishedInCeremony(election, index)
     ? deriveCeremonySecrets(holder, index, election)
     : undefined
@@ -181,25 +186,30 @@ function sourceOf(
 }
 
 /** Says why the trustee still needs an election's month key; undefined if it does not. */
-function needOf(
-  own: Own,
-  all: ReadonlyMap<string, WithStatus>,
+function explainNeed(
+  share: Share,
+  statuses: ReadonlyMap<string, WithStatus>,
   isGivenUp: (uuid: string) => boolean,
 ): string | undefined {
-  const { source, status, serves } = own
+  const { source, status, serves } = share
   if (source === 'seed') return undefined
-  if (!hasEnded(own)) return `it is not counted yet (${status})`
-  if (serves === undefined || hasEnded(all.get(serves)) || isGivenUp(serves)) return undefined
+  if (!hasEnded(share)) return `it is not counted yet (${status})`
+  if (serves === undefined || hasEnded(statuses.get(serves)) || isGivenUp(serves)) return undefined
   // An exchange can be over before its election is drafted.
-  const state = all.has(serves) ? 'is not counted yet' : `is not drafted yet. ${giveUp(serves)}`
+  const state = statuses.has(serves) ? 'is not counted yet' : `is not drafted yet. ${giveUp(serves)}`
   return `it is the exchange for ${serves}, whose tickets it opens, and that election ${state}`
 }
 
-function timeObstacles(before: number, now: number, { height, time }: ChainView): readonly ForgetObstacle[] {
+function findTimeObstacles(
+  before: number,
+  now: number,
+  { height, time }: ChainView,
+): readonly ForgetObstacle[] {
   const last = formatMonth(before - 1)
   if (timeToMonthNumber(now) < before)
     return [{ code: 'month-not-over', detail: `${last} is not over yet in UTC` }]
   if (timeToMonthNumber(time) >= before) return []
+
   const detail =
     `the newest known block, ${height}, is of ${formatMonth(timeToMonthNumber(time))}, so more elections may close in ` +
     `${last}. Check the clock, and let the node catch up or name other peers with --peer`

@@ -90,9 +90,11 @@ export async function withStoppedHome<T>(
       const protection = keystore.ok
         ? { passphrase: await askOnce(), scryptN: keystore.value.kdf.n }
         : undefined
+
       await deleteTemporaryKeyFiles(directory)
       if (home.keys.trusteeMonths)
         await settlePendingForgettingRecords(directory, home.keys.trusteeMonths.month)
+
       const store = async (months: MonthKey): Promise<void> =>
         replaceFileAtomically(
           path,
@@ -129,6 +131,7 @@ export async function beginMonthKeys(
     }
     await store(months)
   }
+
   const backedUp = { ...months, isBackedUp: true }
   const card = await runAsRootIfPathNamed(target.out, () => saveBackup(home, backedUp, target))
   if (!months.isBackedUp) await store(backedUp)
@@ -145,8 +148,10 @@ export async function forget(
   const { directory, keys } = home
   const key = keys.trusteeMonths && deriveMonthKey(keys.trusteeMonths, plan.before)
   assert(key !== undefined && plan.obstacles.length === 0, 'the plan is for this key, and is allowed')
+
   const months = { month: plan.before, key, isBackedUp: true }
   const { name, publicKey } = await runAsRootIfPathNamed(target.out, () => saveBackup(home, months, target))
+
   const before = formatMonth(plan.before)
   const named = (wanted: ShareOutcome): ForgettingRecord['forgotten'] =>
     plan.elections
@@ -165,6 +170,7 @@ export async function forget(
     keptBySeed: named('seed'),
     givenUp: plan.givenUp,
   }
+
   await savePendingForgettingRecord(directory, record)
   await store(months)
   await settlePendingForgettingRecords(directory, plan.before)
@@ -180,20 +186,22 @@ async function saveBackup(home: Home, months: MonthKey, target: BackupTarget): P
   const secret = encodeSeedAndMonthKey({ seed: requireSeed(home), months })
   const keys = { ...home.keys, trusteeMonths: months }
   const { file, card } = await backupTrustee({ ...home, keys }, protection)
-  const found = await stat(out).catch(() => undefined)
-  if (found?.isFile() && (await holds(target, secret))) {
+
+  const existing = await stat(out).catch(() => undefined)
+  if (existing?.isFile() && (await holdsSecret(target, secret))) {
     const handle = await open(out, 'r+')
     await handle.sync().finally(() => handle.close())
     await syncDirectory(dirname(out))
     return card
   }
-  if (found?.isFile() && found.size === 0) await unlink(out)
+
+  if (existing?.isFile() && existing.size === 0) await unlink(out)
   await writeNewFile(out, file, 0o600)
-  if (await holds(target, secret)) return card
+  if (await holdsSecret(target, secret)) return card
   throw new NodeError('backup-invalid', `${out} cannot be read back: write the backup to another disk`)
 }
 
-async function holds({ out, protection }: BackupTarget, secret: Uint8Array): Promise<boolean> {
+async function holdsSecret({ out, protection }: BackupTarget, secret: Uint8Array): Promise<boolean> {
   const backup = decodeTrusteeBackup(await readInput(out, MAX_KEY_FILE_BYTES).catch(() => new Uint8Array(0)))
   const opened = backup.ok ? await decryptTrusteeBackup(backup.value, protection.passphrase) : backup
   return opened.ok && equalBytes(opened.value, secret)

@@ -45,6 +45,7 @@ export class ReadQueues {
           }
         }),
       )
+
     await new Promise<void>((resolve) => {
       const timer = this.#clock.setTimer(TRUSTEE_READ_WAIT_MS, resolve)
       void Promise.all(started).then(() => {
@@ -52,6 +53,7 @@ export class ReadQueues {
         resolve()
       })
     })
+
     if (this.#failure !== undefined) throw this.#failure.error
     return isAnswered
   }

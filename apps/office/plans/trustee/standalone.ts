@@ -73,15 +73,16 @@ interface TrusteeProcess extends Pick<ServiceLifetime, 'stop' | 'done'> {
  * Runs the trustee of a home until the signal is aborted or `stop` is called. Rejects with a `NodeError` if
  * it cannot start.
  */
-export async function startTrustee(given: Options): Promise<TrusteeProcess> {
-  const { home, peers } = given
-  const options = { ...given, logger: given.logger.child({ trustee: home.settings.name }) }
+export async function startTrustee(givenOptions: Options): Promise<TrusteeProcess> {
+  const { home, peers } = givenOptions
+  const options = { ...givenOptions, logger: givenOptions.logger.child({ trustee: home.settings.name }) }
   const seed = home.keys.trusteeSeed
   if (seed === undefined)
     throw new NodeError(
       'key-missing',
       `there is no ${homeKeyFiles(home.directory).trusteeSeed.path}: this is not the home of a trustee`,
     )
+
   const trust = await loadCheckpointIntoTrustRoot(home.directory, home)
   const names = new Set(peers.map((address) => /\/p2p\/([^/]+)$/.exec(address)?.[1] ?? address))
   // A trustee that was set up with a lone founder's address must still start after it has saved a checkpoint.
@@ -95,6 +96,7 @@ export async function startTrustee(given: Options): Promise<TrusteeProcess> {
       `a trustee reads from at least two peers, and ${known} known; name more with --peer, or in node.yaml`,
     )
   }
+
   const { data, database } = dataPaths(home.directory)
   await mkdir(data, { recursive: true, mode: 0o700 })
   const lock = await openLevelDatabase(database).catch(rethrowAsNodeError)
@@ -133,6 +135,7 @@ async function run(
   const { reader, transport } = connection
   const clock = systemClock
   const publicKey = deriveTrusteePublicKey(seed)
+
   let closing: Promise<void> | undefined
   /**
    * Stops the components in the reverse of their start order, with one exception. The transport stops before
@@ -155,6 +158,7 @@ async function run(
   }
   const lifetime = createServiceStopHandle('trustee', closeOnce, { logger })
   const onFailure = lifetime.fail
+
   const client = wrapReader(reader)
   const { verifierThreads: threads, trusteeMinVoters: minVoters = 0 } = applyDefaultSettings(home.settings)
   const startVerifier = () => createVerifierPool({ threads, logger, onFailure })
@@ -176,20 +180,23 @@ async function run(
       else logger.warn('no peer answers; trying again', { reason })
     },
   })
+
   const decryptions = openDecryptionRecords(home.directory)
   const trustee = new Trustee(
     { networkId: home.networkId, seed, months: home.keys.trusteeMonths, minVoters },
     { clock, random: systemRandom, board, decryptions, logger, onFailure },
   )
-  const stopPolling = every(pollMs, () => trustee.refreshDuties())
+
+  const stopPolling = repeatEvery(pollMs, () => trustee.refreshDuties())
   const syncs = new Mutex()
-  const followChain = chainFollower(client, reader.trust, home.directory)
+  const followChain = createChainFollower(client, reader.trust, home.directory)
   /**
    * Verifies and stores the newest block header, so that a restart continues from there. Errors can be
    * ignored here: a fork would also be reported by the trustee's next read.
    */
   const follow = (): void => void syncs.runExclusive(followChain).catch(() => undefined)
-  const stopFollowing = every(LIGHT_SYNC_MS, follow)
+  const stopFollowing = repeatEvery(LIGHT_SYNC_MS, follow)
+
   follow()
   trustee.start()
   logger.info('started', { peers: peers.length })
@@ -198,8 +205,8 @@ async function run(
 }
 
 /** Returns a function that follows the chain, and saves the checkpoint after a change of validators. */
-function chainFollower(client: Client, given: TrustRoot, directory: string): () => Promise<void> {
-  let saved = given
+function createChainFollower(client: Client, trust: TrustRoot, directory: string): () => Promise<void> {
+  let saved = trust
   return async () => {
     const followed = await client.light.sync()
     if (!followed.ok || !hasOtherValidators(saved, followed.value.head.validators)) return
@@ -209,12 +216,12 @@ function chainFollower(client: Client, given: TrustRoot, directory: string): () 
       classifyCheckpointRelation(checkpoint, saved.checkpoint ?? NO_CHANGES) !== 'newer'
     )
       return
-    await giveCheckpoint(directory, { ...given, checkpoint })
-    saved = { ...given, checkpoint }
+    await giveCheckpoint(directory, { ...trust, checkpoint })
+    saved = { ...trust, checkpoint }
   }
 }
 
-function every(ms: number, action: () => void): () => void {
+function repeatEvery(ms: number, action: () => void): () => void {
   let timer: Timer
   const wind = (): void => {
     timer = systemClock.setTimer(ms, () => {

@@ -57,6 +57,7 @@ export async function createTrusteeHome(
   if (nameless !== undefined)
     throw new NodeError('address-invalid', `${nameless}: an address of a peer ends in /p2p/PEER`)
   requireValidPartyName(name)
+
   const { network, trusteeSeed } = generateNodeKeys(systemRandom)
   const keys = { network, trusteeSeed: seed ?? trusteeSeed, ...(months && { trusteeMonths: months }) }
   const settings = { name, listen: [], peers, logLevel: 'info' } as const
@@ -79,7 +80,9 @@ export async function backupTrustee(
   protection: KeyProtection,
 ): Promise<{ readonly file: Uint8Array; readonly card: TrusteeCard }> {
   const { directory, settings, networkId } = home
-  const [seed, months] = [requireSeed(home), home.keys.trusteeMonths]
+  const seed = requireSeed(home)
+  const months = home.keys.trusteeMonths
+
   // Prefer the name on the trustee's card, because a trustee that was restored into a validator's home keeps
   // its own name.
   const path = cardPath(directory)
@@ -87,6 +90,7 @@ export async function backupTrustee(
     ? decodeTrusteeCard(new Uint8Array(await readFile(path)))
     : undefined
   const card = createUnsignedTrusteeCard(written?.name ?? settings.name, seed)
+
   const file = await encryptTrusteeBackup(
     { name: card.name, networkId, seed, months },
     protection,
@@ -116,6 +120,7 @@ export async function planRestore(
       )
     return { kind: 'new', directory, genesisFile }
   }
+
   const { networkId }: PublicHome = await readHome(directory)
   requireNetwork(network, networkId, `${directory} is a home`)
   const { network: networkKey, trusteeSeed } = homeKeyFiles(directory)
@@ -147,6 +152,7 @@ export async function restoreTrustee(
     const { genesisFile } = target
     return (await createTrusteeHome(directory, { genesisFile, ...trustee }, protection)).card
   }
+
   const card = createUnsignedTrusteeCard(trustee.name, trustee.seed)
   const { path, purpose } = homeKeyFiles(directory).trusteeSeed
   // Replace any existing card. The home has no seed, so such a card can only be left over from an earlier
@@ -157,7 +163,7 @@ export async function restoreTrustee(
 }
 
 function requireNetwork(expected: string, networkId: Uint8Array, what: string): void {
-  const found = toHex(networkId)
-  if (found !== expected)
-    throw new NodeError('wrong-network', `${what} of network ${found}, the backup is of network ${expected}`)
+  const actual = toHex(networkId)
+  if (actual !== expected)
+    throw new NodeError('wrong-network', `${what} of network ${actual}, the backup is of network ${expected}`)
 }

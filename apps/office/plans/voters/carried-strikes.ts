@@ -9,7 +9,7 @@ import {
 import { OfficeError } from '../../error.ts'
 import type { ListedPerson } from '../../reading/voters/directory.ts'
 import { singleRegister } from '../../register/codes/changes/added.ts'
-import { type OldFiles, ownRegister } from '../../register/codes/changes/copy.ts'
+import { loadEndedRegister, type OldFiles } from '../../register/codes/changes/copy.ts'
 import { labelOf } from '../../register/codes/compare.ts'
 import { loadVoterRegister, type VoterRegister } from '../../register/codes/voter-register.ts'
 import type { PaperVoter } from '../../register/turnout/paper-voters.ts'
@@ -27,35 +27,38 @@ export interface CarriedStrikes {
 }
 
 /** Loads the register of any original of a copy, because an earlier copy may have ended without the strikes. */
-async function originalRegister(
+async function loadAnyOriginalRegister(
   client: Client,
   copy: ElectionRecord,
   files: OldFiles,
 ): Promise<VoterRegister> {
   const originals = (await readOriginals(client, copy)).map(({ record }) => record)
   for (const earlier of originals.filter(isCorrectedElectionCopy).reverse()) {
-    const register = await ownRegister(client, earlier, files).catch((error: unknown) => {
+    const register = await loadEndedRegister(client, earlier, files).catch((error: unknown) => {
       if (error instanceof OfficeError && error.code === 'register-unfit') return undefined
       throw error
     })
     if (register !== undefined) return register
   }
-  return ownRegister(client, copy, files)
+  return loadEndedRegister(client, copy, files)
 }
 
 /** Matches the people by the registers of both elections. `register` is that of the copy. */
-export async function paperVotersOf(
+export async function fetchCarriedStrikes(
   client: Client,
   copy: ElectionRecord,
   files: OldFiles & { readonly register: string },
 ): Promise<CarriedStrikes> {
-  const { record, owners } = (await originalRegister(client, copy, files)).elections[0]!
+  const { record, owners } = (await loadAnyOriginalRegister(client, copy, files)).elections[0]!
   const { uuid } = record.draft
   const present = await loadVoterRegister(singleRegister(copy, files.register))
-  const [voters, absent]: [CarriedVoter[], string[]] = [[], []]
-  const firsts = [...(await client.struckOff(uuid))].map((one) =>
-    toHex(firstCredential(record, fromHex(one)!)),
+
+  const firsts = [...(await client.struckOff(uuid))].map((key) =>
+    toHex(firstCredential(record, fromHex(key)!)),
   )
+
+  const voters: CarriedVoter[] = []
+  const absent: string[] = []
   for (const first of new Set(firsts)) {
     const person = owners.get(first)
     if (person === undefined)
@@ -63,10 +66,12 @@ export async function paperVotersOf(
         'register-unfit',
         `${files.oldRegister} lacks a voter who was struck off in ${uuid}`,
       )
-    const found = present.find(person)
-    const credential = found && present.currentCode(found)
+
+    const inCopy = present.find(person)
+    const credential = inCopy && present.currentCode(inCopy)
     if (credential === undefined) absent.push(labelOf(person))
     else voters.push({ name: labelOf(person), credential, person })
   }
+
   return { original: await client.election(uuid), voters, absent }
 }

@@ -31,7 +31,7 @@ import { fetchPapersAround, memberOf, type PaperGroup } from '../../reading/chai
 import { waitingRequests } from '../../reading/chain/request-status.ts'
 import { type ListedPerson, personKey } from '../../reading/voters/directory.ts'
 import { lookalikesIn } from '../../register/codes/changes/added.ts'
-import { changeOn, nextLetter, progressOf } from '../../register/codes/changes/next-letter.ts'
+import { buildChange, chooseLetter, progressOf } from '../../register/codes/changes/next-letter.ts'
 import { labelOf } from '../../register/codes/compare.ts'
 import { givesCodes } from '../../register/codes/validity.ts'
 import { type ElectionCodes, isLive, type VoterRegister } from '../../register/codes/voter-register.ts'
@@ -74,12 +74,14 @@ export async function planVoterChange(
   const { elections, spare, problems, removed } = await chooseCodes(client, register, decision, signer)
   const wishes = elections.map((codes) => ({
     record: codes.record,
-    change: changeOn(register, codes, decision, spare ?? 0),
+    change: buildChange(register, codes, decision, spare ?? 0),
   }))
+
   const [waiting] = wishes.flatMap(({ record, change }) =>
     waitingRequests([record]).filter(({ request }) => isSameChange(request.change, change)),
   )
   const reason = decision.reason ?? (newReason && (waiting?.request.reason ?? newReason))
+
   const summary: TranslatableMessage[] = [(t) => t.spares.acts[kind]({ name: labelOf(person) })]
   if (kind === 'add')
     summary.push((t) => t.spares.weight({ weight: votesText(weight, register.weightScale) }))
@@ -120,30 +122,37 @@ async function chooseCodes(
   const { kind, person, papers } = decision
   const name = labelOf(person)
   const problems = kind === 'add' ? [...unseenProblems(register)] : []
-  const noted = register.added.some((one) => personKey(one) === personKey(person))
+  const isNoted = register.added.some((added) => personKey(added) === personKey(person))
   const live = register.elections.filter((codes) => isLive(codes, kind))
-  if (kind === 'add' && noted && live.length === 0) return { elections: [], problems }
+  if (kind === 'add' && isNoted && live.length === 0) return { elections: [], problems }
   if (!live.some(({ record }) => takesVoterChanges(record) && (kind === 'remove' || givesCodes(record))))
     throw new ImpossibleError((t) => t.spares.fixed)
+
   const group = await fetchPapersAround(client, register.elections[0]!.record)
   if (group !== undefined) requireAllPapers(group, register)
   const missed = group ? endedPaperWarnings(group) : []
-  const own = live.filter((codes) => register.currentCode(person, codes))
-  if (kind === 'add') requireNew(register, person, own.length > 0)
-  else if (own.length === 0)
-    throw new ImpossibleError((t) => [t.spares.noCode({ name }), ...missed.map((one) => one(t))].join(' '))
+
+  const withCode = live.filter((codes) => register.currentCode(person, codes))
+  if (kind === 'add') requireNew(register, person, withCode.length > 0)
+  else if (withCode.length === 0)
+    throw new ImpossibleError((t) =>
+      [t.spares.noCode({ name }), ...missed.map((warning) => warning(t))].join(' '),
+    )
+
   const isChosen = (codes: ElectionCodes): boolean =>
     !codes.firsts.has(personKey(person)) && (papers?.includes(codes.record.draft.uuid) ?? true)
-  const all = kind === 'add' ? live.filter(isChosen) : own
-  const { held, begun, elections } = progressOf(register, decision, all)
+  const targets = kind === 'add' ? live.filter(isChosen) : withCode
+  const { held, begun, elections } = progressOf(register, decision, targets)
   if (elections.length === 0) return { elections, spare: held, problems }
+
   // Protocol version 5 would void the ballot, and give out a code that cannot vote.
-  if (kind !== 'remove' && !all.some(({ record }) => givesCodes(record)))
+  if (kind !== 'remove' && !targets.some(({ record }) => givesCodes(record)))
     throw new ImpossibleError((t) => t.spares.fixed)
   if (kind === 'add') {
     requireSamePapers(register, elections, person, signer)
     if (group !== undefined) requireCompatible(group, register, elections, person)
   }
+
   let { weight = 1n } = decision
   for (const codes of kind === 'add' ? [] : elections) {
     const standing = await client.voter(codes.record.draft.uuid, register.currentCode(person, codes)!)
@@ -151,14 +160,17 @@ async function chooseCodes(
     if (standing.isStruckOff) throw new ImpossibleError((t) => t.spares.onPaper({ name }))
     weight = standing.weight
   }
+
   for (const message of missed) problems.push({ code: 'missed-paper', message })
   if (held !== undefined)
     problems.push({ code: 'has-spare', message: (t) => t.spares.held({ number: held }) })
   if (kind === 'remove') return { elections, problems, removed: weight }
+
   const seatIn = (record: ElectionRecord): number => registrarIndex(record, signer)
-  const spare = await nextLetter(client, register, { person, weight, begun, elections, seatIn })
+  const spare = await chooseLetter(client, register, { person, weight, begun, elections, seatIn })
   if (spare === undefined)
     throw new ImpossibleError((t) => t.spares.usedUp({ weight: votesText(weight, register.weightScale) }))
+
   for (const { record } of elections.filter(({ hasOwnLetters }) => hasOwnLetters))
     problems.push({
       code: 'own-letters',
@@ -216,6 +228,7 @@ function requireCompatible(
         ({ request: { change } }) => change.kind === 'add' && toHex(change.person) === tag,
       ),
     )
+
   const numbers = [...held, ...chosen].flatMap(({ record }) => memberOf(group, record)?.number ?? [])
   const names = exclusivePapers(group.series, numbers)
   if (names.length > 0)
@@ -240,6 +253,7 @@ function requireSamePapers(
         .filter(({ request: { change } }) => change.kind === 'add' && toHex(change.person) === tag)
         .map(({ signers }) => ({ codes, isOwn: signers.includes(registrarIndex(codes.record, signer)) })),
     )
+
   const asked = [...new Set(requests.map(({ codes }) => codes))]
   const coversAll = asked.every((codes) => chosen.includes(codes))
   if (coversAll && (asked.length === chosen.length || requests.every(({ isOwn }) => isOwn))) return
@@ -250,7 +264,7 @@ function requireSamePapers(
 /** Fails if the person may be a voter, or was one. A removed voter may have voted on paper before. */
 function requireNew({ people, added, tagOf }: VoterRegister, person: ListedPerson, hasCode: boolean): void {
   const tag = toHex(tagOf(person))
-  if (hasCode && added.some((one) => toHex(tagOf(one)) === tag)) return
+  if (hasCode && added.some((added) => toHex(tagOf(added)) === tag)) return
   const known = lookalikesIn(people)(person)
   if (known !== undefined) throw new ImpossibleError((t) => t.spares.onList({ name: labelOf(known) }))
 }

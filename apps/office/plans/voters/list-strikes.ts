@@ -57,14 +57,19 @@ export async function findListedVoters(
 ): Promise<ListedVoters> {
   const { client, key, reporter } = session
   const readRegister = createRegisterReader()
-  const check = async (read: CertifiedElection, register: readonly string[]): Promise<readonly string[]> => {
+
+  const checkSigned = async (
+    read: CertifiedElection,
+    register: readonly string[],
+  ): Promise<readonly string[]> => {
     const doubts = await checkRegisters(session, read, key, { ...options, register, readRegister })
     // A register that this registrar has compared at the signing needs no seal.
     if (doubts.length > 0 && !options.despiteRegister)
       for (const path of register) await requireUnbrokenSeal(read.record.draft.uuid, path, readRegister)
     return doubts
   }
-  const findIn = (registers: readonly string[], added: readonly AddedVoter[]) => {
+
+  const findInRegisters = (registers: readonly string[], added: readonly AddedVoter[]) => {
     const count = added.filter(({ isSeen }) => !isSeen).length
     if (count > 0) warn(reporter, (t) => t.spares.unseen({ count }))
     return file.findVoters(registers, { ...options, added, readRegister })
@@ -75,13 +80,15 @@ export async function findListedVoters(
     return withGroupRegisters(group, options.register ?? [], async (files, registered) => {
       const register = await loadVoterRegister(files)
       const boxes = register.boxes()
-      const doubts = await Promise.all(boxes.map((box) => check(box.read, [box.register])))
+      const doubts = await Promise.all(boxes.map((box) => checkSigned(box.read, [box.register])))
+
       const corrected = group.members.flatMap((member) => member.corrected)
       const papers = corrected.filter(({ record }) => record.paper).map(registered)
       const originals = (await loadVoterRegister({ ...files, papers })).boxes()
-      const found = await findIn([files.all], register.added)
-      const voters = await markEarlier(session, found.voters, originals)
-      return { ...found, file, boxes, voters, doubts: [...new Set(doubts.flat())] }
+
+      const matched = await findInRegisters([files.all], register.added)
+      const voters = await markEarlier(session, matched.voters, originals)
+      return { ...matched, file, boxes, voters, doubts: [...new Set(doubts.flat())] }
     })
 
   // The register of a single election can be in parts, one for each exchange.
@@ -89,9 +96,10 @@ export async function findListedVoters(
   const registers = await withoutUnusedRegisters(client, id, options.register ?? [], reporter)
   const load = (path: string) => loadVoterRegister(singleRegister(read.record, path), id)
   const loaded = hasAdditions(read.record) ? await Promise.all(registers.map(load)) : []
-  const added = loaded.find((one) => one.added.length > 0)?.added ?? []
-  const doubts = await check(read, registers)
-  return { ...(await findIn(registers, added)), file, boxes: [{ read }], doubts }
+  const added = loaded.find((register) => register.added.length > 0)?.added ?? []
+
+  const doubts = await checkSigned(read, registers)
+  return { ...(await findInRegisters(registers, added)), file, boxes: [{ read }], doubts }
 }
 
 /** Marks the voters who were named before a correction. A longer list repeats them, but they may have to vote again. */
@@ -117,11 +125,11 @@ export async function planListStrikes(session: SigningSession, listed: ListedVot
   const { list, boxes, voters } = listed
   const plan = await planStrikes(session, boxes, voters, session.reporter)
   if (list) await requireNoLostBallots(session, list, plan)
-  return { ...plan, warnings: listedWarnings(listed) }
+  return { ...plan, warnings: findListWarnings(listed) }
 }
 
 /** Warns of voters on several lines, and of voters whose paper ballot may be older than a corrected paper. */
-function listedWarnings({ file: { path }, boxes, voters }: ListedVoters): readonly Problem[] {
+function findListWarnings({ file: { path }, boxes, voters }: ListedVoters): readonly Problem[] {
   const warnings: Problem[] = []
   for (const { name, registered = name, lines } of voters) {
     if (lines === undefined) continue

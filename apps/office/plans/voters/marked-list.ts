@@ -36,14 +36,18 @@ export async function requireNoLostBallots(
 ): Promise<void> {
   const [first] = openColumns(list.layout)
   if (first === undefined) return
+
   for (const [i, record] of records.entries()) {
     if (record.voted === 0) continue
+
     const { credentials, tickets } = content[i]!
     const keys = credentials.map(({ key }) => key)
-    const found = await lookUpVoters(client, record, keys, reporter)
-    const online = credentials.filter((_, at) => found[at]!.tracker !== undefined)
-    const [verb, strikes] = online.length > 0 ? ['would', online] : ['could', tickets]
+    const standings = await lookUpVoters(client, record, keys, reporter)
+    const online = credentials.filter((_, at) => standings[at]!.tracker !== undefined)
+    const strikes = online.length > 0 ? online : tickets
     if (strikes.length === 0) continue
+
+    const verb = online.length > 0 ? 'would' : 'could'
     const names = quotedNames(strikes.map(({ voter }) => voter.name))
     const stake = `no voter was struck off, because the strike ${verb} discard an electronic ballot of ${names}`
     throw unclearRowsError(list, first, stake)

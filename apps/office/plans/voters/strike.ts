@@ -2,6 +2,12 @@
  * Strikes off voters who voted on paper. Voters who are already struck off are skipped, so a registrar can
  * run the command again with a longer list or after an interruption.
  *
+ * The file follows a strike in order. A *box* is one election or ballot paper, with its register.
+ * 1. `checkRegisters` makes sure that the registers, in which the voters are found, are the signed ones.
+ * 2. `planStrikes` chooses the boxes, and finds each voter's key in them.
+ * 3. The front end shows the plan with its consequences (`../consequences/`), and the registrar approves it.
+ * 4. `signStrikes` packs the keys into lists, signs each list with `signedAtOnce`, and sends it.
+ *
  * If the roll comes from an exchange, registers contain only tickets, and nobody knows which credential
  * belongs to which voter. The trustees then open each struck-off ticket: they decrypt the credential that was
  * handed in with it (`core/ledger/tickets/tickets.ts`).
@@ -44,8 +50,8 @@ import { quotedNames } from '../../register/codes/compare.ts'
 import {
   canBeExchanged,
   fingerprintOf,
-  fixedRegisters,
   heldExchanges,
+  loadFixedRegisters,
 } from '../../register/codes/fixed-registers.ts'
 import { canUndoStrikes } from '../../register/codes/older-elections.ts'
 import { linesIn, type RegisterReader, readRegisterFile } from '../../register/codes/register.ts'
@@ -77,132 +83,6 @@ export interface StrikePlan extends ActPlan<readonly Strikes[]> {
   readonly canBeUndone: boolean
 }
 
-export function isDraftOfCopy(record: ElectionRecord): boolean {
-  return isDraft(record) && isCorrectedElectionCopy(record)
-}
-
-/** Says whether a voter's paper ballot is for a box. Undefined if no clerk has decided. */
-export function isPaperBallotFor(
-  { read, credentials }: RegisterElection,
-  copies?: CopyDecisions,
-): CopyDecisions[string] | undefined {
-  if (!copies || !isCorrectedElectionCopy(read.record)) return 'yes'
-  return copies[read.record.draft.uuid] ?? (credentials ? undefined : 'yes')
-}
-
-/** Plans to strike voters off in each box that has them and is still open. */
-export async function planStrikes(
-  connection: Pick<NetworkConnection, 'client'>,
-  boxes: readonly RegisterElection[],
-  voters: readonly PaperVoter[],
-  reporter?: Reporter,
-): Promise<StrikePlan> {
-  const plan = await planLists(connection, boxes, voters, reporter)
-  if (plan.records.every(takesPaperCodes) || !voters.some((one) => one.isCode || one.citesCode)) return plan
-  throw new OfficeError(
-    'paper-code-invalid',
-    "the list has codes from voters' telephones. In an election with return codes, a cheating page could " +
-      'have made them, so nobody was struck off. Give a list with the names of the paper voters',
-  )
-}
-
-async function planLists(
-  connection: Pick<NetworkConnection, 'client'>,
-  boxes: readonly RegisterElection[],
-  voters: readonly PaperVoter[],
-  reporter?: Reporter,
-): Promise<StrikePlan> {
-  const strangers = voters.filter(({ credential }) => !boxes.some((box) => credentialIn(box, credential)))
-  if (strangers.length > 0)
-    throw new OfficeError(
-      'unknown-credential',
-      `no ballot paper that takes place has ${quotedNames(strangers.map(({ name }) => name))}, ` +
-        'so nobody was struck off; take them off the list',
-    )
-  const theirs = boxes.filter(
-    (box) => !box.credentials || voters.some((one) => credentialIn(box, one.credential)),
-  )
-  const open = theirs.filter(({ read }) => isBeforeCount(read.record) && !isDraftOfCopy(read.record))
-  for (const { read } of open.length > 0 ? open : theirs) requireOpen(read.record)
-  const problems: Problem[] = []
-  for (const box of boxes) {
-    const [paper, names] = [oneLine(box.read.record.draft.name), box.unmatched?.join(', ')]
-    if (names)
-      problems.push({ code: 'people-unmatched', message: (t) => t.papers.unmatched({ paper, names }) })
-    if (!theirs.includes(box) || open.includes(box)) continue
-    if (isDraft(box.read.record))
-      problems.push({ code: 'paper-not-ready', message: (t) => t.papers.notReady({ paper }) })
-    else problems.push({ code: 'paper-closed', message: (t) => t.papers.closed({ paper }) })
-  }
-  const content = await Promise.all(open.map((box) => splitByKind(connection, box, voters, reporter)))
-  const records = open.map(({ read }) => read.record)
-  const elections = records.map(({ draft }) => draft.uuid)
-  const canBeUndone = records.every(canUndoStrikes) && content.every(({ tickets }) => tickets.length === 0)
-  const acts = records.map((record, i): PlannedAct => {
-    const named = (content[i]?.credentials ?? []).map(({ voter, key }) => ({
-      name: voter.label ?? voter.name,
-      key,
-    }))
-    return { record, act: { kind: 'strike', voters: named } }
-  })
-  return { act: 'strike', office: 'registrar', elections, content, problems, acts, records, canBeUndone }
-}
-
-/** Plans to take back this registrar's signature under the strikes of these voters. A made strike stays. */
-export async function planStrikeRetraction(
-  connection: Pick<NetworkConnection, 'client'>,
-  boxes: readonly RegisterElection[],
-  voters: readonly PaperVoter[],
-  reporter?: Reporter,
-): Promise<StrikePlan> {
-  // An earlier release may have signed a strike for a paper code, which must stay retractable.
-  const plan = await planLists(connection, boxes, voters, reporter)
-  for (const record of plan.records) requireRetractable(record)
-  return { ...plan, act: 'strike-retraction', acts: [] }
-}
-
-/** The outcome in one election. */
-export interface StrikeOutcome {
-  /** Number of sent lists that named at least one new voter. */
-  readonly lists: number
-  readonly record: ElectionRecord
-  /** The voters who are on no roll. All other voters are struck off. */
-  readonly leftOut: readonly LeftOut[]
-}
-
-interface LeftOut extends Strike {
-  readonly code: 'unknown-credential' | 'unknown-ticket'
-}
-
-/** Signs or retracts the strikes of each election, and waits until they are final. */
-export async function signStrikes(
-  plan: ApprovedPlan<StrikePlan>,
-  session: SigningSession,
-): Promise<readonly StrikeOutcome[]> {
-  const struck: StrikeOutcome[] = []
-  for (const [i, strikes] of plan.content.entries())
-    struck.push(await strikeOff(session, plan.records[i]!, strikes, plan.act === 'strike-retraction'))
-  return struck
-}
-
-/** Fails if any voter could not be struck off. The error names the voters. */
-export function requireAllStruck(struck: readonly StrikeOutcome[]): void {
-  const leftOut = struck.flatMap((one) => one.leftOut)
-  const [first] = leftOut
-  if (first === undefined) return
-  const faults = leftOut.map(({ voter: { name, credential }, code }) =>
-    code === 'unknown-ticket'
-      ? `"${name}" is not on the roll of this election or of its exchanges; ` +
-        'is this the register of an exchange that was held?'
-      : `"${name}" is not on the roll of this election: ` +
-        `the credential ${toHex(credential)} is not on the roll`,
-  )
-  throw new OfficeError(
-    first.code,
-    `${joinErrors([...new Set(faults)])}. You have struck off all other voters of the list`,
-  )
-}
-
 const STRIKE_ADVICE =
   'so no voter was struck off. Give that register. If you know why this one differs, add --despite-register'
 
@@ -228,18 +108,20 @@ export async function checkRegisters(
   advice: string = STRIKE_ADVICE,
 ): Promise<readonly string[]> {
   if (files.length === 0) return []
+
   const { record } = election
   const exchanges = heldExchanges(await client.exchanges(election))
   // If the roll comes from exchanges, accept only the exchanges' registers. The shuffle hides who has which
   // credential, so a register for the roll itself must be forged, even if its fingerprint was saved.
   const isExchanged = canBeExchanged(exchanges, record.roll?.voters ?? 0)
-  const fixed = await fixedRegisters(key, isExchanged ? exchanges : [record])
+  const fixed = await loadFixedRegisters(key, isExchanged ? exchanges : [record])
   if (fixed.size === 0 || despiteRegister)
     return [
       'Not checked: whether this is the register from the time when the roll was signed. ' +
         'Use only a register that you made, or have kept since then. ' +
         'With a newer one, its maker chooses whose ballots are taken out.',
     ]
+
   for (const file of files)
     if (!fixed.has(fingerprintOf(linesIn(await readRegister(record.draft.uuid, file)), registrar)))
       throw new OfficeError(
@@ -249,52 +131,71 @@ export async function checkRegisters(
   return []
 }
 
-/**
- * Splits the voters into those with a credential on the election's roll and those with a ticket for an
- * exchange. If a voter has several tickets, uses the ticket for the exchange that took place.
- */
-async function splitByKind(
-  { client }: Pick<NetworkConnection, 'client'>,
-  box: RegisterElection,
+/** Plans to strike voters off in each box that has them and is still open. */
+export async function planStrikes(
+  connection: Pick<NetworkConnection, 'client'>,
+  boxes: readonly RegisterElection[],
   voters: readonly PaperVoter[],
-  reporter: Pick<Reporter, 'progress'> = { progress: () => {} },
-): Promise<Strikes> {
-  const { read: election } = box
-  const exchanges = await client.exchanges(election)
-  const { uuid } = election.record.draft
-  const held = heldExchanges(exchanges).filter(hasResult)
-  const isExchanged = canBeExchanged(heldExchanges(exchanges), election.record.roll?.voters ?? 0)
-  const tell = throttleProgress(reporter)
-  const [credentials, tickets]: [Strike[], Strike[]] = [[], []]
-  for (const [i, voter] of voters.entries()) {
-    const { name, others = [], isCode } = voter
-    const first = credentialIn(box, voter.credential)
-    if (first === undefined || isPaperBallotFor(box, voter.copies) !== 'yes') continue
-    // A scanned code is always a credential, even if the same public key is also another voter's ticket.
-    if (isCode || box.credentials || exchanges.length + others.length === 0) {
-      credentials.push({ voter, key: first })
-      continue
-    }
-    const onRollOf = async (where: string): Promise<Uint8Array | undefined> => {
-      for (const credential of [first, ...others])
-        if ((await client.voter(where, credential)).isOnRoll) return credential
-      return undefined
-    }
-    // After an exchange, the register maps a name to a ticket, not to a credential. So search the election's
-    // roll only if the file has a bare public key instead of a name.
-    const credential = isExchanged && name !== toHex(first) ? undefined : await onRollOf(uuid)
-    // A bare public key can be both this voter's ticket and a credential that another voter handed in. In
-    // that case, strike it off both as a ticket and as a credential.
-    let ticket: Uint8Array | undefined
-    if (credential !== undefined || others.length > 0)
-      for (const { draft } of held) ticket ??= await onRollOf(draft.uuid)
-    if (credential !== undefined || exchanges.length === 0)
-      credentials.push({ voter, key: credential ?? first })
-    if (ticket !== undefined || (credential === undefined && exchanges.length > 0))
-      tickets.push({ voter, key: ticket ?? first })
-    tell(() => `${i + 1} of ${voters.length} voters looked up`)
+  reporter?: Reporter,
+): Promise<StrikePlan> {
+  const plan = await planOpenBoxes(connection, boxes, voters, reporter)
+  if (plan.records.every(takesPaperCodes) || !voters.some((voter) => voter.isCode || voter.citesCode))
+    return plan
+  throw new OfficeError(
+    'paper-code-invalid',
+    "the list has codes from voters' telephones. In an election with return codes, a cheating page could " +
+      'have made them, so nobody was struck off. Give a list with the names of the paper voters',
+  )
+}
+
+async function planOpenBoxes(
+  connection: Pick<NetworkConnection, 'client'>,
+  boxes: readonly RegisterElection[],
+  voters: readonly PaperVoter[],
+  reporter?: Reporter,
+): Promise<StrikePlan> {
+  const strangers = voters.filter(({ credential }) => !boxes.some((box) => credentialIn(box, credential)))
+  if (strangers.length > 0)
+    throw new OfficeError(
+      'unknown-credential',
+      `no ballot paper that takes place has ${quotedNames(strangers.map(({ name }) => name))}, ` +
+        'so nobody was struck off; take them off the list',
+    )
+
+  const withVoters = boxes.filter(
+    (box) => !box.credentials || voters.some((voter) => credentialIn(box, voter.credential)),
+  )
+  const open = withVoters.filter(({ read }) => isBeforeCount(read.record) && !isDraftOfCopy(read.record))
+  for (const { read } of open.length > 0 ? open : withVoters) requireOpen(read.record)
+
+  const problems: Problem[] = []
+  for (const box of boxes) {
+    const paper = oneLine(box.read.record.draft.name)
+    const names = box.unmatched?.join(', ')
+    if (names)
+      problems.push({ code: 'people-unmatched', message: (t) => t.papers.unmatched({ paper, names }) })
+    if (!withVoters.includes(box) || open.includes(box)) continue
+    if (isDraft(box.read.record))
+      problems.push({ code: 'paper-not-ready', message: (t) => t.papers.notReady({ paper }) })
+    else problems.push({ code: 'paper-closed', message: (t) => t.papers.closed({ paper }) })
   }
-  return { credentials, tickets }
+
+  const content = await Promise.all(open.map((box) => lookUpKeys(connection, box, voters, reporter)))
+  const records = open.map(({ read }) => read.record)
+  const elections = records.map(({ draft }) => draft.uuid)
+  const canBeUndone = records.every(canUndoStrikes) && content.every(({ tickets }) => tickets.length === 0)
+  const acts = records.map((record, i): PlannedAct => {
+    const named = (content[i]?.credentials ?? []).map(({ voter, key }) => ({
+      name: voter.label ?? voter.name,
+      key,
+    }))
+    return { record, act: { kind: 'strike', voters: named } }
+  })
+  return { act: 'strike', office: 'registrar', elections, content, problems, acts, records, canBeUndone }
+}
+
+export function isDraftOfCopy(record: ElectionRecord): boolean {
+  return isDraft(record) && isCorrectedElectionCopy(record)
 }
 
 /** Fails unless voters can be struck off now. */
@@ -311,6 +212,7 @@ function requireOpen(record: ElectionRecord): void {
       'refused',
       `the draft of election ${draft.uuid} says that there are no paper ballots`,
     )
+
   if (canStrikeVotersOff(record)) return
   throw new OfficeError(
     'wrong-phase',
@@ -319,6 +221,106 @@ function requireOpen(record: ElectionRecord): void {
       : `election ${draft.uuid} has the status ${statusOf(record)}; ` +
           'voters can only be struck off before the count begins',
   )
+}
+
+/**
+ * Splits the voters into those with a credential on the election's roll and those with a ticket for an
+ * exchange. If a voter has several tickets, uses the ticket for the exchange that took place.
+ */
+async function lookUpKeys(
+  { client }: Pick<NetworkConnection, 'client'>,
+  box: RegisterElection,
+  voters: readonly PaperVoter[],
+  reporter: Pick<Reporter, 'progress'> = { progress: () => {} },
+): Promise<Strikes> {
+  const { read: election } = box
+  const exchanges = await client.exchanges(election)
+  const { uuid } = election.record.draft
+  const held = heldExchanges(exchanges).filter(hasResult)
+  const isExchanged = canBeExchanged(heldExchanges(exchanges), election.record.roll?.voters ?? 0)
+
+  const reportProgress = throttleProgress(reporter)
+  const credentials: Strike[] = []
+  const tickets: Strike[] = []
+  for (const [i, voter] of voters.entries()) {
+    const { name, others = [], isCode } = voter
+    const first = credentialIn(box, voter.credential)
+    if (first === undefined || isPaperBallotFor(box, voter.copies) !== 'yes') continue
+    // A scanned code is always a credential, even if the same public key is also another voter's ticket.
+    if (isCode || box.credentials || exchanges.length + others.length === 0) {
+      credentials.push({ voter, key: first })
+      continue
+    }
+
+    const findOnRoll = async (where: string): Promise<Uint8Array | undefined> => {
+      for (const credential of [first, ...others])
+        if ((await client.voter(where, credential)).isOnRoll) return credential
+      return undefined
+    }
+
+    // After an exchange, the register maps a name to a ticket, not to a credential. So search the election's
+    // roll only if the file has a bare public key instead of a name.
+    const credential = isExchanged && name !== toHex(first) ? undefined : await findOnRoll(uuid)
+
+    // A bare public key can be both this voter's ticket and a credential that another voter handed in. In
+    // that case, strike it off both as a ticket and as a credential.
+    let ticket: Uint8Array | undefined
+    if (credential !== undefined || others.length > 0)
+      for (const { draft } of held) ticket ??= await findOnRoll(draft.uuid)
+
+    if (credential !== undefined || exchanges.length === 0)
+      credentials.push({ voter, key: credential ?? first })
+    if (ticket !== undefined || (credential === undefined && exchanges.length > 0))
+      tickets.push({ voter, key: ticket ?? first })
+    reportProgress(() => `${i + 1} of ${voters.length} voters looked up`)
+  }
+  return { credentials, tickets }
+}
+
+/** Says whether a voter's paper ballot is for a box. Undefined if no clerk has decided. */
+export function isPaperBallotFor(
+  { read, credentials }: RegisterElection,
+  copies?: CopyDecisions,
+): CopyDecisions[string] | undefined {
+  if (!copies || !isCorrectedElectionCopy(read.record)) return 'yes'
+  return copies[read.record.draft.uuid] ?? (credentials ? undefined : 'yes')
+}
+
+/** Plans to take back this registrar's signature under the strikes of these voters. A made strike stays. */
+export async function planStrikeRetraction(
+  connection: Pick<NetworkConnection, 'client'>,
+  boxes: readonly RegisterElection[],
+  voters: readonly PaperVoter[],
+  reporter?: Reporter,
+): Promise<StrikePlan> {
+  // An earlier release may have signed a strike for a paper code, which must stay retractable.
+  const plan = await planOpenBoxes(connection, boxes, voters, reporter)
+  for (const record of plan.records) requireRetractable(record)
+  return { ...plan, act: 'strike-retraction', acts: [] }
+}
+
+/** The outcome in one election. */
+export interface StrikeOutcome {
+  /** Number of sent lists that named at least one new voter. */
+  readonly lists: number
+  readonly record: ElectionRecord
+  /** The voters who are on no roll. All other voters are struck off. */
+  readonly leftOut: readonly LeftOut[]
+}
+
+interface LeftOut extends Strike {
+  readonly code: 'unknown-credential' | 'unknown-ticket'
+}
+
+/** Signs or retracts the strikes of each election, and waits until they are final. */
+export async function signStrikes(
+  plan: ApprovedPlan<StrikePlan>,
+  session: SigningSession,
+): Promise<readonly StrikeOutcome[]> {
+  const outcomes: StrikeOutcome[] = []
+  for (const [i, strikes] of plan.content.entries())
+    outcomes.push(await strikeOff(session, plan.records[i]!, strikes, plan.act === 'strike-retraction'))
+  return outcomes
 }
 
 /** Packs credentials and tickets into lists of paper voters, sends them, and waits until they are final. */
@@ -333,58 +335,62 @@ async function strikeOff(
   let read = await session.client.election(uuid)
   const before = read.record
   const seat = registrarSeatOf(before, publicKey)
-  const listsIn = ({ paper, tickets }: ElectionRecord): number =>
+
+  const countLists = ({ paper, tickets }: ElectionRecord): number =>
     (paper?.lists[seat] ?? 0) + (tickets?.lists[seat] ?? 0)
-  const keysOf = (strikes: readonly Strike[]): readonly Uint8Array[] => [
+  const listDistinctKeys = (strikes: readonly Strike[]): readonly Uint8Array[] => [
     ...new Map(strikes.map(({ key }) => [toHex(key), key])).values(),
   ]
   const removed = credentials.filter(({ key }) => currentCredential(before, key) === undefined)
+  const valid = credentials.filter((strike) => !removed.includes(strike))
   const lists = [
-    ...chunkVotersIntoStrikeActs(
-      before,
-      publicKey,
-      'strike',
-      keysOf(credentials.filter((one) => !removed.includes(one))),
-    ),
-    ...chunkVotersIntoStrikeActs(before, publicKey, 'ticketStrike', keysOf(tickets)),
+    ...chunkVotersIntoStrikeActs(before, publicKey, 'strike', listDistinctKeys(valid)),
+    ...chunkVotersIntoStrikeActs(before, publicKey, 'ticketStrike', listDistinctKeys(tickets)),
   ]
-  const leftOut: LeftOut[] = removed.map((one) => ({ ...one, code: 'unknown-credential' }))
+
+  const leftOut: LeftOut[] = removed.map((strike) => ({ ...strike, code: 'unknown-credential' }))
   let sent = 0
   let pending: Transaction[] = []
   let doubt: UnconfirmedRejectionError | undefined
+
   // Peers cannot prove which voters a registrar has already listed. So `already-struck` could be a lie unless
   // most peers say it. Send the remaining lists anyway, and throw the doubtful refusal at the end.
-  const noteDoubt = (error: unknown): Awaited<ReturnType<typeof sendKnown>> => {
+  const noteDoubt = (error: unknown): Awaited<ReturnType<typeof sendKnownVoters>> => {
     if (!(error instanceof UnconfirmedRejectionError && error.code === 'already-struck')) throw error
     doubt = error
     return { taken: [], unknown: [] }
   }
+
   const sign = (list: List): Transaction => {
     const step = read.record.requests?.strikeSteps[seat] ?? 0
     return signedAtOnce(session, read, { ...list, step }, isRetraction)
   }
+
   for (const [i, list] of lists.entries()) {
-    const { taken, unknown } = await sendKnown(session, uuid, list, sign).catch(noteDoubt)
+    const { taken, unknown } = await sendKnownVoters(session, uuid, list, sign).catch(noteDoubt)
     sent += taken.length
     pending.push(...taken)
+
     const code = list.kind === 'strike' ? 'unknown-credential' : 'unknown-ticket'
     const missed = new Set(unknown.map(toHex))
-    for (const one of list.kind === 'strike' ? credentials : tickets)
-      if (missed.has(toHex(one.key))) leftOut.push({ ...one, code })
+    for (const strike of list.kind === 'strike' ? credentials : tickets)
+      if (missed.has(toHex(strike.key))) leftOut.push({ ...strike, code })
+
     // Each retraction advances the step that the next list must name.
     if (!isRetraction && (i + 1) % LISTS_AT_ONCE !== 0 && i + 1 < lists.length) continue
-    read = await waitForLists(session, uuid, pending, (now) => listsIn(now) >= listsIn(before) + sent)
+    read = await waitForLists(session, uuid, pending, (now) => countLists(now) >= countLists(before) + sent)
     pending = []
     session.reporter.progress(`list ${i + 1} of ${lists.length} is final`)
   }
+
   if (doubt !== undefined) throw doubt
   return { record: read.record, lists: sent, leftOut }
 }
 
-const UNKNOWN: readonly string[] = ['unknown-credential', 'unknown-ticket', 'strike-invalid']
+const UNKNOWN_VOTER_CODES: readonly string[] = ['unknown-credential', 'unknown-ticket', 'strike-invalid']
 
 /** Sends a list of paper voters. If it is refused because some are on no roll, resends it without them. */
-async function sendKnown(
+async function sendKnownVoters(
   session: SigningSession,
   uuid: string,
   list: List,
@@ -393,17 +399,19 @@ async function sendKnown(
   try {
     return { taken: await sendList(session, sign(list)), unknown: [] }
   } catch (error) {
-    if (!(isFailure(error) && UNKNOWN.includes(error.code))) throw error
+    if (!(isFailure(error) && UNKNOWN_VOTER_CODES.includes(error.code))) throw error
   }
+
   const { client } = session
   const held = heldExchanges(await client.exchanges(await client.election(uuid))).filter(hasResult)
-  const [known, unknown]: [Uint8Array[], Uint8Array[]] = [[], []]
+  const known: Uint8Array[] = []
+  const unknown: Uint8Array[] = []
   for (const key of list.voters) {
-    const places = list.kind === 'strike' ? [uuid] : exchangesFor(key, held)
+    const rolls = list.kind === 'strike' ? [uuid] : exchangesFor(key, held)
     let isOnRoll = false
-    for (const place of places) isOnRoll ||= await isOfVoter(session, place, key)
-    const kind = isOnRoll ? known : unknown
-    kind.push(key)
+    for (const roll of rolls) isOnRoll ||= await hasVoter(session, roll, key)
+    if (isOnRoll) known.push(key)
+    else unknown.push(key)
   }
   return { taken: known.length > 0 ? await sendList(session, sign({ ...list, voters: known })) : [], unknown }
 }
@@ -435,7 +443,7 @@ async function sendList(session: SigningSession, list: Transaction): Promise<rea
 }
 
 /** Whether a voter has or had this credential. Unused spares and removed voters do not count. */
-async function isOfVoter(
+async function hasVoter(
   { client }: Pick<NetworkConnection, 'client'>,
   uuid: string,
   key: Uint8Array,
@@ -480,8 +488,28 @@ async function areNeedless(
   connection: Pick<NetworkConnection, 'client'>,
   lists: readonly Transaction[],
 ): Promise<boolean> {
-  const isKnown = (error: unknown): boolean =>
+  const isAlreadyStruck = (error: unknown): boolean =>
     isFailure(error, 'already-struck') && !(error instanceof UnconfirmedRejectionError)
-  for (const list of lists) if (!(await send(connection, [list]).then(() => false, isKnown))) return false
+  for (const list of lists)
+    if (!(await send(connection, [list]).then(() => false, isAlreadyStruck))) return false
   return true
+}
+
+/** Fails if any voter could not be struck off. The error names the voters. */
+export function requireAllStruck(outcomes: readonly StrikeOutcome[]): void {
+  const leftOut = outcomes.flatMap((outcome) => outcome.leftOut)
+  const [first] = leftOut
+  if (first === undefined) return
+
+  const faults = leftOut.map(({ voter: { name, credential }, code }) =>
+    code === 'unknown-ticket'
+      ? `"${name}" is not on the roll of this election or of its exchanges; ` +
+        'is this the register of an exchange that was held?'
+      : `"${name}" is not on the roll of this election: ` +
+        `the credential ${toHex(credential)} is not on the roll`,
+  )
+  throw new OfficeError(
+    first.code,
+    `${joinErrors([...new Set(faults)])}. You have struck off all other voters of the list`,
+  )
 }

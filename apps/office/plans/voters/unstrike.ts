@@ -39,22 +39,24 @@ export async function planUnstrike(
   { reason, now }: { readonly reason?: string | undefined; readonly now?: number } = {},
 ): Promise<UnstrikePlan> {
   const { records, content, problems } = await planStrikeRetraction(connection, boxes, voters)
-  const found = new Set<PaperVoter>()
+
+  const struckVoters = new Set<PaperVoter>()
   const wishes = []
   for (const [i, record] of records.entries()) {
     const struck = await struckKeys(connection.client, record.draft.uuid)
-    const keysOf = (kind: 'credentials' | 'tickets'): readonly Uint8Array[] => {
-      const own = content[i]![kind].map(({ voter, key }) => ({
+    const listStruckKeys = (kind: 'credentials' | 'tickets'): readonly Uint8Array[] => {
+      const strikes = content[i]![kind].map(({ voter, key }) => ({
         voter,
         key: kind === 'tickets' ? key : firstCredential(record, key),
       })).filter(({ key }) => struck[kind].has(toHex(key)))
-      for (const { voter } of own) found.add(voter)
-      return [...new Map(own.map(({ key }) => [toHex(key), key])).values()]
+      for (const { voter } of strikes) struckVoters.add(voter)
+      return [...new Map(strikes.map(({ key }) => [toHex(key), key])).values()]
     }
-    const change = findOrCreateUnstrikeAct(record, keysOf('credentials'), keysOf('tickets'))
+    const change = findOrCreateUnstrikeAct(record, listStruckKeys('credentials'), listStruckKeys('tickets'))
     if (change.voters.length + change.tickets.length > 0) wishes.push({ record, change })
   }
-  const names = voters.filter((voter) => !found.has(voter)).map(({ name }) => name)
+
+  const names = voters.filter((voter) => !struckVoters.has(voter)).map(({ name }) => name)
   if (names.length > 0) throw new ImpossibleError((t) => t.ending.notStruck({ names: quotedNames(names) }))
   return { ...changePlan(wishes.flatMap((wish) => planRequests([wish], reason, signer, now))), problems }
 }

@@ -19,7 +19,7 @@ export function holdsSpareLetters(folder: string): Promise<boolean> {
 
 /** Fails if the folder has codes already. */
 export async function requireNoCodes(folder: string): Promise<void> {
-  for (const path of await filesIn(folder)) await requireFree(path)
+  for (const path of await listCodeFiles(folder)) await requireFree(path)
 }
 
 /** Returns the folder to advise for an election, and whether it has that election's codes. No seal is verified. */
@@ -29,13 +29,13 @@ export async function codesFolder(
 ): Promise<{ readonly folder: string; readonly hasCodes: boolean }> {
   for (let number = 1; ; number++) {
     const folder = number === 1 ? usual : `${usual}-${number}`
-    const found = await Promise.all((await filesIn(folder)).map((path) => pathExists(path)))
-    if (!found.includes(true)) return { folder, hasCodes: false }
+    const existence = await Promise.all((await listCodeFiles(folder)).map((path) => pathExists(path)))
+    if (!existence.includes(true)) return { folder, hasCodes: false }
     const head = await text(createReadStream(await registerIn(folder), { end: HEAD_BYTES })).catch(() => '')
     if (head.includes(`seal:${id}:`)) return { folder, hasCodes: true }
   }
 }
 
-async function filesIn(folder: string): Promise<readonly string[]> {
+async function listCodeFiles(folder: string): Promise<readonly string[]> {
   return [await credentialsIn(folder), await registerIn(folder), join(folder, 'roll.json')]
 }

@@ -37,9 +37,9 @@ export class PeopleDiffer extends OfficeError {
   readonly differences: PeopleDifferences
   constructor(differences: PeopleDifferences) {
     const parts = [
-      some('not on your list, or twice on the roll', differences.strangers),
-      some('without a credential', differences.missing),
-      some('with another weight', differences.reweighted),
+      describeNames('not on your list, or twice on the roll', differences.strangers),
+      describeNames('without a credential', differences.missing),
+      describeNames('with another weight', differences.reweighted),
     ]
     super(
       'people-differ',
@@ -50,7 +50,7 @@ export class PeopleDiffer extends OfficeError {
   }
 }
 
-function some(what: string, names: readonly string[]): string {
+function describeNames(what: string, names: readonly string[]): string {
   return names.length === 0 ? '' : `${names.length} ${what}: ${quotedNames(names)}. `
 }
 
@@ -101,24 +101,27 @@ export function comparePeople(
         'and anybody who has it can vote in their place. The right file is register.csv. ' +
         'If another registrar sent you this one, delete it and tell them',
     )
+
   const weights = new Map(entries.map(({ credential, weight }) => [toHex(credential), weight]))
   const credentials = register.map((person) => toHex(person.credentialOf()))
   requireWhole(credentials, weights)
+
   const find = finderOf(list)
   const listed = new Set(list.flatMap(cellsOf))
   const marks = new Set(list.flatMap(marksOf))
-  const found = new Map<ListedVoter, string>()
+  const credentialByVoter = new Map<ListedVoter, string>()
   const strangers: string[] = []
   const reweighted: string[] = []
   const borrowers: string[] = []
   const aliased: string[] = []
   for (const [i, person] of register.entries()) {
     const voter = find(person)
-    if (voter === undefined || found.has(voter)) {
+    if (voter === undefined || credentialByVoter.has(voter)) {
       strangers.push(labelOf(person))
       continue
     }
-    found.set(voter, credentials[i]!)
+
+    credentialByVoter.set(voter, credentials[i]!)
     const aliases = aliasesOf(person, voter)
     const isBorrowed =
       aliases.some((alias) => listed.has(nameKey(alias))) || hasMarkOfAnother(person, voter, marks)
@@ -126,7 +129,8 @@ export function comparePeople(
     if (aliases.length > 0) aliased.push(`${labelOf(voter)}: ${aliases.join(', ')}`)
     if (voter.weight !== (exchange?.weight ?? weights.get(credentials[i]!))) reweighted.push(labelOf(voter))
   }
-  const absent = list.filter((voter) => !found.has(voter))
+
+  const absent = list.filter((voter) => !credentialByVoter.has(voter))
   const omitted = exchange === undefined ? absent.map(labelOf) : []
   const missing = mayOmit ? [] : omitted
   if (strangers.length + missing.length + reweighted.length > 0)
@@ -138,8 +142,11 @@ export function comparePeople(
         `${quotedNames(borrowers)}. That voter could not be struck off after voting on paper. ` +
         'Do not sign; ask for a corrected register',
     )
+
   return {
-    voters: list.flatMap((voter) => (found.has(voter) ? [{ ...voter, credential: found.get(voter)! }] : [])),
+    voters: list.flatMap((voter) =>
+      credentialByVoter.has(voter) ? [{ ...voter, credential: credentialByVoter.get(voter)! }] : [],
+    ),
     withoutTicket: absent.filter(({ weight }) => weight === exchange?.weight).map(labelOf),
     omitted,
     aliased,
@@ -166,8 +173,8 @@ export function cellsOf({
  * from the voter's row of the list.
  */
 function aliasesOf({ id = '', email = '' }: ListedPerson, voter: ListedVoter): readonly string[] {
-  const own = cellsOf(voter)
-  return [id, email].filter((text) => nameKey(text) !== '' && !own.includes(nameKey(text)))
+  const cells = cellsOf(voter)
+  return [id, email].filter((text) => nameKey(text) !== '' && !cells.includes(nameKey(text)))
 }
 
 /** Returns a person's name, voter number and e-mail address, normalised with `nameKey`. */
@@ -216,21 +223,21 @@ export function finderOf<T extends ListedPerson>(
     if (same !== undefined) return same
     // Built only if needed, because it takes seconds for a long list.
     directory ??= new PersonDirectory(list)
-    const found = directory.find(person)
-    return typeof found === 'object' && readingsOf(found).some((one) => isSamePerson(person, one))
-      ? found
+    const match = directory.find(person)
+    return typeof match === 'object' && readingsOf(match).some((reading) => isSamePerson(person, reading))
+      ? match
       : undefined
   }
 }
 
 function isSamePerson(person: ListedPerson, voter: ListedPerson): boolean {
   const [name, id, email] = personKey(person).split('\n')
-  const own = personKey(voter).split('\n')
+  const marks = personKey(voter).split('\n')
   // In an entry that a voter has handed in, the name field can hold the voter's number or e-mail address.
-  if (id === '' && email === '') return own.includes(name!)
-  if (name !== own[0]) return false
-  if (id !== '' && own[1] !== '') return id === own[1]
-  return email === '' || own[2] === '' || email === own[2]
+  if (id === '' && email === '') return marks.includes(name!)
+  if (name !== marks[0]) return false
+  if (id !== '' && marks[1] !== '') return id === marks[1]
+  return email === '' || marks[2] === '' || email === marks[2]
 }
 
 /** Returns a person's name, followed by their number or e-mail address in brackets if they have one. */
@@ -254,6 +261,7 @@ export function compareNumbers(
   for (const weight of roll.weights) counts.set(BigInt(weight), (counts.get(BigInt(weight)) ?? 0) - 1)
   const odd = [...counts].find(([, difference]) => difference !== 0)
   if (odd === undefined) return
+
   const [weight, difference] = odd
   const direction = difference > 0 ? 'fewer' : 'more'
   const gap = `${Math.abs(difference)} ${direction}`

@@ -44,10 +44,13 @@ type CredentialsRefusal = CodedError<'credentials-invalid'>
 export function readHolders(bytes: Uint8Array): Result<readonly CredentialHolder[], CredentialsRefusal> {
   const list = readList(bytes)
   if (!list.ok) return refuse('credentials-invalid', list.error.detail)
-  const { rows, heading, nameAt, credentialAt } = layoutIn(list.value.sheets)
-  const at = (kind: 'id' | 'email'): number =>
+
+  const { rows, heading, nameAt, credentialAt } = findLayout(list.value.sheets)
+  const findColumn = (kind: 'id' | 'email'): number =>
     heading.findIndex((cell, i) => i !== nameAt && i !== credentialAt && kindOf(cell) === kind)
-  const [id, email] = [at('id'), at('email')]
+  const id = findColumn('id')
+  const email = findColumn('email')
+
   const shownCells = new Map<object, readonly string[]>()
   const columns = createColumnsProperty(heading, shownCells)
   const holders: CredentialHolder[] = []
@@ -63,6 +66,7 @@ export function readHolders(bytes: Uint8Array): Result<readonly CredentialHolder
     // such a look-alike from any of its cells to `read`.
     const [visible = ''] = credentialsOf(isCredential(credential) ? text : credential)
     read.push({ credential: visible, proof: proofsOf(text)[0] })
+
     const name = cleanName(cells[nameAt] ?? '')
     const fault = voterNameError(name)
     if (fault !== undefined) return refuse('credentials-invalid', `line ${number}: ${fault}`)
@@ -76,6 +80,7 @@ export function readHolders(bytes: Uint8Array): Result<readonly CredentialHolder
     shownCells.set(holder, shown)
     holders.push(Object.defineProperty(holder, 'columns', columns) as CredentialHolder)
   }
+
   // If a row has no credential, skip the check for missed rows. The caller reports that row with its line
   // number.
   const isWhole = holders.every(({ credential }) => hasCredential(credential))
@@ -119,7 +124,7 @@ const HEADING_ROWS_MAX = 10
  * Finds the columns by their headings, because people insert and move columns. Without a heading, uses the
  * first two columns.
  */
-function layoutIn(sheets: readonly TableSheet[]): Layout {
+function findLayout(sheets: readonly TableSheet[]): Layout {
   for (const { rows } of sheets)
     for (const [i, { cells: heading }] of rows.slice(0, HEADING_ROWS_MAX).entries()) {
       // Stop at the first row that contains a credential. That row describes a voter, even if the voter's
@@ -138,6 +143,7 @@ function layoutIn(sheets: readonly TableSheet[]): Layout {
 export function readCredentials(bytes: Uint8Array): Result<readonly CredentialHolder[], CredentialsRefusal> {
   const holders = readHolders(bytes)
   if (!holders.ok) return holders
+
   const lineOf = new Map<string, number>()
   for (const { credential, line } of holders.value) {
     if (!isCredential(credential))
@@ -166,10 +172,10 @@ async function tableIn(directory: string, name: string): Promise<string> {
 }
 
 /** Returns the private codes of the voters and the spares in a directory, or else in that of its series. */
-export async function allCodesIn(given: string): Promise<readonly string[]> {
+export async function loadAllCodes(folder: string): Promise<readonly string[]> {
   const isShared =
-    seriesIdIn(basename(given)) !== undefined && !(await pathExists(await credentialsIn(given)))
-  const directory = isShared ? dirname(given) : given
+    seriesIdIn(basename(folder)) !== undefined && !(await pathExists(await credentialsIn(folder)))
+  const directory = isShared ? dirname(folder) : folder
   const spares = join(directory, SPARE_CODES_FILE)
   const paths = [await credentialsIn(directory), ...((await pathExists(spares)) ? [spares] : [])]
   const lists = await Promise.all(

@@ -120,11 +120,12 @@ export async function generateCredentials(
   readonly weights: WeightReport
 }> {
   const { election: uuid, reserve, out } = options
-  for (const one of [uuid, reserve]) if (one !== undefined) requireUuid(one)
+  for (const id of [uuid, reserve]) if (id !== undefined) requireUuid(id)
   const linkOf = linksFor(options)
   const { voters, isWeighted } = table
   if (reserve !== undefined && options.spares)
     throw usageError('exchanges have no spare codes; leave out --spares')
+
   const lines = [...voters, ...sparesFor(voters, options.spares, reporter)]
   const made = await issueWithProgress(uuid, lines, reporter)
   const inReserve = reserve === undefined ? undefined : pointsFor(reserve, made.credentials)
@@ -136,6 +137,7 @@ export async function generateCredentials(
   const reserveRoll =
     inReserve &&
     (await writeRoll(join(out, 'reserve'), entriesOf(voters, inReserve), isWeighted, scaleOf(voters)))
+
   const totalWeight = voters.reduce((sum, { weight }) => sum + weight, 0n)
   return {
     voters: voters.length,
@@ -156,6 +158,7 @@ export function sparesFor(
 ): readonly ListedVoter[] {
   if (!voters.every(isPerson)) throw usageError('the list of voters has lines of spare codes; delete them')
   const spares = newSpares(voters, wanted)
+
   const weights = new Set(spares.map(({ weight }) => weight))
   const count = spares.length === 0 ? 0 : voters.filter(({ weight }) => !weights.has(weight)).length
   if (count > 0) warn(reporter, (t) => t.spares.uncovered({ count }))
@@ -178,11 +181,13 @@ export async function writeCodeSet(
   const forLetters = returnCodes && { listOnly: true, linkOf: undefined }
   const files = await writeIssued(directory, table, made, { ...options, ...forLetters })
   if (returnCodes && !options.isJoint) await writeReturnSecret(directory, election, encryptsWith)
+
   const entries = entriesOf(table.voters, made)
   const first = table.voters.filter(isPerson).length
   const spares = new Set(entries.slice(first))
   if (spares.size === 0)
     return { ...files, roll: await writeRoll(directory, entries, table.isWeighted, scaleOf(table.voters)) }
+
   const rows = table.voters.slice(first).map(({ name }, i) => [name, made.credentials[first + i]!])
   if (!options.omitsCodes)
     await writeTable(join(directory, SPARE_CODES_FILE), ['name', 'credential'], rows, 0o600)
@@ -220,9 +225,11 @@ export function tableOf({
   // write such a heading, if need be above an empty column that shields another one from being mistaken.
   const headingOf = (kind: 'id' | 'email'): string | undefined => {
     const column = layout.columns[kind]
-    if (column === undefined) return otherColumns.some((one) => kindOf(one) === kind) ? kind : undefined
+    if (column === undefined)
+      return otherColumns.some((heading) => kindOf(heading) === kind) ? kind : undefined
     return kindOf(layout.headings[column]!) === kind ? layout.headings[column] : kind
   }
+
   const headings = present({ id: headingOf('id'), email: headingOf('email') })
   return { voters, isWeighted, headings, otherColumns, address, paperColumns, mapping: layout.mapping }
 }
@@ -235,10 +242,10 @@ export async function issueWithProgress(
 ): Promise<NewCredentials> {
   // Free the list's cells before the threads need their own memory.
   await collectGarbageIfCountLarge(count)
-  const tell = throttleProgress(reporter)
+  const reportProgress = throttleProgress(reporter)
   return issueOnThreads(
     { uuid, count },
-    (done) => tell(() => `credentials: ${done} of ${count}`),
+    (done) => reportProgress(() => `credentials: ${done} of ${count}`),
     reporter.signal(),
   )
 }
@@ -309,6 +316,7 @@ export async function writeIssued(
   } = {},
 ): Promise<IssuedFiles> {
   await makePrivateDirectory(directory)
+
   const kinds = (['id', 'email'] as const).filter((kind) => headings[kind] !== undefined)
   const personalHeadings = kinds.map((kind) => headings[kind]!)
   const personal = (voter: ListedVoter): readonly string[] => kinds.map((kind) => voter[kind] ?? '')
@@ -322,15 +330,27 @@ export async function writeIssued(
     await writeTable(path, heading, mapLazily(lines, rowOf), 0o600)
     return path
   }
+
   const weight = isWeighted ? ['weight'] : []
-  const own = ['name', 'credential', ...weight, ...(linkOf ? ['voting link'] : []), ...personalHeadings]
+  const fixedHeadings = [
+    'name',
+    'credential',
+    ...weight,
+    ...(linkOf ? ['voting link'] : []),
+    ...personalHeadings,
+  ]
   const credentialsFile = omitsCodes
     ? join(directory, '..', `credentials.${format}`)
     : await write(
         'credentials',
         voters.filter(isPerson),
         // Letters find columns by their headings, so a copied column must not hide one of ours.
-        [...own, ...otherColumns.map((one) => (own.includes(one.toLowerCase()) ? `${one} 2` : one))],
+        [
+          ...fixedHeadings,
+          ...otherColumns.map((heading) =>
+            fixedHeadings.includes(heading.toLowerCase()) ? `${heading} 2` : heading,
+          ),
+        ],
         (voter, i) => [
           voter.name,
           credentials[i]!,
@@ -340,11 +360,12 @@ export async function writeIssued(
           ...(voter.others ?? []),
         ],
       )
+
   const writeRegister = (name: string, keys: Uint8Array, uuid?: string): Promise<string> => {
     const seal =
       uuid === undefined
         ? []
-        : [sealOf(uuid, { voters, headings, isWeighted }, { credentials, points: keys })]
+        : [createSealCell(uuid, { voters, headings, isWeighted }, { credentials, points: keys })]
     return write(
       name,
       voters,
@@ -357,6 +378,7 @@ export async function writeIssued(
       ],
     )
   }
+
   const files = {
     credentials: credentialsFile,
     register: await writeRegister('register', points, election),
@@ -391,7 +413,7 @@ async function writeSingleFiles(
  * if `kindOf` recognises their column's heading. Otherwise, the code that later checks the seal could not
  * find that column.
  */
-function sealOf(
+function createSealCell(
   uuid: string,
   { voters, headings, isWeighted }: Pick<VoterTable, 'voters' | 'headings' | 'isWeighted'>,
   { credentials, points }: NewCredentials,
@@ -405,6 +427,6 @@ function sealOf(
 }
 
 /** Maps one element at a time, so that the results are never all in memory. */
-function* mapLazily<From, To>(list: readonly From[], map: (one: From, i: number) => To): Generator<To> {
-  for (const [i, one] of list.entries()) yield map(one, i)
+function* mapLazily<From, To>(list: readonly From[], map: (element: From, i: number) => To): Generator<To> {
+  for (const [i, element] of list.entries()) yield map(element, i)
 }

@@ -69,10 +69,13 @@ export function readEnrolments(
 ): Result<readonly EnrolmentEntry[], CodedError<'enrolments-invalid'>> {
   const text = readTextBytes(bytes)
   const entries =
-    text.ok && /^\s*[[{]/.test(text.value.text) ? ok(entriesInJson(text.value.text)) : entriesInList(bytes)
+    text.ok && /^\s*[[{]/.test(text.value.text)
+      ? ok(parseJsonEntries(text.value.text))
+      : parseListEntries(bytes)
   if (!entries.ok) return entries
   if (entries.value.length === 0)
     return refuse('enrolments-invalid', 'there is no entry in it; ask for the file again, or leave it out')
+
   const read = entries.value.flatMap(({ enrolment }) =>
     enrolment ? [{ credential: toHex(enrolment.credential), proof: toHex(enrolment.proof) }] : [],
   )
@@ -86,23 +89,24 @@ export function readEnrolments(
  * Reads a JSON array, or one object per line. Also accepts extra commas and objects that span several lines,
  * because editors and other programs produce both.
  */
-function entriesInJson(text: string): readonly EnrolmentEntry[] {
+function parseJsonEntries(text: string): readonly EnrolmentEntry[] {
   const whole = jsonOf(text)
   if (Array.isArray(whole))
-    return whole.map((value: unknown, i) => ({ place: `entry ${i + 1}`, enrolment: ofJson(value) }))
+    return whole.map((value: unknown, i) => ({ place: `entry ${i + 1}`, enrolment: parseJsonEntry(value) }))
+
   const lines = text.split('\n').map((line, i) => ({ text: line, line: i + 1 }))
   const isOnePerLine = jsonOf(lines.find(({ text }) => text.trim() !== '')?.text ?? '') !== undefined
-  const pieces = isOnePerLine ? lines : objectsIn(text)
+  const pieces = isOnePerLine ? lines : splitObjects(text)
   return pieces
     .filter(({ text }) => text.trim() !== '')
-    .map(({ text, line }) => ({ place: `line ${line}`, enrolment: ofPiece(text) }))
+    .map(({ text, line }) => ({ place: `line ${line}`, enrolment: parsePiece(text) }))
 }
 
 /**
  * Splits a text into pieces. Each piece is a flat (not nested) JSON object, or the text between two objects.
  * Drops the brackets and commas of an enclosing array.
  */
-function objectsIn(text: string): readonly { readonly text: string; readonly line: number }[] {
+function splitObjects(text: string): readonly { readonly text: string; readonly line: number }[] {
   let line = 1
   return (text.match(/\{[^{}]*\}?|[^{]+/g) ?? []).map((piece) => {
     const blanks = /^[\s,[\]]*/.exec(piece)?.[0] ?? ''
@@ -119,9 +123,10 @@ function objectsIn(text: string): readonly { readonly text: string; readonly lin
  * Reads entries from CSV or a workbook. Clerks may have added a header row or extra columns, and may have
  * pasted a whole entry into a single cell.
  */
-function entriesInList(bytes: Uint8Array): ReturnType<typeof readEnrolments> {
+function parseListEntries(bytes: Uint8Array): ReturnType<typeof readEnrolments> {
   const list = readList(bytes)
   if (!list.ok) return refuse('enrolments-invalid', list.error.detail)
+
   // An entry's proof covers its name, so every release must read it alike.
   const rows = rowsAs('earlier', list.value.sheets[0]?.rows ?? [])
   const first = rows.findIndex(({ cells }) => credentialsOf(cells.join()).length > 0)
@@ -131,13 +136,14 @@ function entriesInList(bytes: Uint8Array): ReturnType<typeof readEnrolments> {
   const top = titles.findIndex(({ cells }) => isHeadingOfEntries(cells))
   const heading = rows[top]?.cells ?? []
   const nameAt = heading.findIndex((cell) => kindOf(cell) === 'name')
+
   return ok(
     rows
       .slice(top + 1)
       .filter(({ cells }) => !isHeadingOfEntries(cells))
       .map(({ number, cells, isHidden }) => ({
         place: `line ${number}`,
-        enrolment: ofRow(cells, nameAt),
+        enrolment: toRowEnrolment(cells, nameAt),
         ...(isHidden && { isHidden }),
       })),
   )
@@ -154,14 +160,15 @@ function isHeadingOfEntries(cells: readonly string[]): boolean {
  * Reads the entry in a row. Returns undefined if the row also has a second credential or a second name,
  * because a clerk and the program might then see different entries in that row.
  */
-function ofRow(cells: readonly string[], nameAt: number): Enrolment | undefined {
-  const entry = ofCells(cells, nameAt)
+function toRowEnrolment(cells: readonly string[], nameAt: number): Enrolment | undefined {
+  const entry = findEnrolment(cells, nameAt)
   if (entry === undefined) return undefined
-  const own = toHex(entry.credential)
+
+  const entryCredential = toHex(entry.credential)
   const credentials = cells.filter(
     (cell) => cell !== entry.name && (isCredential(cell) || fromHex(cell, CREDENTIAL_BYTES) !== undefined),
   )
-  if (credentials.some((cell) => cell.toLowerCase() !== own)) return undefined
+  if (credentials.some((cell) => cell.toLowerCase() !== entryCredential)) return undefined
   const isTwice = credentials.length > 0 && cells.some((cell) => WHOLE_ENTRY.test(cell))
   return isTwice && cells[Math.max(nameAt, 0)] !== entry.name ? undefined : entry
 }
@@ -174,34 +181,35 @@ const WHOLE_ENTRY = /,[\da-f]{64},[\da-f]{128}$/i
  * is no name column, the name is taken from the only other non-empty cell. If several other cells are
  * non-empty, the name is taken from the cell before the credential.
  */
-function ofCells(cells: readonly string[], nameAt: number): Enrolment | undefined {
+function findEnrolment(cells: readonly string[], nameAt: number): Enrolment | undefined {
   const line = cells.find((cell) => WHOLE_ENTRY.test(cell))
   if (line !== undefined) {
     const [credential = '', proof = ''] = line.split(',').slice(-2)
     const name = line.slice(0, -credential.length - proof.length - 2).replace(/^"([\s\S]*)"$/, '$1')
-    return ofTexts({ name: plainCell(name.replaceAll('""', '"')), credential, proof })
+    return parseTexts({ name: plainCell(name.replaceAll('""', '"')), credential, proof })
   }
+
   const credentialAt = cells.findIndex((cell) => fromHex(cell, CREDENTIAL_BYTES) !== undefined)
   const proofAt = cells.findIndex((cell) => fromHex(cell, PROOF_BYTES) !== undefined)
   const others = cells.filter((cell, i) => cell !== '' && i !== credentialAt && i !== proofAt)
   const name = (nameAt >= 0 ? cells[nameAt] : others.length === 1 ? others[0] : cells[credentialAt - 1]) ?? ''
-  return ofTexts({ name, credential: cells[credentialAt] ?? '', proof: cells[proofAt] ?? '' })
+  return parseTexts({ name, credential: cells[credentialAt] ?? '', proof: cells[proofAt] ?? '' })
 }
 
 /**
  * Parses one piece of JSON as an entry. Returns undefined without parsing if the text is too short to hold a
  * proof, because a failing `JSON.parse` is slow.
  */
-function ofPiece(text: string): Enrolment | undefined {
-  return text.length < 2 * PROOF_BYTES ? undefined : ofJson(jsonOf(text))
+function parsePiece(text: string): Enrolment | undefined {
+  return text.length < 2 * PROOF_BYTES ? undefined : parseJsonEntry(jsonOf(text))
 }
 
-function ofJson(value: unknown): Enrolment | undefined {
+function parseJsonEntry(value: unknown): Enrolment | undefined {
   const texts = TEXTS.safeParse(value)
-  return texts.success ? ofTexts(texts.data) : undefined
+  return texts.success ? parseTexts(texts.data) : undefined
 }
 
-function ofTexts(texts: EnrolmentTexts): Enrolment | undefined {
+function parseTexts(texts: EnrolmentTexts): Enrolment | undefined {
   const name = texts.name.trim()
   const credential = fromHex(texts.credential.trim(), CREDENTIAL_BYTES)
   const proof = fromHex(texts.proof.trim(), PROOF_BYTES)

@@ -61,7 +61,7 @@ export function fingerprintOf(register: readonly RegisterEntry[], { privateKey }
   return hmac.digest('hex')
 }
 
-async function notesOf(key: string): Promise<readonly string[]> {
+async function loadNotes(key: string): Promise<readonly string[]> {
   const path = `${key}.registers`
   return (await pathExists(path)) ? (await readText(path, ROLL_BYTES_MAX)).split('\n').filter(Boolean) : []
 }
@@ -80,7 +80,7 @@ export async function fixRegisters(
   const roll = `${record.draft.uuid} ${toHex(rollHash)} `
   const added = fingerprints.map((fingerprint) => `${roll}${fingerprint}`)
   const withAdded = async (): Promise<string | undefined> => {
-    const notes = await notesOf(key)
+    const notes = await loadNotes(key)
     const first = new Set(notes.filter((note) => note.startsWith(roll)))
     if (added.every((note) => first.has(note))) return undefined
     if (first.size > 0)
@@ -107,16 +107,18 @@ export function heldExchanges<T extends WithStatus>(
   exchanges: readonly (ExchangeTerms & { readonly read: { readonly record: T } })[],
 ): readonly T[] {
   const live = exchanges.filter(({ read }) => !hasEndedWithoutResult(read.record))
-  return live.filter((one) => !live.some((first) => isReserveOf(one, first))).map(({ read }) => read.record)
+  return live
+    .filter((exchange) => !live.some((first) => isReserveOf(exchange, first)))
+    .map(({ read }) => read.record)
 }
 
 /** Returns the register fingerprints that were saved for these elections' accepted rolls. */
-export async function fixedRegisters(
+export async function loadFixedRegisters(
   key: string,
   records: readonly ElectionRecord[],
 ): Promise<ReadonlySet<string>> {
   const rolls = records.flatMap(({ draft, roll }) => (roll ? [`${draft.uuid} ${toHex(roll.hash)} `] : []))
-  const notes = (await notesOf(key)).filter((note) => rolls.some((roll) => note.startsWith(roll)))
+  const notes = (await loadNotes(key)).filter((note) => rolls.some((roll) => note.startsWith(roll)))
   return new Set(notes.map((note) => note.split(' ')[2] ?? ''))
 }
 
@@ -126,6 +128,6 @@ export async function fixedRegisters(
  * even if the registrars have signed it.
  */
 export function canBeExchanged(held: readonly ElectionRecord[], voters: number): boolean {
-  const ballots = held.reduce((sum, one) => sum + (hasResult(one) ? one.voted : 0), 0)
+  const ballots = held.reduce((sum, exchange) => sum + (hasResult(exchange) ? exchange.voted : 0), 0)
   return held.length > 0 && voters <= ballots
 }

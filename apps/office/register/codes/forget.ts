@@ -49,7 +49,7 @@ to another directory; and traces of deleted files that the disk may keep.`
  */
 export async function codesIn(directory: string): Promise<readonly string[]> {
   if (!(await pathExists(directory))) return []
-  const { lists, single } = await privateFilesOf(directory, true)
+  const { lists, single } = await findPrivateFiles(directory, true)
   const voters = join(directory, 'voters')
   const hasOthers = (await readdir(voters).catch(() => [])).length > single.length
   const codes = lists.filter((path) => !MATCHES_FILES.includes(basename(path)))
@@ -58,18 +58,18 @@ export async function codesIn(directory: string): Promise<readonly string[]> {
 
 /** Finds the files that say which voter has which credential. */
 export function registersIn(directory: string): Promise<readonly string[]> {
-  return existingIn(directory, REGISTERS)
+  return findExisting(directory, REGISTERS)
 }
 
 /** Finds the registers and their mapping. */
 export function registerFilesIn(directory: string): Promise<readonly string[]> {
-  return existingIn(directory, REGISTER_FILES)
+  return findExisting(directory, REGISTER_FILES)
 }
 
-async function existingIn(directory: string, names: readonly string[]): Promise<readonly string[]> {
+async function findExisting(directory: string, names: readonly string[]): Promise<readonly string[]> {
   const paths = names.map((name) => join(directory, name))
-  const found = await Promise.all(paths.map(pathExists))
-  return paths.filter((_, i) => found[i])
+  const existence = await Promise.all(paths.map(pathExists))
+  return paths.filter((_, i) => existence[i])
 }
 
 /** The private files of a directory, and a text that says what is lost with them. */
@@ -86,13 +86,14 @@ export async function planForgetting(
   { stress }: Wording = FOR_SCRIPTS,
 ): Promise<Forgetting> {
   const folders = await codeDirectories(directory)
-  const found = await Promise.all(folders.map((folder) => privateFilesOf(folder, keepRegister)))
+  const folderFiles = await Promise.all(folders.map((folder) => findPrivateFiles(folder, keepRegister)))
   // Delete the per-voter files first and the lists last. If the deletion is interrupted, the next run finds
   // the remaining files.
-  const files = [...found.flatMap(({ single }) => single), ...found.flatMap(({ lists }) => lists)]
+  const files = [...folderFiles.flatMap(({ single }) => single), ...folderFiles.flatMap(({ lists }) => lists)]
   if (files.length === 0)
     throw new OfficeError('nothing-to-forget', `there are no private credentials in ${directory}`)
-  const names = found.flatMap(({ lists, single }, i) => [
+
+  const names = folderFiles.flatMap(({ lists, single }, i) => [
     ...lists.map((path) => `  ${path}`),
     ...(single.length > 0
       ? [`  ${join(folders[i]!, 'voters')}/  ${single.length} files, one per voter`]
@@ -102,6 +103,7 @@ export async function planForgetting(
     names.push(
       `${stress('Print the spare letters first')} (credentials letters --spares). Giving them out needs the register.`,
     )
+
   const loss = keepRegister ? LOSS.replace(LOST_REGISTER, '') : LOSS
   return { places: folders, files, text: `These files will be deleted:\n${names.join('\n')}\n\n${loss}` }
 }
@@ -137,13 +139,14 @@ export async function deletePrivate(paths: readonly string[]): Promise<void> {
  * Finds the private files in a directory. `lists` has the CSV files, workbooks and letters, with
  * `credentials.csv` or `credentials.xlsx` last. `single` has the per-voter files in `voters/`.
  */
-async function privateFilesOf(
+async function findPrivateFiles(
   directory: string,
   keepRegister: boolean,
 ): Promise<{ readonly lists: readonly string[]; readonly single: readonly string[] }> {
   const entries = await readdir(directory, { withFileTypes: true }).catch((error: unknown) => {
     throw unreadable(directory, error)
   })
+
   const lists: string[] = []
   for (const entry of entries) {
     const path = join(directory, entry.name)
@@ -153,6 +156,7 @@ async function privateFilesOf(
     )
     if (isList || (entry.name.endsWith('.html') && (await isLetters(path)))) lists.push(path)
   }
+
   const voters = join(directory, 'voters')
   const hasVoters = entries.some((entry) => entry.name === 'voters' && entry.isDirectory())
   const single = hasVoters ? await readdir(voters, { withFileTypes: true }) : []

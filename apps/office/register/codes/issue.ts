@@ -60,18 +60,22 @@ export function issueHere({ uuid, count, among }: IssueTask): NewCredentials {
     Array.from({ length: count }, () => createCredential(random)),
   )
   if (among === undefined) return drawn
+
   const { group, groups, reserve } = among
-  const belonging = ({ credentials, points }: NewCredentials): readonly string[] =>
+  const keepGroup = ({ credentials, points }: NewCredentials): readonly string[] =>
     credentials.filter(
       (_, i) => groupOf(points.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES), groups) === group,
     )
-  const own = belonging(drawn)
-  return pointsFor(uuid, reserve === undefined ? own : belonging(pointsFor(reserve, own)))
+  const inGroup = keepGroup(drawn)
+  return pointsFor(uuid, reserve === undefined ? inGroup : keepGroup(pointsFor(reserve, inGroup)))
 }
 
 /** Derives the public credential of each private credential, for the election or exchange `uuid`. */
 export function pointsFor(uuid: string, credentials: readonly string[]): NewCredentials {
-  return { credentials, points: publicCredentials(credentials.map((one) => credentialSecret(uuid, one))) }
+  return {
+    credentials,
+    points: publicCredentials(credentials.map((credential) => credentialSecret(uuid, credential))),
+  }
 }
 
 /** Buffers a source of random bytes: the returned function fetches at least `size` bytes at a time. */
@@ -108,10 +112,12 @@ export async function issueOnThreads(
     credentials.push(...wanted)
     onProgress(credentials.length)
   }
-  if (count * drawsFor(task) < THREADS_FROM) {
+
+  if (count * estimateDraws(task) < THREADS_FROM) {
     for (const batch of batches()) take(issueHere(batch))
     return { credentials, points }
   }
+
   signal.throwIfAborted()
   const start = (): Worker => startThread('issue-worker', import.meta.url)
   for await (const made of runOnThreads<NewCredentials>(start, batches())) {
@@ -123,7 +129,7 @@ export async function issueOnThreads(
 }
 
 /** Returns how many random credentials must be generated, on average, to get one in the requested group. */
-function drawsFor({ among }: Pick<IssueTask, 'among'>): number {
+function estimateDraws({ among }: Pick<IssueTask, 'among'>): number {
   if (among === undefined) return 1
   return among.reserve === undefined ? among.groups : among.groups ** 2
 }

@@ -71,6 +71,7 @@ export function warnOfSharedFiles(
 ): void {
   const files = groupBy(matches, ({ file }) => file)
   if (files.size < 2) return
+
   for (const [file, voters] of files) {
     if (voters.length < 2) continue
     const names = voters.slice(0, MATCHES_SHOWN_MAX).map(voterText)

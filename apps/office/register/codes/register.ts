@@ -81,28 +81,33 @@ export async function readRegisterFile(uuid: string, file: string): Promise<Regi
   const isJson = text.ok && /^\s*[[{]/.test(text.value.text)
   // Each entry has a proof, so a long register need not be parsed twice.
   const entries = !text.ok || isJson || PROOF.test(text.value.text) ? readEnrolments(bytes) : undefined
+
   // Parse a file of voters' entries exactly as `credentials collect` does. A different parser could find a
   // different name or credential in the same file.
   const isEntry = ({ enrolment }: EnrolmentEntry): boolean =>
     enrolment !== undefined && (uuid === '' || isProven(uuid, enrolment))
   if (entries && (isJson || (entries.ok && isEntry(entries.value[0]!)))) {
-    const all = ofFile(file, entries)
-    const people = all.map(({ place, enrolment }) => {
+    const filed = ofFile(file, entries)
+    const people = filed.map(({ place, enrolment }) => {
       if (enrolment === undefined) throw invalid(`${place}: this is not a complete entry`)
       return { name: enrolment.name, credentialOf: () => enrolment.credential }
     })
-    const proven: RegisterFile['proven'] = () => (uuid !== '' && all.every(isEntry) ? { uuid } : undefined)
+    const proven: RegisterFile['proven'] = () => (uuid !== '' && filed.every(isEntry) ? { uuid } : undefined)
     return { people, spares: [], proven, fingerprint: () => undefined }
   }
+
   const holders = readHolders(bytes)
   if (!holders.ok) throw invalid(holders.error.detail)
-  const all = holders.value.map((holder) => {
+  const lines = holders.value.map((holder) => {
     const entry = toRegisterEntry(uuid, holder)
     // Do not put the cell into the error, because it may be a private credential.
     if (entry === undefined) throw invalid(`line ${holder.line}: there is no valid credential`)
     return entry
   })
-  return toRegisterFile(all, holders.value.find(({ columns }) => columns[SEAL_COLUMN])?.columns[SEAL_COLUMN])
+  return toRegisterFile(
+    lines,
+    holders.value.find(({ columns }) => columns[SEAL_COLUMN])?.columns[SEAL_COLUMN],
+  )
 }
 
 /** Returns undefined if the line has no valid credential. The entry holds nothing else of the file. */
@@ -126,14 +131,15 @@ function toRegisterEntry(
   }
 }
 
-function toRegisterFile(all: readonly RegisterEntry[], seal: string | undefined): RegisterFile {
-  const lines = (): readonly SealedLine[] => all.map((one) => sealedLine(one, one.credentialOf()))
-  const spares = all.filter((line) => !isPerson(line)).map((line) => ({ ...line, ...spareIn(line)! }))
+function toRegisterFile(entries: readonly RegisterEntry[], seal: string | undefined): RegisterFile {
+  const lines = (): readonly SealedLine[] => entries.map((entry) => sealedLine(entry, entry.credentialOf()))
+  const spares = entries.filter((line) => !isPerson(line)).map((line) => ({ ...line, ...spareIn(line)! }))
+
   let sealed: SealedFor | undefined
   const proven = (): SealedFor | undefined =>
     (sealed ??= seal === undefined ? undefined : openSeal(lines(), seal))
   const fingerprint: RegisterFile['fingerprint'] = (hash) => proven() && cellFingerprint(lines(), seal!, hash)
-  return { people: all.filter(isPerson), spares, proven, fingerprint, hasSeal: seal !== undefined }
+  return { people: entries.filter(isPerson), spares, proven, fingerprint, hasSeal: seal !== undefined }
 }
 
 export type RegisterReader = typeof readRegisterFile

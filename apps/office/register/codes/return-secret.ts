@@ -76,7 +76,7 @@ export async function writeReturnSecret(
   key?: SigningKey,
 ): Promise<void> {
   const drawn = randomScalar(systemRandom)
-  const secret = key === undefined ? `${drawn}` : encrypted(drawn, election, key)
+  const secret = key === undefined ? `${drawn}` : encryptSecret(drawn, election, key)
   await writeNewFile(join(directory, RETURN_SECRET_FILE), `${JSON.stringify({ election, secret })}\n`, 0o600)
 }
 
@@ -86,26 +86,30 @@ export async function reencryptSecrets(
   old: SigningKey,
   successor: SigningKey,
 ): Promise<void> {
-  for (const own of await returnSecretsIn(directory)) {
-    const { election, stored, file } = own
+  for (const returnSecret of await loadReturnSecrets(directory)) {
+    const { election, stored, file } = returnSecret
     if (typeof stored === 'bigint' || stored.registrar !== toHex(old.publicKey)) continue
-    const secret = encrypted(secretOf(own, old), election, successor)
+    const secret = encryptSecret(secretOf(returnSecret, old), election, successor)
     await replaceFile(file, `${JSON.stringify({ election, secret })}\n`, 0o600)
   }
 }
 
-function encrypted(secret: bigint, election: string, key: SigningKey): Encrypted {
+function encryptSecret(secret: bigint, election: string, key: SigningKey): Encrypted {
   const commitment = pointToHex(multiplySecret(GENERATOR, secret))
-  const ciphertext = cipherOf(key, election, commitment).encrypt(toBigEndian(secret, SECRET_BYTES))
+  const ciphertext = createCipher(key, election, commitment).encrypt(toBigEndian(secret, SECRET_BYTES))
   return { registrar: toHex(key.publicKey), commitment, ciphertext: toHex(ciphertext) }
 }
 
-function cipherOf({ privateKey }: SigningKey, election: string, commitment: string): ReturnType<typeof gcm> {
+function createCipher(
+  { privateKey }: SigningKey,
+  election: string,
+  commitment: string,
+): ReturnType<typeof gcm> {
   return gcm(deriveBytes(privateKey, `psephos/return-secret/1|${commitment}|${election}`, 32), NONCE)
 }
 
 /** Reads the secrets in a directory of codes: none, one, or one for each ballot paper. It needs no key. */
-export async function returnSecretsIn(directory: string): Promise<readonly ReturnSecret[]> {
+export async function loadReturnSecrets(directory: string): Promise<readonly ReturnSecret[]> {
   const secrets: ReturnSecret[] = []
   for (const folder of await codeDirectories(directory)) {
     const file = join(folder, RETURN_SECRET_FILE)
@@ -134,14 +138,15 @@ export function requireOwner({ stored, file }: ReturnSecret, publicKey: Uint8Arr
 }
 
 /** Returns k. If it is encrypted, fails with `passphrase-missing` without a key. */
-export function secretOf(own: ReturnSecret, key?: SigningKey): bigint {
-  const { election, stored, file } = own
+export function secretOf(returnSecret: ReturnSecret, key?: SigningKey): bigint {
+  const { election, stored, file } = returnSecret
   if (typeof stored === 'bigint') return stored
   if (key === undefined)
     throw new OfficeError('passphrase-missing', `${file} is encrypted; add the printer's key with --key FILE`)
-  requireOwner(own, key.publicKey)
+
+  requireOwner(returnSecret, key.publicKey)
   try {
-    return bigEndian(cipherOf(key, election, stored.commitment).decrypt(fromHex(stored.ciphertext)!))
+    return bigEndian(createCipher(key, election, stored.commitment).decrypt(fromHex(stored.ciphertext)!))
   } catch (error) {
     throw new OfficeError('credentials-invalid', `${file}: ${DAMAGED}`, error)
   }

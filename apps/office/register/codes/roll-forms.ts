@@ -16,10 +16,11 @@ export function formHash(text: string, wanted?: string): string {
   const { json } = rollParts(text)
   const hash = toHex(payloadHash(json))
   if (wanted === undefined || hash === wanted) return hash
+
   const bare = json.replaceAll(',1"', '"')
   if (/,\d/.test(bare)) return hash
-  const other = bare === json ? json.replace(/[\da-f]{64}/g, '$&,1') : bare
-  return toHex(payloadHash(other)) === wanted ? wanted : hash
+  const otherForm = bare === json ? json.replace(/[\da-f]{64}/g, '$&,1') : bare
+  return toHex(payloadHash(otherForm)) === wanted ? wanted : hash
 }
 
 /** Whether a roll file has the same credentials and weights as the roll whose hash is `hash`. */
@@ -37,6 +38,7 @@ export function rollParts(text: string): {
   const [head, places, scale] =
     /^\{(?:"spares":\[([\d,]+)\],)?(?:"weightScale":([1-9]\d{0,15}),)?"roll":/.exec(whole) ?? []
   if (head === undefined || !whole.endsWith('}')) return { json: whole, spares: [] }
+
   const spares = places?.split(',').map(Number) ?? []
   return { json: whole.slice(head.length, -1), spares, ...(scale && { weightScale: BigInt(scale) }) }
 }

@@ -34,6 +34,7 @@ export async function readRoll(file: string): Promise<RollFile> {
   const { json, spares, ...scale } = rollParts(await readText(file, ROLL_BYTES_MAX))
   const hash = payloadHash(json)
   const roll = ofFile(file, parseRoll(json))
+
   const { voters, totalWeight } = roll
   if (voters > MAX_VOTERS || totalWeight > MAX_TOTAL_WEIGHT)
     throw new OfficeError(
@@ -44,6 +45,7 @@ export async function readRoll(file: string): Promise<RollFile> {
     )
   if (spares.some((index, i) => index >= voters || index <= (spares[i - 1] ?? -1)))
     throw new OfficeError('roll-invalid', `${file}: its list of spare codes is damaged; get the file again`)
+
   return { ...roll, ...scale, hash, ...(spares.length > 0 && { spares }) }
 }
 
@@ -69,6 +71,7 @@ type ScaledRoll = FlatRoll & Pick<RollFile, 'weightScale'>
 /** Returns the part of a roll that belongs to people. */
 export function rollOfPeople(roll: RollFile): ScaledRoll {
   if (roll.spares === undefined) return roll
+
   const spares = new Set(roll.spares)
   const weights = roll.weights.filter((_, index) => !spares.has(index))
   const credentials = new Uint8Array(weights.length * POINT_BYTES)
@@ -77,6 +80,7 @@ export function rollOfPeople(roll: RollFile): ScaledRoll {
     if (!spares.has(index))
       credentials.set(roll.credentials.subarray(at, at + POINT_BYTES), POINT_BYTES * kept++)
   }
+
   const totalWeight = BigInt(weights.reduce((sum, weight) => sum + weight, 0))
   const scale = present({ weightScale: roll.weightScale })
   return { ...scale, voters: weights.length, isWeighted: roll.isWeighted, totalWeight, credentials, weights }
@@ -89,8 +93,8 @@ export function rollOfPeople(roll: RollFile): ScaledRoll {
 export function asAccepted(roll: RollFile, { roll: accepted }: ElectionRecord): RollFile {
   if (accepted === undefined || accepted.isWeighted === roll.isWeighted) return roll
   if (roll.totalWeight !== BigInt(roll.voters)) return roll
-  const other = hashedRoll({ ...roll, isWeighted: accepted.isWeighted })
-  return equalBytes(other.hash, accepted.hash) ? { ...roll, ...other } : roll
+  const otherForm = hashedRoll({ ...roll, isWeighted: accepted.isWeighted })
+  return equalBytes(otherForm.hash, accepted.hash) ? { ...roll, ...otherForm } : roll
 }
 
 /** Warns if the voters' weights could reveal how someone voted. `paper` names their ballot paper. */

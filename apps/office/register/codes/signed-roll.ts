@@ -23,7 +23,7 @@ import { isPerson } from './spare-lines.ts'
 /** Fails unless the register's spares are exactly those of the roll file. Returns their lines. */
 export function compareSpares(roll: RollFile, registers: readonly RegisterFile[]): readonly ComparedVoter[] {
   const lines = registers.flatMap(({ spares }) => spares)
-  const found = lines.map(({ name, weight, credentialOf }) => ({
+  const spareLines = lines.map(({ name, weight, credentialOf }) => ({
     name,
     weight,
     credential: toHex(credentialOf()),
@@ -31,11 +31,13 @@ export function compareSpares(roll: RollFile, registers: readonly RegisterFile[]
   const marked = (roll.spares ?? [])
     .flatMap((index) => rollEntries(roll, index, index + 1))
     .map(({ credential, weight }) => `${toHex(credential)} ${weight}`)
-  const listed = found.map(({ credential, weight }) => `${credential} ${weight}`)
+  const listed = spareLines.map(({ credential, weight }) => `${credential} ${weight}`)
+
   const isNumbered = new Set(lines.map(({ number }) => number)).size === lines.length
   const hasOneSecret = new Set(lines.map(({ secret }) => secret)).size <= 1
   const hasScale = lines.every(({ weightScale = 1n }) => weightScale === (roll.weightScale ?? 1n))
-  if (isNumbered && hasOneSecret && hasScale && marked.sort().join() === listed.sort().join()) return found
+  if (isNumbered && hasOneSecret && hasScale && marked.sort().join() === listed.sort().join())
+    return spareLines
   throw new OfficeError(
     'register-unfit',
     `the ${marked.length} spare codes of the roll are not the ${lines.length} of the register. ` +
@@ -53,6 +55,7 @@ export function requireSpares(roll: RollFile, record: ElectionRecord, reporter: 
       `the roll has ${spares.length} spare codes, but the draft allows ${most}; make new codes`,
     )
   if (most === 0) return
+
   if (record.roll !== undefined && acceptedSpares(roll, record).join() !== spares.join())
     throw new OfficeError(
       'roll-differs',
@@ -64,20 +67,20 @@ export function requireSpares(roll: RollFile, record: ElectionRecord, reporter: 
 /** Returns the places of the accepted roll's spares: the unused ones, and those that are given out. */
 function acceptedSpares(roll: RollFile, record: ElectionRecord): readonly number[] {
   const unused = new Set(record.changes?.unusedSpares)
-  const given = new Set(
+  const issued = new Set(
     madeChanges(record).flatMap(({ request: { change } }) =>
       'spare' in change ? [toHex(change.spare)] : [],
     ),
   )
   return rollEntries(roll).flatMap(({ credential }, index) =>
-    unused.has(index) || given.has(toHex(credential)) ? [index] : [],
+    unused.has(index) || issued.has(toHex(credential)) ? [index] : [],
   )
 }
 
 /** Fails unless a paper's lines have all spares. Otherwise, no stolen code of its voters could be replaced. */
 export function requireSameSpares(
-  all: readonly ComparedVoter[],
-  own: readonly ComparedVoter[],
+  jointLines: readonly ComparedVoter[],
+  paperLines: readonly ComparedVoter[],
   paper: ElectionRecord,
 ): void {
   const namesOf = (lines: readonly ComparedVoter[]): string =>
@@ -85,7 +88,7 @@ export function requireSameSpares(
       .flatMap((line) => (isPerson(line) ? [] : line.name))
       .sort()
       .join()
-  if (namesOf(all) === namesOf(own)) return
+  if (namesOf(jointLines) === namesOf(paperLines)) return
   throw new OfficeError(
     'register-unfit',
     `"${oneLine(paper.draft.name)}" has other spare codes. Do not sign; ask for new codes`,

@@ -61,12 +61,14 @@ export function fittingSpares<T extends Pick<ListedVoter, 'weight'>>(
 export function newSpares(voters: readonly ListedVoter[], count = 0): readonly ListedVoter[] {
   if (count === 0) return []
   if (count > MAX_SPARES) throw usageError(`a roll has at most ${MAX_SPARES} spare codes; ask for fewer`)
+
   const sizes = new Map<bigint, number>()
   for (const { weight } of voters) sizes.set(weight, (sizes.get(weight) ?? 0) + 1)
   const kinds = [...sizes].sort((a, b) => b[1] - a[1]).slice(0, count)
-  const all = kinds.flatMap(([weight, size]) => Array<bigint>(size).fill(weight))
+  const weights = kinds.flatMap(([weight, size]) => Array<bigint>(size).fill(weight))
   const length = count - kinds.length
-  const rest = Array.from({ length }, (_, i) => all[Math.floor(((i + 0.5) * all.length) / length)]!)
+  const rest = Array.from({ length }, (_, i) => weights[Math.floor(((i + 0.5) * weights.length) / length)]!)
+
   const secret = toHex(systemRandom(16))
   const weightScale = scaleOf(voters)
   const wanted = [...kinds.map(([weight]) => weight), ...rest].map((weight) => ({ weight }))

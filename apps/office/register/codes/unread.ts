@@ -31,9 +31,12 @@ export function unreadLineError(bytes: Uint8Array, read: readonly ReadEntry[]): 
   const credentialIn = (line: string): readonly string[] => {
     // A voter number can look like a credential. So if a line has several values that look like credentials,
     // it is enough that the parser found one of them.
-    const all = credentialsOf(line)
-    return all.length === 0 ? [] : [all.find((one) => known.has(one.toLowerCase())) ?? all[0]!]
+    const candidates = credentialsOf(line)
+    return candidates.length === 0
+      ? []
+      : [candidates.find((candidate) => known.has(candidate.toLowerCase())) ?? candidates[0]!]
   }
+
   const proofs = read.flatMap(({ proof }) => proof ?? [])
   const line = findUnreadLine(lines, proofsOf, proofs) ?? findUnreadLine(lines, credentialIn, credentials)
   return line === undefined ? undefined : unreadText(line)

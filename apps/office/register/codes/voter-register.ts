@@ -21,8 +21,8 @@ import { type ListedPerson, personKey } from '../../reading/voters/directory.ts'
 import { scaleOf } from '../../reading/voters/scale.ts'
 import {
   type AddedVoter,
-  addedVoters,
-  notedPeople,
+  loadAddedVoters,
+  loadNotedPeople,
   type PaperRegister,
   type SharedRegisters,
   tagOf,
@@ -107,56 +107,64 @@ export async function loadVoterRegister<P extends PaperRegister>(
   registers: SharedRegisters<P>,
   uuid = '',
 ): Promise<VoterRegister<P>> {
-  const all = await readRegisterFile(uuid, registers.all)
-  if (uuid === '' && all.people.some(({ isSecret }) => isSecret))
+  const joint = await readRegisterFile(uuid, registers.all)
+  if (uuid === '' && joint.people.some(({ isSecret }) => isSecret))
     throw usageError(`${registers.all} has the voters' secret codes; give register.csv instead`)
-  const noted = await notedPeople(registers, all.spares)
+
+  const noted = await loadNotedPeople(registers, joint.spares)
   const spent = new Set<number>()
   for (const { read, register } of registers.cancelled ?? [])
     for (const { number, credentialOf } of (await readRegisterFile('', register)).spares)
       if (issueOf(read.record, credentialOf())) spent.add(number)
-  const added = await addedVoters(registers)
-  const everybody = [...all.people, ...added]
+
+  const added = await loadAddedVoters(registers)
+  const everybody = [...joint.people, ...added]
   const find = finderOf(everybody)
   const elections: ElectionCodes[] = []
   for (const { read, register } of registers.papers) {
-    const own = register === registers.all ? all : await readRegisterFile('', register)
-    const people = [...own.people, ...(await addedVoters(registers, { read, register }))]
-    const hasOwnLetters = own.spares.some(({ secret }) => secret !== all.spares[0]?.secret)
+    const paperFile = register === registers.all ? joint : await readRegisterFile('', register)
+    const people = [...paperFile.people, ...(await loadAddedVoters(registers, { read, register }))]
+    const hasOwnLetters = paperFile.spares.some(({ secret }) => secret !== joint.spares[0]?.secret)
     // New letters repeat the spent numbers, so the changes before the copy would look half made.
-    const spares = own.spares.filter(
-      (one) => !(hasOwnLetters && spent.has(one.number)) || issueOf(read.record, one.credentialOf()),
+    const spares = paperFile.spares.filter(
+      (spare) => !(hasOwnLetters && spent.has(spare.number)) || issueOf(read.record, spare.credentialOf()),
     )
     elections.push({
       record: read.record,
       hasOwnLetters,
       spares: new Map(spares.map(({ number, credentialOf }) => [number, credentialOf()])),
-      firsts: new Map(people.map((one) => [personKey(find(one) ?? one), one.credentialOf()])),
-      owners: new Map(people.map((one) => [toHex(one.credentialOf()), find(one) ?? one])),
+      firsts: new Map(people.map((person) => [personKey(find(person) ?? person), person.credentialOf()])),
+      owners: new Map(people.map((person) => [toHex(person.credentialOf()), find(person) ?? person])),
     })
   }
+
   const personIn: VoterRegister['personIn'] = ({ record, owners }, change) =>
     change.kind === 'add'
       ? noted.get(toHex(change.person))
       : owners.get(toHex(firstCredential(record, change.credential)))
   const isUnused = ({ number }: SpareLine): boolean =>
     !spent.has(number) && elections.every((codes) => !codes.spares.has(number) || isUnusedOn(codes, number))
-  const unusedSpares = all.spares.filter(isUnused)
-  const changes = changesIn(elections, personIn)
-  const statuses = statusesAfter(changes)
+  const unusedSpares = joint.spares.filter(isUnused)
+  const changes = listChanges(elections, personIn)
+  const statuses = computeStatuses(changes)
+
   return {
     registers,
     people: everybody,
     added,
-    spares: all.spares,
+    spares: joint.spares,
     unusedSpares,
     lettersLeft: unusedSpares.length,
-    weightScale: scaleOf(all.spares),
-    tagOf: (person) => tagOf(all.spares, person),
+    weightScale: scaleOf(joint.spares),
+    tagOf: (person) => tagOf(joint.spares, person),
     elections,
     changes,
     unseenAdditions: changes.filter(({ kind, person }) => kind === 'add' && person === undefined).length,
-    boxes: () => peopleOnPapers(everybody, elections).map((own, i) => ({ ...registers.papers[i]!, ...own })),
+    boxes: () =>
+      matchPeople(everybody, elections).map((paperPeople, i) => ({
+        ...registers.papers[i]!,
+        ...paperPeople,
+      })),
     find,
     currentCode: (person, election = elections[0]!) => credentialOn(election, person),
     status: (person) => statuses.get(personKey(find(person) ?? person)) ?? {},
@@ -195,14 +203,14 @@ export function isLive({ record }: ElectionCodes, kind: VoterChange['kind']): bo
 
 /** Whether an election lacks a person's change, or lets the person's new letter vote for another. */
 function lagsOn(codes: ElectionCodes, person: ListedPerson, number: number | undefined): boolean {
-  const own = credentialOn(codes, person)
-  if (number === undefined || isUnusedOn(codes, number)) return own !== undefined
+  const current = credentialOn(codes, person)
+  if (number === undefined || isUnusedOn(codes, number)) return current !== undefined
   const spare = codes.spares.get(number)
   if (spare === undefined) return false
-  return own === undefined ? revocationOf(codes.record, spare) === undefined : !equalBytes(own, spare)
+  return current === undefined ? revocationOf(codes.record, spare) === undefined : !equalBytes(current, spare)
 }
 
-function changesIn(
+function listChanges(
   elections: readonly ElectionCodes[],
   personIn: VoterRegister['personIn'],
 ): readonly VoterChangeRow[] {
@@ -212,13 +220,16 @@ function changesIn(
       for (const { request } of isMade ? madeChanges(codes.record) : waitingRequests([codes.record])) {
         const { change, reason } = request
         if (!isVoterChange(change)) continue
+
         const person = personIn(codes, change)
         const spare = 'spare' in change ? numberOn(codes, change.spare) : undefined
         const isVoid =
           'spare' in change && numberOn(codes, currentCredential(codes.record, change.spare)) !== spare
-        const lags = (other: ElectionCodes): boolean => person !== undefined && lagsOn(other, person, spare)
-        const isWhole = isMade && !elections.filter((one) => isLive(one, change.kind)).some(lags)
+        const lags = (election: ElectionCodes): boolean =>
+          person !== undefined && lagsOn(election, person, spare)
+        const isWhole = isMade && !elections.filter((election) => isLive(election, change.kind)).some(lags)
         const state = isVoid ? 'void' : isWhole ? 'made' : 'waiting'
+
         const key = [change.kind, spare, person && personKey(person)].join()
         const requests = [...(entries.get(key)?.requests ?? []), requestId(request)]
         entries.set(key, { kind: change.kind, person, spare, reason, state, requests })
@@ -226,7 +237,7 @@ function changesIn(
   return [...entries.values()]
 }
 
-function statusesAfter(changes: readonly VoterChangeRow[]): ReadonlyMap<string, LetterStatus> {
+function computeStatuses(changes: readonly VoterChangeRow[]): ReadonlyMap<string, LetterStatus> {
   const statuses = new Map<string, LetterStatus>()
   for (const { kind, person, spare, state } of changes) {
     if (person === undefined || state === 'waiting') continue
@@ -241,7 +252,7 @@ function statusesAfter(changes: readonly VoterChangeRow[]): ReadonlyMap<string, 
   return statuses
 }
 
-function peopleOnPapers(
+function matchPeople(
   people: readonly RegisterEntry[],
   elections: readonly ElectionCodes[],
 ): readonly PaperPeople[] {
@@ -254,11 +265,13 @@ function peopleOnPapers(
       )
     known.set(personKey(person), toHex(person.credentialOf()))
   }
+
   if (new Set(known.values()).size < known.size)
     throw new OfficeError(
       'register-unfit',
       'the register has a credential twice; use the one that you signed with',
     )
+
   return elections.map(({ owners }) => {
     const credentials = new Map<string, Uint8Array>()
     const unmatched: string[] = []

@@ -15,8 +15,8 @@ export interface VotersPages {
 }
 
 /** Parses the values of `--page`. Throws a usage error if one is invalid. */
-export function readPages(given: readonly string[]): VotersPages {
-  const pages = given.map((text) => {
+export function readPages(addresses: readonly string[]): VotersPages {
+  const pages = addresses.map((text) => {
     const page = parsePageAddress(text)
     if (!page.ok) throw usageError(`--page: ${page.error.detail}`)
     if (page.value.length > PAGE_LENGTH_MAX)
@@ -25,6 +25,7 @@ export function readPages(given: readonly string[]): VotersPages {
       )
     return page.value
   })
+
   const [link] = pages
   if (link === undefined || pages.length > PAGES_MAX)
     throw usageError(`--page: name one address, or ${PAGES_MAX} of two institutions, not ${pages.length}`)

@@ -60,15 +60,14 @@ export function weightReport(weights: ArrayLike<bigint | number>): WeightReport 
   const changes = (coarser?.changes ?? [])
     .toSorted((a, b) => Math.abs(b.roundedShare - b.share) - Math.abs(a.roundedShare - a.share))
     .slice(0, CHANGES_NAMED)
-    .map(({ weight, voters, rounded, share, roundedShare }) => {
-      return {
-        weight,
-        voters,
-        rounded,
-        percent: twoDigits(100 * share),
-        roundedPercent: twoDigits(100 * roundedShare),
-      }
-    })
+    .map(({ weight, voters, rounded, share, roundedShare }) => ({
+      weight,
+      voters,
+      rounded,
+      percent: twoDigits(100 * share),
+      roundedPercent: twoDigits(100 * roundedShare),
+    }))
+
   return {
     voters: weights.length,
     distinctWeights: groups.length,
@@ -98,6 +97,7 @@ export function weightWarning(
       distinct: distinctWeights,
     })
     if (coarser === undefined) return t.noRemedy({ found })
+
     const {
       step,
       distinctWeights: distinct,
@@ -111,6 +111,7 @@ export function weightWarning(
       distinct,
       readable,
     })
+
     if (most === undefined) return rounded
     return t.largestChange({
       rounded,
@@ -119,5 +120,6 @@ export function weightWarning(
       before: most.percent,
     })
   }
+
   return (t) => t.weights.sentence({ text: text(t) })
 }

@@ -66,7 +66,8 @@ export async function collectRoll(
   requireUuid(uuid)
   const linkOf = linksFor(options)
   const { voters, lines, isWeighted } = list
-  const { accepted, faults, named, matches } = judge(options, list, await readAll(files), reporter)
+
+  const { accepted, faults, named, matches } = judgeEntries(options, list, await loadEntries(files), reporter)
   const silent = voters.flatMap((voter, i) =>
     choice !== undefined || named.has(voter)
       ? []
@@ -77,10 +78,11 @@ export async function collectRoll(
         ],
   )
   if (faults.length + silent.length > 0) return { faults: [...faults, ...silent] }
+
   const missing = voters.filter((voter) => !accepted.has(voter))
   const enrolled = voters.flatMap((voter): readonly RollEntry[] => {
-    const one = accepted.get(voter)
-    return one === undefined ? [] : [{ credential: one.enrolment.credential, weight: voter.weight }]
+    const entry = accepted.get(voter)
+    return entry === undefined ? [] : [{ credential: entry.enrolment.credential, weight: voter.weight }]
   })
   const issuedTo = choice === 'issue' ? missing : []
   const made = await issueWithProgress(uuid, issuedTo, reporter)
@@ -90,6 +92,7 @@ export async function collectRoll(
       'enrolments-invalid',
       'nobody handed in an entry, so the roll would be empty; wait for entries, or use --missing issue',
     )
+
   const table = { ...tableOf(list), voters: issuedTo }
   const written = issuedTo.length > 0 && {
     files: await writeIssued(out, table, made, { ...options, linkOf }),
@@ -113,12 +116,12 @@ interface FiledEntry extends EnrolmentEntry {
   readonly file: string
 }
 
-async function readAll(files: readonly string[]): Promise<readonly FiledEntry[]> {
-  const all: FiledEntry[] = []
+async function loadEntries(files: readonly string[]): Promise<readonly FiledEntry[]> {
+  const entries: FiledEntry[] = []
   for (const file of files)
     for (const entry of await readBytesAs(file, ENROLMENTS_BYTES_MAX, readEnrolments))
-      all.push({ ...entry, file })
-  return all
+      entries.push({ ...entry, file })
+  return entries
 }
 
 interface Accepted {
@@ -137,7 +140,7 @@ interface Judgement {
   readonly matches: readonly EnrolmentMatch[]
 }
 
-function judge(
+function judgeEntries(
   { election: uuid, hiddenRows }: CollectOptions,
   { voters }: VoterList,
   entries: readonly FiledEntry[],
@@ -150,6 +153,7 @@ function judge(
   const faults: string[] = []
   const named = new Set<ListedVoter>()
   const matches: EnrolmentMatch[] = []
+
   for (const [i, entry] of entries.entries()) {
     const { file, enrolment, isHidden = false } = entry
     const place = `${file}: ${entry.place}`
@@ -160,6 +164,7 @@ function judge(
       )
       continue
     }
+
     const { name, credential } = enrolment
     const voter = known.find({ name })
     if (voter === undefined || voter === 'several') {
@@ -171,10 +176,11 @@ function judge(
       )
       continue
     }
+
     named.add(voter)
     const fault =
       hiddenEntryFault(name, isHidden && hiddenRows !== 'keep') ??
-      faultOf(uuid, enrolment, accepted.get(voter), owners.get(toHex(credential)))
+      findEntryFault(uuid, enrolment, accepted.get(voter), owners.get(toHex(credential)))
     if (fault !== undefined) faults.push(`${place}: ${fault}`)
     else {
       accepted.set(voter, { place, enrolment })
@@ -183,6 +189,7 @@ function judge(
       matches.push({ file, place: entry.place, name: voter.name, ...(id && { id }), ...(email && { email }) })
     }
   }
+
   return { accepted, faults, named, matches }
 }
 
@@ -207,7 +214,7 @@ function hiddenEntryFault(name: string, isHidden: boolean): string | undefined {
  * Says what is wrong with an entry whose voter is on the list. `earlier` is a previous entry from the same
  * voter, and `owner` names another voter with the same credential.
  */
-function faultOf(
+function findEntryFault(
   uuid: string,
   enrolment: Enrolment,
   earlier: Accepted | undefined,

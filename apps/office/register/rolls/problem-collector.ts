@@ -16,12 +16,14 @@ export async function withProblems<T>(
 ): Promise<T & { readonly problems: readonly Problem[] }> {
   const problems: Problem[] = []
   const add: ProblemCollector['add'] = (code, message) => {
-    if (!problems.some((one) => textOf(one.message) === textOf(message))) problems.push({ code, message })
+    if (!problems.some((problem) => textOf(problem.message) === textOf(message)))
+      problems.push({ code, message })
   }
   const under: ProblemCollector['under'] = (code) => ({
     ...reporter,
     warn: (line, message) => add(code, message ?? (() => line)),
   })
+
   try {
     return { ...(await check({ add, under })), problems }
   } catch (error) {

@@ -84,6 +84,7 @@ export async function generateTickets(
   const shown = await readElection(file)
   const { election, exchanges } = shown
   const table = tableOf(rescaleList(list, shown.weightScale))
+
   const left = weightsWithoutExchange(exchanges, table.voters)
   if (left.length > 0)
     throw new OfficeError(
@@ -93,13 +94,15 @@ export async function generateTickets(
         'correct the list, or draft the election again with --voters',
     )
   requireAllGroups(exchanges.filter(({ isReserve }) => !isReserve))
+
   const made: ExchangeLetters[] = []
   const open = withRoom(exchanges, options.skip ?? [])
-  const dealt = table.voters.map(({ weight }) => randomExchange(open, weight))
+  const dealt = table.voters.map(({ weight }) => drawExchange(open, weight))
   for (const exchange of open) {
     const voters = table.voters.filter((_, i) => dealt[i] === exchange)
     if (voters.length === 0) continue
-    const reserve = exchanges.find((one) => isReserveOf({ ...one, election }, exchange))
+
+    const reserve = exchanges.find((candidate) => isReserveOf({ ...candidate, election }, exchange))
     const issued = await issueTickets(exchange, reserve?.uuid, voters.length, reporter)
     const directory = join(out, exchange.uuid)
     const linkOf = linksFor({ ...options, election: exchange.uuid })
@@ -111,7 +114,8 @@ export async function generateTickets(
       linkOf,
       inReserve,
     })
-    const rollOf = (uuid: string, tickets: NewCredentials): Promise<string> =>
+
+    const writeTicketRoll = (uuid: string, tickets: NewCredentials): Promise<string> =>
       writeRoll(join(out, uuid), ticketsOf(tickets), false, BigInt(shown.weightScale))
     const draft = join(directory, 'exchange.json')
     await writeNewFile(draft, draftText(shown, exchange), 0o644)
@@ -120,10 +124,13 @@ export async function generateTickets(
       voters: voters.length,
       ...files,
       draft,
-      roll: await rollOf(exchange.uuid, pointsFor(exchange.uuid, issued.credentials)),
-      ...(reserve && { reserve: { election: reserve.uuid, roll: await rollOf(reserve.uuid, inReserve!) } }),
+      roll: await writeTicketRoll(exchange.uuid, pointsFor(exchange.uuid, issued.credentials)),
+      ...(reserve && {
+        reserve: { election: reserve.uuid, roll: await writeTicketRoll(reserve.uuid, inReserve!) },
+      }),
     })
   }
+
   return { election, exchanges: made }
 }
 
@@ -133,21 +140,21 @@ export async function generateTickets(
  */
 function withRoom(exchanges: readonly Listed[], skip: readonly string[]): readonly Listed[] {
   const full = skip.map((uuid) => {
-    const exchange = exchanges.find((one) => one.uuid === uuid)
+    const exchange = exchanges.find((candidate) => candidate.uuid === uuid)
     if (exchange === undefined) throw usageError(`--skip ${uuid}: the election has no such exchange`)
     return exchange
   })
   return exchanges.filter(
     ({ isReserve, weight, group }) =>
-      !isReserve && !full.some((one) => one.weight === weight && one.group === group),
+      !isReserve && !full.some((candidate) => candidate.weight === weight && candidate.group === group),
   )
 }
 
 /** Picks a random exchange among those with the given weight. */
-function randomExchange(exchanges: readonly Listed[], weight: bigint): Listed {
-  const own = exchanges.filter((one) => one.weight === weight)
-  if (own.length === 0) throw usageError(`no exchange is left for voters with weight ${weight}`)
-  return own[Number(bigEndian(systemRandom(8)) % BigInt(own.length))]!
+function drawExchange(exchanges: readonly Listed[], weight: bigint): Listed {
+  const alike = exchanges.filter((candidate) => candidate.weight === weight)
+  if (alike.length === 0) throw usageError(`no exchange is left for voters with weight ${weight}`)
+  return alike[Number(bigEndian(systemRandom(8)) % BigInt(alike.length))]!
 }
 
 /**
@@ -180,11 +187,11 @@ function issueTickets(
   count: number,
   reporter: Reporter,
 ): Promise<NewCredentials> {
-  const tell = throttleProgress(reporter)
+  const reportProgress = throttleProgress(reporter)
   const among = { group, groups, ...(reserve !== undefined && { reserve }) }
   return issueOnThreads(
     { uuid, count, ...(groups > 1 && { among }) },
-    (done) => tell(() => `tickets: ${done} of ${count}`),
+    (done) => reportProgress(() => `tickets: ${done} of ${count}`),
     reporter.signal(),
   ).catch(interrupted)
 }
@@ -204,8 +211,8 @@ function ticketsOf(tickets: NewCredentials): readonly RollEntry[] {
  */
 function requireAllGroups(exchanges: readonly Listed[]): void {
   for (const { weight, groups } of exchanges) {
-    const own = exchanges.filter((one) => one.weight === weight && one.groups === groups)
-    const held = new Set(own.map(({ group }) => group)).size
+    const alike = exchanges.filter((candidate) => candidate.weight === weight && candidate.groups === groups)
+    const held = new Set(alike.map(({ group }) => group)).size
     if (held < groups)
       throw new OfficeError(
         'voters-invalid',

@@ -22,17 +22,18 @@ export async function withoutUnusedRegisters(
   const held = heldExchanges(exchanges)
   const unused = exchanges.flatMap(({ read: { record } }) => (held.includes(record) ? [] : hashesOf(record)))
   if (held.length === 0 || unused.length === 0) return files
-  const kept: string[] = []
+
+  const used: string[] = []
   for (const file of files) {
     const { entries, hash } = rollOfRegister(await readRegister(uuid, file))
-    let isUsed = !unused.some((one) => equalBytes(one, hash))
+    let isUsed = !unused.some((unusedHash) => equalBytes(unusedHash, hash))
     // Keep the register if its first ticket is on the roll of an exchange that took place. Do so even if
     // the register also matches the roll hash of an unused exchange, because a single registrar can publish
     // the same tickets as the roll of a reserve exchange.
     for (const { credential } of entries.slice(0, 1))
       for (const { draft } of held) isUsed ||= (await client.voter(draft.uuid, credential)).isOnRoll
-    if (isUsed) kept.push(file)
+    if (isUsed) used.push(file)
     else reporter.warn(`${file} is skipped, because it is the register of an exchange that was not held.`)
   }
-  return kept
+  return used
 }

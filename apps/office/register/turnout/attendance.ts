@@ -54,9 +54,11 @@ export async function writeAttendance(
 ): Promise<AttendanceCounts> {
   tableFormatOf(out)
   await requireFree(out)
+
   const voters = await readParticipation(client, uuid, register, reporter, otherRegisters)
   const { heading, rows } = attendanceTable(voters, ENGLISH)
   await writeTable(out, heading, rows, 0o600)
+
   const count = (wanted: Participant['way']): number => voters.filter(({ way }) => way === wanted).length
   return { voters: voters.length, electronic: count('electronic'), paper: count('paper') }
 }
@@ -75,13 +77,13 @@ export function attendanceWorkbook(
  * with the same name.
  */
 function attendanceTable(
-  all: readonly Participant[],
+  voters: readonly Participant[],
   { name, number, email, way, ways }: AttendanceTexts,
 ): { readonly heading: readonly string[]; readonly rows: readonly (readonly string[])[] } {
-  const hasNumber = all.some(({ id = '' }) => id !== '')
-  const hasEmail = !hasNumber && all.some((voter) => (voter.email ?? '') !== '')
+  const hasNumber = voters.some(({ id = '' }) => id !== '')
+  const hasEmail = !hasNumber && voters.some((voter) => (voter.email ?? '') !== '')
   const heading = [name, ...(hasNumber ? [number] : []), ...(hasEmail ? [email] : []), way]
-  const rows = all.flatMap((voter) =>
+  const rows = voters.flatMap((voter) =>
     voter.way === 'none'
       ? []
       : [

@@ -32,6 +32,7 @@ export async function struckKeys(client: Client, uuid: string): Promise<StruckKe
   for (const key of [...struck.credentials])
     struck.credentials.add(toHex(firstCredential(record, fromHex(key)!)))
   if (record.tickets === undefined) return struck
+
   const history = await client.records(uuid)
   const named = new Map<RecordedAct, readonly string[] | undefined>()
   for (const act of history.acts) {
@@ -54,6 +55,7 @@ export async function takenBackKeys(
 ): Promise<StruckKeys> {
   const ids = new Set<unknown>(made.map(({ id }) => toHex(id)))
   const acts = ids.size === 0 ? [] : (await client.records(record.draft.uuid)).acts
+
   const keysIn = (field: 'voters' | 'tickets'): readonly string[] =>
     acts.flatMap(({ request }) =>
       request && ids.has(request.id) ? ((request[field] ?? []) as string[]) : [],
@@ -74,9 +76,9 @@ export async function votedTwice(
 ): Promise<readonly PaperVoter[]> {
   const { record } = await client.election(uuid)
   const keys = voters.map(({ credential }) => credential)
-  const found = await lookUpVoters(client, record, keys, reporter)
-  const stranger = voters.find(({ isTicket }, i) => isTicket || !found[i]!.isOnRoll)
-  if (stranger === undefined) return voters.filter((_, i) => found[i]!.tracker !== undefined)
+  const standings = await lookUpVoters(client, record, keys, reporter)
+  const stranger = voters.find(({ isTicket }, i) => isTicket || !standings[i]!.isOnRoll)
+  if (stranger === undefined) return voters.filter((_, i) => standings[i]!.tracker !== undefined)
   throw new OfficeError(
     'credential-unknown',
     `psephos cannot tell whether "${stranger.name}" also voted electronically: only the ticket is ` +
@@ -93,13 +95,13 @@ export async function lookUpVoters(
   credentials: readonly Uint8Array[],
   reporter?: LookUpReporter,
 ): Promise<readonly CertifiedVoter[]> {
-  const found: CertifiedVoter[] = []
-  const tell = reporter && throttleProgress(reporter)
+  const standings: CertifiedVoter[] = []
+  const reportProgress = reporter && throttleProgress(reporter)
   for (let from = 0; from < credentials.length; from += AT_ONCE) {
     if (reporter?.signal().aborted) interrupted(reporter.signal().reason)
-    tell?.(() => `${from} of ${credentials.length} voters looked up`)
-    const some = credentials.slice(from, from + AT_ONCE).map((key) => currentCredential(record, key) ?? key)
-    found.push(...(await Promise.all(some.map((key) => client.voter(record.draft.uuid, key)))))
+    reportProgress?.(() => `${from} of ${credentials.length} voters looked up`)
+    const batch = credentials.slice(from, from + AT_ONCE).map((key) => currentCredential(record, key) ?? key)
+    standings.push(...(await Promise.all(batch.map((key) => client.voter(record.draft.uuid, key)))))
   }
-  return found
+  return standings
 }

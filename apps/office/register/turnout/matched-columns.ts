@@ -43,7 +43,7 @@ export function matchColumns(
   if (isDeskFile(layout)) return { ...layout, matches: headings.map(() => 'identifies') }
 
   const rowsAt = new Map(rows.map((row) => [row.number, row]))
-  const found = matchPaperList(list, electorate, options).flatMap((row) => {
+  const matched = matchPaperList(list, electorate, options).flatMap((row) => {
     if (!('voter' in row)) return []
     const { cells, earlier = cells } = rowsAt.get(row.line)!
     // A register can know the voter as release 0.5 read the workbook.
@@ -53,14 +53,14 @@ export function matchColumns(
   })
   // If no row names a voter, nothing can be compared, and no voter is struck off.
   const isUnknown =
-    found.length === 0 && !list.voters.some(({ name }) => isCredential(name) || isPaperCode(name))
+    matched.length === 0 && !list.voters.some(({ name }) => isCredential(name) || isPaperCode(name))
   // Offices mark their only list of voters. It then agrees with itself, marks included.
   const mayBeSameList =
     mapping.fileHash === options.votersHash ||
     rows.length >= electorate.people.length + electorate.absent.length
 
   const matches = headings.map((_, column): ColumnMatch => {
-    const cells = found.map(({ cells, voter }) => ({ cell: cells[column] ?? '', voter }))
+    const cells = matched.map(({ cells, voter }) => ({ cell: cells[column] ?? '', voter }))
     if (layout.columns.name.includes(column)) return areNames(cells) ? 'identifies' : 'differs'
     if (isUnknown) return 'repeats'
     if (areDetails(cells, ({ name, id, email }) => [name, id, email], electorate)) return 'identifies'
@@ -109,7 +109,9 @@ function areDetails(
   for (const { cell, voter } of filled) {
     const key = valueKey(cell)
     // Every voter has a credential, as every voter has a name.
-    const kind = isCredential(cell) ? 0 : detailsOf(voter).findIndex((one = '') => valueKey(one) === key)
+    const kind = isCredential(cell)
+      ? 0
+      : detailsOf(voter).findIndex((detail = '') => valueKey(detail) === key)
     if (kind < 0) return false
     kinds.add(kind)
   }
@@ -117,6 +119,6 @@ function areDetails(
 
   // A number that only some voters have got is a mark, unless it serves to tell namesakes apart.
   const isGap = ({ cell, voter }: VoterCell): boolean =>
-    !isFilled(cell) && detailsOf(voter).some((one = '', kind) => kinds.has(kind) && isFilled(one))
+    !isFilled(cell) && detailsOf(voter).some((detail = '', kind) => kinds.has(kind) && isFilled(detail))
   return !cells.some(isGap) || filled.every(({ voter }) => hasNamesake(voter, electorate))
 }

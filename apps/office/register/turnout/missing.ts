@@ -15,11 +15,12 @@ import { readRegister } from '../codes/register.ts'
  * Reads the lists of missing (not enrolled) voters that are stored next to these registers. Returns each
  * voter only once.
  */
-export async function missingBeside(registers: readonly string[]): Promise<readonly ListedVoter[]> {
+export async function loadMissingVoters(registers: readonly string[]): Promise<readonly ListedVoter[]> {
   const folders = registers
     .map((path) => dirname(resolve(path)))
     // The register of an exchange is in a subdirectory, so also look for the list in the parent directory.
     .flatMap((folder) => (isUuid(basename(folder)) ? [folder, dirname(folder)] : [folder]))
+
   const voters = new Map<string, ListedVoter>()
   for (const folder of new Set(folders))
     for (const path of [join(folder, 'missing.csv'), join(folder, 'missing.xlsx')]) {
@@ -38,14 +39,15 @@ export async function missingBeside(registers: readonly string[]): Promise<reado
  * voters nor in the register of the exchange that took place. Without the other registers, the voter could be
  * mistaken for another voter with the same name.
  */
-export async function enrolledBeside(registers: readonly string[]): Promise<readonly ListedVoter[]> {
-  const given = registers.map((path) => resolve(path))
-  const parents = given.flatMap((path) => (isUuid(basename(dirname(path))) ? dirname(dirname(path)) : []))
+export async function loadEnrolledVoters(registers: readonly string[]): Promise<readonly ListedVoter[]> {
+  const paths = registers.map((path) => resolve(path))
+  const parents = paths.flatMap((path) => (isUuid(basename(dirname(path))) ? dirname(dirname(path)) : []))
+
   const voters = new Map<string, ListedVoter>()
   for (const parent of new Set(parents))
     for (const uuid of (await readdir(parent)).filter(isUuid))
       for (const path of [join(parent, uuid, 'register.csv'), join(parent, uuid, 'register.xlsx')]) {
-        if (given.includes(path) || !(await pathExists(path))) continue
+        if (paths.includes(path) || !(await pathExists(path))) continue
         // The user did not ask for this file, so an error in it must not stop the command.
         const people = await readRegister(uuid, path).catch(() => [])
         for (const { name, id = '', email = '' } of people)

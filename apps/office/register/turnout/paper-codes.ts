@@ -45,6 +45,7 @@ export function readPaperCode(text: string, { uuid, station = '' }: PaperCodeSco
     return {
       fault: 'this is the code of a voter: also name the polling station that took it, with --station NAME',
     }
+
   const parsed = parsePaperCode(text)
   if (!parsed.ok) return { fault: `the code is damaged: ${parsed.error.detail}; scan it again` }
   const code = parsed.value

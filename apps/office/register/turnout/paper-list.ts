@@ -42,8 +42,8 @@ export function electorateOf<T extends ListedPerson>(
     const listed = find(person)
     return listed === undefined ? person : { ...person, listed }
   })
-  const found = new Set(people.map(({ listed }) => listed))
-  return { people, absent: list.filter((voter) => !found.has(voter)) }
+  const matchedVoters = new Set(people.map(({ listed }) => listed))
+  return { people, absent: list.filter((voter) => !matchedVoters.has(voter)) }
 }
 
 /**
@@ -65,9 +65,9 @@ export function electorateWithMissing<T extends ListedPerson>(
   // only in their voter number.
   const marksOf = ({ id, email }: ListedPerson): string => keysOf([id, email]).join('\n')
   const isSame = (person: ListedPerson, voter: ListedVoter | undefined): boolean =>
-    voter !== undefined && readingsOf(voter).some((one) => marksOf(person) === marksOf(one))
-  const found = new Set(registered.filter((person) => isSame(person, find(person))).map(find))
-  return { people: registered, absent: missing.filter((voter) => !found.has(voter)) }
+    voter !== undefined && readingsOf(voter).some((variant) => marksOf(person) === marksOf(variant))
+  const matchedVoters = new Set(registered.filter((person) => isSame(person, find(person))).map(find))
+  return { people: registered, absent: missing.filter((voter) => !matchedVoters.has(voter)) }
 }
 
 /**
@@ -128,19 +128,22 @@ export function matchPaperList<T extends RegisteredPerson>(
     if (people > FEW_PEOPLE) left -= people
     return people <= FEW_PEOPLE || left >= 0
   }
+
   const { voters, nameHeading } = namedRows(list, index)
-  const reading = fittingReading(voters, index)
+  const reading = chooseReading(voters, index)
   const unnumbered = withoutRowNumbers(reading, index, options)
   // A desk's file has no row numbers, and its other columns are in no register.
   const rivals = list.otherColumns.includes('credential')
     ? []
-    : rivalNames(reading, nameHeading, index, options)
+    : findRivalNames(reading, nameHeading, index, options)
+
   const rows = reading.map((written, i): PaperRow<T> => {
     const shown = voters[i]!
-    const row = { line: list.lines[i]!, written, ...meaningOf(written, index, options, mayLook) }
+    const row = { line: list.lines[i]!, written, ...matchRow(written, index, options, mayLook) }
     if (!('voter' in row)) return row
+
     // A row's number can equal the voter number of one of two namesakes by chance.
-    if (unnumbered && !('voter' in meaningOf(unnumbered[i]!, index, options, mayLook)))
+    if (unnumbered && !('voter' in matchRow(unnumbered[i]!, index, options, mayLook)))
       return { line: row.line, written, doubt: 'numbered' }
     const names = rivals[i] ?? []
     const confirms = (text: string): boolean =>
@@ -149,21 +152,25 @@ export function matchPaperList<T extends RegisteredPerson>(
       )
     if (names.length > 0 && ![...names, names.join(' ')].some(confirms))
       return { line: row.line, written, doubt: 'unknown', owner: row.voter }
+
     const cell = formattedCell(written, row.voter.listed)
     if (cell !== undefined) return { ...row, rival: { name: cell } }
     if (shown.earlier === undefined) return row
     if (personKey(written) !== personKey(shown)) return { ...row, rival: shown }
-    const other = meaningOf(shown.earlier, index, options, mayLook)
-    return 'voter' in other && other.voter !== row.voter ? { ...row, rival: shown.earlier } : row
+    const earlierMeaning = matchRow(shown.earlier, index, options, mayLook)
+    return 'voter' in earlierMeaning && earlierMeaning.voter !== row.voter
+      ? { ...row, rival: shown.earlier }
+      : row
   })
-  const found = new Set(rows.flatMap((row) => ('voter' in row ? [row.voter] : [])))
-  const isLost = ({ voter }: Candidate<T>): boolean => voter !== undefined && !found.has(voter)
+
+  const matchedVoters = new Set(rows.flatMap((row) => ('voter' in row ? [row.voter] : [])))
+  const isLost = ({ voter }: Candidate<T>): boolean => voter !== undefined && !matchedVoters.has(voter)
   const { sheet, heading } = list.layout
   const leftOut = new Set([heading?.number, ...list.leftOut.map(({ line }) => line)])
   const notes = sheet.rows
     .filter(({ number }) => leftOut.has(number))
     .flatMap((row): PaperRow<T>[] => {
-      const name = voterTextIn(row, list, index, isLost)
+      const name = findVoterText(row, list, index, isLost)
       return name === undefined ? [] : [{ line: row.number, written: { name }, doubt: 'note' }]
     })
   return [...rows, ...notes].sort((a, b) => a.line - b.line)
@@ -183,6 +190,7 @@ function namedRows<T>(
   const isGuessed = nameByWords?.includes(id) && doubts.some(({ code }) => code === 'name-guessed')
   if (!isGuessed || voters.some((row) => !row.id || byName(row.name).length > 0))
     return { voters, nameHeading: headings[columns.name[0]!] ?? '' }
+
   const numbered = <R extends Omit<ListedVoter, 'weight'>>(row: R): R => ({
     ...row,
     name: row.id ?? row.name,
@@ -205,12 +213,13 @@ function withoutRowNumbers<T>(
     const cells = rows.map((row) => nameKey(cellOf(row) ?? ''))
     const isRunning = cells.every((cell, i) => Number(cell) === Number(cells[0]) + i)
     const fits = rows.flatMap(({ name }, i) => {
-      const [one, namesake] = ROW_NUMBER.test(cells[i]!) ? byName(name) : []
-      return one && !namesake ? [[...one.ids, ...one.cells].includes(cells[i]!)] : []
+      const [candidate, namesake] = ROW_NUMBER.test(cells[i]!) ? byName(name) : []
+      return candidate && !namesake ? [[...candidate.ids, ...candidate.cells].includes(cells[i]!)] : []
     })
     if (fits.length === 0) return Number(cells[0]) === 1 && mostlyCountUp(cells)
     return fits.filter((fit) => !fit).length >= (isRunning ? 1 : fits.length / 2)
   }
+
   const isId = !stated.includes('id') && numbersRows(({ id }) => id)
   const areOthers = (rows[0]?.others ?? []).map((_, at) => numbersRows(({ others }) => others?.[at]))
   if (!isId && !areOthers.includes(true)) return undefined
@@ -234,7 +243,7 @@ function mostlyCountUp(cells: readonly string[]): boolean {
  * instead. Unlike a station or a tick, they differ in most rows. If the heading says whose numbers they
  * are and they do not count up, only a part of a voter's name is such a cell.
  */
-function rivalNames<T>(
+function findRivalNames<T>(
   rows: readonly ListedVoter[],
   heading: string,
   { byNamePart }: Index<T>,
@@ -244,6 +253,7 @@ function rivalNames<T>(
   const numbers = rows.map(({ name }) => nameKey(name))
   const countsUp = mostlyCountUp(numbers)
   if (isStated || !(countsUp || numbers.every((number) => ROW_NUMBER.test(number)))) return []
+
   const mayBeRows = countsUp || mayNumberRows(heading)
   const canName = (cell: string): boolean =>
     mayBeRows ? /^\d+$|\p{L}./u.test(cell) && !/\d:\d\d/.test(cell) : byNamePart(cell).length > 0
@@ -267,7 +277,7 @@ export function readingWarnings<T>(rows: readonly PaperRow<T>[]): readonly Trans
  * Returns a station's voters as release 0.5 read them, if the registers know the texts that differ only in
  * that form. One known F42 shows that an unknown F43 does not mean the voter 43.
  */
-function fittingReading<T>(shown: readonly ListedVoter[], { byAny }: Index<T>): readonly ListedVoter[] {
+function chooseReading<T>(shown: readonly ListedVoter[], { byAny }: Index<T>): readonly ListedVoter[] {
   if (shown.every(({ earlier }) => earlier === undefined)) return shown
   const earlier = shown.map((voter) => ({ ...(voter.earlier ?? voter), weight: voter.weight }))
   const isKnown = (reading: readonly ListedVoter[]): boolean =>
@@ -317,9 +327,9 @@ interface Index<T> {
 }
 
 /** A list is matched again after each answer about its columns. */
-const cachedIndexOf = memoize(indexOf<RegisteredPerson>)
+const cachedIndexOf = memoize(buildIndex<RegisteredPerson>)
 
-function indexOf<T extends RegisteredPerson>({ people, absent }: PaperElectorate<T>): Index<T> {
+function buildIndex<T extends RegisteredPerson>({ people, absent }: PaperElectorate<T>): Index<T> {
   const candidateOf = (person: ListedPerson, listed: ListedVoter | undefined, voter?: T): Candidate<T> => ({
     person,
     voter,
@@ -330,25 +340,27 @@ function indexOf<T extends RegisteredPerson>({ people, absent }: PaperElectorate
     cells: keysOf([...(listed?.others ?? []), ...(listed?.earlier?.others ?? [])]),
     earlier: listed?.earlier,
   })
-  const all = [
+  const candidates = [
     ...people.map((voter) => candidateOf(voter, voter.listed, voter)),
     ...absent.map((listed) => candidateOf(listed, listed)),
   ]
-  const lookupBy = (keys: (one: Candidate<T>) => readonly string[], keyOf = nameKey): Lookup<T> => {
+
+  const lookupBy = (keys: (candidate: Candidate<T>) => readonly string[], keyOf = nameKey): Lookup<T> => {
     // Most lists need only some of the lookups.
     let groups: Map<string, Candidate<T> | Candidate<T>[]> | undefined
     return (text) => {
-      groups ??= groupByKeys(all, keys)
+      groups ??= groupByKeys(candidates, keys)
       const key = keyOf(text)
-      const found = groups.get(key) ?? []
-      if (Array.isArray(found)) return found
+      const entry = groups.get(key) ?? []
+      if (Array.isArray(entry)) return entry
 
       // A key must always give the same array, because `either` caches by it.
-      const group = [found]
+      const group = [entry]
       groups.set(key, group)
       return group
     }
   }
+
   const byWords = lookupBy(({ unordered }) => unordered.filter((key) => key !== ''), unorderedKey)
   return {
     byName: either(
@@ -370,16 +382,16 @@ function indexOf<T extends RegisteredPerson>({ people, absent }: PaperElectorate
 
 /** Groups people by each of their keys. A key of one person has no array, because most keys are such. */
 function groupByKeys<T>(
-  all: readonly Candidate<T>[],
-  keys: (one: Candidate<T>) => readonly string[],
+  candidates: readonly Candidate<T>[],
+  keys: (candidate: Candidate<T>) => readonly string[],
 ): Map<string, Candidate<T> | Candidate<T>[]> {
   const groups = new Map<string, Candidate<T> | Candidate<T>[]>()
-  for (const one of all)
-    for (const key of keys(one)) {
+  for (const candidate of candidates)
+    for (const key of keys(candidate)) {
       const group = groups.get(key)
-      if (group === undefined) groups.set(key, one)
-      else if (!Array.isArray(group)) groups.set(key, group === one ? one : [group, one])
-      else if (group.at(-1) !== one) group.push(one)
+      if (group === undefined) groups.set(key, candidate)
+      else if (!Array.isArray(group)) groups.set(key, group === candidate ? candidate : [group, candidate])
+      else if (group.at(-1) !== candidate) group.push(candidate)
     }
   return groups
 }
@@ -387,11 +399,12 @@ function groupByKeys<T>(
 /** Joins two lookups. Joins each pair of groups only once, because thousands of voters can share a name. */
 function either<T>(first: Lookup<T>, second: Lookup<T>): Lookup<T> {
   type Group = ReturnType<Lookup<T>>
-  const joined = memoize((one: Group) => memoize((other: Group) => [...new Set([...one, ...other])]))
+  const joined = memoize((a: Group) => memoize((b: Group) => [...new Set([...a, ...b])]))
   return (text) => {
-    const [one, other] = [first(text), second(text)]
-    if (one.length === 0 || other.length === 0) return one.length === 0 ? other : one
-    return one.length + other.length === 2 && one[0] === other[0] ? one : joined(one)(other)
+    const a = first(text)
+    const b = second(text)
+    if (a.length === 0 || b.length === 0) return a.length === 0 ? b : a
+    return a.length + b.length === 2 && a[0] === b[0] ? a : joined(a)(b)
   }
 }
 
@@ -405,14 +418,14 @@ function keysOf(texts: readonly (string | undefined)[]): readonly string[] {
 
 const members = new WeakMap<readonly unknown[], ReadonlySet<unknown>>()
 
-/** Like `group.includes(one)`, but uses a cached `Set` if the group is large. */
-function has<T>(group: readonly T[], one: T): boolean {
-  if (group.length <= FEW_PEOPLE) return group.includes(one)
+/** Like `group.includes(member)`, but uses a cached `Set` if the group is large. */
+function has<T>(group: readonly T[], member: T): boolean {
+  if (group.length <= FEW_PEOPLE) return group.includes(member)
   if (!members.has(group)) members.set(group, new Set(group))
-  return members.get(group)!.has(one)
+  return members.get(group)!.has(member)
 }
 
-function meaningOf<T>(
+function matchRow<T>(
   { name, id = '', email = '', others = [] }: Omit<ListedVoter, 'weight'>,
   index: Index<T>,
   { isWhole = false, stated = [] }: MatchOptions,
@@ -424,27 +437,33 @@ function meaningOf<T>(
   if (group === undefined) return { doubt: 'unknown' }
   const [fewest, ...larger] = [group, ...owners].sort((a, b) => a.length - b.length)
   if (!mayLook(fewest!.length)) return { doubt: 'several' }
+
   const [idKey, emailKey] = [id, email].map((text) => (text === '' ? undefined : nameKey(text)))
-  const allows = (own: readonly string[], key: string | undefined): boolean =>
-    key === undefined || own.length === 0 || own.includes(key)
+  const allows = (keys: readonly string[], key: string | undefined): boolean =>
+    key === undefined || keys.length === 0 || keys.includes(key)
   const possible = fewest!.filter(
-    (one) => allows(one.ids, idKey) && allows(one.emails, emailKey) && larger.every((all) => has(all, one)),
+    (candidate) =>
+      allows(candidate.ids, idKey) &&
+      allows(candidate.emails, emailKey) &&
+      larger.every((holders) => has(holders, candidate)),
   )
   if (group.length === 1 && possible.length === 0) {
     const { voter } = group[0]!
     if (isWhole && owners.length === 0 && voter !== undefined) return { voter }
-    const owner = owners.find((all) => !has(all, group[0]!))?.[0]?.person
+    const owner = owners.find((holders) => !has(holders, group[0]!))?.[0]?.person
     return { doubt: 'differs', ...(owner && { owner }) }
   }
+
   // If several voters share the name, choose one only if another cell of the row positively identifies that
   // voter. It is not enough that no cell contradicts the choice.
-  const told = new Set(keysOf([id, email, ...others]))
-  const isTold = ({ ids, emails, cells }: Candidate<T>): boolean =>
-    ids.some((key) => (stated.includes('id') ? key === idKey : told.has(key))) ||
-    [emails, cells].some((keys) => keys.some((key) => told.has(key)))
+  const rowKeys = new Set(keysOf([id, email, ...others]))
+  const isInRow = ({ ids, emails, cells }: Candidate<T>): boolean =>
+    ids.some((key) => (stated.includes('id') ? key === idKey : rowKeys.has(key))) ||
+    [emails, cells].some((keys) => keys.some((key) => rowKeys.has(key)))
   const isClear = group.length === 1 || (owners.length > 0 && possible.length === 1)
-  const [only, second] = isClear ? possible : possible.filter(isTold)
+  const [only, second] = isClear ? possible : possible.filter(isInRow)
   if (only === undefined || second !== undefined) return { doubt: 'several' }
+
   // Voter numbers may have changed since the register was made. So report a doubt if another cell of the row
   // points to a different voter with the same name.
   const foreignCells = new Set(keysOf(others).filter((key) => !only.cells.includes(key)))
@@ -452,9 +471,10 @@ function meaningOf<T>(
     const isMeant = ({ cells }: Candidate<T>): boolean => cells.some((key) => foreignCells.has(key))
     if (!mayLook(group.length) || group.some(isMeant)) return { doubt: 'several' }
   }
+
   // 42 can be this person's house number, but also the voter M42.
   const isByCell = named !== undefined && owners.length === 0 && index.byAny(name).length === 0
-  if (isByCell && index.byNumber(name).some((one) => one !== only)) return { doubt: 'several' }
+  if (isByCell && index.byNumber(name).some((candidate) => candidate !== only)) return { doubt: 'several' }
   if (!isIdentified(only, { name, id, email, others }, index, stated))
     return { doubt: 'unknown', owner: only.person }
   return only.voter === undefined ? { doubt: 'absent' } : { voter: only.voter }
@@ -462,38 +482,43 @@ function meaningOf<T>(
 
 /** Whether a row means the one person who fits it. If it has another name, only a stated column decides. */
 function isIdentified<T>(
-  one: Candidate<T>,
+  candidate: Candidate<T>,
   row: Required<Pick<ListedVoter, 'name' | 'id' | 'email' | 'others'>>,
   { byName, byAny, byCell }: Index<T>,
   stated: NonNullable<MatchOptions['stated']>,
 ): boolean {
-  if (stated.some((column) => has(byAny(row[column]), one))) return true
+  if (stated.some((column) => has(byAny(row[column]), candidate))) return true
   // A register can have addresses in place of names.
-  if (has(byName(row.email), one)) return true
-  if (!has(byAny(row.name), one) && !has(byCell(row.name), one)) return false
+  if (has(byName(row.email), candidate)) return true
+  if (!has(byAny(row.name), candidate) && !has(byCell(row.name), candidate)) return false
+
   if (/\p{L}/u.test(row.name)) return true
   // A column of numbers can have been taken for the names.
   const named = row.others.filter((cell) => /\p{L}/u.test(cell) && byName(cell).length > 0)
-  return named.length === 0 || named.some((cell) => has(byName(cell), one) || has(byCell(cell), one))
+  return (
+    named.length === 0 || named.some((cell) => has(byName(cell), candidate) || has(byCell(cell), candidate))
+  )
 }
 
 /**
  * Searches a title, heading or total for text that names a voter. Returns that text, or undefined if there is
  * none. Ignores voters who are already named in another row (`isLost` is false for them).
  */
-function voterTextIn<T>(
+function findVoterText<T>(
   { cells }: TableRow,
   { layout: { columns }, voters }: VoterList,
   { byName, byAny }: Index<T>,
-  isLost: (one: Candidate<T>) => boolean,
+  isLost: (candidate: Candidate<T>) => boolean,
 ): string | undefined {
   const name = joinName(cells, columns)
   if (byAny(name).some(isLost) || fromHex(name, CREDENTIAL_BYTES) !== undefined) return name
   const worded = [...cells, cells.join(' ')].find((text) => /\p{L}/u.test(text) && byAny(text).some(isLost))
   if (worded !== undefined) return worded
+
   // A total can equal a voter number by chance. So a number identifies a voter here only if the register uses
   // that number as the voter's name.
   const id = columns.id === undefined ? '' : (cells[columns.id] ?? '')
-  const isNameless = (one: Candidate<T>): boolean => isLost(one) && new Set(one.names).size === 1
+  const isNameless = (candidate: Candidate<T>): boolean =>
+    isLost(candidate) && new Set(candidate.names).size === 1
   return id !== `${voters.length}` && byName(id).some(isNameless) ? id : undefined
 }

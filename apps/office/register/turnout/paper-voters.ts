@@ -32,7 +32,7 @@ import {
   readRegisterFile,
 } from '../codes/register.ts'
 import type { ColumnOptions } from './matched-columns.ts'
-import { enrolledBeside, missingBeside } from './missing.ts'
+import { loadEnrolledVoters, loadMissingVoters } from './missing.ts'
 import { readPaperCode } from './paper-codes.ts'
 import {
   electorateOf,
@@ -120,8 +120,8 @@ export async function scannedVoters(
   registers: readonly string[],
   options: PaperOptions,
 ): Promise<readonly PaperVoter[]> {
-  const holderOf = holdersAmong(await readRegisters(uuid, registers, options))
-  return eachOnce(
+  const holderOf = holdersAmong(await loadRegisters(uuid, registers, options))
+  return mergeRepeats(
     scans.map(({ line, credential }) => [
       line,
       { ...byCredential(credential, holderOf(credential)), isCode: true },
@@ -130,7 +130,7 @@ export async function scannedVoters(
 }
 
 /** The people in the registers and in the list of voters, as a station's list is compared with them. */
-export interface KnownVoters extends PaperElectorate<Found & RegisteredPerson>, ColumnOptions {
+export interface KnownVoters extends PaperElectorate<RegisteredVoter & RegisteredPerson>, ColumnOptions {
   readonly registers: readonly string[]
 }
 
@@ -140,19 +140,20 @@ export async function loadKnownVoters(
   registers: readonly string[],
   options: PaperOptions,
 ): Promise<KnownVoters> {
-  const people = await readRegisters(uuid, registers, options)
-  const own =
+  const people = await loadRegisters(uuid, registers, options)
+  const list =
     options.voters === undefined
       ? undefined
       : await readPeople(options.voters, registers, options.votersMapping)
-  const all = own?.voters ?? (await missingBeside(registers))
+  const listed = list?.voters ?? (await loadMissingVoters(registers))
+
   // If the registers hold private credentials, they contain every voter. A name then cannot also belong to
   // someone outside the registers, so no list of voters is needed to rule that out.
-  const isWhole = all.length > 0 || people.every(({ isSecret }) => isSecret)
-  const electorate = own
-    ? electorateOf(people, all)
-    : electorateWithMissing(people, [...all, ...(await enrolledBeside(registers))])
-  return { ...electorate, registers, isWhole, votersHash: own?.layout.mapping.fileHash }
+  const isWhole = listed.length > 0 || people.every(({ isSecret }) => isSecret)
+  const electorate = list
+    ? electorateOf(people, listed)
+    : electorateWithMissing(people, [...listed, ...(await loadEnrolledVoters(registers))])
+  return { ...electorate, registers, isWhole, votersHash: list?.layout.mapping.fileHash }
 }
 
 /**
@@ -170,11 +171,13 @@ export function findPaperVoters(
   const holderOf = holdersAmong(known.people)
   const rows = matchPaperList(list, known, known)
   for (const doubt of readingWarnings(rows)) reporter.warn(`${file}: ${textOf(doubt)}`)
+
   const notes = rows.flatMap((row) =>
     'doubt' in row && row.doubt === 'note' ? [`line ${row.line}: "${row.written.name}"`] : [],
   )
   if (notes.length > 0)
     throw new OfficeError('voters-invalid', `${file}: ${joinErrors(notes)}${REASONS.note}`)
+
   const faults: string[] = []
   const voters: [number, PaperVoter][] = []
   const codeFaults: string[] = []
@@ -190,17 +193,19 @@ export function findPaperVoters(
       codeFaults.push(`line ${line}: ${code.fault}`)
       continue
     }
+
     const bare = fromHex(voter.name, CREDENTIAL_BYTES)
-    const found = bare === undefined ? personIn(row, options) : byCredential(bare, holderOf(bare))
-    if (typeof found === 'string') faults.push(`line ${line}: "${voter.name}"${found}`)
+    const match = bare === undefined ? toPaperVoter(row, options) : byCredential(bare, holderOf(bare))
+    if (typeof match === 'string') faults.push(`line ${line}: "${voter.name}"${match}`)
     else {
       const copies = isOfDesk && { copies: copiesIn(cells.get(line)) }
-      voters.push([line, { ...found, ...copies, ...(citing.has(line) && { citesCode: true }) }])
+      voters.push([line, { ...match, ...copies, ...(citing.has(line) && { citesCode: true }) }])
     }
   }
+
   if (codeFaults.length > 0)
     throw new OfficeError('paper-code-invalid', `${file}: ${joinErrors(codeFaults)}; nobody was struck off`)
-  if (faults.length === 0) return eachOnce(voters)
+  if (faults.length === 0) return mergeRepeats(voters)
   throw new OfficeError(
     'voters-unknown',
     known.registers.length === 0
@@ -216,6 +221,7 @@ function numbersAdvice(rows: readonly PaperRow<unknown>[], { layout }: VotersFil
     'doubt' in row && (row.owner || row.doubt === 'numbered') ? [row.doubt] : [],
   )
   if (doubts.length === 0) return ''
+
   const { id, email } = layout.columns
   const column = id ?? email
   if (column === undefined) {
@@ -227,6 +233,7 @@ function numbersAdvice(rows: readonly PaperRow<unknown>[], { layout }: VotersFil
     })
     return `. Say which column identifies the voters, with ${readings.join(' or ')}`
   }
+
   const letter = optionValue(column, layout.headings)
   const flag = id === undefined ? '--email-column' : '--id-column'
   return [
@@ -242,9 +249,11 @@ function citesCode({ id = '', others = [] }: ListedVoter): boolean {
 }
 
 /** Returns each voter once, with the line numbers if the voter is in the file more than once. */
-function eachOnce(found: readonly (readonly [line: number, voter: PaperVoter])[]): readonly PaperVoter[] {
+function mergeRepeats(
+  entries: readonly (readonly [line: number, voter: PaperVoter])[],
+): readonly PaperVoter[] {
   const groups = new Map<string, { readonly voter: PaperVoter; readonly lines: number[] }>()
-  for (const [line, voter] of found) {
+  for (const [line, voter] of entries) {
     const key = toHex(voter.credential)
     if (!groups.has(key)) groups.set(key, { voter, lines: [] })
     groups.get(key)!.lines.push(line)
@@ -273,13 +282,17 @@ const REASONS: Readonly<Record<UnmatchedReason, string>> = {
 }
 
 /** Returns the voter that a row names, or else an explanation for the error message. */
-function personIn(row: PaperRow<Found & RegisteredPerson>, options: PaperOptions): PaperVoter | string {
+function toPaperVoter(
+  row: PaperRow<RegisteredVoter & RegisteredPerson>,
+  options: PaperOptions,
+): PaperVoter | string {
   if ('doubt' in row)
     return row.owner
       ? ` (the number or address on this line belongs to "${row.owner.name}")`
       : REASONS[row.doubt]
-  const { voter: found, written: line } = row
-  const isNamed = nameKey(found.name) === nameKey(line.name)
+
+  const { voter, written: line } = row
+  const isNamed = nameKey(voter.name) === nameKey(line.name)
   const marks = [line.id ?? '', line.email ?? ''].map(nameKey).filter((key) => key !== '')
   // The line could refer to a different person with the same name who was left out of `missing.csv`. So
   // `isUnconfirmed` is set, except in these cases:
@@ -289,18 +302,19 @@ function personIn(row: PaperRow<Found & RegisteredPerson>, options: PaperOptions
   //   number and e-mail address that the line gives.
   const isUnconfirmed =
     options.voters === undefined
-      ? found.isSecret !== true && marks.some((key) => !cellsOf({ ...found, others: [] }).includes(key))
-      : found.listed === undefined || !isInRow(found.listed, line.name, marks)
+      ? voter.isSecret !== true && marks.some((key) => !cellsOf({ ...voter, others: [] }).includes(key))
+      : voter.listed === undefined || !isInRow(voter.listed, line.name, marks)
   // Only another registrar's `missing.csv` says that no namesake has the line's number.
-  const hasOtherId = line.id && found.id && nameKey(line.id) !== nameKey(found.id)
+  const hasOtherId = line.id && voter.id && nameKey(line.id) !== nameKey(voter.id)
   if (isUnconfirmed && hasOtherId && options.voters === undefined) return REASONS.differs
-  const others = found.others.map((other) => other.credentialOf())
+
+  const others = voter.others.map((line) => line.credentialOf())
   return {
     name: line.name,
-    credential: found.credentialOf(),
-    label: labelOf(found.listed ?? found),
+    credential: voter.credentialOf(),
+    label: labelOf(voter.listed ?? voter),
     ...(others.length > 0 && { others }),
-    ...((!isNamed || isUnconfirmed) && { registered: labelOf(found) }),
+    ...((!isNamed || isUnconfirmed) && { registered: labelOf(voter) }),
     ...(isUnconfirmed && { isUnconfirmed }),
   }
 }
@@ -321,11 +335,15 @@ function byCredential(credential: Uint8Array, holder: ListedPerson | undefined):
  * Returns a function that finds a credential's holder. Building the lookup table can be slow, so it is built
  * on the first call.
  */
-function holdersAmong(people: readonly Found[]): (credential: Uint8Array) => ListedPerson | undefined {
+function holdersAmong(
+  people: readonly RegisteredVoter[],
+): (credential: Uint8Array) => ListedPerson | undefined {
   let holders: ReadonlyMap<string, ListedPerson> | undefined
   return (credential) => {
     holders ??= new Map(
-      people.flatMap((person) => [person, ...person.others]).map((one) => [toHex(one.credentialOf()), one]),
+      people
+        .flatMap((person) => [person, ...person.others])
+        .map((line) => [toHex(line.credentialOf()), line]),
     )
     return holders.get(toHex(credential))
   }
@@ -338,7 +356,7 @@ export function joinErrors(faults: readonly string[]): string {
 }
 
 /** A voter in one or more registers. */
-interface Found extends RegisterEntry {
+interface RegisteredVoter extends RegisterEntry {
   /** The same person's lines in the registers that were read after this one. */
   readonly others: RegisterEntry[]
 }
@@ -347,23 +365,26 @@ interface Found extends RegisterEntry {
  * Reads all registers. Lines in different registers count as the same person if their name, voter number and
  * e-mail address are equal. Lines with only a name are never merged.
  */
-async function readRegisters(
+async function loadRegisters(
   uuid: string,
   files: readonly string[],
   { added = [], readRegister = readRegisterFile }: PaperOptions,
-): Promise<readonly Found[]> {
-  const people: Found[] = added.map((person) => ({ ...person, others: [] }))
-  const known = new Map<string, Found>()
+): Promise<readonly RegisteredVoter[]> {
+  const people: RegisteredVoter[] = added.map((person) => ({ ...person, others: [] }))
+  const known = new Map<string, RegisteredVoter>()
   for (const [i, file] of files.entries()) {
-    const own: Found[] = (await readRegister(uuid, file)).people.map((person) => ({ ...person, others: [] }))
-    for (const person of own) {
+    const lines: RegisteredVoter[] = (await readRegister(uuid, file)).people.map((person) => ({
+      ...person,
+      others: [],
+    }))
+    for (const person of lines) {
       const before = known.size === 0 ? undefined : known.get(keyOf(person))
       if (before === undefined) people.push(person)
       else before.others.push(person)
     }
     if (i === files.length - 1) break
 
-    for (const person of own)
+    for (const person of lines)
       if (hasMark(person) && !known.has(keyOf(person))) known.set(keyOf(person), person)
   }
   return people

@@ -58,10 +58,11 @@ export async function readParticipation(
 ): Promise<readonly Participant[]> {
   const group = await fetchCodeGroup(client, uuid)
   if (!isPaperGroup(group)) {
-    const box = await votesIn(client, uuid, reporter)
+    const box = await fetchVotes(client, uuid, reporter)
     const { people } = await loadVoterRegister(singleRegister(box.read.record, register), uuid)
-    return participants(people, [box], register)
+    return listParticipants(people, [box], register)
   }
+
   const isPacked = register.endsWith('.zip')
   const packed = isPacked ? register : join(dirname(register), REGISTERS_FILE)
   return withGroupRegisters(group, [packed, ...ofCopies], async (registers) =>
@@ -84,9 +85,9 @@ export async function participationOnPapers(
   const voters = await loadVoterRegister(registers)
   const boxes: FilledBox[] = []
   for (const box of voters.boxes())
-    boxes.push({ ...box, ...(await votesIn(client, box.read.record.draft.uuid, reporter)) })
+    boxes.push({ ...box, ...(await fetchVotes(client, box.read.record.draft.uuid, reporter)) })
   const people = listed === undefined ? voters.people : [...listed, ...voters.added]
-  return participants(people, boxes, registers.origin ?? registers.all)
+  return listParticipants(people, boxes, registers.origin ?? registers.all)
 }
 
 interface FilledBox extends RegisterElection {
@@ -95,26 +96,28 @@ interface FilledBox extends RegisterElection {
 }
 
 /** Leaves out removed voters, unless they have voted in another box. Throws if a vote is none of these people's. */
-function participants(
+function listParticipants(
   people: readonly RegisterEntry[],
   boxes: readonly FilledBox[],
   register: string,
 ): readonly Participant[] {
   const strangers = new Set(boxes.flatMap(({ ways }) => [...ways.keys()]))
   const voters = people.flatMap(({ credentialOf, ...person }): readonly Participant[] => {
-    const own = boxes.filter((box) => credentialIn(box, credentialOf()))
-    const ways = own.map((box) => {
+    const voterBoxes = boxes.filter((box) => credentialIn(box, credentialOf()))
+    const ways = voterBoxes.map((box) => {
       const code = currentCodeIn(box, credentialOf())
       if (code === undefined) return 'removed'
       strangers.delete(toHex(code))
       return box.ways.get(toHex(code))
     })
-    const way = (['paper', 'electronic', 'removed'] as const).find((one) => ways.includes(one)) ?? 'none'
-    const counted = own
+    const way =
+      (['paper', 'electronic', 'removed'] as const).find((channel) => ways.includes(channel)) ?? 'none'
+    const counted = voterBoxes
       .filter(({ read }, i) => ways[i] === 'electronic' && !read.record.reconciliation?.sealed)
       .map(({ read }) => read.record.draft.name)
     return way === 'removed' ? [] : [{ ...person, credential: toHex(credentialOf()), way, counted }]
   })
+
   if (strangers.size === 0) return voters
   throw new OfficeError(
     'register-differs',
@@ -123,8 +126,8 @@ function participants(
   )
 }
 
-async function votesIn(client: Client, uuid: string, reporter: Reporter): Promise<FilledBox> {
-  const electronic = await voterCredentials(client, uuid, reporter)
+async function fetchVotes(client: Client, uuid: string, reporter: Reporter): Promise<FilledBox> {
+  const electronic = await fetchVoterCredentials(client, uuid, reporter)
   // Read the struck-off voters after the ballots, so that a voter who is struck off between the two reads
   // is listed as a paper voter.
   const paper = await client.struckOff(uuid)
@@ -134,10 +137,11 @@ async function votesIn(client: Client, uuid: string, reporter: Reporter): Promis
       'refused',
       "a meeting's roster does not show who has voted; psephos meeting show --json has each motion's turnout",
     )
+
   const ways = new Map<string, VotingChannel>()
-  for (const one of electronic) if (!revocationOf(read.record, fromHex(one)!)) ways.set(one, 'electronic')
-  for (const one of paper) {
-    const code = currentCodeIn({ read }, fromHex(one)!)
+  for (const key of electronic) if (!revocationOf(read.record, fromHex(key)!)) ways.set(key, 'electronic')
+  for (const key of paper) {
+    const code = currentCodeIn({ read }, fromHex(key)!)
     if (code !== undefined) ways.set(toHex(code), 'paper')
   }
   return { read, ways }
@@ -147,7 +151,7 @@ async function votesIn(client: Client, uuid: string, reporter: Reporter): Promis
  * Returns the public credentials, in hexadecimal, that have a ballot on the board or a sealed one. The set is
  * empty before the election opens.
  */
-async function voterCredentials(
+async function fetchVoterCredentials(
   client: Client,
   uuid: string,
   reporter: Reporter,

@@ -33,16 +33,18 @@ export async function readForRegisters(
   if (!read.ok)
     return options.isInUse && optionOf(read.error) !== 'skipRows' ? readVoterList(bytes, options) : read
   if (registers.length === 0 || read.value.layout.nameByWords === undefined) return read
+
   const nameColumn = read.value.layout.nameByWords.map((column) => column + 1).join('+')
-  const other = readVoterList(bytes, { ...options, isByWords: false, nameColumn })
-  if (!other.ok || other.value.lines.join() !== read.value.lines.join()) return read
-  const names = new Set((await Promise.all(registers.map(namesIn))).flat())
-  const found = ({ voters }: VoterList): number =>
+  const byWords = readVoterList(bytes, { ...options, isByWords: false, nameColumn })
+  if (!byWords.ok || byWords.value.lines.join() !== read.value.lines.join()) return read
+
+  const names = new Set((await Promise.all(registers.map(loadNames))).flat())
+  const countKnown = ({ voters }: VoterList): number =>
     voters.filter(({ name }) => names.has(nameKey(name))).length
-  return found(other.value) > found(read.value) ? other : read
+  return countKnown(byWords.value) > countKnown(read.value) ? byWords : read
 }
 
-async function namesIn(register: string): Promise<readonly string[]> {
+async function loadNames(register: string): Promise<readonly string[]> {
   try {
     return (await readRegister('', register)).map(({ name }) => nameKey(name))
   } catch (error) {
@@ -63,12 +65,14 @@ export async function readPeople(
 ): Promise<VoterList> {
   const options = { hiddenRows: 'keep', isInUse: true } as const
   if (mapping !== undefined) return readVoters(path, { ...options, mapping })
+
   const bytes = await readInput(path, VOTERS_BYTES_MAX)
   for (const file of registers.map((register) => join(dirname(register), MAPPING_FILE))) {
     const stored = (await pathExists(file)) ? await loadMapping(file, VOTER_MAPPING) : undefined
     const read = stored && readVoterList(bytes, { ...options, mapping: stored })
     if (read?.ok && read.value.layout.mapping.fileHash === stored?.fileHash) return read.value
   }
+
   const read = await readForRegisters(bytes, options, registers)
   return ofFile(path, read.ok ? read : readVoterList(bytes, { ...options, weightColumn: 'none' }))
 }

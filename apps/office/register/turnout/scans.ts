@@ -29,13 +29,14 @@ export interface ScannedCode {
 export async function readScans(file: string, scope: PaperCodeScope): Promise<readonly ScannedCode[]> {
   const credentials: ScannedCode[] = []
   const faults = new Map<string, number[]>()
-  for (const { line, text } of await scansIn(file)) {
+  for (const { line, text } of await loadScanLines(file)) {
     if (text.trim() === '' || (line === 1 && isHeadingOfScans(text))) continue
-    const code = codeIn(text, scope)
+    const code = checkScan(text, scope)
     if ('credential' in code) credentials.push({ line, credential: code.credential })
     else if (faults.has(code.fault)) faults.get(code.fault)!.push(line)
     else faults.set(code.fault, [line])
   }
+
   if (faults.size > 0) {
     const named = [...faults].map(([fault, lines]) => {
       const noun = lines.length === 1 ? 'line' : 'lines'
@@ -50,12 +51,15 @@ export async function readScans(file: string, scope: PaperCodeScope): Promise<re
   return credentials
 }
 
-async function scansIn(file: string): Promise<readonly { readonly line: number; readonly text: string }[]> {
+async function loadScanLines(
+  file: string,
+): Promise<readonly { readonly line: number; readonly text: string }[]> {
   const bytes = await readInput(file, VOTERS_BYTES_MAX)
   // Check the file's extension as well as its first bytes. A voter could craft a code that makes the start of
   // a text file look like a workbook.
   if (!(/\.(?:xlsx|ods)$/i.test(file) && isZip(bytes)))
     return splitRawLines(bytes).map((text, i) => ({ line: i + 1, text }))
+
   const sheets = ofFile(file, readWorkbook(bytes))
   const formula = sheets.flatMap(({ unclear = [] }) => unclear).find(({ fault }) => fault === 'formula')
   if (formula !== undefined) throw new OfficeError('voters-invalid', `${file}: ${unclearText(formula)}`)
@@ -69,7 +73,7 @@ function isHeadingOfScans(text: string): boolean {
   return /^[a-z ]+$/i.test(text) && kindOf(text) !== undefined
 }
 
-function codeIn(scan: string, scope: PaperCodeScope): ReadCode {
+function checkScan(scan: string, scope: PaperCodeScope): ReadCode {
   // Remove the quotation marks and the trailing separator that spreadsheet programs add.
   const text = scan
     .trim()

@@ -6,7 +6,7 @@ import { toJson } from '../../../../apps/office/format/text.ts'
 import { loadElection } from '../../../../apps/office/output/letters/election-file.ts'
 import { loadBack, sheetsField } from '../../../../apps/office/output/letters/sheets.ts'
 import {
-  returnSecretsIn,
+  loadReturnSecrets,
   secretOf,
   writeReturnSecret,
 } from '../../../../apps/office/register/codes/return-secret.ts'
@@ -61,7 +61,7 @@ function compareLetter(text: string, save: (json: string) => string | Buffer): P
     await writeFile(file, save(toJson(shown)))
     await writeFile(join(directory, 'roll.json'), JSON.stringify([toHex(credential)]))
     await writeReturnSecret(directory, uuid)
-    const secret = secretOf((await returnSecretsIn(directory))[0]!)
+    const secret = secretOf((await loadReturnSecrets(directory))[0]!)
     const { back, digitsFor } = (await loadBack(directory, (await loadElection(file)).sheets, true))!
     const certified = { networkId, uuid, name: record.draft.name, questions, credential }
     assert.deepEqual(digitsFor(ADA), [computeDigits(secret, certified)])

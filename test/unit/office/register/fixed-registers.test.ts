@@ -4,8 +4,8 @@ import { chmodSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import {
   fingerprintOf,
-  fixedRegisters,
   fixRegisters,
+  loadFixedRegisters,
 } from '../../../../apps/office/register/codes/fixed-registers.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { atSecond, credentialOf, frozenWith } from '../../../support/ledger/changes.ts'
@@ -70,7 +70,7 @@ describe('the fingerprint of a register', () => {
       await fix(hash, 'reserve')
       await assert.rejects(fix(hash, 'own', 'other'), { code: 'register-differs' })
       assert.deepEqual([readFileSync(`${key}.registers`, 'utf8'), warnings], [notes, []])
-      assert.deepEqual(await fixedRegisters(key, [frozen]), new Set(['own', 'reserve']))
+      assert.deepEqual(await loadFixedRegisters(key, [frozen]), new Set(['own', 'reserve']))
     }))
 
   for (const [when, isLate] of [

@@ -4,7 +4,7 @@ import { strict as assert } from 'node:assert'
 import { type AnyPlan, planChange, planRetraction } from '../../../../apps/office/plans/changes/plan.ts'
 import { planDeclaration } from '../../../../apps/office/plans/ending/declaration.ts'
 import { planRelease } from '../../../../apps/office/plans/ending/release.ts'
-import { earlierOutcomes } from '../../../../apps/office/plans/requests/earlier-run.ts'
+import { fetchEarlierOutcomes } from '../../../../apps/office/plans/requests/earlier-run.ts'
 import { idOf } from '../../../../apps/office/reading/chain/request-status.ts'
 import type { SigningSession } from '../../../../apps/office/signing/session.ts'
 import { aCopy } from '../../../support/client/certified-peers.ts'
@@ -28,7 +28,7 @@ async function repeated(
   number = 1,
 ): Promise<readonly string[] | undefined> {
   const session = { client: await aClientOn(scene), key: registrar(number) } as SigningSession
-  return (await earlierOutcomes(plan, session))?.map(({ state }) => state)
+  return (await fetchEarlierOutcomes(plan, session))?.map(({ state }) => state)
 }
 
 const recordsOf = ({ chain, uuid }: EndingScene) => [recordOf(chain, uuid)]

@@ -50,10 +50,11 @@ export function tagOf([spare]: readonly SpareLine[], { name, id = '' }: ListedPe
 export function lookalikesIn(
   people: readonly ListedPerson[],
 ): (added: ListedPerson) => ListedPerson | undefined {
-  const all = people.map(({ name, id = '', email = '' }) => [name, id, email].map(numberKey))
+  const marksOfPeople = people.map(({ name, id = '', email = '' }) => [name, id, email].map(numberKey))
   return (added) => {
-    const [name, id] = [numberKey(added.name), numberKey(added.id ?? '')]
-    const index = all.findIndex((marks) => {
+    const name = numberKey(added.name)
+    const id = numberKey(added.id ?? '')
+    const index = marksOfPeople.findIndex((marks) => {
       if (id !== '' && marks.includes(id)) return true
       return marks.includes(name) && (id === '' || marks[1] === '')
     })
@@ -63,9 +64,10 @@ export function lookalikesIn(
 
 const NOTES = z.array(z.strictObject({ name: z.string(), id: z.string() }))
 
-async function notesIn(directory: string): Promise<readonly ListedPerson[]> {
+async function loadNotes(directory: string): Promise<readonly ListedPerson[]> {
   const path = join(directory, ADDED_FILE)
   if (!(await pathExists(path))) return []
+
   const text = await readText(path, VOTERS_BYTES_MAX)
   try {
     return NOTES.parse(JSON.parse(text))
@@ -79,13 +81,15 @@ async function notesIn(directory: string): Promise<readonly ListedPerson[]> {
 }
 
 /** Returns the people whom this registrar has typed, by their tags in hexadecimal. */
-export async function notedPeople(
+export async function loadNotedPeople(
   { all, origin = all }: SharedRegisters,
   spares: readonly SpareLine[],
 ): Promise<ReadonlyMap<string, ListedPerson>> {
   const directory = dirname(origin)
-  const ofSeries = seriesIdIn(basename(directory)) === undefined ? [] : await notesIn(dirname(directory))
-  return new Map([...ofSeries, ...(await notesIn(directory))].map((one) => [toHex(tagOf(spares, one)), one]))
+  const ofSeries = seriesIdIn(basename(directory)) === undefined ? [] : await loadNotes(dirname(directory))
+  return new Map(
+    [...ofSeries, ...(await loadNotes(directory))].map((person) => [toHex(tagOf(spares, person)), person]),
+  )
 }
 
 export async function notePerson(
@@ -94,7 +98,9 @@ export async function notePerson(
 ): Promise<void> {
   const directory = dirname(origin)
   await changeFile(join(directory, ADDED_FILE), async () => {
-    const others = (await notesIn(directory)).filter((one) => personKey(one) !== personKey({ name, id }))
+    const others = (await loadNotes(directory)).filter(
+      (person) => personKey(person) !== personKey({ name, id }),
+    )
     return JSON.stringify([...others, { name, id }])
   })
 }
@@ -102,8 +108,8 @@ export async function notePerson(
 /** Adds the people in another copy of the notes. A damaged copy adds none, because they can be typed again. */
 export async function mergeNotes(directory: string, copy: Uint8Array): Promise<void> {
   await changeFile(join(directory, ADDED_FILE), async () => {
-    const all = [...(NOTES.safeParse(unicodeJson(copy)).data ?? []), ...(await notesIn(directory))]
-    const text = JSON.stringify([...new Map(all.map((one) => [personKey(one), one])).values()])
+    const people = [...(NOTES.safeParse(unicodeJson(copy)).data ?? []), ...(await loadNotes(directory))]
+    const text = JSON.stringify([...new Map(people.map((person) => [personKey(person), person])).values()])
     return Buffer.byteLength(text) <= VOTERS_BYTES_MAX ? text : undefined
   })
 }
@@ -124,15 +130,16 @@ export function hasAdditions(record: ElectionRecord): boolean {
  * Returns the added voters, including those who were removed later. With `only`, returns those of one paper,
  * with their credentials there.
  */
-export async function addedVoters(
+export async function loadAddedVoters(
   registers: SharedRegisters,
   only?: PaperRegister,
 ): Promise<readonly AddedVoter[]> {
   const asked = only ? [only] : [...(registers.cancelled ?? []), ...registers.papers]
   const papers = asked.filter(({ read }) => hasAdditions(read.record))
   if (papers.length === 0) return []
+
   const { spares } = await readRegisterFile('', registers.all)
-  const noted = await notedPeople(registers, spares)
+  const noted = await loadNotedPeople(registers, spares)
   const additions: { number: number; time: number; person: ListedPerson | undefined }[] = []
   for (const { read, register } of papers)
     for (const { number, credentialOf } of (await readRegisterFile('', register)).spares) {
@@ -140,6 +147,7 @@ export async function addedVoters(
       if (made?.request.change.kind === 'add')
         additions.push({ number, time: made.time, person: noted.get(toHex(made.request.change.person)) })
     }
+
   // A further paper can add a person with another spare. The first one keeps identifying the person.
   const people = new Map<number, ListedPerson | undefined>()
   const known = new Set<ListedPerson | undefined>()
@@ -147,6 +155,7 @@ export async function addedVoters(
     if (person === undefined || !known.has(person)) people.set(number, person)
     known.add(person)
   }
+
   const lines = only ? (await readRegisterFile('', only.register)).spares : spares
   return lines
     .filter(({ number }) => people.has(number))

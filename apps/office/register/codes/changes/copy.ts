@@ -29,7 +29,7 @@ import {
   tableOf,
   writeCodeSet,
 } from '../credentials.ts'
-import { allCodesIn } from '../credentials-file.ts'
+import { loadAllCodes } from '../credentials-file.ts'
 import { POINT_BYTES, pointsFor } from '../issue.ts'
 import { readRegisterFile } from '../register.ts'
 import { fittingSpares, newSpares, spareLine } from '../spare-lines.ts'
@@ -43,12 +43,12 @@ export interface OldFiles extends OtherRegisters {
 }
 
 /** Loads the register of the election that `copy` corrects, with the later revocations of its series. */
-export async function originalRegister(
+export async function loadOriginalRegister(
   client: Client,
   copy: ElectionRecord,
   files: OldFiles,
 ): Promise<VoterRegister> {
-  const former = await ownRegister(client, copy, files)
+  const former = await loadEndedRegister(client, copy, files)
   const record = await withLaterRevocations(client, former, files)
   return record === former.elections[0]!.record
     ? former
@@ -56,7 +56,7 @@ export async function originalRegister(
 }
 
 /** Loads the register of the election that `copy` corrects, as it was when that election ended. */
-export async function ownRegister(
+export async function loadEndedRegister(
   client: Client,
   copy: ElectionRecord,
   { oldRegister }: OldFiles,
@@ -85,7 +85,7 @@ export async function findRevivedVoters(
   copy: ElectionRecord,
   files: OldFiles & { readonly register: string },
 ): Promise<readonly ListedPerson[]> {
-  const former = await originalRegister(client, copy, files)
+  const former = await loadOriginalRegister(client, copy, files)
   const { people, spares } = await readRegisterFile(copy.draft.uuid, files.register)
   const find = finderOf(people)
   // A copy that keeps the letters has as spares only those that were unused when its codes were made.
@@ -101,7 +101,7 @@ export async function findRevivedVoters(
 }
 
 /** Finds who each voter of a list was before. Among namesakes, an equal line wins, and then a valid code. */
-function formerPeople(
+function matchFormerPeople(
   list: readonly ListedVoter[],
   former: VoterRegister,
 ): ReadonlyMap<ListedVoter, ListedPerson> {
@@ -110,15 +110,15 @@ function formerPeople(
   for (const person of former.people) {
     const voter = find(person)
     if (voter === undefined) continue
-    const rank = (one: ListedPerson): number =>
-      personKey(one) === personKey(voter) ? 2 : Number(former.currentCode(one) !== undefined)
+    const rank = (candidate: ListedPerson): number =>
+      personKey(candidate) === personKey(voter) ? 2 : Number(former.currentCode(candidate) !== undefined)
     if (!people.has(voter) || rank(person) > rank(people.get(voter)!)) people.set(voter, person)
   }
   return people
 }
 
 /** Returns a list without the removed voters, and with the added ones, who keep their own scale. */
-export function correctedList(
+export function correctList(
   list: readonly ListedVoter[],
   former: VoterRegister,
   reporter: Reporter,
@@ -127,23 +127,26 @@ export function correctedList(
   // The list may have voters of other ballot papers, or voters who were removed before an earlier copy.
   const isClosed =
     companionOf(original.record).series !== undefined || isCorrectedElectionCopy(original.record)
-  const before = formerPeople(list, former)
+
+  const before = matchFormerPeople(list, former)
   const listed = new Set(before.values())
-  const kept = list.filter((voter) =>
+  const remaining = list.filter((voter) =>
     before.has(voter) ? former.currentCode(before.get(voter)!) : !isClosed,
   )
   const added = former.added.filter((person) => former.currentCode(person) && !listed.has(person))
-  const newcomers = kept.filter((voter) => !before.has(voter))
+  const newcomers = remaining.filter((voter) => !before.has(voter))
   requireOnce(added, newcomers)
+
   const lost = former.people
     .slice(0, former.people.length - former.added.length)
-    .filter((one) => former.currentCode(one) && !listed.has(one))
+    .filter((person) => former.currentCode(person) && !listed.has(person))
   if (lost.length > 0)
     warn(reporter, (t) => t.spares.leftOut({ count: lost.length, names: lost.map(labelOf).join(', ') }))
   const count = added.filter(({ isSeen }) => !isSeen).length
   if (count > 0) warn(reporter, (t) => t.spares.unseen({ count }))
+
   return [
-    ...kept,
+    ...remaining,
     ...added.map(({ name, id = '', weight, weightScale }) => ({ name, id, weight, weightScale })),
   ]
 }
@@ -195,32 +198,40 @@ export async function copyCodes(
 ): Promise<CopiedCodes> {
   const { election, out } = options
   const { record } = await client.election(election)
-  const former = await originalRegister(client, record, options)
+  const former = await loadOriginalRegister(client, record, options)
   const original = former.elections[0]!
   const oldCodes = keepsCodes(original.record, record) ? options.oldCodes : undefined
+
   const table = tableOf(list)
   const scale = requiredScale(record) ?? scaleOf([...table.voters, ...former.spares])
-  const voters = rescale(correctedList(table.voters, former, reporter), scale)
-  const old = pointsFor(original.record.draft.uuid, oldCodes === undefined ? [] : await allCodesIn(oldCodes))
+  const voters = rescale(correctList(table.voters, former, reporter), scale)
+
+  const old = pointsFor(
+    original.record.draft.uuid,
+    oldCodes === undefined ? [] : await loadAllCodes(oldCodes),
+  )
   const codes = new Map(
     old.credentials.map((code, i) => [
       toHex(old.points.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES)),
       code,
     ]),
   )
+
   const { spares: most = 0, returnCodes = false } = provisionsOf(record)
   const keepsSpares = oldCodes !== undefined && former.spares.length > 0
   const unused = keepsSpares
     ? fittingSpares(voters, rescale(former.unusedSpares, scale).map(spareLine)).slice(0, most)
     : []
+
   const current = new Map<ListedVoter, Uint8Array | undefined>([
-    ...[...formerPeople(voters, former)].map(
+    ...[...matchFormerPeople(voters, former)].map(
       ([voter, person]) => [voter, former.currentCode(person)] as const,
     ),
     ...unused.map((spare) => [spare, spare.credentialOf()] as const),
   ])
   const codeOf = (line: ListedVoter): string | undefined =>
     codes.get(toHex(current.get(line) ?? new Uint8Array()))
+
   const lines = [...voters, ...(keepsSpares ? unused : newSpares(voters, most))]
   const fresh = [
     ...(
@@ -235,6 +246,7 @@ export async function copyCodes(
     election,
     lines.map((line) => codeOf(line) ?? fresh.pop()!),
   )
+
   const headings = { ...(voters.some(({ id }) => id) && { id: 'number' }), ...table.headings }
   const isWeighted = table.isWeighted || lines.some(({ weight }) => weight !== 1n)
   const { roll, register } = await writeCodeSet(
@@ -247,7 +259,7 @@ export async function copyCodes(
     roll,
     register,
     voters: voters.length,
-    newLetters: voters.filter((one) => !codeOf(one)).map(labelOf),
+    newLetters: voters.filter((voter) => !codeOf(voter)).map(labelOf),
     ...(oldCodes === undefined && { areAllNew: true }),
   }
 }

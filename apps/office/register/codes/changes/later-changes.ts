@@ -49,20 +49,21 @@ export async function withLaterRevocations(
 ): Promise<ElectionRecord> {
   const { record: ended, firsts, spares } = former.elections[0]!
   let record = ended
-  for (const { made, kind, person, spare: number } of await laterRevocations(client, former, files)) {
+  for (const { made, kind, person, spare: number } of await fetchLaterRevocations(client, former, files)) {
     const first = firsts.get(personKey(former.find(person) ?? person))
     const credential = first && currentCredential(record, first)
     const spare = number === undefined ? undefined : spares.get(number)
     // Each of the person's other papers has the same change.
     if (credential === undefined || (kind !== 'remove' && (!spare || issueOf(record, spare)))) continue
+
     const change = kind === 'remove' ? { kind, credential } : { kind, credential, spare: spare! }
-    const all = [...madeChanges(record), { ...made, request: { ...made.request, change } }]
-    record = { ...record, changes: { ...record.changes!, made: all } }
+    const changes = [...madeChanges(record), { ...made, request: { ...made.request, change } }]
+    record = { ...record, changes: { ...record.changes!, made: changes } }
   }
   return record
 }
 
-async function laterRevocations(
+async function fetchLaterRevocations(
   client: Pick<Client, 'election' | 'group'>,
   former: VoterRegister,
   files: OtherRegisters,
@@ -71,31 +72,33 @@ async function laterRevocations(
   const group = await fetchPapersAround(client, ended)
   if (group === undefined) return []
 
-  const own = memberOf(group, ended)
+  const endedMember = memberOf(group, ended)
   const revocations: Revocation[] = []
-  for (const record of allRecords({ members: group.members.filter((member) => member !== own) })) {
+  for (const record of allRecords({ members: group.members.filter((member) => member !== endedMember) })) {
     const later = revocationsSince(record, ended.course?.cancelledAt ?? draftedAt(ended))
     if (later.length === 0) continue
-    const register = await (files.registerOf?.(record) ?? registerAmong(record, former.registers.all, files))
-    if (register === undefined) throw lacking(record)
+
+    const register = await (files.registerOf?.(record) ?? findRegister(record, former.registers.all, files))
+    if (register === undefined) throw lackingRegisterError(record)
     const voters = await loadVoterRegister(singleRegister(record, register))
     const codes = voters.elections[0]!
     for (const made of later) {
       const change = made.request.change as Replacement | Removal
       const person = voters.personIn(codes, change)
-      if (person === undefined) throw lacking(record)
+      if (person === undefined) throw lackingRegisterError(record)
       const spare = change.kind === 'remove' ? undefined : numberOn(codes, change.spare)
       revocations.push({ made, kind: change.kind, person, spare })
     }
   }
-  return revocations.sort((one, other) => one.made.time - other.made.time)
+
+  return revocations.sort((a, b) => a.made.time - b.made.time)
 }
 
 function revocationsSince(record: ElectionRecord, since: number): readonly MadeChange[] {
   return madeChanges(record).filter(({ time, request }) => time >= since && 'credential' in request.change)
 }
 
-async function registerAmong(
+async function findRegister(
   { draft }: ElectionRecord,
   oldRegister: string,
   { otherRegisters = [] }: OtherRegisters,
@@ -105,7 +108,7 @@ async function registerAmong(
   return (await registersIn(join(dirname(dirname(oldRegister)), draft.uuid)))[0]
 }
 
-function lacking({ draft }: ElectionRecord): OfficeError {
+function lackingRegisterError({ draft }: ElectionRecord): OfficeError {
   return new OfficeError(
     'register-unfit',
     `codes were revoked on the ballot paper "${oneLine(draft.name)}" after the cancellation, and the copy must ` +
@@ -132,18 +135,19 @@ export function hasRevokedSince(copy: ElectionRecord, papers: readonly ElectionR
 }
 
 /** Finds the revocations that came too late for the codes of a closed copy, and were not repeated there. */
-export async function missedRevocations(
+export async function fetchMissedRevocations(
   client: Pick<Client, 'voter'>,
   register: VoterRegister,
 ): Promise<readonly MissedRevocation[]> {
   const missed = new Map<string, MissedRevocation>()
-  const all = register.elections.flatMap((codes) =>
+  const changes = register.elections.flatMap((codes) =>
     madeChanges(codes.record).map((made) => ({ codes, made })),
   )
+
   for (const copy of register.elections.filter(
     ({ record }) => isCorrectedElectionCopy(record) && awaitsCount(record),
   ))
-    for (const { codes, made } of all) {
+    for (const { codes, made } of changes) {
       const { record } = copy
       const { change, reason } = made.request
       if (codes === copy || !('credential' in change) || made.time >= closingOf(record)) continue
@@ -154,6 +158,7 @@ export async function missedRevocations(
         change.kind === 'remove' ||
         (!copy.hasOwnLetters && isUnusedOn(copy, numberOn(codes, change.spare) ?? 0))
       if (person === undefined || credential === undefined || !isMissed) continue
+
       const { tracker, isStruckOff } = await client.voter(record.draft.uuid, credential)
       if (tracker !== undefined && !isStruckOff)
         missed.set(toHex(credential), { record, change: { kind: 'remove', credential }, person, reason })

@@ -31,29 +31,32 @@ interface LetterRequest extends Omit<Progress, 'held'> {
 export function progressOf(
   register: VoterRegister,
   { kind, person }: PersonChange,
-  all: readonly ElectionCodes[],
+  targets: readonly ElectionCodes[],
 ): Progress {
   const numbers = register.elections
     .filter((codes) => isLive(codes, kind))
     .flatMap((codes) => numberOn(codes, register.currentCode(person, codes)) ?? [])
   const begun =
-    kind === 'remove' ? undefined : numbers.find((number) => all.some((codes) => isUnusedOn(codes, number)))
-  const elections = all.filter((codes) => begun === undefined || isUnusedOn(codes, begun))
+    kind === 'remove'
+      ? undefined
+      : numbers.find((number) => targets.some((codes) => isUnusedOn(codes, number)))
+  const elections = targets.filter((codes) => begun === undefined || isUnusedOn(codes, begun))
   return { held: numbers[0], begun, elections }
 }
 
 /** Returns the number of the letter to hand out; undefined if no letter of this weight is left. */
-export async function nextLetter(
+export async function chooseLetter(
   client: Pick<Client, 'voter'>,
   register: VoterRegister,
   request: LetterRequest,
 ): Promise<number | undefined> {
   const { weight, begun, elections } = request
   const fitting = register.unusedSpares.filter(
-    (one) => one.weight === weight && elections.every((codes) => isUnusedOn(codes, one.number)),
+    (spare) => spare.weight === weight && elections.every((codes) => isUnusedOn(codes, spare.number)),
   )
-  const number = begun ?? bestSpare(register, fitting, request)
+  const number = begun ?? chooseSpare(register, fitting, request)
   if (number === undefined) return undefined
+
   // The register is another registrar's word, so the roll must confirm the weight.
   for (const { record, spares } of elections) {
     const entry = await client.voter(record.draft.uuid, spares.get(number)!)
@@ -63,13 +66,14 @@ export async function nextLetter(
 }
 
 /** Returns the ledger's form of a change that hands out the letter with this number. */
-export function changeOn(
+export function buildChange(
   register: VoterRegister,
   codes: ElectionCodes,
   { kind, person }: PersonChange,
   number: number,
 ): VoterChange {
-  const [credential, spare] = [register.currentCode(person, codes)!, codes.spares.get(number)!]
+  const credential = register.currentCode(person, codes)!
+  const spare = codes.spares.get(number)!
   if (kind === 'add') return { kind, spare, person: register.tagOf(person) }
   return kind === 'remove' ? { kind, credential } : { kind, credential, spare }
 }
@@ -78,7 +82,7 @@ export function changeOn(
  * Prefers a spare that is requested for this person, then a free one. Never signs one for two people. With
  * several papers, any request for another person bars a spare, because it could still be made on its paper.
  */
-function bestSpare(
+function chooseSpare(
   register: VoterRegister,
   spares: readonly SpareLine[],
   { person, seatIn }: LetterRequest,
@@ -86,8 +90,8 @@ function bestSpare(
   const claims = register.elections.flatMap((codes) =>
     waitingRequests([codes.record]).flatMap(({ request: { change }, signers }) => {
       if (!('spare' in change)) return []
-      const other = register.personIn(codes, change)
-      const isSame = other !== undefined && personKey(other) === personKey(person)
+      const claimant = register.personIn(codes, change)
+      const isSame = claimant !== undefined && personKey(claimant) === personKey(person)
       return [
         {
           number: numberOn(codes, change.spare),
@@ -97,13 +101,14 @@ function bestSpare(
       ]
     }),
   )
-  const on = (number: number): typeof claims => claims.filter((claim) => claim.number === number)
+
+  const claimsOn = (number: number): typeof claims => claims.filter((claim) => claim.number === number)
   const allowed = spares
     .map(({ number }) => number)
-    .filter((number) => on(number).every(({ isSame, bars }) => isSame || !bars))
+    .filter((number) => claimsOn(number).every(({ isSame, bars }) => isSame || !bars))
   return (
-    allowed.find((number) => on(number).some(({ isSame }) => isSame)) ??
-    allowed.find((number) => on(number).length === 0) ??
+    allowed.find((number) => claimsOn(number).some(({ isSame }) => isSame)) ??
+    allowed.find((number) => claimsOn(number).length === 0) ??
     allowed[0]
   )
 }

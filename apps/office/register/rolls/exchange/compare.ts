@@ -45,18 +45,21 @@ export async function requireExchanged(
 ): Promise<boolean> {
   const election = await client.election(uuid)
   await requireSoundExchange(client, election.record, roll, reporter)
-  const all = await client.exchanges(election)
-  if (all.length === 0) return false
-  requireUndividedReserves(election.record, heldExchanges(all))
-  const right = await exchangedRoll(client, uuid, all, options, reporter)
-  showExchanges(right, reporter)
-  if (equalBytes(rollHash(right), roll.hash)) return true
+
+  const exchanges = await client.exchanges(election)
+  if (exchanges.length === 0) return false
+  requireUndividedReserves(election.record, heldExchanges(exchanges))
+
+  const expected = await exchangedRoll(client, uuid, exchanges, options, reporter)
+  showExchanges(expected, reporter)
+  if (equalBytes(rollHash(expected), roll.hash)) return true
+
   const textOf = ({ credential, weight }: ExchangedRoll['entries'][number]): string =>
     `${toHex(credential)},${weight}`
-  const known = new Set(right.entries.map(textOf))
-  const given = new Set(rollEntries(roll).map(textOf))
-  const added = [...given].filter((entry) => !known.has(entry)).length
-  const missing = [...known].filter((entry) => !given.has(entry)).length
+  const known = new Set(expected.entries.map(textOf))
+  const offered = new Set(rollEntries(roll).map(textOf))
+  const added = [...offered].filter((entry) => !known.has(entry)).length
+  const missing = [...known].filter((entry) => !offered.has(entry)).length
   throw new OfficeError(
     'roll-differs',
     `${roll.file} is not the roll that follows from the exchanges of election ${uuid}: ` +
@@ -124,9 +127,11 @@ export async function checkReserve(
 ): Promise<void> {
   const stated = exchangeIn(draft.questions)
   if (stated?.isReserve !== true || roll !== undefined) return
+
   const election = await client.election(stated.election)
-  const first = (await client.exchanges(election)).find((one) => isReserveOf(stated, one))
+  const first = (await client.exchanges(election)).find((exchange) => isReserveOf(stated, exchange))
   if (hasEndedWithoutResult(first?.read.record)) return
+
   collector.add('early-reserve', (t) => t.reserveNotNeeded({ exchange: draft.uuid }))
   if (!refuses) return
   throw new OfficeError('not-confirmed', 'nothing was signed. Sign when the first exchange is abandoned')
@@ -159,6 +164,7 @@ async function requireSoundExchange(
   const { uuid, questions } = record.draft
   const stated = exchangeIn(questions)
   if (stated === undefined) return
+
   const election = await client.election(stated.election)
   const counting = await client.exchanges(election)
   if (!counting.some(({ read }) => read.record.draft.uuid === uuid)) {
@@ -171,6 +177,7 @@ async function requireSoundExchange(
         'Do not sign a roll for it; tell the other registrars',
     )
   }
+
   requireOwnTickets(record, roll)
   if (stated.groups > 1 && roll.voters < EXCHANGE_VOTERS_MIN)
     warn(reporter, (t) => t.smallGroup({ exchange: uuid, tickets: roll.voters, groups: stated.groups }))

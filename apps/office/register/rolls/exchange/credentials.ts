@@ -61,16 +61,18 @@ export interface ExchangedRoll {
 export async function exchangedRoll(
   client: Client,
   uuid: string,
-  all: readonly CertifiedExchange[],
+  exchanges: readonly CertifiedExchange[],
   options: ListedExchangeOptions,
   reporter: Reporter,
 ): Promise<ExchangedRoll> {
   const held: HeldExchange[] = []
   const claims: Claim[] = []
-  for (const message of uncountedMessages(all, options.listed)) warn(reporter, message)
-  const wanted = heldAmong(uuid, all, options)
-  for (const message of abandonedMessages(all, options.listed))
+
+  for (const message of uncountedMessages(exchanges, options.listed)) warn(reporter, message)
+  const wanted = chooseHeld(uuid, exchanges, options)
+  for (const message of abandonedMessages(exchanges, options.listed))
     warn(reporter, (t) => t.cannotVote({ abandoned: message(t) }))
+
   for (const [i, exchange] of wanted.entries()) {
     const { draft, roll } = exchange.read.record
     const position = wanted.length === 1 ? '' : ` (${i + 1} of ${wanted.length})`
@@ -84,6 +86,7 @@ export async function exchangedRoll(
     const { credentials: exchanged } = audit.report
     if (problem !== undefined) throw auditFailure(`exchange ${draft.uuid}: ${problem}`)
     if (exchanged === undefined) throw auditFailure(`exchange ${draft.uuid} has no result`)
+
     held.push({
       uuid: draft.uuid,
       ...exchangeView(exchange),
@@ -93,11 +96,12 @@ export async function exchangedRoll(
     })
     claims.push({ credentials: exchanged, weight: exchange.weight, closesAt: draft.closesAt })
   }
-  const entries = entriesOf(claims)
+
+  const entries = joinClaims(claims)
   // Skip this check if no exchange produced a credential. Its error suggests --without-abandoned, which would
   // not help then.
   if (entries.length > 0) requireBallots(held, options, reporter)
-  return { entries, isWeighted: all.some(({ weight }) => weight !== 1n), exchanges: held }
+  return { entries, isWeighted: exchanges.some(({ weight }) => weight !== 1n), exchanges: held }
 }
 
 /** The credentials that came out of one exchange. */
@@ -112,12 +116,12 @@ interface Claim {
  * credential from an earlier exchange, so a credential keeps the weight from the exchange that closes first.
  * If it got the copying voter's weight, the result could reveal the true owner's vote.
  */
-function entriesOf(claims: readonly Claim[]): readonly RollEntry[] {
+function joinClaims(claims: readonly Claim[]): readonly RollEntry[] {
   return claims
     .toSorted((a, b) => a.closesAt - b.closesAt || Number(b.weight - a.weight))
     .flatMap(({ credentials, weight }) => credentials.map((credential) => ({ credential, weight })))
     .sort((a, b) => compareCredentials(a.credential, b.credential))
-    .filter(({ credential }, i, all) => i === 0 || !equalBytes(credential, all[i - 1]!.credential))
+    .filter(({ credential }, i, sorted) => i === 0 || !equalBytes(credential, sorted[i - 1]!.credential))
 }
 
 /** Fails if an exchange has tickets but no ballots, because none of its voters would get onto the roll. */
@@ -155,17 +159,18 @@ export function rollHash({ entries, isWeighted }: Pick<ExchangedRoll, 'entries' 
  * Returns one tallied exchange for each weight and group: the first exchange, or its reserve if the first was
  * abandoned.
  */
-function heldAmong(
+function chooseHeld(
   uuid: string,
-  all: readonly CertifiedExchange[],
+  exchanges: readonly CertifiedExchange[],
   { withoutAbandoned = false, listed }: ListedExchangeOptions,
 ): readonly CertifiedExchange[] {
-  return all
+  return exchanges
     .filter(({ isReserve }) => !isReserve)
     .flatMap((first) => {
-      const reserve = all.find((other) => isReserveOf(other, first))
+      const reserve = exchanges.find((exchange) => isReserveOf(exchange, first))
       const next = hasEndedWithoutResult(first.read.record) ? reserve : first
       if (next !== undefined && hasResult(next.read.record)) return [next]
+
       if (next !== undefined && !hasEndedWithoutResult(next.read.record)) {
         const { draft, phase, roll } = next.read.record
         if (next.isReserve && roll === undefined)
@@ -181,10 +186,11 @@ function heldAmong(
             'Repeat the command when its trustees have decrypted it',
         )
       }
+
       if (withoutAbandoned) return []
       throw new OfficeError(
         'exchange-abandoned',
-        `${inOneLine(abandonedMessages(all, listed))}. If none of these voters logged in, go on with ` +
+        `${inOneLine(abandonedMessages(exchanges, listed))}. If none of these voters logged in, go on with ` +
           '--without-abandoned; otherwise they cannot vote, and the election needs a new draft ' +
           '(psephos election withdraw, then psephos election copy)',
       )
@@ -193,7 +199,8 @@ function heldAmong(
 
 /** Formats the numbers of eligible people, tickets, ballots and credentials, joined by ">=". */
 export function sizesText({ exchanges, entries }: ExchangedRoll, eligible?: number): string {
-  const sum = (of: 'tickets' | 'ballots'): number => exchanges.reduce((all, one) => all + one[of], 0)
+  const sum = (of: 'tickets' | 'ballots'): number =>
+    exchanges.reduce((total, exchange) => total + exchange[of], 0)
   const steps = [
     ...(eligible === undefined ? [] : [`${eligible} eligible`]),
     count(sum('tickets'), 'ticket'),

@@ -69,8 +69,8 @@ export async function otherExchanges(
 ): Promise<readonly CertifiedExchange[]> {
   const stated = exchangeIn(draft.questions)
   if (stated === undefined) return []
-  const all = await client.exchanges(await client.election(stated.election))
-  return all.filter(({ read }) => read.record.draft.uuid !== draft.uuid)
+  const exchanges = await client.exchanges(await client.election(stated.election))
+  return exchanges.filter(({ read }) => read.record.draft.uuid !== draft.uuid)
 }
 
 /**
@@ -96,7 +96,10 @@ function isVouched(
 ): boolean {
   const isOwn = (key: Uint8Array): boolean =>
     signer !== undefined && equalBytes(key, signer.signingKey.publicKey)
-  return roll !== undefined || rolls.some((one) => equalBytes(one.hash, hash) && one.signers.some(isOwn))
+  return (
+    roll !== undefined ||
+    rolls.some((waiting) => equalBytes(waiting.hash, hash) && waiting.signers.some(isOwn))
+  )
 }
 
 /**
@@ -116,16 +119,20 @@ export function splitRegisters(
   signer?: RollSigner,
 ): { readonly own: readonly Register[]; readonly given: readonly TicketHolders[] } {
   if (others.length === 0 || registers.length === 1) return { own: registers, given: [] }
+
   const own: Register[] = []
   const given: TicketHolders[] = []
   const find = finderOf(list)
   for (const register of registers) {
     const { entries, hash } = rollOfRegister(register)
     const tickets = entries.map(({ credential }) => credential)
-    const owners = others.filter(({ read }) => hashesOf(read.record).some((one) => equalBytes(one, hash)))
+    const owners = others.filter(({ read }) =>
+      hashesOf(read.record).some((rollHash) => equalBytes(rollHash, hash)),
+    )
     if (owners.length === 0 || equalBytes(hash, ownHash)) own.push(register)
+
     const hasWeight = ({ weight }: ExchangeTerms): boolean =>
-      register.every((one) => find(one)?.weight === weight)
+      register.every((person) => find(person)?.weight === weight)
     const isCopy = (exchange: ExchangeTerms): boolean =>
       equalBytes(hash, ownHash) ||
       tickets.some((ticket) => groupOf(ticket, exchange.groups) !== exchange.group) ||
@@ -142,6 +149,7 @@ export function splitRegisters(
       })
     }
   }
+
   return { own, given }
 }
 
@@ -160,11 +168,11 @@ function isAmong({ read: { record } }: CertifiedExchange, names: readonly string
 
 const comparedPath = (key: string): string => join(`${key}.people`, 'compared')
 
-async function linesOf(path: string): Promise<readonly string[]> {
+async function loadLines(path: string): Promise<readonly string[]> {
   return (await pathExists(path)) ? (await readText(path, ROLL_BYTES_MAX)).split('\n') : []
 }
 
-function markOf({ signingKey }: RollSigner, { election }: ExchangeTerms, voter: ListedPerson): string {
+function computeMark({ signingKey }: RollSigner, { election }: ExchangeTerms, voter: ListedPerson): string {
   const text = `psephos/ticket-holder\n${election}\n${personKey(voter)}`
   return createHmac('sha256', signingKey.privateKey).update(text).digest().toString('base64url', 0, 15)
 }
@@ -179,16 +187,20 @@ export async function noteHolders(
   compared: readonly string[],
 ): Promise<void> {
   if (!(await canNote(signer.key))) return
+
   await makePrivateDirectory(`${signer.key}.people`)
-  const names = new Map(people.map((voter) => [markOf(signer, exchange, voter), voter.name]))
+  const names = new Map(people.map((voter) => [computeMark(signer, exchange, voter), voter.name]))
   const marks = [...names.keys()].sort()
-  const nameMarks = marks.map((mark) => markOf(signer, exchange, { name: names.get(mark)! }))
+  const nameMarks = marks.map((mark) => computeMark(signer, exchange, { name: names.get(mark)! }))
   await replaceFile(`${notePath(signer, uuid, hash)}.names`, nameMarks.join('\n'), 0o600)
   await replaceFile(notePath(signer, uuid, hash), marks.join('\n'), 0o600)
   await replaceFile(`${notePath(signer, uuid, hash)}.tickets`, tickets.join('\n'), 0o600)
+
   if (compared.length < 2) return
   const path = comparedPath(signer.key)
-  await changeFile(path, async () => [...new Set([...(await linesOf(path)), compared.join(' ')])].join('\n'))
+  await changeFile(path, async () =>
+    [...new Set([...(await loadLines(path)), compared.join(' ')])].join('\n'),
+  )
 }
 
 /**
@@ -196,7 +208,7 @@ export async function noteHolders(
  * holder in the notes is no longer on the list of voters. A correction can have changed that holder's number
  * or address, so a namesake among the `own` holders is then taken for the same person, as at the desk.
  */
-async function notedHolders(
+async function loadNotedHolders(
   signer: RollSigner,
   others: readonly CertifiedExchange[],
   list: readonly ListedVoter[],
@@ -209,12 +221,16 @@ async function notedHolders(
       const { uuid } = exchange.read.record.draft
       const path = notePath(signer, uuid, hash)
       if (!(await pathExists(path))) continue
-      voters ??= indexByReadings(list, (voter) => markOf(signer, exchange, voter))
+
+      voters ??= indexByReadings(list, (voter) => computeMark(signer, exchange, voter))
       const marks = (await readText(path, ROLL_BYTES_MAX)).split('\n')
       const people = marks.flatMap((mark) => voters?.get(mark) ?? [])
-      const lost = new Set((await linesOf(`${path}.names`)).filter((_, i) => !voters?.has(marks[i]!)))
-      const changed = own.filter(({ name }) => lost.size > 0 && lost.has(markOf(signer, exchange, { name })))
-      const [tickets, isWhole] = [await linesOf(`${path}.tickets`), people.length === marks.length]
+      const lost = new Set((await loadLines(`${path}.names`)).filter((_, i) => !voters?.has(marks[i]!)))
+      const changed = own.filter(
+        ({ name }) => lost.size > 0 && lost.has(computeMark(signer, exchange, { name })),
+      )
+      const tickets = await loadLines(`${path}.tickets`)
+      const isWhole = people.length === marks.length
       noted.push({ uuid, hash, exchange, people: [...people, ...changed], tickets, isWhole })
     }
   return noted
@@ -241,12 +257,15 @@ export async function requireOneGroupEach(
   { others, given, list, signer, despiteExchange }: OtherGroups,
   reporter: Pick<Reporter, 'warn'>,
 ): Promise<readonly string[]> {
-  const isUnused = (one: CertifiedExchange): boolean =>
-    hasEndedWithoutResult(one.read.record) ||
-    others.some((first) => isReserveOf(one, first) && hasResult(first.read.record))
-  const rivals = others.filter((one) => groupKey(one) !== groupKey(own.exchange) && !isUnused(one))
+  const isUnused = (exchange: CertifiedExchange): boolean =>
+    hasEndedWithoutResult(exchange.read.record) ||
+    others.some((first) => isReserveOf(exchange, first) && hasResult(first.read.record))
+  const rivals = others.filter(
+    (exchange) => groupKey(exchange) !== groupKey(own.exchange) && !isUnused(exchange),
+  )
   const uuids = rivals.map(({ read }) => read.record.draft.uuid)
-  const noted = signer === undefined ? [] : await notedHolders(signer, rivals, list, own.people)
+
+  const noted = signer === undefined ? [] : await loadNotedHolders(signer, rivals, list, own.people)
   const whole = [own, ...given.filter(({ uuid }) => uuids.includes(uuid))]
   const twice = twiceText([...whole, ...noted]) ?? sharedText([...whole, ...noted])
   if (twice !== undefined && !despiteExchange)
@@ -256,9 +275,12 @@ export async function requireOneGroupEach(
         'If you are replacing the rolls of all exchanges, add --despite-exchange',
     )
   if (twice !== undefined) reporter.warn(`${twice}.`)
+
   whole.push(...noted.filter(({ isWhole }) => isWhole))
   const compared = whole.map(({ uuid, hash }) => rollName(uuid, hash))
-  const unknown = rivals.filter((one) => !isAmong(one, compared)).map(({ read }) => read.record.draft.uuid)
+  const unknown = rivals
+    .filter((exchange) => !isAmong(exchange, compared))
+    .map(({ read }) => read.record.draft.uuid)
   if (unknown.length > 0)
     warn(reporter, (t) => t.otherExchanges({ count: unknown.length, exchanges: quotedNames(unknown) }))
   return twice === undefined ? compared : []
@@ -274,21 +296,22 @@ export async function warnOfUncomparedGroups(
   key: string,
   reporter: Pick<Reporter, 'warn'>,
 ): Promise<void> {
-  const all = await client.exchanges(await client.election(uuid))
-  const held = all.filter(({ read }) => hasResult(read.record))
+  const exchanges = await client.exchanges(await client.election(uuid))
+  const held = exchanges.filter(({ read }) => hasResult(read.record))
   if (new Set(held.map(groupKey)).size < 2) return
-  const lines = await linesOf(comparedPath(key))
-  if (lines.some((line) => held.every((one) => isAmong(one, line.split(' '))))) return
+
+  const lines = await loadLines(comparedPath(key))
+  if (lines.some((line) => held.every((exchange) => isAmong(exchange, line.split(' '))))) return
   const uuids = held.map(({ read }) => read.record.draft.uuid)
   warn(reporter, (t) => t.uncomparedGroups({ exchanges: quotedNames(uuids), first: uuids[0] ?? '' }))
 }
 
 /** Returns a message that names the people who have tickets in two groups; undefined if there are none. */
-function twiceText(all: readonly TicketHolders[]): string | undefined {
+function twiceText(holderSets: readonly TicketHolders[]): string | undefined {
   const first = new Map<string, TicketHolders>()
   const names = new Set<string>()
   const uuids = new Set<string>()
-  for (const holders of all)
+  for (const holders of holderSets)
     for (const voter of holders.people) {
       const key = personKey(voter)
       const earlier = first.get(key) ?? holders
@@ -297,6 +320,7 @@ function twiceText(all: readonly TicketHolders[]): string | undefined {
       names.add(labelOf(voter))
       uuids.add(earlier.uuid).add(holders.uuid)
     }
+
   if (names.size === 0) return undefined
   return (
     `${names.size} people have tickets in more than one of the exchanges ${quotedNames([...uuids])}, ` +
@@ -309,9 +333,9 @@ function twiceText(all: readonly TicketHolders[]): string | undefined {
  * a ticket would affect the voter in the first group, even if the registrars meant the voter in the second
  * group.
  */
-function sharedText(all: readonly TicketHolders[]): string | undefined {
+function sharedText(holderSets: readonly TicketHolders[]): string | undefined {
   const first = new Map<string, TicketHolders>()
-  for (const holders of all)
+  for (const holders of holderSets)
     for (const ticket of holders.tickets) {
       const earlier = first.get(ticket) ?? holders
       first.set(ticket, earlier)

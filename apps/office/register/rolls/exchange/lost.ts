@@ -16,14 +16,15 @@ export type ListedPeople = readonly { readonly weight: bigint }[]
 
 /** Describes each group whose exchange and reserve were both abandoned. */
 export function abandonedMessages(
-  all: readonly CertifiedExchange[],
+  exchanges: readonly CertifiedExchange[],
   listed?: ListedPeople,
 ): readonly TranslatableMessage[] {
-  return all.flatMap((first): TranslatableMessage | [] => {
+  return exchanges.flatMap((first): TranslatableMessage | [] => {
     if (first.isReserve) return []
-    const reserve = all.find((other) => isReserveOf(other, first))?.read.record
+    const reserve = exchanges.find((exchange) => isReserveOf(exchange, first))?.read.record
     const records = [first.read.record, ...(reserve ? [reserve] : [])]
-    if (records.some((one) => !hasEndedWithoutResult(one))) return []
+    if (records.some((record) => !hasEndedWithoutResult(record))) return []
+
     const { draft } = first.read.record
     const cause = storedCause(first.read.record)
     const tickets = records.flatMap(({ roll }) => roll?.voters ?? [])
@@ -45,7 +46,7 @@ export function abandonedMessages(
 
 /** Describes the voters whose weight or group has no valid exchange. */
 export function uncountedMessages(
-  all: readonly CertifiedExchange[],
+  exchanges: readonly CertifiedExchange[],
   listed?: ListedPeople,
 ): readonly TranslatableMessage[] {
   const values = (weight: bigint, t: Parameters<TranslatableMessage>[0]) => ({
@@ -53,12 +54,12 @@ export function uncountedMessages(
     listed: peopleOf(weight, listed)(t),
   })
   return [
-    ...weightsWithoutExchange(all, listed ?? []).map(
+    ...weightsWithoutExchange(exchanges, listed ?? []).map(
       (weight): TranslatableMessage =>
         (t) =>
           t.weightWithoutExchange(values(weight, t)),
     ),
-    ...groupsWithoutExchange(all).map(
+    ...groupsWithoutExchange(exchanges).map(
       ({ weight, groups, missing }): TranslatableMessage =>
         (t) =>
           t.groupsWithoutExchange({ ...values(weight, t), groups, missing }),
@@ -68,5 +69,7 @@ export function uncountedMessages(
 
 function peopleOf(weight: bigint, listed: ListedPeople | undefined): TranslatableMessage {
   return (t) =>
-    listed === undefined ? '' : t.listed({ people: listed.filter((one) => one.weight === weight).length })
+    listed === undefined
+      ? ''
+      : t.listed({ people: listed.filter((person) => person.weight === weight).length })
 }

@@ -35,16 +35,17 @@ export async function writeExchangedRoll(
   const election = await client.election(uuid)
   const scale = statedScale(election.record) ?? 1n
   const list = options.list && { ...options.list, voters: rescale(options.list.voters, scale) }
-  const all = await client.exchanges(election)
-  if (all.length === 0)
+  const exchanges = await client.exchanges(election)
+  if (exchanges.length === 0)
     throw new OfficeError(
       'no-exchange',
       `election ${uuid} was drafted without an exchange; ` +
         'its roll is that of psephos credentials generate, or of the voters who logged in',
     )
-  const roll = await exchangedRoll(client, uuid, all, { ...options, listed: list?.voters }, reporter)
+
+  const roll = await exchangedRoll(client, uuid, exchanges, { ...options, listed: list?.voters }, reporter)
   const eligible = list?.voters.length
-  const excess = list && excessOver(list.voters, roll)
+  const excess = list && findExcess(list.voters, roll)
   if (excess !== undefined)
     throw new OfficeError(
       'roll-differs',
@@ -53,6 +54,7 @@ export async function writeExchangedRoll(
     )
   if (roll.entries.length === 0)
     throw new OfficeError('roll-empty', 'nobody handed in a credential, so nobody could vote')
+
   const file = await writeRoll(options.out, roll.entries, roll.isWeighted, scale)
   return { ...roll, file, hash: rollHash(roll), ...(eligible !== undefined && { eligible }) }
 }
@@ -61,16 +63,17 @@ export async function writeExchangedRoll(
  * Checks whether there are more tickets than people on the list of voters, in total or for any one weight. If
  * so, returns both counts as text. If not, the roll's total weight cannot exceed the list's total weight.
  */
-function excessOver(
+function findExcess(
   voters: readonly { readonly weight: bigint }[],
   { exchanges }: ExchangedRoll,
 ): { readonly tickets: string; readonly people: string } | undefined {
-  const ticketsIn = (some: typeof exchanges): number => some.reduce((sum, one) => sum + one.tickets, 0)
+  const ticketsIn = (some: typeof exchanges): number =>
+    some.reduce((sum, exchange) => sum + exchange.tickets, 0)
   if (ticketsIn(exchanges) > voters.length)
     return { tickets: `${ticketsIn(exchanges)} tickets`, people: `${voters.length} people` }
-  for (const weight of new Set(exchanges.map((one) => one.weight))) {
-    const tickets = ticketsIn(exchanges.filter((one) => one.weight === weight))
-    const people = voters.filter((one) => one.weight === BigInt(weight)).length
+  for (const weight of new Set(exchanges.map((exchange) => exchange.weight))) {
+    const tickets = ticketsIn(exchanges.filter((exchange) => exchange.weight === weight))
+    const people = voters.filter((voter) => voter.weight === BigInt(weight)).length
     if (tickets > people)
       return { tickets: `${tickets} tickets of weight ${weight}`, people: `${people} people of this weight` }
   }

@@ -61,9 +61,11 @@ export function exchangeStatusView({ read, ...exchange }: CertifiedExchange): Li
 export function exchangesTable(exchanges: readonly CertifiedExchange[]): string {
   return table([
     [...HEADINGS, 'phase', 'tickets', 'ballots'],
-    ...exchanges.map((one) => {
-      const view = exchangeStatusView(one)
-      const isNeeded = !exchanges.some((first) => isReserveOf(one, first) && hasResult(first.read.record))
+    ...exchanges.map((exchange) => {
+      const view = exchangeStatusView(exchange)
+      const isNeeded = !exchanges.some(
+        (first) => isReserveOf(exchange, first) && hasResult(first.read.record),
+      )
       return [...cellsOf(view), isNeeded ? view.status : 'not needed', view.tickets, view.ballots]
     }),
   ])

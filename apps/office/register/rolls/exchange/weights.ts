@@ -37,8 +37,11 @@ export function votesWithoutExchange(
 export function groupsWithoutExchange(
   exchanges: readonly ExchangeTerms[],
 ): readonly { readonly weight: bigint; readonly groups: number; readonly missing: number }[] {
-  return [...new Map(exchanges.map((one) => [one.weight, one.groups]))].flatMap(([weight, groups]) => {
-    const missing = groups - exchanges.filter((one) => one.weight === weight && !one.isReserve).length
-    return missing > 0 ? [{ weight, groups, missing }] : []
-  })
+  return [...new Map(exchanges.map((exchange) => [exchange.weight, exchange.groups]))].flatMap(
+    ([weight, groups]) => {
+      const missing =
+        groups - exchanges.filter((exchange) => exchange.weight === weight && !exchange.isReserve).length
+      return missing > 0 ? [{ weight, groups, missing }] : []
+    },
+  )
 }

@@ -49,8 +49,10 @@ export function audienceText(audience: PaperAudience | undefined): string {
 export function exclusivePapers(series: PaperSeries, papers: readonly number[]): readonly string[] {
   const audiences = papers.flatMap((paper) => audienceOf(series, paper) ?? [])
   const isMet = ({ column, values }: PaperAudience): boolean => {
-    const rivals = audiences.filter((one) => nameKey(one.column) === nameKey(column))
-    return values.some((value) => rivals.every((one) => one.values.map(valueKey).includes(valueKey(value))))
+    const rivals = audiences.filter((rival) => nameKey(rival.column) === nameKey(column))
+    return values.some((value) =>
+      rivals.every((rival) => rival.values.map(valueKey).includes(valueKey(value))),
+    )
   }
   return series.papers.filter((_, paper) => {
     const audience = audienceOf(series, paper)
@@ -61,36 +63,39 @@ export function exclusivePapers(series: PaperSeries, papers: readonly number[]):
 /** Gives each voter the papers that name the voter's value. Ignores case, spaces and leading zeros. */
 export function allot(series: PaperSeries, { voters, otherColumns, paperColumns = [] }: List): Allotment {
   const audiences = series.papers.map((_, i) => audienceOf(series, i))
-  const limited = audiences.filter((one) => one !== undefined)
+  const limited = audiences.filter((audience) => audience !== undefined)
+
   // If the mapping has one column that the draft does not name, it stands for the draft's remaining one.
-  const [named, mapped] = [new Set(limited.map(({ column }) => nameKey(column))), paperColumns.map(nameKey)]
-  const [open, spare] = [
-    [...named].filter((key) => !mapped.includes(key)),
-    mapped.filter((key) => !named.has(key)),
-  ]
+  const named = new Set(limited.map(({ column }) => nameKey(column)))
+  const mapped = paperColumns.map(nameKey)
+  const open = [...named].filter((key) => !mapped.includes(key))
+  const spare = mapped.filter((key) => !named.has(key))
   const keyOf = (key: string): string =>
     open.length === 1 && spare.length === 1 && key === open[0] ? spare[0]! : key
   const columnOf = ({ column }: PaperAudience): number =>
     otherColumns.map(nameKey).indexOf(keyOf(nameKey(column)))
-  const lacking = limited.find((one) => columnOf(one) < 0)
+  const lacking = limited.find((audience) => columnOf(audience) < 0)
   if (lacking !== undefined)
     return { places: [], faults: [(t) => t.papers.noColumn({ column: lacking.column })], doubts: [] }
+
   const groups = new Map([...new Set(limited.map(columnOf))].map((at) => [at, groupsIn(voters, at)]))
   const placesOf = (audience: PaperAudience, value: string): readonly number[] =>
     groups.get(columnOf(audience))!.get(valueKey(value))?.places ?? []
   const indexes = audiences.map((audience) => {
-    const own = audience?.values.flatMap((value) => placesOf(audience, value)) ?? voters.keys()
-    return [...new Set(own)].sort((a, b) => a - b)
+    const voterIndexes = audience?.values.flatMap((value) => placesOf(audience, value)) ?? voters.keys()
+    return [...new Set(voterIndexes)].sort((a, b) => a - b)
   })
+
   const served = new Set(indexes.flat())
   const without = voters.filter((_, i) => !served.has(i)).map(labelOf)
   const empty = series.papers.filter((_, i) => indexes[i]!.length === 0)
   const faults: TranslatableMessage[] = []
   if (without.length > 0) faults.push((t) => t.papers.noPaper({ names: someOf(t, without, quoted) }))
   if (empty.length > 0) faults.push((t) => t.papers.noVoters({ papers: someOf(t, empty, quoted) }))
-  const doubts = [...groups].flatMap(([at, found]) => {
-    const named = limited.filter((one) => columnOf(one) === at).flatMap(({ values }) => values)
-    return doubtsOf(otherColumns[at]!, named, found)
+
+  const doubts = [...groups].flatMap(([at, valueGroups]) => {
+    const named = limited.filter((audience) => columnOf(audience) === at).flatMap(({ values }) => values)
+    return findDoubts(otherColumns[at]!, named, valueGroups)
   })
   return { places: indexes, faults, doubts }
 }
@@ -102,12 +107,17 @@ function groupsIn(voters: readonly ListedVoter[], column: number): Groups {
 }
 
 /** Names the values that only the list has, rarest first, and the values that only the papers have. */
-function doubtsOf(column: string, named: readonly string[], found: Groups): readonly TranslatableMessage[] {
+function findDoubts(
+  column: string,
+  named: readonly string[],
+  valueGroups: Groups,
+): readonly TranslatableMessage[] {
   const keys = new Set(named.map(valueKey))
-  const unused = [...found.values()]
+  const unused = [...valueGroups.values()]
     .filter(({ value }) => !keys.has(valueKey(value)))
     .sort((a, b) => a.places.length - b.places.length)
-  const unmet = [...new Set(named)].filter((value) => !found.has(valueKey(value)))
+  const unmet = [...new Set(named)].filter((value) => !valueGroups.has(valueKey(value)))
+
   const doubts: TranslatableMessage[] = []
   if (unused.length > 0) doubts.push((t) => t.papers.unused({ column, values: valuesMessage(unused)(t) }))
   if (unmet.length > 0) doubts.push((t) => t.papers.unmet({ column, values: someOf(t, unmet, quoted) }))
@@ -121,6 +131,7 @@ function quoted(text: string): string {
 /** Returns the places of each paper's voters. Throws if the list does not fit. */
 export function requireAllotment(series: PaperSeries, list: List): Allotment['places'] {
   const { places: indexes, faults } = allot(series, list)
-  if (faults.length > 0) throw new OfficeError('voters-invalid', faults.map((one) => textOf(one)).join(' '))
+  if (faults.length > 0)
+    throw new OfficeError('voters-invalid', faults.map((fault) => textOf(fault)).join(' '))
   return indexes
 }

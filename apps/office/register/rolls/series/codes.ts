@@ -43,6 +43,7 @@ export async function generatePapers(
   const { out } = options
   const writing = { ...options, returnCodes, linkOf: linksFor(options) }
   const indexes = requireAllotment(series, table)
+
   const spares = sparesFor(table.voters, options.spares ?? allowed, reporter)
   const lines = [...table.voters, ...spares]
   const made = await issueWithProgress(id, lines, reporter)
@@ -50,15 +51,16 @@ export async function generatePapers(
     ...writing,
     isJoint: true,
   })
+
   const files = new Map<string, RollPaths>([[id, { roll, register: issued.register }]])
   const uuids = memberUuids(id, series)
   for (const [i, election] of uuids.entries()) {
     const directory = join(out, election)
     const voters = indexes[i]!.map((index) => table.voters[index]!)
     const codes = indexes[i]!.map((index) => made.credentials[index]!)
-    const own = pointsFor(election, [...codes, ...made.credentials.slice(table.voters.length)])
+    const paperCodes = pointsFor(election, [...codes, ...made.credentials.slice(table.voters.length)])
     const paper = { ...table, voters: [...voters, ...spares] }
-    const { roll, register } = await writeCodeSet(directory, paper, own, {
+    const { roll, register } = await writeCodeSet(directory, paper, paperCodes, {
       ...writing,
       election,
       listOnly: true,
@@ -67,6 +69,7 @@ export async function generatePapers(
     files.set(election, { roll, register })
     warnOfWeights(voters, reporter, limitedPaperName(series, i))
   }
+
   const registers = join(out, REGISTERS_FILE)
   await packRegisters(registers, files)
   const papers = uuids.map((election, i) => ({
@@ -82,7 +85,8 @@ export async function generatePapers(
 export async function requireAcceptedCodes(directory: string, shown: string): Promise<void> {
   const papers = await loadPapers(shown)
   for (const uuid of papers ? memberUuids(papers.id, papers.series) : []) {
-    const [file, accepted] = [join(directory, uuid, 'roll.json'), papers?.rolls.get(uuid)]
+    const file = join(directory, uuid, 'roll.json')
+    const accepted = papers?.rolls.get(uuid)
     if (accepted !== undefined && !isRollOf(await readText(file, ROLL_BYTES_MAX), accepted))
       throw new OfficeError(
         'roll-differs',

@@ -39,7 +39,8 @@ export async function withGroupRegisters<T>(
         `"${oneLine(name)}" was corrected; after ${packed}, also give the register of its copy ${uuid}`,
       )
     }
-    const [papers, cancelled] = [live.map(registered), cancelledWithSpares(group).map(registered)]
+    const papers = live.map(registered)
+    const cancelled = cancelledWithSpares(group).map(registered)
     return use({ all: files.get(group.id)!.register, origin: packed, papers, cancelled }, registered)
   })
 }

@@ -46,9 +46,10 @@ export async function withRegisters<T>(
 ): Promise<T> {
   const parts = unpack(await readInput(path, REGISTERS_BYTES_MAX))
   const directory = await mkdtemp(join(tmpdir(), 'psephos-')).catch(unwritable(tmpdir()))
+
   // The names in the zip are only looked up, so its maker cannot choose where a file is written.
   const extract = async (uuid: string, ...names: readonly string[]): Promise<string> => {
-    const name = names.find((one) => Object.hasOwn(parts, `${uuid}/${one}`))
+    const name = names.find((candidate) => Object.hasOwn(parts, `${uuid}/${candidate}`))
     if (name === undefined)
       throw new OfficeError(
         'register-unfit',
@@ -61,6 +62,7 @@ export async function withRegisters<T>(
     )
     return file
   }
+
   const release = encryptLike(path, directory)
   try {
     const files = new Map<string, RollPaths>()

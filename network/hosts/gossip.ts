@@ -111,6 +111,7 @@ function createScoreParams(
     invalidMessageDeliveriesWeight: -10,
     invalidMessageDeliveriesDecay: 0.9,
   }
+
   return {
     topics: Object.fromEntries(topics.map((name) => [name, topic as never])),
     appSpecificScore: (peer) => -pointsOf(peer),
@@ -127,6 +128,7 @@ function createGossipsubOptions(
   pointsOf: (peer: PeerName) => number,
 ): Partial<GossipsubOpts> {
   const topics = TOPICS.map((topic) => topicName(networkId, topic))
+
   return {
     globalSignaturePolicy: 'StrictNoSign',
     msgIdFn: ({ topic, data }) => computeMessageIdCached(topic, data),

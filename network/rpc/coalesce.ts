@@ -17,6 +17,7 @@ export async function* coalesceSmallChunks(
   const iterator = source[Symbol.asyncIterator]()
   let next = iterator.next()
   let isDone = false
+
   try {
     while (!isDone) {
       const chunks = new Uint8ArrayList()
@@ -26,6 +27,7 @@ export async function* coalesceSmallChunks(
         if (found === LATER) break
         isDone = found.done === true
         if (found.done === true) break
+
         chunks.append(found.value)
         next = iterator.next()
         turn ??= new Promise((resolve) => setTimeout(resolve, 0, LATER))

@@ -103,6 +103,7 @@ export async function* readResponse(
 ): AsyncGenerator<Uint8Array> {
   let count = 0
   let total = 0
+
   for await (const frame of iterateUntilAborted(frames, deadline.signal)) {
     deadline.pause()
     const body = frame.subarray(1)
@@ -127,6 +128,7 @@ export async function* readResponse(
         throw new NetworkError('malformed', 'a frame of no known kind')
     }
   }
+
   throw new NetworkError('malformed', 'the answer broke off before its end')
 }
 

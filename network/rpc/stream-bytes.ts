@@ -91,6 +91,7 @@ async function* yieldReceivedBytes(
     while (true) {
       // A paused stream may still hold its last bytes, so resume it before checking whether it has ended.
       if (queue.length === 0 && stream.readStatus === 'paused') resumePausedStream(stream, queue, state)
+
       const [next] = queue
       if (next !== undefined) {
         queue.consume(next.byteLength)

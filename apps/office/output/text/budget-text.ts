@@ -121,9 +121,8 @@ function methodLines({ budget, funding, rule, shares, comparison }: BudgetCount)
 }
 
 function fileLines(counted: BudgetCount): readonly string[] {
-  const { voters, ballots, meta } = counted.budget
+  const { voters, ballots } = counted.budget
   const differing = compareWithFile(counted)
-  const comment = meta.get('comment')
 
   const lines = voters === undefined ? [] : [`${count(voters, 'ballot')}.`]
   const blank = findBlankLines(counted)
@@ -134,8 +133,8 @@ function fileLines(counted: BudgetCount): readonly string[] {
     lines.push(
       `The column "selected" of the file differs for these projects: ${idsText(counted, differing)}.`,
     )
-  if (comment !== undefined)
-    lines.push(`Comment in the file, which the count does not apply: ${comment.text}`)
+  if (counted.unappliedComments !== '')
+    lines.push(`Comment in the file, which the count does not apply: ${counted.unappliedComments}`)
   return lines
 }
 

@@ -36,6 +36,8 @@ export interface BudgetCount {
   readonly funding: FundingRule
   readonly rule: BudgetRule & { readonly minimumVotes: number }
   readonly withdrawn: readonly number[]
+  /** The file's comments without those that the count has obeyed. */
+  readonly unappliedComments: string
   readonly verdict: BudgetVerdict
   /** The count by Equal Shares, if the verdict follows it. */
   readonly shares?: SharesOutcome
@@ -66,10 +68,15 @@ export async function countBudgetFile(
 export function countBudget(budget: PabulibBudget, options: BudgetOptions = {}): BudgetCount {
   const funding = options.funding ?? requireStatedFunding(budget, options)
   const named = findProjects(budget, options.withdraw ?? [], '--withdraw')
-  const withdrawn = [
-    ...new Set([...findProjects(budget, findCommentedIds(budget, 'withdrawn') ?? [], 'comment'), ...named]),
-  ]
-  const tieOrder = options.tieOrder ?? findCommentedIds(budget, 'tieOrder')
+  const withdrawal = findComment(budget, 'withdrawn')
+  const order = options.tieOrder ? undefined : findComment(budget, 'tieOrder')
+  const unappliedComments = splitComments(budget)
+    .filter((comment) => ![withdrawal?.text, order?.text].includes(stripNumber(comment)))
+    .join('')
+    .trim()
+
+  const withdrawn = [...new Set([...findProjects(budget, withdrawal?.ids ?? [], 'comment'), ...named])]
+  const tieOrder = options.tieOrder ?? order?.ids
   const rule: BudgetCount['rule'] = {
     kind: 'budget',
     amount: budget.amount,
@@ -81,7 +88,7 @@ export function countBudget(budget: PabulibBudget, options: BudgetOptions = {}):
   }
 
   const votes = budget.totals.map((total, project) => (withdrawn.includes(project) ? 0n : BigInt(total)))
-  const count = { budget, funding, rule, withdrawn }
+  const count = { budget, funding, rule, withdrawn, unappliedComments }
   if (funding.startsWith('greedy')) return { ...count, verdict: fundProjects(rule, votes) }
   return { ...count, ...fundByEqualShares(count, votes) }
 }
@@ -143,16 +150,27 @@ function requireStatedFunding({ meta }: PabulibBudget, { minimumVotes }: BudgetO
   return funding
 }
 
-/** Returns the projects that the last comment of a kind lists, as far as the file has them. */
-function findCommentedIds(
-  { meta, ids }: PabulibBudget,
+/** Splits the file's comments. Each keeps its number, such as "#2:". */
+function splitComments({ meta }: PabulibBudget): readonly string[] {
+  return (meta.get('comment')?.text ?? '').split(/(?=#\d+:)/)
+}
+
+function stripNumber(comment: string): string {
+  return comment.replace(/^#\d+:/, '').trim()
+}
+
+/** Returns the last comment of a kind, and the projects that it lists, as far as the file has them. */
+function findComment(
+  budget: PabulibBudget,
   kind: keyof typeof COMMENTS,
-): readonly string[] | undefined {
-  const comments = (meta.get('comment')?.text ?? '').split(/#\d+:/).map((comment) => comment.trim())
-  const list = comments
+): { readonly text: string; readonly ids: readonly string[] } | undefined {
+  const text = splitComments(budget)
+    .map(stripNumber)
     .findLast((comment) => comment.startsWith(COMMENTS[kind]))
-    ?.slice(COMMENTS[kind].length, -1)
-  return list?.split(', ').filter((id) => ids.includes(id))
+  if (text === undefined) return undefined
+
+  const listed = text.slice(COMMENTS[kind].length, -1).split(', ')
+  return { text, ids: listed.filter((id) => budget.ids.includes(id)) }
 }
 
 function findProjects({ ids }: PabulibBudget, named: readonly string[], option: string): readonly number[] {

@@ -163,6 +163,23 @@ describe('writing a Pabulib file', () => {
     assert.match(budgetText(count(written)), /^Funded: 1 of 3.*names the same projects/s)
   })
 
+  it('calls only those comments unapplied that a further count does not apply', () => {
+    const commented = TOWN.replace('unit;Harbour', 'comment;#1: Wards vote apart.')
+    const written = formatCountedBudget(count(commented, { withdraw: ['a'], tieOrder: ['c', 'b'] }))
+    const unapplied = (file: string, options?: BudgetOptions): string =>
+      /does not apply: (.*)/.exec(budgetText(count(file, options)))?.[1] ?? ''
+
+    assert.equal(fundedIn(count(written)), 'bc')
+    assert.match(unapplied(written), /^#1: Wards vote apart\. #2: The rule [^#]*$/)
+    assert.doesNotMatch(unapplied(formatCountedBudget(count(written))), /withdrawn|ties/)
+    assert.match(
+      unapplied(written, { tieOrder: ['b', 'c'] }),
+      /#4: Projects win ties in this order: c, b, a\.$/,
+    )
+    const withdrawal = TOWN.replace('unit;Harbour', 'comment;#1: These projects were withdrawn: a.')
+    assert.doesNotMatch(budgetText(count(withdrawal)), /Comment/)
+  })
+
   it("writes an election's totals, invents no ballots, and keeps names as text", () => {
     const election: ElectionBudget = {
       title: 'Parks',

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync } from 'node:fs'
 import { Administrator, OfficeError, Registrar } from '../../../apps/office/library/office.ts'
-import { listOf } from '../../../apps/office/library/voters.ts'
+import { buildVoterList } from '../../../apps/office/library/voters.ts'
 import { credentialOf } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { closingOf, statusOf, withdrawalsOf } from '../../../core/ledger/index.ts'
@@ -493,12 +493,12 @@ describe('psephos/office', () => {
 describe("a program's voters", () => {
   it('are read as given, even if they look like a heading, a sum or a footer', () => {
     const names = ['name', 'Total', 'Doe; "J", Jr.', '# 4', 'ada@example.org', '王小明', 'Page 1 of 2']
-    const plain = listOf(names.map((name) => ({ name })))
+    const plain = buildVoterList(names.map((name) => ({ name })))
     assert.deepEqual(
       plain.voters.map(({ name }) => name),
       names,
     )
-    const list = listOf(
+    const list = buildVoterList(
       names.map((name, i) => ({
         name,
         id: `00${i}`,
@@ -512,7 +512,7 @@ describe("a program's voters", () => {
       names.map((name, i) => [name, `00${i}`, 1n]),
     )
     assert.deepEqual(list.address, { line: ['address 1', 'address 2'] })
-    const weighted = listOf([
+    const weighted = buildVoterList([
       { name: 'Ada', weight: 1 },
       { name: 'Ben', weight: 2n },
       { name: 'Total', weight: 3 },
@@ -533,6 +533,6 @@ describe("a program's voters", () => {
       [{ name: ' ' }, /voters\[1\]\.name/],
       [{ name: 'ada' }, /same name on lines 2 and 3/],
     ] as const)
-      assert.throws(() => listOf([{ name: 'Ada' }, second]), message)
+      assert.throws(() => buildVoterList([{ name: 'Ada' }, second]), message)
   })
 })

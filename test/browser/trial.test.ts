@@ -159,6 +159,7 @@ describe('the clerk who drafts an election', () => {
       const election = await aDraftAtTheDesk(scene.browser)
       const { context, page, root, complaints, hosts } = await aWindow(browser, scene)
       await page.goto(`${root}election?election=${election}`)
+      await page.getByText('Other tasks').click()
       await page.getByRole('link', { name: 'Try it out as a voter' }).click()
       const letter = page.frameLocator('iframe')
       await letter.getByRole('heading', { name: MARK }).waitFor()

@@ -122,7 +122,7 @@ function type(
   election: string,
   all: readonly string[],
 ): ReturnType<DeskBrowser['send']> {
-  const names = [...page.matchAll(/<input type="text" id="([\w-]+)"/g)].map(([, name]) => name!)
+  const names = [...page.matchAll(/<input type="text" id="([\w-]+)"/g)].map(([, name]) => name!).sort()
   const seen = /name="seen" value="(\w+)"/.exec(page)?.[1] ?? ''
   const fields = Object.fromEntries(names.map((name, i) => [name, all[i] ?? '']))
   return browser.send('totals', { ...fields, election, seen, does: 'type' })

@@ -33,7 +33,7 @@ import { showUnlocked, submitUnlocked } from './pages/frame/locked.ts'
 import { PLAN_FIELD } from './pages/frame/signing.ts'
 import { workNotice } from './pages/frame/working.ts'
 import { MOVED_PAGES, PAGES } from './pages/index.ts'
-import { networkNotices } from './pages/invitation/notices.ts'
+import { findNetworkNotices } from './pages/invitation/notices.ts'
 import { findKeyNotices } from './pages/keys/replace.ts'
 import {
   type DeskPage,
@@ -451,7 +451,7 @@ async function sendScreen(reply: FastifyReply, visit: Visit, screen: DeskScreen)
     notices: [
       workNotice(request, here),
       ...(isReal ? await findKeyNotices(request, path, screen.errors) : []),
-      ...(isReal ? await networkNotices(request, path) : []),
+      ...(isReal ? await findNetworkNotices(request, path) : []),
     ],
   }
 

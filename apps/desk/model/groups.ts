@@ -5,7 +5,7 @@
  */
 
 import type { PublicationPlan } from '../../office/plans/drafts/plan.ts'
-import { proofreaderOf, saveProofreader } from '../store/checks.ts'
+import { loadProofreader, saveProofreader } from '../store/checks.ts'
 import type { DraftContent } from '../store/draft.ts'
 import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder } from '../store/folder.ts'
@@ -56,7 +56,7 @@ export async function createGroupFolders(
   }
   if (poll === undefined) return
   const { electorates: _, ...common } = draft
-  const proofreader = await proofreaderOf(folder)
+  const proofreader = await loadProofreader(folder)
   for (const { uuid, name } of content.drafts) {
     const group = new ElectionFolder(desk, uuid)
     await group.progress.change((progress) => ({ ...progress, publisher }))

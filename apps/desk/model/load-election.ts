@@ -12,15 +12,15 @@ import { canShowTimesIn, machineTimeZone } from '../../office/format/local-time.
 import { LETTERS_IN_FILE_MAX } from '../../office/limits.ts'
 import { vacanciesOf } from '../../office/plans/ending/succession.ts'
 import { readTime } from '../../office/reading/tables/times.ts'
-import { afterwardsFile, fileGroupsLeft, isArchived, isRecounted, printedAt } from '../store/afterwards.ts'
-import { attendanceUntil } from '../store/attendance.ts'
+import { afterwardsFile, findFileGroups, isArchived, isRecounted, printedAt } from '../store/afterwards.ts'
+import { loadDeletionDay } from '../store/attendance.ts'
 import { isTried } from '../store/checks.ts'
 import { accessOf, paperSetting } from '../store/draft.ts'
 import { ElectionFolder, type ElectionProgress } from '../store/election.ts'
-import { countedIn, exchangesWithVoters } from '../store/enrolment.ts'
+import { exchangesWithVoters, loadCounted } from '../store/enrolment.ts'
 import { heldOffices, isRemoved } from '../store/keys.ts'
 import { findPaperPlace } from '../store/letters.ts'
-import { mailsSent } from '../store/mail.ts'
+import { summariseMails } from '../store/mail.ts'
 import { rollHash } from '../store/roll-hash.ts'
 import { afterCorrections } from './changes/after-correction.ts'
 import type { Desk } from './desk.ts'
@@ -66,7 +66,7 @@ export async function loadElection(
   const opening = readTime(draft.opensAt, now, timeZone)
   const roll = await folder.roll()
   const exchanges = ownRecord(published) && (await network!.exchanges(slowest!)).value
-  const counted = await countedIn(folder)
+  const counted = await loadCounted(folder)
   const keyOf = (office: string): Uint8Array | undefined =>
     held.find((one) => one.office === office)?.publicKey
   const together = jointRecords(published)
@@ -86,12 +86,12 @@ export async function loadElection(
       (!progress.isHandedBack || progress.comparedLists?.[acceptedRoll!] !== undefined),
     safekeeping: await safekeepingOf(desk, published, keyOf('registrar'), settles),
     lacksMailAddresses: lacksMailAddresses(progress),
-    mails: await mailsSent(folder),
+    mails: await summariseMails(folder),
     isPrinted:
       progress.isDelivered === true ||
       (progress.voters !== undefined &&
         progress.printed.length >= Math.ceil(progress.voters.voters / LETTERS_IN_FILE_MAX)),
-    isPutAway: papers ? (await fileGroupsLeft(folder)).length === 0 : await isArchived(folder),
+    isPutAway: papers ? (await findFileGroups(folder)).length === 0 : await isArchived(folder),
     paper: await paperStatus(desk, uuid, recordsOf(published), slowest?.time),
     allowsPaper:
       (slowest && provisionsOf(slowest.record).paper) ??
@@ -100,7 +100,7 @@ export async function loadElection(
     codeSets: Object.keys(progress.codeSets ?? {}),
     ...(await readFollowUps(desk, published)),
     ...(await afterCorrections(desk, published)),
-    attendance: await attendanceUntil(folder),
+    attendance: await loadDeletionDay(folder),
   }
   const decisions = slowest && (await decisionsOf(network!))
   const registrar = keyOf('registrar')

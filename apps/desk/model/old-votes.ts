@@ -2,7 +2,7 @@
 import { allRecords } from '../../../client/index.ts'
 import { memoize } from '../../../core/base/index.ts'
 import { hasEnded } from '../../../core/ledger/index.ts'
-import { afterwardsFile, fileGroupsLeft } from '../store/afterwards.ts'
+import { afterwardsFile, findFileGroups } from '../store/afterwards.ts'
 import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder } from '../store/folder.ts'
 import { groupsFile } from '../store/groups.ts'
@@ -31,7 +31,7 @@ export async function oldVotes(
     const sent = poll || id
     if (listed.has(sent)) return undefined
     // The draft of several papers or groups has no tasks. They have folders of their own.
-    const hasTasks = poll === '' && (await fileGroupsLeft(folder)).length > 0
+    const hasTasks = poll === '' && (await findFileGroups(folder)).length > 0
     const mayBeDraft =
       (await folder.hasDraft()) && (await afterwardsFile(folder).read()).archivedAt === undefined
     if (!hasTasks && !mayBeDraft) return { id }

@@ -51,7 +51,7 @@ const AFTERWARDS = z.looseObject({
   contestUntil: z.iso.date().optional(),
   /** When the clerk put the public files into the town's archive. */
   archivedAt: z.int().optional(),
-  /** When the clerk deleted each group of private files. The keys are those of {@link PLACES}. */
+  /** When the clerk deleted each group of private files. The keys are those of {@link FILE_GROUPS}. */
   destroyed: z.record(z.string(), z.int()).default({}),
 })
 export type ClosingSteps = z.infer<typeof AFTERWARDS>
@@ -69,6 +69,7 @@ export function stateOf(record: ElectionRecord): string {
   const phase = statusOf(record) === 'declared' ? 'declared' : record.phase
   const rule = mayBeMiscounted(record) ? ' by ballots' : ''
   if (agreed === undefined) return `${phase}${rule}`
+
   const state = `${phase}${rule} ${agreed.ballots}:${agreed.counts.join('|')}`
   if (agreed.details === undefined) return state
   const { weight, invalid, numbers } = agreed.details
@@ -96,8 +97,8 @@ export function printedAt(after: ClosingSteps, records: readonly ElectionRecord[
 }
 
 /** Whether the last recount and its report are up to date. */
-export function isCurrent({ record: kept, calls = 0 }: ClosingSteps, record: ElectionRecord): boolean {
-  return kept?.state === stateOf(record) && (kept.calls ?? 0) === calls
+export function isCurrent({ record: recount, calls = 0 }: ClosingSteps, record: ElectionRecord): boolean {
+  return recount?.state === stateOf(record) && (recount.calls ?? 0) === calls
 }
 
 /** Whether this desk has recounted each result of these elections since it last changed. */
@@ -114,10 +115,7 @@ export async function isRecounted(
 }
 
 /** Returns an election's figures. They give no verdict if the desk's last recount has found a fault. */
-export async function checkedFigures(
-  folder: ElectionFolder,
-  record: ElectionRecord,
-): Promise<ElectionFigures> {
+export async function loadFigures(folder: ElectionFolder, record: ElectionRecord): Promise<ElectionFigures> {
   const after = await afterwardsFile(folder).read()
   return { ...recordFigures(record), ...(after.record?.problem !== undefined && { gap: 'unverified' }) }
 }
@@ -130,25 +128,26 @@ export function contestDay({ contestUntil }: Partial<ClosingSteps>, record: Elec
   return contestUntil ?? isoTime((record.course?.cancelledAt ?? closingOf(record)) + CONTEST_MS).slice(0, 10)
 }
 
-/** Returns the groups of private files ({@link PLACES}) that are not deleted yet. */
-export async function fileGroupsLeft({ path }: ElectionFolder): Promise<readonly FileGroupId[]> {
+/** Returns the groups of private files ({@link FILE_GROUPS}) that are not deleted yet. */
+export async function findFileGroups({ path }: ElectionFolder): Promise<readonly FileGroupId[]> {
   const ids = Object.keys(FILE_GROUPS) as readonly FileGroupId[]
-  const found = await Promise.all(ids.map((id) => FILE_GROUPS[id].find(path)))
-  return ids.filter((_, i) => found[i]!.length > 0)
+  const paths = await Promise.all(ids.map((id) => FILE_GROUPS[id].find(path)))
+  return ids.filter((_, i) => paths[i]!.length > 0)
 }
 
 /** Whether the clerk has archived the public files and deleted all private ones. */
 export async function isArchived(folder: ElectionFolder): Promise<boolean> {
   const { archivedAt } = await afterwardsFile(folder).read()
-  return archivedAt !== undefined && (await fileGroupsLeft(folder)).length === 0
+  return archivedAt !== undefined && (await findFileGroups(folder)).length === 0
 }
 
-/** Deletes a group of private files. After an interruption, {@link fileGroupsLeft} still lists the group. */
+/** Deletes a group of private files. After an interruption, {@link findFileGroups} still lists the group. */
 export async function destroyFileGroup(folder: ElectionFolder, id: FileGroupId, now: number): Promise<void> {
   const note = (): Promise<unknown> =>
     afterwardsFile(folder).change((after) => ({ ...after, destroyed: { ...after.destroyed, [id]: now } }))
   // Record the time first, because the desk may be killed. If the disk is full, try again after deleting.
   const noted = await note().catch(() => undefined)
+
   await FILE_GROUPS[id].destroy?.(folder, now)
   await deletePrivate(await FILE_GROUPS[id].find(folder.path))
   if (noted === undefined) await note()

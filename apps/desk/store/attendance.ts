@@ -37,7 +37,7 @@ export function attendancePath({ path }: Folder): string {
 }
 
 /** Returns the day on which the list must be deleted; undefined if there is no list. */
-export async function attendanceUntil(folder: Folder): Promise<string | undefined> {
+export async function loadDeletionDay(folder: Folder): Promise<string | undefined> {
   if (!existsSync(attendancePath(folder))) return undefined
   return (await attendanceFile(folder).read()).until
 }
@@ -65,8 +65,8 @@ export function isDue(until: string, now: number): boolean {
 }
 
 /** Returns the uuids of the elections whose attendance list (`who-voted.xlsx`) is due for deletion. */
-export async function dueLists(desk: DeskFolder, now: number): Promise<readonly string[]> {
+export async function findDueLists(desk: DeskFolder, now: number): Promise<readonly string[]> {
   const uuids = await electionsIn(desk)
-  const days = await Promise.all(uuids.map((uuid) => attendanceUntil(new ElectionFolder(desk, uuid))))
+  const days = await Promise.all(uuids.map((uuid) => loadDeletionDay(new ElectionFolder(desk, uuid))))
   return uuids.filter((_, i) => days[i] !== undefined && isDue(days[i], now))
 }

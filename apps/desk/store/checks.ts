@@ -16,30 +16,30 @@ const CHECKS = z.looseObject({
   proofreader: z.string().default(''),
 })
 
-function checksOf({ path }: ElectionFolder): JsonFile<z.infer<typeof CHECKS>> {
+function checksFile({ path }: ElectionFolder): JsonFile<z.infer<typeof CHECKS>> {
   return new JsonFile(fileIn(path, 'checks.json'), CHECKS, { version: 1 })
 }
 
 /** Returns the version of a draft's texts. Dates are left out, so they can change without a new trial. */
-function textsOf({ name, description, questions, quorum }: DraftContent): string {
+function hashTexts({ name, description, questions, quorum }: DraftContent): string {
   return versionOf([name, description, questions, ...(quorum === undefined ? [] : [quorum])])
 }
 
 /** Whether people have tried the draft as it is now. */
 export async function isTried(folder: ElectionFolder, draft: DraftContent): Promise<boolean> {
-  return (await checksOf(folder).read()).tried === textsOf(draft)
+  return (await checksFile(folder).read()).tried === hashTexts(draft)
 }
 
 /** Remembers that people have tried the draft. */
 export async function markTried(folder: ElectionFolder, draft: DraftContent): Promise<void> {
-  await checksOf(folder).change((checks) => ({ ...checks, tried: textsOf(draft) }))
+  await checksFile(folder).change((checks) => ({ ...checks, tried: hashTexts(draft) }))
 }
 
 /** Returns the name of the draft's proof-reader; empty if there is none. */
-export async function proofreaderOf(folder: ElectionFolder): Promise<string> {
-  return (await checksOf(folder).read()).proofreader
+export async function loadProofreader(folder: ElectionFolder): Promise<string> {
+  return (await checksFile(folder).read()).proofreader
 }
 
 export async function saveProofreader(folder: ElectionFolder, proofreader: string): Promise<void> {
-  await checksOf(folder).change((checks) => ({ ...checks, proofreader }))
+  await checksFile(folder).change((checks) => ({ ...checks, proofreader }))
 }

@@ -27,7 +27,7 @@ export async function storeFile(directory: string, bytes: Uint8Array, ending: st
 }
 
 /** Loads files for a form. Returns none if one is lost, so that the clerk can still replace it. */
-export function filesForForm(draft: Partial<DraftContent>, directory: string): Promise<DraftFiles> {
+export function loadFormFiles(draft: Partial<DraftContent>, directory: string): Promise<DraftFiles> {
   return loadDraftFiles(draft, directory).catch(() => new Map())
 }
 
@@ -37,7 +37,7 @@ interface Route {
   readonly to: string
 }
 
-async function carried(path: string, { from, to }: Route): Promise<string> {
+async function carryFile(path: string, { from, to }: Route): Promise<string> {
   return storeFile(to, await readInput(resolve(from, path), PICTURE_FILE_BYTES_MAX), extname(path))
 }
 
@@ -48,7 +48,7 @@ export async function carryOrganiser(
 ): Promise<DraftOrganiser | undefined> {
   return organiser?.logo === undefined
     ? organiser
-    : { ...organiser, logo: await carried(organiser.logo, route) }
+    : { ...organiser, logo: await carryFile(organiser.logo, route) }
 }
 
 /** Copies all files of a draft, and returns the draft with their new paths. */
@@ -58,10 +58,11 @@ export async function carryFiles(draft: DraftContent, route: Route): Promise<Dra
     const answers = await carryPictures(answersOf(question), route)
     const document = question.document && {
       ...question.document,
-      file: await carried(question.document.file, route),
+      file: await carryFile(question.document.file, route),
     }
     questions.push({ ...withAnswers(question, answers), ...present({ document }) })
   }
+
   return { ...draft, questions, organiser: await carryOrganiser(draft.organiser, route) }
 }
 
@@ -69,7 +70,7 @@ async function carryPictures(answers: readonly DraftAnswer[], route: Route): Pro
   const copies = [...answers]
   for (const [k, answer] of answers.entries()) {
     if (typeof answer === 'string') continue
-    const picture = answer.picture && (await carried(answer.picture, route))
+    const picture = answer.picture && (await carryFile(answer.picture, route))
     const candidates = answer.candidates && (await carryPictures(answer.candidates, route))
     copies[k] = { ...answer, ...present({ picture, candidates }) }
   }

@@ -91,7 +91,9 @@ export function withAnswers(question: DraftQuestion, answers: readonly DraftAnsw
 
 /** Returns all answers, lists and candidates of a question. */
 export function profilesOf(question: DraftQuestion): readonly DraftProfile[] {
-  return answersOf(question).flatMap((one) => [one, ...(profileOf(one).candidates ?? [])].map(profileOf))
+  return answersOf(question).flatMap((answer) =>
+    [answer, ...(profileOf(answer).candidates ?? [])].map(profileOf),
+  )
 }
 
 export function profileOf(answer: DraftAnswer): DraftProfile {
@@ -243,7 +245,7 @@ export type QuestionTemplate = (typeof TEMPLATES)[number]
 
 /** Returns the kinds that a network offers. Budgets and party lists need rules. */
 export function templatesFor(hasRules: boolean): readonly QuestionTemplate[] {
-  return TEMPLATES.filter((one) => hasRules || (one !== 'budget' && one !== 'parties'))
+  return TEMPLATES.filter((template) => hasRules || (template !== 'budget' && template !== 'parties'))
 }
 
 /** The default answers and grades of a new question, in the language of the desk. */
@@ -253,7 +255,7 @@ export interface UsualTexts {
 }
 
 /** Returns a new question from a template, with its usual rule if the network has rules. */
-export function questionOf(
+export function createQuestion(
   template: QuestionTemplate,
   { yesNo, counted }: UsualTexts,
   hasRules: boolean,
@@ -272,6 +274,7 @@ export function questionOf(
       candidates: 'personal-votes',
     }
   }
+
   const { max, ...rule } = {
     'yes-no': {
       max: 1,
@@ -320,7 +323,7 @@ export function linesOf(text: string): readonly string[] {
 
 /** Returns the names of the groups of voters. The array is empty if there is only one list of voters. */
 export function groupNames({ electorates = [] }: DraftContent): readonly string[] {
-  return electorates.map((one) => (typeof one === 'string' ? one : one.name))
+  return electorates.map((group) => (typeof group === 'string' ? group : group.name))
 }
 
 /** The head of a question that stays on the paper before. */

@@ -123,6 +123,7 @@ export class ElectionFolder {
 
   constructor(desk: DeskFolder, uuid: string) {
     if (!isUuid(uuid)) throw new OfficeError('unknown-election', `"${uuid}" is not the id of an election`)
+
     this.uuid = uuid
     this.path = join(desk.path, 'elections', uuid)
     requireOwnFolder(this.path, uuid)

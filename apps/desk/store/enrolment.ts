@@ -95,14 +95,14 @@ export const COUNTED = z.object({
 
 // Returns the file `enrolment.json`. Its size limit is high, because earlier releases did not limit the
 // length of the `faults` that they stored.
-export const fileOf = ({ path }: ElectionFolder): JsonFile<CountedEvidence> =>
+export const enrolmentFile = ({ path }: ElectionFolder): JsonFile<CountedEvidence> =>
   new JsonFile(fileIn(path, 'enrolment.json'), COUNTED, { version: 1 }, VOTERS_BYTES_MAX)
 
-export const folderOf = ({ path }: ElectionFolder): string => fileIn(path, 'enrolment')
+export const evidenceFolder = ({ path }: ElectionFolder): string => fileIn(path, 'enrolment')
 
 /** Returns the stored result of counting the evidence; undefined if no evidence was imported. */
-export async function countedIn(folder: ElectionFolder): Promise<CountedEvidence | undefined> {
-  const file = fileOf(folder)
+export async function loadCounted(folder: ElectionFolder): Promise<CountedEvidence | undefined> {
+  const file = enrolmentFile(folder)
   return existsSync(file.path) ? file.read() : undefined
 }
 
@@ -129,7 +129,7 @@ export function rollPath(
   { lists, isExchange }: CountedEvidence,
   { election }: MadeRoll,
 ): string {
-  return join(folderOf(folder), lists, ...(isExchange ? [election] : []), 'roll.json')
+  return join(evidenceFolder(folder), lists, ...(isExchange ? [election] : []), 'roll.json')
 }
 
 /** Returns the path of a roll's register, which names the person behind each entry. */
@@ -142,16 +142,16 @@ export function registerPath(folder: ElectionFolder, counted: CountedEvidence, r
  * segments, relative to the desk's folder.
  */
 export function missingPath({ uuid, path }: ElectionFolder, { lists }: CountedEvidence): readonly string[] {
-  return ['elections', uuid, basename(folderOf({ path } as ElectionFolder)), lists, 'missing.csv']
+  return ['elections', uuid, basename(evidenceFolder({ path } as ElectionFolder)), lists, 'missing.csv']
 }
 
 /** Returns the path of a stored evidence file. */
 export function evidencePath(folder: ElectionFolder, name: string): string {
-  return join(folderOf(folder), basename(name))
+  return join(evidenceFolder(folder), basename(name))
 }
 
 /** Returns the hashes of this desk's rolls in hexadecimal, keyed by election uuid. */
-export async function rollHashes(
+export async function loadRollHashes(
   folder: ElectionFolder,
   counted: CountedEvidence,
 ): Promise<ReadonlyMap<string, string>> {
@@ -168,7 +168,7 @@ export async function rollHashes(
  * Returns those of this desk's rolls that the network has accepted. `accepted` maps each election's uuid to
  * the hash of its accepted roll.
  */
-export async function matchingRolls(
+export async function findMatchingRolls(
   folder: ElectionFolder,
   counted: CountedEvidence,
   accepted: ReadonlyMap<string, string>,
@@ -179,9 +179,11 @@ export async function matchingRolls(
   const { standing = 'agreed', desks, at } = counted
   const isWitnessed = standing === 'doubtful' && desks.length >= 2 && at >= finalFrom(counted)
   if (standing !== 'agreed' && !isWitnessed) return []
+
   const matching: MadeRoll[] = []
   for (const roll of counted.rolls) {
-    const [hash, path] = [accepted.get(roll.election), rollPath(folder, counted, roll)]
+    const hash = accepted.get(roll.election)
+    const path = rollPath(folder, counted, roll)
     if (hash === undefined || !existsSync(path)) continue
     if (isRollOf(await readText(path, ROLL_BYTES_MAX), hash)) matching.push(roll)
   }

@@ -1,13 +1,13 @@
 /**
  * Lists the files that must be destroyed after an election. Each kind of voter data has an entry in {@link
- * PLACES}. For each key, there is a translated text that explains to the clerk what deleting that data means.
+ * FILE_GROUPS}. For each key, there is a translated text that explains to the clerk what deleting that data means.
  */
 import { existsSync } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { findClaims } from '../../office/files/change-file.ts'
 import { codeDirectories, codesIn, registerFilesIn } from '../../office/register/codes/forget.ts'
-import { attendancePath, attendanceUntil, deleteAttendance } from './attendance.ts'
+import { attendancePath, deleteAttendance, loadDeletionDay } from './attendance.ts'
 import type { ElectionFolder } from './election.ts'
 import { type FileGroupId, groupOfFile } from './files.ts'
 import { listDeskFolder } from './small-files.ts'
@@ -30,18 +30,18 @@ export interface FileGroup {
 }
 
 export const FILE_GROUPS: Readonly<Record<FileGroupId, FileGroup>> = {
-  codes: { find: finder('codes', inCredentials(codesIn, 'credentials.csv')), isEvidence: false },
+  codes: { find: createFinder('codes', inCredentials(codesIn, 'credentials.csv')), isEvidence: false },
   register: {
-    find: finder('register', inCredentials(registerFilesIn, 'register-for-mails.csv')),
+    find: createFinder('register', inCredentials(registerFilesIn, 'register-for-mails.csv')),
     isEvidence: true,
   },
-  lists: { find: finder('lists', leftBehind), isEvidence: true },
-  mails: { find: finder('mails'), isEvidence: false },
-  paper: { find: finder('paper'), isEvidence: true },
+  lists: { find: createFinder('lists', findLeftovers), isEvidence: true },
+  mails: { find: createFinder('mails'), isEvidence: false },
+  paper: { find: createFinder('paper'), isEvidence: true },
   attendance: {
-    find: finder('attendance', (path) => findClaims(attendancePath({ path }))),
+    find: createFinder('attendance', (path) => findClaims(attendancePath({ path }))),
     isEvidence: true,
-    until: attendanceUntil,
+    until: loadDeletionDay,
     destroy: deleteAttendance,
   },
 }
@@ -52,7 +52,7 @@ export const FILE_GROUPS: Readonly<Record<FileGroupId, FileGroup>> = {
 const LEFT_MS = 3_600_000
 
 /** Returns a function that finds the declared files of a group, after those that `findMore` finds. */
-function finder(id: FileGroupId, findMore?: FileGroup['find']): FileGroup['find'] {
+function createFinder(id: FileGroupId, findMore?: FileGroup['find']): FileGroup['find'] {
   const findIn: FileGroup['find'] = async (folder) => [
     ...((await findMore?.(folder)) ?? []),
     ...pathsIn(folder, (name) => groupOfFile(name) === id),
@@ -70,7 +70,7 @@ function pathsIn(folder: string, fits: (name: string) => boolean): readonly stri
 }
 
 /** Finds the temporary files of a desk that was killed. They can contain names. */
-async function leftBehind(folder: string): Promise<readonly string[]> {
+async function findLeftovers(folder: string): Promise<readonly string[]> {
   const drafts = pathsIn(folder, (name) => /^\.[0-9a-f-]{36}$/.test(name))
   const ages = await Promise.all(drafts.map((path) => stat(path).catch(() => undefined)))
   return drafts.filter((_, i) => (ages[i]?.mtimeMs ?? Infinity) < Date.now() - LEFT_MS)
@@ -84,7 +84,7 @@ function inCredentials(find: FileGroup['find'], changed: string): FileGroup['fin
   return async (folder) => {
     const directory = join(folder, 'credentials')
     const folders = existsSync(directory) ? await codeDirectories(directory) : []
-    const claims = folders.map((one) => findClaims(join(one, changed)))
+    const claims = folders.map((parent) => findClaims(join(parent, changed)))
     return (await Promise.all([...claims, ...folders.map(find)])).flat()
   }
 }

@@ -110,12 +110,12 @@ export function keyKindOf(segments: readonly string[]): SecretKind | 'plain' {
 }
 
 /** Lists the files below a directory, with `/` between the parts of their paths. */
-export async function filesBelow(directory: string): Promise<readonly string[]> {
+export async function listFilesBelow(directory: string): Promise<readonly string[]> {
   const files: string[] = []
   for (const entry of existsSync(directory) ? await readdir(directory, { withFileTypes: true }) : []) {
     const { name } = entry
     if (entry.isDirectory())
-      files.push(...(await filesBelow(join(directory, name))).map((one) => `${name}/${one}`))
+      files.push(...(await listFilesBelow(join(directory, name))).map((path) => `${name}/${path}`))
     else if (!name.startsWith('.')) files.push(name)
   }
   return files

@@ -58,11 +58,12 @@ export class DeskFolder {
   }
 
   /** Opens a desk's folder, or creates one. Refuses a folder that has files but no `desk.json`. */
-  static async open(given: string): Promise<DeskFolder> {
-    const path = resolve(given)
+  static async open(directory: string): Promise<DeskFolder> {
+    const path = resolve(directory)
     await makePrivateDirectory(path)
     const names = await readdir(path)
     const folder = new DeskFolder(path)
+
     if (!names.includes('desk.json')) {
       if (names.some((name) => !name.startsWith('.')))
         throw new OfficeError(

@@ -29,6 +29,7 @@ export class JsonFile<T extends object> {
       : this.#first
     const parsed = this.#schema.safeParse(json)
     if (parsed.success) return parsed.data
+
     throw new OfficeError(
       'desk-damaged',
       `${this.path} is damaged, or a newer release of psephos wrote it: ` +
@@ -43,6 +44,7 @@ export class JsonFile<T extends object> {
       next = update(await this.read())
       return this.#readable(next)
     })
+
     assert(next !== undefined, 'a change that succeeds has called its update')
     return next
   }
@@ -58,6 +60,7 @@ export class JsonFile<T extends object> {
       throw new OfficeError('file-too-large', `${unchanged} it would be larger than ${this.#bytesMax} bytes`)
     if (!this.#schema.safeParse(unicodeJson(bytes)).success)
       throw new OfficeError('content-invalid', `${unchanged} the desk could not read the new content`)
+
     return bytes
   }
 }

@@ -49,6 +49,7 @@ export async function heldOffices(folder: DeskFolder): Promise<readonly HeldOffi
   // Practice keys have no card, and need no backup.
   if (genesis?.practice)
     return OFFICES.map((office) => ({ office, ...genesis[`${office}s`][0]!, isBackedUp: true }))
+
   const { backups } = await folder.settings.read()
   const held = OFFICES.map(async (office): Promise<readonly HeldOffice[]> => {
     const path = keyPath(folder, office)
@@ -125,7 +126,7 @@ export async function unlockKey(
  * Checks that `copy` equals one of this desk's key files, records the backup, and returns the key's office.
  * Returns undefined if no key file matches.
  */
-export async function showBackup(folder: DeskFolder, copy: Uint8Array): Promise<DeskOffice | undefined> {
+export async function verifyKeyBackup(folder: DeskFolder, copy: Uint8Array): Promise<DeskOffice | undefined> {
   for (const { office } of await heldOffices(folder)) {
     if (!equalBytes(copy, await readDeskFile(keyPath(folder, office), MAX_KEY_FILE_BYTES))) continue
     await noteKeyBackup(folder, office)
@@ -164,5 +165,5 @@ export function isRemoved(offices: CertifiedGenesis, office: DeskOffice, publicK
 
 /** Returns the public key with which this desk holds an office, if it does. */
 export async function heldKey(folder: DeskFolder, office: DeskOffice): Promise<Uint8Array | undefined> {
-  return (await heldOffices(folder)).find((one) => one.office === office)?.publicKey
+  return (await heldOffices(folder)).find((held) => held.office === office)?.publicKey
 }

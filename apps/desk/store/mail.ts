@@ -75,23 +75,24 @@ export interface MailsSent {
   readonly unreached: number
 }
 
-const last = createReadCache<readonly string[]>()
+const rollCache = createReadCache<readonly string[]>()
 
 /** Returns the voters' public credentials. Unlike the register, the roll needs no key. */
-function votersOn(roll: string): Promise<readonly string[]> {
-  return last.read([roll], async () =>
+function loadCredentials(roll: string): Promise<readonly string[]> {
+  return rollCache.read([roll], async () =>
     rollEntries(rollOfPeople(await readRoll(roll))).map(({ credential }) => toHex(credential)),
   )
 }
 
 /** Summarises the sent e-mails for the list of tasks. */
-export async function mailsSent(folder: ElectionFolder): Promise<MailsSent> {
+export async function summariseMails(folder: ElectionFolder): Promise<MailsSent> {
   const record = await mailLogOf(folder).read()
   const roll = record.isDone('codes') ? await folder.roll() : undefined
+
   return {
     hasReplacedLetters:
       roll !== undefined &&
-      (await votersOn(roll)).every((voter) => record.stateOf('codes', voter).what === 'handed'),
+      (await loadCredentials(roll)).every((voter) => record.stateOf('codes', voter).what === 'handed'),
     isAnnounced: record.isDone('notice') || record.isDone('codes'),
     isReminded: record.isDone('reminder') || record.isDone('absent'),
     isCastTold: record.isDone('cast') && record.unreached === 0,

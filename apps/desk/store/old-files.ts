@@ -15,7 +15,7 @@ import { ADDED_FILE, mergeNotes } from '../../office/register/codes/changes/adde
 import { reencryptSecrets } from '../../office/register/codes/return-secret.ts'
 import type { SigningKey } from '../../office/signing/session.ts'
 import { ElectionFolder, electionsIn } from './election.ts'
-import { fileIn, filesBelow, keyKindOf } from './files.ts'
+import { fileIn, keyKindOf, listFilesBelow } from './files.ts'
 import type { DeskFolder } from './folder.ts'
 import { inCodesTurn } from './turns.ts'
 
@@ -65,7 +65,7 @@ export async function forgetBackup({ progress }: ElectionFolder): Promise<void> 
 
 /** Finds the encrypted files. A set of codes counts as one, with its roll, unless a release has left it plain. */
 async function findEncrypted(folder: string): Promise<readonly string[]> {
-  const files = (await filesBelow(folder)).filter((name) => keyKindOf(name.split('/')) !== 'plain')
+  const files = (await listFilesBelow(folder)).filter((name) => keyKindOf(name.split('/')) !== 'plain')
   const encrypted = new Set<string>()
   for (const name of files) if (await isEncryptedFile(join(folder, name))) encrypted.add(name)
 
@@ -105,7 +105,8 @@ export function takeOverSecrets(folder: ElectionFolder, old: SigningKey, present
 
 async function moveBack(from: string, to: string, prepare: (path: string) => Promise<void>): Promise<void> {
   for (const entry of await readdir(from, { withFileTypes: true })) {
-    const [source, target] = [join(from, entry.name), join(to, entry.name)]
+    const source = join(from, entry.name)
+    const target = join(to, entry.name)
     if (!existsSync(target)) {
       await prepare(source)
       await moveDurably(source, target)
@@ -120,7 +121,7 @@ async function moveBack(from: string, to: string, prepare: (path: string) => Pro
 
 async function reencryptAll(path: string, old: SigningKey, present: SigningKey): Promise<void> {
   const isDirectory = (await stat(path)).isDirectory()
-  for (const file of isDirectory ? (await filesBelow(path)).map((name) => join(path, name)) : [path]) {
+  for (const file of isDirectory ? (await listFilesBelow(path)).map((name) => join(path, name)) : [path]) {
     const chunks = reencrypt(await readFile(file), old.privateKey, present.privateKey)
     if (chunks !== undefined) await replaceFile(file, await buffer(chunks), 0o600)
   }

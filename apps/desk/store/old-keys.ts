@@ -9,7 +9,7 @@ import { changeFile } from '../../office/files/change-file.ts'
 import { makePrivateDirectory } from '../../office/files/read-write.ts'
 import type { HandoverFiles } from '../../office/signing/handover.ts'
 import { cardFileOf } from '../../office/signing/keys.ts'
-import { filesBelow } from './files.ts'
+import { listFilesBelow } from './files.ts'
 import type { DeskFolder } from './folder.ts'
 import { type DeskOffice, heldKey, keyPath, loadHolder, OFFICES, type StoredKey } from './keys.ts'
 import { putFilesAside } from './old-files.ts'
@@ -50,7 +50,7 @@ export async function useKeyAgain(folder: DeskFolder, { office, path }: StoredKe
 
 /** Returns the old keys for a backup. They stay encrypted with their passphrases. */
 export async function packOldKeys(folder: DeskFolder): Promise<HandoverFiles> {
-  const names = (await filesBelow(join(folder.path, OLD))).map((name) => `${OLD}/${name}`)
+  const names = (await listFilesBelow(join(folder.path, OLD))).map((name) => `${OLD}/${name}`)
   const parts: Record<string, Uint8Array> = {}
   for (const name of names) if (OLD_FILE.test(name)) parts[name] = await folder.read(MAX_KEY_FILE_BYTES, name)
   return parts

@@ -17,6 +17,7 @@ export async function rollHash(path: string, accepted?: string): Promise<string>
   const version = `${ino} ${mtimeMs}`
   const known = hashes.get(`${accepted} ${path}`)
   if (known?.version === version) return known.hash
+
   const hash = formHash(await readText(path, ROLL_BYTES_MAX), accepted)
   hashes.set(`${accepted} ${path}`, { version, hash })
   return hash

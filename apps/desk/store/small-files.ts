@@ -24,8 +24,8 @@ export function listDeskFolder(path: string): readonly string[] {
 
 function readIfSmall(path: string, bytesMax: number): Uint8Array | undefined {
   try {
-    const about = statSync(path)
-    if (!about.isFile() || about.size > bytesMax) return undefined
+    const stats = statSync(path)
+    if (!stats.isFile() || stats.size > bytesMax) return undefined
     const bytes = readFileSync(path)
     // Another process can have replaced the file in between.
     return bytes.length > bytesMax ? undefined : new Uint8Array(bytes)

@@ -14,6 +14,7 @@ import { fileIn } from './files.ts'
 export async function hasMisprint({ path }: ElectionFolder, trust: TrustRoot): Promise<boolean> {
   const file = fileIn(path, 'declaration.html')
   if (!existsSync(file)) return false
+
   const verified = await verifyDeclaration(await readFile(file, 'utf8'), trust).catch(() => undefined)
   return verified?.results.some(({ misprint }) => misprint !== undefined) ?? true
 }
@@ -23,6 +24,7 @@ export async function keepSuperseded(
   { path }: ElectionFolder,
   name: 'declaration.html' | 'report.html' | 'series-report.html',
 ): Promise<void> {
-  const [file, copy] = [fileIn(path, name), fileIn(path, `superseded-${name}`)]
+  const file = fileIn(path, name)
+  const copy = fileIn(path, `superseded-${name}`)
   if (existsSync(file) && !existsSync(copy)) await replaceFile(copy, await readFile(file))
 }

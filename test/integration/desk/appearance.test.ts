@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { answersOfFiles } from '../../../apps/desk/pages/appearance/many-pictures.ts'
+import { matchPictures } from '../../../apps/desk/pages/appearance/many-pictures.ts'
 import { profileOf } from '../../../apps/desk/store/draft.ts'
 import { toHex, utf8 } from '../../../core/base/index.ts'
 import { companionOf, missingPieces } from '../../../core/ledger/index.ts'
@@ -58,7 +58,7 @@ function aBrokenLine(): DeskSceneOptions & { readonly mend: () => void } {
 describe('the look of an election at the desk', () => {
   it('gives a file to an answer only if their names leave no doubt', () => {
     const files = ['jo\u0308rg_weiß.JPG', 'Ada.jpg', 'Bo.jpg', 'bo.png', '1-1.png']
-    assert.deepEqual(answersOfFiles(files, ['Ada Lee', 'Jörg Weiß', 'Bo', '1.1', '11']), [
+    assert.deepEqual(matchPictures(files, ['Ada Lee', 'Jörg Weiß', 'Bo', '1.1', '11']), [
       'Jörg Weiß',
       ...Array(4),
     ])

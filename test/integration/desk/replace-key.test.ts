@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { FILE_GROUPS } from '../../../apps/desk/store/file-groups.ts'
-import { filesBelow } from '../../../apps/desk/store/files.ts'
+import { listFilesBelow } from '../../../apps/desk/store/files.ts'
 import { saveOfficeKey } from '../../../apps/office/signing/keys.ts'
 import { MIN_SCRYPT_N } from '../../../node/home/keys/limits.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
@@ -63,7 +63,7 @@ async function succeedRegistrar(scene: SparesScene): Promise<DeskBrowser> {
 }
 
 async function loadContents(folder: string): Promise<readonly string[]> {
-  return (await filesBelow(folder)).map((name) => readFileSync(join(folder, name), 'hex')).sort()
+  return (await listFilesBelow(folder)).map((name) => readFileSync(join(folder, name), 'hex')).sort()
 }
 
 describe('the page "Replace my key"', () => {

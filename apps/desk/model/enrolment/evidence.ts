@@ -25,11 +25,11 @@ import type { ElectionFolder, StoredList } from '../../store/election.ts'
 import {
   COUNTED,
   type CountedEvidence,
-  countedIn,
+  enrolmentFile,
+  evidenceFolder,
   evidencePath,
-  fileOf,
-  folderOf,
-  matchingRolls,
+  findMatchingRolls,
+  loadCounted,
   type WarningValues,
 } from '../../store/enrolment.ts'
 import { versionOf } from '../../store/json-file.ts'
@@ -108,7 +108,7 @@ async function addFile(
   expected: EvidenceInputs,
   reporter: Reporter,
 ): Promise<void> {
-  const directory = folderOf(folder)
+  const directory = evidenceFolder(folder)
   await makePrivateDirectory(directory)
   const path = join(directory, `.${randomUUID()}`)
   await replaceFile(path, bytes, 0o600)
@@ -138,7 +138,7 @@ async function addFile(
     )
     const brought = { path, head, registrar, fingerprint, broughtAt: newer?.broughtAt ?? Date.now() }
     const files = [...stored.filter((one) => !dropped.includes(one)), brought]
-    await storeEnrolmentRegisters(folder, await fileOf(folder).read(), expected)
+    await storeEnrolmentRegisters(folder, await enrolmentFile(folder).read(), expected)
     const counted = await countAll(folder, files, expected, reporter)
     const name = `${fingerprint}.evidence`
     const named = counted.files.map((one) => (one.fingerprint === fingerprint ? { ...one, name } : one))
@@ -188,7 +188,7 @@ async function removeFiles(
   expected: EvidenceInputs,
   reporter: Reporter,
 ): Promise<void> {
-  const before = await countedIn(folder)
+  const before = await loadCounted(folder)
   if (before === undefined) return
   const removed: string[] = []
   for (const path of await storedPaths(folder)) {
@@ -202,17 +202,17 @@ async function removeFiles(
   for (const path of removed) await rm(path)
   // If no evidence is left, delete the stored result too. As long as a result exists, the desk assumes that
   // voters log in to enrol. One registrar's file must not be able to make that assumption permanent.
-  if (left.length === 0) await rm(fileOf(folder).path)
+  if (left.length === 0) await rm(enrolmentFile(folder).path)
   else await storeEnrolmentRegisters(folder, counted, expected)
 }
 
 /** Records the clerk's confirmation that no more evidence files will arrive. */
 export async function confirmCount(folder: ElectionFolder): Promise<void> {
-  await fileOf(folder).change((counted) => ({ ...counted, standing: 'agreed' }))
+  await enrolmentFile(folder).change((counted) => ({ ...counted, standing: 'agreed' }))
 }
 
 async function storedPaths(folder: ElectionFolder): Promise<readonly string[]> {
-  const names = await readdir(folderOf(folder))
+  const names = await readdir(evidenceFolder(folder))
   return names.filter((name) => name.endsWith('.evidence')).map((name) => evidencePath(folder, name))
 }
 
@@ -221,7 +221,7 @@ async function storedFiles(
   { registrars }: EvidenceInputs,
   without: readonly string[] = [],
 ): Promise<readonly Stored[]> {
-  const counted = await fileOf(folder).read()
+  const counted = await enrolmentFile(folder).read()
   const paths = (await storedPaths(folder)).filter((path) => !without.includes(path))
   const files = await Promise.all(
     paths.map(async (path) => {
@@ -269,7 +269,7 @@ async function countAll(
   )
   // The clerk can confirm that no file is missing only while signing a roll. So if no roll is left to sign,
   // treat the files as complete if they reproduce an accepted roll.
-  const isSettled = open.length === 0 && (await matchingRolls(folder, counted, accepted)).length > 0
+  const isSettled = open.length === 0 && (await findMatchingRolls(folder, counted, accepted)).length > 0
   const standing = isSettled ? 'agreed' : counted.standing!
   const list = versionOf(expected.voters)
   return { ...counted, standing, accepted: stateText(expected), list, files, brought, leftOut }
@@ -322,7 +322,7 @@ async function count(
     return { ...empty, standing: all.length === 0 ? 'few' : 'differing', awaited }
   }
   const lists = `lists-${randomUUID()}`
-  const out = join(folderOf(folder), lists)
+  const out = join(evidenceFolder(folder), lists)
   const options = {
     list: rescaleList(await votersOf(folder, voters), weightScale),
     out,
@@ -368,8 +368,8 @@ function faultValues({ code, desk = '', people }: MergeWarning): WarningValues {
 }
 
 async function keepCount(folder: ElectionFolder, counted: CountedEvidence): Promise<CountedEvidence> {
-  const directory = folderOf(folder)
-  await fileOf(folder).change(() => counted)
+  const directory = evidenceFolder(folder)
+  await enrolmentFile(folder).change(() => counted)
   for (const name of await readdir(directory))
     if (name.startsWith('lists-') && name !== counted.lists)
       await rm(join(directory, name), { recursive: true })

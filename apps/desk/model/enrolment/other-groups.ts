@@ -10,7 +10,12 @@ import { type ElectionRecord, hasEndedWithoutResult } from '../../../../core/led
 import { nameKey } from '../../../office/reading/voters/names.ts'
 import { type RegisterEntry, readRegister } from '../../../office/register/codes/register.ts'
 import { storedRegisterPath } from '../../store/election.ts'
-import { type CountedEvidence, type MadeRoll, matchingRolls, registerPath } from '../../store/enrolment.ts'
+import {
+  type CountedEvidence,
+  findMatchingRolls,
+  type MadeRoll,
+  registerPath,
+} from '../../store/enrolment.ts'
 import type { DeskElection } from '../load-election.ts'
 import { hasOwnKey } from '../tasks/task.ts'
 
@@ -69,7 +74,7 @@ export async function overlapOf(
           if (!unchanged.has(entryText(one))) elsewhere.add(nameKey(one.name))
       } else {
         const hashes = new Map([[draft.uuid, toHex(hash)]])
-        isUnknown ||= (await matchingRolls(folder, counted, hashes)).length === 0
+        isUnknown ||= (await findMatchingRolls(folder, counted, hashes)).length === 0
       }
     }
   }

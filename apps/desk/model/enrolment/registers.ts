@@ -18,10 +18,10 @@ import { readRoll } from '../../../office/register/codes/roll.ts'
 import { type ElectionFolder, storedRegisterPath } from '../../store/election.ts'
 import {
   type CountedEvidence,
-  countedIn,
-  folderOf,
+  evidenceFolder,
+  findMatchingRolls,
+  loadCounted,
   type MadeRoll,
-  matchingRolls,
   registerPath,
   rollPath,
 } from '../../store/enrolment.ts'
@@ -45,7 +45,7 @@ export async function storeEnrolmentRegisters(
   counted: CountedEvidence,
   { accepted, signed }: Accepted,
 ): Promise<void> {
-  for (const roll of await matchingRolls(folder, counted, accepted)) {
+  for (const roll of await findMatchingRolls(folder, counted, accepted)) {
     const isFixed = signed.includes(roll.election) && (await isRegisterStored(folder, counted, roll))
     if (!isFixed) await storeEnrolmentRegister(folder, counted, roll)
   }
@@ -69,7 +69,7 @@ export async function storeEnrolmentRegister(
   await rm(folder.credentials, { recursive: true, force: true })
   await createDirectoryAtomically(folder.credentials, 'file-exists', async (out) => {
     await mkdir(out, { recursive: true })
-    await cp(join(folderOf(folder), counted.lists), out, { recursive: true })
+    await cp(join(evidenceFolder(folder), counted.lists), out, { recursive: true })
   })
 }
 
@@ -94,8 +94,8 @@ export async function acceptedRegisters({
   snapshot,
 }: DeskElection): Promise<ReadonlyMap<string, string>> {
   const accepted = acceptedRolls(snapshot)
-  const counted = await countedIn(folder)
-  const matching = counted === undefined ? [] : await matchingRolls(folder, counted, accepted)
+  const counted = await loadCounted(folder)
+  const matching = counted === undefined ? [] : await findMatchingRolls(folder, counted, accepted)
   const registers = new Map<string, string>()
   for (const [election, hash] of accepted) {
     const roll = matching.find((one) => one.election === election)

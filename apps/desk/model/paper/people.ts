@@ -15,7 +15,7 @@ import {
   electorateWithMissing,
   type PaperElectorate,
 } from '../../../office/register/turnout/paper-list.ts'
-import { countedIn, registerPath } from '../../store/enrolment.ts'
+import { loadCounted, registerPath } from '../../store/enrolment.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { acceptedRegisters } from '../enrolment/registers.ts'
 import { changedRegisterOf } from '../spares.ts'
@@ -118,7 +118,7 @@ async function othersOf(
   { folder }: DeskElection,
   registers: ReadonlyMap<string, string>,
 ): Promise<readonly ListedVoter[]> {
-  const counted = await countedIn(folder)
+  const counted = await loadCounted(folder)
   const rolls = counted?.rolls.filter(({ election }) => registers.has(election)) ?? []
   const paths = [...registers.values(), ...rolls.map((roll) => registerPath(folder, counted!, roll))]
   return [...(await loadMissingVoters(paths)), ...(await loadEnrolledVoters(paths))]

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { replaceFile } from '../../../office/files/read-write.ts'
 import type { VoterMapping } from '../../../office/reading/voters/mapping.ts'
-import { questionOf } from '../../store/draft.ts'
+import { createQuestion } from '../../store/draft.ts'
 
 const FIRST_NAMES = ['Alex', 'Bea', 'Chen', 'Dara', 'Emil', 'Farah']
 const LAST_NAMES = ['Archer', 'Baker', 'Costa', 'Dubois', 'Endo']
@@ -54,8 +54,8 @@ export async function sampleDraft(texts: Texts, directory: string): Promise<obje
     description: t.description,
     paper: false,
     questions: [
-      { ...questionOf('one', texts.draft, true), question: t.mayor, answers: await Promise.all(answers) },
-      { ...questionOf('yes-no', texts.draft, true), question: t.bridge },
+      { ...createQuestion('one', texts.draft, true), question: t.mayor, answers: await Promise.all(answers) },
+      { ...createQuestion('yes-no', texts.draft, true), question: t.bridge },
     ],
     organiser: {
       name: t.town,

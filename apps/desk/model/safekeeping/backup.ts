@@ -20,7 +20,7 @@ import { isRollOf } from '../../../office/register/codes/roll-forms.ts'
 import { claimsOf, encryptHandover, type HandoverFiles } from '../../../office/signing/handover.ts'
 import type { SigningKey } from '../../../office/signing/session.ts'
 import { ElectionFolder } from '../../store/election.ts'
-import { filesBelow, groupOfFile } from '../../store/files.ts'
+import { groupOfFile, listFilesBelow } from '../../store/files.ts'
 import { forgetBackup, takeOverSecrets } from '../../store/old-files.ts'
 import { packOldKeys, restoreOldKeys } from '../../store/old-keys.ts'
 import { inCodesTurn, inLongTurn } from '../../store/turns.ts'
@@ -55,7 +55,7 @@ export async function makeBackup(
   const parts = { ...(await networkParts(desk)), ...(await packOldKeys(desk.folder)) }
   for (const id of new Set(ids)) {
     const { path } = new ElectionFolder(desk.folder, id)
-    for (const name of (await filesBelow(path)).filter(isBackedUp))
+    for (const name of (await listFilesBelow(path)).filter(isBackedUp))
       parts[`${id}/${name}`] = await loadPart(path, name)
   }
   const { networkId } = desk.network!.trust

@@ -3,7 +3,7 @@
 import { isBeforeCount } from '../../../../core/ledger/index.ts'
 import { holdsSpareLetters } from '../../../office/register/codes/codes-folder.ts'
 import { codesIn, deletePrivate } from '../../../office/register/codes/forget.ts'
-import { fileGroupsLeft } from '../../store/afterwards.ts'
+import { findFileGroups } from '../../store/afterwards.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import type { FileGroupId } from '../../store/files.ts'
 import type { Desk } from '../desk.ts'
@@ -52,5 +52,5 @@ export async function foldersToClear(
 
 /** Returns the groups of private files that any of these folders still has. */
 export async function fileGroupsLeftIn(folders: readonly ElectionFolder[]): Promise<readonly FileGroupId[]> {
-  return (await Promise.all(folders.map(fileGroupsLeft))).flat()
+  return (await Promise.all(folders.map(findFileGroups))).flat()
 }

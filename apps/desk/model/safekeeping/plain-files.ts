@@ -6,7 +6,7 @@ import { streamZip, type ZippedFile } from '../../../office/files/zip.ts'
 import { REGISTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { ADDED_FILE } from '../../../office/register/codes/changes/added.ts'
 import { FILE_GROUPS } from '../../store/file-groups.ts'
-import { filesBelow } from '../../store/files.ts'
+import { listFilesBelow } from '../../store/files.ts'
 import type { Desk } from '../desk.ts'
 import type { PublishedElection } from '../members.ts'
 import { addedIn, editionsOf, madeRoll } from './editions.ts'
@@ -20,7 +20,7 @@ export async function plainZip(
   const files: ZippedFile[] = []
   for (const edition of await editionsOf(desk, election)) {
     const { uuid, path, credentials } = edition.folder
-    const made = (await madeRoll(edition)) ? await filesBelow(credentials) : []
+    const made = (await madeRoll(edition)) ? await listFilesBelow(credentials) : []
     const codes = withCodes ? [] : await FILE_GROUPS.codes.find(path)
     const paths = new Map([
       ...(await makersFiles(edition)),

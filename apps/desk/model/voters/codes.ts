@@ -23,7 +23,7 @@ import type { ActPlan, ApprovedSession } from '../../../office/signing/plan.ts'
 import type { SigningSession } from '../../../office/signing/session.ts'
 import { ElectionFolder, type StoredList } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
-import { mailsSent } from '../../store/mail.ts'
+import { summariseMails } from '../../store/mail.ts'
 import { saveMotions } from '../../store/motions.ts'
 import { inLongTurn } from '../../store/turns.ts'
 import { type Desk, presentSettings } from '../desk.ts'
@@ -172,7 +172,7 @@ async function generate(
   const isDelivered =
     areSeriesCodes(election, codesFrom) ||
     before.isDelivered ||
-    (await mailsSent(originals.at(-1)!)).hasReplacedLetters
+    (await summariseMails(originals.at(-1)!)).hasReplacedLetters
   return folder.progress.change((progress) => ({
     ...progress,
     codesFrom,

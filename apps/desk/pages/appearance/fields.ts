@@ -32,16 +32,18 @@ export interface FilesView {
 /** Draws the statement and the picture of an answer, folded to one line. */
 export function profileFields(
   texts: Texts,
-  place: FieldPosition,
+  position: FieldPosition,
   answer: DraftAnswer,
   { errors, files }: FilesView,
 ): Html {
   const t = texts.look
   const { statement = '', picture = '' } = profileOf(answer)
-  const number = shownNumber(place)
-  const [text, stored] = [`statement-${place.join('-')}`, `picture-${place.join('-')}`]
+  const number = shownNumber(position)
+  const text = `statement-${position.join('-')}`
+  const stored = `picture-${position.join('-')}`
   const label = t.picture({ number })
   const [excerpt] = plainProse(statement).split('\n')
+
   const summary = [
     t.profile,
     pictureHtml(pictureIn(files?.get(`picture ${picture}`)), label),
@@ -56,6 +58,7 @@ export function profileFields(
     field({ name: `${stored}-file`, label, hint: t.pictureHint, ...PICTURE_FILE }, errors),
     picture !== '' && button(`${label}: ${texts.draft.remove}`, `drop-${stored}`, 'plain'),
   ]
+
   return foldedFields(summary, content)
 }
 
@@ -79,6 +82,7 @@ function documentFields(texts: Texts, i: number, { draft, errors }: FilesView): 
   const { document } = draft.questions[i]!
   const stored = `document-${i + 1}`
   const hint = t.documentHint({ megabytes: MAX_DOCUMENT_BYTES / 2 ** 20 })
+
   const content = [
     field(
       { name: `${stored}-file`, label: t.document, hint, type: 'file', more: { accept: 'application/pdf' } },
@@ -93,6 +97,7 @@ function documentFields(texts: Texts, i: number, { draft, errors }: FilesView): 
       ),
     ],
   ]
+
   const summary = [t.addDocument, document && html` ${quiet(userText(document.name))}`]
   return foldedFields(summary, content)
 }
@@ -132,16 +137,18 @@ function pathIn(form: SubmittedForm, name: string): string {
 }
 
 /** Stores the chosen files, and puts their paths into the form. A refused file replaces nothing. */
-export async function withUploads(
+export async function storeUploads(
   form: SubmittedForm,
   texts: Texts,
   directory: string,
 ): Promise<AmendedForm> {
   const fields: Record<string, string> = {}
   const errors: Record<string, string> = {}
-  for (const name of form.names.filter((one) => one.endsWith('-file'))) {
+
+  for (const name of form.names.filter((name) => name.endsWith('-file'))) {
     const [upload] = await form.files(name)
     if (upload === undefined) continue
+
     const stored = name.replace(/-file$/, '')
     const role = name.startsWith('document') ? 'document' : 'picture'
     const path = await storeUpload(texts, directory, role, upload)
@@ -150,6 +157,7 @@ export async function withUploads(
     if (path.ok && role === 'document') fields[`${stored}-name`] = parse(upload.name).name
     fields.does = form.text('does') || `upload-${stored}`
   }
+
   return { form: withFields(form, fields), errors }
 }
 

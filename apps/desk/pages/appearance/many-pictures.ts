@@ -26,15 +26,15 @@ export type LoosePicture = UploadedFile & { readonly question: number }
 /** The refusals of each draft's last pictures, by the draft's path. They stay until the next button. */
 export const refusedPictures: Map<string, FieldErrors> = new Map()
 
-export async function loosePictures(form: SubmittedForm): Promise<readonly LoosePicture[]> {
-  const all = numbersIn(form, 'pictures').map(async (number) =>
+export async function collectPictures(form: SubmittedForm): Promise<readonly LoosePicture[]> {
+  const uploads = numbersIn(form, 'pictures').map(async (number) =>
     (await form.files(`pictures-${number}`)).map((file) => ({ ...file, question: number - 1 })),
   )
-  return (await Promise.all(all)).flat()
+  return (await Promise.all(uploads)).flat()
 }
 
 /** Returns the answer for each file name; undefined unless one file and one answer have the same letters. */
-export function answersOfFiles(
+export function matchPictures(
   files: readonly string[],
   answers: readonly string[],
 ): readonly (string | undefined)[] {
@@ -55,27 +55,30 @@ export function addPictures(
   return work.begin(linkTo('draft', { election: folder.uuid }), async (reporter) => {
     const errors: Record<string, string> = {}
     refusedPictures.set(folder.path, errors)
+
     for (const [i, question] of (await folder.draft.read()).questions.entries()) {
       const answers = namesOf(profilesOf(question))
-      const own = pictures.filter((one) => one.question === i)
-      const names = own.map(({ name }) => name)
-      const owners = answersOfFiles(names, answers)
+      const ofQuestion = pictures.filter((picture) => picture.question === i)
+      const names = ofQuestion.map(({ name }) => name)
+      const owners = matchPictures(names, answers)
       const files = names.filter((_, n) => owners[n] === undefined).join(', ')
       if (files !== '') errors[`pictures-${i + 1}`] = texts.look.unmatched({ files })
-      for (const [n, picture] of own.entries()) {
+
+      for (const [n, picture] of ofQuestion.entries()) {
         const answer = owners[n]
         if (answer === undefined || reporter.signal().aborted) continue
         reporter.progress(picture.name, pictures.indexOf(picture) / pictures.length)
         const path = await storeUpload(texts, folder.path, 'picture', picture)
         if (path.ok) await folder.draft.change((draft) => withPicture(draft, i, answer, path.value))
-        else errors[`picture-${i + 1}-${rowsOf(question)[answers.indexOf(answer)]}-file`] = path.error.detail
+        else
+          errors[`picture-${i + 1}-${numberRows(question)[answers.indexOf(answer)]}-file`] = path.error.detail
       }
     }
   })
 }
 
 /** Returns the numbers that the form gives to a question's answers, in the order of `profilesOf`. */
-function rowsOf(question: DraftQuestion): readonly string[] {
+function numberRows(question: DraftQuestion): readonly string[] {
   return answersOf(question)
     .map(profileOf)
     .flatMap(({ candidates = [] }, k) => [`${k + 1}`, ...candidates.map((_, n) => `${k + 1}-${n + 1}`)])
@@ -84,11 +87,12 @@ function rowsOf(question: DraftQuestion): readonly string[] {
 function withPicture(draft: DraftContent, i: number, name: string, picture: string): DraftContent {
   const question = draft.questions[i]
   if (question === undefined) return draft
-  const pictured = (one: DraftAnswer): DraftAnswer => {
-    const profile = profileOf(one)
+
+  const addPicture = (answer: DraftAnswer): DraftAnswer => {
+    const profile = profileOf(answer)
     if (profile.name === name) return { ...profile, picture }
-    return profile.candidates ? { ...profile, candidates: profile.candidates.map(pictured) } : one
+    return profile.candidates ? { ...profile, candidates: profile.candidates.map(addPicture) } : answer
   }
-  const answers = answersOf(question).map(pictured)
+  const answers = answersOf(question).map(addPicture)
   return { ...draft, questions: draft.questions.with(i, withAnswers(question, answers)) }
 }

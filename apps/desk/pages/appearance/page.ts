@@ -10,7 +10,7 @@ import { checkLabel } from '../../model/draft.ts'
 import { takesRules } from '../../model/draft-context.ts'
 import { isSent } from '../../model/draft-editing.ts'
 import type { DraftOrganiser } from '../../store/draft.ts'
-import { carryOrganiser, filesForForm } from '../../store/draft-files.ts'
+import { carryOrganiser, loadFormFiles } from '../../store/draft-files.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import type { DeskSettings } from '../../store/folder.ts'
 import { organiserFile } from '../../store/profile.ts'
@@ -44,7 +44,7 @@ interface LookView {
 export const appearancePage: DeskPage = {
   path: 'look',
   show: async (request) =>
-    screenOf(request, {
+    drawAppearance(request, {
       ...(await organiserFile(request.folder).read()),
       town: await request.folder.settings.read(),
     }),
@@ -57,7 +57,7 @@ export const draftAppearancePage: DeskPage = electionPage({
     const content = await election.folder.draft.read()
     if (isSent(election, content, request.now)) return { goTo: linkTo('draft', { election: election.uuid }) }
     const isForAll = (await organiserFile(request.folder).read()).organiser === undefined
-    return screenOf(request, { organiser: content.organiser, draft: election.folder, isForAll })
+    return drawAppearance(request, { organiser: content.organiser, draft: election.folder, isForAll })
   },
   submit: async (request, election, form) =>
     isSent(election, await election.folder.draft.read(), request.now)
@@ -65,7 +65,7 @@ export const draftAppearancePage: DeskPage = electionPage({
       : submit(request, form, election.folder),
 })
 
-async function screenOf(
+async function drawAppearance(
   request: DeskPageRequest,
   { organiser, draft, town, isForAll = false, errors = {} }: LookView,
 ): Promise<DeskScreen> {
@@ -76,8 +76,9 @@ async function screenOf(
     : ['elections', texts.elections.title]
   const hasRules = await takesRules(request)
   if (draft && !hasRules) return { title: t.title, back, body: paragraph(texts.needsUpgrade) }
+
   const { name = '', colour = '', logo = '' } = organiser ?? {}
-  const files = await filesForForm({ organiser }, (draft ?? request.folder).path)
+  const files = await loadFormFiles({ organiser }, (draft ?? request.folder).path)
   const darker = darkerShade(colour)
   const fields = [
     draft && hidden('election', draft.uuid),
@@ -97,6 +98,7 @@ async function screenOf(
       logo !== '' && button(`${t.logo}: ${texts.draft.remove}`, 'drop-logo', 'plain'),
     ),
   ]
+
   const body = [
     paragraph(joinSentences([t.story, !draft && t.forNew])),
     !hasRules && paragraph(texts.needsUpgrade),
@@ -116,18 +118,21 @@ async function submit(
   const [upload] = await form.files('newLogo')
   const logo = upload && (await storeUpload(texts, path, 'logo', upload))
   const organiser = organiserFrom(form, logo?.ok ? logo.value : form.text('logo'))
+
   const [telephone, timeZone] = ['telephone', 'zone'].map((name) => form.text(name) || undefined)
   const town = draft
     ? undefined
     : { telephone, timeZone: canShowTimesIn(timeZone ?? '') ? timeZone : undefined }
+
   const root = new DraftField()
   if (organiser?.name) checkLabel(organiser.name, root.at('organiser', 'name'))
   checkTelephone(telephone, root)
   const errors = {
     ...fieldErrors(texts, root.problems),
-    ...(organiser && mistakesIn(organiser, texts)),
+    ...(organiser && findMistakes(organiser, texts)),
     ...(logo?.ok === false && { newLogo: logo.error.detail }),
   }
+
   const view = {
     organiser,
     draft,
@@ -136,14 +141,16 @@ async function submit(
     isForAll: draft === undefined || form.text('forAll') === 'yes',
   }
   if (Object.keys(errors).length > 0 || (draft && !(await takesRules(request))))
-    return screenOf(request, view)
+    return drawAppearance(request, view)
+
   if (town) await desk.settings.change((settings) => ({ ...settings, ...town }))
   await draft?.draft.change((content) => ({ ...content, organiser }))
   if (view.isForAll) {
-    const own = await carryOrganiser(organiser, { from: path, to: desk.path })
-    await organiserFile(desk).change(() => ({ organiser: own }))
+    const copy = await carryOrganiser(organiser, { from: path, to: desk.path })
+    await organiserFile(desk).change(() => ({ organiser: copy }))
   }
-  if (form.text('does') !== 'save') return screenOf(request, view)
+
+  if (form.text('does') !== 'save') return drawAppearance(request, view)
   return { goTo: draft ? linkTo('draft', { election: draft.uuid }) : 'elections' }
 }
 
@@ -170,7 +177,7 @@ function darkerShade(colour: string): string | undefined {
   return COLOUR.test(colour) && light !== colour ? light : undefined
 }
 
-function mistakesIn({ name, colour = '' }: DraftOrganiser, texts: Texts): FieldErrors {
+function findMistakes({ name, colour = '' }: DraftOrganiser, texts: Texts): FieldErrors {
   const t = texts.look
   const darker = darkerShade(colour)
   return {

@@ -10,7 +10,7 @@ import { splitAppearance } from '../../../office/reading/drafts/appearance/writt
 import { CACHED_APPEARANCES_MAX, READING_WAIT_MS, SILENT_WAIT_MS } from '../../limits.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
 import type { DraftContent } from '../../store/draft.ts'
-import { filesForForm } from '../../store/draft-files.ts'
+import { loadFormFiles } from '../../store/draft-files.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { type DeskPage, type DownloadResponse, linkTo } from '../page.ts'
@@ -31,13 +31,14 @@ export function draftDocumentLink(election: string, question: number): string {
 }
 
 /** Reads the appearance and the files of an unfinished draft. It has neither while they are wrong. */
-export async function draftAppearance(
+export async function loadDraftAppearance(
   { path }: ElectionFolder,
   { organiser, questions }: DraftContent,
 ): Promise<DeskAppearance & { readonly files: readonly Uint8Array[] }> {
   const written = { organiser, questions }
-  const split = splitAppearance(written, await filesForForm(written, path))
+  const split = splitAppearance(written, await loadFormFiles(written, path))
   if (!split.ok) return { files: [] }
+
   const { appearance, files } = split.value
   return { appearance, files, logo: pictureIn(findFile(files, appearance?.organiser?.logo)) }
 }
@@ -52,7 +53,7 @@ export function plannedAppearance(draft: AccompaniedDraft): DeskAppearance {
 const fetched = new LruMap<Promise<DeskAppearance>>(CACHED_APPEARANCES_MAX)
 
 /** Fetches the look of a published election. If that takes long, it goes on for a later page. */
-export async function publishedAppearance(
+export async function fetchAppearance(
   network: NetworkCache,
   record: ElectionRecord,
 ): Promise<DeskAppearance> {
@@ -60,6 +61,7 @@ export async function publishedAppearance(
   const documentAt = (question: number): string =>
     linkTo('document', { election: record.draft.uuid, question })
   if (filesOf(appearance).length === 0) return { appearance, documentAt }
+
   const key = JSON.stringify([record.draft.uuid, appearance])
   const missing: DeskAppearance = { isIncomplete: true }
   const files =
@@ -69,6 +71,7 @@ export async function publishedAppearance(
       return missing
     })
   fetched.set(key, files)
+
   const patience = network.silentSince === undefined ? READING_WAIT_MS : SILENT_WAIT_MS
   return { appearance, documentAt, ...(await Promise.race([files, wait(patience, missing, { ref: false })])) }
 }

@@ -7,11 +7,13 @@ export function sendChosenFiles(form: HTMLFormElement, say: (text?: string) => v
   form.addEventListener('change', ({ target }) => {
     const field = target as HTMLInputElement
     if (!field.files?.length) return
+
     const isTooMuch = [...field.files].reduce((sum, { size }) => sum + size, 0) > Number(uploads)
     note.className = isTooMuch ? 'mistake' : 'waiting'
     note.textContent = isTooMuch ? tooMuch : preparing
     field.after(note)
     say(note.textContent)
+
     if (isTooMuch) field.value = ''
     else form.requestSubmit()
     // The next page would not have what the clerk types from now on.
@@ -25,6 +27,7 @@ export function connectPicker(picker: HTMLInputElement): void {
   const follow = (): void => {
     if (/^#[\da-f]{6}$/i.test(field.value)) picker.value = field.value
   }
+
   follow()
   picker.hidden = false
   field.addEventListener('input', follow)

@@ -29,8 +29,9 @@ export const closePage: DeskPage = {
         ],
       }
     }
+
     request.close()
-    return lastPage(request)
+    return drawLastPage(request)
   },
 }
 
@@ -38,7 +39,7 @@ export const closePage: DeskPage = {
  * Returns the page that stays in the browser after the desk has closed. Its style is inline, because the
  * server stops after this response.
  */
-async function lastPage({ texts }: DeskPageRequest): Promise<PageResponse> {
+async function drawLastPage({ texts }: DeskPageRequest): Promise<PageResponse> {
   const { content } = await readAsset('style.css')
   return {
     content: html`<!DOCTYPE html>

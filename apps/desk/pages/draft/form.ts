@@ -9,11 +9,11 @@ import { selectTranslations } from '../../../office/reading/drafts/translations.
 import { translatableTexts } from '../../model/draft.ts'
 import { suggestedFor, withSuggested } from '../../model/draft-editing.ts'
 import {
+  createQuestion,
   type DraftContent,
   draftContent,
   NEW_HEAD,
   NO_HEAD,
-  questionOf,
   TEMPLATES,
   templatesFor,
 } from '../../store/draft.ts'
@@ -165,7 +165,7 @@ function ballotFrom(
     .flatMap((paper) => paper.questions)
     .map((one) => questionFrom(withAbstention(form, texts), one, texts.tag))
   const template = TEMPLATES.find((one) => one === form.text('template')) ?? 'one'
-  if (form.text('does') === 'add-question') questions.push(questionOf(template, texts.draft, hasRules))
+  if (form.text('does') === 'add-question') questions.push(createQuestion(template, texts.draft, hasRules))
   if (form.text('lists') !== 'papers') return { questions, paperHeads: undefined }
   const heads = papers.flatMap((paper) =>
     paper.questions.map((_, i) => (i === 0 ? paperHeadFrom(form, paper.head) : NO_HEAD)),

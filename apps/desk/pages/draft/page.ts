@@ -13,13 +13,13 @@ import type { DeskElection } from '../../model/load-election.ts'
 import { acceptedList } from '../../model/voters/list.ts'
 import { offerList } from '../../model/voters/offer.ts'
 import { wardColumns } from '../../model/voters/wards.ts'
-import { proofreaderOf } from '../../store/checks.ts'
+import { loadProofreader } from '../../store/checks.ts'
 import type { DraftContent } from '../../store/draft.ts'
-import { filesForForm } from '../../store/draft-files.ts'
+import { loadFormFiles } from '../../store/draft-files.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
-import { withUploads } from '../appearance/fields.ts'
-import { addPictures, loosePictures, refusedPictures } from '../appearance/many-pictures.ts'
+import { storeUploads } from '../appearance/fields.ts'
+import { addPictures, collectPictures, refusedPictures } from '../appearance/many-pictures.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { electionSummary } from '../elections/summary.ts'
 import { type SubmittedForm, withFields } from '../forms.ts'
@@ -71,7 +71,7 @@ async function fixed(request: DeskPageRequest, election: DeskElection): Promise<
   const record = slowest?.record
   const isPublished = record !== undefined
   const terms = record && (await electionSummary(request, election, { hasSeenBallot: false }))
-  const proofreader = await proofreaderOf(folder)
+  const proofreader = await loadProofreader(folder)
   return {
     title: name,
     body: [
@@ -98,7 +98,7 @@ async function writing(
   const form = draftForm(texts, {
     version: versionOf(draft),
     ...shown,
-    files: await filesForForm(draft, folder.path),
+    files: await loadFormFiles(draft, folder.path),
     hasRules: await takesRules(request),
     hasLots: await takesLots(request),
     hasEndings: await takesEndings(request),
@@ -145,7 +145,7 @@ async function submit(
   const { form: filled, errors } = isQuiet
     ? { form: posted, errors: {} }
     : await amended(request, election.folder, posted)
-  const pictures = await loosePictures(posted)
+  const pictures = await collectPictures(posted)
   // Mistakes and pictures refer to the numbers in the form, so with them a button only saves.
   const form =
     Object.keys(errors).length + pictures.length > 0 ? withFields(filled, { does: 'save' }) : filled
@@ -211,7 +211,7 @@ async function amended(
   posted: SubmittedForm,
 ): Promise<AmendedForm> {
   refusedPictures.delete(path)
-  const uploaded = await withUploads(posted, texts, path)
+  const uploaded = await storeUploads(posted, texts, path)
   const { form, errors } = withPasted(uploaded.form, texts)
   return { form, errors: { ...uploaded.errors, ...errors } }
 }

@@ -17,7 +17,7 @@ import { planDraft, sendDraft } from '../../model/publication.ts'
 import { lacksFiles } from '../../model/tasks/before.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
 import { acceptedList } from '../../model/voters/list.ts'
-import { proofreaderOf, saveProofreader } from '../../store/checks.ts'
+import { loadProofreader, saveProofreader } from '../../store/checks.ts'
 import { accessOf, type DraftContent, profilesOf } from '../../store/draft.ts'
 import { draftDocumentLink, plannedAppearance } from '../appearance/shown.ts'
 import { electionPage } from '../elections/election-page.ts'
@@ -182,7 +182,7 @@ async function moreHtml(
   { namesakes }: PublicationPlan,
 ): Promise<PageContent> {
   const links = namesakes.map((one) => link(linkTo('election', { election: one.uuid }), userText(one.name)))
-  const value = await proofreaderOf(folder)
+  const value = await loadProofreader(folder)
   const name = field({ name: 'proofreader', label: texts.draft.wasProofRead, value })
   const form = electionForm('publish', uuid, [name, actions(button(texts.save, undefined, 'secondary'))])
   return [

@@ -9,7 +9,7 @@ import { machineTimeZone } from '../../../office/format/local-time.ts'
 import { takesEndings, takesRules } from '../../model/draft-context.ts'
 import { suggestedFor } from '../../model/draft-editing.ts'
 import { copyVoters } from '../../model/voters/copy-voters.ts'
-import { type DraftContent, NO_DRAFT, questionOf, TEMPLATES, templatesFor } from '../../store/draft.ts'
+import { createQuestion, type DraftContent, NO_DRAFT, TEMPLATES, templatesFor } from '../../store/draft.ts'
 import { carryOrganiser } from '../../store/draft-files.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { organiserFile } from '../../store/profile.ts'
@@ -117,7 +117,7 @@ async function begun(request: DeskPageRequest, form: SubmittedForm): Promise<Dra
   const template = TEMPLATES.find((one) => one === form.text('template')) ?? 'yes-no'
   const hasRules = await takesRules(request)
   const { telephone, timeZone = machineTimeZone() } = await request.folder.settings.read()
-  const questions = [questionOf(template, request.texts.draft, hasRules)]
+  const questions = [createQuestion(template, request.texts.draft, hasRules)]
   const draft = { ...NO_DRAFT, uuid: '', questions, telephone, timeZone }
   const { spares, latestClosing } = hasRules ? suggestedFor(draft) : {}
   const hasColleagues = (await printersOf(request, draft)).options.length > 1

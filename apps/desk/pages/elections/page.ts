@@ -23,7 +23,7 @@ import { isAdministratorOf, isCorrectable } from '../../model/tasks/correction.t
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { type CurrentElection, voteTasks } from '../../model/tasks/vote.ts'
 import { loadVote } from '../../model/vote.ts'
-import { dueLists } from '../../store/attendance.ts'
+import { findDueLists } from '../../store/attendance.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import { isGroupFolder } from '../../store/groups.ts'
 import {
@@ -82,7 +82,7 @@ export const electionsPage: DeskPage = {
       [t.groups.coming, [...drafts, ...rowsIn(isUpcoming)]],
       [t.groups.over, [...rowsIn((one) => !isBeforeCount(one)).toReversed(), ...unfinished]],
     ]
-    const due = await dueLists(folder, now)
+    const due = await findDueLists(folder, now)
     const titleOf = (uuid: string): string =>
       (all.find((one) => one.uuid === uuid) ?? old.find(({ id }) => id === uuid))?.name ?? t.unnamed
     const reminders = [

@@ -13,7 +13,7 @@ import { planDraft } from '../../model/publication.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { stepLink } from '../draft/steps.ts'
 import { heading, list, type PageContent, paragraph, stack } from '../frame/components.ts'
-import { risksHtml } from '../network/risks.ts'
+import { drawRisks } from '../network/risks.ts'
 import type { DeskPage, DeskPageRequest, PageResponse } from '../page.ts'
 import { custodySection } from './custody.ts'
 import { electionPage } from './election-page.ts'
@@ -55,7 +55,7 @@ export async function rulesHtml(
     ]
     for (const one of own.map(stack)) sections.set(one.text, one)
   }
-  return [...sections.values(), await risksHtml(texts, network!)]
+  return [...sections.values(), await drawRisks(texts, network!)]
 }
 
 /** Says what will and will not be possible in an election of protocol version 4. */

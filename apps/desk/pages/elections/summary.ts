@@ -5,7 +5,7 @@ import { nameOf } from '../../../office/network/party-names.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { originalsIn } from '../../model/members.ts'
 import { hasOwnKey } from '../../model/tasks/task.ts'
-import { publishedAppearance } from '../appearance/shown.ts'
+import { fetchAppearance } from '../appearance/shown.ts'
 import { differenceRows, differencesHtml } from '../changes/differences.ts'
 import { loadDraftLocale } from '../draft/preview.ts'
 import { details, type LabelledValue, type PageContent, paragraph, stack } from '../frame/components.ts'
@@ -23,7 +23,7 @@ export async function electionSummary(
 ): Promise<{ readonly summary: PageContent; readonly more: PageContent; readonly isShownWhole: boolean }> {
   const records = members.map(({ record }) => record)
   const first = records[0]!
-  const looks = await Promise.all(records.map((record) => publishedAppearance(network!, record)))
+  const looks = await Promise.all(records.map((record) => fetchAppearance(network!, record)))
   const offices = await network!.knownOffices()
   const words = await loadDraftLocale(texts)
   const ballots = records.map((record, i) => ({ election: record, look: looks[i]! }))

@@ -13,10 +13,10 @@ import { acceptedRolls, enrolledIn } from '../../model/tasks/enrolment.ts'
 import { hasOwnKey, isOwnKey } from '../../model/tasks/task.ts'
 import {
   type CountedEvidence,
-  countedIn,
   evidencePath,
-  matchingRolls,
-  rollHashes,
+  findMatchingRolls,
+  loadCounted,
+  loadRollHashes,
 } from '../../store/enrolment.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
@@ -30,9 +30,10 @@ import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo } from '.
 export const evidencePage: DeskPage = electionPage({
   path: 'evidence',
   show: async (request, election) => {
-    const counted = await countedIn(election.folder)
+    const counted = await loadCounted(election.folder)
     const file = counted?.files?.find(({ fingerprint }) => fingerprint === request.query.file)
     if (file === undefined) return unknownElection(request)
+
     const content = await readInput(evidencePath(election.folder, file.name), ENROLMENTS_BYTES_MAX)
     return savedFile(`${file.fingerprint.slice(0, 8)}.evidence`, content)
   },
@@ -53,43 +54,48 @@ export interface RollAgreement {
   readonly differing: readonly string[]
 }
 
-export async function agreementOf(
+export async function compareRolls(
   { folder, progress, snapshot }: DeskElection,
   counted: CountedEvidence,
 ): Promise<RollAgreement> {
-  const hashes = await rollHashes(folder, counted)
+  const hashes = await loadRollHashes(folder, counted)
   const signersIn = ({ draft, roll, rolls }: ElectionRecord, isSame: boolean): readonly Uint8Array[] =>
     (roll === undefined ? rolls : [roll])
       .filter(({ hash }) => (toHex(hash) === hashes.get(draft.uuid)) === isSame)
       .flatMap(({ signers }) => signers)
+
   const records = enrolledIn(snapshot)
-  const open = records.filter((one) => one.roll === undefined && !hasEndedWithoutResult(one))
+  const open = records.filter((record) => record.roll === undefined && !hasEndedWithoutResult(record))
   const lacking = records.filter((record) => !hasOwnKey(snapshot, signersIn(record, true)))
-  const others = open.flatMap((record) => signersIn(record, false)).filter((key) => !isOwnKey(snapshot, key))
+  const otherSigners = open
+    .flatMap((record) => signersIn(record, false))
+    .filter((key) => !isOwnKey(snapshot, key))
   // If the list of voters has changed, the desk counts the evidence again before it signs, and might get
   // different rolls.
   const isListNew =
     open.length > 0 && counted.list !== undefined && counted.list !== versionOf(progress.voters)
+
   return {
     isToSign: isListNew || open.some((record) => lacking.includes(record)),
     isSigned: !isListNew && lacking.length === 0,
     signers: open
-      .filter((one) => lacking.includes(one))
+      .filter((record) => lacking.includes(record))
       .slice(0, 1)
-      .flatMap((one) => signersIn(one, true)),
-    differing: [...new Set(others.map(snapshot.nameOf))],
+      .flatMap((record) => signersIn(record, true)),
+    differing: [...new Set(otherSigners.map(snapshot.nameOf))],
   }
 }
 
 /** Draws a warning if an accepted roll differs from the roll that this desk makes from its evidence files. */
-export async function otherListHtml(
+export async function drawOtherRoll(
   { texts }: DeskPageRequest,
   election: DeskElection,
 ): Promise<Html | undefined> {
-  const counted = await countedIn(election.folder)
+  const counted = await loadCounted(election.folder)
   const accepted = acceptedRolls(election.snapshot)
   if (counted === undefined) return undefined
-  if ((await matchingRolls(election.folder, counted, accepted)).length === accepted.size) return undefined
+  if ((await findMatchingRolls(election.folder, counted, accepted)).length === accepted.size) return undefined
+
   const t = texts.enrolment
   return stack([
     paragraph(t.otherAccepted),
@@ -98,7 +104,7 @@ export async function otherListHtml(
 }
 
 /** Lists the stored evidence files with their fingerprints. */
-export function filesHtml(
+export function drawEvidenceFiles(
   { texts }: DeskPageRequest,
   { uuid, snapshot }: DeskElection,
   { files = [] }: CountedEvidence,
@@ -117,7 +123,7 @@ export function filesHtml(
 }
 
 /** Draws the form that removes one registrar's evidence files. */
-export function removalHtml(
+export function drawRemoval(
   { enrolment: t }: LocalTexts,
   { uuid, slowest, snapshot }: DeskElection,
   { files }: CountedEvidence,

@@ -12,14 +12,14 @@ import type { DeskElection } from '../../model/load-election.ts'
 import { heldExchanges, livingExchanges } from '../../model/tasks/enrolment.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { planFrom } from '../../model/voters/rolls.ts'
-import { countedIn } from '../../store/enrolment.ts'
+import { loadCounted } from '../../store/enrolment.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { list } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'
 import type { DeskPage, DeskPageRequest, PageResponse } from '../page.ts'
 import { outcomeHtml, problemsOf, rollSigningPage } from '../voters/signing.ts'
-import { gapsOf } from './gaps.ts'
+import { findExchangeGaps } from './gaps.ts'
 
 export const exchangedPage: DeskPage = electionPage({ path: 'exchanged', show, submit: show })
 
@@ -36,6 +36,7 @@ async function show(
     const text = task?.obstacle === undefined ? texts.compare.done : texts.elections.obstacles[task.obstacle]
     return { title: t.exchangedTitle, body: outcomeHtml(request, election, text) }
   }
+
   const records = livingExchanges(snapshot).map(({ record }) => record)
   const sizes = records.map(({ draft, roll, voted }) => ({
     uuid: draft.uuid,
@@ -45,15 +46,18 @@ async function show(
   }))
   const { time } = formatOf(texts)
   const problems = [
-    ...(await gapsOf(texts, election)),
+    ...(await findExchangeGaps(texts, election)),
     ...records.filter(isShortExchange).flatMap(({ draft }) =>
       problemsOf({
         'short-exchange': t.shortExchange({ from: time(draft.opensAt), to: time(draft.closesAt) }),
       }),
     ),
-    ...problemsOf({ 'not-exchanged': sizes.some((one) => one.ballots < one.tickets) && t.notAllExchanged }),
-    ...(await lostExchanges(request, election)),
+    ...problemsOf({
+      'not-exchanged': sizes.some((size) => size.ballots < size.tickets) && t.notAllExchanged,
+    }),
+    ...(await findLostExchanges(request, election)),
   ]
+
   const lacksGroup = heldExchanges(snapshot).some(
     ({ record }) => record.voted === 0 || hasEndedWithoutResult(record),
   )
@@ -74,19 +78,20 @@ async function show(
 }
 
 /** Returns a problem for each abandoned exchange. It says how many people had enrolled, if that is known. */
-async function lostExchanges(
+async function findLostExchanges(
   { texts }: DeskPageRequest,
   { folder, snapshot }: DeskElection,
 ): Promise<readonly Problem[]> {
-  const rolls = (await countedIn(folder))?.rolls ?? []
+  const rolls = (await loadCounted(folder))?.rolls ?? []
   const records = (snapshot.exchanges ?? []).map(({ record }) => record)
   const lost = heldExchanges(snapshot).filter(({ record }) => hasEndedWithoutResult(record))
+
   return lost.flatMap(({ record }) => {
     const { weight, group } = exchangeIn(record.draft.questions)!
     const sizes = records.flatMap(({ draft, roll }) => {
       const stated = exchangeIn(draft.questions)
       if (stated?.weight !== weight || stated.group !== group) return []
-      return roll?.voters ?? rolls.find((one) => one.election === draft.uuid)?.voters ?? []
+      return roll?.voters ?? rolls.find((made) => made.election === draft.uuid)?.voters ?? []
     })
     const enrolled =
       sizes.length === 0 ? '' : ` ${texts.enrolment.hadEnrolled({ enrolled: Math.max(...sizes) })}`

@@ -19,17 +19,18 @@ import type { MadeRoll } from '../../store/enrolment.ts'
 import { problemsOf } from '../voters/signing.ts'
 
 /** Returns the problems of the election's exchanges. `rolls` are those that the registrar is about to sign. */
-export async function gapsOf(
+export async function findExchangeGaps(
   { enrolment: t }: Texts,
   { snapshot, folder, progress }: DeskElection,
   rolls: readonly MadeRoll[] = [],
 ): Promise<readonly Problem[]> {
   const exchanges = (snapshot.exchanges ?? []).flatMap(({ record: { draft, roll } }) => {
     const stated = exchangeIn(draft.questions)
-    const voters = roll?.voters ?? rolls.find((one) => one.election === draft.uuid)?.voters
+    const voters = roll?.voters ?? rolls.find((made) => made.election === draft.uuid)?.voters
     return stated === undefined ? [] : [{ ...stated, voters }]
   })
   if (exchanges.length === 0) return []
+
   const list = progress.voters && (await viewList(folder, progress.voters)).list
   const scale = snapshot.slowest && statedScale(snapshot.slowest.record)
   const weights = [
@@ -40,6 +41,7 @@ export async function gapsOf(
     voters < EXCHANGE_VOTERS_MIN ? [voters] : [],
   )
   const sizes = [...new Set(small)].sort((a, b) => a - b)
+
   return problemsOf({
     'without-exchange': weights.length > 0 && t.withoutExchange({ votes: weights.join(', ') }),
     'small-groups': sizes.length > 0 && t.smallGroups({ sizes: sizes.join(', ') }),

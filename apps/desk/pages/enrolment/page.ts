@@ -27,7 +27,7 @@ import type { DeskElection } from '../../model/load-election.ts'
 import { enrolledIn } from '../../model/tasks/enrolment.ts'
 import { planFrom } from '../../model/voters/rolls.ts'
 import type { ElectionFolder } from '../../store/election.ts'
-import { type CountedEvidence, countedIn, missingPath, rollHashes } from '../../store/enrolment.ts'
+import { type CountedEvidence, loadCounted, loadRollHashes, missingPath } from '../../store/enrolment.ts'
 import { electionPage, type FormOutcome, unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
@@ -55,12 +55,12 @@ import {
   type PageResponse,
 } from '../page.ts'
 import { problemsOf, rollSigningPage } from '../voters/signing.ts'
-import { agreementOf, filesHtml, otherListHtml, removalHtml } from './agreement.ts'
-import { gapsOf } from './gaps.ts'
+import { compareRolls, drawEvidenceFiles, drawOtherRoll, drawRemoval } from './agreement.ts'
+import { findExchangeGaps } from './gaps.ts'
 
 export const enrolmentPage: DeskPage = electionPage({
   path: 'enrolment',
-  show: screenOf,
+  show: drawEnrolment,
   actions: { remove, sign, twice: sign },
   submit: bring,
   // Counting the evidence requires the rolls that are accepted right now, so the election must not come from
@@ -72,14 +72,14 @@ export const enrolmentPage: DeskPage = electionPage({
 export const missingPage: DeskPage = electionPage({
   path: 'missing',
   show: async (request, election) => {
-    const counted = await countedIn(election.folder)
+    const counted = await loadCounted(election.folder)
     if (counted?.hasMissing !== true) return unknownElection(request)
     const content = await request.folder.read(VOTERS_BYTES_MAX, ...missingPath(election.folder, counted))
     return savedFile('missing.csv', content, 'csv')
   },
 })
 
-async function screenOf(
+async function drawEnrolment(
   request: DeskPageRequest,
   election: DeskElection,
   errors: FieldErrors = {},
@@ -92,32 +92,35 @@ async function screenOf(
     const obstacle = slowest === undefined ? 'not-published' : 'no-voters'
     return { ...common, body: paragraph(texts.elections.obstacles[obstacle]) }
   }
-  const counted = await countedIn(folder)
-  const agreement = counted && (await agreementOf(election, counted))
+
+  const counted = await loadCounted(folder)
+  const agreement = counted && (await compareRolls(election, counted))
   const isOver = counted !== undefined && now > counted.closesAt
   const overlap = counted && agreement?.isToSign ? await overlapOfAll(election, counted) : undefined
+
   const warnings = [
     [t.twice, overlap?.twice],
     [t.leftOut, counted?.leftOut?.map((key) => election.snapshot.nameOf(fromHex(key)!))],
     [t.otherSigned, agreement?.differing],
   ] as const
   const content = stack([
-    await otherListHtml(request, election),
+    await drawOtherRoll(request, election),
     warnings.map(
       ([text, names = []]) => names.length > 0 && paragraph(text({ names: formatOf(texts).names(names) })),
     ),
   ])
+
   return {
     ...common,
     notices: [{ rank: 'act', when: content.text !== '', content }],
     body: [
-      counted !== undefined && countedHtml(request, election, counted),
+      counted !== undefined && drawTurnout(request, election, counted),
       agreement?.isSigned && paragraph(texts.compare.done),
-      counted && filesHtml(request, election, counted),
+      counted && drawEvidenceFiles(request, election, counted),
       counted &&
         (overlap
-          ? nextStep(request, election, counted, overlap, errors)
-          : awaitedHtml(texts, election, counted)),
+          ? drawNextStep(request, election, counted, overlap, errors)
+          : drawAwaited(texts, election, counted)),
       takesFiles(election) &&
         electionFileForm('enrolment', uuid, [
           heading(t.bringTitle, { id: 'bring' }),
@@ -125,7 +128,7 @@ async function screenOf(
           field({ name: 'evidence', label: t.file, hint: t.fileHint, type: 'file' }, errors),
           actions(button(t.bring, 'bring', isOver ? 'secondary' : undefined)),
         ]),
-      counted && takesFiles(election) && removalHtml(texts, election, counted, errors),
+      counted && takesFiles(election) && drawRemoval(texts, election, counted, errors),
     ],
   }
 }
@@ -142,7 +145,7 @@ function takesFiles({ slowest }: DeskElection): boolean {
  * Shows how many voters have enrolled. Also offers a list of those who have not, and the text of a reminder
  * for them.
  */
-function countedHtml(
+function drawTurnout(
   { texts, now }: DeskPageRequest,
   { uuid, name, snapshot }: DeskElection,
   counted: CountedEvidence,
@@ -151,6 +154,7 @@ function countedHtml(
   const { enrolled, eligible, desks, at, closesAt, faults, hasMissing } = counted
   if (counted.standing === 'few' && desks.length === 0) return html``
   if (counted.standing === 'differing') return paragraph(texts.errors['terms-differ'])
+
   const until = formatOf(texts).time(closesAt)
   const isOpen = now < closesAt
   const asOf = t.asOf({
@@ -159,6 +163,7 @@ function countedHtml(
     time: formatOf(texts).recentTime(at, now),
   })
   const undated = (counted.undated ?? []).map((key) => snapshot.nameOf(fromHex(key)!))
+
   return stack([
     lead(t.counted({ enrolled, eligible })),
     remark(html`${asOf} ${isOpen ? t.until({ time: until }) : t.over({ time: until })}`),
@@ -175,13 +180,14 @@ function countedHtml(
           texts.elections.message({ body: t.reminder({ election: name, until }) }),
         ),
       ),
-    faults.length > 0 && stack([heading(t.faults), faultList(texts, counted)]),
+    faults.length > 0 && stack([heading(t.faults), drawFaults(texts, counted)]),
   ])
 }
 
-function faultList(texts: Texts, { faults, faultValues }: CountedEvidence): Html {
+function drawFaults(texts: Texts, { faults, faultValues }: CountedEvidence): Html {
   const exact = list(faults, 'bullets', { lang: 'en', dir: 'ltr' })
   if (faultValues === undefined) return exact
+
   const sentences: Readonly<Record<string, string>> = texts.reasons.enrolment satisfies Record<
     MergeWarning['code'],
     string
@@ -206,7 +212,7 @@ function isSignable({ standing, at, closesAt, rolls }: CountedEvidence, now: num
 }
 
 /** Names the registrars from whom an up-to-date evidence file is still needed. */
-function awaitedHtml(
+function drawAwaited(
   texts: Texts,
   { snapshot }: DeskElection,
   { awaited = [] }: CountedEvidence,
@@ -216,7 +222,7 @@ function awaitedHtml(
 }
 
 /** Says what is missing, or leads to the signing page. */
-function nextStep(
+function drawNextStep(
   { texts, now }: DeskPageRequest,
   election: DeskElection,
   counted: CountedEvidence,
@@ -226,7 +232,7 @@ function nextStep(
   const { uuid } = election
   const { closesAt, at, rolls, standing } = counted
   const t = texts.enrolment
-  const missing = awaitedHtml(texts, election, counted)
+  const missing = drawAwaited(texts, election, counted)
   if (standing === 'differing' || standing === 'few') return stack([paragraph(t.few), missing])
   if (now < closesAt) return missing
   // Enrolment servers still accept entries for a while after enrolment closes, so a file exported during that
@@ -234,6 +240,7 @@ function nextStep(
   if (at < finalFrom(counted))
     return stack([paragraph(t.bringAgain({ minutes: LATE_ENTRY_MS / 60_000 })), missing])
   if (rolls.length === 0) return stack([missing, paragraph(t.nobody)])
+
   const options = [
     { value: 'yes', text: t.completeYes },
     { value: 'no', text: texts.noOrUnsure },
@@ -242,6 +249,7 @@ function nextStep(
   // If some people are in two groups, the clerk can sign anyway as a last resort. Offer this only if the
   // stored count is up to date, because counting the evidence again might remove the duplicates.
   const isLastResort = twice.length > 0 && !isStale(counted, expectedOf(election, election.progress.voters!))
+
   return electionForm('enrolment', uuid, [
     isUnknown && paragraph(t.groupUnknown),
     missing,
@@ -260,7 +268,8 @@ async function remove(request: DeskPageRequest, election: DeskElection, form: Su
   const expected = expectedNow(election)
   if (expected === undefined) return undefined
   const key = form.text('registrar')
-  if (key === '') return screenOf(request, election, { registrar: request.texts.enrolment.noRegistrar })
+  if (key === '') return drawEnrolment(request, election, { registrar: request.texts.enrolment.noRegistrar })
+
   await request.work.begin(linkTo('enrolment', { election: election.uuid }), (reporter) =>
     removeEvidence(election.folder, key, expected, reporter),
   )
@@ -271,7 +280,8 @@ async function bring(request: DeskPageRequest, election: DeskElection, form: Sub
   const expected = expectedNow(election)
   if (expected === undefined) return undefined
   const file = await form.file('evidence')
-  if (file === undefined) return screenOf(request, election, { evidence: request.texts.noFile })
+  if (file === undefined) return drawEnrolment(request, election, { evidence: request.texts.noFile })
+
   await request.work.begin(linkTo('enrolment', { election: election.uuid }), (reporter) =>
     importEvidence(election.folder, file.bytes, expected, reporter),
   )
@@ -288,21 +298,25 @@ async function sign(
   const pageUrl = linkTo('enrolment', { election: uuid })
   const expected = expectedNow(election)
   if (expected === undefined) return { goTo: pageUrl }
+
   const allowsTwice = form.text('does') === 'twice'
-  const seen = await countedIn(folder)
+  const seen = await loadCounted(folder)
   if (seen === undefined || !isSignable(seen, now)) return { goTo: pageUrl }
-  const agreement = await agreementOf(election, seen)
+  const agreement = await compareRolls(election, seen)
   if (!agreement.isToSign) return { goTo: pageUrl }
-  const approved = await outcomeOf(folder, seen)
+
+  const approved = await summariseCount(folder, seen)
   const { isUnknown, twice } = await overlapOfAll(election, seen)
   const isComplete = form.text('complete') === 'yes'
   if (!isComplete && (isDoubtful(election, seen) || isUnknown))
-    return screenOf(request, election, { complete: texts.enrolment.incomplete })
+    return drawEnrolment(request, election, { complete: texts.enrolment.incomplete })
+
   const t = texts.enrolment
   const problems = [
     ...problemsOf({ 'in-two-groups': allowsTwice && t.twice({ names: formatOf(texts).names(twice) }) }),
-    ...(await gapsOf(texts, election, seen.rolls)),
+    ...(await findExchangeGaps(texts, election, seen.rolls)),
   ]
+
   return rollSigningPage(
     request,
     election,
@@ -317,7 +331,7 @@ async function sign(
       fields: { does: form.text('does'), complete: form.text('complete') },
       sign: async ({ content }, session) => {
         const counted = isStale(seen, expected) ? await countAgain(folder, expected, session.reporter) : seen
-        const isSame = isSignable(counted, now) && (await outcomeOf(folder, counted)) === approved
+        const isSame = isSignable(counted, now) && (await summariseCount(folder, counted)) === approved
         if (!isSame || (isDoubtful(election, counted) && !isComplete))
           throw new OfficeError('plan-changed', 'the new count differs, so nothing was signed')
         await signAll(request, election, counted, content.source, session)
@@ -332,6 +346,6 @@ async function sign(
  * Summarises the rolls and faults that the clerk approves by signing. If counting the evidence again gives a
  * different summary, the clerk must review the page again.
  */
-async function outcomeOf(folder: ElectionFolder, counted: CountedEvidence): Promise<string> {
-  return JSON.stringify([counted.enrolled, counted.faults, [...(await rollHashes(folder, counted))]])
+async function summariseCount(folder: ElectionFolder, counted: CountedEvidence): Promise<string> {
+  return JSON.stringify([counted.enrolled, counted.faults, [...(await loadRollHashes(folder, counted))]])
 }

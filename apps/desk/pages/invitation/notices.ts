@@ -9,13 +9,14 @@ import type { DeskPageRequest, ScreenNotice } from '../page.ts'
 const needsNotice = (members: Genesis): boolean => members.validators.length === 1 || hasVacancy(members)
 
 /** Asks the network only if the last known members need a notice, so that other desks never wait for it. */
-export async function networkNotices(
+export async function findNetworkNotices(
   { texts, network }: DeskPageRequest,
   path: string,
 ): Promise<readonly ScreenNotice[]> {
   if (network === undefined || !needsNotice(network.members)) return []
   const members = (await network.offices()).value?.next
   if (members === undefined) return []
+
   const t = texts.invitation
   const { loneNetwork } = await custodyTexts(texts.tag)
   const [first, ...others] = members.validators

@@ -21,11 +21,11 @@ import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse }
 export const invitationPage: DeskPage = {
   path: 'invitation',
   needsNoNetwork: true,
-  show: async (request) => (request.network === undefined ? screenOf(request) : { goTo: 'network' }),
+  show: async (request) => (request.network === undefined ? drawInvitation(request) : { goTo: 'network' }),
   submit,
 }
 
-function screenOf({ texts }: DeskPageRequest, errors: FieldErrors = {}, id = ''): DeskScreen {
+function drawInvitation({ texts }: DeskPageRequest, errors: FieldErrors = {}, id = ''): DeskScreen {
   const t = texts.invitation
   const more = { ...VERBATIM, class: 'id' }
   const again = Object.keys(errors).length > 0 && { hint: t.fileAgain }
@@ -46,26 +46,31 @@ function screenOf({ texts }: DeskPageRequest, errors: FieldErrors = {}, id = '')
 
 async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
   if (request.network !== undefined) return { goTo: 'network' }
+
   const { texts, folder } = request
   const t = texts.invitation
-  const wrong = (errors: FieldErrors): DeskScreen => screenOf(request, errors, form.text('id'))
+  const wrong = (errors: FieldErrors): DeskScreen => drawInvitation(request, errors, form.text('id'))
+
   const file = await form.file('invitation')
   if (file === undefined) return wrong({ invitation: texts.noFile })
   const invitation = decodeInvitation(file.bytes)
   if (!invitation.ok) return wrong({ invitation: t.badFile })
   const founding = parseGenesisOrThrow(invitation.value.genesis)
   if (founding.genesis.practice) return wrong({ invitation: texts.practice.notReal })
-  const found = await fetchDictatedTrust(founding, invitationPeers(invitation.value), form.text('id'))
-  if ('mismatch' in found) {
-    const { mismatch } = found
+
+  const dictated = await fetchDictatedTrust(founding, invitationPeers(invitation.value), form.text('id'))
+  if ('mismatch' in dictated) {
+    const { mismatch } = dictated
     return wrong({ id: 'count' in mismatch ? texts.network.idLength(mismatch) : t.otherNetwork(mismatch) })
   }
-  const settings = await certifiedSettings(found.trust, invitation.value)
+
+  const settings = await fetchSettings(dictated.trust, invitation.value)
   if ('error' in settings) {
     const screen = wrong({ '': t.silent })
     return { ...screen, body: [errorDetails(texts, settings.error), screen.body] }
   }
-  await folder.setNetwork(invitation.value.genesis, settings, found.trust)
+
+  await folder.setNetwork(invitation.value.genesis, settings, dictated.trust)
   return { goTo: 'reply' }
 }
 
@@ -73,7 +78,7 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
  * Asks the network for its addresses, and returns the error if it does not answer. The invitation's own
  * addresses are not stored: a cheat could add them to a true genesis file, and get them into voters' letters.
  */
-async function certifiedSettings(
+async function fetchSettings(
   trust: TrustRoot,
   invitation: Invitation,
 ): Promise<Partial<DeskSettings> | { readonly error: unknown }> {
@@ -83,9 +88,11 @@ async function certifiedSettings(
     asResult(client.genesis()),
   )
   if (!offices.ok) return offices
+
   const pages = listValidatorPageUrls(offices.value.next.validators)
   const peers = genesisPeers(offices.value.next)
   if (named === undefined || !pages.includes(named)) return { peers }
+
   const site = await readSite(named, quiet.signal()).catch(() => undefined)
   if (site === undefined) return { peers, page: [named] }
   const contact = Object.values(site.office ?? {}).join(', ')

@@ -22,30 +22,31 @@ export const replyPage: DeskPage = { path: 'reply', show, submit }
 export const replyFilePage: DeskPage = {
   path: 'reply-file',
   show: async (request) => {
-    const cards = await cardsOf(request)
+    const cards = await loadCards(request)
     if (cards.length === 0) return { goTo: 'reply' }
     return savedFile('reply.json', encodeReply(cards), 'json')
   },
 }
 
-async function cardsOf({ folder }: DeskPageRequest): Promise<readonly Card[]> {
+async function loadCards({ folder }: DeskPageRequest): Promise<readonly Card[]> {
   const paths = (await heldOffices(folder)).map(({ office }) => cardFileOf(keyPath(folder, office)))
   return Promise.all(paths.map((path) => readBytesAs(path, MAX_CARD_BYTES, decodeCard)))
 }
 
 async function show(request: DeskPageRequest): Promise<DeskScreen> {
   const held = await heldOffices(request.folder)
-  if (held.length === 0) return keysScreen(request)
-  return { title: request.texts.invitation.reply, body: await standingOf(request, held) }
+  if (held.length === 0) return drawNewKeys(request)
+  return { title: request.texts.invitation.reply, body: await drawAdmission(request, held) }
 }
 
-function keysScreen({ texts }: DeskPageRequest, errors: FieldErrors = {}, form?: SubmittedForm): DeskScreen {
+function drawNewKeys({ texts }: DeskPageRequest, errors: FieldErrors = {}, form?: SubmittedForm): DeskScreen {
   const t = texts.invitation
   const { offices, duties } = texts.keys
   const options = [
     { value: 'both', text: t.both, hint: t.bothHint },
     ...OFFICES.map((value) => ({ value, text: offices[value], hint: duties[value] })),
   ]
+
   return {
     title: t.reply,
     errors,
@@ -64,7 +65,7 @@ function keysScreen({ texts }: DeskPageRequest, errors: FieldErrors = {}, form?:
   }
 }
 
-async function standingOf(request: DeskPageRequest, held: readonly HeldOffice[]): Promise<PageContent> {
+async function drawAdmission(request: DeskPageRequest, held: readonly HeldOffice[]): Promise<PageContent> {
   const { texts, network } = request
   const t = texts.invitation
   const [{ value: offices }, { value: decisions }] = await Promise.all([
@@ -72,6 +73,7 @@ async function standingOf(request: DeskPageRequest, held: readonly HeldOffice[])
     network!.governance(),
   ])
   const again = paragraph(linkButton('reply', texts.lookAgain, 'secondary'))
+
   if (offices !== undefined) {
     const isAdmittedAt = (height: number): boolean =>
       held.every(({ office, publicKey }) => nameInNetwork({ next: offices.at(height) }, office, publicKey))
@@ -83,6 +85,7 @@ async function standingOf(request: DeskPageRequest, held: readonly HeldOffice[])
         paragraph(linkButton(next, texts.continue)),
       ]
     }
+
     const heights = decisions?.amendments.map(({ measure }) => measure.from) ?? []
     const from = heights.find((height) => height > offices.height && isAdmittedAt(height))
     if (from !== undefined) {
@@ -90,11 +93,12 @@ async function standingOf(request: DeskPageRequest, held: readonly HeldOffice[])
       return [paragraph(t.decided({ time: formatOf(texts).recentTime(time, request.now) })), again]
     }
   }
+
   return [
     paragraph(t.send),
     paragraph(linkButton('reply-file', t.save)),
     paragraph(t.readAloud),
-    paragraph(html`<span class="exact id" dir="ltr">${fingerprintOfCards(await cardsOf(request))}</span>`),
+    paragraph(html`<span class="exact id" dir="ltr">${fingerprintOfCards(await loadCards(request))}</span>`),
     paragraph(t.waiting),
     again,
   ]
@@ -102,9 +106,10 @@ async function standingOf(request: DeskPageRequest, held: readonly HeldOffice[])
 
 async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
   if ((await heldOffices(request.folder)).length > 0) return { goTo: 'reply' }
-  for (const office of OFFICES.filter((one) => [one, 'both'].includes(form.text('offices')))) {
+
+  for (const office of OFFICES.filter((choice) => [choice, 'both'].includes(form.text('offices')))) {
     const errors = await takeNew(request, office, form)
-    if (Object.keys(errors).length > 0) return keysScreen(request, errors, form)
+    if (Object.keys(errors).length > 0) return drawNewKeys(request, errors, form)
   }
   return { goTo: 'reply' }
 }

@@ -5,7 +5,7 @@
 
 import { join } from 'node:path'
 import { MAX_KEY_FILE_BYTES } from '../../../../node/home/index.ts'
-import { heldOffices, showBackup } from '../../store/keys.ts'
+import { heldOffices, verifyKeyBackup } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, link, linkButton, list, paragraph, withDetail } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
@@ -20,7 +20,7 @@ import {
 } from '../page.ts'
 import { officeOf } from './page.ts'
 
-export const backupPage: DeskPage = { path: 'backup', show: (request) => screenOf(request), submit }
+export const backupPage: DeskPage = { path: 'backup', show: (request) => drawKeyBackup(request), submit }
 
 /** Serves an office's encrypted key file for download. */
 export const keyFilePage: DeskPage = {
@@ -32,10 +32,14 @@ export const keyFilePage: DeskPage = {
   },
 }
 
-async function screenOf({ texts, folder }: DeskPageRequest, errors: FieldErrors = {}): Promise<DeskScreen> {
+async function drawKeyBackup(
+  { texts, folder }: DeskPageRequest,
+  errors: FieldErrors = {},
+): Promise<DeskScreen> {
   const t = texts.keys
   const held = await heldOffices(folder)
   const missing = held.filter(({ isBackedUp }) => !isBackedUp)
+
   return {
     title: t.backupTitle,
     back: ['keys', t.title],
@@ -64,8 +68,9 @@ async function screenOf({ texts, folder }: DeskPageRequest, errors: FieldErrors 
 async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
   const { texts, folder } = request
   const copy = await form.file('copy')
-  if (copy === undefined) return screenOf(request, { copy: texts.noFile })
+  if (copy === undefined) return drawKeyBackup(request, { copy: texts.noFile })
+
   const isCopy =
-    copy.bytes.length <= MAX_KEY_FILE_BYTES && (await showBackup(folder, copy.bytes)) !== undefined
-  return isCopy ? { goTo: 'backup' } : screenOf(request, { copy: texts.keys.badCopy })
+    copy.bytes.length <= MAX_KEY_FILE_BYTES && (await verifyKeyBackup(folder, copy.bytes)) !== undefined
+  return isCopy ? { goTo: 'backup' } : drawKeyBackup(request, { copy: texts.keys.badCopy })
 }

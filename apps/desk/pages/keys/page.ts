@@ -54,7 +54,7 @@ import { findOldKeys } from './replace.ts'
 export const keysPage: DeskPage = { path: 'keys', show: showKeys }
 export const keyPage: DeskPage = {
   path: 'key',
-  show: async (request) => getting(request, officeOf(request.query.office)),
+  show: async (request) => drawKeyForms(request, officeOf(request.query.office)),
   submit,
 }
 export const cardPage: DeskPage = {
@@ -75,37 +75,40 @@ async function showKeys(request: DeskPageRequest): Promise<DeskScreen> {
   const { texts, folder } = request
   const held = await heldOffices(folder)
   const parts = OFFICES.map(async (office) => {
-    const one = held.find((each) => each.office === office)
+    const key = held.find((holder) => holder.office === office)
     return section({}, [
       heading(texts.keys.offices[office]),
       remark(texts.keys.duties[office]),
-      one === undefined
+      key === undefined
         ? [
             paragraph(texts.keys.none),
             paragraph(linkButton(linkTo('key', { office }), texts.keys.getFor[office], 'secondary')),
           ]
-        : await standingOf(request, one),
+        : await drawKeyStatus(request, key),
     ])
   })
+
   const t = texts.replaceKey
   const links = [
     held.length > 0 && paragraph(withLink(t.forgotten, 'replace-key', t.title)),
     (await findOldKeys(request)).length > 0 && paragraph(link(linkTo('replace-key', { found: 1 }), t.found)),
   ]
   const isPractice = request.network?.trust.genesis.practice === true
+
   return {
     title: texts.keys.title,
     body: [paragraph(texts.keys.story), await Promise.all(parts), !isPractice && links],
   }
 }
 
-async function standingOf(
+async function drawKeyStatus(
   { texts, network }: DeskPageRequest,
   { office, name, publicKey }: HeldOffice,
 ): Promise<Html> {
   const t = texts.keys
   const reading = await network!.offices()
   if (reading.value === undefined) return paragraph(t.unknownOffice({ name }))
+
   const known = nameInNetwork(reading.value, office, publicKey)
   if (known !== undefined) return paragraph(t.inOffice({ name: known }))
   if (isRemoved(reading.value, office, publicKey))
@@ -113,6 +116,7 @@ async function standingOf(
       paragraph(texts.successor.removed),
       paragraph(linkButton(linkTo('replace-key', { office }), texts.replaceKey.title)),
     ])
+
   return stack([
     paragraph(linkButton('reply', texts.invitation.reply)),
     paragraph(t.notInOffice({ name })),
@@ -141,7 +145,7 @@ export function newKeyFields({ keys: t }: LocalTexts, errors: FieldErrors, form?
   ])
 }
 
-function getting(
+function drawKeyForms(
   { texts }: DeskPageRequest,
   office: DeskOffice,
   errors: FieldErrors = {},
@@ -190,7 +194,7 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
   }
 
   const errors = await (form.text('does') === 'take' ? takeFile : takeNew)(request, office, form)
-  return Object.keys(errors).length > 0 ? getting(request, office, errors, form) : { goTo: 'backup' }
+  return Object.keys(errors).length > 0 ? drawKeyForms(request, office, errors, form) : { goTo: 'backup' }
 }
 
 /** Creates a key, unless the form has mistakes. */
@@ -207,6 +211,7 @@ export async function takeNew(
     ...(findPassphraseError(passphrase) !== undefined && { passphrase: t.shortPassphrase }),
     ...(form.exact('passphrase') !== form.exact('again') && { again: t.differ }),
   }
+
   if (Object.keys(errors).length === 0) await createKey(folder, { office, name }, { passphrase })
   return errors
 }
@@ -225,6 +230,7 @@ async function takeFile(
   if (file === undefined) return { file: texts.noFile }
   const passphrase = normalisePassphrase(form.exact('file-passphrase'))
   if (findPassphraseError(passphrase) !== undefined) return { 'file-passphrase': t.shortPassphrase }
+
   let key: Uint8Array
   try {
     key = await decodeOrDecryptKeyFile(file.name, file.bytes, office, async () => passphrase)
@@ -233,10 +239,12 @@ async function takeFile(
       ? { 'file-passphrase': t.wrongPassphrase }
       : { file: t.badFile }
   }
+
   const offices = await network!.offices()
   if (offices.value === undefined) return { '': texts.errors['no-peer'] }
   const name = nameInNetwork(offices.value, office, publicKeyOf(key))
   if (name === undefined) return { file: t.strangeKey }
+
   await storeKey(folder, { office, name }, key, { passphrase })
   return {}
 }

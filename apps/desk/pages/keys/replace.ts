@@ -45,10 +45,10 @@ const PATH = 'replace-key'
 
 export const replaceKeyPage: DeskPage = {
   path: PATH,
-  show: async (request) => (isPractice(request) ? { goTo: 'keys' } : drawScreen(request)),
+  show: async (request) => (isPractice(request) ? { goTo: 'keys' } : drawReplacement(request)),
   submit: async (request, form) => {
     if (isPractice(request)) return { goTo: 'keys' }
-    if (request.work.isRunning) return drawScreen(request, { '': request.texts.replaceKey.busy })
+    if (request.work.isRunning) return drawReplacement(request, { '': request.texts.replaceKey.busy })
     return inTurn(request.folder.path, () =>
       (form.text('does') === 'reopen' ? reopen : putAside)(request, form),
     )
@@ -82,7 +82,7 @@ export async function findKeyNotices(
   return []
 }
 
-async function drawScreen(request: DeskPageRequest, errors: FieldErrors = {}): Promise<DeskScreen> {
+async function drawReplacement(request: DeskPageRequest, errors: FieldErrors = {}): Promise<DeskScreen> {
   const { texts, folder, query } = request
   const t = texts.replaceKey
   const frame = { title: t.title, back: ['keys', texts.keys.title] as const, errors }
@@ -103,6 +103,7 @@ async function drawScreen(request: DeskPageRequest, errors: FieldErrors = {}): P
     list([t.stepKey, t.stepCard, t.stepSuccessor, isRegistrar && t.stepRegister], 'numbers'),
     postForm(PATH, [fieldGroup(html`${t.which}`, ticks), actions(button(t.putAside, 'aside'))]),
   ]
+
   const old = await findOldKeys(request)
   const isOpen =
     query.found !== undefined || held.length === 0 || (errors.old ?? errors.passphrase) !== undefined
@@ -118,12 +119,15 @@ async function drawScreen(request: DeskPageRequest, errors: FieldErrors = {}): P
 async function drawReopening(request: DeskPageRequest, errors: FieldErrors): Promise<PageContent> {
   const { texts, folder, network } = request
   const t = texts.replaceKey
-  const [own, offices] = [await heldKey(folder, 'registrar'), (await network?.offices())?.value]
+  const registrarKey = await heldKey(folder, 'registrar')
+  const offices = (await network?.offices())?.value
   // While the old key holds its office, it comes back itself, and its files stay as they are.
   const isLeft = ({ office, publicKey }: StoredKey): boolean =>
     office === 'registrar' && !(offices && nameInNetwork(offices, office, publicKey))
   const needsNewKey =
-    errors.passphrase !== undefined || (own !== undefined && (await listOldKeys(folder)).some(isLeft))
+    errors.passphrase !== undefined ||
+    (registrarKey !== undefined && (await listOldKeys(folder)).some(isLeft))
+
   return postForm(PATH, [
     paragraph(t.foundStory),
     field(
@@ -144,11 +148,11 @@ async function drawReopening(request: DeskPageRequest, errors: FieldErrors): Pro
 export async function findOldKeys({
   folder,
 }: Pick<DeskPageRequest, 'folder'>): Promise<readonly StoredKey[]> {
-  const own = (await heldOffices(folder)).find(({ office }) => office === 'registrar')
+  const registrar = (await heldOffices(folder)).find(({ office }) => office === 'registrar')
   return [
     ...(await listOldKeys(folder)),
-    ...(own && (await hasFilesAside(folder, own.publicKey))
-      ? [{ ...own, path: keyPath(folder, own.office) }]
+    ...(registrar && (await hasFilesAside(folder, registrar.publicKey))
+      ? [{ ...registrar, path: keyPath(folder, registrar.office) }]
       : []),
   ]
 }
@@ -156,7 +160,7 @@ export async function findOldKeys({
 async function putAside(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
   const { texts, folder, keyring } = request
   if (!OFFICES.some((office) => form.text(office) === 'yes'))
-    return drawScreen(request, { '': texts.replaceKey.noneChosen })
+    return drawReplacement(request, { '': texts.replaceKey.noneChosen })
 
   keyring.lock()
   // The form names its keys, so that a second click or an old window leaves a new key alone.
@@ -174,15 +178,15 @@ async function reopen(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
     const privateKey = await unlockKey(key, form.exact('old'))
     if (privateKey !== undefined) opened.push({ ...key, privateKey })
   }
-  if (opened.length === 0) return drawScreen(request, { old: texts.errors['passphrase-wrong'] })
+  if (opened.length === 0) return drawReplacement(request, { old: texts.errors['passphrase-wrong'] })
 
   const offices = (await network?.offices())?.value
-  if (offices === undefined) return drawScreen(request, { '': texts.errors['no-peer'] })
+  if (offices === undefined) return drawReplacement(request, { '': texts.errors['no-peer'] })
   for (const key of opened) {
-    const own = await heldKey(folder, key.office)
+    const currentKey = await heldKey(folder, key.office)
     if (
       !nameInNetwork(offices, key.office, key.publicKey) ||
-      (own && nameInNetwork(offices, key.office, own))
+      (currentKey && nameInNetwork(offices, key.office, currentKey))
     )
       continue
     keyring.lock()
@@ -190,11 +194,11 @@ async function reopen(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
   }
 
   for (const key of opened.filter(({ office }) => office === 'registrar')) {
-    const own = await heldKey(folder, 'registrar')
-    if (own === undefined) return drawScreen(request, { '': t.needsKey })
-    const same = opened.find(({ publicKey }) => equalBytes(own, publicKey))
+    const currentKey = await heldKey(folder, 'registrar')
+    if (currentKey === undefined) return drawReplacement(request, { '': t.needsKey })
+    const same = opened.find(({ publicKey }) => equalBytes(currentKey, publicKey))
     const present = same ? { key: same } : await unlocked(request, 'registrar', form)
-    if ('errors' in present) return drawScreen(request, present.errors)
+    if ('errors' in present) return drawReplacement(request, present.errors)
     await bringFilesBack(folder, key, present.key)
   }
   return { goTo: linkTo(PATH, { done: 1 }) }

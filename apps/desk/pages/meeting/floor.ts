@@ -61,8 +61,9 @@ import { resultHtml } from '../results/tables.ts'
 const PAUSES = { 'data-pauses': true }
 
 /** Draws the wording as the network has it, or the verdict. */
-export async function motionHtml(texts: Texts, { record, stage }: MeetingMotion): Promise<PageContent> {
+export async function drawMotion(texts: Texts, { record, stage }: MeetingMotion): Promise<PageContent> {
   if (stage === 'decided') return resultHtml(texts, recordFigures(record))
+
   const { text } = readDescription(record.draft.description)
   const reason = cancellationOf(record)?.request.reason
   const wording = sheet([
@@ -73,12 +74,12 @@ export async function motionHtml(texts: Texts, { record, stage }: MeetingMotion)
   return [
     stage === 'unsigned' ? wording : details(userText(record.draft.questions[0]!.question), wording),
     reason !== undefined && paragraph(userText(reason)),
-    await waitHtml(texts, record),
+    await drawWait(texts, record),
   ]
 }
 
 /** Says why the count of a motion waits or has failed, and leads to the registrars' remedy. */
-async function waitHtml(texts: Texts, record: ElectionRecord): Promise<PageContent> {
+async function drawWait(texts: Texts, record: ElectionRecord): Promise<PageContent> {
   const words = await loadChangeLocale(texts, record)
   const election = record.draft.uuid
   const remedy = hasTooFewBallots(record)
@@ -91,8 +92,12 @@ async function waitHtml(texts: Texts, record: ElectionRecord): Promise<PageConte
 }
 
 /** Draws the turnout, which the page updates without reloading. */
-export async function turnoutHtml(texts: Texts, { record, stage }: MeetingMotion): Promise<PageContent> {
+export async function drawMotionTurnout(
+  texts: Texts,
+  { record, stage }: MeetingMotion,
+): Promise<PageContent> {
   if (stage !== 'open' && stage !== 'counting') return undefined
+
   const { roll = 0, voters } = turnoutOf(recordFigures(record))
   const { number } = formatOf(texts)
   const { hall } = await loadResults(texts.tag)
@@ -102,12 +107,13 @@ export async function turnoutHtml(texts: Texts, { record, stage }: MeetingMotion
 }
 
 /** Names the registrars who ask to open, close or cancel the motion, with their reasons. */
-export async function requestsHtml(
+export async function drawMotionRequests(
   { texts, network }: DeskPageRequest,
   { record, time }: MeetingMotion,
 ): Promise<PageContent> {
   const requests = openRequests(record, time)
   if (requests.length === 0) return undefined
+
   const offices = await network!.knownOffices()
   return requests.map((pending) => {
     const {
@@ -130,20 +136,22 @@ export interface MotionFloor {
   readonly roll: RollFile
 }
 
-export function buttonsHtml(floor: MotionFloor): PageContent {
+export function drawMotionButtons(floor: MotionFloor): PageContent {
   const { texts, motion, registrar } = floor
   if (!isOnFloor(motion)) return undefined
+
   const t = texts.meeting
   const cancelling = (reason: string): PageContent => [
     paragraph(t.cancelStory),
-    formOf(floor, 'cancel', actions(button(t.cancel, 'cancel', 'secondary')), reason),
+    drawActForm(floor, 'cancel', actions(button(t.cancel, 'cancel', 'secondary')), reason),
   ]
+
   const {
     signed,
     unsigned: [asked],
   } = requestsFor(motion.record, 'cancel', registrar, motion.time)
   return [
-    nextStep(floor),
+    drawNextStep(floor),
     asked === undefined
       ? signed.length === 0 && details(t.cancel, cancelling(t.reasons.cancelled))
       : cancelling(asked.reason),
@@ -151,7 +159,7 @@ export function buttonsHtml(floor: MotionFloor): PageContent {
 }
 
 /** Draws the button of an act, with the hash of its plan. */
-function formOf(
+function drawActForm(
   { texts, meeting, motion, roll }: MotionFloor,
   act: MotionAct,
   content: PageContent,
@@ -165,17 +173,19 @@ function formOf(
   ])
 }
 
-function nextStep(floor: MotionFloor): PageContent {
+function drawNextStep(floor: MotionFloor): PageContent {
   const { texts, meeting, motion, registrar, roll } = floor
   const t = texts.meeting
   const { record, stage, time } = motion
   const waiting = paragraph(t.waits, { class: 'waiting' })
+
   const offer = (kind: 'open' | 'close'): PageContent => {
     const { signed, unsigned } = requestsFor(record, kind, registrar, time)
     if (signed.length > 0 && unsigned.length === 0) return waiting
     const effect = kind === 'close' && paragraph(texts.signing.finalLater)
-    return formOf(floor, kind, [effect, actions(button(t[kind], kind))], unsigned[0]?.reason)
+    return drawActForm(floor, kind, [effect, actions(button(t[kind], kind))], unsigned[0]?.reason)
   }
+
   const standing = rollStatusOf(record, roll)
   const outdated =
     record.roll !== undefined && standing?.accepted !== true && reminder(texts.errors['motion-outdated'])
@@ -183,16 +193,18 @@ function nextStep(floor: MotionFloor): PageContent {
     const count = provisionsOf(record).closing?.leastVoters ?? 0
     return [outdated, record.voted < count ? remark(t.tooFew({ count })) : offer('close')]
   }
+
   if (listUnusualTerms(meeting.roster.record, motion).length > 0)
     return reminder(texts.errors['motion-unusual'])
   if (stage !== 'unsigned') return outdated || offer('open')
   if (hasSignedRoll(record, registrar, roll.hash, [])) return waiting
+
   const isLast = (standing?.signers.length ?? 0) + 1 >= record.draft.registrarThreshold
   return [
     paragraph(t.checked({ count: roll.voters })),
     actions(
-      formOf(floor, 'sign', button(t.sign, 'sign', undefined, PAUSES)),
-      isLast && formOf(floor, 'open', button(t.signAndOpen, 'open', 'secondary', PAUSES)),
+      drawActForm(floor, 'sign', button(t.sign, 'sign', undefined, PAUSES)),
+      isLast && drawActForm(floor, 'open', button(t.signAndOpen, 'open', 'secondary', PAUSES)),
     ),
   ]
 }

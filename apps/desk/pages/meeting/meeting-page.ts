@@ -46,12 +46,15 @@ async function withMeeting(
   use: (request: DeskPageRequest, meeting: MeetingProceedings) => Promise<PageResponse>,
 ): Promise<PageResponse> {
   if (!isUuid(uuid)) return unknownElection(request)
+
   const { value: id, problem: unread } = await readMeetingId(request.network!, uuid)
   if (id === undefined && unread === undefined) return unknownElection(request)
   const { value, problem = unread } = id === undefined ? {} : await request.network!.meeting(id)
   if (value === undefined) return { title: request.texts.problem, body: errorHtml(request.texts, problem) }
+
   const { record } = value.roster
   if (record.roll === undefined) return { goTo: linkIn(value, 'election') }
+
   const subject = {
     name: record.draft.name,
     timeZone: await electionZone(request, record.draft.uuid, record),
@@ -88,7 +91,7 @@ interface MeetingAct<P extends ActPlan> {
  * Plans an act with the meeting read anew, and signs it in the background if its hash is still the shown one.
  * Leads to the meeting's page, which shows how it ends. An act with consequences first gets a page of its own.
  */
-export async function acting<P extends ActPlan>(
+export async function signMeetingAct<P extends ActPlan>(
   request: DeskPageRequest,
   known: MeetingProceedings,
   office: DeskOffice,
@@ -103,8 +106,8 @@ export async function acting<P extends ActPlan>(
   if (preview !== undefined) return preview
 
   await work.begin(goTo, async (reporter) => {
-    const own = { ...key, office, path: keyPath(folder, office) }
-    const session = await openSession(await network!.connection(), own, {
+    const signer = { ...key, office, path: keyPath(folder, office) }
+    const session = await openSession(await network!.connection(), signer, {
       timeoutS: FINALITY_TIMEOUT_S,
       reporter,
     })

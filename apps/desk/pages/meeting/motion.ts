@@ -33,7 +33,7 @@ import { errorHtml } from '../frame/errors.ts'
 import { button, COUNT, electionForm, field, hidden } from '../frame/fields.ts'
 import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
 import { markedName } from '../practice/mark.ts'
-import { acting, linkIn, meetingPage } from './meeting-page.ts'
+import { linkIn, meetingPage, signMeetingAct } from './meeting-page.ts'
 
 export const motionPage: DeskPage = meetingPage('motion', show, submit)
 
@@ -44,6 +44,7 @@ async function show(request: DeskPageRequest, meeting: MeetingProceedings): Prom
   const { worded } = seatIn(request, meeting)
   const keys = await meetingKeys(request, meeting)
   if (keys.administrator === undefined) return { goTo: linkIn(meeting, 'meeting') }
+
   const { kind } = request.query
   const empty = {
     question: '',
@@ -51,10 +52,10 @@ async function show(request: DeskPageRequest, meeting: MeetingProceedings): Prom
     quorum: worded?.quorum,
     seats: kind === 'persons' ? 1 : undefined,
   }
-  return screenOf(request, meeting, kind === 'again' ? (worded ?? empty) : empty)
+  return drawWording(request, meeting, kind === 'again' ? (worded ?? empty) : empty)
 }
 
-async function screenOf(
+async function drawWording(
   { texts }: DeskPageRequest,
   meeting: MeetingProceedings,
   wording: MotionWording,
@@ -84,6 +85,7 @@ async function screenOf(
             errors,
           ),
         ]
+
   return {
     title: (await loadResults(texts.tag)).hall.motion({ number }),
     back: [linkIn(meeting, 'meeting'), texts.back],
@@ -113,11 +115,12 @@ function wordingFrom(form: SubmittedForm, request: DeskPageRequest): MotionWordi
       answers: [...texts.draft.yesNo, texts.meeting.abstain],
       majority: shareFrom(form, MAJORITY),
     }
+
   const seats = wholeIn(form.text(SEATS)) ?? 0
   return { ...common, answers: linesOf(form.text('candidates')), seats, majority: shareFrom(form, NEEDS) }
 }
 
-function mistakesIn(wording: MotionWording, texts: Texts, { roster }: MeetingProceedings): FieldErrors {
+function findMistakes(wording: MotionWording, texts: Texts, { roster }: MeetingProceedings): FieldErrors {
   const { question, answers, seats = 1, quorum } = wording
   const isShort = answers.length < seats || new Set(answers.map(nameKey)).size < answers.length
   // With placeholders for what the chair types, the rules are checked even if the wording is wrong.
@@ -127,6 +130,7 @@ function mistakesIn(wording: MotionWording, texts: Texts, { roster }: MeetingPro
     quorum,
     weightScale: companionOf(roster.record).rules?.weightScale,
   })
+
   return {
     ...(question === '' && { question: textOf((t) => t.draft['questions-none'], texts.tag) }),
     ...(isShort && { candidates: texts.meeting.fewCandidates }),
@@ -141,24 +145,26 @@ async function submit(
 ): Promise<PageResponse> {
   const { texts } = request
   const wording = wordingFrom(form, request)
-  const errors = mistakesIn(wording, texts, meeting)
-  if (Object.keys(errors).length > 0) return screenOf(request, meeting, wording, errors)
+  const errors = findMistakes(wording, texts, meeting)
+  if (Object.keys(errors).length > 0) return drawWording(request, meeting, wording, errors)
+
   try {
     buildMotionDraft(meeting, wording)
   } catch (error) {
-    const screen = await screenOf(request, meeting, wording)
+    const screen = await drawWording(request, meeting, wording)
     return { ...screen, body: [largePanel(errorHtml(texts, error)), screen.body] }
   }
+
   // The clerk has typed the wording, and has seen only which number it gets.
   const reason = texts.meeting.reasons.reworded
   const shown = hashOfPlan(planWording(meeting, wording, reason, Number(form.text('number'))))
-  return acting(request, meeting, 'administrator', {
+  return signMeetingAct(request, meeting, 'administrator', {
     shown,
     plan: (fresh) => ({
       ...planWording(fresh, wording, reason),
       acts: planReplacements(fresh, reason).flatMap(({ acts = [] }) => acts),
     }),
-    sign: (plan, session) => put(request, plan, session),
+    sign: (plan, session) => putMotion(request, plan, session),
     path: 'motion',
     form,
     button: texts.meeting.put,
@@ -172,7 +178,7 @@ function planReplacements(meeting: MeetingProceedings, reason: string): MotionPl
 }
 
 /** Drafts the motion. A chair who is also a registrar signs it, and signs the cancellation of the earlier one. */
-async function put(
+async function putMotion(
   request: DeskPageRequest,
   plan: ApprovedPlan<WordingPlan>,
   session: SigningSession,
@@ -180,6 +186,7 @@ async function put(
   const { meeting, content } = plan
   seatIn(request, meeting).worded = content.wording
   const motion = await signWording(plan, session)
+
   const { registrar: key } = await meetingKeys(request, meeting)
   if (key === undefined) return
   const roll = await rollOfMotion(request, meeting, motion)

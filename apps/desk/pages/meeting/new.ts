@@ -25,7 +25,7 @@ import { copyVoters } from '../../model/voters/copy-voters.ts'
 import { acceptedList } from '../../model/voters/list.ts'
 import { offerList } from '../../model/voters/offer.ts'
 import { NO_DRAFT } from '../../store/draft.ts'
-import { filesForForm } from '../../store/draft-files.ts'
+import { loadFormFiles } from '../../store/draft-files.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { heldKey } from '../../store/keys.ts'
 import { copyLetters } from '../../store/letters.ts'
@@ -61,16 +61,18 @@ export const newMeetingPage: DeskPage = {
   path: 'new-meeting',
   show: async (request) => {
     const { from, sent, draft = '' } = request.query
-    if (sent !== undefined) return outcomeOf(request, sent)
+    if (sent !== undefined) return drawOutcome(request, sent)
+
     const stored = isUuid(draft) && (await new ElectionFolder(request.folder, draft).draft.read()).meeting
     if (stored) {
       const form = withFields(formOf(new FormData()), { ...stored, election: draft })
-      return request.query.review ? checked(request, form) : screenOf(request, form)
+      return request.query.review ? checkMeeting(request, form) : drawMeetingForm(request, form)
     }
-    const fields = from === undefined ? {} : await copiedFields(request, from)
+
+    const fields = from === undefined ? {} : await fetchMeetingFields(request, from)
     const { title, refused } = request.texts.editor.copy
     return fields
-      ? screenOf(request, withFields(formOf(new FormData()), fields))
+      ? drawMeetingForm(request, withFields(formOf(new FormData()), fields))
       : { title, body: paragraph(refused) }
   },
   submit,
@@ -91,7 +93,7 @@ const UNKEPT = ['passphrase', 'username', 'list', 'pasted', 'does', 'at', PLAN_F
 
 function typedIn(form: SubmittedForm): Record<string, string> {
   return Object.fromEntries(
-    form.names.filter((one) => !UNKEPT.includes(one)).map((one) => [one, form.text(one)]),
+    form.names.filter((name) => !UNKEPT.includes(name)).map((name) => [name, form.text(name)]),
   )
 }
 
@@ -99,13 +101,14 @@ const draftFolder = ({ folder }: DeskPageRequest, form: SubmittedForm): Election
   new ElectionFolder(folder, form.text('election'))
 
 /** Returns a published meeting as the fields of the form, without its times; undefined if it is unknown. */
-async function copiedFields(
+async function fetchMeetingFields(
   { network }: DeskPageRequest,
   roster: string,
 ): Promise<Record<string, string> | undefined> {
   const record = isUuid(roster) ? (await network!.election(roster)).value?.record : undefined
   const { series, rules, provisions = {} } = record ? companionOf(record) : {}
   if (series?.kind !== 'meeting') return undefined
+
   return {
     from: roster,
     name: series.name,
@@ -117,7 +120,7 @@ async function copiedFields(
   }
 }
 
-async function screenOf(
+async function drawMeetingForm(
   request: DeskPageRequest,
   form: SubmittedForm,
   errors: FieldErrors = {},
@@ -128,15 +131,17 @@ async function screenOf(
   if (!(await takesRules(request))) return { ...frame, body: paragraph(texts.needsUpgrade) }
   if (!(await heldKey(request.folder, 'administrator')))
     return { ...frame, body: paragraph(texts.elections.obstacles['not-administrator']) }
+
   const labels = {
     motions: t.motions,
     leastVoters: { label: t.leastVoters, hint: texts.provisions.leastVotersHint },
   }
   const { organiser } = await organiserFile(request.folder).read()
-  const files = await filesForForm({ organiser }, request.folder.path)
+  const files = await loadFormFiles({ organiser }, request.folder.path)
   const { voters } = isUuid(form.text('election')) ? await draftFolder(request, form).progress.read() : {}
   const spares = { name: 'spares', label: texts.provisions.spares.label, hint: t.sparesHint, ...COUNT }
   const scale = form.text('weightScale')
+
   const fields = [
     organiserHtml(organiser, pictureIn(files.get(`logo ${organiser?.logo}`))),
     isUuid(form.text('election')) ? hidden('election', form.text('election')) : newId(),
@@ -161,14 +166,16 @@ async function screenOf(
     (voters === undefined || scale !== '') && scaleField(texts, scale, errors),
     actions(button(texts.continue)),
   ]
+
   return { ...frame, body: [paragraph(t.story), fileForm('new-meeting', fields)] }
 }
 
 async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
   const folder = draftFolder(request, form)
-  const own = { folder, progress: await folder.progress.read() }
-  const offered = await uploadedList(request, own, 'voters', form)
-  if (offered) await offerList(own, offered)
+  const election = { folder, progress: await folder.progress.read() }
+  const offered = await uploadedList(request, election, 'voters', form)
+  if (offered) await offerList(election, offered)
+
   // A signature changes no field, and deletes the draft.
   if (offered || (form.text(PLAN_FIELD) === '' && (await folder.hasDraft())))
     await folder.draft.change((draft) => ({
@@ -176,15 +183,17 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
       name: markedName(request, form.text('name')),
       meeting: typedIn(form),
     }))
-  return checked(request, form)
+
+  return checkMeeting(request, form)
 }
 
 /** Shows the form's mistakes, or else the list that waits for the clerk, or else the review. */
-async function checked(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
+async function checkMeeting(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
   const { texts, now } = request
   const folder = draftFolder(request, form)
   const progress = await folder.progress.read()
   const { voters = [] } = (await acceptedList(folder, progress)) ?? {}
+
   const basics = {
     name: markedName(request, form.text('name')),
     opensAt: timeFrom(form, 'opens'),
@@ -195,6 +204,7 @@ async function checked(request: DeskPageRequest, form: SubmittedForm): Promise<P
     fieldErrors(texts, draftProblems({ ...NO_DRAFT, uuid: '', paper: false, ...basics }, now), basics),
   )
   const errors = Object.fromEntries(ofDraft.filter(([name]) => form.names.includes(name)))
+
   const look = await organiserFile(request.folder).read()
   const file: Record<string, unknown> = { ...basics, ...look, oneBallot: form.text('oneBallot') === 'yes' }
   const { spares = 0 } = suggestedFor({ ...NO_DRAFT, uuid: '', ...basics }, voters.length)
@@ -204,13 +214,16 @@ async function checked(request: DeskPageRequest, form: SubmittedForm): Promise<P
     if (number < min || number > max) errors[name] = texts.numberRange({ min, max })
     if (number > 0) file[name] = number
   }
-  if (Object.keys(errors).length > 0 || form.text('does') === 'back') return screenOf(request, form, errors)
+
+  if (Object.keys(errors).length > 0 || form.text('does') === 'back')
+    return drawMeetingForm(request, form, errors)
   if (progress.offered) return { goTo: linkTo('voters', { election: folder.uuid }) }
+
   file.weightScale = Number(findFinerScale(voters, BigInt(Number(file.weightScale))) ?? file.weightScale)
   try {
     return await review(request, file, form, voters.length)
   } catch (error) {
-    const screen = await screenOf(request, form)
+    const screen = await drawMeetingForm(request, form)
     return { ...screen, body: [largePanel(errorHtml(texts, error)), screen.body] }
   }
 }
@@ -228,12 +241,14 @@ async function review(
   const plan = planMeeting(file, { ...context, now, newUuid: () => form.text('election') })
   const draft = plan.content.drafts[0]!
   const next = linkTo('new-meeting', { sent: draft.uuid })
+
   if (request.work.at(next)?.state === 'running') return { goTo: next }
   if ((await request.network!.election(draft.uuid)).value) {
     // The desk may have stopped just after publishing. Only a submitted form changes files.
     if (!request.query.review) await finishDraft(request, form, draft.uuid)
     return { goTo: linkTo('publish-files', { election: draft.uuid }) }
   }
+
   const record = { ...draft, draft, administrator: context.administrator }
   const fields = { ...typedIn(form), at: `${now}` }
   const signing: SigningView<PublicationPlan> = {
@@ -275,7 +290,7 @@ async function finishDraft(request: DeskPageRequest, form: SubmittedForm, roster
   await deleteDraft(request.folder, folder, [])
 }
 
-function outcomeOf(request: DeskPageRequest, sent: string): PageResponse {
+function drawOutcome(request: DeskPageRequest, sent: string): PageResponse {
   const pageUrl = linkTo('new-meeting', { sent })
   if (request.work.at(pageUrl)?.state === 'failed')
     return { title: request.texts.meeting.new, body: workReport(request, pageUrl) }

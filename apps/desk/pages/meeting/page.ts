@@ -52,8 +52,8 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
-import { buttonsHtml, motionHtml, requestsHtml, turnoutHtml } from './floor.ts'
-import { acting, linkIn, meetingPage } from './meeting-page.ts'
+import { drawMotion, drawMotionButtons, drawMotionRequests, drawMotionTurnout } from './floor.ts'
+import { linkIn, meetingPage, signMeetingAct } from './meeting-page.ts'
 
 export const chairPage: DeskPage = meetingPage('meeting', show, submit)
 
@@ -61,10 +61,10 @@ async function show(request: DeskPageRequest, meeting: MeetingProceedings): Prom
   const motions = request.query.file && (await motionsOf(request, meeting))
   return motions
     ? { content: motions.text, type: 'application/json', saveAs: MOTIONS_FILE }
-    : screenOf(request, meeting)
+    : drawMeeting(request, meeting)
 }
 
-async function screenOf(
+async function drawMeeting(
   request: DeskPageRequest,
   meeting: MeetingProceedings,
   errors: FieldErrors = {},
@@ -77,6 +77,7 @@ async function screenOf(
   const isOver = hasEndedWithoutResult(meeting.roster.record) && !meeting.motions.some(isOnFloor)
   if (isOver) seatIn(request, meeting).keyring.lock()
   const isWorking = work.at(pageUrl)?.state === 'running'
+
   const { hall } = await loadResults(texts.tag)
   const stages = { ...hall.stages, ...t.stages }
   const above = [
@@ -85,17 +86,18 @@ async function screenOf(
     isOver && paragraph(hall.over),
     motion && [
       heading(`${hall.motion({ number: motion.number })} · ${stages[motion.stage]}`),
-      await motionHtml(texts, motion),
+      await drawMotion(texts, motion),
     ],
   ]
   const below = [
-    motion && (await requestsHtml(request, motion)),
+    motion && (await drawMotionRequests(request, motion)),
     isWorking
       ? paragraph(texts.working, { class: 'waiting' })
-      : !isOver && (await controls(request, meeting, motion)),
-    motionList(request, meeting, stages),
+      : !isOver && (await drawControls(request, meeting, motion)),
+    drawMotionList(request, meeting, stages),
     endingLinks(request, meeting, isOver),
   ]
+
   const follows = {
     id: 'meeting',
     'data-follows': pageUrl,
@@ -106,15 +108,15 @@ async function screenOf(
     back: isOver ? ['elections', texts.elections.title] : [linkIn(meeting, 'election'), t.toTasks],
     errors,
     body: [
-      !isOver && (await preparation(request, meeting, errors)),
-      block(follows, [above, motion && (await turnoutHtml(texts, motion)), below]),
+      !isOver && (await drawPreparation(request, meeting, errors)),
+      block(follows, [above, motion && (await drawMotionTurnout(texts, motion)), below]),
       await moreLinks(request, meeting),
     ],
   }
 }
 
 /** Asks for what the clerk must give once: the passphrase, and then the file of the motions. */
-async function preparation(
+async function drawPreparation(
   request: DeskPageRequest,
   meeting: MeetingProceedings,
   errors: FieldErrors,
@@ -124,11 +126,13 @@ async function preparation(
   const { uuid } = meeting.roster.record.draft
   const offices = await officesIn(request, meeting)
   const keys = await meetingKeys(request, meeting)
+
   if (keys.registrar && (await motionsOf(request, meeting)) === undefined)
     return electionFileForm('meeting', uuid, [
       field({ name: 'motions', ...t.file, type: 'file' }, errors),
       actions(button(texts.continue, 'bring')),
     ])
+
   const locked = offices.filter((office) => keys[office] === undefined)
   if (locked.length === 0) return undefined
   const { names, duration } = formatOf(texts)
@@ -140,7 +144,7 @@ async function preparation(
   ])
 }
 
-async function controls(
+async function drawControls(
   request: DeskPageRequest,
   meeting: MeetingProceedings,
   motion: MeetingMotion | undefined,
@@ -149,7 +153,7 @@ async function controls(
   const { administrator, registrar } = await meetingKeys(request, meeting)
   const roll = registrar && motion && (await rollOfMotion(request, meeting, motion))
   return [
-    roll && buttonsHtml({ texts, meeting, motion, roll, registrar: registrar.publicKey }),
+    roll && drawMotionButtons({ texts, meeting, motion, roll, registrar: registrar.publicKey }),
     administrator && wordingLinks(request, meeting, motion),
   ]
 }
@@ -161,6 +165,7 @@ function wordingLinks(
 ): PageContent {
   const t = texts.meeting
   if (meeting.motions.length === meeting.uuids.length) return remark(texts.errors['motions-used'])
+
   const to = (kind: string): string => linkIn(meeting, 'motion', { kind })
   const again = link(to('again'), t.reword)
   if (motion !== undefined && isOnFloor(motion)) return paragraph(again)
@@ -171,7 +176,7 @@ function wordingLinks(
   )
 }
 
-function motionList(
+function drawMotionList(
   { texts }: DeskPageRequest,
   { motions, uuids }: MeetingProceedings,
   stages: Readonly<Record<MeetingMotion['stage'], string>>,
@@ -211,6 +216,7 @@ async function moreLinks(request: DeskPageRequest, meeting: MeetingProceedings):
   const page = letters?.page ?? (await presentSettings(request)).page[0]
   const { series } = await loadResults(texts.tag)
   const hall = `results.html#${meeting.id}/hall`
+
   return [
     list([
       page !== undefined && URL.canParse(page)
@@ -222,19 +228,20 @@ async function moreLinks(request: DeskPageRequest, meeting: MeetingProceedings):
       link(linkIn(meeting, 'series-report'), texts.afterwards.result.wholeReport),
       link(linkIn(meeting, 'meeting'), texts.lookAgain),
     ]),
-    await fileHtml(request, meeting),
+    await drawMotionsFile(request, meeting),
     keyring.until !== undefined &&
       electionForm('meeting', meeting.roster.record.draft.uuid, button(t.lock, 'lock', 'secondary')),
   ]
 }
 
 /** Offers the file of the motions for a registrar who has not got it with the roll. */
-async function fileHtml(request: DeskPageRequest, meeting: MeetingProceedings): Promise<PageContent> {
+async function drawMotionsFile(request: DeskPageRequest, meeting: MeetingProceedings): Promise<PageContent> {
   const t = request.texts.meeting
   const { uuid, registrars } = meeting.roster.record.draft
   const { keyring } = seatIn(request, meeting)
   if (!(await meetingKeys(request, meeting)).registrar || !(await motionsOf(request, meeting)))
     return undefined
+
   const roster = registrars.length > 1 && { uuid, slowest: meeting.roster }
   const content = [
     roster && (await handoverForm({ ...request, keyring }, roster, 'meeting')),
@@ -252,8 +259,9 @@ async function submit(
   // The file outlasts the voting codes from which this desk may have derived it.
   const motions = await motionsOf(request, meeting)
   if (motions !== undefined) await saveMotions(rosterFolder(request, meeting), motions.text)
+
   if (does === 'sign' || does === 'open' || does === 'close' || does === 'cancel')
-    return acting(request, meeting, 'registrar', {
+    return signMeetingAct(request, meeting, 'registrar', {
       shown: form.text(PLAN_FIELD),
       plan: async (fresh) => {
         const motion = motionOnFloor(fresh, Number(form.text('number')))
@@ -270,23 +278,26 @@ async function submit(
       form,
       button: request.texts.meeting[does],
     })
+
   const { keyring } = seatIn(request, meeting)
   if (does === 'lock') request.keyring.lock()
   if (does === 'unlock') {
     const before = Object.keys(await meetingKeys(request, meeting)).length
     const after = Object.keys(await meetingKeys(request, meeting, form.exact('passphrase'))).length
     if (after === before && after < (await officesIn(request, meeting)).length)
-      return screenOf(request, meeting, { passphrase: request.texts.errors['passphrase-wrong'] })
+      return drawMeeting(request, meeting, { passphrase: request.texts.errors['passphrase-wrong'] })
   }
+
   if (does === 'handover' && motions !== undefined) {
     const roster = (await loadElection(request, meeting.roster.record.draft.uuid))!
     const file = await handoverDownload({ ...request, keyring }, roster, form, 'motions', {
       [MOTIONS_FILE]: utf8(motions.text),
     })
-    return 'content' in file ? file : screenOf(request, meeting, file.errors)
+    return 'content' in file ? file : drawMeeting(request, meeting, file.errors)
   }
+
   const errors = does === 'bring' && !motions && (await bring({ ...request, keyring }, meeting, form))
-  return errors ? screenOf(request, meeting, errors) : { goTo: linkIn(meeting, 'meeting') }
+  return errors ? drawMeeting(request, meeting, errors) : { goTo: linkIn(meeting, 'meeting') }
 }
 
 /** Stores another registrar's file, encrypted or plain, if it fits. */
@@ -302,12 +313,14 @@ async function bring(
     if ('errors' in opened) return opened.errors
     bytes = opened.parts[MOTIONS_FILE]
   }
+
   const text = new TextDecoder().decode(bytes)
   try {
     motionRollsIn(text, meeting.roster.record)
   } catch {
     return { motions: request.texts.errors['motions-unfit'] }
   }
+
   await saveMotions(rosterFolder(request, meeting), text)
   return undefined
 }

@@ -23,6 +23,7 @@ export function checkpointForm(
     value: form?.text('present') ?? '',
     more,
   }
+
   return details(
     t.renew,
     [
@@ -39,12 +40,15 @@ export async function renewCheckpoint(
   form: SubmittedForm,
 ): Promise<FieldErrors | undefined> {
   const t = texts.network
-  const found = await fetchDictatedTrust(network!.trust, network!.peers, form.text('present'))
-  if ('mismatch' in found)
-    return { present: 'count' in found.mismatch ? t.idLength(found.mismatch) : t.unknownId(found.mismatch) }
+  const dictated = await fetchDictatedTrust(network!.trust, network!.peers, form.text('present'))
+  if ('mismatch' in dictated)
+    return {
+      present: 'count' in dictated.mismatch ? t.idLength(dictated.mismatch) : t.unknownId(dictated.mismatch),
+    }
   // The network id says nothing about changes, so it must not take a checkpoint away.
-  if (found.trust.checkpoint === undefined) return { present: t.needsPresentId }
-  await network!.replaceCheckpoint(found.trust.checkpoint)
-  await folder.saveCheckpoint(found.trust)
+  if (dictated.trust.checkpoint === undefined) return { present: t.needsPresentId }
+
+  await network!.replaceCheckpoint(dictated.trust.checkpoint)
+  await folder.saveCheckpoint(dictated.trust)
   return undefined
 }

@@ -32,25 +32,27 @@ import { formatOf } from '../frame/format.ts'
 import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
 import { entranceForm } from '../practice/entrance.ts'
 import { checkpointForm, renewCheckpoint } from './checkpoint.ts'
-import { risksHtml } from './risks.ts'
+import { drawRisks } from './risks.ts'
 
 export const networkPage: DeskPage = { path: 'network', needsNoNetwork: true, show, submit }
 
 async function show(request: DeskPageRequest): Promise<DeskScreen> {
-  return request.network === undefined ? choosing(request, {}) : chosen(request)
+  return request.network === undefined ? drawChoice(request, {}) : drawNetwork(request)
 }
 
-async function choosing(
+async function drawChoice(
   request: DeskPageRequest,
   errors: FieldErrors,
   form?: SubmittedForm,
 ): Promise<DeskScreen> {
   const { texts } = request
   const t = texts.network
-  const typed = (name: 'address' | 'id', lines: number, own: TagAttributes): Html => {
-    const [value, more] = [form?.text(name) ?? '', { ...VERBATIM, ...own }]
+  const typed = (name: 'address' | 'id', lines: number, attributes: TagAttributes): Html => {
+    const value = form?.text(name) ?? ''
+    const more = { ...VERBATIM, ...attributes }
     return field({ name, label: t[name], hint: t[`${name}Hint`], value, lines, more }, errors)
   }
+
   const connecting = fileForm('network', [
     typed('address', 1, { inputmode: 'url' }),
     details(
@@ -61,6 +63,7 @@ async function choosing(
     typed('id', 2, { class: 'id' }),
     actions(button(t.find, undefined, 'secondary')),
   ])
+
   return {
     title: t.title,
     errors,
@@ -82,7 +85,7 @@ async function choosing(
   }
 }
 
-async function chosen(
+async function drawNetwork(
   request: DeskPageRequest,
   errors: FieldErrors = {},
   form?: SubmittedForm,
@@ -91,15 +94,15 @@ async function chosen(
   const t = texts.network
   const { trust, addresses } = network!
   const { peers } = addresses.isUnsaved ? addresses : await folder.settings.read()
-  const [reading, risks] = await Promise.all([network!.offices(), risksHtml(texts, network!)])
+  const [reading, risks] = await Promise.all([network!.offices(), drawRisks(texts, network!)])
   const parties = reading.value?.next ?? trust.genesis
-  const names = (all: readonly { readonly name: string }[]): string => {
-    const own = all.map(({ name }) => name)
-    return formatOf(texts).names(own)
-  }
+
+  const names = (members: readonly { readonly name: string }[]): string =>
+    formatOf(texts).names(members.map(({ name }) => name))
   const hasChanged = lastCheckpointChangeOf(trust) !== undefined
   const isInDoubt = ['fork', 'untrusted-answer'].includes(reading.problem?.code ?? '')
   const id = (bytes: Uint8Array): Html => html`<span class="exact id">${idText(bytes)}</span>`
+
   return {
     title: t.title,
     errors,
@@ -122,7 +125,7 @@ async function chosen(
         isInDoubt ||
         hasOtherValidators(
           trust,
-          parties.validators.map((one) => one.publicKey),
+          parties.validators.map((validator) => validator.publicKey),
         ) ||
         form !== undefined) &&
         checkpointForm(request, errors, form),
@@ -143,11 +146,12 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
   if (request.network !== undefined) {
     // An old tab may send the form that chooses a network again.
     const errors = form.text('present') === '' ? undefined : await renewCheckpoint(request, form)
-    return errors === undefined ? { goTo: 'network' } : chosen(request, errors, form)
+    return errors === undefined ? { goTo: 'network' } : drawNetwork(request, errors, form)
   }
+
   const { texts, folder } = request
   const t = texts.network
-  const wrong = (errors: FieldErrors): Promise<DeskScreen> => choosing(request, errors, form)
+  const wrong = (errors: FieldErrors): Promise<DeskScreen> => drawChoice(request, errors, form)
   const file = await form.file('genesis')
   const address = form.text('address')
   const typed = form.text('id')
@@ -156,16 +160,19 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
     ...(typed === '' && { id: t.noId }),
   }
   if (Object.keys(empty).length > 0) return wrong(empty)
-  const found = await find(file?.bytes, address)
+
+  const found = await fetchNetwork(file?.bytes, address)
   const siteErrors: Readonly<Record<string, string>> = t.siteErrors
   if ('error' in found) {
     const screen = await wrong({ address: siteErrors[codeOf(found.error) ?? ''] ?? texts.errors.unknown })
     return { ...screen, body: [errorDetails(texts, found.error), screen.body] }
   }
-  const place = file === undefined ? 'address' : 'genesis'
+
+  const fieldName = file === undefined ? 'address' : 'genesis'
   const parsed = parseGenesis(found.genesis)
-  if (!parsed.ok) return wrong({ [place]: t.genesisInvalid })
-  if (parsed.value.practice) return wrong({ [place]: texts.practice.notReal })
+  if (!parsed.ok) return wrong({ [fieldName]: t.genesisInvalid })
+  if (parsed.value.practice) return wrong({ [fieldName]: texts.practice.notReal })
+
   const founding = { genesis: parsed.value, networkId: networkIdOf(found.genesis) }
   const dictated = await fetchDictatedTrust(
     founding,
@@ -176,12 +183,13 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
     const { mismatch } = dictated
     return wrong({ id: 'count' in mismatch ? t.idLength(mismatch) : t.otherNetwork(mismatch) })
   }
+
   const { genesis, ...settings } = found
   await folder.setNetwork(genesis, settings, dictated.trust)
   return { goTo: 'keys' }
 }
 
-interface Found {
+interface NetworkSource {
   readonly genesis: Uint8Array
   readonly peers: string[]
   readonly page: string[]
@@ -192,14 +200,15 @@ interface Found {
  * Reads the network's details from a genesis file or a website. If both are given, the genesis comes from the
  * file, and the website supplies only addresses and contact details.
  */
-async function find(
+async function fetchNetwork(
   file: Uint8Array | undefined,
   address: string,
-): Promise<Found | { readonly error: unknown }> {
+): Promise<NetworkSource | { readonly error: unknown }> {
   if (address === '') return { genesis: file!, peers: [], page: [] }
+
   try {
     const { genesis, peers, address: page, office } = await readSite(address, new AbortController().signal)
-    const contact = [office?.name, office?.telephone, office?.email].filter((one) => one !== undefined)
+    const contact = [office?.name, office?.telephone, office?.email].filter((detail) => detail !== undefined)
     return {
       genesis: file ?? genesis,
       peers: [...peers],

@@ -17,9 +17,9 @@ import { isRegistrar } from '../../model/tasks/task.ts'
 import { contestDay } from '../../store/afterwards.ts'
 import {
   attendanceFile,
-  attendanceUntil,
   deleteAttendance,
   isDue,
+  loadDeletionDay,
   makeAttendance,
 } from '../../store/attendance.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
@@ -53,7 +53,7 @@ export const attendanceFilePage: DeskPage = electionPage({
   path: 'attendance-file',
   show: async (request, election) => {
     const { query, folder: desk } = request
-    if ((await attendanceUntil(election.folder)) === undefined) return unknownElection(request)
+    if ((await loadDeletionDay(election.folder)) === undefined) return unknownElection(request)
     const content = await desk.read(VOTERS_BYTES_MAX, 'elections', election.uuid, 'who-voted.xlsx')
     if (query.print === undefined) return savedFile('who-voted.xlsx', content, 'xlsx')
     return {
@@ -103,7 +103,7 @@ async function screenOf(
   const { uuid, folder, snapshot } = election
   const t = texts.attendance
   const common = { title: t.title, errors }
-  const until = await attendanceUntil(folder)
+  const until = await loadDeletionDay(folder)
   if (until !== undefined)
     return {
       ...common,
@@ -185,7 +185,7 @@ async function madeHtml(
 }
 
 async function destroy({ now }: DeskPageRequest, { folder }: DeskElection): Promise<undefined> {
-  if ((await attendanceUntil(folder)) !== undefined) await deleteAttendance(folder, now)
+  if ((await loadDeletionDay(folder)) !== undefined) await deleteAttendance(folder, now)
 }
 
 async function make(
@@ -197,7 +197,7 @@ async function make(
   const { uuid, folder, snapshot } = election
   const t = texts.attendance
   const pageUrl = linkTo('attendance', { election: uuid })
-  const isThere = (await attendanceUntil(folder)) !== undefined
+  const isThere = (await loadDeletionDay(folder)) !== undefined
   const register = await registerOf(election)
   const mayMake = hasCountBegun(snapshot.slowest?.record) && isRegistrar(snapshot)
   if (isThere || register === undefined || !mayMake) return { goTo: pageUrl }

@@ -41,7 +41,7 @@ import { logsIn } from '../../model/tasks/enrolment.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { type PaperFile, paperFileOf } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
-import { otherListHtml } from '../enrolment/agreement.ts'
+import { drawOtherRoll } from '../enrolment/agreement.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
   actions,
@@ -304,7 +304,7 @@ async function tickHtml(
   return [
     isFirst && [paragraph(t.story), rankingsHtml(texts, snapshot.slowest!.record)],
     deadline - now < COUNTDOWN_MS && facts([[t.left, left]]),
-    await otherListHtml(request, election),
+    await drawOtherRoll(request, election),
     people === undefined
       ? noRegisterHtml(request, election)
       : section({ id: 'tick', tabindex: '-1' }, [electionForm('paper#tick', uuid, search), found]),

@@ -34,9 +34,11 @@ export const entrancePage: DeskPage = {
     const does = form.text('does')
     if (does === 'afresh' || does === 'delete') await practice.remove()
     if (does === 'delete') return { goTo: 'network' }
+
     await practice.prepare(texts)
     const desk = await practice.desk()
     if (desk === undefined) return { goTo: 'try' }
+
     if ((await electionsIn(desk.folder)).length === 0) await beginSample({ ...request, ...desk })
     return { goTo: `${PRACTICE}/${OVERVIEW}` }
   },

@@ -14,20 +14,21 @@ export const operatorPage: DeskPage = {
   show: async ({ texts, query }) => {
     const t = texts.practice.operator
     if (query.save !== undefined)
-      return { content: fileOf(texts), type: 'text/html; charset=utf-8', saveAs: 'psephos-operator.html' }
+      return { content: drawFile(texts), type: 'text/html; charset=utf-8', saveAs: 'psephos-operator.html' }
+
     return {
       title: t.title,
       back: ['network', texts.network.title],
       body: [
         paragraph(t.story),
         actions(linkButton(linkTo('operator', { save: 'yes' }), t.save)),
-        sheet([heading(t.heading), requestHtml(texts)]),
+        sheet([heading(t.heading), drawRequest(texts)]),
       ],
     }
   },
 }
 
-function requestHtml({ practice: { operator: t } }: Texts): Html {
+function drawRequest({ practice: { operator: t } }: Texts): Html {
   const code = (text: string): Html => paragraph(html`<code dir="ltr">${text}</code>`)
   const steps = [
     paragraph(t.machine),
@@ -44,7 +45,7 @@ function requestHtml({ practice: { operator: t } }: Texts): Html {
   ])
 }
 
-function fileOf(texts: Texts): string {
+function drawFile(texts: Texts): string {
   const title = texts.practice.operator.heading
   return html`<!DOCTYPE html>
 <html${languageOf(texts)}>
@@ -55,7 +56,7 @@ function fileOf(texts: Texts): string {
 <style>body { max-width: 42rem; margin: auto; padding: 1rem; font: 1.1rem/1.5 system-ui, sans-serif }</style>
 </head>
 <body><main><h1>${title}</h1>
-${requestHtml(texts)}</main></body>
+${drawRequest(texts)}</main></body>
 </html>
 `.text
 }

@@ -37,10 +37,11 @@ export const OVERVIEW = 'overview'
 
 export const overviewPage: DeskPage = {
   path: OVERVIEW,
-  show: async (request) => workingScreen(request, OVERVIEW) ?? screenOf(request),
+  show: async (request) => workingScreen(request, OVERVIEW) ?? drawOverview(request),
   submit: async (request, form) => {
     const { work, folder } = request
-    const [does, uuid] = [form.text('does'), form.text('election')]
+    const does = form.text('does')
+    const uuid = form.text('election')
     if (does === 'sample') await beginSample(request)
     if (does === 'neighbours')
       await work.begin(OVERVIEW, () => neighboursVote(request, new ElectionFolder(folder, uuid)))
@@ -54,16 +55,17 @@ export function beginSample(request: DeskPageRequest): Promise<void> {
   return request.work.begin(OVERVIEW, (reporter) => holdSample(request, reporter))
 }
 
-async function screenOf(request: DeskPageRequest): Promise<DeskScreen> {
+async function drawOverview(request: DeskPageRequest): Promise<DeskScreen> {
   const { texts, folder, network } = request
   const t = texts.practice
   const readings = await Promise.all((await electionsIn(folder)).map((uuid) => network!.election(uuid)))
   const records = readings
     .flatMap(({ value }) => value?.record ?? [])
-    .filter((one) => !hasEndedWithoutResult(one))
-    .sort((one, other) => other.draft.opensAt - one.draft.opensAt)
+    .filter((record) => !hasEndedWithoutResult(record))
+    .sort((a, b) => b.draft.opensAt - a.draft.opensAt)
   const ownBallots = await Promise.all(records.map((record) => hasClerkVoted(request, record)))
   const version = [...records.map(statusOf), ...ownBallots].join()
+
   return {
     title: t.title,
     body: [
@@ -101,6 +103,7 @@ export async function electionSection(
   const steps = takesBallots(record)
     ? [await votingStep(request, record, page, hasVoted), closingStep(request, record, hasVoted)]
     : []
+
   return section({}, [
     heading(userText(draft.name)),
     // Only the motions of a meeting take ballots.
@@ -125,16 +128,17 @@ async function votingStep(
   const t = texts.practice
   const { uuid } = draft
   const folder = new ElectionFolder(desk, uuid)
-  const [own, ...neighbours] = await codeHolders(folder)
-  if (own === undefined) return undefined
+  const [clerk, ...neighbours] = await codeHolders(folder)
+  if (clerk === undefined) return undefined
+
   const [label, kind] = hasVoted ? [t.voteAgain, 'secondary' as const] : [t.vote, 'primary' as const]
   const { letters } = await folder.progress.read()
   return [
     hasVoted
-      ? paragraph(t.hasVoted({ name: own.name }))
-      : [subheading(t.first), paragraph(t.voteStory({ name: own.name }))],
+      ? paragraph(t.hasVoted({ name: clerk.name }))
+      : [subheading(t.first), paragraph(t.voteStory({ name: clerk.name }))],
     actions(
-      linkButton(letterLink(page, uuid, own.credential), label, kind, NEW_TAB),
+      linkButton(letterLink(page, uuid, clerk.credential), label, kind, NEW_TAB),
       letters &&
         linkButton(linkTo('letters-file', { election: uuid, letter: 0 }), t.letter, 'secondary', NEW_TAB),
       voted < Math.min(neighbours.length, NEIGHBOURS_MAX) &&

@@ -12,7 +12,7 @@ import {
   zippedFiles,
   zipWith,
 } from '../../model/public-files.ts'
-import { afterwardsFile, checkedFigures } from '../../store/afterwards.ts'
+import { afterwardsFile, loadFigures } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import { actions, link, linkButton, list, NEW_TAB, type PageContent, paragraph } from '../frame/components.ts'
@@ -84,7 +84,7 @@ async function collectOwnFiles(
 ): Promise<readonly PublicFile[]> {
   const record = ownRecord(election)
   if (record?.result === undefined) return []
-  const figures = await checkedFigures(election.folder, record)
+  const figures = await loadFigures(election.folder, record)
   const table = await resultTable(request.texts, figures)
   return [...(await publicFiles(request, election, record, table)), ...writeRecountFiles(figures)]
 }

@@ -16,7 +16,7 @@ import { otherQuestionsMessage } from '../../../office/reading/chain/other-quest
 import { votersTexts } from '../../languages.ts'
 import { presentSettings } from '../../model/desk.ts'
 import { electionZone } from '../../model/load-election.ts'
-import { checkedFigures } from '../../store/afterwards.ts'
+import { loadFigures } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { loneWarnings } from '../elections/custody.ts'
 import { unknownElection } from '../elections/election-page.ts'
@@ -78,7 +78,7 @@ async function resultOf(request: DeskPageRequest, poll: GroupResult): Promise<Pa
   if (poll.otherQuestions !== undefined)
     return { title: t.ofAll, body: panelOf([textOf(otherQuestionsMessage(poll.otherQuestions), texts.tag)]) }
   const parts = records.map((record) =>
-    checkedFigures(new ElectionFolder(request.folder, record.draft.uuid), record),
+    loadFigures(new ElectionFolder(request.folder, record.draft.uuid), record),
   )
   const sum = addFigures(await Promise.all(parts))
   if (sum === undefined) return { title: t.ofAll, body: paragraph(t.notYet) }

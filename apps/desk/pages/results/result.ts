@@ -22,7 +22,7 @@ import { ownRecord } from '../../model/members.ts'
 import { recountElection } from '../../model/recount.ts'
 import { areTotalsDue } from '../../model/tasks/after.ts'
 import { findTask, type TaskId, tasksOf } from '../../model/tasks/index.ts'
-import { afterwardsFile, type ClosingSteps, checkedFigures, isCurrent } from '../../store/afterwards.ts'
+import { afterwardsFile, type ClosingSteps, isCurrent, loadFigures } from '../../store/afterwards.ts'
 import { loneWarnings } from '../elections/custody.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { addressOf, awaitedHtml } from '../elections/task-parts.ts'
@@ -71,7 +71,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
   const totals = findTask(snapshot, 'totals')
   const agreed = agreedTotals(record)
   const struck = votersOnPaper(record)
-  const figures = await checkedFigures(folder, record)
+  const figures = await loadFigures(folder, record)
   const isPaperMissing = totals !== undefined && agreed === undefined
   const whyMissing = areTotalsDue(record, snapshot) ? t.paperMissing : t.paperNotAgreed
   const totalsLink = link(linkTo('totals', { election: uuid }), texts.elections.tasks.totals)

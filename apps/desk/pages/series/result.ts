@@ -15,7 +15,7 @@ import { presentSettings } from '../../model/desk.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { recountSeries } from '../../model/recount.ts'
-import { afterwardsFile, checkedFigures, isCurrent, stateOf } from '../../store/afterwards.ts'
+import { afterwardsFile, isCurrent, loadFigures, stateOf } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import { statusText } from '../elections/poll.ts'
@@ -127,7 +127,7 @@ async function resultOf(
     const why = hasEndedWithoutResult(record) ? statusText(own, record) : own.afterwards.result.notYet
     return { notice: oneLine(`${name}: ${why}`) }
   }
-  const figures = await checkedFigures(new ElectionFolder(folder, uuid), record)
+  const figures = await loadFigures(new ElectionFolder(folder, uuid), record)
   const [page] = (await presentSettings({ folder, network })).page
   return {
     figures,

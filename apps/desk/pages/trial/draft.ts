@@ -40,10 +40,12 @@ export function trialElection(draft: DraftContent, now: number, texts: Texts): T
     // differ on each request, and the preview would treat the draft as changed.
     return time.ok ? time.value : (Math.floor(now / DAY_MS) + 7) * DAY_MS
   }
-  const read = questions.map((one, i) => readUnfinished(one, i, texts))
-  const asked = read.flatMap((one) => one.questions)
+
+  const read = questions.map((question, i) => readUnfinished(question, i, texts))
+  const asked = read.flatMap((ruled) => ruled.questions)
   // The trial can show check numbers only for questions that can have them.
   const hasDigits = isYes(draft.returnCodes) && returnLinesError(asked) === undefined
+
   return {
     uuid,
     description,
@@ -60,16 +62,17 @@ export function trialElection(draft: DraftContent, now: number, texts: Texts): T
 }
 
 /** Reads one question with placeholders for its missing texts. Leaves out its rule while that is wrong. */
-function readUnfinished(one: DraftQuestion, i: number, { draft: t }: Texts): RuledQuestions {
-  const question = one.question || t.questionOf({ number: i + 1 })
+function readUnfinished(written: DraftQuestion, i: number, { draft: t }: Texts): RuledQuestions {
+  const question = written.question || t.questionOf({ number: i + 1 })
   const named = (answers: readonly DraftAnswer[], list = ''): readonly DraftAnswer[] => {
     const names = namesOf(answers).map((name, k) => name || t.answer({ number: `${list}${k + 1}` }))
-    return distinct(names).map((name, k) => {
+    return numberRepeats(names).map((name, k) => {
       const { candidates } = profileOf(answers[k]!)
       return candidates ? { name, candidates: named(candidates, `${k + 1}.`) } : name
     })
   }
-  const filled = withAnswers({ ...one, question }, named(answersOf(one)))
+
+  const filled = withAnswers({ ...written, question }, named(answersOf(written)))
   const read = finishedQuestions({ questions: [filled] })
   return read.questions.length > 0
     ? read
@@ -80,9 +83,10 @@ function readUnfinished(one: DraftQuestion, i: number, { draft: t }: Texts): Rul
 function trialRules(draft: DraftContent, read: readonly RuledQuestions[]): Pick<TrialElection, 'rules'> {
   const placeholder = { question: '?', answers: ['?'], blank: false, min: 1, max: 1 }
   const { rules } = finishedQuestions({ ...draft, questions: [placeholder] })
-  if (rules === undefined && read.every((one) => one.rules === undefined)) return {}
+  if (rules === undefined && read.every((ruled) => ruled.rules === undefined)) return {}
+
   const questions = read.flatMap(
-    (one) => one.rules?.questions ?? one.questions.map(() => ({ kind: 'none' }) as const),
+    (ruled) => ruled.rules?.questions ?? ruled.questions.map(() => ({ kind: 'none' }) as const),
   )
   return { rules: { ...rules, questions } }
 }
@@ -95,6 +99,6 @@ export function trialQuestion(question: AnyQuestion): TrialQuestion {
 }
 
 /** Appends a number to repeated answers, because two answers may be equal while the clerk types. */
-function distinct(answers: readonly string[]): readonly string[] {
+function numberRepeats(answers: readonly string[]): readonly string[] {
   return answers.map((answer, k) => (answers.indexOf(answer) < k ? `${answer} ${k + 1}` : answer))
 }

@@ -23,8 +23,9 @@ export function followForm(form: HTMLFormElement): void {
 
   const frame = document.querySelector<HTMLIFrameElement>('iframe[data-previews]')
   if (frame === null) return
+
   const tell = (news: PreviewNews): void => frame.contentWindow?.postMessage(news, location.origin)
-  let shown = placeOf(document.activeElement)
+  let shown = findQuestion(document.activeElement)
   const tellPlace = (): void => tell(shown === undefined ? {} : { place: shown })
   // The preview may be ready before this script runs. If it is not, it sends a message when it is.
   tellPlace()
@@ -33,7 +34,7 @@ export function followForm(form: HTMLFormElement): void {
   })
   form.addEventListener('saved', () => tell({}))
   form.addEventListener('focusin', ({ target }) => {
-    const place = placeOf(target)
+    const place = findQuestion(target)
     if (place === undefined || place === shown) return
     shown = place
     tell({ place })
@@ -44,7 +45,7 @@ export function followForm(form: HTMLFormElement): void {
  * Returns the index of the question that a form field belongs to. Returns -1 if the field belongs to the
  * start page, and undefined for a button that moves nothing.
  */
-function placeOf(element: EventTarget | null): number | undefined {
+function findQuestion(element: EventTarget | null): number | undefined {
   const { id, name = '' } = (element ?? {}) as Partial<HTMLInputElement>
   const [, number] = /^[A-Za-z-]+-(\d+)/.exec(id || name) ?? []
   if (number !== undefined) return Number(number) - 1

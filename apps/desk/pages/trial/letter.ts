@@ -35,12 +35,13 @@ export const trialLetterPage: DeskPage = electionPage({
     const { folder, progress } = election
     const draft = await folder.draft.read()
     const texts = await votersTexts(request, progress.letters)
-    const content = await contentOf(
+    const content = await composeLetter(
       { ...request, texts },
       progress,
       trialElection(draft, request.now, texts),
       draft,
     )
+
     const voter = { name: texts.trial.voter, credential: TRIAL_CODE }
     const organiser = await loadOrganiser(ORGANISER.safeParse(draft.organiser).data, folder.path)
     const headed = {
@@ -55,7 +56,7 @@ export const trialLetterPage: DeskPage = electionPage({
   },
 })
 
-async function contentOf(
+async function composeLetter(
   { texts, folder, address }: DeskPageRequest,
   { letters, letterTexts }: ElectionProgress,
   { uuid, name, questions, opensAt, closesAt, provisions }: ReturnType<typeof trialElection>,
@@ -64,13 +65,15 @@ async function contentOf(
   const { timeZone } = draft
   const language = readLanguage(texts.tag, provisions)
   const contact = letters?.contact || (await contactOf(folder, draft))
+
   // The made-up voter has no columns, so a text that prints one gives way to the usual text.
-  const own = readTemplate(letterTexts?.[`${texts.tag} page`] ?? '')
+  const custom = readTemplate(letterTexts?.[`${texts.tag} page`] ?? '')
   const template = addPaperLine(
-    own.ok ? own.value : orFail(readTemplate(requireDefaultTemplate(language, 'page'))),
+    custom.ok ? custom.value : orFail(readTemplate(requireDefaultTemplate(language, 'page'))),
     texts.tag,
     paperLocationOf(draft),
   )
+
   const writeTime = createTimeWriter(language, timeZone)
   return {
     language,

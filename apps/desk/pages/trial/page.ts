@@ -25,11 +25,13 @@ export const trialPage: DeskPage = electionPage({
     const { uuid, folder, slowest, poll } = election
     const tasks = linkTo('election', { election: uuid })
     if (slowest !== undefined || poll !== undefined) return { goTo: tasks }
+
     const change = linkTo('draft', { election: uuid })
     const draft = await folder.draft.read()
     if (draftProblems(draft, now).length > 0) return { goTo: `${change}&check=yes` }
-    const own = await votersTexts(request, election.progress.letters)
-    const letter = linkTo('trial-letter', { election: uuid, language: own.tag })
+
+    const letterTexts = await votersTexts(request, election.progress.letters)
+    const letter = linkTo('trial-letter', { election: uuid, language: letterTexts.tag })
     const voting = letterLink(`${address}${VOTERS_PAGE}`, uuid, TRIAL_CODE)
     const beginning =
       accessOf(draft) === 'letters'
@@ -40,7 +42,7 @@ export const trialPage: DeskPage = electionPage({
               linkButton(voting, t.vote, 'primary', NEW_TAB),
               linkButton(letter, t.print, 'secondary', NEW_TAB),
             ),
-            textLanguageForm(texts, own, { page: 'trial', id: 'letter', query: { election: uuid } }),
+            textLanguageForm(texts, letterTexts, { page: 'trial', id: 'letter', query: { election: uuid } }),
             html`<iframe id="letter" class="letter" title="${t.letter}" src="${letter}"></iframe>`,
             remark(t.letterStory),
           ])
@@ -49,6 +51,7 @@ export const trialPage: DeskPage = electionPage({
             paragraph(t.storyOfOthers),
             actions(linkButton(voting, t.voteWithKey, 'primary', NEW_TAB)),
           ])
+
     return {
       title: texts.elections.tasks.trial,
       body: [

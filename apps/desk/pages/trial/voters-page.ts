@@ -10,7 +10,7 @@ import type { TrialFile } from '../../../pages/index.ts'
 import { languageOf } from '../../languages.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import { isGroupFolder } from '../../store/groups.ts'
-import { documentDownload, draftAppearance } from '../appearance/shown.ts'
+import { documentDownload, loadDraftAppearance } from '../appearance/shown.ts'
 import { heading, linkButton, paragraph, section } from '../frame/components.ts'
 import { type DeskPage, type DeskPageRequest, type DownloadResponse, linkTo } from '../page.ts'
 import { TRIAL_CODE, trialElection } from './draft.ts'
@@ -38,7 +38,7 @@ const POLICY = [
 export const votersTrialPage: DeskPage = {
   path: VOTERS_PAGE,
   show: async ({ texts }) =>
-    documentOf(texts, html`<noscript>${paragraph(texts.trial.needsScript)}</noscript>`, 'voters.js'),
+    drawTrialPage(texts, html`<noscript>${paragraph(texts.trial.needsScript)}</noscript>`, 'voters.js'),
 }
 
 /** A placeholder for the results page. The voters' page links to it, but a trial has no results. */
@@ -48,11 +48,11 @@ export const trialResultsPage: DeskPage = {
     const { noResults, noResultsStory } = texts.trial
     const back = linkTo('./', election === undefined ? {} : { election })
     const content = [paragraph(noResultsStory), paragraph(linkButton(back, texts.back))]
-    return documentOf(texts, html`<main><h1>${noResults}</h1>${content}</main>`)
+    return drawTrialPage(texts, html`<main><h1>${noResults}</h1>${content}</main>`)
   },
 }
 
-function documentOf(texts: Texts, body: Html, script?: string): DownloadResponse {
+function drawTrialPage(texts: Texts, body: Html, script?: string): DownloadResponse {
   const program = script && html`<script type="module" src="../${script}"></script>`
   const content = html`<!DOCTYPE html>
 <html${languageOf(texts)}>
@@ -79,10 +79,10 @@ export const trialDraftsPage: DeskPage = {
   show: async (request) => {
     const { folder, query } = request
     const uuids = query.election === undefined ? await electionsIn(folder) : [query.election]
-    const all = await Promise.all(uuids.map((uuid) => readDraft(request, uuid)))
+    const drafts = await Promise.all(uuids.map((uuid) => readDraft(request, uuid)))
     const { contact } = await folder.settings.read()
     const file: TrialFile = {
-      elections: all.flat(),
+      elections: drafts.flat(),
       code: TRIAL_CODE,
       ...(contact !== '' && { office: { name: contact } }),
     }
@@ -99,9 +99,10 @@ async function readDraft(
   // created when the poll is published.
   if (isGroupFolder(election) || !(await election.hasDraft())) return []
   if ((await election.progress.read()).isPublishing) return []
+
   const draft = await election.draft.read()
   const trial = trialElection(draft, now, texts)
-  const { appearance } = await draftAppearance(election, draft)
+  const { appearance } = await loadDraftAppearance(election, draft)
   // The trial leaves out a question that it cannot read. The pictures would then stand at other answers.
   return [appearance && trial.questions.length === draft.questions.length ? { ...trial, appearance } : trial]
 }
@@ -112,7 +113,7 @@ export const trialFilePages: readonly DeskPage[] = (['logo', 'booklet', 'documen
   show: async ({ folder, query }) => {
     const election = new ElectionFolder(folder, query.election ?? '')
     const question = Number(query.question)
-    const { appearance = {}, files } = await draftAppearance(election, await election.draft.read())
+    const { appearance = {}, files } = await loadDraftAppearance(election, await election.draft.read())
     const { organiser, booklet, questions } = appearance
     const references = { logo: organiser?.logo, booklet, document: questions?.[question]?.document?.file }
     const content = findFile(files, references[kind])

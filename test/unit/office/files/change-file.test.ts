@@ -10,7 +10,7 @@ import {
 } from 'node:fs'
 import { basename, join } from 'node:path'
 import { FILE_GROUPS } from '../../../../apps/desk/store/file-groups.ts'
-import { filesBelow } from '../../../../apps/desk/store/files.ts'
+import { listFilesBelow } from '../../../../apps/desk/store/files.ts'
 import { changeFile } from '../../../../apps/office/files/change-file.ts'
 import { TEMPORARY_NAME } from '../../../../node/system/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
@@ -75,7 +75,7 @@ describe('a change of a file', () => {
   it('has a claim that the backups of a desk and of a node leave out', () =>
     withFile((path, _, directory) =>
       changeFile(path, async () => {
-        assert.deepEqual(await filesBelow(directory), ['file'])
+        assert.deepEqual(await listFilesBelow(directory), ['file'])
         assert.equal(readdirSync(directory).filter((name) => TEMPORARY_NAME.test(name)).length, 1)
         return undefined
       }),

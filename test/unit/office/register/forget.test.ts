@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { filesBelow } from '../../../../apps/desk/store/files.ts'
+import { listFilesBelow } from '../../../../apps/desk/store/files.ts'
 import {
   codesIn,
   forgetCredentials,
@@ -46,7 +46,7 @@ describe('forgetting the codes', () => {
         await forgetCredentials(await planForgetting(directory, keepsRegister))
 
         const kept = [...OTHERS, ...(keepsRegister ? REGISTERS : [])]
-        assert.deepEqual([...(await filesBelow(directory))].sort(), kept.sort())
+        assert.deepEqual([...(await listFilesBelow(directory))].sort(), kept.sort())
         await assert.rejects(planForgetting(directory, keepsRegister), { code: 'nothing-to-forget' })
       }))
 })

@@ -30,14 +30,14 @@ export class FormAnswers {
 
   /** Returns the answer for a visit of its address; undefined if it is forgotten. */
   visit(id: string, now: number): FormAnswer | undefined {
-    for (const [other, { until }] of this.#kept) if (now >= until) this.#kept.delete(other)
-    const kept = this.#kept.get(id)
-    if (kept === undefined) return undefined
+    for (const [oldId, { until }] of this.#kept) if (now >= until) this.#kept.delete(oldId)
+    const entry = this.#kept.get(id)
+    if (entry === undefined) return undefined
 
-    const { answer } = kept
-    kept.isShown = true
+    const { answer } = entry
+    entry.isShown = true
     // Only a click repeats a button's action, such as the look-up of whether a person has voted.
-    if ('form' in answer) kept.answer = { form: withFields(answer.form, { does: '' }) }
+    if ('form' in answer) entry.answer = { form: withFields(answer.form, { does: '' }) }
     return answer
   }
 

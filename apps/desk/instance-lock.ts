@@ -55,7 +55,7 @@ export async function takeLock(
     if (running === undefined) requireThisComputer(page, lockFile)
 
     holder = running ?? (await listen())
-    return running === undefined ? pageTo(holder, texts) : undefined
+    return running === undefined ? drawLockPage(holder, texts) : undefined
   })
   return holder
 }
@@ -80,7 +80,7 @@ export async function releaseLock(folder: string, url: string): Promise<void> {
   })
 }
 
-function pageTo(url: string, texts: Texts): string {
+function drawLockPage(url: string, texts: Texts): string {
   return html`<!DOCTYPE html>
 <html${languageOf(texts)}><head><meta charset="utf-8"><meta name="referrer" content="no-referrer">
 <meta name="pid" content="${String(process.pid)}"><meta name="computer" content="${hostname()}">

@@ -78,10 +78,12 @@ for (const form of document.querySelectorAll<HTMLFormElement>('form[data-saves]'
   // Only a button sends a file or a pasted list.
   const hasUpload = (): boolean =>
     [...form.querySelectorAll<HTMLInputElement>('[type=file], #pasted')].some(({ value }) => value !== '')
+
   const show = (isSaved: boolean): void => {
     if (shown === null) return
     shown.textContent = hasUpload() ? '' : ((isSaved ? shown.dataset.saved : shown.dataset.unsaved) ?? '')
   }
+
   const saves = new Mutex()
   const save = async (): Promise<boolean> => {
     const fields = new FormData(form)
@@ -96,6 +98,7 @@ for (const form of document.querySelectorAll<HTMLFormElement>('form[data-saves]'
     form.dispatchEvent(new Event('saved'))
     return true
   }
+
   let typing: ReturnType<typeof setTimeout> | undefined
   // A form that is back at its first values can still differ from the last save.
   let isEdited = false
@@ -110,6 +113,7 @@ for (const form of document.querySelectorAll<HTMLFormElement>('form[data-saves]'
     typing = setTimeout(saveNow, TYPING_MS)
   })
   form.addEventListener('submit', () => clearTimeout(typing))
+
   // Leaving the step must not cut off the last save.
   for (const step of document.querySelectorAll<HTMLAnchorElement>('.draft-steps a'))
     step.addEventListener('click', (event) => {
@@ -120,6 +124,7 @@ for (const form of document.querySelectorAll<HTMLFormElement>('form[data-saves]'
         isSaved && !hasUpload() ? location.assign(step.href) : form.requestSubmit()
       saves.runExclusive(save).then(leave, () => show(false))
     })
+
   followForm(form)
   // The clerk can type before this script has loaded.
   if (hasChanges(form)) saveNow()
@@ -138,13 +143,13 @@ const NETWORK_LOOK_MS = 20_000
 async function followNetwork(silence: HTMLElement, answers: HTMLElement): Promise<void> {
   for (;;) {
     await new Promise((resolve) => setTimeout(resolve, NETWORK_LOOK_MS))
-    const { response } = await look('network')
-    const now = (response as Document | null)?.getElementById(silence.id)
-    if (!now) continue
-    if (now.hidden !== silence.hidden) answers.hidden = !now.hidden
-    silence.hidden = now.hidden
+    const { response } = await fetchPage('network')
+    const fresh = (response as Document | null)?.getElementById(silence.id)
+    if (!fresh) continue
+    if (fresh.hidden !== silence.hidden) answers.hidden = !fresh.hidden
+    silence.hidden = fresh.hidden
     // Write the text only if it differs, because screen readers announce every write.
-    if (silence.textContent !== now.textContent) silence.textContent = now.textContent
+    if (silence.textContent !== fresh.textContent) silence.textContent = fresh.textContent
   }
 }
 const silence = document.getElementById('silence')
@@ -162,7 +167,7 @@ const LOOK_MS = 1000
 async function awaitEnd(): Promise<void> {
   for (;;) {
     await new Promise((resolve) => setTimeout(resolve, LOOK_MS))
-    const { status, response } = await look(location.href)
+    const { status, response } = await fetchPage(location.href)
     if (status === STILL_WAITING) updateLive(response)
     else if ((status >= 200 && status < 300) || status === HAS_MISTAKES) {
       location.replace(location.href)
@@ -175,7 +180,7 @@ async function awaitEnd(): Promise<void> {
  * Loads a page as a parsed document. `fetch` would return a string, and the desk's content security policy
  * forbids parsing a string as HTML.
  */
-function look(page: string): Promise<XMLHttpRequest> {
+function fetchPage(page: string): Promise<XMLHttpRequest> {
   return new Promise((resolve) => {
     const request = new XMLHttpRequest()
     request.open('GET', page)
@@ -188,8 +193,8 @@ if (document.body.dataset.waits !== undefined) void awaitEnd()
 
 function updateLive(page: Document | null): void {
   for (const part of document.querySelectorAll('[data-live]')) {
-    const now = page?.getElementById(part.id)
-    if (now && !now.isEqualNode(part)) part.replaceWith(document.importNode(now, true))
+    const fresh = page?.getElementById(part.id)
+    if (fresh && !fresh.isEqualNode(part)) part.replaceWith(document.importNode(fresh, true))
   }
 }
 
@@ -203,9 +208,10 @@ async function follow({ id, dataset }: HTMLElement): Promise<void> {
     isLeaving = true
   })
   const fields = [...document.querySelectorAll<HTMLInputElement>('main input:not([type=hidden])')]
+
   for (;;) {
     await new Promise((resolve) => setTimeout(resolve, Number(dataset.every ?? FOLLOW_MS)))
-    const page = (await look(dataset.follows!)).response as Document | null
+    const page = (await fetchPage(dataset.follows!)).response as Document | null
     const version = page?.getElementById(id)?.dataset.version
     if (version === undefined || isLeaving) continue
     if (version === dataset.version) updateLive(page)

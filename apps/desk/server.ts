@@ -77,12 +77,13 @@ export function defaultFolder(): string {
 
 /** Starts the desk. If a desk is already running for this folder, returns that desk instead. */
 export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promise<RunningDesk> {
-  const folder = await realFolder(path ?? defaultFolder())
+  const folder = await openRealFolder(path ?? defaultFolder())
   const session = createSession(systemRandom)
   const work = new BackgroundWork()
   const keyring = new Keyring(folder)
-  const connection = networkOf(folder)
+  const connection = openNetwork(folder)
   const practice = new Practice(folder)
+
   const server = fastify({ bodyLimit: FORM_BYTES_MAX, exposeHeadRoutes: false })
   limitHttpSocketsAndRequests(server.server)
   const closer = new ServerCloser(server.server)
@@ -95,12 +96,14 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
     { parseAs: 'buffer', bodyLimit: VOTERS_BYTES_MAX + FORM_BYTES_MAX },
     whole,
   )
+
   server.setErrorHandler<Error & { readonly statusCode?: number }>(async (error, http, reply) => {
     const { statusCode = 500 } = error
-    const texts = await textsOf(folder, http)
+    const texts = await loadClerkTexts(folder, http)
     const story = statusCode === 413 ? texts.errors['file-too-large'] : errorText(texts, error)
-    await notice(reply.code(statusCode), texts, texts.problem, story)
+    await sendNotice(reply.code(statusCode), texts, texts.problem, story)
   })
+
   let host = ''
   let isStopping = false
   server.addHook('onRequest', async (http, reply) => {
@@ -108,10 +111,11 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
     const isOpening = http.method === 'GET' && /^\/(?:\?|$)/.test(http.url)
     const isFor = isForHost(http.headers, host)
     // Refuse unauthorised requests before their body is read.
-    if (!isFor || !(isOpening || isAllowed(session, http, host))) await locked(http, reply)
-    else if (isStopping && !isOpening) await stopping(folder, http, reply)
+    if (!isFor || !(isOpening || isAllowed(session, http, host))) await refuseLocked(http, reply)
+    else if (isStopping && !isOpening) await refuseStopping(folder, http, reply)
   })
-  server.get('/', async (http, reply) => open(session, await textsOf(folder, http), http, reply))
+  server.get('/', async (http, reply) => open(session, await loadClerkTexts(folder, http), http, reply))
+
   let close = (): void => {}
   const closed = new Promise<void>((resolve) => {
     close = resolve
@@ -128,27 +132,33 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
   server.post('/*', handler)
   for (const path of ['compare', 'restore', 'recover'])
     server.post(`/:place/${path}`, { bodyLimit: HANDOVER_BYTES_MAX }, handler)
-  let own = ''
+
+  let ownUrl = ''
   const listen = async (): Promise<string> => {
     host ||= await listenOnLoopback(server, port)
-    own = `http://${host}/?key=${session.secret}`
-    return own
+    ownUrl = `http://${host}/?key=${session.secret}`
+    return ownUrl
   }
+
   const release = encryptBelow(
     join(folder.path, 'elections'),
     (kind) => keyring.fileKey(kind),
     ([_uuid, ...segments]) => keyKindOf(segments),
   )
-  const url = await takeLock(folder.path, listen, await textsOf(folder)).catch(async (error: unknown) => {
-    release()
-    await closer.close()
-    throw error
-  })
-  const isOther = url !== own
+  const url = await takeLock(folder.path, listen, await loadClerkTexts(folder)).catch(
+    async (error: unknown) => {
+      release()
+      await closer.close()
+      throw error
+    },
+  )
+
+  const isOther = url !== ownUrl
   if (isOther) release()
   if (isOther) await closer.close()
   // A file that cannot be deleted must not keep the desk from starting. The next start tries again.
   else await practice.finishDeleting().catch(() => {})
+
   const stop = async (): Promise<void> => {
     if (isOther) return
     // The desk listens until the end, because a second desk would otherwise take over the folder.
@@ -164,9 +174,10 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
     release()
 
     // Ignore a failure to remove the lock file, because the next desk to start replaces a stale lock file.
-    await releaseLock(folder.path, own).catch(() => {})
+    await releaseLock(folder.path, ownUrl).catch(() => {})
     await closer.close()
   }
+
   return { url, isOther, closed, stop, folder: folder.path, isWorking: () => work.isRunning }
 }
 
@@ -184,7 +195,7 @@ async function listenOnLoopback(server: FastifyInstance, port: number): Promise<
 }
 
 /** Opens a desk's folder. Refuses that of a practice, whose keys the real desk's pages would give out. */
-async function realFolder(path: string): Promise<DeskFolder> {
+async function openRealFolder(path: string): Promise<DeskFolder> {
   const folder = await DeskFolder.open(path)
   // The pages report a damaged genesis file.
   const trust = await folder.trust().catch(() => undefined)
@@ -229,37 +240,37 @@ async function open(
   reply: FastifyReply,
 ): Promise<void> {
   const { key = '' } = http.query as { readonly key?: unknown }
-  if (!isSecret(session, String(key))) return locked(http, reply)
-  const place = `/${session.place}/elections`
+  if (!isSecret(session, String(key))) return refuseLocked(http, reply)
+  const firstPage = `/${session.place}/elections`
   await reply
     .header('set-cookie', cookieOf(session))
     .type('text/html; charset=utf-8')
     .send(
       html`<!DOCTYPE html>
-<html${languageOf(texts)}><head><meta charset="utf-8"><meta http-equiv="refresh" content="0; url=${place}">
+<html${languageOf(texts)}><head><meta charset="utf-8"><meta http-equiv="refresh" content="0; url=${firstPage}">
 <link rel="icon" href="/${session.place}/icon.svg"><title>${texts.desk}</title></head>
-<body><p><a href="${place}">${texts.continue}</a></p></body></html>
+<body><p><a href="${firstPage}">${texts.continue}</a></p></body></html>
 `.text,
     )
 }
 
 /** Refuses a request. The answer reveals nothing from the desk's folder, not even the clerk's language. */
-async function locked({ headers }: FastifyRequest, reply: FastifyReply): Promise<void> {
+async function refuseLocked({ headers }: FastifyRequest, reply: FastifyReply): Promise<void> {
   const texts = await textsFor('', headers['accept-language'])
-  await notice(reply.code(403), texts, texts.locked, texts.lockedStory)
+  await sendNotice(reply.code(403), texts, texts.locked, texts.lockedStory)
 }
 
 /** Refuses a request that arrives while the desk stops. */
-async function stopping(folder: DeskFolder, http: FastifyRequest, reply: FastifyReply): Promise<void> {
-  const texts = await textsOf(folder, http)
-  await notice(reply.code(503), texts, texts.closing.closed, texts.closing.closedStory)
+async function refuseStopping(folder: DeskFolder, http: FastifyRequest, reply: FastifyReply): Promise<void> {
+  const texts = await loadClerkTexts(folder, http)
+  await sendNotice(reply.code(503), texts, texts.closing.closed, texts.closing.closedStory)
 }
 
 /**
  * Sends a bare page without the desk's usual layout. Used for requests that do not reach any of the desk's
  * pages.
  */
-async function notice(reply: FastifyReply, texts: Texts, title: string, story: string): Promise<void> {
+async function sendNotice(reply: FastifyReply, texts: Texts, title: string, story: string): Promise<void> {
   await reply.type('text/html; charset=utf-8').send(
     html`<!DOCTYPE html>
 <html${languageOf(texts)}><head><meta charset="utf-8"><title>${title}</title></head>
@@ -275,7 +286,7 @@ interface OpenNetwork {
   readonly stop: () => Promise<void>
 }
 
-function networkOf(folder: DeskFolder): OpenNetwork {
+function openNetwork(folder: DeskFolder): OpenNetwork {
   let network: NetworkCache | undefined
   const saveLearnt = async (): Promise<void> => {
     if (network === undefined) return
@@ -288,6 +299,7 @@ function networkOf(folder: DeskFolder): OpenNetwork {
       await folder.settings.change((settings) => addresses.stored(settings)).catch(() => undefined)
     if (trust) await folder.saveCheckpoint(trust).catch(() => undefined)
   }
+
   return {
     saveLearnt,
     current: async () => {
@@ -371,7 +383,7 @@ async function openVisit(
   const desk = isReal ? { folder, work, keyring, network: await connection.current() } : await practice.desk()
   if (desk === undefined) return undefined
 
-  const texts = await textsOf(folder, http)
+  const texts = await loadClerkTexts(folder, http)
   const request: DeskPageRequest = {
     ...desk,
     texts: isReal ? texts : practiceTexts(texts),
@@ -381,7 +393,9 @@ async function openVisit(
     query: http.query as DeskPageRequest['query'],
     close: () => void reply.raw.once('close', close),
   }
-  const page = isOwn ? (isReal ? PAGES : PRACTICE_PAGES).find((one) => one.path === path) : undefined
+  const page = isOwn
+    ? (isReal ? PAGES : PRACTICE_PAGES).find((candidate) => candidate.path === path)
+    : undefined
   return { request, page, path, url, isReal }
 }
 
@@ -398,10 +412,10 @@ async function showPage({ request, page, path, url }: Visit, answers: FormAnswer
   if (!isAvailable(page, request)) return { goTo: 'network' }
   if (query.answer === undefined) return showUnlocked(request, url, page.show)
 
-  const kept = answers.visit(query.answer, now)
-  if (kept !== undefined && 'screen' in kept) return kept.screen
-  if (kept !== undefined && page.onlyReads)
-    return showUnlocked(request, url, (opened) => page.submit!(opened, kept.form))
+  const answer = answers.visit(query.answer, now)
+  if (answer !== undefined && 'screen' in answer) return answer.screen
+  if (answer !== undefined && page.onlyReads)
+    return showUnlocked(request, url, (opened) => page.submit!(opened, answer.form))
   const { answer: _, ...rest } = query
   return { goTo: linkTo(page.path, rest as Record<string, string>) }
 }
@@ -447,7 +461,7 @@ async function sendScreen(reply: FastifyReply, visit: Visit, screen: DeskScreen)
   const isKept = request.query.answer !== undefined && !page?.onlyReads
   const here = isKept ? (screen.back?.[0] ?? 'elections') : url
   const around = {
-    ...(await layoutOf(request, path, here)),
+    ...(await loadLayout(request, path, here)),
     notices: [
       workNotice(request, here),
       ...(isReal ? await findKeyNotices(request, path, screen.errors) : []),
@@ -463,7 +477,7 @@ async function sendScreen(reply: FastifyReply, visit: Visit, screen: DeskScreen)
  * Loads the texts in the clerk's language. If the settings file is damaged, uses the browser's language, so
  * that the page can still report the damage.
  */
-async function textsOf({ settings }: DeskFolder, http?: FastifyRequest): Promise<Texts> {
+async function loadClerkTexts({ settings }: DeskFolder, http?: FastifyRequest): Promise<Texts> {
   const { language } = await settings.read().catch(() => ({ language: '' }))
   return textsFor(language, http?.headers['accept-language'])
 }
@@ -485,15 +499,15 @@ function drawFailure({ texts }: DeskPageRequest, error: unknown): DeskScreen {
   }
 }
 
-async function layoutOf(
+async function loadLayout(
   { texts, network, folder, keyring, now }: DeskPageRequest,
   path: string,
-  place: string,
+  here: string,
 ): Promise<PageLayout> {
   return {
     texts,
     path,
-    place,
+    place: here,
     now,
     isPractice: network?.trust.genesis.practice === true,
     unlockedUntil: keyring.until,

@@ -39,14 +39,14 @@ export function cookieOf({ secret, place }: DeskSession): string {
   return `${COOKIE}=${secret}; Path=/${place}/; HttpOnly; SameSite=Strict`
 }
 
-/** Whether `given` is the session's secret. Compares in constant time. */
-export function isSecret({ secret }: DeskSession, given: string): boolean {
-  return timingSafeEqual(sha256(utf8(given)), sha256(utf8(secret)))
+/** Whether `candidate` is the session's secret. Compares in constant time. */
+export function isSecret({ secret }: DeskSession, candidate: string): boolean {
+  return timingSafeEqual(sha256(utf8(candidate)), sha256(utf8(secret)))
 }
 
 /** Whether a request names the desk's own host, such as `127.0.0.1:4711`. */
-export function isForHost({ host }: IncomingHttpHeaders, own: string): boolean {
-  return host === own
+export function isForHost({ host }: IncomingHttpHeaders, deskHost: string): boolean {
+  return host === deskHost
 }
 
 /**
@@ -59,9 +59,9 @@ export function isAllowed(
   host: string,
 ): boolean {
   const cookies = (headers.cookie ?? '').split(/;\s*/)
-  const given = cookies.find((one) => one.startsWith(`${COOKIE}=`))?.slice(COOKIE.length + 1) ?? ''
+  const candidate = cookies.find((cookie) => cookie.startsWith(`${COOKIE}=`))?.slice(COOKIE.length + 1) ?? ''
   const from = headers['sec-fetch-site']
   const isOwn = from === undefined || from === 'same-origin' || from === 'none'
   const isReading = method === 'GET' || method === 'HEAD'
-  return isSecret(session, given) && isOwn && (isReading || headers.origin === `http://${host}`)
+  return isSecret(session, candidate) && isOwn && (isReading || headers.origin === `http://${host}`)
 }

@@ -49,8 +49,8 @@ export class PeerAddresses {
 
   /** Adds the validators' web addresses to these peers, because offices often block the other ports. */
   addWebAddresses(peers: readonly string[] = this.#peers): readonly string[] {
-    const all = addWebAddresses(peers, this.#validators)
-    return all.filter((peer) => peers.includes(peer) || !this.#former.includes(peer))
+    const extended = addWebAddresses(peers, this.#validators)
+    return extended.filter((peer) => peers.includes(peer) || !this.#former.includes(peer))
   }
 
   get proposed(): readonly string[] | undefined {
@@ -70,6 +70,7 @@ export class PeerAddresses {
     const formerPeers = this.#peers.filter((peer) => former.includes(peer))
     const followed = [...present, ...formerPeers].filter((address) => !onCards.includes(address))
     const formerPages = this.#pages.filter((page) => former.includes(page) && !this.#formerPages.has(page))
+
     this.isUnsaved ||= formerPages.length > 0 || followed.join() !== this.#followed.join()
     this.#followed = followed
     this.#former = former
@@ -93,7 +94,7 @@ export class PeerAddresses {
 
   /** Returns the settings with what the desk has learnt. A new page never takes the place of a former one. */
   stored(settings: DeskSettings): DeskSettings {
-    const page = settings.page.filter((one) => !this.#formerPages.has(one))
+    const page = settings.page.filter((address) => !this.#formerPages.has(address))
     return { ...settings, peers: this.#peers, page, followed: this.#followed }
   }
 }

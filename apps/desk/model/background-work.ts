@@ -35,11 +35,13 @@ export class BackgroundWork {
    */
   async begin(pageUrl: string, run: (reporter: Reporter) => Promise<unknown>, plan?: string): Promise<void> {
     if (this.at(pageUrl)?.state === 'running') return
+
     const warnings: Warning[] = []
     const set = (standing: Omit<WorkState, 'since' | 'warnings'>): void => {
       this.#standings.set(pageUrl, { ...standing, since: Date.now(), warnings, plan })
     }
     set({ state: 'running' })
+
     const reporter: Reporter = {
       ...this.#reporterOf(warnings),
       progress: (_, share) => set({ state: 'running', ...(share !== undefined && { share }) }),

@@ -14,30 +14,32 @@ import { heldKey } from '../store/keys.ts'
 import type { Desk } from './desk.ts'
 
 /** Returns what the desk needs to read a draft as `psephos election draft` does. */
-export async function draftContextOf(desk: Desk): Promise<DraftFileContext & { readonly version: number }> {
+export async function fetchDraftContext(
+  desk: Desk,
+): Promise<DraftFileContext & { readonly version: number }> {
   const { network, now } = desk
-  const [offices, version] = await Promise.all([network!.offices(), protocolVersion(desk)])
+  const [offices, version] = await Promise.all([network!.offices(), fetchVersion(desk)])
   const genesis = offices.value?.next ?? network!.trust.genesis
   return { genesis, version, now, newUuid: () => createUuid(systemRandom) }
 }
 
 /** Whether the network can certify an election's rules. */
 export async function takesRules(desk: Desk): Promise<boolean> {
-  return draftFeatures(await protocolVersion(desk)).hasCompanion
+  return draftFeatures(await fetchVersion(desk)).hasCompanion
 }
 
 /** Whether the network keeps a draft's terms for the count, such as its minimum of ballots. */
 export async function takesEndings(desk: Desk): Promise<boolean> {
-  return draftFeatures(await protocolVersion(desk)).hasEndings
+  return draftFeatures(await fetchVersion(desk)).hasEndings
 }
 
 /** Whether a lot can decide the ties of rankings and grades in this network. */
 export async function takesLots(desk: Desk): Promise<boolean> {
-  return draftFeatures(await protocolVersion(desk)).hasReconciliation
+  return draftFeatures(await fetchVersion(desk)).hasReconciliation
 }
 
 /** Assumes the newest version while the network is silent, so that no draft loses its rules then. */
-async function protocolVersion({ network }: Desk): Promise<number> {
+async function fetchVersion({ network }: Desk): Promise<number> {
   const governance = (await network?.governance())?.value
   return governance === undefined ? NEWEST_VERSION : versionIn(governance)
 }
@@ -54,7 +56,7 @@ export async function planContext(desk: Desk, file: unknown, directory: string):
   const network = desk.network!
   const held = await heldKey(desk.folder, 'administrator')
   return {
-    ...(await draftContextOf(desk)),
+    ...(await fetchDraftContext(desk)),
     networkId: network.trust.networkId,
     administrator: held ?? network.members.administrators[0]!.publicKey,
     offices: await network.knownOffices(),

@@ -36,10 +36,12 @@ export function suggestedFor(draft: DraftContent, voters = 0): TypedFields {
   }
   const timeAt = (ms: number): string => (Number.isNaN(ms) ? '' : fieldTime(ms, draft.timeZone))
   const [opens, closes] = [momentOf(draft.opensAt), momentOf(draft.closesAt)]
+
   // Spares take places on the roll.
   const counted = draft.questions.map(bareOf).filter(isCounted).length
   const room = Math.min(MAX_VOTERS, Math.floor(MAX_REVIEWED / counted)) - voters
   const spares = Math.min(Math.max(SPARES_MIN, Math.ceil(voters / VOTERS_PER_SPARE)), MAX_SPARES, room)
+
   return {
     latestClosing: timeAt(closes + DAY_MS),
     earliestClosing: timeAt((opens + closes) / 2),
@@ -93,6 +95,7 @@ export async function saveDraft(
     const isOwn = seen === version || (last?.window === window && last.version === version)
     isLate = !isOwn && versionOf(wanted) !== version
     if (isLate) return current
+
     // If a button submitted the form, forget the window, so that a delayed autosave from that window cannot
     // overwrite the draft.
     lastSaved.set(file.path, { window: isQuiet ? window : '', version: versionOf(wanted) })
@@ -107,7 +110,7 @@ export async function deleteDraft(
   { path, draft }: ElectionFolder,
   groups: readonly string[],
 ): Promise<void> {
-  const others = (await readdir(path)).map((name) => join(path, name)).filter((one) => one !== draft.path)
+  const others = (await readdir(path)).map((name) => join(path, name)).filter((file) => file !== draft.path)
   // The draft goes last, so that the clerk still finds it if a list of voters cannot be deleted.
   await deletePrivate([...groups.map((id) => new ElectionFolder(desk, id).path), ...others, path])
 }

@@ -28,6 +28,7 @@ import {
   answersOf,
   type DraftAnswer,
   type DraftContent,
+  type DraftQuestion,
   fieldsIn,
   finishedQuestions,
   groupNames,
@@ -42,29 +43,35 @@ import {
 export function draftProblems(draft: DraftContent, now: number, genesis?: Genesis): readonly Problem[] {
   const read = collectProblems((root) => {
     const content = checkContent({ ...draft, questions: draft.questions.map(withoutLook) }, now, root)
-    for (const [i, question] of draft.questions.entries()) {
-      const field = root.at('questions', i)
-      if (question.answers?.length === 1) field.note('answers-few', { number: i + 1 })
-      if (question.document) checkLabel(question.document.name, field.at('document'))
-      checkStatements(answersOf(question), field.at('lists' in question ? 'lists' : 'answers'))
-    }
+    for (const [i, question] of draft.questions.entries()) checkQuestion(question, i, root.at('questions', i))
     if (outdatedTexts(draft).length > 0) root.at('translations').note('translation-outdated')
     if (draft.electorates) checkGroups(groupNames(draft), root.at('electorates'))
     if (genesis) checkSigners(draft, genesis, root.at('electorates'))
     checkPapers(draft, root)
-    if (draft.closesAt !== '' && draft.latestClosing === draft.closesAt)
-      root.at('latestClosing').note('latest-invalid')
-    if (draft.spares === 0) root.at('spares').note('spares-invalid', { most: MAX_SPARES })
-    // A corrected copy can stay as silent as its original.
-    if (paperSetting(draft) === undefined && draft.corrects === undefined)
-      root.at('paper').note('paper-missing')
+    checkOptions(draft, root)
     if (content === undefined) return
+
     if (accessOf(draft) !== 'letters') checkWithoutLetters(content.provisions, root)
     if (lacksEligible(draft) && dependsOnEligible(content.rules!))
       root.at('eligible').note('eligible-missing')
     if (content.provisions.returnCodes) checkReturnCodes(draft, content.questions, root, genesis)
   })
   return read.ok ? [] : read.error.problems
+}
+
+function checkQuestion(question: DraftQuestion, i: number, field: DraftField): void {
+  if (question.answers?.length === 1) field.note('answers-few', { number: i + 1 })
+  if (question.document) checkLabel(question.document.name, field.at('document'))
+  checkStatements(answersOf(question), field.at('lists' in question ? 'lists' : 'answers'))
+}
+
+function checkOptions(draft: DraftContent, root: DraftField): void {
+  if (draft.closesAt !== '' && draft.latestClosing === draft.closesAt)
+    root.at('latestClosing').note('latest-invalid')
+  if (draft.spares === 0) root.at('spares').note('spares-invalid', { most: MAX_SPARES })
+  // A corrected copy can stay as silent as its original.
+  if (paperSetting(draft) === undefined && draft.corrects === undefined)
+    root.at('paper').note('paper-missing')
 }
 
 /** Whether a draft has rules but no eligible voters, although its roll will only have those who log in. */
@@ -102,7 +109,7 @@ function checkGroups(electorates: readonly string[], field: DraftField): void {
 
 /** Refuses a group that one registrar would run alone, although the network has a second. */
 function checkSigners(draft: DraftContent, genesis: Genesis, field: DraftField): void {
-  if (genesis.registrars.filter((one) => !isVacancy(one)).length < 2) return
+  if (genesis.registrars.filter((registrar) => !isVacancy(registrar)).length < 2) return
   for (const [i, name] of groupNames(draft).entries()) {
     const { registrars, registrarThreshold } = { ...fieldsIn(draft), ...fieldsIn(draft.electorates![i]) }
     if (Number(registrarThreshold) === 1 || (Array.isArray(registrars) && registrars.length === 1))
@@ -112,15 +119,18 @@ function checkSigners(draft: DraftContent, genesis: Genesis, field: DraftField):
 
 function checkPapers(draft: DraftContent, root: DraftField): void {
   if (draft.paperHeads === undefined) return
+
   const names = new Set<string>()
   const starts = paperStarts(draft)
   for (const i of starts) {
     const { name, column, values } = draft.paperHeads[i]!
-    const [field, number] = [root.at('paperHeads', i), i + 1]
+    const field = root.at('paperHeads', i)
+    const number = i + 1
     if (name === '' || names.has(nameKey(name))) field.note('paper-name', { number })
     if ((column === '') !== (values.length === 0)) field.at('column').note('paper-audience', { number })
     names.add(nameKey(name))
   }
+
   if (starts.length < 2 || starts.length > MAX_SERIES)
     root.at('paperHeads', 0).note('papers-count', { max: MAX_SERIES })
   if (accessOf(draft) !== 'letters') root.at('exchange').note('papers-need-letters')
@@ -138,6 +148,7 @@ function checkReturnCodes(
     if (fault)
       root.at('questions', start + fault.question).add({ code: 'question-unfit', message: fault.words })
   }
+
   // If the draft's file names its own trustees, they are checked at publishing.
   if (!genesis || ['trustees', 'trusteeThreshold', 'mandatoryTrustees'].some((key) => key in draft)) return
   const trustees = readTrustees({}, genesis)
@@ -147,14 +158,14 @@ function checkReturnCodes(
 
 /** Lists the texts of a draft that can be translated. */
 export function translatableTexts(draft: DraftContent): readonly string[] {
-  const ofQuestions = draft.questions.flatMap((one) => [
-    one.question,
-    ...profilesOf(one).flatMap(({ name, statement }) => [name, statement]),
-    one.document?.name,
+  const ofQuestions = draft.questions.flatMap((question) => [
+    question.question,
+    ...profilesOf(question).flatMap(({ name, statement }) => [name, statement]),
+    question.document?.name,
   ])
   const names = (draft.paperHeads ?? [draft]).map(({ name }) => name)
-  const all = [draft.organiser?.name, ...names, draft.description, ...ofQuestions]
-  return [...new Set(all.flatMap((text) => text || []))]
+  const texts = [draft.organiser?.name, ...names, draft.description, ...ofQuestions]
+  return [...new Set(texts.flatMap((text) => text || []))]
 }
 
 /** Returns the translated texts that the draft no longer has. */

@@ -25,10 +25,10 @@ export function folderIdsOf({ joint, folder }: PublishedElection): readonly stri
 
 /** Whether a provisional result has a tie that only a lot can decide. */
 export function hasOpenTie(group: ElectionGroup): boolean {
-  const all = currentRecords(group)
-  const provisional = all.filter((record) => isDeclarable(record) && statusOf(record) === 'tallied')
+  const records = currentRecords(group)
+  const provisional = records.filter((record) => isDeclarable(record) && statusOf(record) === 'tallied')
   const isPoll = group.kind === 'poll'
-  if (provisional.length === 0 || (isPoll && !haveSameQuestions(all))) return false
+  if (provisional.length === 0 || (isPoll && !haveSameQuestions(records))) return false
   return contestsOf(isPoll ? group : narrowGroup(group, provisional)).some(({ ties }) => ties.length > 0)
 }
 
@@ -38,7 +38,7 @@ export function declaredAt(records: readonly ElectionRecord[]): number {
 }
 
 /** Reads the validators' decisions; undefined if the network has never answered. */
-export async function decisionsOf(network: NetworkCache): Promise<ValidatorDecisions | undefined> {
+export async function fetchDecisions(network: NetworkCache): Promise<ValidatorDecisions | undefined> {
   const { value } = await network.governance()
   const { genesis } = network.trust
   return value && { genesis, inside: { amendments: value.amendments }, version: versionIn(value) }

@@ -7,7 +7,7 @@ import { ElectionFolder } from '../store/election.ts'
 import { followUpsFile } from '../store/follow-ups.ts'
 import type { Desk } from './desk.ts'
 import { originalsIn, ownRecord, type PublishedElection, recordsOf, resolveElection } from './members.ts'
-import { type SpareLetter, spareLettersOf } from './spares.ts'
+import { loadSpareLetters, type SpareLetter } from './spares.ts'
 import { groupOf } from './tasks/requests.ts'
 import { type DeskFiles, type ElectionSnapshot, requestsIn } from './tasks/task.ts'
 
@@ -16,36 +16,39 @@ export async function readFollowUps(
   election: PublishedElection,
 ): Promise<Pick<DeskFiles, 'followedUp' | 'spareLetters' | 'inherited'>> {
   const { folder, network, now } = desk
-  const originals = await originalsWithSameCodes(desk, election)
+  const originals = await findCodeSharers(desk, election)
   const inherited = originals.flatMap((record) => lastSpareLetters(record, now))
+
   const followedUp: Record<string, readonly string[]> = {}
   for (const { draft } of [...recordsOf(election), ...originals])
     followedUp[draft.uuid] = (await followUpsFile(folder, draft.uuid).read()).done
   const due = [...requestsOf(recordsOf(election), now), ...inherited].filter(
     ({ id, record, follows }) => follows === 'spare-letter' && !followedUp[record.draft.uuid]!.includes(id),
   )
+
   const spareLetters = new Map<string, SpareLetter>()
-  for (const record of new Set(due.map((one) => one.record))) {
+  for (const record of new Set(due.map((request) => request.record))) {
     const home = originals.includes(record)
       ? await resolveElection(network!, new ElectionFolder(folder, record.draft.uuid))
       : election
     // A damaged register must not hide the task. The page of the spare codes reports the fault.
-    for (const [id, letter] of await spareLettersOf(home).catch(() => [])) spareLetters.set(id, letter)
+    for (const [id, letter] of await loadSpareLetters(home).catch(() => [])) spareLetters.set(id, letter)
   }
   return { followedUp, spareLetters, inherited }
 }
 
 /** Returns the corrected elections whose letters can still vote in a copy. */
-async function originalsWithSameCodes(
+async function findCodeSharers(
   { folder }: Desk,
   election: PublishedElection,
 ): Promise<readonly ElectionRecord[]> {
   const copy = ownRecord(election)
   if (copy === undefined || !isBeforeCount(copy)) return []
+
   const originals = originalsIn(election, copy)
   const folders = [copy, ...originals].map(({ draft }) => new ElectionFolder(folder, draft.uuid))
   const successors = await Promise.all(folders.map(({ progress }) => progress.read()))
-  const end = originals.findIndex((one, i) => successors[i]!.needsLetters || !keepsCodes(one, copy))
+  const end = originals.findIndex((original, i) => successors[i]!.needsLetters || !keepsCodes(original, copy))
   return end < 0 ? originals : originals.slice(0, end)
 }
 
@@ -55,7 +58,9 @@ export async function finishFollowUp(
   snapshot: ElectionSnapshot,
   group: string,
 ): Promise<void> {
-  const made = requestsIn(snapshot).filter((one) => one.missing === 0 && groupOf(one, snapshot) === group)
+  const made = requestsIn(snapshot).filter(
+    (request) => request.missing === 0 && groupOf(request, snapshot) === group,
+  )
   for (const { id, record } of made)
     await followUpsFile(folder, record.draft.uuid).change((file) => ({ ...file, done: [...file.done, id] }))
 }

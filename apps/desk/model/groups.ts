@@ -19,7 +19,7 @@ import type { NetworkCache } from './network-cache.ts'
  * not on the network. Another administrator cannot publish a poll with this id, because the id is a hash that
  * includes the administrator's key.
  */
-export async function publishedPoll(
+export async function fetchPublishedPoll(
   folder: ElectionFolder,
   network: NetworkCache,
 ): Promise<string | undefined> {
@@ -31,7 +31,7 @@ export async function publishedPoll(
  * Returns the ids that were sent to the network: one for each group's election, then the poll's own. The
  * array is empty if nothing was sent.
  */
-export async function sentGroups(folder: ElectionFolder): Promise<readonly string[]> {
+export async function loadSentGroups(folder: ElectionFolder): Promise<readonly string[]> {
   const { poll, elections } = await groupsFile(folder).read()
   return poll === '' ? elections : [...elections, poll]
 }
@@ -54,6 +54,7 @@ export async function createGroupFolders(
     await series.draft.change(() => ({ ...draft, uuid: papers.id }))
     await groupsFile(folder).change((groups) => ({ ...groups, poll: papers.id }))
   }
+
   if (poll === undefined) return
   const { electorates: _, ...common } = draft
   const proofreader = await loadProofreader(folder)
@@ -64,5 +65,6 @@ export async function createGroupFolders(
     await saveProofreader(group, proofreader)
     await copyLetters([folder], group)
   }
+
   await groupsFile(folder).change((groups) => ({ ...groups, poll: poll.id, elections: [...elections] }))
 }

@@ -34,8 +34,8 @@ export class Keyring {
   /** Returns the key of an office; undefined if it is locked. The keys of a practice are never locked. */
   async key(office: DeskOffice): Promise<SigningKey | undefined> {
     const isPractice = (await this.#folder.readGenesis())?.practice === true
-    const kept = this.until === undefined ? undefined : this.#open.get(office)?.privateKey
-    const privateKey = isPractice ? await openKey(this.#folder, office, '') : kept
+    const openedKey = this.until === undefined ? undefined : this.#open.get(office)?.privateKey
+    const privateKey = isPractice ? await openKey(this.#folder, office, '') : openedKey
     return privateKey && { privateKey, publicKey: publicKeyOf(privateKey) }
   }
 
@@ -43,9 +43,10 @@ export class Keyring {
   async unlock(office: DeskOffice, passphrase: string): Promise<SigningKey | undefined> {
     const key = await this.key(office)
     if (key !== undefined || passphrase === '') return key
+
     // The other key may be missing or damaged, which must not stop this signature.
-    const others = OFFICES.filter((one) => one !== office).map((one) =>
-      this.#try(one, passphrase).catch(() => {}),
+    const others = OFFICES.filter((second) => second !== office).map((second) =>
+      this.#try(second, passphrase).catch(() => {}),
     )
     await Promise.all([this.#try(office, passphrase), ...others])
     return this.key(office)
@@ -58,7 +59,7 @@ export class Keyring {
     if (key !== undefined) return deriveFileKey(key.privateKey, kind)
     return kind === 'codes'
       ? undefined
-      : [this, ...this.#separate].map((one) => one.#registerKey).find(Boolean)
+      : [this, ...this.#separate].map((keyring) => keyring.#registerKey).find(Boolean)
   }
 
   /** Keeps the files open until `work` ends, even if the registrar's `key` locks meanwhile. */
@@ -84,6 +85,7 @@ export class Keyring {
   async #try(office: DeskOffice, passphrase: string): Promise<void> {
     const privateKey = await openKey(this.#folder, office, passphrase)
     if (privateKey === undefined) return
+
     if (office === 'registrar') this.#registerKey = deriveFileKey(privateKey, 'register')
     const until = Date.now() + this.#openMs
     this.#open.set(office, { privateKey, until })

@@ -18,7 +18,7 @@ import { type PublishedElection, recordsOf } from './members.ts'
 /** How long the letters stay in memory after their last use. This is enough time to print one batch. */
 const KEPT_MS = 60_000
 
-const last = createReadCache<ReadyLetters>()
+const cache = createReadCache<ReadyLetters>()
 let leaving: NodeJS.Timeout | undefined
 
 /** Calls `readLetters`, or returns its last result if no file has changed. */
@@ -28,8 +28,8 @@ export async function cachedLetters(
 ): Promise<ReadyLetters> {
   const files = [await credentialsIn(directory), join(directory, 'roll.json'), options.draft]
   clearTimeout(leaving)
-  leaving = setTimeout(last.forget, KEPT_MS).unref()
-  return last.read(files, () => readLetters(directory, options), options)
+  leaving = setTimeout(cache.forget, KEPT_MS).unref()
+  return cache.read(files, () => readLetters(directory, options), options)
 }
 
 /** Lists the ballot papers as they are now. Lists none of a plain election, or while a paper awaits its copy. */
@@ -37,7 +37,11 @@ export function listPapers(election: PublishedElection): readonly NamedPaper[] {
   const records = election.papers ? recordsOf(election) : []
   if (records.flatMap(madeChanges).some(({ request }) => beginsCorrection(request))) return []
 
-  return records.map((one) => ({ election: one.draft.uuid, name: one.draft.name, status: statusOf(one) }))
+  return records.map((record) => ({
+    election: record.draft.uuid,
+    name: record.draft.name,
+    status: statusOf(record),
+  }))
 }
 
 /** Reads each voter's ballot papers. */

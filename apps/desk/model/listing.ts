@@ -63,6 +63,7 @@ export async function readListedGroups(
   const list = { elections, administrators: elections.map(({ administrator }) => administrator) }
   const failures = failuresIn(network)
   const groups = new Map<string, GroupOutline>()
+
   // Check one at a time, so that thousands of forged polls do not delay the clerk's other reads.
   for (const { id, members } of [...pollsAmong(list), ...seriesAmong(list)]) {
     if (failures.get(id) === members.length) continue

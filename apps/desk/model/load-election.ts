@@ -26,16 +26,16 @@ import { afterCorrections } from './changes/after-correction.ts'
 import type { Desk } from './desk.ts'
 import type { DeskElection } from './desk-election.ts'
 import { draftProblems } from './draft.ts'
-import { decisionsOf, hasOpenTie } from './ending.ts'
+import { fetchDecisions, hasOpenTie } from './ending.ts'
 import { readFollowUps } from './follow-ups.ts'
-import { publishedPoll, sentGroups } from './groups.ts'
+import { fetchPublishedPoll, loadSentGroups } from './groups.ts'
 import { ownRecord, type PublishedElection, recordsOf, resolveElection, unpublished } from './members.ts'
-import { paperStatus } from './paper/status.ts'
-import { takenBackTicks } from './paper/unstrike.ts'
-import { safekeepingOf } from './safekeeping/status.ts'
+import { loadPaperStatus } from './paper/status.ts'
+import { findTakenBack } from './paper/unstrike.ts'
+import { loadSafekeeping } from './safekeeping/status.ts'
 import { type DeskFiles, type ElectionSnapshot, jointRecords } from './tasks/task.ts'
 import { settledFiles } from './voters/settled.ts'
-import { storedRegister } from './voters/stored-register.ts'
+import { findStoredRegister } from './voters/stored-register.ts'
 
 export type { DeskElection }
 
@@ -46,21 +46,24 @@ export async function loadElection(
   settles = false,
 ): Promise<DeskElection | undefined> {
   if (!isUuid(uuid)) return undefined
+
   const { network, now } = desk
   const stored = new ElectionFolder(desk.folder, uuid)
-  const [found, offices, held, hasDraft] = await Promise.all([
+  const [resolved, offices, held, hasDraft] = await Promise.all([
     resolveElection(network!, stored),
     network!.offices(),
     heldOffices(desk.folder),
     stored.hasDraft(),
   ])
-  if (found.members.length === 0 && !hasDraft) return undefined
-  const { folder, progress, originalMaker } = await settledFiles(desk, found, settles)
+  if (resolved.members.length === 0 && !hasDraft) return undefined
+
+  const { folder, progress, originalMaker } = await settledFiles(desk, resolved, settles)
   // Hide an election that another administrator has published under the uuid of this desk's draft.
-  const published: PublishedElection = isTaken(found.slowest, progress)
-    ? unpublished(folder, found.reading)
-    : { ...found, folder }
+  const published: PublishedElection = isTaken(resolved.slowest, progress)
+    ? unpublished(folder, resolved.reading)
+    : { ...resolved, folder }
   const { members, slowest, acceptedRoll, papers, joint } = published
+
   const draft = await folder.draft.read()
   const timeZone = await electionZone(desk, uuid, slowest?.record)
   const opening = readTime(draft.opensAt, now, timeZone)
@@ -68,8 +71,9 @@ export async function loadElection(
   const exchanges = ownRecord(published) && (await network!.exchanges(slowest!)).value
   const counted = await loadCounted(folder)
   const keyOf = (office: string): Uint8Array | undefined =>
-    held.find((one) => one.office === office)?.publicKey
+    held.find((holder) => holder.office === office)?.publicKey
   const together = jointRecords(published)
+
   const files: DeskFiles = {
     hasDraft,
     isDraftComplete: hasDraft && draftProblems(draft, now).length === 0,
@@ -82,9 +86,9 @@ export async function loadElection(
     voters: progress.voters?.voters,
     roll: roll && (await rollHash(roll, acceptedRoll)),
     hasKeptRegister:
-      (await storedRegister(published)) !== undefined &&
+      (await findStoredRegister(published)) !== undefined &&
       (!progress.isHandedBack || progress.comparedLists?.[acceptedRoll!] !== undefined),
-    safekeeping: await safekeepingOf(desk, published, keyOf('registrar'), settles),
+    safekeeping: await loadSafekeeping(desk, published, keyOf('registrar'), settles),
     lacksMailAddresses: lacksMailAddresses(progress),
     mails: await summariseMails(folder),
     isPrinted:
@@ -92,7 +96,7 @@ export async function loadElection(
       (progress.voters !== undefined &&
         progress.printed.length >= Math.ceil(progress.voters.voters / LETTERS_IN_FILE_MAX)),
     isPutAway: papers ? (await findFileGroups(folder)).length === 0 : await isArchived(folder),
-    paper: await paperStatus(desk, uuid, recordsOf(published), slowest?.time),
+    paper: await loadPaperStatus(desk, uuid, recordsOf(published), slowest?.time),
     allowsPaper:
       (slowest && provisionsOf(slowest.record).paper) ??
       (progress.votingOnPaper || Boolean(findPaperPlace(folder, progress, draft)) || paperSetting(draft)),
@@ -102,7 +106,8 @@ export async function loadElection(
     ...(await afterCorrections(desk, published)),
     attendance: await loadDeletionDay(folder),
   }
-  const decisions = slowest && (await decisionsOf(network!))
+
+  const decisions = slowest && (await fetchDecisions(network!))
   const registrar = keyOf('registrar')
   const snapshot: ElectionSnapshot = {
     ...published,
@@ -118,12 +123,14 @@ export async function loadElection(
     registrar,
     nameOf: (key) => offices.value?.nameOf('registrar', key) ?? toHex(key).slice(0, 16),
   }
-  const poll = (draft.electorates ?? draft.paperHeads) && (await publishedPoll(folder, network!))
+
+  const poll = (draft.electorates ?? draft.paperHeads) && (await fetchPublishedPoll(folder, network!))
   const name = papers?.series.name ?? slowest?.record.draft.name ?? draft.name
   const election = { ...published, uuid, progress, snapshot, timeZone, poll, name }
-  const takenBack = await takenBackTicks(desk, election, settles)
+  const takenBack = await findTakenBack(desk, election, settles)
   if (takenBack.length === 0) return election
-  const paper = await paperStatus(desk, uuid, recordsOf(published), slowest?.time, takenBack)
+
+  const paper = await loadPaperStatus(desk, uuid, recordsOf(published), slowest?.time, takenBack)
   return {
     ...election,
     ...(!settles && { takenBack }),
@@ -147,13 +154,14 @@ function isTaken(election: CertifiedElection | undefined, { publisher }: Electio
  * Returns an error if another administrator has published an election under a uuid that this desk's draft
  * needs: its own uuid, or that of one of its groups.
  */
-export async function takenId(
+export async function findTakenId(
   { network }: Desk,
   { uuid, folder, progress, slowest }: DeskElection,
 ): Promise<CodedError<'id-taken'> | undefined> {
   if (slowest !== undefined || progress.publisher === undefined) return undefined
-  const listed = new Set((await network!.elections()).value?.map((one) => one.uuid))
-  for (const sent of [uuid, ...(await sentGroups(folder))].filter((one) => listed.has(one))) {
+
+  const listed = new Set((await network!.elections()).value?.map((entry) => entry.uuid))
+  for (const sent of [uuid, ...(await loadSentGroups(folder))].filter((id) => listed.has(id))) {
     const { value, problem } = await network!.election(sent)
     if (value !== undefined && isTaken(value, progress)) {
       const key = toHex(value.record.administrator)

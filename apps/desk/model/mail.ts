@@ -16,12 +16,12 @@ import { type DeskMailSettings, mailFile, mailLogOf, type ServerSettings, server
 import { type Desk, presentSettings } from './desk.ts'
 import type { DeskElection } from './load-election.ts'
 import { recordsOf } from './members.ts'
-import { changedRegisterOf } from './spares.ts'
+import { loadChangedRegister } from './spares.ts'
 import { findTask } from './tasks/index.ts'
 import { cast } from './tasks/mail.ts'
 import { hasDigits } from './tasks/return-codes.ts'
 import type { TaskObstacle } from './tasks/task.ts'
-import { storedRegister } from './voters/stored-register.ts'
+import { findStoredRegister } from './voters/stored-register.ts'
 
 /** The data that the e-mail pages need about one election. */
 export interface ElectionMail {
@@ -50,12 +50,18 @@ export async function loadMail(desk: Desk, election: DeskElection): Promise<Elec
   const record = await mailLogOf(folder).read()
   const server = await serverFile(desk.folder).read()
   const common = { election, record, server, settings: await mailFile(folder).read() }
+
   if (checksMaker(election)) {
     // The kept register has the names and addresses of this desk's own list.
-    const { added } = (await changedRegisterOf(election)) ?? {}
-    const recipients = await loadRecipients((await storedRegister(election)) ?? '', record.addresses, added)
+    const { added } = (await loadChangedRegister(election)) ?? {}
+    const recipients = await loadRecipients(
+      (await findStoredRegister(election)) ?? '',
+      record.addresses,
+      added,
+    )
     return { ...common, recipients, page: '', contact: server.replyTo || server.from }
   }
+
   // E-mails announce or contain the voting codes, so whatever blocks the letters also blocks e-mails.
   const task = findTask(snapshot, 'letters')
   const { page, contact } = await presentSettings(desk)
@@ -109,25 +115,28 @@ async function hasAddresses(desk: Desk, election: DeskElection): Promise<boolean
 /** Leaves out voters whose code is revoked, because e-mails contain that code or refer to it. */
 async function withValidCodes(
   election: DeskElection,
-  all: readonly MailRecipient[],
+  recipients: readonly MailRecipient[],
 ): Promise<readonly MailRecipient[]> {
-  const register = await changedRegisterOf(election)
-  if (register === undefined) return all
+  const register = await loadChangedRegister(election)
+  if (register === undefined) return recipients
+
   const changed = register.changes.flatMap(({ person }) => (person && register.find(person)) ?? [])
   const revoked = changed.filter((person) => register.status(person).revoked)
   const gone = new Set(revoked.map((person) => toHex(person.credentialOf())))
-  return all.filter(({ voter }) => !gone.has(voter))
+  return recipients.filter(({ voter }) => !gone.has(voter))
 }
 
 /** Returns an election's mailings. A voter who got the code by e-mail would have no check numbers. */
 export function mailingsOf(election: DeskElection): readonly Mailing[] {
   if (checksMaker(election)) return ['cast']
-  return MAILINGS.filter((one) => one !== 'cast' && (one !== 'codes' || !hasDigits(election.snapshot)))
+  return MAILINGS.filter(
+    (mailing) => mailing !== 'cast' && (mailing !== 'codes' || !hasDigits(election.snapshot)),
+  )
 }
 
 /** Returns the election's mailing with this name, or undefined if there is none. */
 export function mailingOf(election: DeskElection, name: string): Mailing | undefined {
-  return mailingsOf(election).find((one) => one === name)
+  return mailingsOf(election).find((mailing) => mailing === name)
 }
 
 /** Whether voting has not opened yet. */

@@ -47,6 +47,7 @@ const meetingIdsIn = memoize((_: NetworkCache) => new Map<string, string>())
 export async function readMeetingId(network: NetworkCache, uuid: string): Promise<CachedRead<string>> {
   const known = meetingIdsIn(network).get(uuid)
   if (known !== undefined) return { value: known }
+
   const { value: group, ...reading } = await network.wholeGroup(uuid)
   if (group?.kind !== 'meeting') return reading
   meetingIdsIn(network).set(uuid, group.id)
@@ -54,9 +55,9 @@ export async function readMeetingId(network: NetworkCache, uuid: string): Promis
 }
 
 export function seatIn({ folder, keyring }: Desk, { id }: MeetingProceedings): Seat {
-  const all = SEATS.get(folder) ?? new Map<string, Seat>()
-  const seat = all.get(id) ?? { keyring: keyring.separate(UNLOCKED_MS) }
-  SEATS.set(folder, all.set(id, seat))
+  const seats = SEATS.get(folder) ?? new Map<string, Seat>()
+  const seat = seats.get(id) ?? { keyring: keyring.separate(UNLOCKED_MS) }
+  SEATS.set(folder, seats.set(id, seat))
   return seat
 }
 
@@ -93,13 +94,14 @@ export function rosterFolder({ folder }: Desk, { roster }: MeetingProceedings): 
  * Returns the rolls of the motions, from their file or from the accepted voting codes. Returns undefined if the
  * clerk has yet to bring the file.
  */
-export async function motionsOf(desk: Desk, meeting: MeetingProceedings): Promise<Seat['motions']> {
+export async function loadMotions(desk: Desk, meeting: MeetingProceedings): Promise<Seat['motions']> {
   const seat = seatIn(desk, meeting)
   const { record } = meeting.roster
   const path = await findMotions(rosterFolder(desk, meeting), acceptedRoll(record).hash)
   const codes = path ? undefined : await findCodes(desk, meeting)
   if (path === undefined && codes === undefined) return undefined
   if (seat.motions !== undefined) return seat.motions
+
   const text = await (path ? readText(path, MOTIONS_BYTES_MAX) : motionsText(record, codes!))
   seat.motions = { text, rolls: motionRollsIn(text, record) }
   return seat.motions
@@ -116,11 +118,11 @@ async function findCodes(desk: Desk, meeting: MeetingProceedings): Promise<strin
 }
 
 /** Returns the roll of a motion; undefined without the file of the motions. */
-export async function rollOfMotion(
+export async function loadMotionRoll(
   desk: Desk,
   meeting: MeetingProceedings,
   { number }: MeetingMotion,
 ): Promise<RollFile | undefined> {
-  const motions = await motionsOf(desk, meeting)
+  const motions = await loadMotions(desk, meeting)
   return motions && motionRoll(motions.rolls, meeting.roster.record, number)
 }

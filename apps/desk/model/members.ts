@@ -73,15 +73,15 @@ export async function resolveElection(
   network: NetworkCache,
   folder: ElectionFolder,
 ): Promise<PublishedElection> {
-  const { value: place, ...reading } = await readPlace(network, folder.uuid)
-  if (place === undefined) {
+  const { value: position, ...reading } = await readPlace(network, folder.uuid)
+  if (position === undefined) {
     const { corrects } = await folder.draft.read()
     const original = corrects === undefined ? undefined : (await readPlace(network, corrects)).value
     return { ...unpublished(folder, reading), voteId: original?.voteId ?? folder.uuid }
   }
 
-  const { read, ...known } = place
-  const { group } = place
+  const { read, ...known } = position
+  const { group } = position
   if (read !== undefined)
     return { ...known, ...singleMember(read), joint: jointGroup(group, read), folder, reading }
 
@@ -91,21 +91,21 @@ export async function resolveElection(
 }
 
 /** Where an id stands in its group. */
-interface Place extends Pick<PublishedElection, 'voteId' | 'holderId' | 'lineage'> {
+interface GroupPosition extends Pick<PublishedElection, 'voteId' | 'holderId' | 'lineage'> {
   readonly group: ElectionGroup
   /** The election with this id; undefined if the id is that of all ballot papers. */
   readonly read?: CertifiedElection
 }
 
 /** Reads the place of an election or of complete ballot papers. The reading has no value for other ids. */
-export async function readPlace(network: NetworkCache, id: string): Promise<CachedRead<Place>> {
+export async function readPlace(network: NetworkCache, id: string): Promise<CachedRead<GroupPosition>> {
   const { value: group, ...reading } = await network.wholeGroup(id)
   if (group?.id === id && group.kind === 'papers' && group.missing.length === 0)
     return { ...reading, value: { group, voteId: id, holderId: id, lineage: allRecords(group) } }
   const read = group?.selected.find(({ record }) => record.draft.uuid === id)
   if (group === undefined || read === undefined) return reading
 
-  const { value, problem } = await network.combine(async (source): Promise<Place> => {
+  const { value, problem } = await network.combine(async (source): Promise<GroupPosition> => {
     const originals = await readOriginals(source, read.record)
     const [first = read] = originals
     const { corrected, read: holder } = await followCopies(source, first)
@@ -176,18 +176,18 @@ function rollSetsFile({ path }: ElectionFolder): JsonFile<{ readonly sets: RollS
 /** Records which rolls belong together. Throws if the roll of all voters already belongs to other rolls. */
 export async function noteRolls(
   folder: ElectionFolder,
-  all: Uint8Array,
+  wholeHash: Uint8Array,
   papers: ReadonlyMap<string, Uint8Array>,
 ): Promise<void> {
   const hashes = [...papers].map(([uuid, hash]) => [uuid, toHex(hash)] as const)
   await rollSetsFile(folder).change((before) => {
-    const set = before.sets[toHex(all)] ?? Object.fromEntries(hashes)
+    const set = before.sets[toHex(wholeHash)] ?? Object.fromEntries(hashes)
     if (hashes.some(([uuid, hash]) => set[uuid] !== hash))
       throw new OfficeError(
         'register-unfit',
         'this desk knows the same codes with other rolls; ask for new codes',
       )
-    return { ...before, sets: { ...before.sets, [toHex(all)]: set } }
+    return { ...before, sets: { ...before.sets, [toHex(wholeHash)]: set } }
   })
 }
 
@@ -212,6 +212,7 @@ export function paperMembers(group: ElectionGroup, sets: RollSets): GroupSelecti
   const rank = ({ record, ceremony }: CertifiedElection): number =>
     2 * PROGRESS[statusOf(record)] + Number(ceremony.step === 'done')
   const [slowest] = papers.toSorted((a, b) => rank(a) - rank(b) || closingOf(b.record) - closingOf(a.record))
+
   const records = papers.map(({ record }) => record)
   // A corrected copy has a roll of its own.
   const firsts = group.members.map(({ corrected, read }) => (corrected[0] ?? read).record)
@@ -221,7 +222,7 @@ export function paperMembers(group: ElectionGroup, sets: RollSets): GroupSelecti
     kind: 'papers',
     members: papers,
     slowest,
-    ...jointRolls([sharing, ended].find(({ length }) => length > 0) ?? records, sets),
+    ...joinRolls([sharing, ended].find(({ length }) => length > 0) ?? records, sets),
   }
 }
 
@@ -231,15 +232,15 @@ function signedRoll(roll: NonNullable<ElectionRecord['roll']> | ElectionRecord['
 }
 
 /** Joins each registrar's rolls. They are complete, signed or accepted only if they are so on every paper. */
-function jointRolls(
+function joinRolls(
   records: readonly ElectionRecord[],
   sets: RollSets,
 ): Pick<GroupSelection, 'rolls' | 'acceptedRoll'> {
   const registrars = registrarsOf(records[0]!)
   const pendingOf = ({ rolls }: ElectionRecord, key: Uint8Array) =>
-    rolls.find((one) => equalBytes(one.registrar, key))
+    rolls.find((roll) => equalBytes(roll.registrar, key))
   const joined = (publisher: Uint8Array): SignedRoll => {
-    const rolls = records.map((one) => one.roll ?? pendingOf(one, publisher))
+    const rolls = records.map((record) => record.roll ?? pendingOf(record, publisher))
     const fits = (hash: string): boolean =>
       rolls.every((roll, i) => roll === undefined || sets[hash]![records[i]!.draft.uuid] === toHex(roll.hash))
     return {
@@ -248,11 +249,12 @@ function jointRolls(
       publisher,
       isComplete: rolls.every((roll) => roll && signedRoll(roll).isComplete),
       signers: registrars.filter((key) =>
-        rolls.every((roll) => roll?.signers.some((one) => equalBytes(one, key))),
+        rolls.every((roll) => roll?.signers.some((signer) => equalBytes(signer, key))),
       ),
     }
   }
+
   const accepted = records.every(({ roll }) => roll) ? joined(records[0]!.roll!.registrar) : undefined
-  const publishers = registrars.filter((key) => records.some((one) => pendingOf(one, key)))
+  const publishers = registrars.filter((key) => records.some((record) => pendingOf(record, key)))
   return { rolls: accepted ? [accepted] : publishers.map(joined), acceptedRoll: accepted?.hash }
 }

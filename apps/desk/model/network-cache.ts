@@ -153,7 +153,11 @@ export class NetworkCache {
     )
     if (list === undefined) return { ...reading, omitted: 0 }
     const { elections, administrators, hasSafeguards, omitted } = list
-    const value = elections.map((one, i) => ({ ...one, administrator: administrators[i]!, hasSafeguards }))
+    const value = elections.map((summary, i) => ({
+      ...summary,
+      administrator: administrators[i]!,
+      hasSafeguards,
+    }))
     return { ...reading, value, omitted }
   }
 
@@ -319,15 +323,17 @@ export class NetworkCache {
     const isFresh = Date.now() - readAt < freshMs && before.isOutdated !== true
     if (running === undefined && isFresh && before.problem === undefined)
       return this.#entries.get(key) as CachedRead<T>
+
     const begun = Date.now()
     const patience = this.#isSilent ? SILENT_WAIT_MS : READING_WAIT_MS
     const asked = running ?? this.#ask(key, question)
     await Promise.race([asked, wait(patience, undefined, { ref: false })])
-    const now = this.#entries.get(key)
-    if (now?.running === undefined) return now as CachedRead<T>
+
+    const entry = this.#entries.get(key)
+    if (entry?.running === undefined) return entry as CachedRead<T>
     this.#isSilent ||= this.#answeredAt < begun
     const silent = { code: 'no-peer', detail: 'the network has not answered yet' }
-    return { ...(now as CachedRead<T>), problem: now.problem ?? silent }
+    return { ...(entry as CachedRead<T>), problem: entry.problem ?? silent }
   }
 
   #ask(key: string, question: Question<unknown>): Promise<void> {
@@ -343,6 +349,7 @@ export class NetworkCache {
         answer.ok ? { value: answer.value, readAt: Date.now() } : { ...before, problem: answer.error },
       )
     }
+
     const running = ask()
     this.#entries.set(key, { ...this.#entries.get(key), running })
     return running

@@ -19,7 +19,7 @@ export interface OldVote {
 const namesIn = memoize((_: NetworkCache) => new Map<string, string>())
 
 /** Returns the old votes among the folders `ids`. `listed` has the ids of the listed elections and groups. */
-export async function oldVotes(
+export async function findOldVotes(
   desk: DeskFolder,
   network: NetworkCache,
   ids: readonly string[],
@@ -30,20 +30,23 @@ export async function oldVotes(
     const { poll } = await groupsFile(folder).read()
     const sent = poll || id
     if (listed.has(sent)) return undefined
+
     // The draft of several papers or groups has no tasks. They have folders of their own.
     const hasTasks = poll === '' && (await findFileGroups(folder)).length > 0
     const mayBeDraft =
       (await folder.hasDraft()) && (await afterwardsFile(folder).read()).archivedAt === undefined
     if (!hasTasks && !mayBeDraft) return { id }
-    const name = await endedName(network, sent)
+
+    const name = await fetchEndedName(network, sent)
     return name === undefined ? undefined : { id, ...(hasTasks && { name }) }
   }
+
   // A folder that cannot be read must not hide the others. Its own page reports the fault.
-  const found = await Promise.all(ids.map((id) => find(id).catch(() => undefined)))
-  return found.filter((vote) => vote !== undefined)
+  const votes = await Promise.all(ids.map((id) => find(id).catch(() => undefined)))
+  return votes.filter((vote) => vote !== undefined)
 }
 
-async function endedName(network: NetworkCache, id: string): Promise<string | undefined> {
+async function fetchEndedName(network: NetworkCache, id: string): Promise<string | undefined> {
   const names = namesIn(network)
   const group = names.has(id) ? undefined : (await network.group(id)).value
   if (group && allRecords(group).some(hasEnded)) names.set(id, group.name)

@@ -30,33 +30,38 @@ export interface PublicFile extends ZippedFile {
  * Returns the existing files that belong in the town's archive. The record and the report exist only after a
  * recount. `table` is the result as a spreadsheet.
  */
-export async function publicFiles(
+export async function listPublicFiles(
   { folder: desk }: Desk,
   { folder, acceptedRoll }: DeskElection,
   record: ElectionRecord,
   table: Uint8Array,
 ): Promise<readonly PublicFile[]> {
   const { report, archive } = recordFiles(folder)
-  const roll = acceptedRoll && (await rollFile(folder, acceptedRoll))
+  const roll = acceptedRoll && (await findRollFile(folder, acceptedRoll))
   const status = existsSync(archive) ? statusFileOf(record) : undefined
+
   const files: readonly (PublicFile | undefined)[] = await Promise.all([
-    onDisk('declaration', 'declaration.html', fileIn(folder.path, 'declaration.html')),
-    onDisk('superseded', 'superseded-declaration.html', fileIn(folder.path, 'superseded-declaration.html')),
-    onDisk('record', 'election.bel', archive),
-    onDisk('proofs', 'election.proofs', proofsPath(archive)),
-    onDisk('companion', 'election.companion', companionPath(archive)),
+    findOnDisk('declaration', 'declaration.html', fileIn(folder.path, 'declaration.html')),
+    findOnDisk(
+      'superseded',
+      'superseded-declaration.html',
+      fileIn(folder.path, 'superseded-declaration.html'),
+    ),
+    findOnDisk('record', 'election.bel', archive),
+    findOnDisk('proofs', 'election.proofs', proofsPath(archive)),
+    findOnDisk('companion', 'election.companion', companionPath(archive)),
     status && { id: 'status', name: 'election.status', bytes: status.length, content: [status] },
-    onDisk('report', 'report.html', report),
+    findOnDisk('report', 'report.html', report),
     { id: 'table', name: 'result.xlsx', bytes: table.length, content: [table] },
-    roll === undefined ? undefined : onDisk('roll', 'roll.json', roll),
-    onDisk('network', 'genesis.json', desk.genesisPath),
+    roll === undefined ? undefined : findOnDisk('roll', 'roll.json', roll),
+    findOnDisk('network', 'genesis.json', desk.genesisPath),
   ])
   return files.filter((file) => file !== undefined)
 }
 
 /** Returns the joint report of several ballot papers; nothing before their recount. */
 export async function seriesReportFile({ path }: ElectionFolder): Promise<readonly PublicFile[]> {
-  const report = await onDisk('report', 'report.html', fileIn(path, 'series-report.html'))
+  const report = await findOnDisk('report', 'report.html', fileIn(path, 'series-report.html'))
   return report ? [report] : []
 }
 
@@ -64,17 +69,17 @@ export async function seriesReportFile({ path }: ElectionFolder): Promise<readon
  * Finds the file that contains the roll with this hash. The hash must be checked, because the desk may have
  * stored a roll that was never accepted.
  */
-async function rollFile({ path }: ElectionFolder, hash: string): Promise<string | undefined> {
+async function findRollFile({ path }: ElectionFolder, hash: string): Promise<string | undefined> {
   for (const file of [join(path, 'credentials/roll.json'), fileIn(path, 'roll-of-others.json')])
     if (existsSync(file) && (await rollHash(file, hash)) === hash) return file
   return undefined
 }
 
-async function onDisk(id: string, name: string, path: string): Promise<PublicFile | undefined> {
-  const about = await stat(path).catch(() => undefined)
+async function findOnDisk(id: string, name: string, path: string): Promise<PublicFile | undefined> {
+  const stats = await stat(path).catch(() => undefined)
   // The file is opened only when its content is read.
   const content = { [Symbol.asyncIterator]: () => createReadStream(path)[Symbol.asyncIterator]() }
-  return about && { id, name, bytes: about.size, content }
+  return stats && { id, name, bytes: stats.size, content }
 }
 
 /**

@@ -61,17 +61,19 @@ export async function planDraft(
       : undefined
   const listed = needsList && list?.ok ? list.value.voters.map(({ weight }) => weight) : undefined
   const listedScale = list?.ok ? list.value.weightScale : 1n
+
   // An interrupted publication must go on with the same draft.
   const stated = wholeIn(draft.weightScale ?? 1)
   const scale = list?.ok && stated ? findFinerScale(list.value.voters, BigInt(stated)) : undefined
   if (scale && !progress.isPublishing) draft = { ...draft, weightScale: Number(scale) }
   if (listed && lacksEligible(draft) && !progress.isPublishing) {
-    const weight = listed.reduce((sum, one) => sum + Number(one), 0)
+    const weight = listed.reduce((sum, votes) => sum + Number(votes), 0)
     draft = {
       ...draft,
       eligible: { people: listed.length, weight: writtenVotes(weight, Number(listedScale)) },
     }
   }
+
   // A correction has the name of the elections that it replaces, and an interrupted run has published some.
   const isNew = (draft.corrects ?? progress.replaces) === undefined && !progress.isPublishing
   const isListChecked = isNew || (draft.paperHeads !== undefined && !progress.isPublishing)
@@ -83,9 +85,11 @@ export async function planDraft(
     liveElections,
     list: isListChecked && list?.ok && !draft.electorates ? list.value : undefined,
   }
+
   const { hasEndings, hasReconciliation } = draftFeatures(context.version)
   if (!progress.isPublishing && hasEndings) draft = withEnding(draft, hasReconciliation)
   if (!progress.isPublishing && hasReconciliation) draft = withLots(draft)
+
   const file = draft.paperHeads
     ? papersFile(draft)
     : { ...draft, ...(draft.electorates && { uuid: undefined }) }
@@ -125,12 +129,14 @@ export async function sendDraft(
   const publisher = toHex(session.key.publicKey)
   const setPublishing = (isPublishing: boolean): Promise<unknown> =>
     folder.progress.change((progress) => ({ ...progress, isPublishing, publisher }))
+
   const { poll: earlier } = await groupsFile(folder).read()
   const series = plan.papers && new ElectionFolder(desk.folder, plan.papers.id)
   // An earlier attempt with other ballot papers has left the list of voters in their folder.
   const abandoned =
     earlier === '' || earlier === series?.uuid ? undefined : new ElectionFolder(desk.folder, earlier)
   if (abandoned && (await abandoned.hasDraft())) await deleteLists(abandoned)
+
   await createGroupFolders(desk.folder, folder, draft, plan, publisher)
   await setPublishing(true)
   // Another window could edit the draft until now. The folder must keep the draft that is published.
@@ -139,6 +145,7 @@ export async function sendDraft(
   await storeTranslations(plan, desk.folder.path)
   if (series) await moveVoters(folder, series)
   if (plan.poll) await deleteLists(folder)
+
   try {
     await signPublication(plan, session)
   } catch (error) {

@@ -42,20 +42,28 @@ export async function recountElection(
     await afterwardsFile(folder).change((after) => ({ ...after, archivedAt: undefined }))
   }
 
-  const kept = await savePublicRecord(folder.uuid, recordFiles(folder), connection, reporter, language, calls)
-  const { chain, board, problem } = kept
+  const content = await savePublicRecord(
+    folder.uuid,
+    recordFiles(folder),
+    connection,
+    reporter,
+    language,
+    calls,
+  )
+  const { chain, board, problem } = content
   const { record } = chain.records.read
   if (statusOf(record) === 'declared') {
     const declaration = await fetchDeclarationPage(poll ?? folder.uuid, connection, language)
     await replaceFile(fileIn(folder.path, 'declaration.html'), declaration)
   }
+
   await afterwardsFile(folder).change((after) => ({
     ...after,
     record: { state: stateOf(record), ballots: board?.audit.ballots ?? 0, problem, language, calls },
     // After corrected paper totals or further calls, the files in the town's archive are out of date.
     archivedAt: isCurrent(after, record) ? after.archivedAt : undefined,
   }))
-  return kept
+  return content
 }
 
 /** Recounts all ballot papers or motions, and writes their one report. Then throws if it has found a fault. */
@@ -66,15 +74,17 @@ export async function recountSeries(
 ): Promise<void> {
   const series = await connection.client.wholeGroup(folder.uuid)
   if (series.series === undefined) return
+
   const counted = allRecords(series).filter(({ result }) => result !== undefined)
   const step = (i: number): Reporter =>
     partOf(reporter, i / (counted.length + 1), (i + 1) / (counted.length + 1))
   const audited = new Map<string, CertifiedContent>()
   for (const [i, { draft }] of counted.entries()) {
-    const own = new ElectionFolder(desk, draft.uuid)
-    const recount = { desk, folder: own, language, calls: undefined }
+    const memberFolder = new ElectionFolder(desk, draft.uuid)
+    const recount = { desk, folder: memberFolder, language, calls: undefined }
     audited.set(draft.uuid, await recountElection(recount, connection, step(i)))
   }
+
   const { page, problem } = await groupReport(
     series,
     connection,
@@ -83,6 +93,7 @@ export async function recountSeries(
     calls,
     audited,
   )
+
   await makePrivateDirectory(folder.path)
   const statesInJointReport = Object.fromEntries(
     [...audited].map(([uuid, { chain }]) => [uuid, stateOf(chain.records.read.record)]),
@@ -91,6 +102,7 @@ export async function recountSeries(
   // The state of a declared result changes only if the stored report may miscount its quorum.
   if (stored.some(([uuid, state]) => state.startsWith('declared') && state !== statesInJointReport[uuid]))
     await keepSuperseded(folder, 'series-report.html')
+
   await replaceFile(fileIn(folder.path, 'series-report.html'), page)
   await afterwardsFile(folder).change((after) => ({
     ...after,

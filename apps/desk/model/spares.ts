@@ -72,10 +72,10 @@ async function registerIn(
 ): Promise<string | undefined> {
   if (hash === undefined) return undefined
   const directory = join(credentials, part)
-  const [own] = existsSync(directory) ? await registersIn(directory) : []
-  if (own !== undefined && (await rollHash(join(own, '../roll.json'), hash)) === hash) return own
-  const kept = storedRegisterPath({ path }, fromHex(hash)!)
-  return existsSync(kept) ? kept : undefined
+  const [made] = existsSync(directory) ? await registersIn(directory) : []
+  if (made !== undefined && (await rollHash(join(made, '../roll.json'), hash)) === hash) return made
+  const stored = storedRegisterPath({ path }, fromHex(hash)!)
+  return existsSync(stored) ? stored : undefined
 }
 
 /** Returns the cancelled ballot papers that gave out spares. */
@@ -95,21 +95,22 @@ export async function knownRegisters(election: PublishedElection, all: string): 
 }
 
 /** Returns this desk's files of the election that the visited one corrects. */
-export async function oldFilesOf(
+export async function findOldFiles(
   { network, folder: desk }: Pick<Desk, 'network' | 'folder'>,
   election: PublishedElection,
   copy: Parameters<typeof keepsCodes>[1] | undefined = ownRecord(election),
 ): Promise<Pick<CopyOptions, 'oldRegister' | 'oldCodes' | 'registerOf'> | undefined> {
   const corrects = copy && companionOf(copy).corrects
   if (corrects === undefined) return undefined
-  const { value: place } = await readPlace(network!, corrects)
-  if (place?.read === undefined)
+
+  const { value: position } = await readPlace(network!, corrects)
+  if (position?.read === undefined)
     throw new OfficeError('no-peer', `no peer shows election ${corrects}; try again`)
-  const { record } = place.read
-  const oldRegister = await registerFor({ ...election, voteId: place.voteId }, record)
+  const { record } = position.read
+  const oldRegister = await registerFor({ ...election, voteId: position.voteId }, record)
   if (oldRegister === undefined) return undefined
 
-  const oldCodes = await codesFor(desk, place, record, oldRegister)
+  const oldCodes = await codesFor(desk, position, record, oldRegister)
   const hasCodes = keepsCodes(record, copy!) && existsSync(join(oldCodes, 'credentials.csv'))
   return { oldRegister, registerOf: (paper) => registerFor(election, paper), ...(hasCodes && { oldCodes }) }
 }
@@ -117,7 +118,7 @@ export async function oldFilesOf(
 /** Returns the directory for the codes of a register. Ballot papers and their copies use those of the series. */
 async function codesFor(
   desk: DeskFolder,
-  place: Pick<PublishedElection, 'group'>,
+  position: Pick<PublishedElection, 'group'>,
   record: ElectionRecord,
   register: string,
 ): Promise<string> {
@@ -126,7 +127,7 @@ async function codesFor(
     return directory
   if (isFirstPaper(record)) return dirname(directory)
   const { codesFrom = '' } = await new ElectionFolder(desk, record.draft.uuid).progress.read()
-  return areSeriesCodes(place, codesFrom) ? new ElectionFolder(desk, codesFrom).credentials : directory
+  return areSeriesCodes(position, codesFrom) ? new ElectionFolder(desk, codesFrom).credentials : directory
 }
 
 /** Whether a copy can keep its original's letters. This desk cannot see whether another one still has the codes. */
@@ -139,29 +140,30 @@ export async function mayKeepLetters(
 ): Promise<boolean> {
   if (original.roll === undefined || changesMaker(original, copy)) return false
   if (!registrar || !equalBytes(registrar, original.roll.registrar)) return keepsCodes(original, copy)
-  return (await oldFilesOf(desk, election, copy))?.oldCodes !== undefined
+  return (await findOldFiles(desk, election, copy))?.oldCodes !== undefined
 }
 
 /** A long register takes seconds to read, and a mailing's page asks for it every second. */
-const last = createReadCache<VoterRegister>()
+const cache = createReadCache<VoterRegister>()
 
 /** Loads an election's register of voters. Undefined if no voter has changed, or this desk has no register. */
-export async function changedRegisterOf(election: PublishedElection): Promise<VoterRegister | undefined> {
+export async function loadChangedRegister(election: PublishedElection): Promise<VoterRegister | undefined> {
   const records = [...recordsOf(election), ...cancelledIn(election).map(({ record }) => record)]
   if (!records.flatMap(madeChanges).some(({ request }) => isVoterChange(request.change))) return undefined
   const all = await wholeRegister(election)
   if (all === undefined) {
-    last.forget()
+    cache.forget()
     return undefined
   }
+
   const registers = await knownRegisters(election, all)
   const files = [all, join(all, '..', ADDED_FILE), ...registers.papers.map(({ register }) => register)]
-  const version = records.map((one) => [
-    statusOf(one),
-    [...madeChanges(one), ...openRequests(one, Date.now())].map(({ request }) => requestId(request)),
-    madeChanges(one).length,
+  const version = records.map((record) => [
+    statusOf(record),
+    [...madeChanges(record), ...openRequests(record, Date.now())].map(({ request }) => requestId(request)),
+    madeChanges(record).length,
   ])
-  return last.read(files, () => loadVoterRegister(registers), version)
+  return cache.read(files, () => loadVoterRegister(registers), version)
 }
 
 export interface SpareLetter extends Pick<VoterChangeRow, 'state' | 'requests'> {
@@ -172,9 +174,12 @@ export interface SpareLetter extends Pick<VoterChangeRow, 'state' | 'requests'> 
 }
 
 /** Returns the spare letter of each change of a voter, by `requestId`. Empty if this desk has no register. */
-export async function spareLettersOf(election: PublishedElection): Promise<ReadonlyMap<string, SpareLetter>> {
+export async function loadSpareLetters(
+  election: PublishedElection,
+): Promise<ReadonlyMap<string, SpareLetter>> {
   const letters = new Map<string, SpareLetter>()
-  for (const { kind, person, spare, state, requests } of (await changedRegisterOf(election))?.changes ?? []) {
+  for (const { kind, person, spare, state, requests } of (await loadChangedRegister(election))?.changes ??
+    []) {
     const letter = {
       number: state === 'made' ? spare : undefined,
       name: person && labelOf(person),
@@ -188,14 +193,14 @@ export async function spareLettersOf(election: PublishedElection): Promise<Reado
 }
 
 /** Returns the id under which an election's voters change. Ballot papers and their copies share one. */
-export async function votersHomeOf(
+export async function fetchVotersHome(
   { network }: Pick<Desk, 'network'>,
   record: ElectionRecord,
 ): Promise<string> {
   const { uuid } = record.draft
-  const place =
+  const position =
     isCorrectedElectionCopy(record) || isFirstPaper(record)
       ? (await readPlace(network!, uuid)).value
       : undefined
-  return place?.group.kind === 'papers' ? place.voteId : uuid
+  return position?.group.kind === 'papers' ? position.voteId : uuid
 }

@@ -2,7 +2,7 @@
 import { isUuid } from '../../../core/election/index.ts'
 import { hasEndedWithoutResult, isCorrectedElectionCopy, statusOf } from '../../../core/ledger/index.ts'
 import { ElectionFolder } from '../store/election.ts'
-import { ownCopies, pendingCopies } from './changes/copies.ts'
+import { fetchPendingCopies, loadOwnCopies } from './changes/copies.ts'
 import type { Desk } from './desk.ts'
 import { type DeskElection, loadElection } from './load-election.ts'
 import { readPlace, recordsOf, resolveElection } from './members.ts'
@@ -19,42 +19,46 @@ export async function loadVote(desk: Desk, anyId: string): Promise<CurrentElecti
   for (const id of new Set([voteId, anyId])) {
     const placed = await loadElection(desk, (await readPlace(network, id)).value?.holderId ?? id)
     if (placed === undefined) continue
-    const corrections = await correctionsIn(desk, placed)
+    const corrections = await loadCorrections(desk, placed)
     const current = (placed.kind === 'election' && corrections[0]?.copy) || placed
-    return { ...current, voteId: id, corrections, reissued: await reissuedIn(desk, placed) }
+    return { ...current, voteId: id, corrections, reissued: await loadReissued(desk, placed) }
   }
   return undefined
 }
 
-async function correctionsIn(desk: Desk, election: DeskElection): Promise<readonly PendingCorrection[]> {
+async function loadCorrections(desk: Desk, election: DeskElection): Promise<readonly PendingCorrection[]> {
   const records = election.kind === 'meeting' ? [] : recordsOf(election)
   if (records.length === 0) return []
-  const all = await ownCopies(desk, [election.uuid, ...records.map(({ draft }) => draft.uuid)])
+
+  const copies = await loadOwnCopies(desk, [election.uuid, ...records.map(({ draft }) => draft.uuid)])
   const corrections = records.map(async (original, i) => {
     // The first paper stands for a series that is drafted anew as a whole.
-    const own = all.filter(
+    const ofOriginal = copies.filter(
       ({ corrects }) => corrects === original.draft.uuid || (i === 0 && corrects === election.uuid),
     )
-    const [pending] = await pendingCopies(desk, original)
-    const last = own[0]?.record
+    const [pending] = await fetchPendingCopies(desk, original)
+    const last = ofOriginal[0]?.record
     return {
       original,
-      edit: own.find(({ record }) => record === undefined)?.uuid,
+      edit: ofOriginal.find(({ record }) => record === undefined)?.uuid,
       copy: pending && (await loadElection(desk, pending.draft.uuid)),
       hasLapsed: last !== undefined && statusOf(last) === 'abandoned',
     }
   })
-  return (await Promise.all(corrections)).filter((one) => isUnfinished(one, election.snapshot))
+  return (await Promise.all(corrections)).filter((correction) => isUnfinished(correction, election.snapshot))
 }
 
-async function reissuedIn(desk: Desk, election: DeskElection): Promise<readonly DeskElection[]> {
+async function loadReissued(desk: Desk, election: DeskElection): Promise<readonly DeskElection[]> {
   const copies = election.papers
-    ? recordsOf(election).filter((one) => isCorrectedElectionCopy(one) && !hasEndedWithoutResult(one))
+    ? recordsOf(election).filter(
+        (record) => isCorrectedElectionCopy(record) && !hasEndedWithoutResult(record),
+      )
     : []
   const loaded = await Promise.all(copies.map(({ draft }) => loadElection(desk, draft.uuid)))
+
   const hasNewCodes = ({ progress, snapshot }: DeskElection): boolean =>
     progress.needsLetters === true ||
     (progress.codesFrom ?? election.uuid) !== election.uuid ||
     hasDigits(snapshot)
-  return loaded.flatMap((one) => (one && hasNewCodes(one) ? [one] : []))
+  return loaded.flatMap((paper) => (paper && hasNewCodes(paper) ? [paper] : []))
 }

@@ -10,7 +10,7 @@ import { BackgroundWork } from '../../../apps/desk/model/background-work.ts'
 import { Keyring } from '../../../apps/desk/model/keyring.ts'
 import { paperMembers, recordsOf, singleMember } from '../../../apps/desk/model/members.ts'
 import { namedIn } from '../../../apps/desk/model/paper/copies.ts'
-import { paperStatus } from '../../../apps/desk/model/paper/status.ts'
+import { loadPaperStatus } from '../../../apps/desk/model/paper/status.ts'
 import { dueTasks } from '../../../apps/desk/model/tasks/index.ts'
 import { DeskFolder } from '../../../apps/desk/store/folder.ts'
 import { vacanciesOf } from '../../../apps/office/plans/ending/succession.ts'
@@ -276,7 +276,7 @@ describe('an outstanding signature, spare letter or message to voters', () => {
           const record = recordOf(chain, uuid)
           const election = { record, ceremony: electionCeremony(chain.state, uuid)! }
           // The status of a copy needs a network, so only the real desks below read it.
-          const paper = await paperStatus(desk, uuid, companionOf(record).corrects ? [] : [record])
+          const paper = await loadPaperStatus(desk, uuid, companionOf(record).corrects ? [] : [record])
           const files = { hasDraft: false, isDraftComplete: false, isPrinted: false, paper }
           for (const registrar of REGISTRARS.map(keyOf)) {
             const due = dueTasks({
@@ -360,7 +360,7 @@ describe('an outstanding signature, spare letter or message to voters', () => {
             {},
           )
           assert.equal(members.acceptedRoll === undefined, act === 'roll' && isOwed)
-          const status = await paperStatus(desk, id, recordsOf(members))
+          const status = await loadPaperStatus(desk, id, recordsOf(members))
           const files = { hasDraft: false, isDraftComplete: false, isPrinted: false, paper: status }
           for (const registrar of drafts[0]!.registrars) {
             const due = dueTasks({

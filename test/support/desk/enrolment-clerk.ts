@@ -3,7 +3,7 @@
 import { join } from 'node:path'
 import type { DeskElection } from '../../../apps/desk/model/load-election.ts'
 import { singleMember } from '../../../apps/desk/model/members.ts'
-import { paperPeopleOf } from '../../../apps/desk/model/paper/people.ts'
+import { loadPaperPeople } from '../../../apps/desk/model/paper/people.ts'
 import { ElectionFolder } from '../../../apps/desk/store/election.ts'
 import { DeskFolder } from '../../../apps/desk/store/folder.ts'
 import { toHex } from '../../../core/base/index.ts'
@@ -104,7 +104,7 @@ export function withEnrolmentClerk(
           ...members,
           progress: {},
         } as unknown as DeskElection
-        return (await paperPeopleOf(visit))?.map(({ name }) => name).sort()
+        return (await loadPaperPeople(visit))?.map(({ name }) => name).sort()
       },
     })
   }

@@ -46,6 +46,7 @@ export function actOf({ record, request, whole }: AnyRequested): ChangeAct | und
   const { change } = request
   const isOnHold = awaitsCount(record)
   if (change.kind === 'cancel' && hasResult(record)) return 'void'
+
   // A reason must not make the cancellation of several papers look like the correction of one.
   const isOfMeeting = isRoster(record) || isMeetingMotion(record)
   if (beginsCorrection(request) && (whole?.elections ?? 1) === 1 && !isOfMeeting) return 'correct'
@@ -56,7 +57,7 @@ export function actOf({ record, request, whole }: AnyRequested): ChangeAct | und
 }
 
 /** Returns the elections in which this clerk's act would be signed; none if the act is not on offer. */
-export function subjectsOf(
+export function selectSubjects(
   act: ChangeAct,
   group: ElectionGroup,
   snapshot: ElectionSnapshot,
@@ -67,17 +68,23 @@ export function subjectsOf(
   if (selectedRecords(group).some(isRoster) && (kind === 'move' || kind === 'close' || act === 'correct'))
     return []
   if (act === 'correct')
-    return group.kind === 'poll' ? [] : subjectsOf(endingOf(group, snapshot), group, snapshot)
-  const isSeated = (one: ElectionRecord) => registrar && registrarIndex(one, { publicKey: registrar }) >= 0
+    return group.kind === 'poll' ? [] : selectSubjects(chooseEnding(group, snapshot), group, snapshot)
+
+  const isSeated = (record: ElectionRecord) =>
+    registrar && registrarIndex(record, { publicKey: registrar }) >= 0
   if (act === 'void') {
     const voidable = voidableAmong(affectedBy(kind, group, now))
     return voidable.some(isSeated) ? voidable : []
   }
+
   const live = affectedBy(kind, group, now).filter((record) => isChangeable(record, now))
   if (act === 'draft')
-    return live.every((one) => !one.roll && administrator && equalBytes(administratorOf(one), administrator))
+    return live.every(
+      (record) => !record.roll && administrator && equalBytes(administratorOf(record), administrator),
+    )
       ? live
       : []
+
   const signable = live.filter(isSeated)
   const allows = (record: ElectionRecord): boolean => {
     if (kind === 'cancel') return true
@@ -90,12 +97,13 @@ export function subjectsOf(
       provisionsOf(record).closing !== undefined && from < to && !live.some(({ ending }) => ending?.totals)
     )
   }
+
   return signable.some(allows) ? signable : []
 }
 
 /** Returns the act that ends the election with the fewest signatures. */
-export function endingOf(group: ElectionGroup, snapshot: ElectionSnapshot): 'draft' | 'cancel' {
-  return subjectsOf('draft', group, snapshot).length > 0 ? 'draft' : 'cancel'
+export function chooseEnding(group: ElectionGroup, snapshot: ElectionSnapshot): 'draft' | 'cancel' {
+  return selectSubjects('draft', group, snapshot).length > 0 ? 'draft' : 'cancel'
 }
 
 /** Returns the candidates who can still withdraw. */

@@ -11,19 +11,21 @@ import { ElectionFolder } from '../../store/election.ts'
 import type { Desk } from '../desk.ts'
 import { originalsIn, type PublishedElection, recordsOf } from '../members.ts'
 import { namedIn } from '../paper/copies.ts'
-import { changedRegisterOf } from '../spares.ts'
+import { loadChangedRegister } from '../spares.ts'
 import type { DeskFiles } from '../tasks/task.ts'
 
 export async function afterCorrections(
   desk: Desk,
   election: PublishedElection,
 ): Promise<Pick<DeskFiles, 'unnoticed' | 'lagging'>> {
-  const copies = recordsOf(election).filter((one) => isCorrectedElectionCopy(one) && isBeforeCount(one))
+  const copies = recordsOf(election).filter(
+    (record) => isCorrectedElectionCopy(record) && isBeforeCount(record),
+  )
   const unnoticed: string[] = []
   for (const copy of copies) if (await isUnnoticed(desk, election, copy)) unnoticed.push(copy.draft.uuid)
   return {
     unnoticed,
-    lagging: election.papers && copies.length > 0 ? await laggingIn(election, desk.now) : [],
+    lagging: election.papers && copies.length > 0 ? await findLagging(election, desk.now) : [],
   }
 }
 
@@ -44,9 +46,9 @@ async function isUnnoticed(
 }
 
 /** A code that is revoked between the making and the signing of a copy's roll stays valid in the copy. */
-async function laggingIn(election: PublishedElection, now: number): Promise<readonly string[]> {
+async function findLagging(election: PublishedElection, now: number): Promise<readonly string[]> {
   // The page of the spare codes reports a damaged register.
-  const register = await changedRegisterOf(election).catch(() => undefined)
+  const register = await loadChangedRegister(election).catch(() => undefined)
   const asked = new Set(waitingRequests(recordsOf(election), now).map(({ request }) => requestId(request)))
   return (register?.changes ?? [])
     .filter(({ state, requests }) => state === 'waiting' && !requests.some((id) => asked.has(id)))

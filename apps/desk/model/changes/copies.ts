@@ -8,7 +8,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import type { Desk } from '../desk.ts'
-import { publishedPoll } from '../groups.ts'
+import { fetchPublishedPoll } from '../groups.ts'
 
 export interface OwnCopy {
   readonly uuid: string
@@ -24,7 +24,7 @@ export async function correctedBy({ draft, progress }: ElectionFolder): Promise<
 }
 
 /** Returns this desk's copies of these elections or series, the last published first. */
-export async function ownCopies(
+export async function loadOwnCopies(
   { folder: desk, network }: Desk,
   ids: readonly string[],
 ): Promise<readonly OwnCopy[]> {
@@ -33,23 +33,28 @@ export async function ownCopies(
     const folder = new ElectionFolder(desk, uuid)
     // Another election's damaged files must not hide this one. Its own page reports the fault.
     const corrects = await correctedBy(folder).catch(() => undefined)
-    if (corrects === undefined || !ids.includes(corrects) || (await publishedPoll(folder, network!))) continue
+    if (corrects === undefined || !ids.includes(corrects) || (await fetchPublishedPoll(folder, network!)))
+      continue
     copies.push({ uuid, corrects, record: (await network!.election(uuid)).value?.record })
   }
+
   const timeOf = ({ record }: OwnCopy): number => (record ? draftedAt(record) : 0)
   return copies.sort((a, b) => timeOf(b) - timeOf(a))
 }
 
 /** Returns the published copies of an election that wait for their roll, the newest first. */
-export async function pendingCopies(
+export async function fetchPendingCopies(
   { network }: Desk,
   original: ElectionRecord,
 ): Promise<readonly ElectionRecord[]> {
   if (!hasEndedWithoutResult(original) || original.course?.successor !== undefined) return []
+
   const drafts = ((await network!.elections()).value ?? []).filter(isDraft)
   const readings = await Promise.all(drafts.map(({ uuid }) => network!.election(uuid)))
   return readings
     .flatMap(({ value }) => value?.record ?? [])
-    .filter((one) => !hasEndedWithoutResult(one) && companionOf(one).corrects === original.draft.uuid)
+    .filter(
+      (record) => !hasEndedWithoutResult(record) && companionOf(record).corrects === original.draft.uuid,
+    )
     .sort((a, b) => draftedAt(b) - draftedAt(a))
 }

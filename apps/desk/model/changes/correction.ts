@@ -36,8 +36,8 @@ import { cancellationsOf } from '../tasks/correction.ts'
 import { findTask } from '../tasks/index.ts'
 import { hasOwnKey, isOwnKey } from '../tasks/task.ts'
 import { planCodes, publishCodes, publishedRolls } from '../voters/codes.ts'
-import { digestOf } from '../voters/list.ts'
-import { pendingCopies } from './copies.ts'
+import { hashList } from '../voters/list.ts'
+import { fetchPendingCopies } from './copies.ts'
 
 /** The steps that one signature covers. The first two are hashes of plans. */
 interface CorrectionSteps {
@@ -66,9 +66,11 @@ export function withReachableOpening(draft: DraftContent, now: number, shown = '
     const read = readTime(String(text), now, draft.timeZone)
     return read.ok ? read.value : Number.NaN
   }
+
   const soonest = now + COPY_LEAD_MIN_MS
   const proposed = now + Math.min(COPY_LEAD_MS, (timeOf(draft.closesAt) - now) / 2)
   if (!(timeOf(draft.opensAt) < soonest && proposed >= soonest)) return draft
+
   const opensAt = timeOf(shown) >= soonest ? shown : fieldTime(proposed, draft.timeZone)
   const isOvertaken = timeOf(draft.earliestClosing) <= timeOf(opensAt)
   return { ...draft, opensAt, ...(isOvertaken && { earliestClosing: undefined, leastVoters: undefined }) }
@@ -84,12 +86,15 @@ export async function planCorrection(
   const { snapshot, folder, progress } = edit
   const ending = await planEnding(desk, edit, input)
   if (ending === 'awaited') return undefined
+
   const publishes = ending?.act !== 'change' || signaturesUnder(ending.requests, desk.now).missing <= 1
-  const [original, first] = [originals[0]!, publication.content.drafts[0]!]
+  const original = originals[0]!
+  const first = publication.content.drafts[0]!
   const copy = { ...first, draft: first }
   const maker = findNamedCodeMaker(copy) ?? original.roll?.registrar ?? printerOf(first)
   const voters =
     publishes && accessOf(draft) === 'letters' && isOwnKey(snapshot, maker) ? progress.voters : undefined
+
   return {
     ...input,
     ending,
@@ -99,7 +104,7 @@ export async function planCorrection(
     content: {
       ending: ending && hashOfPlan(ending),
       publication: publishes ? hashOfPlan(publication) : undefined,
-      list: voters && (await digestOf(folder, voters)),
+      list: voters && (await hashList(folder, voters)),
       keepsLetters: await mayKeepLetters(desk, edit, snapshot.registrar, original, copy),
     },
     problems: publication.problems,
@@ -117,14 +122,16 @@ async function planEnding(
   const { administrator, registrar, isRemoved } = snapshot
   const original = originals[0]!
   const live = [
-    ...originals.filter((one) => !hasEndedWithoutResult(one)),
-    ...(await pendingCopies(desk, original)),
+    ...originals.filter((record) => !hasEndedWithoutResult(record)),
+    ...(await fetchPendingCopies(desk, original)),
   ]
   if (live.length === 0) return undefined
+
   if (live.every(({ roll }) => roll === undefined))
     return planDraftWithdrawal(live, reason, { publicKey: administrator! })
+
   const asked = cancellationsOf({ original, edit: uuid }, desk.now)
-  const joined = asked.find((one) => awaits(one, registrar))
+  const joined = asked.find((request) => awaits(request, registrar))
   const hasSigned = joined === undefined && asked.some(({ signed }) => hasOwnKey(snapshot, signed))
   if (hasSigned || isRemoved || !hasOwnKey(snapshot, registrarsOf(original))) return 'awaited'
   return planChange(live, { kind: 'cancel' }, joined?.asked?.reason ?? reason, { publicKey: registrar! })
@@ -142,20 +149,23 @@ export async function signCorrection(
   isCarried: boolean | undefined,
 ): Promise<void> {
   const { ending, publication, draft, content } = plan
-  const sessionOf = async (office: DeskOffice): Promise<SigningSession | undefined> => {
+  const openAs = async (office: DeskOffice): Promise<SigningSession | undefined> => {
     if (office === plan.office) return session
     const key = await desk.keyring.key(office)
     return key && openSession(session, { ...key, office, path: keyPath(desk.folder, office) }, session)
   }
+
   if (ending !== undefined) {
     const outcomes = await signChange(coveredBy(plan, ending), session)
     requireInTime(ending, outcomes)
     if (outcomes.some(({ state }) => state !== 'made')) return
   }
-  const administrator = content.publication && (await sessionOf('administrator'))
+
+  const administrator = content.publication && (await openAs('administrator'))
   if (!administrator) return
   await sendDraft(desk, edit.folder, draft, coveredBy(plan, publication), administrator)
-  const registrar = content.list && (await sessionOf('registrar'))
+
+  const registrar = content.list && (await openAs('registrar'))
   if (!registrar) return
   desk.network!.forgetAll()
   const copy = await loadElection(desk, publication.papers?.id ?? edit.uuid, true)
@@ -174,10 +184,12 @@ async function signRoll(
   const { content, originals } = approved
   const { voters } = copy.progress
   if (voters === undefined || findTask(copy.snapshot, 'codes')?.state !== 'todo') return false
-  if (publishedRolls(copy).length > 0 || (await digestOf(copy.folder, voters)) !== content.list) return false
+  if (publishedRolls(copy).length > 0 || (await hashList(copy.folder, voters)) !== content.list) return false
+
   const { problems, keepsCodes, count } = await planCodes(desk, copy, voters)
   const hasNewVoters = count > (eligibleOf(originals[0]!)?.voters ?? count)
   if (problems.length > 0 || keepsCodes !== content.keepsLetters || hasNewVoters) return false
+
   await publishCodes(desk, copy, voters, { ...session, approved })
   return true
 }

@@ -19,12 +19,13 @@ const origins = new WeakMap<NetworkCache, Map<string, FirstDraft>>()
 /** Returns the list with each election's latest copy under the election's first uuid. */
 export async function withLatestCopies(
   network: NetworkCache,
-  all: readonly ElectionListEntry[],
+  entries: readonly ElectionListEntry[],
 ): Promise<readonly ElectionListEntry[]> {
   const known = origins.get(network) ?? new Map<string, FirstDraft>()
   origins.set(network, known)
+
   // Only its record shows that an election without a place, or with an unlisted original, is a copy.
-  const unread = all
+  const unread = entries
     .filter(({ uuid }) => !known.has(uuid) && !seriesIdIn(uuid) && !pollIdIn(uuid))
     .sort((a, b) => Number(hasEnded(b)) - Number(hasEnded(a)))
   const read = async ({ uuid }: ElectionListEntry): Promise<void> => {
@@ -36,12 +37,16 @@ export async function withLatestCopies(
       known.set(uuid, { uuid: origin.draft.uuid, name: origin.draft.name })
   }
   await Promise.all(unread.slice(-REQUESTS_READ_MAX).map(read))
-  const originals = new Map(all.map((one) => [one.course?.successor, one]))
-  const originOf = (one: ElectionListEntry): FirstDraft =>
-    known.get(one.uuid) ?? (originals.has(one.uuid) ? originOf(originals.get(one.uuid)!) : one)
-  const rank = (one: ElectionListEntry): number =>
-    one.course?.successor ? 0 : 1 + 2 * Number(!hasEndedWithoutResult(one)) + Number(one.roll !== undefined)
-  return [...groupBy(all, (one) => originOf(one).uuid)].map(([uuid, versions]) => {
+
+  const originals = new Map(entries.map((entry) => [entry.course?.successor, entry]))
+  const originOf = (entry: ElectionListEntry): FirstDraft =>
+    known.get(entry.uuid) ?? (originals.has(entry.uuid) ? originOf(originals.get(entry.uuid)!) : entry)
+  const rank = (entry: ElectionListEntry): number =>
+    entry.course?.successor
+      ? 0
+      : 1 + 2 * Number(!hasEndedWithoutResult(entry)) + Number(entry.roll !== undefined)
+
+  return [...groupBy(entries, (entry) => originOf(entry).uuid)].map(([uuid, versions]) => {
     const latest = versions.toSorted((a, b) => rank(b) - rank(a))[0]!
     // The name of an electorate also names its poll.
     return { ...latest, uuid, name: (pollIdIn(uuid) ? originOf(latest) : latest).name }

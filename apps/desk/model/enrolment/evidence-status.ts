@@ -40,6 +40,7 @@ export function evidenceStatus(
   const desks = Math.max(all.length, Math.min(terms.audiences.length, registrars.length) - leftOut.length)
   const times = agreeing.map(({ at }) => at).sort((a, b) => b - a)
   const at = times[Math.floor(desks / 2)]
+
   // A file exported before enrolment ended might be incomplete. A file whose `terms` differ from the
   // majority's might have been exported before its enrolment server's settings changed.
   const end = finalFrom(terms)
@@ -49,10 +50,11 @@ export function evidenceStatus(
   const lastEnd = Math.max(...all.map(({ head }) => head.terms.closesAt))
   const mayBeOutdated = ({ head }: ImportedEvidence): boolean =>
     lastEnd > terms.closesAt && head.terms.closesAt < lastEnd
-  const settled = all.filter((one) => (one.at >= end || !isOver) && !mayBeOutdated(one))
+  const settled = all.filter((file) => (file.at >= end || !isOver) && !mayBeOutdated(file))
   const awaited = registrars.filter(
     (key) => !leftOut.includes(key) && !settled.some(({ registrar }) => registrar === key),
   )
+
   if (at === undefined) return { standing: 'few', at: times[0]!, awaited }
   const isSure = isOver && awaited.length === 0
   return { standing: isSure ? 'agreed' : 'doubtful', at, awaited }

@@ -37,7 +37,7 @@ import { inLongTurn } from '../../store/turns.ts'
 import type { DeskElection } from '../load-election.ts'
 import { enrolledIn } from '../tasks/enrolment.ts'
 import { hasOwnKey } from '../tasks/task.ts'
-import { votersOf } from '../voters/list.ts'
+import { loadVoters } from '../voters/list.ts'
 import { evidenceStatus } from './evidence-status.ts'
 import { storeEnrolmentRegisters } from './registers.ts'
 
@@ -112,6 +112,7 @@ async function addFile(
   await makePrivateDirectory(directory)
   const path = join(directory, `.${randomUUID()}`)
   await replaceFile(path, bytes, 0o600)
+
   try {
     const head = await readHead(path)
     const { registrar } = head.key
@@ -123,33 +124,38 @@ async function addFile(
     if (!expected.registrars.includes(registrar))
       throw new OfficeError('evidence-invalid', `the key ${registrar} is no registrar of this election`)
     await verifyEvidence(path)
-    const stored = await storedFiles(folder, expected)
-    const own = stored.filter((one) => one.registrar === registrar)
-    const newer = own.find((one) => isOlder(head, one.head))
-    const isKept = (one: EvidenceHead): boolean => expected.isPublished || isFinal(one)
+
+    const stored = await loadEvidence(folder, expected)
+    const earlier = stored.filter((file) => file.registrar === registrar)
+    const newer = earlier.find((file) => isOlder(head, file.head))
+    const isKept = (fileHead: EvidenceHead): boolean => expected.isPublished || isFinal(fileHead)
     // Refuse an outdated file. Registrars hold copies of each other's files, so any registrar could pass on
     // an old copy.
     if (newer !== undefined && !isKept(head))
       throw new OfficeError('evidence-older', `a newer file of ${expected.registrarName(registrar)} is here`)
+
     const fingerprint = await computeFingerprint(path)
-    const isReplaced = (one: Stored): boolean => isOlder(one.head, head) || one.head.exportedAt === undefined
-    const dropped = own.filter(
-      (one) => one.fingerprint === fingerprint || (!isKept(one.head) && isReplaced(one)),
+    const isReplaced = (file: Stored): boolean =>
+      isOlder(file.head, head) || file.head.exportedAt === undefined
+    const dropped = earlier.filter(
+      (file) => file.fingerprint === fingerprint || (!isKept(file.head) && isReplaced(file)),
     )
     const brought = { path, head, registrar, fingerprint, broughtAt: newer?.broughtAt ?? Date.now() }
-    const files = [...stored.filter((one) => !dropped.includes(one)), brought]
+    const files = [...stored.filter((file) => !dropped.includes(file)), brought]
+
     await storeEnrolmentRegisters(folder, await enrolmentFile(folder).read(), expected)
     const counted = await countAll(folder, files, expected, reporter)
     const name = `${fingerprint}.evidence`
-    const named = counted.files.map((one) => (one.fingerprint === fingerprint ? { ...one, name } : one))
+    const named = counted.files.map((file) => (file.fingerprint === fingerprint ? { ...file, name } : file))
     // Store the result of the count before the evidence file, because a result that is too large cannot be
     // stored. In the reverse order, that failure would leave behind an evidence file that no page lists.
-    const kept = await keepCount(folder, { ...counted, files: named }).catch((error: unknown) => {
+    const saved = await saveCount(folder, { ...counted, files: named }).catch((error: unknown) => {
       throw withFiles(error, files, expected)
     })
+
     await moveDurably(path, join(directory, name))
-    for (const one of dropped) if (basename(one.path) !== name) await rm(one.path)
-    await storeEnrolmentRegisters(folder, kept, expected)
+    for (const file of dropped) if (basename(file.path) !== name) await rm(file.path)
+    await storeEnrolmentRegisters(folder, saved, expected)
   } finally {
     await rm(path, { force: true })
   }
@@ -162,8 +168,8 @@ export function countAgain(
   reporter: Reporter,
 ): Promise<CountedEvidence> {
   return inLongTurn(folder, async () => {
-    const counted = await countAll(folder, await storedFiles(folder, expected), expected, reporter)
-    await storeEnrolmentRegisters(folder, await keepCount(folder, counted), expected)
+    const counted = await countAll(folder, await loadEvidence(folder, expected), expected, reporter)
+    await storeEnrolmentRegisters(folder, await saveCount(folder, counted), expected)
     return counted
   })
 }
@@ -190,16 +196,19 @@ async function removeFiles(
 ): Promise<void> {
   const before = await loadCounted(folder)
   if (before === undefined) return
+
   const removed: string[] = []
-  for (const path of await storedPaths(folder)) {
+  for (const path of await listEvidence(folder)) {
     const known = before.files?.find(({ name }) => name === basename(path))
     if ((known ?? (await readHead(path)).key).registrar === registrar) removed.push(path)
   }
   if (removed.length === 0) return
+
   await storeEnrolmentRegisters(folder, before, expected)
-  const left = await storedFiles(folder, expected, removed)
-  const counted = await keepCount(folder, await countAll(folder, left, expected, reporter))
+  const left = await loadEvidence(folder, expected, removed)
+  const counted = await saveCount(folder, await countAll(folder, left, expected, reporter))
   for (const path of removed) await rm(path)
+
   // If no evidence is left, delete the stored result too. As long as a result exists, the desk assumes that
   // voters log in to enrol. One registrar's file must not be able to make that assumption permanent.
   if (left.length === 0) await rm(enrolmentFile(folder).path)
@@ -211,18 +220,18 @@ export async function confirmCount(folder: ElectionFolder): Promise<void> {
   await enrolmentFile(folder).change((counted) => ({ ...counted, standing: 'agreed' }))
 }
 
-async function storedPaths(folder: ElectionFolder): Promise<readonly string[]> {
+async function listEvidence(folder: ElectionFolder): Promise<readonly string[]> {
   const names = await readdir(evidenceFolder(folder))
   return names.filter((name) => name.endsWith('.evidence')).map((name) => evidencePath(folder, name))
 }
 
-async function storedFiles(
+async function loadEvidence(
   folder: ElectionFolder,
   { registrars }: EvidenceInputs,
   without: readonly string[] = [],
 ): Promise<readonly Stored[]> {
   const counted = await enrolmentFile(folder).read()
-  const paths = (await storedPaths(folder)).filter((path) => !without.includes(path))
+  const paths = (await listEvidence(folder)).filter((path) => !without.includes(path))
   const files = await Promise.all(
     paths.map(async (path) => {
       const head = await readHead(path)
@@ -251,22 +260,25 @@ async function countAll(
     throw withFiles(error, stored, expected)
   }
   const chosen = await chooseFiles(stored).catch(fail)
+
   const sorted = stored.toSorted((a, b) =>
     a.registrar + a.fingerprint < b.registrar + b.fingerprint ? -1 : 1,
   )
   const leftOut = chosen.leftOut.map(({ registrar }) => registrar)
-  const others = sorted.filter((one) => !chosen.counting.includes(one))
+  const others = sorted.filter((file) => !chosen.counting.includes(file))
   const choice = { counting: chosen.counting, others, leftOut }
-  const counted = await count(folder, choice, expected, reporter).catch(fail)
-  const files = sorted.map((one) => {
-    const { path, registrar, fingerprint } = one
-    return { name: basename(path), registrar, fingerprint, isUsed: chosen.counting.includes(one) }
+  const counted = await countFiles(folder, choice, expected, reporter).catch(fail)
+
+  const files = sorted.map((file) => {
+    const { path, registrar, fingerprint } = file
+    return { name: basename(path), registrar, fingerprint, isUsed: chosen.counting.includes(file) }
   })
   const brought = Object.fromEntries(
     registrars.flatMap((key) =>
-      stored.filter((one) => one.registrar === key).map((one) => [key, one.broughtAt]),
+      stored.filter((file) => file.registrar === key).map((file) => [key, file.broughtAt]),
     ),
   )
+
   // The clerk can confirm that no file is missing only while signing a roll. So if no roll is left to sign,
   // treat the files as complete if they reproduce an accepted roll.
   const isSettled = open.length === 0 && (await findMatchingRolls(folder, counted, accepted)).length > 0
@@ -305,26 +317,28 @@ function stateText({ accepted, open }: EvidenceInputs): string {
   return accepted.size === 0 ? '' : [...accepted.values(), ...open].sort().join(' ')
 }
 
-async function count(
+async function countFiles(
   folder: ElectionFolder,
   { counting, others, leftOut }: Choice,
   { voters, weightScale, registrars, registrarName, accepted }: EvidenceInputs,
   reporter: Reporter,
 ): Promise<CountedEvidence> {
-  const all = counting.map((one) => ({ ...one, at: exportTime(one.head, one.broughtAt) }))
+  const all = counting.map((file) => ({ ...file, at: exportTime(file.head, file.broughtAt) }))
   const undated = all.filter(({ head }) => head.exportedAt === undefined).map(({ registrar }) => registrar)
   const empty = COUNTED.parse({ version: 1, undated, eligible: voters.voters })
   const agreeing = selectAgreeingFiles(all)
   const terms = agreeing[0]?.head.terms
+
   if (terms === undefined) {
-    const given = [...leftOut, ...all.map(({ registrar }) => registrar)]
-    const awaited = registrars.filter((key) => !given.includes(key))
+    const present = [...leftOut, ...all.map(({ registrar }) => registrar)]
+    const awaited = registrars.filter((key) => !present.includes(key))
     return { ...empty, standing: all.length === 0 ? 'few' : 'differing', awaited }
   }
+
   const lists = `lists-${randomUUID()}`
   const out = join(evidenceFolder(folder), lists)
   const options = {
-    list: rescaleList(await votersOf(folder, voters), weightScale),
+    list: rescaleList(await loadVoters(folder, voters), weightScale),
     out,
     registrars,
     registrarName,
@@ -337,6 +351,7 @@ async function count(
     if (isFailure(error, 'nobody-enrolled')) return undefined
     throw error
   })
+
   return {
     ...empty,
     ...evidenceStatus({ all, agreeing, terms, leftOut }, registrars),
@@ -367,7 +382,7 @@ function faultValues({ code, desk = '', people }: MergeWarning): WarningValues {
   return { code, registrar: desk, people: people.slice(0, TRANSLATED_NAMES_MAX), more }
 }
 
-async function keepCount(folder: ElectionFolder, counted: CountedEvidence): Promise<CountedEvidence> {
+async function saveCount(folder: ElectionFolder, counted: CountedEvidence): Promise<CountedEvidence> {
   const directory = evidenceFolder(folder)
   await enrolmentFile(folder).change(() => counted)
   for (const name of await readdir(directory))
@@ -383,12 +398,13 @@ export function expectedOf({ slowest, snapshot }: DeskElection, voters: StoredLi
   const isPublished = enrolledIn(snapshot).some(({ roll, rolls }) => roll !== undefined || rolls.length > 0)
   // Include exchanges without voters, because the next file can add voters to them.
   const open = enrolledIn({ ...snapshot, files: { ...snapshot.files, exchangesWithVoters: undefined } })
-    .filter((one) => one.roll === undefined && !hasEndedWithoutResult(one))
+    .filter((record) => record.roll === undefined && !hasEndedWithoutResult(record))
     .map(({ draft }) => draft.uuid)
   // Include reserve exchanges, because a reserve's accepted roll is used if the first exchange is abandoned.
   const living = (snapshot.exchanges ?? [])
     .map(({ record }) => record)
-    .filter((one) => !hasEndedWithoutResult(one))
+    .filter((record) => !hasEndedWithoutResult(record))
+
   const accepted = new Map<string, string>()
   const signed: string[] = []
   for (const { draft, roll } of new Set([...enrolledIn(snapshot), ...living])) {
@@ -396,6 +412,7 @@ export function expectedOf({ slowest, snapshot }: DeskElection, voters: StoredLi
     accepted.set(draft.uuid, toHex(roll.hash))
     if (hasOwnKey(snapshot, roll.signers)) signed.push(draft.uuid)
   }
+
   return {
     voters,
     weightScale: statedScale(slowest!.record),

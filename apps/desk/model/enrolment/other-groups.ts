@@ -34,12 +34,12 @@ export interface RollOverlap {
  */
 export function otherGroups({ snapshot }: DeskElection, roll: MadeRoll): readonly ElectionRecord[] {
   const records = (snapshot.exchanges ?? []).map(({ record }) => record)
-  const own = records.find(({ draft }) => draft.uuid === roll.election)
-  const stated = own && exchangeIn(own.draft.questions)
-  if (stated === undefined || own?.roll !== undefined || hasEndedWithoutResult(own)) return []
+  const exchange = records.find(({ draft }) => draft.uuid === roll.election)
+  const stated = exchange && exchangeIn(exchange.draft.questions)
+  if (stated === undefined || exchange?.roll !== undefined || hasEndedWithoutResult(exchange)) return []
   return records.filter(({ draft }) => {
-    const other = exchangeIn(draft.questions)
-    return other?.weight !== stated.weight || other.group !== stated.group
+    const terms = exchangeIn(draft.questions)
+    return terms?.weight !== stated.weight || terms.group !== stated.group
   })
 }
 
@@ -48,7 +48,7 @@ export function otherGroups({ snapshot }: DeskElection, roll: MadeRoll): readonl
  * rolls that this registrar has signed, because a cheating registrar can add the missing signatures at any
  * time.
  */
-export async function overlapOf(
+export async function findOverlap(
   election: DeskElection,
   counted: CountedEvidence,
   roll: MadeRoll,
@@ -56,13 +56,14 @@ export async function overlapOf(
 ): Promise<RollOverlap> {
   const { folder, snapshot } = election
   const countedOn = async (uuid: string): Promise<readonly RegisterEntry[]> => {
-    const made = counted.rolls.find((one) => one.election === uuid)
+    const made = counted.rolls.find((candidate) => candidate.election === uuid)
     return made === undefined ? [] : readRegister(uuid, registerPath(folder, counted, made))
   }
+
   const elsewhere = new Set<string>()
   let isUnknown = false
-  for (const { draft, roll: accepted, rolls } of others.filter((one) => !hasEndedWithoutResult(one))) {
-    const signed = accepted ? [accepted] : rolls.filter((one) => hasOwnKey(snapshot, one.signers))
+  for (const { draft, roll: accepted, rolls } of others.filter((record) => !hasEndedWithoutResult(record))) {
+    const signed = accepted ? [accepted] : rolls.filter((pending) => hasOwnKey(snapshot, pending.signers))
     for (const { hash } of signed) {
       const path = storedRegisterPath(folder, hash)
       if (existsSync(path)) {
@@ -70,18 +71,19 @@ export async function overlapOf(
         // count puts each person in only one group. So if such an entry matches a name on `roll`, it belongs
         // to a different person with the same name.
         const unchanged = new Set((await countedOn(draft.uuid)).map(entryText))
-        for (const one of await readRegister(draft.uuid, path))
-          if (!unchanged.has(entryText(one))) elsewhere.add(nameKey(one.name))
+        for (const entry of await readRegister(draft.uuid, path))
+          if (!unchanged.has(entryText(entry))) elsewhere.add(nameKey(entry.name))
       } else {
         const hashes = new Map([[draft.uuid, toHex(hash)]])
         isUnknown ||= (await findMatchingRolls(folder, counted, hashes)).length === 0
       }
     }
   }
-  const own = elsewhere.size === 0 ? [] : await countedOn(roll.election)
+
+  const entries = elsewhere.size === 0 ? [] : await countedOn(roll.election)
   // Compare only the names, because a correction to the list of voters can change voter numbers and e-mail
   // addresses.
-  const twice = own.filter(({ name }) => elsewhere.has(nameKey(name)))
+  const twice = entries.filter(({ name }) => elsewhere.has(nameKey(name)))
   return { twice: twice.map(({ name }) => name), isUnknown }
 }
 
@@ -89,13 +91,13 @@ export async function overlapOf(
  * Compares each roll that is not accepted yet with the other groups' rolls, using the cached state of the
  * network.
  */
-export async function overlapOfAll(election: DeskElection, counted: CountedEvidence): Promise<RollOverlap> {
-  const all: RollOverlap[] = []
+export async function findOverlaps(election: DeskElection, counted: CountedEvidence): Promise<RollOverlap> {
+  const overlaps: RollOverlap[] = []
   for (const roll of counted.rolls)
-    all.push(await overlapOf(election, counted, roll, otherGroups(election, roll)))
+    overlaps.push(await findOverlap(election, counted, roll, otherGroups(election, roll)))
   return {
-    twice: [...new Set(all.flatMap(({ twice }) => twice))],
-    isUnknown: all.some((one) => one.isUnknown),
+    twice: [...new Set(overlaps.flatMap(({ twice }) => twice))],
+    isUnknown: overlaps.some((overlap) => overlap.isUnknown),
   }
 }
 
@@ -103,6 +105,6 @@ function personText({ name, id = '', email = '' }: RegisterEntry): string {
   return JSON.stringify([name, id, email])
 }
 
-function entryText(one: RegisterEntry): string {
-  return personText(one) + toHex(one.credentialOf())
+function entryText(entry: RegisterEntry): string {
+  return personText(entry) + toHex(entry.credentialOf())
 }

@@ -63,6 +63,7 @@ export async function storeEnrolmentRegister(
     // It needs no encryption, and so no key, because it follows from the plain evidence.
     return replaceFileAtomically(storedRegisterPath(folder, hash), register, 0o600)
   }
+
   // If the election has no exchange, copy the roll and its register into the `credentials` folder. Never
   // overwrite voting codes in that folder.
   if ((await codesIn(folder.credentials)).length > 0) return
@@ -81,24 +82,25 @@ export async function isRegisterStored(
 ): Promise<boolean> {
   const { hash } = await readRoll(rollPath(folder, counted, roll))
   if (counted.isExchange) return existsSync(storedRegisterPath(folder, hash))
-  const kept = await folder.roll()
-  return kept !== undefined && equalBytes((await readRoll(kept)).hash, hash)
+  const path = await folder.roll()
+  return path !== undefined && equalBytes((await readRoll(path)).hash, hash)
 }
 
 /**
  * Maps the uuid of each exchange that has an accepted roll to the path of that roll's register. Leaves out an
  * exchange if this desk does not have the register.
  */
-export async function acceptedRegisters({
+export async function findAcceptedRegisters({
   folder,
   snapshot,
 }: DeskElection): Promise<ReadonlyMap<string, string>> {
   const accepted = acceptedRolls(snapshot)
   const counted = await loadCounted(folder)
   const matching = counted === undefined ? [] : await findMatchingRolls(folder, counted, accepted)
+
   const registers = new Map<string, string>()
   for (const [election, hash] of accepted) {
-    const roll = matching.find((one) => one.election === election)
+    const roll = matching.find((made) => made.election === election)
     const paths = [storedRegisterPath(folder, fromHex(hash)!)]
     if (roll !== undefined) paths.push(registerPath(folder, counted!, roll))
     for (const path of paths) if (!registers.has(election) && existsSync(path)) registers.set(election, path)

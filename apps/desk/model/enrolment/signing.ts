@@ -16,9 +16,9 @@ import { fileIn } from '../../store/files.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../load-election.ts'
 import { heldExchanges } from '../tasks/enrolment.ts'
-import { votersOf } from '../voters/list.ts'
+import { loadVoters } from '../voters/list.ts'
 import { signOwnRolls } from '../voters/rolls.ts'
-import { otherGroups, overlapOf } from './other-groups.ts'
+import { findOverlap, otherGroups } from './other-groups.ts'
 import { isRegisterStored, storeEnrolmentRegister } from './registers.ts'
 
 /** The clerk's answers in the form. */
@@ -46,19 +46,22 @@ export async function signAll(
 ): Promise<void> {
   const readAgain = async ({ draft }: ElectionRecord): Promise<ElectionRecord> =>
     (await session.client.election(draft.uuid)).record
+
   /**
    * Signs one roll. Returns false if the roll is skipped because it overlaps, or might overlap, another
    * group's roll.
    */
   const sign = async (roll: MadeRoll): Promise<boolean> => {
     const others = await Promise.all(otherGroups(election, roll).map(readAgain))
-    const { twice, isUnknown } = await overlapOf(election, counted, roll, others)
+    const { twice, isUnknown } = await findOverlap(election, counted, roll, others)
     if ((twice.length > 0 && !allowsTwice) || (isUnknown && !isComplete)) return false
+
     if (!(await isRegisterStored(election.folder, counted, roll)))
       await storeEnrolmentRegister(election.folder, counted, roll)
     await signIfOpen(desk, session, roll.election, rollPath(election.folder, counted, roll))
     return true
   }
+
   const failures: unknown[] = []
   const left = new Set(counted.rolls.filter((roll) => !isSpare(election, roll)))
   let before: number
@@ -74,6 +77,7 @@ export async function signAll(
       left.delete(roll)
     }
   } while (left.size < before)
+
   if (failures.length > 0) throw failures[0]
 }
 
@@ -84,14 +88,14 @@ export async function signAll(
  */
 function isSpare({ uuid, snapshot }: DeskElection, roll: MadeRoll): boolean {
   if (roll.election === uuid) return false
-  const isIt = ({ record }: ElectionWithCeremony): boolean => record.draft.uuid === roll.election
-  const exchange = snapshot.exchanges?.find(isIt)
+  const isOfRoll = ({ record }: ElectionWithCeremony): boolean => record.draft.uuid === roll.election
+  const exchange = snapshot.exchanges?.find(isOfRoll)
   // Do not sign while the exchanges are unknown. Both this check and the check for overlaps between groups
   // need them.
   if (exchange === undefined)
     throw new OfficeError('no-peer', 'the network has not said which exchanges there are; try again')
   const isReserve = exchangeIn(exchange.record.draft.questions)?.isReserve === true
-  return isReserve && !heldExchanges(snapshot).some(isIt)
+  return isReserve && !heldExchanges(snapshot).some(isOfRoll)
 }
 
 /** Computes the election's roll from its exchanges, and signs it. The clerk has agreed to skip abandoned ones. */
@@ -102,8 +106,9 @@ export async function signExchanged(
 ): Promise<void> {
   const out = fileIn(folder.path, 'exchanged')
   await rm(out, { recursive: true, force: true })
+
   const options = {
-    list: progress.voters && (await votersOf(folder, progress.voters)),
+    list: progress.voters && (await loadVoters(folder, progress.voters)),
     out,
     withoutAbandoned: true,
   }
@@ -124,6 +129,7 @@ async function signIfOpen(
   if (record.roll !== undefined && publishes)
     warn(session.reporter, (t) => t.otherListAccepted({ election: uuid }))
   if (record.roll !== undefined || hasEndedWithoutResult(record)) return
+
   // Signing a reserve's roll is safe here, because `signAll` has left out the reserves that are not needed.
   await signOwnRolls(desk, session, uuid, file, {
     publishes,

@@ -12,23 +12,25 @@ import {
 } from '../../../office/register/turnout/participation.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { cancelledIn, knownRegisters } from '../spares.ts'
-import { storedRegister } from '../voters/stored-register.ts'
+import { findStoredRegister } from '../voters/stored-register.ts'
 import { registerOf } from './people.ts'
 
 /** Returns the registers that this desk has made or kept. Throws if one is missing. */
-export async function papersRegisters(election: DeskElection): Promise<PapersRegisters> {
+export async function loadPapersRegisters(election: DeskElection): Promise<PapersRegisters> {
   const missing = (name: string): never => {
     throw new OfficeError(
       'file-not-found',
       `this desk has no register of "${name}"; use a desk that has signed its roll`,
     )
   }
-  const all = (await registerOf(election)) ?? (await storedRegister(election)) ?? missing(election.name)
+
+  const all = (await registerOf(election)) ?? (await findStoredRegister(election)) ?? missing(election.name)
   const { papers, cancelled = [] } = await knownRegisters(election, all)
   const paired = (read: CertifiedElection): RegisteredPaper => {
-    const known = [...papers, ...cancelled].find((one) => one.read.record === read.record)
+    const known = [...papers, ...cancelled].find((paper) => paper.read.record === read.record)
     return { read, register: known?.register ?? missing(read.record.draft.name) }
   }
+
   const live = election.members.filter(
     ({ record }) => !hasEndedWithoutResult(record) && record.roll !== undefined,
   )
@@ -36,18 +38,18 @@ export async function papersRegisters(election: DeskElection): Promise<PapersReg
 }
 
 /** Returns a box for each ballot paper, or the only box of an ordinary election. */
-export async function boxesOf(election: DeskElection): Promise<readonly RegisterElection[]> {
+export async function loadBoxes(election: DeskElection): Promise<readonly RegisterElection[]> {
   if (election.papers === undefined) return election.members.map((read) => ({ read }))
-  return (await loadVoterRegister(await papersRegisters(election))).boxes()
+  return (await loadVoterRegister(await loadPapersRegisters(election))).boxes()
 }
 
 /** Says how each voter of this desk's registers has taken part, also on corrected ballot papers. */
-export async function participationIn(
+export async function fetchParticipation(
   client: Client,
   election: DeskElection,
   reporter: Reporter,
 ): Promise<readonly Participant[]> {
-  if (election.papers) return participationOnPapers(client, await papersRegisters(election), reporter)
-  const register = (await registerOf(election)) ?? (await storedRegister(election)) ?? ''
+  if (election.papers) return participationOnPapers(client, await loadPapersRegisters(election), reporter)
+  const register = (await registerOf(election)) ?? (await findStoredRegister(election)) ?? ''
   return readParticipation(client, election.uuid, register, reporter)
 }

@@ -18,10 +18,10 @@ import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../load-election.ts'
 import { originalsIn, recordsOf } from '../members.ts'
-import { changedRegisterOf, registerFor } from '../spares.ts'
+import { loadChangedRegister, registerFor } from '../spares.ts'
 import { refusedIn } from './copies.ts'
-import { paperPeopleOf } from './people.ts'
-import { takenBackAmong } from './unstrike.ts'
+import { loadPaperPeople } from './people.ts'
+import { fetchTakenBack } from './unstrike.ts'
 
 /** Finds the people who are struck off in a copy's original only; undefined without both registers. */
 async function compareWithOriginal(
@@ -31,8 +31,10 @@ async function compareWithOriginal(
 ): Promise<CarryComparison<KnownVoter> | undefined> {
   const [original] = originalsIn(home, copy)
   if (original === undefined) return undefined
-  const [register, oldRegister] = [await registerFor(home, copy), await registerFor(home, original)]
+  const register = await registerFor(home, copy)
+  const oldRegister = await registerFor(home, original)
   if (register === undefined || oldRegister === undefined) return undefined
+
   const { client } = await network!.connection()
   const carried = await fetchCarriedStrikes(client, copy, { register, oldRegister }).catch(
     (error: unknown) => {
@@ -42,12 +44,13 @@ async function compareWithOriginal(
     },
   )
   if (carried === undefined) return undefined
-  const find = finderOf((await paperPeopleOf(home)) ?? [])
+
+  const find = finderOf((await loadPaperPeople(home)) ?? [])
   const lacking = await fetchUncarried(client, copy, carried.voters)
   const people = lacking.flatMap(({ person }) => find(person) ?? [])
   // A cancelled ballot paper keeps a wrong strike that the registrars later take back on the other papers.
   const ended = original.course?.cancelledAt ?? Infinity
-  const restored = await takenBackAmong(client, home, people, ({ time }) => time >= ended)
+  const restored = await fetchTakenBack(client, home, people, ({ time }) => time >= ended)
   return {
     found: carried.voters.length - lacking.length + people.length,
     uncarried: people.filter((voter) => !restored.includes(voter)),
@@ -55,13 +58,13 @@ async function compareWithOriginal(
 }
 
 /** Returns ticks for the struck-off voters of a copy's original, even if another desk ticked them. */
-export async function uncarriedTicks(
+export async function findUncarriedTicks(
   desk: Desk,
   home: DeskElection,
   copy: ElectionRecord,
 ): Promise<readonly KnownVoter[] | undefined> {
-  const own = home.papers && { copies: { [copy.draft.uuid]: 'yes' as const } }
-  return (await compareWithOriginal(desk, home, copy))?.uncarried.map((voter) => ({ ...voter, ...own }))
+  const decision = home.papers && { copies: { [copy.draft.uuid]: 'yes' as const } }
+  return (await compareWithOriginal(desk, home, copy))?.uncarried.map((voter) => ({ ...voter, ...decision }))
 }
 
 /** Gives a release the registers of these elections and series. */
@@ -69,10 +72,12 @@ export function registersOf(desk: Desk, homes: readonly DeskElection[]): Registe
   return {
     loadVoters: async (series) => {
       const home = homes.find(({ uuid }) => uuid === series)
-      return home && changedRegisterOf(home)
+      return home && loadChangedRegister(home)
     },
     findUncarried: async (record) => {
-      const home = homes.find((one) => recordsOf(one).some(({ draft }) => draft.uuid === record.draft.uuid))
+      const home = homes.find((candidate) =>
+        recordsOf(candidate).some(({ draft }) => draft.uuid === record.draft.uuid),
+      )
       if (home === undefined) return undefined
       const { client } = await desk.network!.connection()
       return checkCarried(client, record, async (copy) => {
@@ -87,8 +92,11 @@ export function registersOf(desk: Desk, homes: readonly DeskElection[]): Registe
 }
 
 /** Returns the ballots of corrected papers whose codes are revoked on another paper. */
-export async function missedIn({ network }: Desk, home: DeskElection): Promise<readonly MissedRevocation[]> {
+export async function findMissedRevocations(
+  { network }: Desk,
+  home: DeskElection,
+): Promise<readonly MissedRevocation[]> {
   const register =
-    home.papers && recordsOf(home).some(isCorrectedElectionCopy) && (await changedRegisterOf(home))
+    home.papers && recordsOf(home).some(isCorrectedElectionCopy) && (await loadChangedRegister(home))
   return register ? fetchMissedRevocations((await network!.connection()).client, register) : []
 }

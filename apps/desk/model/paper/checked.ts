@@ -21,9 +21,9 @@ export function uncheckedAmong(
   voters: readonly KnownVoter[],
   people: readonly KnownVoter[] = [],
 ): readonly KnownVoter[] {
-  const own = new Map(people.map((person) => [person.credential, person]))
+  const byCredential = new Map(people.map((person) => [person.credential, person]))
   return voters.filter(({ name, about, credential, code, source }) => {
-    const known = own.get(credential)
+    const known = byCredential.get(credential)
     const isScanned = code !== undefined && source === undefined
     return !isScanned && (known?.name !== name || ![known.about, earlierAboutOf(known)].includes(about))
   })
@@ -35,7 +35,7 @@ export function uncheckedAmong(
  * matching ticket could point to the wrong person.
  */
 export function ownerOfCode(people: readonly KnownVoter[], credential: string): KnownVoter | undefined {
-  return people.find((one) => one.credential === credential && !one.isTicket)
+  return people.find((person) => person.credential === credential && !person.isTicket)
 }
 
 /** Maximum number of names that are shown from an imported file. */
@@ -55,16 +55,17 @@ export function checkLines(
   people: readonly (KnownVoter & ListedPerson)[] = [],
   absent: readonly ListedPerson[] = [],
 ): { readonly voters: readonly KnownVoter[]; readonly contradicting: readonly string[] } {
-  const own = new Map(people.map((person) => [person.credential, person]))
+  const byCredential = new Map(people.map((person) => [person.credential, person]))
   const names = new Set(people.map(({ name }) => nameKey(name)))
   const marks = new Set([...people, ...absent].flatMap(marksOf))
+
   const voters: KnownVoter[] = []
   const contradicting: string[] = []
   const withCode = new Set<string>()
   for (const line of lines) {
     if (contradicting.length === NAMES_SHOWN) break
     const { name, about, credential, code } = line
-    const known = own.get(credential)
+    const known = byCredential.get(credential)
     if (code !== undefined) {
       if (withCode.has(credential)) continue
       withCode.add(credential)
@@ -102,6 +103,6 @@ function meansNamesake(
   holder: ListedPerson,
   marks: ReadonlySet<string>,
 ): boolean {
-  const told = about.split(', ').flatMap((id) => marksOf({ name, id }))
-  return told.some((mark) => marks.has(mark)) && !marksOf(holder).some((mark) => told.includes(mark))
+  const stated = about.split(', ').flatMap((id) => marksOf({ name, id }))
+  return stated.some((mark) => marks.has(mark)) && !marksOf(holder).some((mark) => stated.includes(mark))
 }

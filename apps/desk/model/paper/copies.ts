@@ -33,7 +33,7 @@ export function namedIn(record: ElectionRecord): number {
 
 /** Returns the uuids of the corrected copies that take strikes, or have closed. */
 export function copiesAmong(records: readonly ElectionRecord[]): readonly string[] {
-  const held = records.filter((one) => canStrikeVotersOff(one) || hasCountBegun(one))
+  const held = records.filter((record) => canStrikeVotersOff(record) || hasCountBegun(record))
   return held.filter(isCorrectedElectionCopy).map(({ draft }) => draft.uuid)
 }
 
@@ -49,7 +49,11 @@ export function refusedIn({ copies = [], carried }: PaperFile): readonly (readon
 }
 
 /** Records in the ticks for an unclear name that their ballots are as old as the name's list. */
-export function dated(file: PaperFile, name: string, voters: readonly KnownVoter[]): readonly KnownVoter[] {
+export function dateTicks(
+  file: PaperFile,
+  name: string,
+  voters: readonly KnownVoter[],
+): readonly KnownVoter[] {
   const known = Object.entries(file.unclearOn ?? {}).filter(([, names]) => names.includes(name))
   const copies = Object.fromEntries([...refusedIn(file), ...known.map(([uuid]) => [uuid, 'yes'] as const)])
   return voters.map((voter) => ({ ...voter, copies }))
@@ -80,31 +84,33 @@ export function withClerkDecision(
     }
     return { ...line, copies }
   }
+
   // A signed line gains a copy only when the registrar signs it again.
   const sent = file.sent.map((line) => decide(line, false, true))
   const waiting = file.waiting.map((line) => decide(line, stillCount))
   return ticked({ ...file, sent, waiting }, stillCount ? file.sent.map((line) => decide(line, true)) : [])
 }
 
-export async function uncopiedVoters(
+export async function findUncopiedVoters(
   desk: Pick<Desk, 'folder' | 'network'>,
   id: string,
   records: readonly ElectionRecord[],
 ): Promise<UncopiedVoters> {
   const read = (uuid: string): Promise<PaperFile> => paperFileOf(new ElectionFolder(desk.folder, uuid)).read()
-  const own = await read(id)
+  const ownFile = await read(id)
   const isSeries = !records.some(({ draft }) => draft.uuid === id)
-  const copies = copiesAmong(records).filter((uuid) => !own.copies?.includes(uuid))
+  const copies = copiesAmong(records).filter((uuid) => !ownFile.copies?.includes(uuid))
+
   const named: Record<string, number> = {}
   const earlier: PaperFile[] = []
   let isRepeated = false
   for (const copy of records.filter(({ draft }) => copies.includes(draft.uuid))) {
     const { uuid } = copy.draft
-    const { value: place } = await readPlace(desk.network!, uuid)
+    const { value: position } = await readPlace(desk.network!, uuid)
     // The voters of a corrected ballot paper are ticked off for its series.
-    if (place === undefined || (place.group.kind === 'papers') !== isSeries) continue
-    for (const original of originalsIn(place, copy)) {
-      const file = isSeries ? own : await read(original.draft.uuid)
+    if (position === undefined || (position.group.kind === 'papers') !== isSeries) continue
+    for (const original of originalsIn(position, copy)) {
+      const file = isSeries ? ownFile : await read(original.draft.uuid)
       named[uuid] = Math.max(named[uuid] ?? 0, namedIn(original), file.carried?.[original.draft.uuid] ?? 0)
       earlier.unshift(file)
       if (!file.copies?.includes(original.draft.uuid)) continue
@@ -112,11 +118,18 @@ export async function uncopiedVoters(
       break
     }
   }
+
   if (isSeries) {
     const isEarlier = (name: string) =>
-      Object.keys(named).some((one) => !own.unclearOn?.[one]?.includes(name))
-    return { ticks: undecidedIn(own, records), unclear: own.unclear.filter(isEarlier), named, isRepeated }
+      Object.keys(named).some((copyId) => !ownFile.unclearOn?.[copyId]?.includes(name))
+    return {
+      ticks: undecidedIn(ownFile, records),
+      unclear: ownFile.unclear.filter(isEarlier),
+      named,
+      isRepeated,
+    }
   }
+
   const ticks = earlier.flatMap((file) => [...file.sent, ...waitingIn(file)])
   return { ticks, unclear: earlier.flatMap((file) => file.unclear), named, isRepeated }
 }

@@ -28,16 +28,18 @@ export interface TotalsProgress {
 }
 
 /** Returns the papers whose totals this desk can state now. */
-export async function countingsOf(
+export async function loadCountings(
   desk: DeskFolder,
   snapshot: ElectionSnapshot,
 ): Promise<readonly TotalsProgress[]> {
   const { members, registrar, now } = snapshot
-  const all = members.map(async (member, i): Promise<TotalsProgress[]> => {
+  const papers = members.map(async (member, i): Promise<TotalsProgress[]> => {
     const { record } = member
-    const own = { ...snapshot, ...singleMember(member) }
-    const { state = 'blocked' } = totalsTask(own) ?? {}
-    if (!registrar || !isRegistrar(own) || state === 'blocked' || statusOf(record) === 'declared') return []
+    const single = { ...snapshot, ...singleMember(member) }
+    const { state = 'blocked' } = totalsTask(single) ?? {}
+    if (!registrar || !isRegistrar(single) || state === 'blocked' || statusOf(record) === 'declared')
+      return []
+
     const file = typedFile(new ElectionFolder(desk, record.draft.uuid))
     const typed = await file.read()
     const sheet = sheetOf(record)
@@ -51,18 +53,19 @@ export async function countingsOf(
       !planTotals(record, registrar, stated!.totals, now).isStated
     )
       step = stepOf(sheet, typed, undefined)
+
     // An earlier desk can be between its two people.
     const isOnce = record.draft.registrarThreshold > 1 && typed.first === undefined
     return [
       { record, sheet, registrar, file, typed, step, isOnce, prefix: members.length > 1 ? `p${i + 1}-` : '' },
     ]
   })
-  return (await Promise.all(all)).flat()
+  return (await Promise.all(papers)).flat()
 }
 
 /** Returns the papers that the form asks for now. Papers that were left empty wait until the others are signed. */
-export function papersToType(all: readonly TotalsProgress[]): readonly TotalsProgress[] {
-  const at = (wanted: TotalsStep): readonly TotalsProgress[] => all.filter(({ step }) => step === wanted)
+export function papersToType(papers: readonly TotalsProgress[]): readonly TotalsProgress[] {
+  const at = (wanted: TotalsStep): readonly TotalsProgress[] => papers.filter(({ step }) => step === wanted)
   if (at('second').length > 0) return at('second')
   const isBegun = at('first').some(
     ({ typed }) => typed.isAgain || hasEntries(typed) || !areBlank(typed.drafts?.first),

@@ -147,6 +147,7 @@ export function takeFields(sheet: CountingSheet, typed: TypedTotals, fields: Tot
   const numbers = numbersIn(sheet, typed, fields)
   const drafts = onlyLines(withDraft(typed, fields))
   if (first === undefined) return { ...typed, drafts, first: numbers }
+
   const same = Object.entries(numbers).filter(([key, number]) => first[key] === number)
   const piles = { ...typed.piles }
   for (const { key, question } of rankedLeft(sheet, typed)) {
@@ -160,6 +161,7 @@ export function takeFields(sheet: CountingSheet, typed: TypedTotals, fields: Tot
 /** Returns the totals; undefined if a number or the ballots of a question are missing. */
 export function totalsOf(sheet: CountingSheet, typed: Settled): PaperTotals | undefined {
   if (rowsLeft(sheet, typed).length > 0 || rankedLeft(sheet, typed).length > 0) return undefined
+
   const { settled, piles = {} } = typed
   const rows = listTotalsRows(sheet)
   const valuesOf = (kind: TotalsRow['kind']): readonly (readonly bigint[])[] =>
@@ -168,6 +170,7 @@ export function totalsOf(sheet: CountingSheet, typed: Settled): PaperTotals | un
     )
   const totals = { ballots: settled.ballots!, counts: valuesOf('votes') }
   if (!sheet.hasDetails) return totals
+
   const numbers = sheet.questions.map((question, i) =>
     isNumbers(question) ? pilesIn(question, piles[`${LINES}${i + 1}`]!) : [],
   )
@@ -195,6 +198,7 @@ export function stepOf(
     if (stated === undefined || !areSameTotals(stated, totals)) return 'sign'
     return overruled !== undefined && typed.after === overruled ? 'sign' : 'stated'
   }
+
   const isBegun = typed.first !== undefined || Object.keys(typed.settled).length > 0
   if (stated !== undefined && !typed.isAgain && !isBegun) return 'stated'
   return personOf(typed)

@@ -10,7 +10,7 @@ import { type DoubleVoter, type KnownVoter, type PaperFile, paperFileOf } from '
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { recordsOf } from '../members.ts'
-import { boxesOf } from './boxes.ts'
+import { loadBoxes } from './boxes.ts'
 import { mayLackStrikes, unlapsedIn } from './status.ts'
 import { isOverdue, unsigned, waitingIn } from './ticks.ts'
 
@@ -27,39 +27,41 @@ export function unconfirmedIn(election: DeskElection, file: PaperFile): readonly
 }
 
 /** Returns the doubtful voters who are not struck off. Other registrars may have struck them off. */
-export async function lateIn(
+export async function fetchLate(
   desk: Desk,
   election: DeskElection,
   file: PaperFile,
 ): Promise<readonly KnownVoter[]> {
-  return notStruck(desk, election, unconfirmedIn(election, file))
+  return fetchUnstruck(desk, election, unconfirmedIn(election, file))
 }
 
 /** Returns the voters whose strike this registrar has signed, if it still waits or has lapsed. */
-export async function unfinishedIn(desk: Desk, election: DeskElection): Promise<readonly KnownVoter[]> {
+export async function fetchUnfinished(desk: Desk, election: DeskElection): Promise<readonly KnownVoter[]> {
   const sent = sentIn(election, await paperFileOf(election.folder).read())
-  return notStruck(desk, election, waitingIn({ waiting: sent }), canStrikeVotersOff)
+  return fetchUnstruck(desk, election, waitingIn({ waiting: sent }), canStrikeVotersOff)
 }
 
 /** Returns the unfinished voters whose signature may have lapsed. The counters can hide them behind other strikes. */
-export async function lapsedIn(desk: Desk, election: DeskElection): Promise<readonly KnownVoter[]> {
+export async function fetchLapsed(desk: Desk, election: DeskElection): Promise<readonly KnownVoter[]> {
   const sent = sentIn(election, await paperFileOf(election.folder).read())
   const isQuiet = unlapsedIn(recordsOf(election)).length === 0
   const waiting = sent.filter((line) => isQuiet || isOverdue(line, election.slowest!.time))
-  return notStruck(desk, election, waitingIn({ waiting }), canStrikeVotersOff)
+  return fetchUnstruck(desk, election, waitingIn({ waiting }), canStrikeVotersOff)
 }
 
 /** Returns those of the voters who lack a strike on one of the chosen ballot papers. */
-export async function notStruck(
+export async function fetchUnstruck(
   desk: Desk,
   election: DeskElection,
   doubtful: readonly KnownVoter[],
   isChosen: (record: ElectionRecord) => boolean = () => true,
 ): Promise<readonly KnownVoter[]> {
   if (!recordsOf(election).some(isChosen)) return []
-  if (doubtful.length === 0 || !recordsOf(election).some((one) => one.paper ?? one.tickets)) return doubtful
+  if (doubtful.length === 0 || !recordsOf(election).some((record) => record.paper ?? record.tickets))
+    return doubtful
+
   const { client } = await desk.network!.connection()
-  const boxes = (await boxesOf(election)).filter(({ read }) => isChosen(read.record))
+  const boxes = (await loadBoxes(election)).filter(({ read }) => isChosen(read.record))
   const struck = await Promise.all(boxes.map(({ read }) => struckKeys(client, read.record.draft.uuid)))
   return doubtful.filter((voter) =>
     boxes.some((box, i) => {
@@ -92,19 +94,21 @@ export async function findDoubleVoters(
 ): Promise<void> {
   const paper = paperFileOf(election.folder)
   const { client } = await desk.network!.connection()
-  const late = await lateIn(desk, election, await paper.read())
+  const late = await fetchLate(desk, election, await paper.read())
+
   const twice = new Map<KnownVoter, DoubleVoter>()
-  for (const box of await boxesOf(election)) {
+  for (const box of await loadBoxes(election)) {
     const { uuid, name } = box.read.record.draft
-    const own = late.flatMap((voter) => {
+    const candidates = late.flatMap((voter) => {
       const credential = credentialIn(box, fromHex(voter.credential)!)
       return !credential || voter.copies?.[uuid] === 'no' ? [] : [{ ...voter, credential, voter }]
     })
-    const found = new Set(await votedTwice(client, uuid, own, reporter))
-    for (const { voter } of own.filter((one) => found.has(one))) {
+    const doubles = new Set(await votedTwice(client, uuid, candidates, reporter))
+    for (const { voter } of candidates.filter((candidate) => doubles.has(candidate))) {
       const { papers = [] } = twice.get(voter) ?? {}
       twice.set(voter, election.papers ? { ...voter, papers: [...papers, name] } : voter)
     }
   }
+
   await paper.change((before) => ({ ...before, twice: [...twice.values()] }))
 }

@@ -17,10 +17,10 @@ import {
 } from '../../../office/register/turnout/paper-list.ts'
 import { loadCounted, registerPath } from '../../store/enrolment.ts'
 import type { DeskElection } from '../desk-election.ts'
-import { acceptedRegisters } from '../enrolment/registers.ts'
-import { changedRegisterOf } from '../spares.ts'
-import { acceptedList } from '../voters/list.ts'
-import { storedRegister } from '../voters/stored-register.ts'
+import { findAcceptedRegisters } from '../enrolment/registers.ts'
+import { loadChangedRegister } from '../spares.ts'
+import { loadAcceptedList } from '../voters/list.ts'
+import { findStoredRegister } from '../voters/stored-register.ts'
 import { aboutOf, addressIndexes, type RegisteredVoter } from './search.ts'
 
 /**
@@ -33,7 +33,7 @@ export interface DeskElectorate extends PaperElectorate<RegisteredVoter> {
 }
 
 /** Caches the voters of the election that was read last. A register never changes, but it can be deleted. */
-const last = createReadCache<DeskElectorate>()
+const cache = createReadCache<DeskElectorate>()
 
 /**
  * Returns the path of the register. Returns undefined if the register is at another desk or has been deleted,
@@ -49,9 +49,9 @@ export async function registerOf({
 }
 
 /** Reads the register's voters, in the order of the list of voters. Undefined if this desk has no register. */
-export async function peopleOf(election: DeskElection): Promise<DeskElectorate | undefined> {
-  const register = (await registerOf(election)) ?? (await storedRegister(election))
-  return peopleIn(election, new Map(register === undefined ? [] : [[election.uuid, register]]))
+export async function loadPeople(election: DeskElection): Promise<DeskElectorate | undefined> {
+  const register = (await registerOf(election)) ?? (await findStoredRegister(election))
+  return loadElectorate(election, new Map(register === undefined ? [] : [[election.uuid, register]]))
 }
 
 /**
@@ -63,39 +63,42 @@ export async function peopleOf(election: DeskElection): Promise<DeskElectorate |
  * which credential the voter handed in with that ticket. An exchange's register is used only if it matches
  * the roll that the network has accepted for that exchange.
  */
-export async function paperElectorateOf(election: DeskElection): Promise<DeskElectorate | undefined> {
-  const own = (await registerOf(election)) ?? (await storedRegister(election))
-  if (own !== undefined) return peopleIn(election, new Map([[election.uuid, own]]))
+export async function loadPaperElectorate(election: DeskElection): Promise<DeskElectorate | undefined> {
+  const register = (await registerOf(election)) ?? (await findStoredRegister(election))
+  if (register !== undefined) return loadElectorate(election, new Map([[election.uuid, register]]))
   const hasExchanges = (election.snapshot.exchanges ?? []).length > 0
-  return peopleIn(election, hasExchanges ? await acceptedRegisters(election) : new Map(), true)
+  return loadElectorate(election, hasExchanges ? await findAcceptedRegisters(election) : new Map(), true)
 }
 
-/** Like {@link paperElectorateOf}, but returns only the people who are in a register. */
-export async function paperPeopleOf(election: DeskElection): Promise<readonly RegisteredVoter[] | undefined> {
-  return (await paperElectorateOf(election))?.people
+/** Like {@link loadPaperElectorate}, but returns only the people who are in a register. */
+export async function loadPaperPeople(
+  election: DeskElection,
+): Promise<readonly RegisteredVoter[] | undefined> {
+  return (await loadPaperElectorate(election))?.people
 }
 
 /** Reads the people in the given registers. `registers` maps election uuids to the registers' paths. */
-async function peopleIn(
+async function loadElectorate(
   election: DeskElection,
   registers: ReadonlyMap<string, string>,
   isTicket = false,
 ): Promise<DeskElectorate | undefined> {
   if (registers.size === 0) {
-    last.forget()
+    cache.forget()
     return undefined
   }
+
   const paths = [...registers.values()]
-  const register = await changedRegisterOf(election)
+  const register = await loadChangedRegister(election)
   const read = async (): Promise<DeskElectorate> => {
     const registered = await Promise.all([...registers].map(([uuid, path]) => readRegister(uuid, path)))
     if (register)
       registered.push(register.added.map(({ name, id = '', credentialOf }) => ({ name, id, credentialOf })))
-    const list = await acceptedList(election.folder, election.progress).catch(() => undefined)
+    const list = await loadAcceptedList(election.folder, election.progress).catch(() => undefined)
     const address = list ? addressIndexes(list) : []
     const { people, absent } = list
       ? electorateOf(registered.flat(), list.voters)
-      : electorateWithMissing(registered.flat(), await othersOf(election, registers).catch(() => []))
+      : electorateWithMissing(registered.flat(), await loadUnregistered(election, registers).catch(() => []))
     const voters = people.map(({ credentialOf, isSecret: _, ...person }) => ({
       ...person,
       about: aboutOf({ ...person, others: person.listed?.others ?? [] }, address),
@@ -103,10 +106,11 @@ async function peopleIn(
       ...present({ revoked: register?.status(person).revoked }),
       ...(isTicket && { isTicket }),
     }))
-    return { people: voters, absent: absent.map((one) => ({ ...one, about: aboutOf(one, address) })) }
+    return { people: voters, absent: absent.map((voter) => ({ ...voter, about: aboutOf(voter, address) })) }
   }
+
   const changes = register?.changes.map(({ kind, state }) => [kind, state])
-  return last.read(paths, read, [election.progress.voters, changes, register?.added.map(personKey)])
+  return cache.read(paths, read, [election.progress.voters, changes, register?.added.map(personKey)])
 }
 
 /**
@@ -114,7 +118,7 @@ async function peopleIn(
  * each register. A stored copy of a register has no such files, so this function also looks next to the
  * original registers in the `enrolment` folder.
  */
-async function othersOf(
+async function loadUnregistered(
   { folder }: DeskElection,
   registers: ReadonlyMap<string, string>,
 ): Promise<readonly ListedVoter[]> {

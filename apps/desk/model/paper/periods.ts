@@ -15,18 +15,25 @@ import { ticked } from './ticks.ts'
 export type CopyStartTimes = Readonly<Record<string, number>>
 
 /** Finds for each copy the last correction that ruled out paper ballots. Its time is that of its draft. */
-export async function startsIn(desk: Desk, election: DeskElection, own: PaperFile): Promise<CopyStartTimes> {
+export async function loadStartTimes(
+  desk: Desk,
+  election: DeskElection,
+  ownFile: PaperFile,
+): Promise<CopyStartTimes> {
   const starts: Record<string, number> = {}
   for (const record of recordsOf(election)) {
     const lineage = [record, ...originalsIn(election, record)]
     // A copy that is not ready inherits later from its predecessor, so the predecessor stands in for it.
-    const copy = lineage.find((one) => copiesAmong([one]).length > 0 || own.copies?.includes(one.draft.uuid))
+    const copy = lineage.find(
+      (version) => copiesAmong([version]).length > 0 || ownFile.copies?.includes(version.draft.uuid),
+    )
     if (copy === undefined) continue
+
     let start = 0
-    for (const one of lineage) {
-      const { uuid } = one.draft
-      const file = election.papers ? own : await paperFileOf(new ElectionFolder(desk.folder, uuid)).read()
-      if (refusedIn(file).some(([id]) => id === uuid)) start ||= draftedAt(one)
+    for (const version of lineage) {
+      const { uuid } = version.draft
+      const file = election.papers ? ownFile : await paperFileOf(new ElectionFolder(desk.folder, uuid)).read()
+      if (refusedIn(file).some(([id]) => id === uuid)) start ||= draftedAt(version)
     }
     starts[copy.draft.uuid] = start
   }
@@ -38,8 +45,8 @@ export async function startsIn(desk: Desk, election: DeskElection, own: PaperFil
  * several ballot papers, because its ballots still count for the other papers.
  */
 export function periodsOf({ papers }: DeskElection, starts: CopyStartTimes): readonly number[] {
-  const all = [...new Set([0, ...Object.values(starts)])].sort((one, other) => one - other)
-  return papers ? all : all.slice(-1)
+  const times = [...new Set([0, ...Object.values(starts)])].sort((a, b) => a - b)
+  return papers ? times : times.slice(-1)
 }
 
 /** Whether a name is still unclear on a list from another period than that which begins at `since`. */
@@ -64,6 +71,7 @@ export function withList(
 ): PaperFile {
   const unclear = [...new Set([...file.unclear, ...names])]
   if (!papers) return { ...ticked(file, voters), unclear }
+
   const answers = Object.entries(starts).map(
     ([uuid, start]) => [uuid, start <= since ? 'yes' : 'no'] as const,
   )
@@ -72,9 +80,10 @@ export function withList(
   const unclearOn = { ...file.unclearOn }
   for (const [uuid, answer] of answers) {
     // A settled name must not pass its answer on to the same name in a list from another period.
-    const kept = (unclearOn[uuid] ?? []).filter((name) => open.has(name))
-    unclearOn[uuid] = [...new Set([...kept, ...(answer === 'yes' ? names : [])])]
+    const stillOpen = (unclearOn[uuid] ?? []).filter((name) => open.has(name))
+    unclearOn[uuid] = [...new Set([...stillOpen, ...(answer === 'yes' ? names : [])])]
   }
+
   const lines = voters.map((voter) => ({ ...voter, copies }))
   return { ...ticked(file, lines), unclear, unclearOn }
 }

@@ -9,24 +9,26 @@ import type { Desk } from '../desk.ts'
 import { type DeskElection, loadElection } from '../load-election.ts'
 import { readPlace, recordsOf } from '../members.ts'
 import { registerFor } from '../spares.ts'
-import { boxesOf } from './boxes.ts'
+import { loadBoxes } from './boxes.ts'
 import { copiesAmong, namedIn, refusedIn } from './copies.ts'
 import { isAmong } from './late.ts'
-import { paperPeopleOf } from './people.ts'
+import { loadPaperPeople } from './people.ts'
 import { struckOff, tickedIn } from './ticks.ts'
 import { withUnstrikesSeen } from './unstrike.ts'
 
 /** Ticks off the voters whose strikes are made. Does nothing while a ballot paper's register is missing. */
 export async function recoverTicks(desk: Desk, voteId: string): Promise<void> {
-  const { value: place } = await readPlace(desk.network!, voteId)
-  const election = await loadElection(desk, place?.holderId ?? voteId, true)
+  const { value: position } = await readPlace(desk.network!, voteId)
+  const election = await loadElection(desk, position?.holderId ?? voteId, true)
   const records = election ? recordsOf(election) : []
-  if (!election || !records.some((one) => canStrikeVotersOff(one) && namedIn(one) > 0)) return
-  for (const one of election.papers ? records : [])
-    if (one.roll && !(await registerFor(election, one))) return
-  const struck = await struckVoters(desk, election)
+  if (!election || !records.some((record) => canStrikeVotersOff(record) && namedIn(record) > 0)) return
+  for (const record of election.papers ? records : [])
+    if (record.roll && !(await registerFor(election, record))) return
+
+  const struck = await fetchStruckVoters(desk, election)
   await paperFileOf(election.folder).change((file) => {
-    const [isTicked, refused] = [tickedIn(file), Object.fromEntries(refusedIn(file))]
+    const isTicked = tickedIn(file)
+    const refused = Object.fromEntries(refusedIn(file))
     const lost = struck
       .filter((voter) => !isTicked(voter))
       .map(({ copies, ...voter }) =>
@@ -37,11 +39,11 @@ export async function recoverTicks(desk: Desk, voteId: string): Promise<void> {
 }
 
 /** A line says nothing about a corrected paper that lacks the voter's strike, so the clerk decides on it. */
-async function struckVoters({ network }: Desk, election: DeskElection): Promise<readonly KnownVoter[]> {
+async function fetchStruckVoters({ network }: Desk, election: DeskElection): Promise<readonly KnownVoter[]> {
   const { client } = await network!.connection()
-  const boxes = await boxesOf(election)
+  const boxes = await loadBoxes(election)
   const keys = await Promise.all(boxes.map(({ read }) => struckKeys(client, read.record.draft.uuid)))
-  return ((await paperPeopleOf(election)) ?? []).flatMap(({ name, about, credential, isTicket }) => {
+  return ((await loadPaperPeople(election)) ?? []).flatMap(({ name, about, credential, isTicket }) => {
     const voter = { name, about, credential, ...(isTicket && { isTicket }) }
     const isStruck = boxes.map((box, i) => {
       const key = credentialIn(box, fromHex(credential)!)

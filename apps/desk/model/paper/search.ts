@@ -29,12 +29,12 @@ export function addressIndexes({ address, otherColumns }: VoterList): readonly n
 
 /** Returns the details that tell namesakes apart: the voter number, the whole address, and what else fits. */
 export function aboutOf({ id = '', email = '', others = [] }: Details, address: readonly number[]): string {
-  const place = address
+  const home = address
     .map((i) => others[i] ?? '')
     .join(' ')
     .replace(/\s+/g, ' ')
     .trim()
-  return firstCells([...new Set([id, place, ...others.filter((_, i) => !address.includes(i)), email])])
+  return firstCells([...new Set([id, home, ...others.filter((_, i) => !address.includes(i)), email])])
 }
 
 /** Returns the details that earlier desks stored with a tick. */

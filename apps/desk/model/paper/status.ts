@@ -19,7 +19,7 @@ import { afterwardsFile } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
-import { copiesAmong, namedIn, uncopiedVoters } from './copies.ts'
+import { copiesAmong, findUncopiedVoters, namedIn } from './copies.ts'
 import { isOverdue, unsigned, waitingIn } from './ticks.ts'
 
 /**
@@ -60,7 +60,7 @@ export interface PaperStatus {
  * Reads the status. `records` has the election `id`, or the ballot papers of the series `id`. `time` is that of
  * their block, because the network's clock decides on a lapse.
  */
-export async function paperStatus(
+export async function loadPaperStatus(
   desk: Pick<Desk, 'folder' | 'network'>,
   id: string,
   records: readonly ElectionRecord[],
@@ -70,25 +70,29 @@ export async function paperStatus(
   const folder = new ElectionFolder(desk.folder, id)
   const file = unsigned(await paperFileOf(folder).read(), takenBack)
   const open = records.filter(canStrikeVotersOff)
-  const [waiting, sent] = [waitingIn(file).length, file.sent.length]
-  const own = { waiting, sent, isChecked: file.twice !== undefined }
-  const { ticks, unclear, named, isRepeated } = await uncopiedVoters(desk, id, records)
+  const waiting = waitingIn(file).length
+  const sent = file.sent.length
+  const common = { waiting, sent, isChecked: file.twice !== undefined }
+
+  const { ticks, unclear, named, isRepeated } = await findUncopiedVoters(desk, id, records)
   const uncopied = Math.max(ticks.length + unclear.length, ...Object.values(named))
   const doubt = uncopied > 0 || isRepeated ? 'uncopied' : file.unclear.length > 0 ? 'unclear' : undefined
-  const isSettled = own.isChecked || (await afterwardsFile(folder).read()).destroyed.paper !== undefined
+  const isSettled = common.isChecked || (await afterwardsFile(folder).read()).destroyed.paper !== undefined
   if (open.length === 0)
-    return { ...own, step: isSettled ? undefined : doubt, atRisk: 0, deadline: undefined }
+    return { ...common, step: isSettled ? undefined : doubt, atRisk: 0, deadline: undefined }
+
   const isDismissed = file.dismissed === countersOf(records)
   const undecided = isDismissed ? 0 : Math.max(...open.map(undecidedStrikes))
   const isAwaited = open.some((record) => undecidedStrikes(record) > 0 && sent < namedIn(record))
   const gaps = open.map(
-    (one) => (file.carried?.[one.draft.uuid] ?? 0) - namedIn(one) - (one.unstrikes?.length ?? 0),
+    (record) => (file.carried?.[record.draft.uuid] ?? 0) - namedIn(record) - (record.unstrikes?.length ?? 0),
   )
   const lacking = isDismissed ? 0 : Math.max(...gaps)
   const unlapsed = unlapsedIn(records).reduce((sum, { voters }) => sum + voters, 0)
   // Another registrar's late signature makes a lapsed strike wait anew, but without this registrar's.
   const recent = file.sent.filter((line) => !isOverdue(line, time)).length
   const lapsed = isDismissed ? 0 : lapsedAmong(records, sent, Math.min(unlapsed, recent))
+
   const counts: readonly (readonly [PaperStep, number])[] = [
     ['uncopied', uncopied + Number(isRepeated)],
     ['unsent', waiting],
@@ -98,7 +102,7 @@ export async function paperStatus(
     ['lacking', lacking],
   ]
   return {
-    ...own,
+    ...common,
     step: counts.find(([, count]) => count > 0)?.[0],
     // The ticks here can be the same people that another registrar has named.
     atRisk:
@@ -118,7 +122,7 @@ export function needsOwnSignature(status: PaperStatus | undefined): boolean {
 /** Returns the groups of half-signed strikes that have not lapsed. */
 export function unlapsedIn(records: readonly ElectionRecord[]): Requests['strikes'] {
   return records
-    .flatMap((one) => (hasEndedWithoutResult(one) ? [] : (one.requests?.strikes ?? [])))
+    .flatMap((record) => (hasEndedWithoutResult(record) ? [] : (record.requests?.strikes ?? [])))
     .filter(({ lapsesAt }) => lapsesAt > 0)
 }
 
@@ -127,12 +131,12 @@ export function unlapsedIn(records: readonly ElectionRecord[]): Requests['strike
  * Only the list of struck-off voters says which.
  */
 function lapsedAmong(records: readonly ElectionRecord[], sent: number, holding: number): number {
-  const live = records.filter((one) => !hasEndedWithoutResult(one))
+  const live = records.filter((record) => !hasEndedWithoutResult(record))
   // A corrected ballot paper starts anew, so its counters say nothing about earlier signatures.
   const isComparable =
     records.length === 1 || (live.length === records.length && !records.some(isCorrectedElectionCopy))
   if (!isComparable || !live.some(canStrikesLapse)) return 0
-  const made = live.reduce((sum, one) => sum + reconciliationOf(one).struckOff, 0)
+  const made = live.reduce((sum, record) => sum + reconciliationOf(record).struckOff, 0)
   return Math.max(0, sent - made - holding)
 }
 
@@ -146,7 +150,7 @@ export function countersOf(records: readonly ElectionRecord[]): string {
  * registrars, and it misses a ballot paper that has closed or is corrected later.
  */
 export function mayLackStrikes(records: readonly ElectionRecord[], sent: number): boolean {
-  const live = records.filter((one) => !hasEndedWithoutResult(one))
+  const live = records.filter((record) => !hasEndedWithoutResult(record))
   return (
     live.some((record) => undecidedStrikes(record) > 0) ||
     live.some(mayHideLapses) ||

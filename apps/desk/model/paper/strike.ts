@@ -26,16 +26,16 @@ import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.
 import type { Desk } from '../desk.ts'
 import { type DeskElection, loadElection } from '../load-election.ts'
 import { type GroupSelection, originalsIn, recordsOf } from '../members.ts'
-import { votersHomeOf } from '../spares.ts'
-import { boxesOf } from './boxes.ts'
-import { uncarriedTicks } from './carried.ts'
+import { fetchVotersHome } from '../spares.ts'
+import { loadBoxes } from './boxes.ts'
+import { findUncarriedTicks } from './carried.ts'
 import { uncheckedAmong } from './checked.ts'
-import { copiesAmong, namedIn, uncopiedVoters, undecidedIn, withClerkDecision } from './copies.ts'
-import { notStruck, unfinishedIn } from './late.ts'
-import { paperPeopleOf } from './people.ts'
+import { copiesAmong, findUncopiedVoters, namedIn, undecidedIn, withClerkDecision } from './copies.ts'
+import { fetchUnfinished, fetchUnstruck } from './late.ts'
+import { loadPaperPeople } from './people.ts'
 import { unlapsedIn } from './status.ts'
 import { struckOff, ticked, tickOf, unsigned, waitingIn } from './ticks.ts'
-import { takenBackTicks, withUnstrikesSeen } from './unstrike.ts'
+import { findTakenBack, withUnstrikesSeen } from './unstrike.ts'
 
 export interface TicksPlan extends StrikePlan {
   readonly ticks: readonly KnownVoter[]
@@ -80,14 +80,17 @@ export async function planTicks(
   const file = await paperFileOf(election.folder).read()
   if (election.papers && undecidedIn(file, recordsOf(election)).length > 0) return undefined
   if (!isStrikeable(election.snapshot)) return undefined
-  const unfinished = isAgain ? await unfinishedIn(desk, election) : []
+
+  const unfinished = isAgain ? await fetchUnfinished(desk, election) : []
   const ticks = waitingIn({ waiting: [...unfinished, ...file.waiting] })
   if (ticks.length === 0) return undefined
-  const people = await paperPeopleOf(election)
+
+  const people = await loadPaperPeople(election)
   const unchecked = new Set(uncheckedAmong(ticks, people))
   const needsTrust = uncheckedAmong(waitingIn(file), people).length > 0
   const voters = ticks.map((tick) => paperVoterOf(tick, unchecked.has(tick)))
-  const plan = await planStrikes(await desk.network!.connection(), await boxesOf(election), voters)
+
+  const plan = await planStrikes(await desk.network!.connection(), await loadBoxes(election), voters)
   const problems = [...plan.problems]
   if (unchecked.size > 0) problems.push({ code: 'names-unchecked', message: (t) => t.uncheckedNames })
   return { ...plan, problems, ticks, unchecked, needsTrust }
@@ -110,7 +113,7 @@ export async function planTickRetraction(
   election: DeskElection,
   voter: KnownVoter,
 ): Promise<StrikePlan> {
-  return planStrikeRetraction(await desk.network!.connection(), await boxesOf(election), [
+  return planStrikeRetraction(await desk.network!.connection(), await loadBoxes(election), [
     paperVoterOf(voter),
   ])
 }
@@ -140,13 +143,17 @@ export async function signTicks(
   session: SigningSession,
 ): Promise<void> {
   const struck = await signStrikes(plan, session)
-  const leftOut = new Set(struck.flatMap((one) => one.leftOut).map(({ voter }) => toHex(voter.credential)))
+  const leftOut = new Set(
+    struck.flatMap((outcome) => outcome.leftOut).map(({ voter }) => toHex(voter.credential)),
+  )
+
   // A signature lapses with the first one under its strike, and the record does not say which group has a voter.
   const lapses = unlapsedIn(struck.map(({ record }) => record)).map(({ lapsesAt }) => lapsesAt)
   const lapse = lapses.length > 0 && { lapsesAt: Math.min(...lapses) }
   const done = plan.ticks
     .filter(({ credential }) => !leftOut.has(credential))
     .map((tick) => ({ ...tick, ...lapse }))
+
   await paperFileOf(election.folder).change((before) =>
     withUnstrikesSeen(struckOff(before, done), plan.records),
   )
@@ -155,7 +162,7 @@ export async function signTicks(
 
 /** Removes the lines that this desk cannot check. A checked line of the same voter stays. */
 export async function untickUnchecked(election: DeskElection): Promise<void> {
-  const people = await paperPeopleOf(election)
+  const people = await loadPaperPeople(election)
   await paperFileOf(election.folder).change((before) => {
     const gone = new Set(uncheckedAmong(before.waiting, people))
     return { ...before, waiting: before.waiting.filter((line) => !gone.has(line)) }
@@ -173,28 +180,32 @@ export async function carryOver(
   stillCount: boolean,
   copy: string,
 ): Promise<void> {
-  const copies = recordsOf(election).filter((one) => copiesAmong([one]).some((id) => !copy || id === copy))
-  const lineages = copies.map((one) => [one, ...originalsIn(election, one)] as const)
+  const copies = recordsOf(election).filter((record) =>
+    copiesAmong([record]).some((id) => !copy || id === copy),
+  )
+  const lineages = copies.map((record) => [record, ...originalsIn(election, record)] as const)
   // An original can still have ticks whose strikes were taken back.
   for (const { draft } of lineages.flat().filter(({ unstrikes }) => unstrikes))
-    await takenBackTicks(desk, (await loadElection(desk, draft.uuid))!, true)
-  const { ticks: earlier, ...uncopied } = await uncopiedVoters(desk, election.uuid, copies)
+    await findTakenBack(desk, (await loadElection(desk, draft.uuid))!, true)
+  const { ticks: earlier, ...uncopied } = await findUncopiedVoters(desk, election.uuid, copies)
+
   // A corrected election has other credentials. A label that fits several people identifies none.
   const people = new Map<string, KnownVoter | undefined>()
-  for (const one of (await paperPeopleOf(election)) ?? [])
-    people.set(labelOf(one), people.has(labelOf(one)) ? undefined : one)
-  const found = earlier.flatMap((one) => people.get(labelOf(one)) ?? [])
+  for (const voter of (await loadPaperPeople(election)) ?? [])
+    people.set(labelOf(voter), people.has(labelOf(voter)) ? undefined : voter)
+  const matched = earlier.flatMap((voter) => people.get(labelOf(voter)) ?? [])
   const unclear = earlier.map(labelOf).filter((label) => people.get(label) === undefined)
   const agreed: KnownVoter[] = []
-  for (const one of stillCount ? copies.filter(({ draft }) => draft.uuid in uncopied.named) : [])
-    agreed.push(...((await uncarriedTicks(desk, election, one)) ?? []))
+  for (const record of stillCount ? copies.filter(({ draft }) => draft.uuid in uncopied.named) : [])
+    agreed.push(...((await findUncarriedTicks(desk, election, record)) ?? []))
+
   await paperFileOf(election.folder).change((before) => {
     const decided = { ...before, copies: [...(before.copies ?? []), ...Object.keys(uncopied.named)] }
     const file = withCarried(decided, uncopied.named, stillCount)
     if (election.papers) return ticked(withClerkDecision(file, lineages, stillCount), agreed)
     if (!stillCount) return file
     const names = new Set([...file.unclear, ...uncopied.unclear, ...unclear])
-    return { ...ticked(file, [...found, ...agreed]), unclear: [...names] }
+    return { ...ticked(file, [...matched, ...agreed]), unclear: [...names] }
   })
 }
 
@@ -220,12 +231,13 @@ export async function settleEarlierPaper(
 ): Promise<void> {
   desk.network!.forgetAll()
   const { record: copy } = await session.client.election(uuid)
-  const home = (await loadElection(desk, await votersHomeOf(desk, copy)))!
+  const home = (await loadElection(desk, await fetchVotersHome(desk, copy)))!
   // The copy has no place among the ballot papers before its roll is accepted.
   const originals = (await readOriginals(session.client, copy)).map(({ record }) => record).reverse()
+
   const paper = paperFileOf(home.folder)
   await paper.change((before) => {
-    const others = (before.copies ?? []).filter((one) => one !== uuid)
+    const others = (before.copies ?? []).filter((id) => id !== uuid)
     const file = withCarried(
       { ...before, copies: stillCount ? others : [...others, uuid] },
       { [uuid]: namedIn(originals[0]!) },
@@ -233,17 +245,24 @@ export async function settleEarlierPaper(
     )
     return home.papers && !stillCount ? withClerkDecision(file, [[copy, ...originals]], false) : file
   })
+
   if (!stillCount || !canStrikeVotersOff(copy)) return
   await carryOver(desk, home, true, uuid)
-  const agreed = new Set((await uncarriedTicks(desk, home, copy))?.map(tickOf))
+  const agreed = new Set((await findUncarriedTicks(desk, home, copy))?.map(tickOf))
   const carried = waitingIn(await paper.read()).filter((tick) => agreed.has(tickOf(tick)))
   // A tick is for all ballot papers, but the clerk has approved no new strike outside the copy.
   const unapproved = new Set(
-    await notStruck(desk, home, carried, (one) => canStrikeVotersOff(one) && !isCorrectedElectionCopy(one)),
+    await fetchUnstruck(
+      desk,
+      home,
+      carried,
+      (record) => canStrikeVotersOff(record) && !isCorrectedElectionCopy(record),
+    ),
   )
   const ticks = carried.filter((tick) => !unapproved.has(tick))
   if (ticks.length === 0) return
-  const boxes = await boxesOf(home)
+
+  const boxes = await loadBoxes(home)
   const strikes = await planStrikes(
     session,
     boxes,

@@ -23,9 +23,9 @@ export function tickOf({ credential, code }: KnownVoter): string {
 export function tickedIn(file: PaperFile, uuids: readonly string[] = []): (voter: KnownVoter) => boolean {
   const isFull = ({ copies }: KnownVoter): boolean => uuids.every((id) => (copies?.[id] ?? 'yes') === 'yes')
   const ticks = [...file.waiting, ...file.sent].filter(isFull)
-  const all = new Set(ticks.map(({ credential }) => credential))
+  const credentials = new Set(ticks.map(({ credential }) => credential))
   const named = new Set(ticks.filter(({ code }) => code === undefined).map(({ credential }) => credential))
-  return ({ credential, isTicket }) => (isTicket ? named : all).has(credential)
+  return ({ credential, isTicket }) => (isTicket ? named : credentials).has(credential)
 }
 
 /** Ranks a line by how likely its ballot is for the copy `uuid`. */
@@ -33,23 +33,23 @@ function rank({ copies }: KnownVoter, uuid: string): number {
   return ['no', 'unsure', undefined, 'yes'].indexOf(copies?.[uuid])
 }
 
-/** Whether `other` can add no ballot paper to `line`. */
-function covers(line: KnownVoter | undefined, other: KnownVoter): boolean {
-  const uuids = Object.keys({ ...line?.copies, ...other.copies })
-  return line !== undefined && uuids.every((uuid) => rank(line, uuid) >= rank(other, uuid))
+/** Whether `added` can add no ballot paper to `line`. */
+function covers(line: KnownVoter | undefined, added: KnownVoter): boolean {
+  const uuids = Object.keys({ ...line?.copies, ...added.copies })
+  return line !== undefined && uuids.every((uuid) => rank(line, uuid) >= rank(added, uuid))
 }
 
 /** Joins the ballot papers of lines with the same key. Keeps this desk's own line, or else the first. */
-function joined(lines: readonly KnownVoter[], keyOf: (line: KnownVoter) => string): readonly KnownVoter[] {
-  const found = new Map<string, KnownVoter>()
+function joinLines(lines: readonly KnownVoter[], keyOf: (line: KnownVoter) => string): readonly KnownVoter[] {
+  const byKey = new Map<string, KnownVoter>()
   for (const line of lines) {
-    const first = found.get(keyOf(line)) ?? line
+    const first = byKey.get(keyOf(line)) ?? line
     const higher = Object.entries(line.copies ?? {}).filter(([uuid]) => rank(line, uuid) > rank(first, uuid))
     const copies = { ...line.copies, ...first.copies, ...Object.fromEntries(higher) }
-    const kept = line.source === undefined ? line : first
-    found.set(keyOf(line), line.copies || first.copies ? { ...kept, copies } : kept)
+    const chosen = line.source === undefined ? line : first
+    byKey.set(keyOf(line), line.copies || first.copies ? { ...chosen, copies } : chosen)
   }
-  return [...found.values()]
+  return [...byKey.values()]
 }
 
 /**
@@ -64,7 +64,7 @@ function voterKeyAmong(lines: readonly KnownVoter[]): (line: KnownVoter) => stri
 
 /** Returns one line for each voter who has yet to be struck off. */
 export function waitingIn({ waiting }: Pick<PaperFile, 'waiting'>): readonly KnownVoter[] {
-  return joined(waiting, voterKeyAmong(waiting))
+  return joinLines(waiting, voterKeyAmong(waiting))
 }
 
 /**
@@ -73,8 +73,8 @@ export function waitingIn({ waiting }: Pick<PaperFile, 'waiting'>): readonly Kno
  */
 export function sourcesIn({ waiting }: PaperFile): readonly string[] {
   const keyOf = voterKeyAmong(waiting)
-  const own = new Set(waiting.filter(({ source }) => source === undefined).map(keyOf))
-  return [...new Set(waiting.flatMap((line) => (own.has(keyOf(line)) ? [] : (line.source ?? []))))]
+  const ownKeys = new Set(waiting.filter(({ source }) => source === undefined).map(keyOf))
+  return [...new Set(waiting.flatMap((line) => (ownKeys.has(keyOf(line)) ? [] : (line.source ?? []))))]
 }
 
 /**
@@ -87,18 +87,18 @@ export function digestOf(lines: readonly KnownVoter[]): string {
 
 /**
  * Ticks voters off by adding them to `waiting`, unless they are already struck off. A voter gets at most one
- * line from this desk and one from each imported file. Also removes the names in `found` from `unclear`.
+ * line from this desk and one from each imported file. Also removes the names in `settled` from `unclear`.
  */
 export function ticked(
   file: PaperFile,
   voters: readonly KnownVoter[],
-  found: readonly string[] = [],
+  settled: readonly string[] = [],
 ): PaperFile {
   const keyOf = voterKeyAmong([...file.sent, ...voters])
   const struck = new Map(file.sent.map((line) => [keyOf(line), line]))
   const added = voters.filter((voter) => !covers(struck.get(keyOf(voter)), voter)).map(stored)
-  const waiting = joined([...file.waiting, ...added], (line) => `${tickOf(line)} ${line.source}`)
-  return { ...file, waiting, unclear: file.unclear.filter((name) => !found.includes(name)) }
+  const waiting = joinLines([...file.waiting, ...added], (line) => `${tickOf(line)} ${line.source}`)
+  return { ...file, waiting, unclear: file.unclear.filter((name) => !settled.includes(name)) }
 }
 
 /** Returns a copy of the voter with only the fields that `paper.json` stores. */
@@ -125,7 +125,7 @@ export function withoutSource(file: PaperFile, source: string): PaperFile {
 /** Moves these voters from `waiting` to `sent`. A line that is already there gets the new `lapsesAt`. */
 export function struckOff(file: PaperFile, voters: readonly KnownVoter[]): PaperFile {
   const lapses = new Map(voters.map((voter) => [tickOf(voter), voter.lapsesAt]))
-  const sent = joined([...file.sent, ...voters], tickOf).map((line) => ({
+  const sent = joinLines([...file.sent, ...voters], tickOf).map((line) => ({
     ...line,
     ...present({ lapsesAt: lapses.get(tickOf(line)) }),
   }))

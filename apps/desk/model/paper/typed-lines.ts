@@ -65,6 +65,7 @@ function pileIn(
   const ballot = plain.slice(prefix.length)
   const count = Number(times)
   if (ballot === '-') return { numbers: new Array(answers).fill(0), count }
+
   const boxes = isCompact && !/\s/.test(ballot) && answers > 1 ? [...ballot] : ballot.split(/\s+/)
   const numbers = boxes.map((box) => numberOf(box, labels))
   return boxes.length === answers && numbers.every((number) => number !== undefined)
@@ -114,19 +115,20 @@ export function lineDifferences(
   first: string,
   second: string,
 ): readonly LineDifference[] {
-  const found = new Map<string, { readonly numbers: readonly number[]; readonly typed: TypedLine[][] }>()
+  const ballots = new Map<string, { readonly numbers: readonly number[]; readonly typed: TypedLine[][] }>()
   for (const [person, text] of [first, second].entries())
     for (const line of linesIn(question, text)) {
       if (line.pile === undefined) continue
       const { numbers } = line.pile
-      const entry = found.get(numbers.join()) ?? { numbers, typed: [[], []] }
+      const entry = ballots.get(numbers.join()) ?? { numbers, typed: [[], []] }
       entry.typed[person]!.push(line)
-      found.set(numbers.join(), entry)
+      ballots.set(numbers.join(), entry)
     }
-  return [...found.values()].flatMap(({ numbers, typed }) => {
-    const people = typed.map((own) => ({
-      count: countPiledBallots(own.map(({ pile }) => pile!)),
-      lines: own.map(({ line }) => line),
+
+  return [...ballots.values()].flatMap(({ numbers, typed }) => {
+    const people = typed.map((lines) => ({
+      count: countPiledBallots(lines.map(({ pile }) => pile!)),
+      lines: lines.map(({ line }) => line),
     }))
     return people[0]!.count === people[1]!.count ? [] : [{ numbers, people }]
   })

@@ -19,16 +19,16 @@ import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { recordsOf } from '../members.ts'
-import { boxesOf } from './boxes.ts'
+import { loadBoxes } from './boxes.ts'
 import { isAmong } from './late.ts'
-import { paperPeopleOf } from './people.ts'
+import { loadPaperPeople } from './people.ts'
 import { tickOf, unsigned, unticked } from './ticks.ts'
 
 /** Returns the people of this desk's register, and the other voters whose strike it has signed. */
-export async function knownVoters(election: DeskElection): Promise<readonly KnownVoter[]> {
+export async function loadKnownVoters(election: DeskElection): Promise<readonly KnownVoter[]> {
   const { sent } = await paperFileOf(election.folder).read()
-  const all = [...sent, ...((await paperPeopleOf(election)) ?? [])]
-  return [...new Map(all.map((voter) => [tickOf(voter), voter])).values()]
+  const voters = [...sent, ...((await loadPaperPeople(election)) ?? [])]
+  return [...new Map(voters.map((voter) => [tickOf(voter), voter])).values()]
 }
 
 /** Finds the voters of a request. Returns undefined if one of them is unknown to this desk. */
@@ -37,18 +37,21 @@ export async function votersOfRequest(
   { record, request }: AnyRequested,
 ): Promise<readonly KnownVoter[] | undefined> {
   const { voters, tickets } = request.change as Unstrike
-  const box = (await boxesOf(election)).find(({ read }) => read.record.draft.uuid === record.draft.uuid)
-  const [byTicket, byCredential] = [new Map<string, KnownVoter>(), new Map<string, KnownVoter>()]
-  for (const voter of await knownVoters(election)) {
+  const box = (await loadBoxes(election)).find(({ read }) => read.record.draft.uuid === record.draft.uuid)
+
+  const byTicket = new Map<string, KnownVoter>()
+  const byCredential = new Map<string, KnownVoter>()
+  for (const voter of await loadKnownVoters(election)) {
     const key = box && credentialIn(box, fromHex(voter.credential)!)
     if (key && voter.isTicket) byTicket.set(toHex(key), voter)
     else if (key) byCredential.set(toHex(firstCredential(record, key)), voter)
   }
-  const found = [
+
+  const matched = [
     ...voters.map((key) => byCredential.get(toHex(firstCredential(record, key)))),
     ...tickets.map((key) => byTicket.get(toHex(key))),
   ]
-  return found.every((voter) => voter !== undefined) ? found : undefined
+  return matched.every((voter) => voter !== undefined) ? matched : undefined
 }
 
 /** Signs the requests, and forgets the voters' ticks, so that this desk does not strike them off again. */
@@ -63,7 +66,7 @@ export async function signUnstrike(
 }
 
 /** Returns those of the voters whose strike one of the chosen acts has taken back, on any ballot paper. */
-export async function takenBackAmong(
+export async function fetchTakenBack(
   client: Client,
   election: DeskElection,
   voters: readonly KnownVoter[],
@@ -71,16 +74,17 @@ export async function takenBackAmong(
 ): Promise<readonly KnownVoter[]> {
   if (voters.length === 0 || !recordsOf(election).some(({ unstrikes }) => unstrikes?.some(isChosen)))
     return []
-  const found = new Set<KnownVoter>()
-  for (const box of await boxesOf(election)) {
+
+  const matched = new Set<KnownVoter>()
+  for (const box of await loadBoxes(election)) {
     const { record } = box.read
     const keys = await takenBackKeys(client, record, record.unstrikes?.filter(isChosen))
     for (const voter of voters) {
       const key = credentialIn(box, fromHex(voter.credential)!)
-      if (key && isAmong(keys, { ...voter, credential: toHex(key) })) found.add(voter)
+      if (key && isAmong(keys, { ...voter, credential: toHex(key) })) matched.add(voter)
     }
   }
-  return [...found]
+  return [...matched]
 }
 
 /** Notes that the acts by which these elections have taken strikes back concern no line in `sent`. */
@@ -94,20 +98,22 @@ export function withUnstrikesSeen(file: PaperFile, records: readonly ElectionRec
  * Finds the signed ticks whose strikes were taken back without this desk. They would look like lapsed ones,
  * which the desk signs again and carries into copies. With `settles`, also removes them from `paper.json`.
  */
-export async function takenBackTicks(
+export async function findTakenBack(
   { network }: Desk,
   election: DeskElection,
   settles: boolean,
 ): Promise<readonly KnownVoter[]> {
   const records = recordsOf(election)
   if (election.reading.problem || !records.some(({ unstrikes }) => unstrikes)) return []
+
   const paper = paperFileOf(election.folder)
   const file = await paper.read()
   if (file.sent.length === 0 || withUnstrikesSeen(file, records) === file) return []
+
   try {
     const { client } = await network!.connection()
     const isUnseen = ({ id }: MadeUnstrike): boolean => !file.unstrikes?.includes(toHex(id))
-    const voters = await takenBackAmong(client, election, file.sent, isUnseen)
+    const voters = await fetchTakenBack(client, election, file.sent, isUnseen)
     if (settles) await paper.change((before) => withUnstrikesSeen(unsigned(before, voters), records))
     return voters
   } catch (error) {

@@ -26,7 +26,7 @@ import type { Desk } from '../desk.ts'
 import { NEIGHBOURS_MAX } from './limits.ts'
 
 /** Returns the voters with their codes; none if the codes are not made yet, or deleted. */
-export async function codeHolders({ credentials }: ElectionFolder): Promise<readonly CredentialHolder[]> {
+export async function loadCodeHolders({ credentials }: ElectionFolder): Promise<readonly CredentialHolder[]> {
   const path = await credentialsIn(credentials)
   return existsSync(path) ? readBytesAs(path, CREDENTIALS_BYTES_MAX, readCredentials) : []
 }
@@ -34,12 +34,12 @@ export async function codeHolders({ credentials }: ElectionFolder): Promise<read
 /** Whether an open election has a ballot of the first voter. */
 export async function hasClerkVoted({ network, folder }: Desk, record: ElectionRecord): Promise<boolean> {
   const { uuid } = record.draft
-  const [own] = takesBallots(record) ? await codeHolders(new ElectionFolder(folder, uuid)) : []
-  if (own === undefined || network === undefined) return false
+  const [clerk] = takesBallots(record) ? await loadCodeHolders(new ElectionFolder(folder, uuid)) : []
+  if (clerk === undefined || network === undefined) return false
 
   const { client } = await network.connection()
   const standing = await asResult(
-    client.voter(uuid, publicCredential(credentialSecret(uuid, own.credential))),
+    client.voter(uuid, publicCredential(credentialSecret(uuid, clerk.credential))),
   )
   return standing.ok && standing.value.isOnRoll && standing.value.tracker !== undefined
 }
@@ -51,8 +51,9 @@ export async function neighboursVote({ network }: Desk, folder: ElectionFolder):
   const connection = await network.connection()
   const { record } = await connection.client.election(uuid)
   if (!takesBallots(record)) return
+
   const ballots: Transaction[] = []
-  for (const { credential } of (await codeHolders(folder)).slice(1, 1 + NEIGHBOURS_MAX)) {
+  for (const { credential } of (await loadCodeHolders(folder)).slice(1, 1 + NEIGHBOURS_MAX)) {
     const secret = credentialSecret(uuid, credential)
     const standing = await connection.client.voter(uuid, publicCredential(secret))
     if (!standing.isOnRoll || standing.isStruckOff || standing.tracker !== undefined) continue
@@ -62,6 +63,7 @@ export async function neighboursVote({ network }: Desk, folder: ElectionFolder):
       ballot: createAnyBallot(electionOf(record)!, secret, choice, systemRandom),
     })
   }
+
   const expected = record.voted + ballots.length
   if (ballots.length > 0)
     await sendAndWait(connection, uuid, ballots, ({ voted }) => voted >= expected, FINALITY_TIMEOUT_S)

@@ -45,6 +45,7 @@ export function foundPractice(path: string, { practice: t }: Texts): Promise<voi
     logLevel: 'silent',
     verifierThreads: 1,
   } as const
+
   return createDirectoryAtomically(path, 'file-exists', async (draft) => {
     const folder = await DeskFolder.open(draft)
     await createHome(draft, { settings, keys, genesisFile: genesis })
@@ -68,6 +69,7 @@ export async function startPracticeNode(folder: DeskFolder): Promise<Daemon> {
     await daemon.stop()
     throw new NodeError('failed', describeClosedPort(closed))
   }
+
   const [before] = (await folder.settings.read()).page
   const node = await (before ? startAt(new URL(before).port).catch(() => startAt('0')) : startAt('0'))
   try {

@@ -51,6 +51,7 @@ export async function holdSample(desk: DeskWithTexts, { progress, ...rest }: Rep
       await publishSample(desk, folder, opensInS, reporter)
       const election = await loadElection(desk, uuid)
       if (election === undefined) throw new OfficeError('no-peer', 'the practice network does not answer')
+
       progress('roll', 0.3)
       const plan = await planFrom(desk, election, VOTERS)
       const approved = approve(plan, hashOfPlan(plan))
@@ -58,6 +59,7 @@ export async function holdSample(desk: DeskWithTexts, { progress, ...rest }: Rep
         publishCodes(desk, election, VOTERS, { ...session, approved }),
       )
       await prepareLetters(desk, folder)
+
       progress('opening', 0.6)
       await client.waitFor(uuid, takesBallots, (opensInS + FINALITY_TIMEOUT_S) * 1000)
     } catch (error) {
@@ -65,6 +67,7 @@ export async function holdSample(desk: DeskWithTexts, { progress, ...rest }: Rep
       if (read.ok && hasEndedWithoutResult(read.value.record)) continue
       throw error
     }
+
     progress('neighbours', 0.9)
     return neighboursVote(desk, folder)
   }
@@ -92,6 +95,7 @@ async function publishSample(
     ...times,
     ...(await sampleDraft(desk.texts, folder.path)),
   }
+
   const context = await planContext(desk, draft, folder.path)
   const plan = orFail(await planPublication(draft, { ...context, now: Date.now() }))
   await signAs(desk, plan.office, reporter, (session) =>
@@ -108,6 +112,7 @@ async function prepareLetters(
   const organiser = await fetchOrganiserField(client, read.record, { warn: () => {} })
   const election = { ...electionJson(read, await client.genesis()), ...organiser }
   await folder.keepShown(election)
+
   const [page = ''] = (await desk.settings.read()).page
   await folder.progress.change((progress) => ({
     ...progress,
@@ -124,7 +129,7 @@ export function closeAndCount(desk: DeskWithTexts, uuid: string, reporter: Repor
       const requests = planRequests([{ record, change: { kind: 'close' } }], desk.texts.practice.title, key)
       await signRequests(session, requests)
     }
-    await client.waitFor(uuid, (now) => hasResult(now) || awaitsCount(now), timeoutS * 1000)
+    await client.waitFor(uuid, (latest) => hasResult(latest) || awaitsCount(latest), timeoutS * 1000)
   })
 }
 

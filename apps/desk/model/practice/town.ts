@@ -40,15 +40,17 @@ export const SAMPLE_MAPPING: VoterMapping = {
 export async function sampleDraft(texts: Texts, directory: string): Promise<object> {
   const t = texts.practice.sample
   const { drawLogo, drawPortrait } = await import('./pictures.ts')
-  const saved = async (name: string, picture: Uint8Array): Promise<string> => {
+  const savePicture = async (name: string, picture: Uint8Array): Promise<string> => {
     await replaceFile(join(directory, name), picture)
     return name
   }
+
   const answers = CANDIDATES.map(async ({ name, ...looks }, i) => ({
     name,
     statement: t.statements[i],
-    picture: await saved(`portrait-${i + 1}.png`, drawPortrait(looks)),
+    picture: await savePicture(`portrait-${i + 1}.png`, drawPortrait(looks)),
   }))
+
   return {
     name: t.name,
     description: t.description,
@@ -60,7 +62,7 @@ export async function sampleDraft(texts: Texts, directory: string): Promise<obje
     organiser: {
       name: t.town,
       colour: `#${COLOUR.toString(16)}`,
-      logo: await saved('logo.png', drawLogo(COLOUR)),
+      logo: await savePicture('logo.png', drawLogo(COLOUR)),
     },
   }
 }

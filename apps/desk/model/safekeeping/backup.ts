@@ -27,7 +27,7 @@ import { inCodesTurn, inLongTurn } from '../../store/turns.ts'
 import type { Desk } from '../desk.ts'
 import { type PublishedElection, recordsOf, resolveElection } from '../members.ts'
 import { settleCodes } from '../voters/code-sets.ts'
-import { addedIn, editionsOf, madeRoll, needsCodes } from './editions.ts'
+import { findMadeRoll, loadAdded, loadEditions, needsCodes } from './editions.ts'
 import { networkParts } from './network-parts.ts'
 import { codesVersion } from './status.ts'
 
@@ -48,9 +48,10 @@ export async function makeBackup(
   election: PublishedElection,
   key: SigningKey,
 ): Promise<Uint8Array> {
-  for (const { folder, acceptedRoll } of await editionsOf(desk, election))
+  for (const { folder, acceptedRoll } of await loadEditions(desk, election))
     if (acceptedRoll) await settleCodes(new ElectionFolder(desk.folder, folder.uuid), acceptedRoll)
-  const editions = await editionsOf(desk, election)
+
+  const editions = await loadEditions(desk, election)
   const ids = editions.flatMap(({ voteId, lineage }) => [voteId, ...lineage.map(({ draft }) => draft.uuid)])
   const parts = { ...(await networkParts(desk)), ...(await packOldKeys(desk.folder)) }
   for (const id of new Set(ids)) {
@@ -58,6 +59,7 @@ export async function makeBackup(
     for (const name of (await listFilesBelow(path)).filter(isBackedUp))
       parts[`${id}/${name}`] = await loadPart(path, name)
   }
+
   const { networkId } = desk.network!.trust
   const file = encryptHandover(
     parts,
@@ -109,7 +111,7 @@ export async function restoreBackup(
   present: SigningKey,
 ): Promise<void> {
   await restoreOldKeys(desk.folder, parts)
-  const takesCodes = needsCodes(await editionsOf(desk, election))
+  const takesCodes = needsCodes(await loadEditions(desk, election))
   for (const id of new Set(
     Object.keys(parts)
       .map((name) => name.split('/')[0]!)
@@ -144,12 +146,14 @@ async function restoreFolder(
     if (folder.uuid !== edition.voteId) return
     throw new OfficeError('register-unsigned', 'this backup has codes that were replaced; take a later one')
   }
+
   const { comparedLists, isHandedBack } = await folder.progress.read()
   const hasCompared = !isHandedBack && edition.rolls.some(({ hash }) => comparedLists?.[hash])
-  const isLost = !hasCompared && (await madeRoll(edition)) === undefined
+  const isLost = !hasCompared && (await findMadeRoll(edition)) === undefined
   // The network has no roll of the codes that lie here.
   if (isLost && files.has('credentials/roll.json')) await deletePrivate([folder.credentials])
-  const added = await addedIn(edition)
+
+  const added = await loadAdded(edition)
   for (const [name, bytes] of files) {
     const path = join(folder.path, name)
     const replaces = isLost && OF_ROLL.test(name)
@@ -157,6 +161,7 @@ async function restoreFolder(
     else
       await changeFile(path, async () => (replaces || (await isMissingOrDamaged(path)) ? bytes : undefined))
   }
+
   if (isLost) await noteSaved(await resolveElection(network!, folder))
   if (added && (await folder.roll())) await mergeNotes(folder.credentials, added)
 }

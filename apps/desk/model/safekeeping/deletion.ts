@@ -8,7 +8,7 @@ import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import type { FileGroupId } from '../../store/files.ts'
 import type { Desk } from '../desk.ts'
 import { type PublishedElection, recordsOf, resolveElection } from '../members.ts'
-import { editionsOf, holdsCodes, madeRoll } from './editions.ts'
+import { findMadeRoll, holdsCodes, loadEditions } from './editions.ts'
 
 /**
  * Leaves each code in one place once a copy's roll is accepted. A plain election's copy takes over from its
@@ -16,28 +16,31 @@ import { editionsOf, holdsCodes, madeRoll } from './editions.ts'
  */
 export async function deleteDuplicateCodes(accepted: readonly PublishedElection[]): Promise<void> {
   if (accepted.length < 2) return
-  const own: PublishedElection[] = []
-  for (const one of accepted) if ((await madeRoll(one)) && (await holdsCodes(one))) own.push(one)
+  const holders: PublishedElection[] = []
+  for (const edition of accepted)
+    if ((await findMadeRoll(edition)) && (await holdsCodes(edition))) holders.push(edition)
+
   const hasSpares = ({ folder }: PublishedElection): Promise<boolean> => holdsSpareLetters(folder.credentials)
-  for (const one of own) {
-    const { codesFrom } = await one.folder.progress.read()
-    const series = own.find(({ papers }) => papers !== undefined && papers.id === codesFrom)
+  for (const edition of holders) {
+    const { codesFrom } = await edition.folder.progress.read()
+    const series = holders.find(({ papers }) => papers !== undefined && papers.id === codesFrom)
     const isDuplicate =
-      one.group?.kind === 'papers'
-        ? series !== undefined && ((await hasSpares(series)) || !(await hasSpares(one)))
-        : one !== own.at(-1)
-    if (isDuplicate) await deletePrivate(await codesIn(one.folder.credentials))
+      edition.group?.kind === 'papers'
+        ? series !== undefined && ((await hasSpares(series)) || !(await hasSpares(edition)))
+        : edition !== holders.at(-1)
+    if (isDuplicate) await deletePrivate(await codesIn(edition.folder.credentials))
   }
 }
 
 /** Returns the visited folder, and those of the vote's other editions and lapsed copies whose voting is over. */
-export async function foldersToClear(
+export async function findFoldersToClear(
   desk: Desk,
   visited: PublishedElection,
 ): Promise<readonly ElectionFolder[]> {
-  const editions = await editionsOf(desk, visited)
+  const editions = await loadEditions(desk, visited)
   const ids = editions.map(({ folder }) => folder.uuid)
-  const others = editions.filter((one) => one !== visited)
+  const others = editions.filter((edition) => edition !== visited)
+
   for (const uuid of await electionsIn(desk.folder)) {
     const folder = new ElectionFolder(desk.folder, uuid)
     // Another election's damaged progress file must not keep the clerk from deleting these files.
@@ -46,11 +49,12 @@ export async function foldersToClear(
     const copy = await resolveElection(desk.network!, folder)
     if (copy.voteId === visited.voteId && copy.members.length > 0) others.push(copy)
   }
-  const over = others.filter((one) => !recordsOf(one).some(isBeforeCount))
+
+  const over = others.filter((edition) => !recordsOf(edition).some(isBeforeCount))
   return [...over, visited].map(({ folder }) => folder)
 }
 
 /** Returns the groups of private files that any of these folders still has. */
-export async function fileGroupsLeftIn(folders: readonly ElectionFolder[]): Promise<readonly FileGroupId[]> {
+export async function findGroupsLeft(folders: readonly ElectionFolder[]): Promise<readonly FileGroupId[]> {
   return (await Promise.all(folders.map(findFileGroups))).flat()
 }

@@ -19,16 +19,19 @@ import { wholeRegister } from '../spares.ts'
 import { acceptedCodes } from '../voters/code-sets.ts'
 
 /** Returns the editions, oldest first. A copy without an accepted roll is included only if it is `visited`. */
-export async function editionsOf(
+export async function loadEditions(
   { network, folder: desk }: Desk,
   visited: PublishedElection,
 ): Promise<readonly PublishedElection[]> {
   const resolve = async (id: string): Promise<PublishedElection> => {
     if (id === visited.folder.uuid) return visited
-    const found = await resolveElection(network!, new ElectionFolder(desk, id))
-    const { folder } = found.acceptedRoll ? await acceptedCodes(found.folder, found.acceptedRoll) : found
-    return { ...found, folder }
+    const edition = await resolveElection(network!, new ElectionFolder(desk, id))
+    const { folder } = edition.acceptedRoll
+      ? await acceptedCodes(edition.folder, edition.acceptedRoll)
+      : edition
+    return { ...edition, folder }
   }
+
   const first = await resolve(visited.voteId)
   const editions = new Set([first])
   for (const copy of first.lineage.filter(
@@ -40,7 +43,7 @@ export async function editionsOf(
 }
 
 /** Returns the hash of the edition's accepted or pending roll, if this desk has made that roll. */
-export async function madeRoll({
+export async function findMadeRoll({
   folder,
   rolls,
   acceptedRoll,
@@ -57,11 +60,14 @@ export async function holdsCodes({ folder }: Pick<PublishedElection, 'folder'>):
 /** Whether a code can still vote, here or in a corrected copy. */
 export function needsCodes(editions: readonly PublishedElection[]): boolean {
   const records = editions.flatMap(recordsOf)
-  return records.some(isBeforeCount) || records.every((one) => hasEndedWithoutResult(one) && !isRoster(one))
+  return (
+    records.some(isBeforeCount) ||
+    records.every((record) => hasEndedWithoutResult(record) && !isRoster(record))
+  )
 }
 
 /** Returns the file with the names of added voters, if there is one. */
-export async function addedIn(edition: PublishedElection): Promise<Uint8Array | undefined> {
+export async function loadAdded(edition: PublishedElection): Promise<Uint8Array | undefined> {
   const register = await wholeRegister(edition)
   const path = register && join(register, '..', ADDED_FILE)
   return path && existsSync(path) ? readInput(path, VOTERS_BYTES_MAX) : undefined

@@ -9,8 +9,8 @@ import { FILE_GROUPS } from '../../store/file-groups.ts'
 import { listFilesBelow } from '../../store/files.ts'
 import type { Desk } from '../desk.ts'
 import type { PublishedElection } from '../members.ts'
-import { addedIn, editionsOf, madeRoll } from './editions.ts'
-import { makersFiles } from './registers.ts'
+import { findMadeRoll, loadAdded, loadEditions } from './editions.ts'
+import { findMakersFiles } from './registers.ts'
 
 export async function plainZip(
   desk: Desk,
@@ -18,18 +18,19 @@ export async function plainZip(
   withCodes: boolean,
 ): Promise<AsyncIterable<Uint8Array>> {
   const files: ZippedFile[] = []
-  for (const edition of await editionsOf(desk, election)) {
+  for (const edition of await loadEditions(desk, election)) {
     const { uuid, path, credentials } = edition.folder
-    const made = (await madeRoll(edition)) ? await listFilesBelow(credentials) : []
+    const made = (await findMadeRoll(edition)) ? await listFilesBelow(credentials) : []
     const codes = withCodes ? [] : await FILE_GROUPS.codes.find(path)
     const paths = new Map([
-      ...(await makersFiles(edition)),
+      ...(await findMakersFiles(edition)),
       ...made.map((name) => [name, join(credentials, name)] as const),
     ])
+
     for (const [name, file] of paths)
-      if (name !== ADDED_FILE && !codes.some((one) => file.startsWith(one)))
+      if (name !== ADDED_FILE && !codes.some((codePath) => file.startsWith(codePath)))
         files.push({ name: `${uuid}/${name}`, content: [await readInput(file, REGISTERS_BYTES_MAX)] })
-    const added = await addedIn(edition)
+    const added = await loadAdded(edition)
     if (added) files.push({ name: `${uuid}/${ADDED_FILE}`, content: [added] })
   }
   return streamZip(files)

@@ -34,7 +34,7 @@ import type { Desk } from '../desk.ts'
 import { noteRolls, originalsIn, ownRecord, type PublishedElection, recordsOf } from '../members.ts'
 import { wholeRegister } from '../spares.ts'
 import { storeRegister } from '../voters/stored-register.ts'
-import { addedIn, editionsOf, madeRoll } from './editions.ts'
+import { findMadeRoll, loadAdded, loadEditions } from './editions.ts'
 import { networkParts } from './network-parts.ts'
 
 /** Returns the names of the files that the other registrars compare. */
@@ -43,26 +43,26 @@ export function partNames({ papers }: PublishedElection): readonly string[] {
 }
 
 /** Returns the paths of the maker's files by their names; none unless this desk has them all. */
-export async function makersFiles(edition: PublishedElection): Promise<ReadonlyMap<string, string>> {
+export async function findMakersFiles(edition: PublishedElection): Promise<ReadonlyMap<string, string>> {
   const { folder, acceptedRoll } = edition
-  const isOwn = acceptedRoll === undefined || (await madeRoll(edition)) !== undefined
+  const isOwn = acceptedRoll === undefined || (await findMadeRoll(edition)) !== undefined
   const pathOf = (name: string): string =>
     isOwn ? join(folder.credentials, name) : receivedPath(folder, acceptedRoll, name)
-  const found = partNames(edition).map((name) => existsSync(pathOf(name)))
-  return new Map(found.includes(false) ? [] : partNames(edition).map((name) => [name, pathOf(name)]))
+  const exist = partNames(edition).map((name) => existsSync(pathOf(name)))
+  return new Map(exist.includes(false) ? [] : partNames(edition).map((name) => [name, pathOf(name)]))
 }
 
 /** Returns all that another registrar's desk needs of the vote's registers. It has no code. */
-export async function registerParts(desk: Desk, named: PublishedElection): Promise<HandoverFiles> {
+export async function packRegisters(desk: Desk, named: PublishedElection): Promise<HandoverFiles> {
   const parts = { ...(await networkParts(desk)) }
-  for (const edition of await editionsOf(desk, named)) {
-    const { folder, kind, acceptedRoll = await madeRoll(edition) } = edition
+  for (const edition of await loadEditions(desk, named)) {
+    const { folder, kind, acceptedRoll = await findMadeRoll(edition) } = edition
     const prefix = edition === named ? '' : `${folder.uuid}/`
-    const files = new Map(await makersFiles(edition))
+    const files = new Map(await findMakersFiles(edition))
     const motions = kind === 'meeting' && acceptedRoll && (await findMotions(folder, fromHex(acceptedRoll)!))
     if (motions) files.set(MOTIONS_FILE, motions)
     for (const [name, path] of files) parts[prefix + name] = await readInput(path, REGISTERS_BYTES_MAX)
-    const added = await addedIn(edition)
+    const added = await loadAdded(edition)
     if (added) parts[prefix + ADDED_FILE] = added
     if ((await folder.progress.read()).needsLetters) parts[prefix + NEW_LETTERS] = new Uint8Array()
   }
@@ -108,12 +108,14 @@ export async function storeParts(
     await changeFile(path, async () => (replaces || !existsSync(path) ? parts[name] : undefined))
   }
   if (!papers) await replaceFile(fileIn(folder.path, 'roll-of-others.json'), parts['roll.json']!)
+
   const { record } = members[0]!
   if (isRoster(record) && MOTIONS_FILE in parts) {
     const motions = new TextDecoder().decode(parts[MOTIONS_FILE])
     motionRollsIn(motions, record, MOTIONS_FILE, roll)
     await saveMotions(folder, motions, roll.hash)
   }
+
   await folder.progress.change((progress) => ({
     ...progress,
     ...(ON_PAPER in parts && { votingOnPaper: true }),
@@ -137,13 +139,14 @@ export async function takeRegisters(
   file: HandedBack,
 ): Promise<void> {
   let isUseful = false
-  for (const edition of await editionsOf(desk, election)) {
+  for (const edition of await loadEditions(desk, election)) {
     const prefix = edition.folder.uuid === file.named ? '' : `${edition.folder.uuid}/`
-    const own = Object.entries(file.parts).filter(([name]) => name.startsWith(prefix))
-    const parts = Object.fromEntries(own.map(([name, bytes]) => [name.slice(prefix.length), bytes]))
+    const ofEdition = Object.entries(file.parts).filter(([name]) => name.startsWith(prefix))
+    const parts = Object.fromEntries(ofEdition.map(([name, bytes]) => [name.slice(prefix.length), bytes]))
     if (edition.acceptedRoll === undefined || partNames(edition).some((name) => !(name in parts))) continue
+
     isUseful = true
-    if ((await makersFiles(edition)).size === 0) await takeEdition(edition, { ...file, parts })
+    if ((await findMakersFiles(edition)).size === 0) await takeEdition(edition, { ...file, parts })
     const register = await wholeRegister(edition)
     if (ADDED_FILE in parts)
       await mergeNotes(register ? dirname(register) : edition.folder.path, parts[ADDED_FILE]!)
@@ -158,21 +161,22 @@ async function takeEdition(
   const { folder, papers } = edition
   const checked = new Map<string, AcceptedRegister>()
   const check = async (record: ElectionRecord, files: RollPaths): Promise<AcceptedRegister> => {
-    const one = await checkAcceptedRegister(record, files)
+    const register = await checkAcceptedRegister(record, files)
     const { registrar: maker, signers } = record.roll!
     // A maker can seal a second register with swapped names. So another registrar must have signed this one.
     const isSure = equalBytes(maker, registrar)
-      ? one.proof !== 'none'
-      : one.proof === 'signed' && signers.length > 1
+      ? register.proof !== 'none'
+      : register.proof === 'signed' && signers.length > 1
     if (!isSure && !isTrusted)
       throw new OfficeError(
         'register-unconfirmed',
         'no signature on the network covers the names in this register',
       )
-    checked.set(record.draft.uuid, one)
-    return one
+    checked.set(record.draft.uuid, register)
+    return register
   }
-  const all = await withOffered(edition, parts, ([roll = '', register = '']) =>
+
+  const whole = await withOffered(edition, parts, ([roll = '', register = '']) =>
     papers === undefined
       ? check(ownRecord(edition)!, { roll, register })
       : withRegisters(roll, papers, async (files) => {
@@ -183,13 +187,18 @@ async function takeEdition(
           return checkJointRegister(papers.id, files.get(papers.id)!, [...checked.values()])
         }),
   )
+
   if ((await wholeRegister(edition)) === undefined)
     await folder.progress.change((progress) => ({ ...progress, isHandedBack: true }))
-  for (const { roll, lines } of new Set([...checked.values(), all])) {
+  for (const { roll, lines } of new Set([...checked.values(), whole])) {
     const people = lines.map((line) => ({ ...line, credential: toHex(line.credentialOf()) }))
     await storeRegister(folder, roll.hash, people)
   }
   if (papers)
-    await noteRolls(folder, all.roll.hash, new Map([...checked].map(([uuid, { roll }]) => [uuid, roll.hash])))
-  await storeParts(edition, all.roll, parts)
+    await noteRolls(
+      folder,
+      whole.roll.hash,
+      new Map([...checked].map(([uuid, { roll }]) => [uuid, roll.hash])),
+    )
+  await storeParts(edition, whole.roll, parts)
 }

@@ -33,6 +33,7 @@ export async function restoreVote(
   const vote = isUuid(named) && (await resolveElection(desk.network!, new ElectionFolder(desk.folder, named)))
   if (!vote || vote.voteId !== election.voteId || vote.members.length === 0)
     throw new OfficeError('handover-misplaced', 'the file is for another election')
+
   // The sender may have left since.
   const seated = recordsOf(vote).flatMap((record) => [...record.draft.registrars, ...registrarsOf(record)])
   const { networkId } = desk.network!.trust
@@ -41,6 +42,7 @@ export async function restoreVote(
   const opener = wasSeated ? oldKey : key
   const expected = isBackup ? { step, registrars: [opener.publicKey] } : { step: 'roll', registrars: seated }
   const parts = openHandover(file, { networkId, election: named, ...expected }, opener)
+
   const handedBack = {
     named,
     parts,

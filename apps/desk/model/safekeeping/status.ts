@@ -7,7 +7,7 @@ import type { Desk } from '../desk.ts'
 import type { PublishedElection } from '../members.ts'
 import { wholeRegister } from '../spares.ts'
 import { deleteDuplicateCodes } from './deletion.ts'
-import { addedIn, editionsOf, holdsCodes, madeRoll, needsCodes } from './editions.ts'
+import { findMadeRoll, holdsCodes, loadAdded, loadEditions, needsCodes } from './editions.ts'
 
 export interface SafekeepingStatus {
   /** `lost`: this registrar has signed a roll, or succeeds one who has, but the desk lacks its register. */
@@ -17,20 +17,23 @@ export interface SafekeepingStatus {
 }
 
 /** Returns undefined until a roll is accepted, and in a practice. */
-export async function safekeepingOf(
+export async function loadSafekeeping(
   desk: Desk,
   election: PublishedElection,
   registrar: Uint8Array | undefined,
   settles: boolean,
 ): Promise<SafekeepingStatus | undefined> {
   if (registrar === undefined || desk.network!.trust.genesis.practice) return undefined
-  const all = await editionsOf(desk, election)
-  const editions = all.filter(({ acceptedRoll }) => acceptedRoll !== undefined)
+  const allEditions = await loadEditions(desk, election)
+  const editions = allEditions.filter(({ acceptedRoll }) => acceptedRoll !== undefined)
   if (editions.length === 0) return undefined
   if (settles) await deleteDuplicateCodes(editions)
+
   const hasOwn = (keys: readonly Uint8Array[]): boolean => keys.some((key) => equalBytes(key, registrar))
   const registers = new Set<SafekeepingStatus['register']>()
-  let [hasCodes, isSaved, isDeleted] = [false, true, false]
+  let hasCodes = false
+  let isSaved = true
+  let isDeleted = false
   for (const edition of editions) {
     const { folder, rolls, slowest } = edition
     const { destroyed } = await afterwardsFile(folder).read()
@@ -38,22 +41,25 @@ export async function safekeepingOf(
     if (await wholeRegister(edition)) registers.add('held')
     else if (destroyed.register !== undefined) registers.add('deleted')
     else registers.add(isExpected ? 'lost' : 'absent')
+
     isDeleted ||= destroyed.codes !== undefined
     const version = await codesVersion(edition)
     if (version === undefined) continue
     hasCodes ||= await holdsCodes(edition)
     isSaved &&= (await folder.progress.read()).savedCodes === version
   }
-  const [withCodes, without] = [isSaved ? 'saved' : 'unsaved', isDeleted ? 'deleted' : 'none'] as const
+
+  const withCodes = isSaved ? 'saved' : 'unsaved'
+  const without = isDeleted ? 'deleted' : 'none'
   return {
-    register: (['lost', 'held', 'absent', 'deleted'] as const).find((one) => registers.has(one))!,
+    register: (['lost', 'held', 'absent', 'deleted'] as const).find((state) => registers.has(state))!,
     codes: hasCodes ? withCodes : without,
-    areCodesNeeded: needsCodes(all),
+    areCodesNeeded: needsCodes(allEditions),
   }
 }
 
 /** Identifies what only a backup can bring back; undefined if another desk has made the roll. */
 export async function codesVersion(edition: PublishedElection): Promise<string | undefined> {
-  const roll = await madeRoll(edition)
-  return roll && versionOf([roll, new TextDecoder().decode(await addedIn(edition))])
+  const roll = await findMadeRoll(edition)
+  return roll && versionOf([roll, new TextDecoder().decode(await loadAdded(edition))])
 }

@@ -57,11 +57,12 @@ export const totalsTask: TaskRule = (snapshot) => {
   const ready = requests.filter(({ record, waiting }) => waiting || !hasTooFewBallots(record))
   if (ready.length > 0) return signing('totals', ready, snapshot)
   if (requests.length > 0) return blocked('totals', 'too-few')
+
   const due = recordsOf(snapshot).filter(
-    (one) => !hasEndedWithoutResult(one) && (areTotalsDue(one, snapshot) || agreedTotals(one)),
+    (record) => !hasEndedWithoutResult(record) && (areTotalsDue(record, snapshot) || agreedTotals(record)),
   )
   if (due.length === 0) return undefined
-  const missing = due.filter((one) => !agreedTotals(one) && statusOf(one) !== 'declared')
+  const missing = due.filter((record) => !agreedTotals(record) && statusOf(record) !== 'declared')
   if (missing.some(hasCountBegun)) return todo('totals')
   if (missing.length === 0) return done('totals')
   return blocked(
@@ -75,6 +76,7 @@ const result: TaskRule = (snapshot) => {
   if (slowest === undefined) return blocked('result', 'not-closed')
   const { record } = slowest
   if (isRoster(record)) return undefined
+
   if (hasResult(record)) {
     if (isDeclarable(record) && statusOf(record) === 'tallied')
       return files.isRecounted ? done('provisional') : todo('provisional')
@@ -83,6 +85,7 @@ const result: TaskRule = (snapshot) => {
       ? done('result')
       : { ...todo('result'), isOptional: lacksRequiredPaperTotals(record) }
   }
+
   if (hasEndedWithoutResult(record)) return blocked('result', 'abandoned')
   if (awaitsCount(record)) return blocked('result', 'held')
   if (!hasCountBegun(record)) return blocked('result', 'not-closed')
@@ -104,6 +107,7 @@ export function awaitedForResult(election: ElectionWithCeremony): NonNullable<Cl
   // at a time.
   if (!isSorting && (record.mixing?.turn ?? 0) !== 0)
     return { names: missingNames(election), needed: 1, until: 0 }
+
   const { mandatory, members, needed } = isSorting
     ? missingForTickets(election)
     : missingDecryptions(record, ceremony)
@@ -117,11 +121,14 @@ const putAway: TaskRule = (snapshot) => {
   const record = slowest?.record
   if (record === undefined || !hasCountBegun(record))
     return blocked('put-away', awaitsCount(record) ? 'no-result' : 'not-closed')
+
   // The voters' data must be deleted even if the result never becomes final. So wait for that only until
   // `CONTEST_MS` after voting closes.
   if (now < closingOf(record) + CONTEST_MS) {
     if (!hasResult(record)) return blocked('put-away', 'no-result')
-    if (recordsOf(snapshot).some((one) => !hasEndedWithoutResult(one) && lacksRequiredPaperTotals(one)))
+    if (
+      recordsOf(snapshot).some((member) => !hasEndedWithoutResult(member) && lacksRequiredPaperTotals(member))
+    )
       return blocked('put-away', 'no-totals')
     if (lacksDeclaration(snapshot)) return blocked('put-away', 'not-declared')
   }

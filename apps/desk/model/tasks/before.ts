@@ -165,10 +165,11 @@ const codes: TaskRule = (snapshot) => {
   if (hasOthersCodes(snapshot)) return undefined
   if (hasOtherMaker(snapshot)) return codesOfOthers(snapshot)
   if (hasCodesElsewhere(snapshot)) return codesElsewhere(snapshot)
-  const own = snapshot.rolls.find(({ hash, isComplete }) => isComplete && hash === files.roll)
-  if (hasOwnKey(snapshot, own?.signers)) return done('codes')
+
+  const ownRoll = snapshot.rolls.find(({ hash, isComplete }) => isComplete && hash === files.roll)
+  if (hasOwnKey(snapshot, ownRoll?.signers)) return done('codes')
   if (snapshot.acceptedRoll !== undefined)
-    return own || files.roll === undefined ? done('codes') : blocked('codes', 'other-roll')
+    return ownRoll || files.roll === undefined ? done('codes') : blocked('codes', 'other-roll')
   if (awaitsMaker(snapshot)) return codesOfOthers(snapshot)
   return files.voters === undefined ? blocked('codes', 'no-voters') : toSign('codes', snapshot)
 }
@@ -210,11 +211,14 @@ const signatures: TaskRule = (snapshot) => {
   const requests = requestsIn(snapshot, 'roll')
   if (slowest.record.draft.registrarThreshold === 1 && !logsIn(snapshot)) return undefined
   if (acceptedRoll !== undefined) return done('signatures')
+
   const [request] = requests
   const isBegun = namesMaker(snapshot) ? rolls.some((roll) => isOffered(snapshot, roll)) : rolls.length > 0
   if (request === undefined || !isBegun) return blocked('signatures', 'no-codes')
   // The clerk's own signature comes first.
-  const isOwnTurn = [codes(snapshot), compare(snapshot)].some((one) => one?.state === 'todo' && one.request)
+  const isOwnTurn = [codes(snapshot), compare(snapshot)].some(
+    (task) => task?.state === 'todo' && task.request,
+  )
   return isOwnTurn ? undefined : waiting('signatures', request, snapshot)
 }
 
@@ -237,10 +241,12 @@ const key: TaskRule = ({ slowest, exchanges = [] }) => {
 export const letters: TaskRule = onlyWithCodes((snapshot) => {
   const { slowest, files } = snapshot
   if (!isRegistrar(snapshot) || hasOthersCodes(snapshot) || hasOtherMaker(snapshot)) return undefined
+
   const isOver = slowest !== undefined && hasCountBegun(slowest.record)
   if (hasCodesElsewhere(snapshot)) return isOver ? passed('letters') : blocked('letters', 'other-desk')
   // A successor has the maker's seat, but not the codes.
   if (files.roll === undefined) return snapshot.acceptedRoll ? undefined : blocked('letters', 'no-codes')
+
   const isSent = files.isPrinted || files.mails?.hasReplacedLetters === true
   if (isOver) return isSent ? done('letters') : passed('letters')
   if (snapshot.acceptedRoll === undefined) return blocked('letters', 'roll-not-accepted')

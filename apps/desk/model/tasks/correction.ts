@@ -54,6 +54,7 @@ export function isUnfinished(correction: PendingCorrection, { now, files }: Elec
   if (!isCorrectable(original, now)) return false
   if (edit !== undefined || copy !== undefined) return true
   if (!hasEndedWithoutResult(original)) return cancellationsOf(correction, now).length > 0
+
   if (files.followedUp?.[original.draft.uuid]?.includes(GIVEN_UP)) return false
   if (now >= Math.max(closingOf(original), (original.course?.cancelledAt ?? 0) + CONTEST_MS)) return false
   // Registrars void a result in order to vote again.
@@ -93,6 +94,7 @@ export function correctionTask(correction: PendingCorrection, snapshot: Election
     state: 'awaited',
     awaited: { names, needed: 1, until: 0 },
   })
+
   switch (correctionStage(correction, now)) {
     case 'edit':
       return original.roll === undefined || (isRegistrar(snapshot) && !isRemoved)

@@ -32,8 +32,9 @@ export function deadlineOf(
   snapshot: ElectionSnapshot,
 ): TaskDeadline | undefined {
   if (state === 'done' || state === 'passed' || (state === 'blocked' && isOptional)) return undefined
+
   const { now, files, exchanges } = snapshot
-  const records = recordsOf(snapshot).filter((one) => !hasEndedWithoutResult(one))
+  const records = recordsOf(snapshot).filter((record) => !hasEndedWithoutResult(record))
   const next = (
     kind: TaskDeadline['kind'],
     ...times: readonly (number | undefined)[]
@@ -41,13 +42,16 @@ export function deadlineOf(
     const ahead = times.filter((time): time is number => time !== undefined && time > now)
     return ahead.length === 0 ? undefined : { kind, at: Math.min(...ahead) }
   }
-  const roll = (all: readonly ElectionRecord[]): number | undefined => {
-    const unsigned = all.filter((one) => one.roll === undefined)
+  const roll = (elections: readonly ElectionRecord[]): number | undefined => {
+    const unsigned = elections.filter((record) => record.roll === undefined)
     return requestDeadline('roll', unsigned)
   }
   // A meeting needs its roll when it begins, although the network accepts one until the end.
-  const beginnings = records.filter((one) => isRoster(one) && !one.roll).map(({ draft }) => draft.opensAt)
+  const beginnings = records
+    .filter((record) => isRoster(record) && !record.roll)
+    .map(({ draft }) => draft.opensAt)
   const ofRoll = next('plain', ...beginnings) ?? next('vital', roll(records))
+
   switch (id) {
     case 'publish':
       return next('plain', files.opensAt)
@@ -62,7 +66,10 @@ export function deadlineOf(
     case 'return-key':
       return next('key', requestDeadline(id, records))
     case 'paper':
-      return next('plain', ...records.filter(isBeforeCount).map((one) => requestDeadline('strikes', [one])))
+      return next(
+        'plain',
+        ...records.filter(isBeforeCount).map((record) => requestDeadline('strikes', [record])),
+      )
     case 'letters':
       return next('post', ...records.map(openingOf), ...records.map(closingOf))
     case 'mail':
@@ -78,7 +85,7 @@ export function deadlineOf(
     case 'too-few':
       return next(
         'plain',
-        ...records.map((one) => latestCountStartOf(one) ?? provisionsOf(one).closing?.latest),
+        ...records.map((record) => latestCountStartOf(record) ?? provisionsOf(record).closing?.latest),
       )
     case 'attendance':
       return next('day', Date.parse(files.attendance ?? ''))

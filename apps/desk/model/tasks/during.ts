@@ -41,9 +41,10 @@ const hold: TaskRule = (snapshot) => {
     ({ asked, signed }) => ['move', 'cancel'].includes(asked!.change.kind) && hasOwnKey(snapshot, signed),
   )
   if (hasChosen) return undefined
+
   if (closed.some(hasTooFewBallots) || reopenableAmong(jointRecords(snapshot), snapshot.now).length > 0)
     return todo('too-few')
-  return closed.some((one) => snapshot.now < reopeningUntil(one)) ? todo('hold') : undefined
+  return closed.some((record) => snapshot.now < reopeningUntil(record)) ? todo('hold') : undefined
 }
 
 /** Returns the time until which a standstill over the closing calls for a decision; 0 if none does. */
@@ -60,8 +61,9 @@ export function reopeningUntil(record: ElectionRecord): number {
 const paper: TaskRule = (snapshot) => {
   const { slowest, files } = snapshot
   const records = recordsOf(snapshot)
-  if (records.every((one) => isDraft(one) || hasEndedWithoutResult(one)) || !isRegistrar(snapshot))
+  if (records.every((record) => isDraft(record) || hasEndedWithoutResult(record)) || !isRegistrar(snapshot))
     return undefined
+
   const { step, waiting: unsent = 0, sent = 0, isChecked } = files.paper ?? {}
   if (hasCountBegun(slowest!.record)) {
     // The search for double votes stays possible, but it cannot change a declared result.
@@ -69,10 +71,11 @@ const paper: TaskRule = (snapshot) => {
     if (step !== undefined) return search
     if (unsent + sent === 0) return undefined
     if (isChecked || (unsent === 0 && !mayLackStrikes(records, sent))) return done('paper')
-    return unsent === 0 && records.every((one) => hasEndedWithoutResult(one) || isReconciled(one))
+    return unsent === 0 && records.every((record) => hasEndedWithoutResult(record) || isReconciled(record))
       ? { ...search, isOptional: true }
       : search
   }
+
   if (step === undefined) {
     if (files.allowsPaper === false) return undefined
     // After the closing, the next step is the count, unless the clerk has further voters to tick off.
@@ -80,6 +83,7 @@ const paper: TaskRule = (snapshot) => {
       return { ...todo('paper'), isOptional: true }
     return records.some(isOpenOrAwaitingCount) ? todo('paper') : { id: 'paper', state: 'awaited' }
   }
+
   const [request] = requestsIn(snapshot, 'strikes')
   return request && step === 'awaits-others'
     ? waiting('paper', request, snapshot)

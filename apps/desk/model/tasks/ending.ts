@@ -41,15 +41,16 @@ function toDeclare(snapshot: ElectionSnapshot): readonly ElectionRecord[] {
 
 /** Whether a result of these elections, or one that is still to come, lacks its declaration. */
 export function lacksDeclaration(snapshot: ElectionSnapshot): boolean {
-  return toDeclare(snapshot).some((one) => statusOf(one) !== 'declared')
+  return toDeclare(snapshot).some((record) => statusOf(record) !== 'declared')
 }
 
 /** The task exists from the start if the draft asks for a release, and otherwise only while the count waits. */
 export const release: TaskRule = (snapshot) => {
   // The decision about too few ballots includes the release.
   if (findHeldUpPapers(snapshot.joint)) return undefined
+
   const requests = requestsIn(snapshot, 'release')
-  const isUnreleased = recordsOf(snapshot).some((one) => awaitsCount(one) && !one.ending?.release)
+  const isUnreleased = recordsOf(snapshot).some((record) => awaitsCount(record) && !record.ending?.release)
   const lacksPaper = isUnreleased && jointRecords(snapshot).some(awaitsTotals)
   if (requests.length > 0 || lacksPaper) {
     if (needsOwnSignature(snapshot.files.paper)) return blocked('release', 'not-struck')
@@ -58,8 +59,9 @@ export const release: TaskRule = (snapshot) => {
       ? { ...blocked('release', 'no-totals'), request: requests[0] }
       : signing('release', requests, snapshot)
   }
-  const live = recordsOf(snapshot).filter((one) => !hasEndedWithoutResult(one))
-  if (!live.some((one) => provisionsOf(one).release || one.ending?.release)) return undefined
+
+  const live = recordsOf(snapshot).filter((record) => !hasEndedWithoutResult(record))
+  if (!live.some((record) => provisionsOf(record).release || record.ending?.release)) return undefined
   if (live.every(({ ending }) => ending?.release)) return done('release')
   if (live.every(hasCountBegun)) return passed('release')
   if (live.some(hasTooFewBallots)) return blocked('release', 'too-few')
@@ -71,11 +73,13 @@ export const declare: TaskRule = (snapshot) => {
   const records = toDeclare(snapshot)
   if (records.length === 0) return undefined
   if (!lacksDeclaration(snapshot)) return done(id)
+
   const requests = requestsIn(snapshot, 'declare')
   const asked = requests.filter(({ waiting }) => waiting)
   if (asked.length > 0) return signing(id, asked, snapshot)
+
   const isPoll = snapshot.joint?.kind === 'poll'
-  const lacksPaper = records.some((one) => hasResult(one) && lacksRequiredPaperTotals(one))
+  const lacksPaper = records.some((record) => hasResult(record) && lacksRequiredPaperTotals(record))
   if (requests.length === 0 || (isPoll && (lacksPaper || !jointRecords(snapshot).every(hasEnded))))
     return blocked(id, lacksPaper ? 'no-totals' : 'no-result')
   return signing(snapshot.hasTie ? 'lot' : id, requests, snapshot)
@@ -92,28 +96,31 @@ export const print: TaskRule = (snapshot) => {
 
 /** Whether work waits for a seat. Only a later motion or a copy needs an administrator or a new trustee. */
 function isNeeded({ office, records }: VacantSeat): boolean {
-  return records.some((one) =>
+  return records.some((record) =>
     office === 'registrar'
-      ? !hasEndedWithoutResult(one)
-      : !hasEndedWithoutResult(one) && (isRoster(one) || (isDraft(one) && office !== 'trustee')),
+      ? !hasEndedWithoutResult(record)
+      : !hasEndedWithoutResult(record) && (isRoster(record) || (isDraft(record) && office !== 'trustee')),
   )
 }
 
 export const successor: TaskRule = (snapshot) => {
   const { vacancies = [], isRemoved } = snapshot
-  const orphaned = vacancies.filter((one) => awaitsAdministrator(one, snapshot.administrator))
+  const orphaned = vacancies.filter((seat) => awaitsAdministrator(seat, snapshot.administrator))
   if (orphaned.length > 0)
     return orphaned.some(({ successors }) => successors.length > 0)
       ? todo('successor')
       : blocked('successor', 'no-successor')
+
   const requests = requestsIn(snapshot, 'succeed')
   if (requests.length > 0) return signing('successor', requests, snapshot)
+
   const staffed = vacancies.filter(({ records, orphans }) => orphans.length < records.length)
   if (staffed.length === 0 || !isRegistrar(snapshot) || isRemoved) return undefined
   const open = staffed.filter(({ successors }) => successors.length > 0)
   if (open.length === 0) return blocked('successor', 'no-successor')
   // A copy must name the present officers of its original.
   const isDue =
-    open.some(isNeeded) || recordsOf(snapshot).every((one) => hasEndedWithoutResult(one) && !isRoster(one))
+    open.some(isNeeded) ||
+    recordsOf(snapshot).every((record) => hasEndedWithoutResult(record) && !isRoster(record))
   return { ...todo('successor'), isOptional: !isDue }
 }

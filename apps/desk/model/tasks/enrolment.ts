@@ -67,13 +67,15 @@ export function heldExchanges({
   const hasVoters = ({ record }: ElectionWithCeremony): boolean =>
     record.roll !== undefined || exchangesWithVoters?.includes(record.draft.uuid) !== false
   const hasKey = ({ ceremony }: ElectionWithCeremony): boolean => ceremony.step === 'done'
+
   return exchanges.flatMap((first) => {
     const stated = statedBy(first)
     if (stated === undefined || stated.isReserve) return []
-    const reserve = exchanges.find((other) => {
-      const its = statedBy(other)
-      return its !== undefined && isReserveOf(its, stated)
+    const reserve = exchanges.find((candidate) => {
+      const terms = statedBy(candidate)
+      return terms !== undefined && isReserveOf(terms, stated)
     })
+
     const group = reserve === undefined ? [first] : [first, reserve]
     if (group.some(hasKey) && !group.some(hasVoters)) return []
     // Also use the reserve if only the reserve has voters. This happens if a group's only voter enrols for
@@ -130,10 +132,12 @@ const enrolment: TaskRule = (snapshot) => {
   const { slowest, files } = snapshot
   if (slowest === undefined) return blocked('enrolment', 'not-published')
   if (files.voters === undefined) return blocked('enrolment', 'no-voters')
+
   // If registrars have signed different rolls, the clerks must compare their files.
   const isSplit = ({ roll, rolls }: ElectionRecord): boolean =>
     roll === undefined && rolls.filter(({ signers }) => signers.length > 0).length > 1
   if (enrolledIn(snapshot).some(isSplit)) return todo('enrolment')
+
   const held = heldExchanges(snapshot)
   const living = livingExchanges(snapshot)
   if (held.length === 0) return signRolls('enrolment', snapshot, snapshot.members)
@@ -146,6 +150,7 @@ const exchange: TaskRule = (snapshot) => {
   const living = livingExchanges(snapshot)
   if (living.length === 0) return blocked('exchange', 'exchange-abandoned')
   if (living.some(({ record }) => isDraft(record))) return blocked('exchange', 'not-enrolled')
+
   const waiting = living.find(({ record }) => !hasResult(record))
   if (waiting === undefined) return done('exchange')
   const { draft } = waiting.record

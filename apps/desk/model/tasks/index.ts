@@ -85,13 +85,14 @@ export function dueTasks(
   snapshot: ElectionSnapshot,
   tasks: readonly ClerkTask[] = tasksOf(snapshot),
 ): readonly ClerkTask[] {
-  const standsIn = snapshot.vacancies?.some((one) => awaitsAdministrator(one, snapshot.administrator))
+  const standsIn = snapshot.vacancies?.some((seat) => awaitsAdministrator(seat, snapshot.administrator))
   const open = tasks
-    .filter((one) => (one.state === 'todo' ? !one.isOptional : one.awaited && one.request))
+    .filter((task) => (task.state === 'todo' ? !task.isOptional : task.awaited && task.request))
     .filter(({ id }) => !snapshot.isRemoved || WITHOUT_KEY.includes(id) || (id === 'successor' && standsIn))
   const followUps = open.filter(({ request }) => request?.missing === 0)
   if (hasEndedWithoutResult(snapshot.slowest?.record))
     return open.filter((task) => followUps.includes(task) || AFTER_THE_END.includes(task.id))
+
   const timeOf = (task: ClerkTask): number => deadlineOf(task, snapshot)?.at ?? 0
   const urgent = open
     .filter(({ id }) => URGENT.includes(id) || (id === 'paper' && snapshot.files.paper?.step))
@@ -99,13 +100,14 @@ export function dueTasks(
   const aside = open.filter(({ id }) => SAFEKEEPING.includes(id))
   const others = open.filter((task) => ![...urgent, ...followUps, ...aside].includes(task))
   // The publisher of the roll has the letters. Other desks only keep its follow-ups in sight.
-  const own = followUps.filter(({ request }) => isOwnKey(snapshot, request!.record.roll!.registrar))
+  const ownFollowUps = followUps.filter(({ request }) => isOwnKey(snapshot, request!.record.roll!.registrar))
   // The result is incomplete until the totals are signed, so no later step leads.
   const next = others.filter(({ id, state }) => state === 'todo' || id === 'totals').slice(0, 1)
+
   return [
     ...new Set([
       ...urgent,
-      ...own,
+      ...ownFollowUps,
       ...next,
       ...others.filter(({ request }) => request),
       ...aside,

@@ -62,6 +62,7 @@ export const cast: TaskRule = onlyWithCodes((snapshot) => {
     !isOtherThanMaker(records, registrar, rolls[0]!.publisher)
   )
     return undefined
+
   if (!areBallotsFinal(records))
     return { ...blocked('cast', records.some(awaitsCount) ? 'held' : 'not-closed'), isOptional: true }
   return { ...(files.mails?.isCastTold ? done('cast') : todo('cast')), isOptional: true }

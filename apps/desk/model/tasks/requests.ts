@@ -29,6 +29,7 @@ export function requestTasks(snapshot: ElectionSnapshot): readonly TaskStatus[] 
     const key = `${task?.id} ${groupOf(request, snapshot)}`
     if (task !== undefined && tasks.get(key)?.state !== 'todo') tasks.set(key, task)
   }
+
   const request = isRegistrar(snapshot) && unfinishedMove(recordsOf(snapshot), snapshot.now)
   const lags = isRegistrar(snapshot) && snapshot.files.lagging?.[0] !== undefined
   return [
@@ -52,9 +53,11 @@ function firstAlike(
 ): string | undefined {
   const made = madeChanges(record).find(({ request }) => request === asked)
   if (made === undefined || !isVoterChange(made.request.change)) return undefined
+
   const markOf = ({ time, request }: MadeChange): string =>
     [time, request.change.kind, request.expiresAt, request.reason].join()
-  const alikeIn = (paper: ElectionRecord) => madeChanges(paper).filter((one) => markOf(one) === markOf(made))
+  const alikeIn = (paper: ElectionRecord) =>
+    madeChanges(paper).filter((change) => markOf(change) === markOf(made))
   const index = alikeIn(record).indexOf(made)
   const first = papers.map((paper) => alikeIn(paper)[index]).find(Boolean)
   return first && requestId(first.request)

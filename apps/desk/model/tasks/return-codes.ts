@@ -18,8 +18,8 @@ export function printsDigits(snapshot: ElectionSnapshot): boolean {
 /** Returns the election, or its ballot papers, if they still need the key of their return codes. */
 export function withoutReturnKey({ kind, members }: ElectionSnapshot): readonly ElectionWithCeremony[] {
   // A corrected ballot paper has codes and tasks of its own.
-  const own = members.filter(({ record }) => kind !== 'papers' || !isCorrectedElectionCopy(record))
-  return own.filter(({ record }) => awaitsReturnKey(record))
+  const uncorrected = members.filter(({ record }) => kind !== 'papers' || !isCorrectedElectionCopy(record))
+  return uncorrected.filter(({ record }) => awaitsReturnKey(record))
 }
 
 /** Whether only the key of the return codes is missing, so that the printer can send it now. */

@@ -185,9 +185,9 @@ export function requestsIn(
   kind?: SignatureRequestKind,
 ): readonly SignatureRequest[] {
   const motions = snapshot.kind === 'meeting' ? jointRecords(snapshot).slice(1) : []
-  const all = requestsOf([...motions, ...recordsOf(snapshot)], snapshot.now, jointRecords(snapshot))
-  return [...all, ...(snapshot.files.inherited ?? [])].filter(
-    (one) => kind === undefined || (one.kind === kind && one.missing > 0),
+  const requests = requestsOf([...motions, ...recordsOf(snapshot)], snapshot.now, jointRecords(snapshot))
+  return [...requests, ...(snapshot.files.inherited ?? [])].filter(
+    (request) => kind === undefined || (request.kind === kind && request.missing > 0),
   )
 }
 
@@ -197,8 +197,8 @@ export function signing(
   requests: readonly SignatureRequest[],
   snapshot: ElectionSnapshot,
 ): TaskStatus {
-  const own = requests.find((one) => !snapshot.isRemoved && awaits(one, snapshot.registrar))
-  if (own !== undefined) return { ...todo(id), request: own }
+  const awaiting = requests.find((request) => !snapshot.isRemoved && awaits(request, snapshot.registrar))
+  if (awaiting !== undefined) return { ...todo(id), request: awaiting }
   return requests[0] === undefined ? done(id) : waiting(id, requests[0], snapshot)
 }
 

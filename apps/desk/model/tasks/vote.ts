@@ -33,15 +33,16 @@ export function voteTasks(current: CurrentElection): VoteTasks {
     const election = correctionStage(correction, snapshot.now) === 'roll' ? correction.copy! : current
     return { part: 'before', ...correctionTask(correction, snapshot), election, correction }
   })
+
   // A result could influence the people who are still to vote on the corrected paper.
   const lacksPaper = corrections.some(({ original }) => hasEndedWithoutResult(original))
-  const own = tasksOf(snapshot).map((task) =>
+  const ownTasks = tasksOf(snapshot).map((task) =>
     lacksPaper && task.id === 'release' && task.state === 'todo'
       ? { ...task, ...blocked(task.id, 'others-vote') }
       : task,
   )
   const lists = [
-    split(current, own),
+    split(current, ownTasks),
     ...reissued.map((paper) =>
       split(
         paper,
@@ -49,10 +50,11 @@ export function voteTasks(current: CurrentElection): VoteTasks {
       ),
     ),
   ]
+
   const isApart = (task: VoteTask): boolean => !steps.some((step) => covers(step, task))
   // A correction needs the old codes and the old register.
   const due = lists
-    .flatMap((one) => one.due)
+    .flatMap((list) => list.due)
     .filter((task) => isApart(task) && !(lacksPaper && task.id === 'delete-codes'))
   const restoring = steps.length > 0 ? due.filter(({ id }) => id === 'restore') : []
   return {
@@ -75,5 +77,7 @@ function covers(step: VoteTask, { id, election, request }: VoteTask): boolean {
   const correction = step.correction!
   if (request?.record.draft.uuid !== correction.original.draft.uuid) return false
   if (id === 'tell-voters') return hasEndedWithoutResult(correction.original)
-  return cancellationsOf(correction, election.snapshot.now).some((one) => one.id === request.id)
+  return cancellationsOf(correction, election.snapshot.now).some(
+    (cancellation) => cancellation.id === request.id,
+  )
 }

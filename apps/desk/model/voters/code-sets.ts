@@ -18,7 +18,7 @@ import { fileIn } from '../../store/files.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { rollHash } from '../../store/roll-hash.ts'
 import { inCodesTurn } from '../../store/turns.ts'
-import { votersOf } from './list.ts'
+import { loadVoters } from './list.ts'
 import { useAddresses, useMailAddresses } from './newer-addresses.ts'
 
 /**
@@ -39,7 +39,7 @@ export function useList(folder: ElectionFolder, voters: StoredList): Promise<voi
     if (hash !== undefined && earlier !== undefined) await noteSet(folder, hash, earlier)
     const { codeSets = {} } = await folder.progress.read()
     for (const set of Object.keys(codeSets))
-      await useMailAddresses(await placeOf(folder, set), tableOf(await votersOf(folder, voters)))
+      await useMailAddresses(await locateSet(folder, set), tableOf(await loadVoters(folder, voters)))
     await folder.progress.change((before) => ({ ...before, voters, offered: undefined }))
   })
 }
@@ -70,9 +70,9 @@ export function acceptedCodes(
   acceptedHash: string,
 ): Promise<{ readonly folder: ElectionFolder; readonly progress: ElectionProgress }> {
   return inCodesTurn(folder, async () => {
-    const set = await setOf(folder, acceptedHash)
+    const set = await findSet(folder, acceptedHash)
     const progress = withAcceptedList(await folder.progress.read(), acceptedHash, set)
-    return { folder: set === undefined ? folder : folder.withCodes(await placeOf(folder, set)), progress }
+    return { folder: set === undefined ? folder : folder.withCodes(await locateSet(folder, set)), progress }
   })
 }
 
@@ -82,14 +82,16 @@ export function acceptedCodes(
  */
 export function settleCodes(folder: ElectionFolder, acceptedHash: string): Promise<void> {
   return inCodesTurn(folder, async () => {
-    const set = await setOf(folder, acceptedHash)
+    const set = await findSet(folder, acceptedHash)
     const settle = (before: ElectionProgress): ElectionProgress => withAcceptedList(before, acceptedHash, set)
     const stored = await folder.progress.read()
     const { newerVoters } = settle(stored) === stored ? stored : await folder.progress.change(settle)
     if (set === undefined) return
+
     if (newerVoters !== undefined)
-      await useAddresses(await placeOf(folder, set), tableOf(await votersOf(folder, newerVoters)))
+      await useAddresses(await locateSet(folder, set), tableOf(await loadVoters(folder, newerVoters)))
     await switchTo(folder, set)
+
     const { codeSets = {} } = await folder.progress.read()
     for (const hash of Object.keys(codeSets))
       await rm(directoryOf(folder, hash), { recursive: true, force: true })
@@ -115,12 +117,12 @@ function withAcceptedList(
 }
 
 /** Returns the directory of a set, which is either set aside or in use. */
-async function placeOf(folder: ElectionFolder, hash: string): Promise<string> {
+async function locateSet(folder: ElectionFolder, hash: string): Promise<string> {
   return existsSync(directoryOf(folder, hash)) ? directoryOf(folder, hash) : folder.credentials
 }
 
 /** Finds the set of codes for the accepted roll, whether or not that roll omits weights of 1. */
-async function setOf(folder: ElectionFolder, acceptedHash: string): Promise<string | undefined> {
+async function findSet(folder: ElectionFolder, acceptedHash: string): Promise<string | undefined> {
   for (const hash of Object.keys((await folder.progress.read()).codeSets ?? {})) {
     const aside = join(directoryOf(folder, hash), 'roll.json')
     const roll = existsSync(aside) ? aside : await folder.roll()

@@ -29,9 +29,9 @@ import { inLongTurn } from '../../store/turns.ts'
 import { type Desk, presentSettings } from '../desk.ts'
 import type { DeskElection } from '../load-election.ts'
 import { noteRolls, originalsIn, ownRecord } from '../members.ts'
-import { areSeriesCodes, codesHomeOf, oldFilesOf } from '../spares.ts'
+import { areSeriesCodes, codesHomeOf, findOldFiles } from '../spares.ts'
 import { storeCodes, useCodes } from './code-sets.ts'
-import { votersOf } from './list.ts'
+import { loadVoters } from './list.ts'
 import { inheritAddresses } from './newer-addresses.ts'
 import { signOwnRolls } from './rolls.ts'
 
@@ -53,13 +53,14 @@ export function planCodes(
   voters: StoredList,
 ): Promise<Pick<ActPlan, 'problems'> & { count: number; keepsCodes: boolean; people?: string }> {
   return withProblems(desk.work.reporter, async (findings) => {
-    const old = await oldFilesOf(desk, election)
+    const old = await findOldFiles(desk, election)
     if (old === undefined) return { count: voters.voters, keepsCodes: false }
+
     const { client } = await desk.network!.connection()
     const former = await loadOriginalRegister(client, ownRecord(election)!, old)
-    const listed = (await votersOf(election.folder, voters)).voters
+    const listed = (await loadVoters(election.folder, voters)).voters
     const list = correctList(listed, former, findings.under('corrected-list'))
-    const people = sha256Hex(JSON.stringify(list.map((one) => [personKey(one), `${one.weight}`])))
+    const people = sha256Hex(JSON.stringify(list.map((voter) => [personKey(voter), `${voter.weight}`])))
     return { count: list.length, keepsCodes: old.oldCodes !== undefined, people }
   })
 }
@@ -88,8 +89,9 @@ async function publish(
   session: ApprovedSession,
 ): Promise<void> {
   const { uuid, folder, papers } = election
-  const hashIn = async (...place: string[]): Promise<Uint8Array> =>
-    (await readRoll(join(...place, 'roll.json'))).hash
+  const hashIn = async (...segments: string[]): Promise<Uint8Array> =>
+    (await readRoll(join(...segments, 'roll.json'))).hash
+
   if (!hasCodesFor(election, voters)) {
     for (const name of await readdir(folder.path))
       if (name.startsWith('credentials.new-')) await rm(join(folder.path, name), { recursive: true })
@@ -104,18 +106,21 @@ async function publish(
       await useCodes(folder, hash)
     }
   }
+
   if (papers !== undefined) {
     const hashes = new Map<string, Uint8Array>()
     for (const { draft } of allRecords(papers).filter(isFirstPaper))
       hashes.set(draft.uuid, await hashIn(folder.credentials, draft.uuid))
     await noteRolls(folder, await hashIn(folder.credentials), hashes)
   }
+
   const { record } = election.members[0]!
   // With this file, a meeting goes on while its codes are locked or deleted.
   if (isRoster(record))
     await saveMotions(folder, await motionsText(record, folder.credentials), await hashIn(folder.credentials))
+
   const file = join(folder.credentials, papers ? REGISTERS_FILE : 'roll.json')
-  const input = { publishes: true, oldFiles: await oldFilesOf(desk, election) }
+  const input = { publishes: true, oldFiles: await findOldFiles(desk, election) }
   await signOwnRolls(desk, session, uuid, file, input, publishedRolls(election))
 }
 
@@ -129,7 +134,7 @@ async function generate(
   const { uuid, papers, members, folder } = election
   const { page } = await presentSettings(desk)
   const read = async (): Promise<VotersFile> =>
-    rescaleList(await votersOf(folder, voters), requiredScale(members[0]!.record))
+    rescaleList(await loadVoters(folder, voters), requiredScale(members[0]!.record))
   const options = {
     voters: voters.file,
     election: uuid,
@@ -143,7 +148,8 @@ async function generate(
   // The clerk has seen the warnings about the list when importing it, or in the plan.
   const quiet = { ...reporter, warn: () => {} }
   if (papers !== undefined) return generatePapers(papersPlan(papers), tableOf(await read()), options, quiet)
-  const old = await oldFilesOf(desk, election)
+
+  const old = await findOldFiles(desk, election)
   const { record } = members[0]!
   const { spares = 0, returnCodes = false } = provisionsOf(record)
   const originals = originalsIn(election, record)
@@ -153,6 +159,7 @@ async function generate(
     await folder.progress.change((progress) => ({ ...progress, needsLetters: old?.oldCodes === undefined }))
   if (old === undefined)
     return generateCredentials(tableOf(await read()), { ...options, spares, returnCodes }, quiet)
+
   const list = await read()
   const { newLetters } = await copyCodes(client, list, { ...options, ...old }, quiet)
   await inheritAddresses(folder, out, list.voters, originals)
@@ -163,9 +170,10 @@ async function generate(
       codesFrom: undefined,
       isDelivered: undefined,
     }))
+
   const names = newLetters.join(', ')
   warn(reporter, ({ spares: t }) => (names === '' ? t.oldLetters : t.newLetters({ names })))
-  const codesFrom = await originOf(originals.at(-1)!)
+  const codesFrom = await loadOrigin(originals.at(-1)!)
   // The batches that were printed for the cancelled election serve the copy, too.
   const before = await originals.at(-1)!.progress.read()
   // The letters of a series are a task of the series.
@@ -182,6 +190,6 @@ async function generate(
 }
 
 /** Returns the election or series for which a folder's codes were first made. */
-async function originOf({ progress, uuid }: ElectionFolder): Promise<string> {
+async function loadOrigin({ progress, uuid }: ElectionFolder): Promise<string> {
   return (await progress.read()).codesFrom ?? uuid
 }

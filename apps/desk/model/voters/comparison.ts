@@ -20,11 +20,11 @@ import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../load-election.ts'
 import { noteRolls } from '../members.ts'
 import { holdsCodes } from '../safekeeping/editions.ts'
-import { ON_PAPER, registerParts, storeParts, withOffered } from '../safekeeping/registers.ts'
-import { oldFilesOf } from '../spares.ts'
+import { ON_PAPER, packRegisters, storeParts, withOffered } from '../safekeeping/registers.ts'
+import { findOldFiles } from '../spares.ts'
 import { tasksOf } from '../tasks/index.ts'
-import { votersOf } from './list.ts'
-import { noteComparedList, storedRegister, storeRegister } from './stored-register.ts'
+import { loadVoters } from './list.ts'
+import { findStoredRegister, noteComparedList, storeRegister } from './stored-register.ts'
 
 export function readPart({ folder }: DeskElection, name: string): Promise<Uint8Array> {
   return readInput(join(folder.credentials, name), REGISTERS_BYTES_MAX)
@@ -32,7 +32,7 @@ export function readPart({ folder }: DeskElection, name: string): Promise<Uint8A
 
 /** Returns all that a desk passes to the other registrars. */
 export async function partsOf(desk: Desk, election: DeskElection): Promise<HandoverFiles> {
-  const parts = { ...(await registerParts(desk, election)) }
+  const parts = { ...(await packRegisters(desk, election)) }
   if (election.snapshot.files.allowsPaper) parts[ON_PAPER] = new Uint8Array()
   const { record } = election.members[0]!
   if (isRoster(record) && !(MOTIONS_FILE in parts) && (await holdsCodes(election)))
@@ -47,7 +47,7 @@ export async function comparingOf(election: DeskElection): Promise<'sign' | 'kee
   if (task?.state === 'todo') return 'sign'
   if (task === undefined || !election.acceptedRoll || !mayFixRegister(election.slowest!.record))
     return undefined
-  return (await storedRegister(election)) === undefined ? 'keep' : undefined
+  return (await findStoredRegister(election)) === undefined ? 'keep' : undefined
 }
 
 /** Rolls that match this desk's list, and wait for the clerk's signature. */
@@ -61,11 +61,11 @@ export interface ComparedRolls {
 }
 
 /** A desk remembers only its last comparison, because signing one exchange's roll can spoil another's. */
-const last = new WeakMap<BackgroundWork, ComparedRolls>()
+const comparisons = new WeakMap<BackgroundWork, ComparedRolls>()
 
 /** Returns the last comparison, if it was made with this election's present list. */
 export function comparedIn({ work }: Desk, { uuid, progress }: DeskElection): ComparedRolls | undefined {
-  const compared = last.get(work)
+  const compared = comparisons.get(work)
   return compared?.uuid === uuid && versionOf(compared.list) === versionOf(progress.voters)
     ? compared
     : undefined
@@ -83,15 +83,16 @@ export async function compareParts(
   reporter: Reporter,
 ): Promise<void> {
   const { uuid, folder, progress, papers, members } = election
-  last.delete(desk.work)
+  comparisons.delete(desk.work)
+
   // The registers of ballot papers and exchanges are noted beside the key, and that note is never replaced.
   const isNoted = papers !== undefined || exchangeIn(members[0]!.record.draft.questions) !== undefined
   await withOffered(election, parts, async (paths) => {
     const input = {
-      ...(await oldFilesOf(desk, election)),
+      ...(await findOldFiles(desk, election)),
       ...(!papers && { register: paths.slice(1) }),
       ...(isNoted && { signer: { key: keyPath(desk.folder, 'registrar'), signingKey: key } }),
-      list: await votersOf(folder, progress.voters!),
+      list: await loadVoters(folder, progress.voters!),
       registrar: key.publicKey,
       unproven,
       earlyReserve: 'refuse' as const,
@@ -99,12 +100,13 @@ export async function compareParts(
     const plan = await desk.network!.whileSending(reporter, ({ client }) =>
       planRolls(client, uuid, paths[0]!, input, reporter),
     )
+
     const isAccepted = plan.rolls.every(({ record }) => record.roll !== undefined)
     const replaces = unproven === 'refuse' && !isAccepted && !isNoted
     const compared = { uuid, list: progress.voters!, plan, replaces, parts }
-    if (!isAccepted) return void last.set(desk.work, compared)
+    if (!isAccepted) return void comparisons.set(desk.work, compared)
     for (const { message } of plan.problems) warn(reporter, message)
-    await keep(election, compared)
+    await keepRegisters(election, compared)
   })
 }
 
@@ -117,12 +119,12 @@ export async function signCompared(
   session: SigningSession,
 ): Promise<void> {
   const plan = coveredBy(approved, compared.plan)
-  last.delete(work)
-  await keep(election, compared)
+  comparisons.delete(work)
+  await keepRegisters(election, compared)
   await signRolls(plan, session)
 }
 
-async function keep(
+async function keepRegisters(
   election: DeskElection,
   { plan: { all, rolls }, list, replaces, parts }: ComparedRolls,
 ): Promise<void> {

@@ -26,7 +26,7 @@ export async function inheritedVoters(
   // The clerk may have deleted the list.
   if (stored === undefined || !existsSync(join(earlier.path, stored.file))) return undefined
   const whole = { ...stored, bytes: await readInput(join(earlier.path, stored.file), VOTERS_BYTES_MAX) }
-  const voters = paper === undefined ? whole : partOf(whole, paper)
+  const voters = paper === undefined ? whole : extractPaperList(whole, paper)
   return voters && { voters }
 }
 
@@ -53,11 +53,12 @@ export function copyVoters(
 type ListFile = StoredList & { readonly bytes: Uint8Array }
 
 /** Writes the voters of one ballot paper as CSV; undefined if that file would be read as other people. */
-function partOf(whole: ListFile, { series, number }: PaperPlace): ListFile | undefined {
+function extractPaperList(whole: ListFile, { series, number }: PaperPlace): ListFile | undefined {
   const read = readVoterList(whole.bytes, { ...whole.options, isInUse: true })
   if (!read.ok || series.kind !== 'papers') return undefined
+
   const { voters, headings, isWeighted, otherColumns } = tableOf(read.value)
-  const own = allot(series, read.value).places[number]?.map((index) => voters[index]!) ?? []
+  const allotted = allot(series, read.value).places[number]?.map((index) => voters[index]!) ?? []
   const head = ['name', headings.id, headings.email, isWeighted ? 'weight' : undefined, ...otherColumns]
   const written = head.filter((heading) => heading !== undefined)
   const ownRoles = ['name', 'id', 'email', 'weight'].filter((_, i) => head[i] !== undefined)
@@ -69,12 +70,20 @@ function partOf(whole: ListFile, { series, number }: PaperPlace): ListFile | und
   const options: VoterOptions = {
     mapping: { separator: ',', headingRow: 1, skippedRows: [], columns, decimalSign: '.' },
   }
-  const rows = own.map((one) => [one.name, one.id, one.email, ownVotes(one), ...(one.others ?? [])])
+
+  const rows = allotted.map((voter) => [
+    voter.name,
+    voter.id,
+    voter.email,
+    ownVotes(voter),
+    ...(voter.others ?? []),
+  ])
   const lines = [head, ...rows].map((cells) =>
     cells.filter((_, i) => head[i] !== undefined).map((cell = '') => `"${cell.replaceAll('"', '""')}"`),
   )
   const bytes = utf8(lines.map((cells) => `${cells.join()}\n`).join(''))
+
   const again = readVoterList(bytes, options)
-  const isSame = again.ok && Object.values(differencesOf(own, again.value.voters)).flat().length === 0
-  return isSame ? { file: 'voters.csv', options, voters: own.length, bytes } : undefined
+  const isSame = again.ok && Object.values(differencesOf(allotted, again.value.voters)).flat().length === 0
+  return isSame ? { file: 'voters.csv', options, voters: allotted.length, bytes } : undefined
 }

@@ -53,14 +53,14 @@ export async function storeList(
   const ending = /\.(?:xlsx|ods|csv|tsv|txt)$/i.exec(name)?.[0].toLowerCase() ?? '.csv'
   await makePrivateDirectory(path)
   const pattern = new RegExp(`^${kind}-(\\d+)\\.`)
-  const numbers = (await readdir(path)).map((one) => Number(pattern.exec(one)?.[1] ?? 0))
+  const numbers = (await readdir(path)).map((entry) => Number(pattern.exec(entry)?.[1] ?? 0))
   const file = `${kind}-${Math.max(0, ...numbers) + 1}${ending}`
   await writeNewFile(join(path, file), content, 0o600)
   return file
 }
 
 /** Caches the last list, because a long one takes seconds to read. */
-const last = createReadCache<ListView>()
+const cache = createReadCache<ListView>()
 
 export async function viewList(
   { path }: ElectionFolder,
@@ -72,7 +72,7 @@ export async function viewList(
   if (list.bytes !== undefined) return viewOf(list.bytes, options)
   const read = async (): Promise<ListView> =>
     viewOf(await readInput(join(path, file), VOTERS_BYTES_MAX), options)
-  return last.read([join(path, file)], read, options)
+  return cache.read([join(path, file)], read, options)
 }
 
 /** Whether a list can be read. The clerk may have deleted its file. */
@@ -92,7 +92,7 @@ function viewOf(bytes: Uint8Array, options: VoterOptions): ListView {
 
 const lastChoices = createReadCache<FileChoices>()
 
-export function fileChoicesOf({ path }: ElectionFolder, { file }: OfferedList): Promise<FileChoices> {
+export function loadFileChoices({ path }: ElectionFolder, { file }: OfferedList): Promise<FileChoices> {
   return lastChoices.read([join(path, file)], async () => {
     const bytes = await readInput(join(path, file), VOTERS_BYTES_MAX)
     const read = readList(bytes)
@@ -103,7 +103,7 @@ export function fileChoicesOf({ path }: ElectionFolder, { file }: OfferedList): 
         name,
         hasHiddenRows: rows.some(({ isHidden }) => isHidden),
       })),
-      spellings: hasCodePage ? spellingsOf(bytes) : [],
+      spellings: hasCodePage ? findSpellings(bytes) : [],
     }
   })
 }
@@ -112,15 +112,16 @@ export function fileChoicesOf({ path }: ElectionFolder, { file }: OfferedList): 
  * Decodes the first cell with a non-ASCII character in every encoding, and keeps one encoding for each
  * distinct result.
  */
-function spellingsOf(bytes: Uint8Array): FileChoices['spellings'] {
-  const found = new Map<string, string>()
+function findSpellings(bytes: Uint8Array): FileChoices['spellings'] {
+  const encodings = new Map<string, string>()
   for (const { name: encoding } of [...SINGLE_BYTE_PAGES, ...DOUBLE_BYTE_PAGES]) {
     const read = readList(bytes, { encoding })
     const cells = read.ok ? read.value.sheets.flatMap(({ rows }) => rows.flatMap((row) => row.cells)) : []
     const text = cells.find((cell) => /[^\0-\x7f]/.test(cell))
-    if (text !== undefined && !/[\p{C}\ufffd]/u.test(text) && !found.has(text)) found.set(text, encoding)
+    if (text !== undefined && !/[\p{C}\ufffd]/u.test(text) && !encodings.has(text))
+      encodings.set(text, encoding)
   }
-  return [...found].map(([text, encoding]) => ({ text, encoding }))
+  return [...encodings].map(([text, encoding]) => ({ text, encoding }))
 }
 
 /** The differences between two lists. */
@@ -151,14 +152,15 @@ export function differencesOf(
 }
 
 /** Reads a list that the clerk has accepted. */
-export async function votersOf({ path }: ElectionFolder, list: StoredList): Promise<VotersFile> {
-  const [file, options] = [join(path, list.file), { ...list.options, isInUse: true }]
+export async function loadVoters({ path }: ElectionFolder, list: StoredList): Promise<VotersFile> {
+  const file = join(path, list.file)
+  const options = { ...list.options, isInUse: true }
   if (list.bytes === undefined) return readVoters(file, options)
   return { ...ofFile(file, readVoterList(list.bytes, options)), path: file }
 }
 
 /** Identifies a list by its content and by the options for reading it. */
-export async function digestOf(
+export async function hashList(
   { path }: ElectionFolder,
   { file, options, bytes }: Omit<StoredList, 'voters'>,
 ): Promise<string> {
@@ -167,7 +169,7 @@ export async function digestOf(
 }
 
 /** Reads the list that the clerk has accepted; undefined if there is none, or its file is deleted. */
-export async function acceptedList(
+export async function loadAcceptedList(
   folder: ElectionFolder,
   { voters }: ElectionProgress,
 ): Promise<VoterList | undefined> {

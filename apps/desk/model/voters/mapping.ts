@@ -25,8 +25,8 @@ export function fileOptionsOf({ sheet, encoding, separator, hiddenRows }: VoterO
 export function withRoles(options: VoterOptions, roles: RoleColumns<VoterRole>): VoterOptions {
   const { headingRow, skipRows, keepRows, only } = options
   const columns = Object.entries(roles)
-    .filter(([, own]) => own.length > 0)
-    .map(([role, own]) => [role, own.map((column) => column + 1)])
+    .filter(([, indexes]) => indexes.length > 0)
+    .map(([role, indexes]) => [role, indexes.map((column) => column + 1)])
   return {
     ...fileOptionsOf(options),
     ...present({ headingRow, skipRows, keepRows, only }),
@@ -71,24 +71,29 @@ export async function rememberColumns(
 }
 
 /** Proposes the columns of the election's own list, or else remembered ones, if the file has their headings. */
-export async function proposedList(
+export async function proposeColumns(
   desk: DeskFolder,
   { folder, progress: { voters } }: Pick<DeskElection, 'folder' | 'progress'>,
   kind: ListKind,
   { file, options: stated }: OfferedList,
 ): Promise<OfferedList> {
-  const own = voters && (await hasList(folder, voters)) ? (await viewList(folder, voters)).layout : undefined
-  const known = [...knownOf(kind, own), ...(await knownColumnsFile(desk).read()).lists]
+  const accepted =
+    voters && (await hasList(folder, voters)) ? (await viewList(folder, voters)).layout : undefined
+  const known = [...knownOf(kind, accepted), ...(await knownColumnsFile(desk).read()).lists]
   // A station's names must be read like those of the register, which may have been made without a mapping.
   const options = { ...stated, ...(kind === 'paper' && !voters?.options.mapping && { isByWords: true }) }
   const { layout } = await viewList(folder, { file, options })
+
   for (const row of layout?.sheet.rows.slice(0, HEADING_ROWS_MAX) ?? []) {
     const key = keyOf(kind, row)
-    const roles = known.find((one) => one.key === key)?.roles
+    const roles = known.find((list) => list.key === key)?.roles
     if (roles === undefined) continue
+
     // A newer list of voters keeps the selection. A station's list is asked about each time.
     const only =
-      kind === 'voters' && own?.heading && keyOf(kind, own.heading) === key ? own.mapping.only : undefined
+      kind === 'voters' && accepted?.heading && keyOf(kind, accepted.heading) === key
+        ? accepted.mapping.only
+        : undefined
     const width = listHeadings(
       row,
       layout!.rows.filter(({ number }) => number > row.number),

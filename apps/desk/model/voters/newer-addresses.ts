@@ -22,7 +22,7 @@ import { readHolders } from '../../../office/register/codes/credentials-file.ts'
 import { readRegister } from '../../../office/register/codes/register.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import { mailLogOf } from '../../store/mail.ts'
-import { votersOf } from './list.ts'
+import { loadVoters } from './list.ts'
 
 type Named = Pick<ListedVoter, 'name'>
 
@@ -71,26 +71,29 @@ export async function inheritAddresses(
   const lines = new Set(list.filter((voter) => holders.has(personKey(voter))).map(lineOf))
   const isDue = (before: ListedVoter, after: ListedVoter): boolean =>
     lines.has(lineOf(before)) && lineOf({ ...after, id: before.id ?? '' }) !== lineOf(before)
+
   const moved = new Map<string, ListedVoter>()
   for (const original of originals) {
     const { voters, newerVoters } = await original.progress.read()
     if (!voters || !newerVoters || !existsSync(join(original.path, newerVoters.file))) continue
-    const newer = tableOf(await votersOf(original, newerVoters))
-    const matches = matchesOf((await votersOf(original, voters)).voters, newer.voters)
+    const newer = tableOf(await loadVoters(original, newerVoters))
+    const matches = matchByName((await loadVoters(original, voters)).voters, newer.voters)
     const due = [...matches].flatMap(([before, after]) => (isDue(before, after) ? [after] : []))
     if (due.length === 0) continue
     for (const voter of due) moved.set(nameKey(voter.name), voter)
     await useAddresses(directory, { ...newer, voters: due })
     await useMailAddresses(directory, { ...newer, voters: [...moved.values()] })
   }
+
   const last = originals.at(-1)!
   const { addresses } = await mailLogOf(last).read()
   if (addresses.size === 0) return
   const former = await readRecipients(last.credentials)
-  const corrected = new Map(former.map((one) => [personKey(one), addresses.get(one.voter)]))
-  for (const one of await readRecipients(directory)) {
-    const address = corrected.get(personKey(one))
-    if (address !== undefined) await mailLogOf(folder).note({ what: 'address', voter: one.voter, address })
+  const corrected = new Map(former.map((recipient) => [personKey(recipient), addresses.get(recipient.voter)]))
+  for (const recipient of await readRecipients(directory)) {
+    const address = corrected.get(personKey(recipient))
+    if (address !== undefined)
+      await mailLogOf(folder).note({ what: 'address', voter: recipient.voter, address })
   }
 }
 
@@ -106,24 +109,28 @@ async function readMerged(
 ): Promise<{ readonly text: Generator<string>; readonly address: AddressColumns }> {
   const holders = await readBytesAs(path, CREDENTIALS_BYTES_MAX, readHolders)
   const columns = Object.keys(holders[0]?.columns ?? {})
-  const [before, after] = [await loadAddressColumns(dirname(path), columns), table.address ?? {}]
-  const id = columns.find((one) => kindOf(one) === 'id')
-  const isId = (one: string): boolean =>
-    one === id || (kindOf(one) === 'id' && !headingsOf(before).includes(one))
-  const kept = columns.filter((one) => ['weight', 'voting link'].includes(one) || isId(one))
+  const before = await loadAddressColumns(dirname(path), columns)
+  const after = table.address ?? {}
+  const id = columns.find((column) => kindOf(column) === 'id')
+  const isId = (column: string): boolean =>
+    column === id || (kindOf(column) === 'id' && !headingsOf(before).includes(column))
+  const unchanged = columns.filter((column) => ['weight', 'voting link'].includes(column) || isId(column))
+
   const keepsOld = keepsOldAddresses(before, after)
   // The parts of an incomplete address must not mix with the old one.
   const dropped = keepsOld ? [before, after].flatMap(headingsOf) : []
-  const newer = table.otherColumns.filter((one) => !dropped.includes(one))
-  const { address, sources } = mergedAddress(before, keepsOld ? {} : after, newer)
-  const others = [...new Set([...newer, ...sources.keys()])].filter((one) => !kept.includes(one))
+  const newer = table.otherColumns.filter((column) => !dropped.includes(column))
+  const { address, sources } = mergeAddress(before, keepsOld ? {} : after, newer)
+  const others = [...new Set([...newer, ...sources.keys()])].filter((column) => !unchanged.includes(column))
   const moved = new Set(sources.values())
   // A cell that moves to another heading must not be printed twice.
   const oldCell = (cells: CellsByHeading, heading: string): string | undefined =>
     moved.has(heading) && !sources.has(heading) ? '' : cells[sources.get(heading) ?? heading]
-  const matches = matchesOf(holders, table.voters)
+
+  const matches = matchByName(holders, table.voters)
   const rows = holders.map((holder) => {
-    const [voter, cells] = [matches.get(holder), holder.columns]
+    const voter = matches.get(holder)
+    const cells = holder.columns
     const cellOf = (heading: string): string | undefined =>
       voter === undefined || (keepsOld && sources.has(heading))
         ? oldCell(cells, heading)
@@ -131,12 +138,13 @@ async function readMerged(
     return [
       holder.name,
       holder.credential,
-      ...kept.map((one) => cells[one] ?? ''),
+      ...unchanged.map((column) => cells[column] ?? ''),
       (voter ?? holder).email ?? '',
-      ...others.map((one) => cellOf(one) ?? ''),
+      ...others.map((column) => cellOf(column) ?? ''),
     ]
   })
-  const heading = ['name', 'credential', ...kept, table.headings.email ?? 'email']
+
+  const heading = ['name', 'credential', ...unchanged, table.headings.email ?? 'email']
   return { text: csvChunks([...heading, ...others], rows), address }
 }
 
@@ -149,7 +157,7 @@ export function keepsOldAddresses(older: AddressColumns, newer: AddressColumns):
  * Returns the roles of the merged file, and the old column that fills each of its columns. If the newer list
  * has fewer columns for a role, the old ones stay, under headings that are not `taken`.
  */
-function mergedAddress(
+function mergeAddress(
   older: AddressColumns,
   newer: AddressColumns,
   taken: readonly string[],
@@ -171,7 +179,7 @@ function mergedAddress(
  * Matches people across two lists by name, if the name is unique in both lists. Voter numbers cannot
  * distinguish people who share a name, because in some lists they are only line numbers.
  */
-export function matchesOf<T extends Named>(
+export function matchByName<T extends Named>(
   before: readonly T[],
   after: readonly ListedVoter[],
 ): ReadonlyMap<T, ListedVoter> {
@@ -186,10 +194,10 @@ export function matchesOf<T extends Named>(
 
 /** Indexes people by name. A name that several people share maps to undefined. */
 function byUniqueName<T extends Named>(people: readonly T[]): ReadonlyMap<string, T | undefined> {
-  const found = new Map<string, T | undefined>()
+  const byName = new Map<string, T | undefined>()
   for (const person of people) {
     const key = nameKey(person.name)
-    found.set(key, found.has(key) ? undefined : person)
+    byName.set(key, byName.has(key) ? undefined : person)
   }
-  return found
+  return byName
 }

@@ -27,7 +27,10 @@ export async function planFrom<Source>(
     office: 'registrar',
     elections: members.map(({ record }) => record.draft.uuid),
     content: { source, changes: members.map(({ record }) => record.changes) },
-    problems: [...problems, ...custody.filter(({ code }) => !problems.some((one) => one.code === code))],
+    problems: [
+      ...problems,
+      ...custody.filter(({ code }) => !problems.some((problem) => problem.code === code)),
+    ],
   }
 }
 
@@ -44,14 +47,18 @@ export async function signOwnRolls(
   known?: readonly Uint8Array[],
 ): Promise<void> {
   const { client, key, reporter } = session
-  const own = { registrar: key.publicKey, signer: { key: keyPath(folder, 'registrar'), signingKey: key } }
-  const plan = await planRolls(client, id, file, { ...input, ...own }, reporter)
+  const signing = { registrar: key.publicKey, signer: { key: keyPath(folder, 'registrar'), signingKey: key } }
+  const plan = await planRolls(client, id, file, { ...input, ...signing }, reporter)
   for (const { record, roll } of plan.rolls)
-    if (known && record.rolls.some(({ hash }) => ![roll.hash, ...known].some((one) => equalBytes(one, hash))))
+    if (
+      known &&
+      record.rolls.some(({ hash }) => ![roll.hash, ...known].some((expected) => equalBytes(expected, hash)))
+    )
       throw new OfficeError(
         'plan-changed',
         'nothing was signed, because another roll was published meanwhile',
       )
+
   const shown = [
     'short-exchange',
     'signatures-lapse',

@@ -30,33 +30,39 @@ export async function settledFiles(
 ): Promise<Settled> {
   const { folder: stored, acceptedRoll } = election
   const record = ownRecord(election)
-  const own = await forRoll(stored, acceptedRoll, writes)
+  const settled = await settleForRoll(stored, acceptedRoll, writes)
   const [original] = record && isDraft(record) ? originalsIn(election, record) : []
-  if (original === undefined) return own
+  if (original === undefined) return settled
+
   const originalMaker = registrarsOf(record!).find(
     (key) => original.roll && equalBytes(key, original.roll.registrar),
   )
   const { group } = election
   const member = group && isFirstPaper(original) ? memberOf(group, original) : undefined
   const paper = member && group?.series && { series: group.series, number: member.number }
-  const earlier = await forRoll(
+  const earlier = await settleForRoll(
     new ElectionFolder(desk.folder, codesHomeOf(election, original)),
     original.roll && toHex(original.roll.hash),
     writes,
   )
+
   if (writes) await copyVoters(earlier.folder, stored, paper)
-  const progress = writes ? await stored.progress.read() : own.progress
+  const progress = writes ? await stored.progress.read() : settled.progress
   const inherited = progress.voters
     ? undefined
     : await inheritedVoters(earlier.folder, earlier.progress, paper)
   return {
-    ...own,
+    ...settled,
     originalMaker,
     progress: { ...lettersForCopy(earlier.progress), ...inherited, ...progress },
   }
 }
 
-async function forRoll(folder: ElectionFolder, hash: string | undefined, writes: boolean): Promise<Settled> {
+async function settleForRoll(
+  folder: ElectionFolder,
+  hash: string | undefined,
+  writes: boolean,
+): Promise<Settled> {
   if (hash === undefined) return { folder, progress: await folder.progress.read() }
   if (writes) await settleCodes(folder, hash)
   return acceptedCodes(folder, hash)

@@ -41,11 +41,11 @@ export async function storeRegister(
 
 async function requireSame(path: string, voters: readonly KeptLine[]): Promise<void> {
   const find = finderOf(voters)
-  const given = new Set(voters.map(({ credential }) => credential))
-  const changed = (await readRegister('', path)).filter((kept) => {
-    const credential = toHex(kept.credentialOf())
-    const now = find(kept)
-    return now === undefined ? given.has(credential) : now.credential !== credential
+  const credentials = new Set(voters.map(({ credential }) => credential))
+  const changed = (await readRegister('', path)).filter((entry) => {
+    const credential = toHex(entry.credentialOf())
+    const voter = find(entry)
+    return voter === undefined ? credentials.has(credential) : voter.credential !== credential
   })
   if (changed.length > 0)
     throw new OfficeError(
@@ -56,7 +56,7 @@ async function requireSame(path: string, voters: readonly KeptLine[]): Promise<v
 }
 
 /** Returns the path of the accepted roll's stored register, or undefined if there is none. */
-export async function storedRegister({
+export async function findStoredRegister({
   folder,
   acceptedRoll,
 }: PublishedElection): Promise<string | undefined> {
@@ -75,13 +75,14 @@ export async function adoptIfFitting(
   list: StoredList,
   voters: readonly ListedVoter[],
 ): Promise<void> {
-  const register = await storedRegister(election)
+  const register = await findStoredRegister(election)
   if (register === undefined) return
+
   const find = finderOf(voters)
   const people = await readRegister(election.folder.uuid, register)
   const isOnList = (person: RegisterEntry): boolean => {
     const voter = find(person)
-    return voter !== undefined && readingsOf(voter).some((one) => marksOf(one) === marksOf(person))
+    return voter !== undefined && readingsOf(voter).some((reading) => marksOf(reading) === marksOf(person))
   }
   if (voters.length === people.length && people.every(isOnList))
     await noteComparedList(election.folder, fromHex(election.acceptedRoll!)!, list, true)
@@ -103,7 +104,7 @@ export async function noteComparedList(
 ): Promise<void> {
   const hash = toHex(rollHash)
   await progress.change((before) => {
-    const kept = replaces ? list : (before.comparedLists?.[hash] ?? list)
-    return { ...before, comparedLists: { ...before.comparedLists, [hash]: kept } }
+    const compared = replaces ? list : (before.comparedLists?.[hash] ?? list)
+    return { ...before, comparedLists: { ...before.comparedLists, [hash]: compared } }
   })
 }

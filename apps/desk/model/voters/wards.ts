@@ -36,6 +36,7 @@ function findColumns({ voters, otherColumns, paperColumns, address }: VoterList)
       max,
     )
     if (groups.size < 2 || groups.size > max) return []
+
     const values = [...groups.values()]
       .filter(({ value }) => value !== '')
       .map(({ value, places }) => ({ value, voters: places.length }))

@@ -18,10 +18,10 @@ import { lineHtml } from '../../../office/output/report/custody.ts'
 import { offersOf } from '../../../office/plans/changes/older-acts.ts'
 import { isChangeable, isPollWithoutCopies } from '../../../office/plans/changes/subjects.ts'
 import { copyOf, originalOf, whyUncorrectable } from '../../../office/reading/drafts/copy.ts'
-import { ownCopies } from '../../model/changes/copies.ts'
+import { loadOwnCopies } from '../../model/changes/copies.ts'
 import { withReachableOpening } from '../../model/changes/correction.ts'
-import { asIfCancelled, draftContextOf } from '../../model/draft-context.ts'
-import { decisionsOf } from '../../model/ending.ts'
+import { asIfCancelled, fetchDraftContext } from '../../model/draft-context.ts'
+import { fetchDecisions } from '../../model/ending.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { ownRecord } from '../../model/members.ts'
 import { isAdministratorOf, isCorrectable } from '../../model/tasks/correction.ts'
@@ -50,7 +50,7 @@ export const copyPage: DeskPage = electionPage({
   show: (_, { uuid }) => ({ goTo: linkTo('election', { election: uuid }) }),
   submit: async (request, election, form) => {
     const record = ownRecord(election)
-    const copies = await ownCopies(request, [record ? originalOf(record) : election.uuid])
+    const copies = await loadOwnCopies(request, [record ? originalOf(record) : election.uuid])
     const begun = copies.find((one) => one.record === undefined)
     const copy = new ElectionFolder(request.folder, begun?.uuid ?? form.text('copy'))
     if (!(await copy.hasDraft())) {
@@ -126,7 +126,7 @@ async function correctionOf(
 
 /** The desk's own draft leaves the officers to the network's defaults, which can have changed since. */
 async function officersOf(request: DeskPageRequest, record: ElectionRecord): Promise<object> {
-  const copy = copyOf(record, (await draftContextOf(request)).genesis)
+  const copy = copyOf(record, (await fetchDraftContext(request)).genesis)
   // The copy's first registrar holds the maker's seat now, whichever key the desk's own draft names.
   const maker = provisionsOf(record).maker && { maker: true, printer: undefined }
   return { ...Object.fromEntries(OFFICERS.map((key) => [key, copy[key]])), ...maker }
@@ -199,7 +199,7 @@ export async function copyOffer(
 ): Promise<PageContent> {
   const { texts, network } = request
   if ((await correctionOf(request, election, record)) === undefined) return false
-  const version = (await decisionsOf(network!))?.version ?? 0
+  const version = (await fetchDecisions(network!))?.version ?? 0
   const mayLackTrustee = offersOf(version).letsCopiesChangeTrustees && statusOf(record) !== 'cancelled'
   return [
     await withdrawnHtml(texts, record),

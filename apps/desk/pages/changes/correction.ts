@@ -14,14 +14,14 @@ import {
 } from '../../model/changes/correction.ts'
 import { correctionReason } from '../../model/changes/reason.ts'
 import { draftProblems } from '../../model/draft.ts'
-import { draftContextOf } from '../../model/draft-context.ts'
+import { fetchDraftContext } from '../../model/draft-context.ts'
 import { isSent } from '../../model/draft-editing.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { recordsOf, resolveElection } from '../../model/members.ts'
 import { planDraft } from '../../model/publication.ts'
 import { lacksFiles } from '../../model/tasks/before.ts'
 import { findTask } from '../../model/tasks/index.ts'
-import { acceptedList } from '../../model/voters/list.ts'
+import { loadAcceptedList } from '../../model/voters/list.ts'
 import { accessOf } from '../../store/draft.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { planHtml, rejectionHtml } from '../draft/publish.ts'
@@ -75,11 +75,11 @@ async function review(
   const stored = await folder.draft.read()
   const timely = isSent(edit, stored, now) ? stored : withReachableOpening(stored, now, form?.text('opening'))
   const { draft, plan: publication } = await planDraft(request, edit, timely)
-  if (draftProblems(draft, now, (await draftContextOf(request)).genesis).length > 0)
+  if (draftProblems(draft, now, (await fetchDraftContext(request)).genesis).length > 0)
     return { goTo: linkTo('draft', { election: uuid, check: 'yes' }) }
   if (!publication.ok) return refusal(rejectionHtml(texts, publication.error))
   const series = publication.value.papers?.series
-  const voters = series && (await acceptedList(folder, edit.progress))
+  const voters = series && (await loadAcceptedList(folder, edit.progress))
   const allotment = series && voters && allot(series, voters)
   if (allotment?.faults.length) return refusal(allotmentHtml(texts, series!, allotment))
   const rows = await rowsOf(texts, originals, publication.value)

@@ -12,10 +12,10 @@ import { readTime } from '../../../office/reading/tables/times.ts'
 import {
   ACTS,
   type ChangeAct,
+  chooseEnding,
   closingRange,
-  endingOf,
   remainingCandidates,
-  subjectsOf,
+  selectSubjects,
 } from '../../model/changes/acts.ts'
 import { announcing, announcingNothing } from '../../model/changes/reason.ts'
 import { readGroupAt } from '../../model/ending.ts'
@@ -69,7 +69,7 @@ async function answer(
   const back = [linkTo('changes', { election: uuid }), t.title] as const
   const act = (form?.text('act') ?? query.act) as ChangeAct
   const group = await readGroupAt(request, election)
-  const records = Object.hasOwn(ACTS, act) ? subjectsOf(act, group, snapshot) : []
+  const records = Object.hasOwn(ACTS, act) ? selectSubjects(act, group, snapshot) : []
   if (records.length === 0) return { title: t.title, back, body: paragraph(t.refused) }
   const frame = { title: t.acts[act], back }
   const links = records.map(({ draft }) =>
@@ -97,7 +97,7 @@ async function answer(
   const [intent, fault] = [intentIn(asking, form), reasonError(reason)]
   if ('errors' in intent || fault)
     return writing({ ...('errors' in intent && intent.errors), ...(fault && { reason: t[fault] }) })
-  const isWithdrawal = act === 'draft' || (act === 'correct' && endingOf(group, snapshot) === 'draft')
+  const isWithdrawal = act === 'draft' || (act === 'correct' && chooseEnding(group, snapshot) === 'draft')
   let plan: AnyPlan
   try {
     const lacking = records.filter((record) => intent.kind !== 'move' || closingOf(record) !== intent.to)

@@ -20,7 +20,7 @@ import { awaitsTotals } from '../../../office/plans/ending/release.ts'
 import { takesVoterChanges } from '../../../office/plans/voters/code-change.ts'
 import { registrarNames } from '../../../office/reading/chain/request-status.ts'
 import { requestsOf } from '../../../office/reading/chain/requests.ts'
-import { ACTS, type ChangeAct, endingOf, subjectsOf } from '../../model/changes/acts.ts'
+import { ACTS, type ChangeAct, chooseEnding, selectSubjects } from '../../model/changes/acts.ts'
 import { readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
@@ -66,10 +66,11 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
       parts.flatMap(([, own]) => own),
     ),
   )
-  const needless = endingOf(group, snapshot) === 'draft' ? 'cancel' : 'draft'
+  const needless = chooseEnding(group, snapshot) === 'draft' ? 'cancel' : 'draft'
   const offers: PageContent[] = (Object.keys(ACTS) as ChangeAct[])
     .filter(
-      (act) => ![needless, 'correct', 'reopen'].includes(act) && subjectsOf(act, group, snapshot).length > 0,
+      (act) =>
+        ![needless, 'correct', 'reopen'].includes(act) && selectSubjects(act, group, snapshot).length > 0,
     )
     .map((act) => link(linkTo('change', { election: uuid, act }), t.acts[act]))
   if (isRegistrar(snapshot) && selected.some(takesVoterChanges))

@@ -27,8 +27,8 @@ import {
 } from '../../../office/reading/chain/request-status.ts'
 import { readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
-import { missedIn } from '../../model/paper/carried.ts'
-import { votersHomeOf } from '../../model/spares.ts'
+import { findMissedRevocations } from '../../model/paper/carried.ts'
+import { fetchVotersHome } from '../../model/spares.ts'
 import type { ElectionSnapshot } from '../../model/tasks/task.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -128,10 +128,10 @@ async function answer(
   if (signings.length === 0) return { ...common, body: paragraph(t.gone) }
   const { record, request: asked } = signings[0]!
   const { change } = asked
-  const home = await votersHomeOf(request, record)
+  const home = await fetchVotersHome(request, record)
   if (does === 'sign' && change.kind === 'remove') {
     // The page for spare codes would remove the voter from all ballot papers.
-    const missed = await missedIn(request, (await loadElection(request, home))!)
+    const missed = await findMissedRevocations(request, (await loadElection(request, home))!)
     if (missed.some((one) => isSameRegistrarAct(one.change, change)))
       return { goTo: linkTo('release', { election: home }) }
   }

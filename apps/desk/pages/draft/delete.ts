@@ -2,7 +2,7 @@
 
 import { userText } from '../../../office/format/html.ts'
 import { deleteDraft, isSent } from '../../model/draft-editing.ts'
-import { sentGroups } from '../../model/groups.ts'
+import { loadSentGroups } from '../../model/groups.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { FILE_GROUPS } from '../../store/file-groups.ts'
@@ -20,7 +20,7 @@ export const deleteDraftPage: DeskPage = electionPage({
   show,
   submit: async (request, election) => {
     if (!(await isDeletable(request, election))) return undefined
-    await deleteDraft(request.folder, election.folder, await sentGroups(election.folder))
+    await deleteDraft(request.folder, election.folder, await loadSentGroups(election.folder))
     return { goTo: 'elections' }
   },
 })
@@ -34,7 +34,7 @@ async function isDeletable(request: DeskPageRequest, election: DeskElection): Pr
   // The folders of groups and of ballot papers are made for sending, and do not record the attempt.
   const wasSent =
     progress.isPublishing || (progress.publisher ?? (await pollDraftOf(request, uuid))) !== undefined
-  for (const id of [...(wasSent ? [uuid] : []), ...(await sentGroups(folder))]) {
+  for (const id of [...(wasSent ? [uuid] : []), ...(await loadSentGroups(folder))]) {
     if ((await new ElectionFolder(desk, id).roll()) !== undefined) return false
     const { value, problem } = await network!.group(id)
     // `isSent` has judged a record with the draft's own id, which another administrator may have taken.

@@ -7,10 +7,10 @@ import { LANGUAGES } from '../../../locales/index.ts'
 import { html, userText } from '../../../office/format/html.ts'
 import { isChangeable } from '../../../office/plans/changes/subjects.ts'
 import { draftProblems } from '../../model/draft.ts'
-import { draftContextOf, takesEndings, takesLots, takesRules } from '../../model/draft-context.ts'
+import { fetchDraftContext, takesEndings, takesLots, takesRules } from '../../model/draft-context.ts'
 import { isSent, saveDraft } from '../../model/draft-editing.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { acceptedList } from '../../model/voters/list.ts'
+import { loadAcceptedList } from '../../model/voters/list.ts'
 import { offerList } from '../../model/voters/offer.ts'
 import { wardColumns } from '../../model/voters/wards.ts'
 import { loadProofreader } from '../../store/checks.ts'
@@ -94,7 +94,7 @@ async function writing(
 ): Promise<DeskScreen> {
   const { texts } = request
   const { draft, errors, step = 'details', into } = shown
-  const list = step === 'ballot' && draft.paperHeads ? await acceptedList(folder, progress) : undefined
+  const list = step === 'ballot' && draft.paperHeads ? await loadAcceptedList(folder, progress) : undefined
   const form = draftForm(texts, {
     version: versionOf(draft),
     ...shown,
@@ -123,7 +123,7 @@ async function firstFaulty(
   draft: DraftContent,
   steps: readonly DraftStep[] = STEPS,
 ): Promise<Pick<DraftView, 'step' | 'errors'> | undefined> {
-  const all = draftProblems(draft, request.now, (await draftContextOf(request)).genesis)
+  const all = draftProblems(draft, request.now, (await fetchDraftContext(request)).genesis)
   const problems = steps
     .map((step) => all.filter((one) => stepOf(one) === step))
     .find((own) => own.length > 0)

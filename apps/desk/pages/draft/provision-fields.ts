@@ -11,7 +11,7 @@ import { DEFAULT_MIN_VOTERS, isYes, makerNameOf } from '../../../office/reading/
 import { SWITCH_NAMES } from '../../../office/reading/drafts/schema.ts'
 import { isVacancy } from '../../../office/reading/drafts/vacancy.ts'
 import { BALLOTS_MIN } from '../../limits.ts'
-import { draftContextOf } from '../../model/draft-context.ts'
+import { fetchDraftContext } from '../../model/draft-context.ts'
 import { suggestedFor } from '../../model/draft-editing.ts'
 import { type DraftContent, paperSetting, storedNumber, textIn } from '../../store/draft.ts'
 import { heldKey } from '../../store/keys.ts'
@@ -153,7 +153,7 @@ export async function printersOf(
   request: DeskPageRequest,
   draft: DraftContent,
 ): Promise<ProvisionsView['printers']> {
-  const all = (await draftContextOf(request)).genesis.registrars.filter((one) => !isVacancy(one))
+  const all = (await fetchDraftContext(request)).genesis.registrars.filter((one) => !isVacancy(one))
   const registrars = draft.registrars?.flatMap((name) => findParty(name, all) ?? []) ?? all
   const own = await heldKey(request.folder, 'registrar')
   const chosen =

@@ -11,12 +11,12 @@ import type { ExchangePlanRejection } from '../../../office/reading/drafts/excha
 import { allot } from '../../../office/register/rolls/series/allot.ts'
 import { correctedBy } from '../../model/changes/copies.ts'
 import { draftProblems, lacksEligible } from '../../model/draft.ts'
-import { draftContextOf } from '../../model/draft-context.ts'
+import { fetchDraftContext } from '../../model/draft-context.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { planDraft, sendDraft } from '../../model/publication.ts'
 import { lacksFiles } from '../../model/tasks/before.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
-import { acceptedList } from '../../model/voters/list.ts'
+import { loadAcceptedList } from '../../model/voters/list.ts'
 import { loadProofreader, saveProofreader } from '../../store/checks.ts'
 import { accessOf, type DraftContent, profilesOf } from '../../store/draft.ts'
 import { draftDocumentLink, plannedAppearance } from '../appearance/shown.ts'
@@ -55,7 +55,7 @@ async function review(
   if (form?.names.includes('proofreader')) await saveProofreader(folder, form.text('proofreader'))
   const { draft, plan } = await planDraft(request, election)
   // An interrupted publication must go on with the same draft, even if an earlier desk checked less.
-  const problems = draftProblems(draft, now, (await draftContextOf(request)).genesis)
+  const problems = draftProblems(draft, now, (await fetchDraftContext(request)).genesis)
   if (problems.some(({ code }) => !['paper-missing', 'group-alone'].includes(code) || !progress.isPublishing))
     return { goTo: linkTo('draft', { election: uuid, check: 'yes' }) }
   const title = texts.draft.steps.review
@@ -65,7 +65,7 @@ async function review(
   if (!plan.ok) return { title, body: [steps, rejectionHtml(texts, plan.error)] }
   const next = stepLink(uuid, 'review')
   const series = plan.value.papers?.series
-  const voters = series && !progress.isPublishing ? await acceptedList(folder, progress) : undefined
+  const voters = series && !progress.isPublishing ? await loadAcceptedList(folder, progress) : undefined
   const allotment = series && voters && allot(series, voters)
   const wards = allotment && allotmentHtml(texts, series, { ...allotment, doubts: [] })
   if (allotment?.faults.length) return { title, body: [steps, wards] }

@@ -8,7 +8,7 @@ import { isPaperGroup, type PaperGroup } from '../../../office/reading/chain/pap
 import { copyWithFiles } from '../../../office/reading/drafts/appearance/copy.ts'
 import { contentFields } from '../../../office/reading/drafts/copy.ts'
 import { audienceOf } from '../../../office/register/rolls/series/allot.ts'
-import { sentGroups } from '../../model/groups.ts'
+import { loadSentGroups } from '../../model/groups.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
 import { type DraftContent, draftContent, NO_HEAD } from '../../store/draft.ts'
 import { carryFiles, FILES } from '../../store/draft-files.ts'
@@ -36,7 +36,7 @@ export async function sourceOf(request: DeskPageRequest, id: string): Promise<Co
   if (source === undefined) return undefined
 
   const copyInto = async (copy: ElectionFolder): Promise<DraftContent> => {
-    const groups = (await sentGroups(origin)).map((uuid) => new ElectionFolder(request.folder, uuid))
+    const groups = (await loadSentGroups(origin)).map((uuid) => new ElectionFolder(request.folder, uuid))
     await copyLetters([own, ...groups, origin], copy)
     // A correction stays at its polling place.
     const paperPlace = findPaperPlace(own, await own.progress.read(), await own.draft.read())
@@ -112,6 +112,6 @@ function joinedPapers({ series }: PaperGroup, drafts: readonly DraftContent[]): 
 /** Returns the id of this desk's draft of a poll or a series. `id` can also be that of a group. */
 export async function pollDraftOf({ folder }: DeskPageRequest, id: string): Promise<string | undefined> {
   for (const uuid of await electionsIn(folder))
-    if ((await sentGroups(new ElectionFolder(folder, uuid))).includes(id)) return uuid
+    if ((await loadSentGroups(new ElectionFolder(folder, uuid))).includes(id)) return uuid
   return undefined
 }

@@ -14,7 +14,7 @@ import { lineHtml } from '../../../office/output/report/custody.ts'
 import { offersOf } from '../../../office/plans/changes/older-acts.ts'
 import type { SignatureRequest } from '../../../office/reading/chain/requests.ts'
 import { publicText, votersTexts } from '../../languages.ts'
-import { decisionsOf } from '../../model/ending.ts'
+import { fetchDecisions } from '../../model/ending.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { correctionStage, type PendingCorrection } from '../../model/tasks/correction.ts'
 import type { ClerkTask } from '../../model/tasks/index.ts'
@@ -117,7 +117,7 @@ async function trusteesField(
   { hasLapsed }: PendingCorrection,
 ): Promise<PageContent> {
   const mayChange =
-    hasLapsed && offersOf((await decisionsOf(network!))?.version ?? 0).letsCopiesChangeTrustees
+    hasLapsed && offersOf((await fetchDecisions(network!))?.version ?? 0).letsCopiesChangeTrustees
   return mayChange && checkbox('trustees', texts.successor.otherTrustees, false)
 }
 

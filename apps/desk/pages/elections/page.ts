@@ -14,11 +14,11 @@ import { nameOf } from '../../../office/network/party-names.ts'
 import { requestsOf } from '../../../office/reading/chain/requests.ts'
 import { LIST_LENGTHS, REQUESTS_READ_MAX } from '../../limits.ts'
 import { withLatestCopies } from '../../model/changes/listed.ts'
-import { publishedPoll } from '../../model/groups.ts'
+import { fetchPublishedPoll } from '../../model/groups.ts'
 import { type ElectionListRow, entriesOf, type GroupOutline, readListedGroups } from '../../model/listing.ts'
 import { readPlace } from '../../model/members.ts'
 import type { ElectionListEntry, NetworkCache } from '../../model/network-cache.ts'
-import { oldVotes } from '../../model/old-votes.ts'
+import { findOldVotes } from '../../model/old-votes.ts'
 import { isAdministratorOf, isCorrectable } from '../../model/tasks/correction.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { type CurrentElection, voteTasks } from '../../model/tasks/vote.ts'
@@ -61,7 +61,7 @@ export const electionsPage: DeskPage = {
     const entries = entriesOf(published, outlines)
     const known = new Set([...[...all, ...published].map(({ uuid }) => uuid), ...entries.map(({ id }) => id)])
     const local = (await electionsIn(folder)).filter((uuid) => !known.has(uuid))
-    const old = reading.omitted > 0 ? await oldVotes(folder, network!, local, known) : []
+    const old = reading.omitted > 0 ? await findOldVotes(folder, network!, local, known) : []
     const unfinished = old.map(({ id, name }) =>
       name === undefined ? undefined : rowOf(id, name, t.tasks['put-away']),
     )
@@ -215,7 +215,7 @@ async function draftRow(
   // A registrar's desk can have files for an election that was drafted elsewhere. Such an election gets no
   // row here. Nor does a group's election, because it appears under its poll.
   if (isGroupFolder(election) || !(await election.hasDraft())) return undefined
-  if ((await publishedPoll(election, network!)) !== undefined) return undefined
+  if ((await fetchPublishedPoll(election, network!)) !== undefined) return undefined
   const { name, corrects } = await election.draft.read()
   // A correction is a task of its vote. If it can no longer be published, the clerk must find it to delete it.
   if (corrects !== undefined) {

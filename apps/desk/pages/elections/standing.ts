@@ -26,7 +26,7 @@ import { lineHtml } from '../../../office/output/report/custody.ts'
 import { isolated } from '../../../office/output/report/locale.ts'
 import { hasTooFewBallots } from '../../../office/plans/ending/release.ts'
 import { findHeldUpPapers } from '../../../office/plans/ending/short-papers.ts'
-import { subjectsOf } from '../../model/changes/acts.ts'
+import { selectSubjects } from '../../model/changes/acts.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { lacksBallotsLate } from '../../model/tasks/mail.ts'
@@ -171,7 +171,7 @@ export function shortageChoices(
   const held = isRegistrar(snapshot) && findHeldUpPapers(group)
   const choices: (readonly [string, string])[] = []
   const isMoveAsked = tasks.some(({ request }) => request?.waiting?.request.change.kind === 'move')
-  if (!isMoveAsked && subjectsOf('reopen', group, snapshot).length > 0)
+  if (!isMoveAsked && selectSubjects('reopen', group, snapshot).length > 0)
     choices.push([linkTo('change', { election: uuid, act: 'reopen' }), texts.plans.acts.reopen])
   if (held && !tasks.some(({ id }) => id === 'count-others'))
     choices.push([

@@ -18,7 +18,7 @@ import { isolated } from '../../../office/output/report/locale.ts'
 import { isChangeable } from '../../../office/plans/changes/subjects.ts'
 import { READING_FRESH_MS } from '../../limits.ts'
 import { finishFollowUp } from '../../model/follow-ups.ts'
-import { type DeskElection, loadElection, takenId } from '../../model/load-election.ts'
+import { type DeskElection, findTakenId, loadElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { GIVEN_UP, isAdministratorOf } from '../../model/tasks/correction.ts'
 import { mayLogIn } from '../../model/tasks/enrolment.ts'
@@ -88,7 +88,7 @@ export const tasksPage: DeskPage = {
     const isOwed = election.kind === 'meeting' && dueTasks(election.snapshot).length > 0
     if (meeting !== undefined && !isOwed) return meeting
     const screen = await about(request, election, (local) => drawElection(local, election))
-    const taken = await takenId(request, election)
+    const taken = await findTakenId(request, election)
     return {
       ...screen,
       body: [workReport(request, pageUrl), screen.body],

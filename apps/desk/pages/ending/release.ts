@@ -42,9 +42,9 @@ import { readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection, whyNoRecord } from '../../model/load-election.ts'
 import { registersOf } from '../../model/paper/carried.ts'
 import { isPlain } from '../../model/paper/joined-acts.ts'
-import { lapsedIn } from '../../model/paper/late.ts'
+import { fetchLapsed } from '../../model/paper/late.ts'
 import { needsOwnSignature } from '../../model/paper/status.ts'
-import { votersHomeOf } from '../../model/spares.ts'
+import { fetchVotersHome } from '../../model/spares.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { leavesOutPapers } from '../../model/tasks/requests.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
@@ -221,7 +221,7 @@ async function loadFacts(
   const all = currentRecords(group)
   const closed = all.filter(awaitsCount)
   const homes: DeskElection[] = []
-  for (const id of new Set(await Promise.all(closed.map((one) => votersHomeOf(request, one))))) {
+  for (const id of new Set(await Promise.all(closed.map((one) => fetchVotersHome(request, one))))) {
     const home = await loadElection(request, id)
     if (home === undefined || !isRegistrar(home.snapshot)) continue
     const obstacle = await strikesHtml(request, home, home.uuid === strikesIn)
@@ -265,7 +265,7 @@ async function signing(
   const lacksCopy = plan.problems.some(({ code }) => code === 'paper-cancelled')
   if ((doubtful.length > 0 || lacksCopy) && form?.text('despite') !== despite) {
     // Ballot papers share their pages for strikes and totals. Each electorate of a poll has its own.
-    const homes = await Promise.all(records.map((one) => votersHomeOf(request, one)))
+    const homes = await Promise.all(records.map((one) => fetchVotersHome(request, one)))
     const body = [
       figures,
       mergeProblems(plan.problems).map(({ code, message }) =>
@@ -329,7 +329,7 @@ async function strikesHtml(
   const toPaper = linkButton(linkTo('paper', { election: home.uuid }), texts.elections.tasks.paper)
   if (!signsTicks && needsOwnSignature(home.snapshot.files.paper))
     return [paragraph(texts.elections.obstacles['not-struck']), paragraph(toPaper)]
-  return (await lapsedIn(request, home)).length > 0 ? lapsedHtml(texts, home.uuid) : undefined
+  return (await fetchLapsed(request, home)).length > 0 ? lapsedHtml(texts, home.uuid) : undefined
 }
 
 function totalsHtml(

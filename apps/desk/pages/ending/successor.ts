@@ -9,7 +9,7 @@ import { registrarSeatOf, type SuccessionAct } from '../../../../core/ledger/ind
 import { html, userText } from '../../../office/format/html.ts'
 import { nameOf } from '../../../office/network/party-names.ts'
 import { awaitsAdministrator, planSuccession, vacanciesOf } from '../../../office/plans/ending/succession.ts'
-import { decisionsOf, readGroupAt } from '../../model/ending.ts'
+import { fetchDecisions, readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { electionPage } from '../elections/election-page.ts'
@@ -39,7 +39,7 @@ async function answer(
   const { uuid, slowest, snapshot } = election
   const t = texts.successor
   const title = texts.elections.tasks.successor
-  const decisions = await decisionsOf(network!)
+  const decisions = await fetchDecisions(network!)
   if (!slowest || !decisions) return { title, body: paragraph(whyNoRecord(request, election)) }
   const all = currentRecords(await readGroupAt(request, election))
   const vacant = vacanciesOf(all, decisions)

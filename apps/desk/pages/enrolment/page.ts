@@ -21,7 +21,7 @@ import {
   isStale,
   removeEvidence,
 } from '../../model/enrolment/evidence.ts'
-import { overlapOfAll, type RollOverlap } from '../../model/enrolment/other-groups.ts'
+import { findOverlaps, type RollOverlap } from '../../model/enrolment/other-groups.ts'
 import { signAll } from '../../model/enrolment/signing.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { enrolledIn } from '../../model/tasks/enrolment.ts'
@@ -96,7 +96,7 @@ async function drawEnrolment(
   const counted = await loadCounted(folder)
   const agreement = counted && (await compareRolls(election, counted))
   const isOver = counted !== undefined && now > counted.closesAt
-  const overlap = counted && agreement?.isToSign ? await overlapOfAll(election, counted) : undefined
+  const overlap = counted && agreement?.isToSign ? await findOverlaps(election, counted) : undefined
 
   const warnings = [
     [t.twice, overlap?.twice],
@@ -306,7 +306,7 @@ async function sign(
   if (!agreement.isToSign) return { goTo: pageUrl }
 
   const approved = await summariseCount(folder, seen)
-  const { isUnknown, twice } = await overlapOfAll(election, seen)
+  const { isUnknown, twice } = await findOverlaps(election, seen)
   const isComplete = form.text('complete') === 'yes'
   if (!isComplete && (isDoubtful(election, seen) || isUnknown))
     return drawEnrolment(request, election, { complete: texts.enrolment.incomplete })

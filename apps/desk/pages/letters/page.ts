@@ -12,9 +12,9 @@ import type { Html } from '../../../office/format/html.ts'
 import { LETTERS_IN_FILE_MAX } from '../../../office/limits.ts'
 import { streamLetters } from '../../../office/output/letters/letters.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
-import { peopleOf } from '../../model/paper/people.ts'
+import { loadPeople } from '../../model/paper/people.ts'
 import { holdsCodes } from '../../model/safekeeping/editions.ts'
-import { areSeriesCodes, changedRegisterOf } from '../../model/spares.ts'
+import { areSeriesCodes, loadChangedRegister } from '../../model/spares.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { hasDigits, withoutReturnKey } from '../../model/tasks/return-codes.ts'
 import { FILE_GROUPS } from '../../store/file-groups.ts'
@@ -59,7 +59,7 @@ export const lettersFilePage: DeskPage = electionPage({
     if (query.sample !== undefined) return sampleOf(request.texts, ready)
     const [from, upTo] = rangeOf(query, ready.voters.length)
     if (!(from >= 0 && upTo <= ready.voters.length && from < upTo)) return unknownElection(request)
-    const register = query.batch === undefined ? undefined : await changedRegisterOf(election)
+    const register = query.batch === undefined ? undefined : await loadChangedRegister(election)
     const isVoid = (code: string): boolean => register?.statusOfLetter(code).revoked !== undefined
     const key = ready.content.back && (await request.keyring.key('registrar'))
     try {
@@ -124,7 +124,7 @@ async function screenOf(
       paragraph(t.story),
       hasDigits(snapshot) && paragraph(texts.digits.letters.bothSides),
       paragraph(linkButton(linkTo('letter-text', { election: uuid }), t.text.title, 'secondary')),
-      (await changedRegisterOf(election)) && paragraph(texts.spares.leftOut),
+      (await loadChangedRegister(election)) && paragraph(texts.spares.leftOut),
       (ready?.roll.spareLetters ?? 0) > 0 && [
         paragraph(texts.spares.printStory),
         paragraph(link(linkTo('letters-file', { election: uuid, spares: 1 }), texts.spares.print, NEW_TAB)),
@@ -206,7 +206,7 @@ async function saveSettings(
 
 /** Opens one voter's letter. Without letters, leads to the page that says why. */
 async function reprint(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
-  const { people = [] } = (await peopleOf(election)) ?? {}
+  const { people = [] } = (await loadPeople(election)) ?? {}
   const person = people.find(({ credential }) => credential === form.text('voter'))
   const ready = await lettersIfAny(request, election)
   if (person === undefined || person.revoked !== undefined || ready === undefined) return undefined

@@ -21,7 +21,7 @@ import type { BackgroundWork } from '../../model/background-work.ts'
 import { loadVotersPapers } from '../../model/letters.ts'
 import { loadElection } from '../../model/load-election.ts'
 import { type ElectionMail, isReady, loadMail } from '../../model/mail.ts'
-import { participationIn } from '../../model/paper/boxes.ts'
+import { fetchParticipation } from '../../model/paper/boxes.ts'
 import { mailLogOf } from '../../store/mail.ts'
 import { actions, block, linkButton, paragraph } from '../frame/components.ts'
 import { codeOf } from '../frame/errors.ts'
@@ -144,7 +144,7 @@ async function recipientsOf(
   // The e-mail `cast` would be false for a voter without a ballot, so even a single one is checked.
   if (mailing !== 'cast' && (mailing !== 'absent' || only !== undefined)) return asked
   const { client } = await network!.connection()
-  const people = await participationIn(client, election, reporter)
+  const people = await fetchParticipation(client, election, reporter)
   if (mailing === 'cast') {
     const voted = selectCounted(asked, people, reporter)
     if (voted.length === 0) warn(reporter, (t) => t.cast.none)

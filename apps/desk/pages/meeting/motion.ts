@@ -23,7 +23,7 @@ import { wholeIn } from '../../../office/reading/drafts/shares.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
 import { type ApprovedPlan, coveredBy, hashOfPlan } from '../../../office/signing/plan.ts'
 import type { SigningSession } from '../../../office/signing/session.ts'
-import { meetingKeys, rollOfMotion, seatIn } from '../../model/meeting.ts'
+import { loadMotionRoll, meetingKeys, seatIn } from '../../model/meeting.ts'
 import { linesOf } from '../../store/draft.ts'
 import { fieldErrors } from '../draft/field-errors.ts'
 import { shareFields, shareFrom } from '../draft/share-fields.ts'
@@ -189,7 +189,7 @@ async function putMotion(
 
   const { registrar: key } = await meetingKeys(request, meeting)
   if (key === undefined) return
-  const roll = await rollOfMotion(request, meeting, motion)
+  const roll = await loadMotionRoll(request, meeting, motion)
   const acts = planReplacements(meeting, content.reason)
   if (roll !== undefined) acts.push(planMotion(meeting, motion, 'sign', content.reason, roll))
   // These acts follow from the approved wording alone.

@@ -22,7 +22,7 @@ import { draftProblems } from '../../model/draft.ts'
 import { planContext, takesRules } from '../../model/draft-context.ts'
 import { deleteDraft, suggestedFor } from '../../model/draft-editing.ts'
 import { copyVoters } from '../../model/voters/copy-voters.ts'
-import { acceptedList } from '../../model/voters/list.ts'
+import { loadAcceptedList } from '../../model/voters/list.ts'
 import { offerList } from '../../model/voters/offer.ts'
 import { NO_DRAFT } from '../../store/draft.ts'
 import { loadFormFiles } from '../../store/draft-files.ts'
@@ -192,7 +192,7 @@ async function checkMeeting(request: DeskPageRequest, form: SubmittedForm): Prom
   const { texts, now } = request
   const folder = draftFolder(request, form)
   const progress = await folder.progress.read()
-  const { voters = [] } = (await acceptedList(folder, progress)) ?? {}
+  const { voters = [] } = (await loadAcceptedList(folder, progress)) ?? {}
 
   const basics = {
     name: markedName(request, form.text('name')),

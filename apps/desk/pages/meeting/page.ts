@@ -18,7 +18,14 @@ import { UNLOCKED_MS } from '../../limits.ts'
 import { presentSettings } from '../../model/desk.ts'
 import { declaredAt } from '../../model/ending.ts'
 import { loadElection } from '../../model/load-election.ts'
-import { meetingKeys, motionsOf, officesIn, rollOfMotion, rosterFolder, seatIn } from '../../model/meeting.ts'
+import {
+  loadMotionRoll,
+  loadMotions,
+  meetingKeys,
+  officesIn,
+  rosterFolder,
+  seatIn,
+} from '../../model/meeting.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { saveMotions } from '../../store/motions.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -58,7 +65,7 @@ import { linkIn, meetingPage, signMeetingAct } from './meeting-page.ts'
 export const chairPage: DeskPage = meetingPage('meeting', show, submit)
 
 async function show(request: DeskPageRequest, meeting: MeetingProceedings): Promise<PageResponse> {
-  const motions = request.query.file && (await motionsOf(request, meeting))
+  const motions = request.query.file && (await loadMotions(request, meeting))
   return motions
     ? { content: motions.text, type: 'application/json', saveAs: MOTIONS_FILE }
     : drawMeeting(request, meeting)
@@ -127,7 +134,7 @@ async function drawPreparation(
   const offices = await officesIn(request, meeting)
   const keys = await meetingKeys(request, meeting)
 
-  if (keys.registrar && (await motionsOf(request, meeting)) === undefined)
+  if (keys.registrar && (await loadMotions(request, meeting)) === undefined)
     return electionFileForm('meeting', uuid, [
       field({ name: 'motions', ...t.file, type: 'file' }, errors),
       actions(button(texts.continue, 'bring')),
@@ -151,7 +158,7 @@ async function drawControls(
 ): Promise<PageContent> {
   const { texts } = request
   const { administrator, registrar } = await meetingKeys(request, meeting)
-  const roll = registrar && motion && (await rollOfMotion(request, meeting, motion))
+  const roll = registrar && motion && (await loadMotionRoll(request, meeting, motion))
   return [
     roll && drawMotionButtons({ texts, meeting, motion, roll, registrar: registrar.publicKey }),
     administrator && wordingLinks(request, meeting, motion),
@@ -239,7 +246,7 @@ async function drawMotionsFile(request: DeskPageRequest, meeting: MeetingProceed
   const t = request.texts.meeting
   const { uuid, registrars } = meeting.roster.record.draft
   const { keyring } = seatIn(request, meeting)
-  if (!(await meetingKeys(request, meeting)).registrar || !(await motionsOf(request, meeting)))
+  if (!(await meetingKeys(request, meeting)).registrar || !(await loadMotions(request, meeting)))
     return undefined
 
   const roster = registrars.length > 1 && { uuid, slowest: meeting.roster }
@@ -257,7 +264,7 @@ async function submit(
 ): Promise<PageResponse> {
   const does = form.text('does')
   // The file outlasts the voting codes from which this desk may have derived it.
-  const motions = await motionsOf(request, meeting)
+  const motions = await loadMotions(request, meeting)
   if (motions !== undefined) await saveMotions(rosterFolder(request, meeting), motions.text)
 
   if (does === 'sign' || does === 'open' || does === 'close' || does === 'cancel')
@@ -270,7 +277,7 @@ async function submit(
           motion,
           does,
           form.exact('reason'),
-          await rollOfMotion(request, fresh, motion),
+          await loadMotionRoll(request, fresh, motion),
         )
       },
       sign: signMotion,

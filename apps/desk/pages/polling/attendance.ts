@@ -11,7 +11,7 @@ import { BASE_STYLE } from '../../../office/output/report/style.ts'
 import { readList } from '../../../office/reading/tables/read.ts'
 import { attendanceWorkbook } from '../../../office/register/turnout/attendance.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { participationIn } from '../../model/paper/boxes.ts'
+import { fetchParticipation } from '../../model/paper/boxes.ts'
 import { registerOf } from '../../model/paper/people.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { contestDay } from '../../store/afterwards.ts'
@@ -214,7 +214,7 @@ async function make(
   const words = { name: voters.name, number: voters.id, email: voters.email, way: t.wayColumn, ways: voting }
   await work.begin(pageUrl, (reporter) =>
     makeAttendance(folder, { reason, until }, async () =>
-      attendanceWorkbook(await participationIn(client, election, reporter), words),
+      attendanceWorkbook(await fetchParticipation(client, election, reporter), words),
     ),
   )
   return { goTo: pageUrl }

@@ -19,7 +19,7 @@ import {
 } from '../../../office/register/codes/voter-register.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
-import { boxesOf } from '../../model/paper/boxes.ts'
+import { loadBoxes } from '../../model/paper/boxes.ts'
 import type { DeskElectorate } from '../../model/paper/people.ts'
 import { findPeople } from '../../model/paper/search.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
@@ -100,7 +100,7 @@ export async function lookUpVoter(
   voter: KnownVoter,
 ): Promise<Html> {
   const parts: Html[] = []
-  for (const box of await boxesOf(election))
+  for (const box of await loadBoxes(election))
     if (credentialIn(box, fromHex(voter.credential)!))
       parts.push(await standingIn(box, request, election, voter))
   return stack([parts, callsLink(request.texts, election)])

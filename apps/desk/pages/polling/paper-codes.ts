@@ -21,7 +21,7 @@ import { isValidCode } from '../../../office/register/codes/validity.ts'
 import { readPaperCode } from '../../../office/register/turnout/paper-codes.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { ownerOfCode } from '../../model/paper/checked.ts'
-import { paperPeopleOf } from '../../model/paper/people.ts'
+import { loadPaperPeople } from '../../model/paper/people.ts'
 import { isStrikeable, takesCodes } from '../../model/paper/strike.ts'
 import { ticked } from '../../model/paper/ticks.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
@@ -116,7 +116,7 @@ async function submit(
   if (value.isStruckOff) return refuse({ code: t.again })
   const credential = toHex(read.credential)
   const first = toHex(firstCredential(record, read.credential))
-  const known = ownerOfCode((await paperPeopleOf(election)) ?? [], first)
+  const known = ownerOfCode((await loadPaperPeople(election)) ?? [], first)
   // Remove white space. A valid code can contain any amount of it, which could make the exported file
   // unreadable for the other registrars.
   const code = form.text('code').replace(/\s+/g, '')

@@ -18,7 +18,7 @@ import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { copiesAmong } from '../../model/paper/copies.ts'
 import type { DeskElectorate } from '../../model/paper/people.ts'
-import { isOpenElsewhere, periodsOf, startsIn, withList } from '../../model/paper/periods.ts'
+import { isOpenElsewhere, loadStartTimes, periodsOf, withList } from '../../model/paper/periods.ts'
 import type { RegisteredVoter } from '../../model/paper/search.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
 import { rememberColumns } from '../../model/voters/mapping.ts'
@@ -150,7 +150,7 @@ export async function previewScreen(
   const current = await readStationList(request, election, electorate, offered!)
   if (current.ready === undefined) return mappingScreen(current)
   const isTicked = tickedIn(paper, copiesAmong(recordsOf(snapshot)))
-  const starts = await startsIn(request, election, paper)
+  const starts = await loadStartTimes(request, election, paper)
   const periods = periodsOf(election, starts)
   const { voters, unclear, warnings } = matchesOf(electorate, current.ready)
   const added = voters.filter((voter) => !isTicked(voter))
@@ -216,7 +216,7 @@ export async function takeList(
       await offer(undefined)
       break
     case 'take': {
-      const starts = await startsIn(request, election, current)
+      const starts = await loadStartTimes(request, election, current)
       // Show the preview again if the list or the corrections have changed meanwhile.
       if (offered === undefined || form.text('seen') !== versionOf([offered, starts])) break
       const periods = periodsOf(election, starts)

@@ -21,12 +21,12 @@ import { nameKey } from '../../../office/reading/voters/names.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { uncheckedAmong } from '../../model/paper/checked.ts'
-import { copiesAmong, dated, uncopiedVoters, votingNow } from '../../model/paper/copies.ts'
+import { copiesAmong, dateTicks, findUncopiedVoters, votingNow } from '../../model/paper/copies.ts'
 import { canJoinActs, planJoinedStrikes } from '../../model/paper/joined-acts.ts'
-import { findDoubleVoters, lapsedIn, lateIn, unconfirmedIn } from '../../model/paper/late.ts'
-import { type DeskElectorate, paperElectorateOf, paperPeopleOf } from '../../model/paper/people.ts'
+import { fetchLapsed, fetchLate, findDoubleVoters, unconfirmedIn } from '../../model/paper/late.ts'
+import { type DeskElectorate, loadPaperElectorate, loadPaperPeople } from '../../model/paper/people.ts'
 import { findPeople, looksLikeCode, type RegisteredVoter } from '../../model/paper/search.ts'
-import { countersOf, type PaperStatus, type PaperStep, paperStatus } from '../../model/paper/status.ts'
+import { countersOf, loadPaperStatus, type PaperStatus, type PaperStep } from '../../model/paper/status.ts'
 import { carryOver, hasNoPaper, pollingRecord, takesCodes } from '../../model/paper/strike.ts'
 import {
   sourcesIn,
@@ -127,7 +127,7 @@ async function showPaper(
     return { ...common, body: [heading(texts.paper.lateTitle), late] }
   }
 
-  const electorate = await paperElectorateOf(election)
+  const electorate = await loadPaperElectorate(election)
   if (electorate && file.offered) return previewScreen(request, election, electorate, file)
 
   const views = listViews(texts, election, status, electorate !== undefined)
@@ -177,9 +177,9 @@ async function askAboutCopy(
   const { texts } = request
   const t = texts.paper
   const { uuid } = election
-  const each = await Promise.all(recordsOf(election).map((one) => paperStatus(request, uuid, [one])))
+  const each = await Promise.all(recordsOf(election).map((one) => loadPaperStatus(request, uuid, [one])))
   const copy = recordsOf(election).find((_, i) => each[i]!.step === 'uncopied') ?? pollingRecord(election)!
-  const { ticks: voters } = await uncopiedVoters(request, uuid, [copy])
+  const { ticks: voters } = await findUncopiedVoters(request, uuid, [copy])
   const isCarried = file.carried?.[copy.draft.uuid] !== undefined
 
   return [
@@ -243,10 +243,10 @@ function drawOtherWays(
 /** Reads the status. While strikes wait for signatures, also looks for lapses that the counters hide. */
 async function checkedStatus(request: DeskPageRequest, election: DeskElection): Promise<PaperStatus> {
   const { uuid, slowest, takenBack } = election
-  const status = await paperStatus(request, uuid, recordsOf(election), slowest!.time, takenBack)
+  const status = await loadPaperStatus(request, uuid, recordsOf(election), slowest!.time, takenBack)
   const isWaiting = status.step === 'awaits-me' || status.step === 'awaits-others'
   if (!isWaiting || !canRetract(election) || election.reading.problem) return status
-  return (await lapsedIn(request, election)).length > 0 ? { ...status, step: 'lapsed' } : status
+  return (await fetchLapsed(request, election)).length > 0 ? { ...status, step: 'lapsed' } : status
 }
 
 /** Says how many voters can still be counted twice, who must act, and by when. */
@@ -293,7 +293,7 @@ async function tickHtml(
   const { texts, now } = request
   const { uuid, snapshot } = election
   const t = texts.paper
-  const people = await paperPeopleOf(election)
+  const people = await loadPaperPeople(election)
   const left = html`<span${attributesOf({ 'data-until': deadline })}>${leftText(deadline - now)}</span>`
   const isFirst = file.sent.length + file.waiting.length === 0
   const search = [
@@ -363,14 +363,14 @@ async function submit(
   if (hasCountBegun(record) && (!snapshot.files.paper?.step || does.startsWith('untick'))) {
     if (does !== 'twice') return { goTo }
     // Reading the register asks for the passphrase, which work in the background cannot do.
-    await paperPeopleOf(election)
+    await loadPaperPeople(election)
     await request.work.begin(goTo, (reporter) => findDoubleVoters(request, election, reporter))
     return { goTo }
   }
   const { texts } = request
   const unclear = form.text('unclear')
   const paper = paperFileOf(folder)
-  const electorate = (await paperElectorateOf(election)) ?? { people: [], absent: [] }
+  const electorate = (await loadPaperElectorate(election)) ?? { people: [], absent: [] }
   const { people } = electorate
   // Once the desk has accepted a scanned code whose owner it does not know, the clerk can no longer tick
   // voters off by name. Unclear names from an imported list are an exception, because those voters have
@@ -401,7 +401,7 @@ async function submit(
   else if (credential !== '') {
     const chosen = people.filter((voter) => voter.credential === credential)
     const ticksIn = (file: PaperFile) =>
-      election.papers && unclear !== '' ? dated(file, unclear, chosen) : votingNow(election, chosen)
+      election.papers && unclear !== '' ? dateTicks(file, unclear, chosen) : votingNow(election, chosen)
     const after = await paper.change((file) =>
       isBarred(file) || chosen.length === 0 ? file : ticked(file, ticksIn(file), [unclear]),
     )
@@ -491,7 +491,7 @@ async function lateHtml(
   const t = texts.paper
   const { waiting, sent, twice } = file
   if (waiting.length + sent.length === 0) return paragraph(t.noneTicked)
-  const late = await lateIn(request, election, file).catch((error: unknown) => {
+  const late = await fetchLate(request, election, file).catch((error: unknown) => {
     if (!isFailure(error)) throw error
   })
   if (!late) return panel(texts.errors['no-peer'])
@@ -504,7 +504,7 @@ async function lateHtml(
   if (count === 0) return [paragraph(t.allDone), !twice && unconfirmedIn(election, file).length > 0 && form]
   if (twice === undefined) return [lead(t.late({ count })), form]
   if (twice.length === 0) return paragraph(t.noneTwice)
-  const unchecked = new Set(uncheckedAmong(twice, await paperPeopleOf(election)))
+  const unchecked = new Set(uncheckedAmong(twice, await loadPaperPeople(election)))
   const rows = twice.map((voter) => [
     nameHtml(texts, voter, unchecked.has(voter)),
     voter.papers && html`: ${listed(voter.papers)}`,

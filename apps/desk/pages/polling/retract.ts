@@ -7,7 +7,7 @@ import type { StrikePlan } from '../../../office/plans/voters/strike.ts'
 import { canStrikesLapse } from '../../../office/register/codes/older-elections.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
-import { unfinishedIn } from '../../model/paper/late.ts'
+import { fetchUnfinished } from '../../model/paper/late.ts'
 import { planTickRetraction, signTickRetraction } from '../../model/paper/strike.ts'
 import { tickOf } from '../../model/paper/ticks.ts'
 import { electionPage } from '../elections/election-page.ts'
@@ -53,7 +53,7 @@ async function answer(
   const t = texts.unstrike
   const next = linkTo('paper', { election: uuid })
   const frame = { title: t.title, back: [next, texts.paper.title] as const }
-  const voters = canRetract(election) ? await unfinishedIn(request, election) : []
+  const voters = canRetract(election) ? await fetchUnfinished(request, election) : []
   if (voters.length === 0) return { ...frame, body: paragraph(t.none) }
   const voter = voters.find((one) => tickOf(one) === form?.text('voter'))
   if (voter === undefined) {

@@ -8,13 +8,13 @@ import { planUnstrike, takesUnstrikes } from '../../../office/plans/voters/unstr
 import { type AnyStatus, idOf } from '../../../office/reading/chain/request-status.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
-import { boxesOf } from '../../model/paper/boxes.ts'
+import { loadBoxes } from '../../model/paper/boxes.ts'
 import { uncheckedAmong } from '../../model/paper/checked.ts'
-import { paperPeopleOf } from '../../model/paper/people.ts'
+import { loadPaperPeople } from '../../model/paper/people.ts'
 import { findPeople, looksLikeCode } from '../../model/paper/search.ts'
 import { paperVoterOf } from '../../model/paper/strike.ts'
 import { tickOf } from '../../model/paper/ticks.ts'
-import { knownVoters, signUnstrike, votersOfRequest } from '../../model/paper/unstrike.ts'
+import { loadKnownVoters, signUnstrike, votersOfRequest } from '../../model/paper/unstrike.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import type { KnownVoter } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
@@ -55,7 +55,7 @@ async function answer(
     body: [paragraph(t.who), searchForm(texts, PATH, uuid, errors), found],
   })
   if (form === undefined) return search({})
-  const known = await knownVoters(election)
+  const known = await loadKnownVoters(election)
   const voter = known.find((one) => tickOf(one) === form.text('voter'))
   if (voter === undefined) {
     const name = form.text('name')
@@ -79,7 +79,7 @@ async function answer(
     // The reason is fixed, because free text could reveal a name for ever.
     const plan = await planUnstrike(
       await request.network!.connection(),
-      await boxesOf(election),
+      await loadBoxes(election),
       [chosen],
       { publicKey: snapshot.registrar! },
       { reason: t.reason, now },
@@ -139,7 +139,7 @@ async function signing(
 ): Promise<PageResponse> {
   const { texts } = request
   const t = texts.unstrike
-  const unchecked = uncheckedAmong(voters, await paperPeopleOf(election))
+  const unchecked = uncheckedAmong(voters, await loadPaperPeople(election))
   const page: SigningView<AnyPlan> = {
     ...signingAt(PATH, election, plan, fields),
     title: t.agreed,

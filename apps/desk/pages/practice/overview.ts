@@ -12,7 +12,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { type Html, userText } from '../../../office/format/html.ts'
 import { NEIGHBOURS_MAX } from '../../model/practice/limits.ts'
-import { codeHolders, hasClerkVoted, neighboursVote } from '../../model/practice/neighbours.ts'
+import { hasClerkVoted, loadCodeHolders, neighboursVote } from '../../model/practice/neighbours.ts'
 import { closeAndCount, holdSample } from '../../model/practice/sample.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import {
@@ -128,7 +128,7 @@ async function votingStep(
   const t = texts.practice
   const { uuid } = draft
   const folder = new ElectionFolder(desk, uuid)
-  const [clerk, ...neighbours] = await codeHolders(folder)
+  const [clerk, ...neighbours] = await loadCodeHolders(folder)
   if (clerk === undefined) return undefined
 
   const [label, kind] = hasVoted ? [t.voteAgain, 'secondary' as const] : [t.vote, 'primary' as const]

@@ -6,8 +6,8 @@ import { userText } from '../../../office/format/html.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { ownRecord, recordsOf } from '../../model/members.ts'
 import {
+  listPublicFiles,
   type PublicFile,
-  publicFiles,
   seriesReportFile,
   zippedFiles,
   zipWith,
@@ -86,7 +86,7 @@ async function collectOwnFiles(
   if (record?.result === undefined) return []
   const figures = await loadFigures(election.folder, record)
   const table = await resultTable(request.texts, figures)
-  return [...(await publicFiles(request, election, record, table)), ...writeRecountFiles(figures)]
+  return [...(await listPublicFiles(request, election, record, table)), ...writeRecountFiles(figures)]
 }
 
 /** Describes the files of the zip. If the recount has found a fault, names the fault instead. */

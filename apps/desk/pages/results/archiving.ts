@@ -13,7 +13,7 @@ import {
 import type { Html } from '../../../office/format/html.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { ownRecord, recordsOf } from '../../model/members.ts'
-import { fileGroupsLeftIn, foldersToClear } from '../../model/safekeeping/deletion.ts'
+import { findFoldersToClear, findGroupsLeft } from '../../model/safekeeping/deletion.ts'
 import { letters } from '../../model/tasks/before.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { hasDigits, withoutReturnKey } from '../../model/tasks/return-codes.ts'
@@ -190,7 +190,7 @@ async function destroying(
   const { texts } = request
   const t = texts.afterwards.putAway
   const { uuid, folder } = election
-  const left = await fileGroupsLeftIn(await foldersToClear(request, election))
+  const left = await findGroupsLeft(await findFoldersToClear(request, election))
   const rows = (Object.keys(FILE_GROUPS) as readonly FileGroupId[]).map(async (id) => {
     const name = texts.afterwards.places[id].name
     const deletedAt = after.destroyed[id]
@@ -284,7 +284,7 @@ async function destroy(
   const id = placeIn(form.text('what'))
   if (id === undefined) return unknownElection(request)
   if (!mayDelete(election, id)) return asking(request, election, id)
-  for (const folder of await foldersToClear(request, election))
+  for (const folder of await findFoldersToClear(request, election))
     await destroyFileGroup(folder, id, request.now)
   const isArchiving = id !== 'codes' || findTask(election.snapshot, 'put-away')?.obstacle === undefined
   return { goTo: linkTo(isArchiving ? 'put-away' : 'election', { election: election.uuid }) }

@@ -8,7 +8,7 @@ import { inTurn } from '../../../office/files/change-file.ts'
 import { readPaperRankings } from '../../../office/reading/ballots/paper-files.ts'
 import { lastTotals } from '../../../office/reading/chain/totals-status.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
-import { countingsOf, formVersions, papersToType, type TotalsProgress } from '../../model/paper/counting.ts'
+import { formVersions, loadCountings, papersToType, type TotalsProgress } from '../../model/paper/counting.ts'
 import {
   areBlank,
   hasEntries,
@@ -61,7 +61,7 @@ async function showTotals(
   const { texts } = request
   const { snapshot } = election
   const t = texts.paperTotals
-  const all = await countingsOf(request.folder, snapshot)
+  const all = await loadCountings(request.folder, snapshot)
   if (all.length === 0) {
     const task = findTask(snapshot, 'totals')
     const other = task?.obstacle === undefined ? t.ofOthers : texts.elections.obstacles[task.obstacle]
@@ -109,7 +109,9 @@ function drawOtherWays({ texts }: DeskPageRequest, { uuid, snapshot }: DeskElect
 
 function restart({ folder }: DeskPageRequest, { snapshot }: DeskElection, form: SubmittedForm): FormOutcome {
   return inFormTurn(folder, async () => {
-    const counting = (await countingsOf(folder, snapshot)).find(({ prefix }) => prefix === form.text('paper'))
+    const counting = (await loadCountings(folder, snapshot)).find(
+      ({ prefix }) => prefix === form.text('paper'),
+    )
     if (counting === undefined) return undefined
     const after = lastTotals(counting.record, counting.registrar, snapshot.now)?.number
     await counting.file.change((typed) => (counting.isOnce ? reopened : restarted)(typed, after))
@@ -123,7 +125,7 @@ async function papersSeen(
   { snapshot }: DeskElection,
   form: SubmittedForm,
 ): Promise<readonly TotalsProgress[]> {
-  const open = papersToType(await countingsOf(folder, snapshot))
+  const open = papersToType(await loadCountings(folder, snapshot))
   return form.text('seen') === formVersions(open).seen ? open : []
 }
 
@@ -219,6 +221,6 @@ async function sign(request: DeskPageRequest, election: DeskElection, form: Subm
   const goTo = pages.find((page) => request.work.at(page)?.state === 'running')
   if (goTo !== undefined) return { goTo }
 
-  const all = await countingsOf(request.folder, election.snapshot)
+  const all = await loadCountings(request.folder, election.snapshot)
   return all.some(({ step }) => step === 'sign') ? answerSigning(request, election, all, form) : undefined
 }

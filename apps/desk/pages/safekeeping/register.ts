@@ -2,9 +2,9 @@
 
 import type { Html } from '../../../office/format/html.ts'
 import type { DeskElection } from '../../model/desk-election.ts'
-import { editionsOf, holdsCodes } from '../../model/safekeeping/editions.ts'
+import { holdsCodes, loadEditions } from '../../model/safekeeping/editions.ts'
 import { plainZip } from '../../model/safekeeping/plain-files.ts'
-import { makersFiles, partNames } from '../../model/safekeeping/registers.ts'
+import { findMakersFiles, partNames } from '../../model/safekeeping/registers.ts'
 import { partsOf } from '../../model/voters/comparison.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { heading, link, list, paragraph, withLink } from '../frame/components.ts'
@@ -41,9 +41,9 @@ async function screenOf(
   const { uuid, slowest } = election
   const t = texts.safekeeping.register
   const title = texts.elections.tasks.register
-  const editions = await editionsOf(request, election)
+  const editions = await loadEditions(request, election)
   const toRestore = linkTo('restore', { election: uuid })
-  if ((await Promise.all(editions.map(makersFiles))).every(({ size }) => size === 0))
+  if ((await Promise.all(editions.map(findMakersFiles))).every(({ size }) => size === 0))
     return {
       title,
       body: [
@@ -75,8 +75,8 @@ async function drawPlainFiles(request: DeskPageRequest, election: DeskElection):
   const linkOf = (path: string, text: string, query = {}): Html =>
     link(linkTo(path, { election: uuid, ...query }), text)
 
-  const editions = await editionsOf(request, election)
-  const hasRegister = (await Promise.all(editions.map(makersFiles))).some(({ size }) => size > 0)
+  const editions = await loadEditions(request, election)
+  const hasRegister = (await Promise.all(editions.map(findMakersFiles))).some(({ size }) => size > 0)
   const hasCodes = (await Promise.all(editions.map(holdsCodes))).includes(true)
   const parts = files.roll === undefined ? [] : partNames(election)
   const registers = [

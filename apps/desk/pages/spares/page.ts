@@ -12,7 +12,7 @@ import { givesCodes } from '../../../office/register/codes/validity.ts'
 import type { VoterChangeRow, VoterRegister } from '../../../office/register/codes/voter-register.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
-import { votersHomeOf } from '../../model/spares.ts'
+import { fetchVotersHome } from '../../model/spares.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { nextTaskOn, type OfferedTask } from '../elections/next-task.ts'
@@ -40,7 +40,7 @@ export const sparesPage: DeskPage = electionPage({
 
 async function show(request: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
   const [record] = recordsOf(election)
-  const home = record && (await votersHomeOf(request, record))
+  const home = record && (await fetchVotersHome(request, record))
   if (home && home !== election.uuid) return { goTo: linkTo('spares', { election: home }) }
   // The parameter `request` leads straight to the signature. Only a new voter must be typed at each desk.
   const id = request.query.request

@@ -19,7 +19,7 @@ import {
 import { useList } from '../../model/voters/code-sets.ts'
 import { hasCodesFor, planCodes, publishCodes, publishedRolls } from '../../model/voters/codes.ts'
 import { partsOf, readPart } from '../../model/voters/comparison.ts'
-import { digestOf } from '../../model/voters/list.ts'
+import { hashList } from '../../model/voters/list.ts'
 import { makerOf } from '../../model/voters/maker.ts'
 import { planFrom } from '../../model/voters/rolls.ts'
 import type { StoredList } from '../../store/election.ts'
@@ -136,7 +136,7 @@ export async function codesSigning(
   const needsLetters = !keepsCodes && record !== undefined && isCorrectedElectionCopy(record)
   const [story, begin] = keepsCodes ? [t.keptStory, t.keep] : [t.story, t.make({ count })]
   const [rival] = othersRolls(snapshot)
-  const source = { list: await digestOf(folder, voters), codes, published: publishedRolls(election) }
+  const source = { list: await hashList(folder, voters), codes, published: publishedRolls(election) }
   const isElsewhere = hasCodesElsewhere(snapshot)
   const problems = problemsOf({
     'other-desk': isElsewhere && texts.elections.obstacles['other-desk'],

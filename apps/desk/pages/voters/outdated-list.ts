@@ -11,7 +11,7 @@ import { haveSameVotes } from '../../../office/reading/voters/scale.ts'
 import type { ListedVoter, VoterList } from '../../../office/reading/voters/voter-list.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { viewList } from '../../model/voters/list.ts'
-import { keepsOldAddresses, matchesOf } from '../../model/voters/newer-addresses.ts'
+import { keepsOldAddresses, matchByName } from '../../model/voters/newer-addresses.ts'
 import { block, facts, largePanel, link, paragraph } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'
 import { linkTo } from '../page.ts'
@@ -86,7 +86,7 @@ function namesInBoth(
   accepted: readonly ListedVoter[],
   newest: readonly ListedVoter[],
 ): { readonly changed: readonly string[]; readonly shared: readonly string[] } {
-  const matches = matchesOf(accepted, newest)
+  const matches = matchByName(accepted, newest)
   const newestNames = new Set(newest.map(({ name }) => nameKey(name)))
   const changed: string[] = []
   const shared = new Map<string, string>()

@@ -13,7 +13,7 @@ import { copiesAmong } from '../../model/paper/copies.ts'
 import type { RegisteredVoter } from '../../model/paper/search.ts'
 import { isStrikeable } from '../../model/paper/strike.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
-import { changedRegisterOf } from '../../model/spares.ts'
+import { loadChangedRegister } from '../../model/spares.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { mailLogOf } from '../../store/mail.ts'
@@ -91,7 +91,7 @@ async function describeCode(
   person: RegisteredVoter,
 ): Promise<string | undefined> {
   if (person.revoked === 'removed') return texts.spares.removed
-  const number = (await changedRegisterOf(election))?.status(person).letter
+  const number = (await loadChangedRegister(election))?.status(person).letter
   return number === undefined ? undefined : texts.spares.validSpare({ number })
 }
 

@@ -9,7 +9,7 @@ import type { MailRecord } from '../../../office/output/mail/record.ts'
 import type { ListedVoter, VoterList } from '../../../office/reading/voters/voter-list.ts'
 import { type VoterWarning, warningsByVoter } from '../../../office/reading/voters/warnings.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { paperElectorateOf, registerOf } from '../../model/paper/people.ts'
+import { loadPaperElectorate, registerOf } from '../../model/paper/people.ts'
 import { type RegisteredVoter, searchKey } from '../../model/paper/search.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
 import { logsIn } from '../../model/tasks/enrolment.ts'
@@ -62,7 +62,7 @@ function rowOf(voter: VoterRow['voter'], doubts: readonly VoterWarning[], line?:
 /** Returns the rows of the accepted list with their states, and then the people whom only the register knows. */
 export async function rowsWithStates(election: DeskElection, list?: VoterList): Promise<readonly VoterRow[]> {
   const rows = list ? listRows(list) : []
-  const { people, absent = [] } = (await paperElectorateOf(election)) ?? {}
+  const { people, absent = [] } = (await loadPaperElectorate(election)) ?? {}
   if (people === undefined) {
     const states = commonStates(election)
     return rows.map((row) => ({ ...row, states }))

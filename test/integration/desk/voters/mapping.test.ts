@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { inheritedVoters } from '../../../../apps/desk/model/voters/copy-voters.ts'
-import { storeList, votersOf } from '../../../../apps/desk/model/voters/list.ts'
+import { loadVoters, storeList } from '../../../../apps/desk/model/voters/list.ts'
 import { meaningsOf, rolesOf } from '../../../../apps/desk/pages/voters/mapping/meanings.ts'
 import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { DeskFolder } from '../../../../apps/desk/store/folder.ts'
@@ -40,7 +40,7 @@ async function clerkAt({ browser, folder: path }: DeskScene, election: string) {
     answer: (columns = {}, votes: object = NO) => press('columns', columns).then(() => press('votes', votes)),
     take: async () => {
       await press('take')
-      const { voters } = await votersOf(folder, (await folder.progress.read()).voters!)
+      const { voters } = await loadVoters(folder, (await folder.progress.read()).voters!)
       return voters.map(({ name, weight }) => `${name} ${weight}`)
     },
   }
@@ -338,7 +338,7 @@ describe('the mapping of a list at the desk', () => {
         const parts = []
         for (const record of scene.records().slice(1)) {
           const part = await inheritedVoters(folder, await folder.progress.read(), membershipOf(record))
-          const { voters, address } = await votersOf(folder, part!.voters)
+          const { voters, address } = await loadVoters(folder, part!.voters)
           assert.deepEqual(address, { line: ['Xc'] })
           parts.push(...voters.map(({ id, weight, typedWeight }) => [id, weight, typedWeight]))
         }

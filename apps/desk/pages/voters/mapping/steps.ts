@@ -13,8 +13,8 @@ import type { VoterListLayout } from '../../../../office/reading/voters/layout.t
 import { findValueColumns, openColumns } from '../../../../office/reading/voters/open-columns.ts'
 import type { VoterList } from '../../../../office/reading/voters/voter-list.ts'
 import type { DeskElection } from '../../../model/load-election.ts'
-import { digestOf, fileChoicesOf, type ListView, storeList, viewList } from '../../../model/voters/list.ts'
-import { proposedList, withRoles, withRows } from '../../../model/voters/mapping.ts'
+import { hashList, type ListView, loadFileChoices, storeList, viewList } from '../../../model/voters/list.ts'
+import { proposeColumns, withRoles, withRows } from '../../../model/voters/mapping.ts'
 import type { OfferedList } from '../../../store/election.ts'
 import type { ListKind } from '../../../store/known-columns.ts'
 import type { SubmittedForm } from '../../forms.ts'
@@ -77,7 +77,7 @@ export async function importOf(
     offered,
     view,
     step,
-    digest: await digestOf(election.folder, offered),
+    digest: await hashList(election.folder, offered),
     ready,
   }
 }
@@ -110,7 +110,7 @@ export async function uploadedList(
   const { name, bytes } = (await form.file('list')) ?? { name: '', bytes: utf8(form.text('pasted')) }
   if (bytes.length === 0) return undefined
   const file = await storeList(election.folder, name, bytes, kind)
-  return proposedList(request.folder, election, kind, { file, options: {} })
+  return proposeColumns(request.folder, election, kind, { file, options: {} })
 }
 
 function formOf({ kind, election, digest }: ListImport, content: PageContent): Html {
@@ -157,7 +157,12 @@ export async function mappingScreen(
   const open = list.ok ? undefined : optionOf(list.error)
   const refusal = !list.ok && listRejectionHtml(texts, list.error, layout)
   if (layout === undefined || step === 'columns') {
-    const questions = fileFields(texts, view, await fileChoicesOf(election.folder, offered), offered.options)
+    const questions = fileFields(
+      texts,
+      view,
+      await loadFileChoices(election.folder, offered),
+      offered.options,
+    )
     const again = [questions.map((one) => choices(one)), actions(button(t.read, 'read', 'secondary'))]
     const folded = questions.length > 0 && details(t.isMisread, formOf(current, again))
     const named = [...(offered.options.keepRows ?? []), ...(lineErrorOf(view)?.lines ?? [])]
@@ -223,7 +228,7 @@ async function answerIn(
   const does = form.text('does')
   const unanswered = { errors: { '': texts.columns.choose } }
   if (does === 'read') {
-    const next = await proposedList(request.folder, election, kind, {
+    const next = await proposeColumns(request.folder, election, kind, {
       file,
       options: fileOptionsFrom(form, options),
     })

@@ -23,7 +23,7 @@ import { OfficeError } from '../office/error.ts'
 import { changeFile } from '../office/files/change-file.ts'
 import { unreadable, unwritable } from '../office/files/read-write.ts'
 import { html, visible } from '../office/format/html.ts'
-import { languageOf } from './languages.ts'
+import { drawForwarding } from './bare-page.ts'
 import { OTHER_DESK_WAIT_MS } from './limits.ts'
 
 const ADDRESS = /http:\/\/127\.0\.0\.1:\d{1,5}\/\?key=([\w-]+)/
@@ -81,12 +81,9 @@ export async function releaseLock(folder: string, url: string): Promise<void> {
 }
 
 function drawLockPage(url: string, texts: Texts): string {
-  return html`<!DOCTYPE html>
-<html${languageOf(texts)}><head><meta charset="utf-8"><meta name="referrer" content="no-referrer">
-<meta name="pid" content="${String(process.pid)}"><meta name="computer" content="${hostname()}">
-<meta http-equiv="refresh" content="0; url=${url}"><title>${texts.desk}</title></head>
-<body><p><a href="${url}">${texts.continue}</a></p></body></html>
-`.text
+  const head = html`<meta name="referrer" content="no-referrer">
+<meta name="pid" content="${String(process.pid)}"><meta name="computer" content="${hostname()}">`
+  return drawForwarding(texts, url, head)
 }
 
 function readPage(path: string): Promise<string> {

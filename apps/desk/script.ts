@@ -12,6 +12,8 @@ import { followForm } from './pages/trial/follow.ts'
 /** How often the countdown is updated. It shows whole minutes. */
 const COUNTDOWN_STEP_MS = 5_000
 
+const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms))
+
 const status = document.getElementById('status')
 const say = (text = ''): void => {
   if (status !== null) status.textContent = text
@@ -142,7 +144,7 @@ const NETWORK_LOOK_MS = 20_000
 /** Polls the desk, and updates the page whenever the network stops answering or answers again. */
 async function followNetwork(silence: HTMLElement, answers: HTMLElement): Promise<void> {
   for (;;) {
-    await new Promise((resolve) => setTimeout(resolve, NETWORK_LOOK_MS))
+    await pause(NETWORK_LOOK_MS)
     const { response } = await fetchPage('network')
     const fresh = (response as Document | null)?.getElementById(silence.id)
     if (!fresh) continue
@@ -166,7 +168,7 @@ const LOOK_MS = 1000
 /** Reloads the page when its background work has ended. Until then, updates the elements with `data-live`. */
 async function awaitEnd(): Promise<void> {
   for (;;) {
-    await new Promise((resolve) => setTimeout(resolve, LOOK_MS))
+    await pause(LOOK_MS)
     const { status, response } = await fetchPage(location.href)
     if (status === STILL_WAITING) updateLive(response)
     else if ((status >= 200 && status < 300) || status === HAS_MISTAKES) {
@@ -210,7 +212,7 @@ async function follow({ id, dataset }: HTMLElement): Promise<void> {
   const fields = [...document.querySelectorAll<HTMLInputElement>('main input:not([type=hidden])')]
 
   for (;;) {
-    await new Promise((resolve) => setTimeout(resolve, Number(dataset.every ?? FOLLOW_MS)))
+    await pause(Number(dataset.every ?? FOLLOW_MS))
     const page = (await fetchPage(dataset.follows!)).response as Document | null
     const version = page?.getElementById(id)?.dataset.version
     if (version === undefined || isLeaving) continue

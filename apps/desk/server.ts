@@ -18,8 +18,9 @@ import { html } from '../office/format/html.ts'
 import { HANDOVER_BYTES_MAX, VOTERS_BYTES_MAX } from '../office/limits.ts'
 import { FormAnswers } from './answers.ts'
 import { isAsset, readAsset } from './assets.ts'
+import { drawBarePage, drawForwarding, HTML_TYPE } from './bare-page.ts'
 import { releaseLock, takeLock } from './instance-lock.ts'
-import { languageOf, textsFor } from './languages.ts'
+import { textsFor } from './languages.ts'
 import { FORM_BYTES_MAX, KEYS_OPEN_MS } from './limits.ts'
 import { BackgroundWork } from './model/background-work.ts'
 import { Keyring } from './model/keyring.ts'
@@ -154,10 +155,13 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
   )
 
   const isOther = url !== ownUrl
-  if (isOther) release()
-  if (isOther) await closer.close()
-  // A file that cannot be deleted must not keep the desk from starting. The next start tries again.
-  else await practice.finishDeleting().catch(() => {})
+  if (isOther) {
+    release()
+    await closer.close()
+  } else {
+    // A file that cannot be deleted must not keep the desk from starting. The next start tries again.
+    await practice.finishDeleting().catch(() => {})
+  }
 
   const stop = async (): Promise<void> => {
     if (isOther) return
@@ -241,17 +245,11 @@ async function open(
 ): Promise<void> {
   const { key = '' } = http.query as { readonly key?: unknown }
   if (!isSecret(session, String(key))) return refuseLocked(http, reply)
-  const firstPage = `/${session.place}/elections`
+  const icon = html`<link rel="icon" href="/${session.place}/icon.svg">`
   await reply
     .header('set-cookie', cookieOf(session))
-    .type('text/html; charset=utf-8')
-    .send(
-      html`<!DOCTYPE html>
-<html${languageOf(texts)}><head><meta charset="utf-8"><meta http-equiv="refresh" content="0; url=${firstPage}">
-<link rel="icon" href="/${session.place}/icon.svg"><title>${texts.desk}</title></head>
-<body><p><a href="${firstPage}">${texts.continue}</a></p></body></html>
-`.text,
-    )
+    .type(HTML_TYPE)
+    .send(drawForwarding(texts, `/${session.place}/elections`, icon))
 }
 
 /** Refuses a request. The answer reveals nothing from the desk's folder, not even the clerk's language. */
@@ -271,12 +269,9 @@ async function refuseStopping(folder: DeskFolder, http: FastifyRequest, reply: F
  * pages.
  */
 async function sendNotice(reply: FastifyReply, texts: Texts, title: string, story: string): Promise<void> {
-  await reply.type('text/html; charset=utf-8').send(
-    html`<!DOCTYPE html>
-<html${languageOf(texts)}><head><meta charset="utf-8"><title>${title}</title></head>
-<body><h1>${title}</h1><p>${story}</p></body></html>
-`.text,
-  )
+  await reply
+    .type(HTML_TYPE)
+    .send(drawBarePage(texts, title, html`<body><h1>${title}</h1><p>${story}</p></body>`))
 }
 
 /** The desk's connection to its network. The connection is opened on first use. */
@@ -470,7 +465,7 @@ async function sendScreen(reply: FastifyReply, visit: Visit, screen: DeskScreen)
   }
 
   const status = page === undefined ? 404 : statusOf(screen)
-  reply.code(status).type('text/html; charset=utf-8').send(documentOf(screen, around))
+  reply.code(status).type(HTML_TYPE).send(documentOf(screen, around))
 }
 
 /**

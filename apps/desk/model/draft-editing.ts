@@ -16,26 +16,30 @@ const DAY_MS = 86_400_000
 const VOTERS_PER_SPARE = 20
 const SPARES_MIN = 5
 
+/** Reads a time as the clerk has typed it into a draft; NaN if it is unfinished. */
+export function timeIn({ timeZone }: DraftContent, text: string, now = 0): number {
+  const read = readTime(text, now, timeZone)
+  return read.ok ? read.value : Number.NaN
+}
+
 /**
  * Whether the draft might already have been sent to the network, in which case it must not change. If it is
  * still unpublished when voting is due to open, the clerk can edit it again, because the network would reject
  * the old draft by then.
  */
 export function isSent({ progress, slowest, poll }: DeskElection, draft: DraftContent, now: number): boolean {
-  const opens = readTime(draft.opensAt, now, draft.timeZone)
   return (
-    slowest !== undefined || poll !== undefined || (progress.isPublishing && opens.ok && opens.value > now)
+    slowest !== undefined ||
+    poll !== undefined ||
+    (progress.isPublishing && timeIn(draft, draft.opensAt, now) > now)
   )
 }
 
 /** Returns the values that the desk suggests for the options of a draft with this number of voters. */
 export function suggestedFor(draft: DraftContent, voters = 0): TypedFields {
-  const momentOf = (text: string): number => {
-    const read = readTime(text, 0, draft.timeZone)
-    return read.ok ? read.value : Number.NaN
-  }
   const timeAt = (ms: number): string => (Number.isNaN(ms) ? '' : fieldTime(ms, draft.timeZone))
-  const [opens, closes] = [momentOf(draft.opensAt), momentOf(draft.closesAt)]
+  const opens = timeIn(draft, draft.opensAt)
+  const closes = timeIn(draft, draft.closesAt)
 
   // Spares take places on the roll.
   const counted = draft.questions.map(bareOf).filter(isCounted).length

@@ -282,22 +282,24 @@ export class NetworkCache {
 
   /** Marks the cached answers about an election as outdated, so that the next read asks the network. */
   forget(uuid: string): void {
-    this.#lastGroup = undefined
     // The uuids of a series' members begin with its id.
     const records = [...this.#entries.keys()].filter(
       (key) => key.startsWith(`election ${uuid}`) || key.startsWith('elections '),
     )
-    for (const key of [...records, `exchanges ${uuid}`, `meeting ${uuid}`]) {
-      const { value, readAt } = this.#entries.get(key) ?? {}
-      if (readAt !== undefined) this.#entries.set(key, { value, readAt, isOutdated: true })
-    }
+    this.#outdate([...records, `exchanges ${uuid}`, `meeting ${uuid}`])
   }
 
   /** Marks all cached answers as outdated. */
   forgetAll(): void {
+    this.#outdate(this.#entries.keys())
+  }
+
+  #outdate(keys: Iterable<string>): void {
     this.#lastGroup = undefined
-    for (const [key, { value, readAt }] of this.#entries)
+    for (const key of keys) {
+      const { value, readAt } = this.#entries.get(key) ?? {}
       if (readAt !== undefined) this.#entries.set(key, { value, readAt, isOutdated: true })
+    }
   }
 
   /** Runs work that sends transactions, on a connection of its own. Later reads ask the network again. */

@@ -58,6 +58,8 @@ const STORED_LIST: z.ZodType<StoredList> = z.object({
   voters: z.int(),
 })
 
+const LISTS_BY_ROLL = z.record(z.string().regex(/^[0-9a-f]{64}$/), STORED_LIST).optional()
+
 const PROGRESS = z.looseObject({
   version: z.literal(1),
   /** Whether the draft might already have been sent to the network. If so, it must not be edited. */
@@ -69,12 +71,12 @@ const PROGRESS = z.looseObject({
    * For each set of voting codes, the list of voters from which the set was made. The key is the hash of the
    * set's roll. See `voters/code-sets.ts`.
    */
-  codeSets: z.record(z.string().regex(/^[0-9a-f]{64}$/), STORED_LIST).optional(),
+  codeSets: LISTS_BY_ROLL,
   /**
    * For each roll from another registrar, the list of voters that this desk compared it with. The key is the
    * roll's hash.
    */
-  comparedLists: z.record(z.string().regex(/^[0-9a-f]{64}$/), STORED_LIST).optional(),
+  comparedLists: LISTS_BY_ROLL,
   /** For a corrected copy with old voting codes: the election or series for which they were first made. */
   codesFrom: z.string().optional(),
   /** For a draft of ballot papers: the series without a signed roll that is withdrawn in its favour. */

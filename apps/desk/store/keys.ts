@@ -68,9 +68,7 @@ export async function loadHolder(path: string, office: DeskOffice): Promise<Stor
 
 /** Creates the key of an office. Fails if there is one already. */
 export function createKey(folder: DeskFolder, card: KeyHolder, protection: KeyProtection): Promise<void> {
-  return inNewDirectory(folder, card.office, async (path) => {
-    await createOfficeKey(path, card, protection)
-  })
+  return inNewDirectory(folder, card.office, (path) => createOfficeKey(path, card, protection))
 }
 
 /** Stores a key that the clerk imports, encrypted with the passphrase. */
@@ -80,9 +78,7 @@ export function storeKey(
   key: Uint8Array,
   protection: KeyProtection,
 ): Promise<void> {
-  return inNewDirectory(folder, holder.office, async (path) => {
-    await saveOfficeKey(path, key, holder, protection)
-  })
+  return inNewDirectory(folder, holder.office, (path) => saveOfficeKey(path, key, holder, protection))
 }
 
 type KeyHolder = Pick<OfficeCard, 'name'> & { readonly office: DeskOffice }
@@ -93,7 +89,7 @@ type KeyHolder = Pick<OfficeCard, 'name'> & { readonly office: DeskOffice }
 async function inNewDirectory(
   { path }: DeskFolder,
   office: DeskOffice,
-  fill: (key: string) => Promise<void>,
+  fill: (key: string) => Promise<unknown>,
 ): Promise<void> {
   await createDirectoryAtomically(join(path, 'keys', office), 'file-exists', (draft) =>
     fill(join(draft, `${office}.key`)),

@@ -21,13 +21,13 @@ import {
 import type { PublicationPlan } from '../../../office/plans/drafts/plan.ts'
 import { awaits } from '../../../office/reading/chain/requests.ts'
 import { signaturesUnder } from '../../../office/reading/chain/signatures.ts'
-import { readTime } from '../../../office/reading/tables/times.ts'
 import { type ActPlan, type ApprovedPlan, coveredBy, hashOfPlan } from '../../../office/signing/plan.ts'
 import { openSession, type SigningSession } from '../../../office/signing/session.ts'
 import { COPY_LEAD_MIN_MS, COPY_LEAD_MS } from '../../limits.ts'
 import { accessOf, type DraftContent } from '../../store/draft.ts'
 import { type DeskOffice, keyPath } from '../../store/keys.ts'
 import type { Desk } from '../desk.ts'
+import { timeIn } from '../draft-editing.ts'
 import { type DeskElection, loadElection } from '../load-election.ts'
 import { settleEarlierPaper } from '../paper/strike.ts'
 import { sendDraft } from '../publication.ts'
@@ -62,10 +62,7 @@ export interface CorrectionInput {
 
 /** Postpones an opening that has passed or is too near. `shown` is an earlier proposal, which stays if it can. */
 export function withReachableOpening(draft: DraftContent, now: number, shown = ''): DraftContent {
-  const timeOf = (text: unknown): number => {
-    const read = readTime(String(text), now, draft.timeZone)
-    return read.ok ? read.value : Number.NaN
-  }
+  const timeOf = (text: unknown): number => timeIn(draft, String(text), now)
 
   const soonest = now + COPY_LEAD_MIN_MS
   const proposed = now + Math.min(COPY_LEAD_MS, (timeOf(draft.closesAt) - now) / 2)

@@ -12,8 +12,7 @@ import {
 } from '../../../office/register/turnout/participation.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { cancelledIn, knownRegisters } from '../spares.ts'
-import { findStoredRegister } from '../voters/stored-register.ts'
-import { registerOf } from './people.ts'
+import { findRegister } from './people.ts'
 
 /** Returns the registers that this desk has made or kept. Throws if one is missing. */
 export async function loadPapersRegisters(election: DeskElection): Promise<PapersRegisters> {
@@ -24,7 +23,7 @@ export async function loadPapersRegisters(election: DeskElection): Promise<Paper
     )
   }
 
-  const all = (await registerOf(election)) ?? (await findStoredRegister(election)) ?? missing(election.name)
+  const all = (await findRegister(election)) ?? missing(election.name)
   const { papers, cancelled = [] } = await knownRegisters(election, all)
   const paired = (read: CertifiedElection): RegisteredPaper => {
     const known = [...papers, ...cancelled].find((paper) => paper.read.record === read.record)
@@ -50,6 +49,6 @@ export async function fetchParticipation(
   reporter: Reporter,
 ): Promise<readonly Participant[]> {
   if (election.papers) return participationOnPapers(client, await loadPapersRegisters(election), reporter)
-  const register = (await registerOf(election)) ?? (await findStoredRegister(election)) ?? ''
+  const register = (await findRegister(election)) ?? ''
   return readParticipation(client, election.uuid, register, reporter)
 }

@@ -4,7 +4,7 @@ import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { canStrikeVotersOff, type ElectionRecord } from '../../../../core/ledger/index.ts'
 import type { Reporter } from '../../../office/diagnostics/reporter.ts'
 import { canStrikesLapse } from '../../../office/register/codes/older-elections.ts'
-import { credentialIn } from '../../../office/register/codes/voter-register.ts'
+import { credentialIn, type RegisterElection } from '../../../office/register/codes/voter-register.ts'
 import { type StruckKeys, struckKeys, votedTwice } from '../../../office/register/turnout/double-votes.ts'
 import { type DoubleVoter, type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
@@ -64,12 +64,17 @@ export async function fetchUnstruck(
   const boxes = (await loadBoxes(election)).filter(({ read }) => isChosen(read.record))
   const struck = await Promise.all(boxes.map(({ read }) => struckKeys(client, read.record.draft.uuid)))
   return doubtful.filter((voter) =>
-    boxes.some((box, i) => {
-      const key = credentialIn(box, fromHex(voter.credential)!)
-      if (voter.copies?.[box.read.record.draft.uuid] === 'no') return false
-      return key !== undefined && !isAmong(struck[i]!, { ...voter, credential: toHex(key) })
-    }),
+    boxes.some(
+      (box, i) =>
+        voter.copies?.[box.read.record.draft.uuid] !== 'no' && isAmongIn(box, struck[i]!, voter) === false,
+    ),
   )
+}
+
+/** Like {@link isAmong}, with the voter's credential on one ballot paper; undefined if the voter has none there. */
+export function isAmongIn(box: RegisterElection, keys: StruckKeys, voter: KnownVoter): boolean | undefined {
+  const key = credentialIn(box, fromHex(voter.credential)!)
+  return key && isAmong(keys, { ...voter, credential: toHex(key) })
 }
 
 /**

@@ -48,9 +48,14 @@ export async function registerOf({
   return (await registersIn(folder.credentials))[0]
 }
 
+/** Returns the path of this desk's own register, or else of the one that it has stored for another's roll. */
+export async function findRegister(election: DeskElection): Promise<string | undefined> {
+  return (await registerOf(election)) ?? findStoredRegister(election)
+}
+
 /** Reads the register's voters, in the order of the list of voters. Undefined if this desk has no register. */
 export async function loadPeople(election: DeskElection): Promise<DeskElectorate | undefined> {
-  const register = (await registerOf(election)) ?? (await findStoredRegister(election))
+  const register = await findRegister(election)
   return loadElectorate(election, new Map(register === undefined ? [] : [[election.uuid, register]]))
 }
 
@@ -64,7 +69,7 @@ export async function loadPeople(election: DeskElection): Promise<DeskElectorate
  * the roll that the network has accepted for that exchange.
  */
 export async function loadPaperElectorate(election: DeskElection): Promise<DeskElectorate | undefined> {
-  const register = (await registerOf(election)) ?? (await findStoredRegister(election))
+  const register = await findRegister(election)
   if (register !== undefined) return loadElectorate(election, new Map([[election.uuid, register]]))
   const hasExchanges = (election.snapshot.exchanges ?? []).length > 0
   return loadElectorate(election, hasExchanges ? await findAcceptedRegisters(election) : new Map(), true)

@@ -1,8 +1,6 @@
 /** Brings a restored desk's ticks back from the network, so that it gives no voter a second paper ballot. */
 
-import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { canStrikeVotersOff } from '../../../../core/ledger/index.ts'
-import { credentialIn } from '../../../office/register/codes/voter-register.ts'
 import { struckKeys } from '../../../office/register/turnout/double-votes.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
@@ -11,7 +9,7 @@ import { readPlace, recordsOf } from '../members.ts'
 import { registerFor } from '../spares.ts'
 import { loadBoxes } from './boxes.ts'
 import { copiesAmong, namedIn, refusedIn } from './copies.ts'
-import { isAmong } from './late.ts'
+import { isAmongIn } from './late.ts'
 import { loadPaperPeople } from './people.ts'
 import { struckOff, tickedIn } from './ticks.ts'
 import { withUnstrikesSeen } from './unstrike.ts'
@@ -45,10 +43,7 @@ async function fetchStruckVoters({ network }: Desk, election: DeskElection): Pro
   const keys = await Promise.all(boxes.map(({ read }) => struckKeys(client, read.record.draft.uuid)))
   return ((await loadPaperPeople(election)) ?? []).flatMap(({ name, about, credential, isTicket }) => {
     const voter = { name, about, credential, ...(isTicket && { isTicket }) }
-    const isStruck = boxes.map((box, i) => {
-      const key = credentialIn(box, fromHex(credential)!)
-      return key && isAmong(keys[i]!, { ...voter, credential: toHex(key) })
-    })
+    const isStruck = boxes.map((box, i) => isAmongIn(box, keys[i]!, voter))
     if (!isStruck.includes(true)) return []
     const settled = boxes.filter((_, i) => isStruck[i] !== false).map(({ read }) => read.record)
     return { ...voter, copies: Object.fromEntries(copiesAmong(settled).map((id) => [id, 'yes' as const])) }

@@ -20,7 +20,7 @@ import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { recordsOf } from '../members.ts'
 import { loadBoxes } from './boxes.ts'
-import { isAmong } from './late.ts'
+import { isAmongIn } from './late.ts'
 import { loadPaperPeople } from './people.ts'
 import { tickOf, unsigned, unticked } from './ticks.ts'
 
@@ -79,10 +79,7 @@ export async function fetchTakenBack(
   for (const box of await loadBoxes(election)) {
     const { record } = box.read
     const keys = await takenBackKeys(client, record, record.unstrikes?.filter(isChosen))
-    for (const voter of voters) {
-      const key = credentialIn(box, fromHex(voter.credential)!)
-      if (key && isAmong(keys, { ...voter, credential: toHex(key) })) matched.add(voter)
-    }
+    for (const voter of voters) if (isAmongIn(box, keys, voter)) matched.add(voter)
   }
   return [...matched]
 }

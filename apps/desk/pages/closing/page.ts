@@ -2,7 +2,7 @@
 
 import { Html, html } from '../../../office/format/html.ts'
 import { readAsset } from '../../assets.ts'
-import { languageOf } from '../../languages.ts'
+import { drawBarePage, HTML_TYPE } from '../../bare-page.ts'
 import { actions, linkButton, paragraph } from '../frame/components.ts'
 import { button, postForm } from '../frame/fields.ts'
 import type { DeskPage, DeskPageRequest, PageResponse } from '../page.ts'
@@ -41,21 +41,13 @@ export const closePage: DeskPage = {
  */
 async function drawLastPage({ texts }: DeskPageRequest): Promise<PageResponse> {
   const { content } = await readAsset('style.css')
+  const { closed, closedStory } = texts.closing
+  const head = html`<link rel="icon" href="data:,"><style>${new Html(content.toString())}</style>`
+  const body = html`<body><header><p>${texts.desk}</p></header>
+<main><h1>${closed}</h1><p>${closedStory}</p></main></body>`
   return {
-    content: html`<!DOCTYPE html>
-<html${languageOf(texts)}>
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${texts.closing.closed}</title>
-<link rel="icon" href="data:,">
-<style>${new Html(content.toString())}</style>
-</head>
-<body><header><p>${texts.desk}</p></header>
-<main><h1>${texts.closing.closed}</h1><p>${texts.closing.closedStory}</p></main></body>
-</html>
-`.text,
-    type: 'text/html; charset=utf-8',
+    content: drawBarePage(texts, closed, body, head),
+    type: HTML_TYPE,
     policy: "default-src 'none'; style-src 'unsafe-inline'; img-src data:; frame-ancestors 'none'",
   }
 }

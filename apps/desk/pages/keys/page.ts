@@ -19,11 +19,10 @@ import {
   heldKey,
   heldOffices,
   isRemoved,
-  keyPath,
   nameInNetwork,
   OFFICES,
+  openKey,
   storeKey,
-  unlockKey,
 } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
@@ -152,6 +151,7 @@ function drawKeyForms(
   form?: SubmittedForm,
 ): DeskScreen {
   const t = texts.keys
+
   return {
     title: t.getFor[office],
     back: ['keys', t.title],
@@ -188,8 +188,7 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
   if (await heldKey(request.folder, office)) {
     // A double click sends the form again, with the passphrase of the key that it has just stored.
     const typed = form.exact('passphrase') || form.exact('file-passphrase')
-    const isRepeated =
-      (await unlockKey({ office, path: keyPath(request.folder, office) }, typed)) !== undefined
+    const isRepeated = (await openKey(request.folder, office, typed)) !== undefined
     return { goTo: isRepeated ? 'backup' : linkTo('replace-key', { office }) }
   }
 

@@ -4,7 +4,7 @@
  */
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html } from '../../../office/format/html.ts'
-import { languageOf } from '../../languages.ts'
+import { drawBarePage, HTML_TYPE } from '../../bare-page.ts'
 import { actions, heading, linkButton, list, paragraph, sheet, stack } from '../frame/components.ts'
 import { type DeskPage, linkTo } from '../page.ts'
 
@@ -14,7 +14,7 @@ export const operatorPage: DeskPage = {
   show: async ({ texts, query }) => {
     const t = texts.practice.operator
     if (query.save !== undefined)
-      return { content: drawFile(texts), type: 'text/html; charset=utf-8', saveAs: 'psephos-operator.html' }
+      return { content: drawFile(texts), type: HTML_TYPE, saveAs: 'psephos-operator.html' }
 
     return {
       title: t.title,
@@ -47,16 +47,12 @@ function drawRequest({ practice: { operator: t } }: Texts): Html {
 
 function drawFile(texts: Texts): string {
   const title = texts.practice.operator.heading
-  return html`<!DOCTYPE html>
-<html${languageOf(texts)}>
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${title}</title>
-<style>body { max-width: 42rem; margin: auto; padding: 1rem; font: 1.1rem/1.5 system-ui, sans-serif }</style>
-</head>
-<body><main><h1>${title}</h1>
-${drawRequest(texts)}</main></body>
-</html>
-`.text
+  const style = html`<style>body { max-width: 42rem; margin: auto; padding: 1rem; font: 1.1rem/1.5 system-ui, sans-serif }</style>`
+  return drawBarePage(
+    texts,
+    title,
+    html`<body><main><h1>${title}</h1>
+${drawRequest(texts)}</main></body>`,
+    style,
+  )
 }

@@ -11,10 +11,9 @@ import { givesCodes } from '../../../office/register/codes/validity.ts'
 import { loadVoterRegister, type VoterRegister } from '../../../office/register/codes/voter-register.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { loadPapersRegisters } from '../../model/paper/boxes.ts'
-import { registerOf } from '../../model/paper/people.ts'
+import { findRegister } from '../../model/paper/people.ts'
 import { knownRegisters } from '../../model/spares.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
-import { findStoredRegister } from '../../model/voters/stored-register.ts'
 import { paperFileOf } from '../../store/paper.ts'
 import { changeSigningPage } from '../changes/signing.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -30,7 +29,7 @@ export type VoterChangeCause = keyof typeof KINDS
 
 /** Loads the register for signing; undefined if this desk has none. Throws if it lacks that of a paper. */
 export async function signersRegister(election: DeskElection): Promise<VoterRegister | undefined> {
-  const all = (await registerOf(election)) ?? (await findStoredRegister(election))
+  const all = await findRegister(election)
   if (all === undefined || !isRegistrar(election.snapshot)) return undefined
   return loadVoterRegister(
     await (election.papers ? loadPapersRegisters(election) : knownRegisters(election, all)),

@@ -7,7 +7,7 @@ import { findFile } from '../../../../core/election/files/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html } from '../../../office/format/html.ts'
 import type { TrialFile } from '../../../pages/index.ts'
-import { languageOf } from '../../languages.ts'
+import { drawBarePage, HTML_TYPE } from '../../bare-page.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import { isGroupFolder } from '../../store/groups.ts'
 import { documentDownload, loadDraftAppearance } from '../appearance/shown.ts'
@@ -54,23 +54,13 @@ export const trialResultsPage: DeskPage = {
 
 function drawTrialPage(texts: Texts, body: Html, script?: string): DownloadResponse {
   const program = script && html`<script type="module" src="../${script}"></script>`
-  const content = html`<!DOCTYPE html>
-<html${languageOf(texts)}>
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta name="color-scheme" content="light dark">
-<title>${texts.trial.mark}</title>
+  const head = html`<meta name="color-scheme" content="light dark">
 <link rel="icon" href="../icon.svg">
 <link rel="stylesheet" href="../voters.css">
-${program}
-</head>
-<body data-mark="${texts.trial.mark}">
-${body}
-</body>
-</html>
-`.text
-  return { content, type: 'text/html; charset=utf-8', policy: POLICY }
+${program}`
+  const { mark } = texts.trial
+  const content = drawBarePage(texts, mark, html`<body data-mark="${mark}">${body}</body>`, head)
+  return { content, type: HTML_TYPE, policy: POLICY }
 }
 
 /** Serves the requested draft, or all drafts of this desk, to the voters' page. */

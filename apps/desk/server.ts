@@ -28,7 +28,7 @@ import { NetworkCache } from './model/network-cache.ts'
 import { PRACTICE, Practice } from './model/practice/practice.ts'
 import { readForm } from './pages/forms.ts'
 import { linkButton, paragraph } from './pages/frame/components.ts'
-import { documentOf, type PageLayout } from './pages/frame/document.ts'
+import { drawDocument, type PageLayout } from './pages/frame/document.ts'
 import { errorHtml, errorText } from './pages/frame/errors.ts'
 import { showUnlocked, submitUnlocked } from './pages/frame/locked.ts'
 import { PLAN_FIELD } from './pages/frame/signing.ts'
@@ -465,7 +465,7 @@ async function sendScreen(reply: FastifyReply, visit: Visit, screen: DeskScreen)
   }
 
   const status = page === undefined ? 404 : statusOf(screen)
-  reply.code(status).type(HTML_TYPE).send(documentOf(screen, around))
+  reply.code(status).type(HTML_TYPE).send(drawDocument(screen, around))
 }
 
 /**

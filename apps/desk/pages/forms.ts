@@ -45,14 +45,16 @@ export function formOf(data: FormData): SubmittedForm {
     // Browsers send line ends as CR LF.
     return typeof value === 'string' ? value.replace(/\r\n?/g, '\n') : ''
   }
+
   const files = (name: string): Promise<readonly UploadedFile[]> => {
     const chosen = data
       .getAll(name)
-      .flatMap((one) => (typeof one === 'string' || one.name === '' ? [] : [one]))
+      .flatMap((entry) => (typeof entry === 'string' || entry.name === '' ? [] : [entry]))
     return Promise.all(
-      chosen.map(async (one) => ({ name: one.name, bytes: new Uint8Array(await one.arrayBuffer()) })),
+      chosen.map(async (file) => ({ name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) })),
     )
   }
+
   return {
     names: [...new Set(data.keys())],
     exact,

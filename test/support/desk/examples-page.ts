@@ -1,7 +1,7 @@
 /** A page with all components of the desk. */
 import { textsFor } from '../../../apps/desk/languages.ts'
 import * as components from '../../../apps/desk/pages/frame/components.ts'
-import { documentOf } from '../../../apps/desk/pages/frame/document.ts'
+import { drawDocument } from '../../../apps/desk/pages/frame/document.ts'
 import * as fields from '../../../apps/desk/pages/frame/fields.ts'
 import { type Html, html } from '../../../apps/office/format/html.ts'
 
@@ -71,7 +71,7 @@ export async function examplesPage(language: string, text: string): Promise<stri
     foldedFields: f.foldedFields(text, paragraph(text)),
     readyText: f.readyText(texts, 'notice', text, text),
   }
-  return documentOf(
+  return drawDocument(
     { title: text, back: ['keys', text], errors, body: Object.values(examples) },
     { texts, network: text, offices: [], path: 'keys', place: 'keys', silentSince: undefined, now: 0 },
   )

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { singleMember } from '../../../apps/desk/model/members.ts'
 import { tasksOf } from '../../../apps/desk/model/tasks/index.ts'
-import { gapsOf } from '../../../apps/desk/pages/results/poll-result.ts'
+import { describeGaps } from '../../../apps/desk/pages/results/poll-result.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import type { CountedMember } from '../../../client/index.ts'
 import { type ElectionRecord, electionCeremony } from '../../../core/ledger/index.ts'
@@ -60,7 +60,7 @@ describe('votes on paper', () => {
     const electorates = [0, 2].map(
       (absent) => ({ name: `Ward ${absent}`, read: anElection(absent) }) as unknown as CountedMember,
     )
-    assert.deepEqual(gapsOf(TEXTS, { members: electorates }), [
+    assert.deepEqual(describeGaps(TEXTS, { members: electorates }), [
       'Ward 2: The votes on paper are still being counted and are not included.',
     ])
   })

@@ -51,14 +51,17 @@ export const copyPage: DeskPage = electionPage({
   submit: async (request, election, form) => {
     const record = ownRecord(election)
     const copies = await loadOwnCopies(request, [record ? originalOf(record) : election.uuid])
-    const begun = copies.find((one) => one.record === undefined)
+    const begun = copies.find((candidate) => candidate.record === undefined)
     const copy = new ElectionFolder(request.folder, begun?.uuid ?? form.text('copy'))
     if (!(await copy.hasDraft())) {
       // A copy that has lapsed still has the clerk's edit.
       const latest = hasEndedWithoutResult(record) ? (copies[0]?.record ?? record) : record
-      const copyInto = await (latest ? correctionOf(request, election, latest) : redraftOf(request, election))
+      const copyInto = await (latest
+        ? prepareCorrection(request, election, latest)
+        : prepareRedraft(request, election))
       if (copyInto === undefined)
         return { goTo: linkTo('change', { election: election.uuid, act: 'correct' }) }
+
       const content = withReachableOpening(await copyInto(copy), request.now)
       const paper = latest && membershipOf(latest)
       await copyVoters(
@@ -69,6 +72,7 @@ export const copyPage: DeskPage = electionPage({
       const trustees = form.text('trustees') === 'yes' && NETWORKS_TRUSTEES
       await copy.draft.change(() => ({ ...content, ...trustees, uuid: copy.uuid }))
     }
+
     return { goTo: stepLink(copy.uuid, form.text('step') === 'ballot' ? 'ballot' : 'details') }
   },
 })
@@ -84,13 +88,14 @@ export function isRedrafted({ papers, members, snapshot }: DeskElection): boolea
   )
 }
 
-async function redraftOf(
+async function prepareRedraft(
   request: DeskPageRequest,
   election: DeskElection,
 ): Promise<CopySource['copyInto'] | undefined> {
   const source = isRedrafted(election) ? await sourceOf(request, election.uuid) : undefined
   if (source === undefined) return undefined
-  const officers = await officersOf(request, election.members[0]!.record)
+
+  const officers = await loadOfficers(request, election.members[0]!.record)
   return async (folder) => {
     await folder.progress.change((progress) => ({ ...progress, replaces: election.uuid }))
     return { ...(await source.copyInto(folder)), ...officers }
@@ -98,7 +103,7 @@ async function redraftOf(
 }
 
 /** Returns what makes a copy; undefined if this clerk cannot publish one, or the form cannot show it. */
-async function correctionOf(
+async function prepareCorrection(
   request: DeskPageRequest,
   { snapshot }: DeskElection,
   record: ElectionRecord,
@@ -107,11 +112,14 @@ async function correctionOf(
   if (!record.safeguards || !isAdministratorOf(record, snapshot) || !isCorrectable(record, request.now))
     return undefined
   if (whyUncorrectable(asIfCancelled(record, request.now)) !== undefined) return undefined
+
   const { client } = await request.network!.connection()
   if (isPollWithoutCopies(await client.wholeGroup(uuid))) return undefined
-  const officers = await officersOf(request, record)
+
+  const officers = await loadOfficers(request, record)
   const certified = closingOf(record) !== closesAt && draftOf(record)
   const closing = certified && Object.fromEntries(CLOSING.map((key) => [key, certified[key]]))
+
   const source = await sourceOf(request, uuid)
   return (
     source &&
@@ -125,7 +133,7 @@ async function correctionOf(
 }
 
 /** The desk's own draft leaves the officers to the network's defaults, which can have changed since. */
-async function officersOf(request: DeskPageRequest, record: ElectionRecord): Promise<object> {
+async function loadOfficers(request: DeskPageRequest, record: ElectionRecord): Promise<object> {
   const copy = copyOf(record, (await fetchDraftContext(request)).genesis)
   // The copy's first registrar holds the maker's seat now, whichever key the desk's own draft names.
   const maker = provisionsOf(record).maker && { maker: true, printer: undefined }
@@ -159,6 +167,7 @@ export function correctButton(
   // The copy of an electorate must keep its ballot.
   if (!record || kind === 'meeting' || election.group?.kind === 'poll' || !isChangeable(record, now))
     return false
+
   const { uuid, name } = record.draft
   const named = { 'aria-label': paper && `${label}: ${name}` }
   const text = paper ? userText(name) : label
@@ -176,18 +185,19 @@ export async function withdrawnHtml(
   copy: ElectionDraft = record.draft,
 ): Promise<PageContent> {
   const words = await loadChangeLocale(texts, record)
-  const isBack = (one: Withdrawal): boolean => {
-    const name = [record.draft.questions[one.question]!.answers[one.answer]!].flat()[
-      (one.candidate ?? -1) + 1
+  const isBack = (withdrawal: Withdrawal): boolean => {
+    const name = [record.draft.questions[withdrawal.question]!.answers[withdrawal.answer]!].flat()[
+      (withdrawal.candidate ?? -1) + 1
     ]!
     return copy.questions.some(({ answers }) => answers.flat().includes(name))
   }
+
   // The copy of an electorate keeps the withdrawals of its poll.
   const names = record.ending?.electorates
     ? []
     : withdrawalsOf(record)
         .filter(isBack)
-        .map((one) => withdrawnName(one, record.draft))
+        .map((withdrawal) => withdrawnName(withdrawal, record.draft))
   return names.map((name) => paragraph(lineHtml(texts.plans.copyWithdrawn({ name: words.name(name) }))))
 }
 
@@ -198,7 +208,8 @@ export async function copyOffer(
   record: ElectionRecord,
 ): Promise<PageContent> {
   const { texts, network } = request
-  if ((await correctionOf(request, election, record)) === undefined) return false
+  if ((await prepareCorrection(request, election, record)) === undefined) return false
+
   const version = (await fetchDecisions(network!))?.version ?? 0
   const mayLackTrustee = offersOf(version).letsCopiesChangeTrustees && statusOf(record) !== 'cancelled'
   return [
@@ -231,8 +242,10 @@ export async function copyHtml(
   const { uuid, voteId, papers, snapshot } = election
   if (record.course?.successor !== undefined)
     return paragraph(linkButton(linkTo('election', { election: voteId }), t.toCopy))
+
   const offer = !papers && (await copyOffer(request, election, record))
   if (!snapshot.files.hasDraft) return stack([offer, draftLinks(texts, uuid, record)])
+
   const from = (!papers && statusOf(record) === 'cancelled' && (await pollDraftOf(request, uuid))) || uuid
   return stack([
     offer || (await withdrawnHtml(texts, record)),

@@ -50,12 +50,12 @@ const PATH = 'correction'
 
 export const correctionPage: DeskPage = electionPage({
   path: PATH,
-  show: review,
-  submit: review,
+  show: reviewCorrection,
+  submit: reviewCorrection,
   readsAnew: true,
 })
 
-async function review(
+async function reviewCorrection(
   request: DeskPageRequest,
   edit: DeskElection,
   form?: SubmittedForm,
@@ -63,7 +63,8 @@ async function review(
   const { texts, now, network } = request
   const { uuid, folder, snapshot } = edit
   const corrects = await correctedBy(folder)
-  if (corrects === undefined || edit.members.length > 0 || edit.poll) return onward(request, edit)
+  if (corrects === undefined || edit.members.length > 0 || edit.poll) return leadOnward(request, edit)
+
   const title = texts.plans.acts.correct
   const refusal = (content: PageContent): PageResponse => ({ title, body: [content, editLinks(texts, uuid)] })
   const corrected = await resolveElection(network!, new ElectionFolder(request.folder, corrects))
@@ -72,30 +73,34 @@ async function review(
   if (!snapshot.administrator) return refusal(paragraph(texts.elections.obstacles['not-administrator']))
   if (originals.length > 1 && originals.some(({ roll }) => roll))
     return refusal(paragraph(texts.correction.overtaken))
+
   const stored = await folder.draft.read()
   const timely = isSent(edit, stored, now) ? stored : withReachableOpening(stored, now, form?.text('opening'))
   const { draft, plan: publication } = await planDraft(request, edit, timely)
   if (draftProblems(draft, now, (await fetchDraftContext(request)).genesis).length > 0)
     return { goTo: linkTo('draft', { election: uuid, check: 'yes' }) }
   if (!publication.ok) return refusal(rejectionHtml(texts, publication.error))
+
   const series = publication.value.papers?.series
   const voters = series && (await loadAcceptedList(folder, edit.progress))
   const allotment = series && voters && allot(series, voters)
   if (allotment?.faults.length) return refusal(allotmentHtml(texts, series!, allotment))
-  const rows = await rowsOf(texts, originals, publication.value)
-  const reason = reasonOf(texts, originals[0]!, rows)
+
+  const rows = await comparePapers(texts, originals, publication.value)
+  const reason = writeReason(texts, originals[0]!, rows)
   const plan = await planCorrection(request, edit, {
     draft,
     publication: publication.value,
     originals,
     reason,
   })
-  if (plan === undefined) return onward(request, edit)
+  if (plan === undefined) return leadOnward(request, edit)
 
   const frame = { title, path: PATH, fields: { election: uuid, opening: draft.opensAt } }
-  const onPaper = paperVotersIn(plan, corrected.lineage)
+  const onPaper = countPaperVoters(plan, corrected.lineage)
   const carry = form?.text('carry') ?? ''
   if (onPaper > 0 && carry !== 'yes' && carry !== 'no') return earlierPaperPrompt(request, frame, onPaper)
+
   const isCarried = onPaper > 0 ? carry === 'yes' : undefined
   const whole = await planHtml(request, edit, draft, plan.publication)
   const isPlain = rows.every((row) => row.isPlain) && accessOf(draft) === 'letters'
@@ -121,7 +126,7 @@ async function review(
 }
 
 /** Leads to this clerk's next step. After a failure the page stays, because its frame shows the error. */
-async function onward(request: DeskPageRequest, edit: DeskElection): Promise<PageResponse> {
+async function leadOnward(request: DeskPageRequest, edit: DeskElection): Promise<PageResponse> {
   const { texts, work } = request
   const { uuid, snapshot, acceptedRoll, slowest } =
     (edit.poll && (await loadElection(request, edit.poll))) || edit
@@ -137,7 +142,7 @@ async function onward(request: DeskPageRequest, edit: DeskElection): Promise<Pag
 }
 
 /** Compares each paper with its original. A difference that all papers share has one row. */
-async function rowsOf(
+async function comparePapers(
   texts: LocalTexts,
   originals: readonly ElectionRecord[],
   { content: { drafts } }: PublicationPlan,
@@ -146,19 +151,20 @@ async function rowsOf(
     return [
       { label: texts.papers.title, before: `${originals.length}`, after: `${drafts.length}`, isPlain: false },
     ]
-  const all = await Promise.all(
+
+  const differences = await Promise.all(
     drafts.map((draft, i) => differenceRows(texts, originals[i]!, { ...draft, draft })),
   )
   return byElectorate(
     drafts.map(({ name }) => name),
-    all,
+    differences,
     (row) => JSON.stringify(row),
     (row, name) => ({ ...row, label: `${name}: ${row.label}` }),
   )
 }
 
 /** The opening is left out, because it can still move before the copy is published. */
-function reasonOf(texts: LocalTexts, { draft }: ElectionRecord, rows: readonly DifferenceRow[]): string {
+function writeReason(texts: LocalTexts, { draft }: ElectionRecord, rows: readonly DifferenceRow[]): string {
   const t = texts.correction
   const pairs = rows
     .filter(({ label }) => label !== texts.draft.opens)
@@ -169,7 +175,10 @@ function reasonOf(texts: LocalTexts, { draft }: ElectionRecord, rows: readonly D
 }
 
 /** Counts the earlier paper voters, if this signature covers the copy's roll. */
-function paperVotersIn({ content, publication }: CorrectionPlan, lineage: readonly ElectionRecord[]): number {
+function countPaperVoters(
+  { content, publication }: CorrectionPlan,
+  lineage: readonly ElectionRecord[],
+): number {
   if (content.list === undefined) return 0
   const draft = publication.content.drafts[0]!
   return earlierPaperVoters({ ...draft, draft }, lineage)

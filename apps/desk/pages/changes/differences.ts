@@ -45,6 +45,7 @@ export async function differenceRows(
   const words = { ...(await loadDraftLocale(texts)), name: String }
   const changes = await loadChangeLocale(texts, copy)
   const provisions: Topic = { label: texts.provisions.title, describe: (one) => provisionLines(one, changes) }
+
   const rows: DifferenceRow[] = []
   const topics = new Map<string, Topic>()
   for (const difference of compareWithOriginal(original, copy)) {
@@ -61,14 +62,15 @@ export async function differenceRows(
         : undefined
       rows.push({ label, before, after, brief, isPlain: before !== '' && after !== '' })
     } else {
-      const topic = path[0] === 'provisions' ? provisions : topicOf(words, path)
+      const topic = path[0] === 'provisions' ? provisions : findTopic(words, path)
       topics.set(topic.label, topic)
     }
   }
+
   for (const { label, describe } of topics.values()) {
     const [old = [], fresh = []] = [original, copy].map((one) => describe?.(one))
-    const only = (own: readonly string[], other: readonly string[]): string =>
-      own.filter((line) => !other.includes(line)).join(' ')
+    const only = (lines: readonly string[], others: readonly string[]): string =>
+      lines.filter((line) => !others.includes(line)).join(' ')
     rows.push({ label, before: only(old, fresh), after: only(fresh, old), isPlain: false })
   }
   return rows
@@ -94,6 +96,7 @@ function valueLabel(texts: LocalTexts, path: DraftDifference['path']): string | 
   if (path[0] === 'translations') return texts.decision.translations({ language: String(path[1]) })
   if (path[0] === 'withdrawn') return correction.topics.withdrawn
   if (path[0] === 'series' && path[1] === 'audiences') return texts.papers.audience
+
   const labels: Readonly<Record<string, string>> = {
     name: draft.name,
     'series.name': draft.name,
@@ -123,12 +126,13 @@ function valueText(texts: LocalTexts, path: DraftDifference['path'], value: unkn
   return TIME_PATH.test(path.join('.')) ? previewFormatOf(texts).time(Number(value)) : String(value)
 }
 
-function topicOf(words: DraftLocale, path: DraftDifference['path']): Topic {
+function findTopic(words: DraftLocale, path: DraftDifference['path']): Topic {
   const { texts, format } = words
   const t = texts.correction.topics
   const [field, index] = path[0] === 'rules' ? path.slice(1) : path
   if (field === 'questions' && typeof index === 'number')
     return { label: t.rule({ number: index + 1 }), describe: (one) => questionLines(words, one, index) }
+
   switch (path[0]) {
     case 'rules':
       return { label: t.rules, describe: (one) => quorumLines(companionOf(one).rules, words) }
@@ -150,6 +154,7 @@ function topicOf(words: DraftLocale, path: DraftDifference['path']): Topic {
 function questionLines(words: DraftLocale, election: WithCompanion, index: number): readonly string[] {
   const question = election.draft.questions[index]
   if (question === undefined) return []
+
   const { rules } = companionOf(election)
   return [
     ruleOf(words, question),

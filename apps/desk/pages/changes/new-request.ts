@@ -40,8 +40,8 @@ import { changeSigningPage } from './signing.ts'
 
 export const newRequestPage: DeskPage = electionPage({
   path: 'change',
-  show: answer,
-  submit: answer,
+  show: answerChange,
+  submit: answerChange,
   readsAnew: true,
   waitsFor: ['changes'],
 })
@@ -58,7 +58,7 @@ const DAY_MS = 86_400_000
 /** The fields that the signing page passes on. */
 const TYPED = ['act', 'reason', 'end-date', 'end-time', 'candidate']
 
-async function answer(
+async function answerChange(
   request: DeskPageRequest,
   election: DeskElection,
   form?: SubmittedForm,
@@ -71,32 +71,36 @@ async function answer(
   const group = await readGroupAt(request, election)
   const records = Object.hasOwn(ACTS, act) ? selectSubjects(act, group, snapshot) : []
   if (records.length === 0) return { title: t.title, back, body: paragraph(t.refused) }
+
   const frame = { title: t.acts[act], back }
   const links = records.map(({ draft }) =>
     link(linkTo('change', { election: draft.uuid, act }), userText(draft.name)),
   )
   const papers = group.selected.length > 1 && list(links, 'tasks')
   if (papers && (act === 'correct' || act === 'void')) return { ...frame, body: papers }
+
   const asking = { request, act, records, candidates: remainingCandidates(records, group.kind, now) }
-  const writing = (errors: FieldErrors): DeskScreen => ({
+  const drawForm = (errors: FieldErrors): DeskScreen => ({
     ...frame,
     errors,
     body: electionForm('change', uuid, [
       hidden('act', act),
       paragraph(t.effects[act === 'shorten' ? 'move' : act]),
       act === 'correct' && lettersOfCopyHtml(texts, snapshot, records[0]!),
-      fieldsOf(asking, errors, form),
+      drawFields(asking, errors, form),
       election.papers && ACTS[act] === 'cancel' && details(texts.correction.onePaper, papers),
     ]),
   })
-  if (form === undefined || form.text('does') === 'edit') return writing({})
+  if (form === undefined || form.text('does') === 'edit') return drawForm({})
 
   const typed = form.text('reason')
   const plain = ACTS[act] === 'cancel' ? announcingNothing(typed) : typed
   const reason = act === 'correct' && typed !== '' ? announcing(typed, texts.correction.outcome) : plain
-  const [intent, fault] = [intentIn(asking, form), reasonError(reason)]
+  const intent = takeIntent(asking, form)
+  const fault = reasonError(reason)
   if ('errors' in intent || fault)
-    return writing({ ...('errors' in intent && intent.errors), ...(fault && { reason: t[fault] }) })
+    return drawForm({ ...('errors' in intent && intent.errors), ...(fault && { reason: t[fault] }) })
+
   const isWithdrawal = act === 'draft' || (act === 'correct' && chooseEnding(group, snapshot) === 'draft')
   let plan: AnyPlan
   try {
@@ -105,19 +109,20 @@ async function answer(
       ? planDraftWithdrawal(records, reason, { publicKey: snapshot.administrator! })
       : planChange(lacking, intent, reason, { publicKey: snapshot.registrar! })
   } catch (error) {
-    if (isFailure(error, 'change-invalid')) return writing({ '': `${t.refused} (${error.message})` })
+    if (isFailure(error, 'change-invalid')) return drawForm({ '': `${t.refused} (${error.message})` })
     throw error
   }
+
   const fields = Object.fromEntries(TYPED.map((name) => [name, form.text(name)]))
   const more = electionForm('change', uuid, [hiddenFields(fields), button(texts.back, 'edit', 'plain')])
   return changeSigningPage(request, election, { plan, path: 'change', fields, more }, form)
 }
 
-function fieldsOf(asking: Asking, errors: FieldErrors, form?: SubmittedForm): PageContent {
+function drawFields(asking: Asking, errors: FieldErrors, form?: SubmittedForm): PageContent {
   const { request, act, records, candidates } = asking
   const { texts } = request
   const t = texts.plans
-  const end = form ? timeFrom(form, 'end') : fieldTime(proposedEnd(asking), zoneOf(records[0]!))
+  const end = form ? timeFrom(form, 'end') : fieldTime(proposeEnd(asking), zoneOf(records[0]!))
   const options = candidates.map(({ id, wishes }) => {
     const { record, change } = wishes[0]!
     const { question } = record.draft.questions[change.question]!
@@ -125,6 +130,7 @@ function fieldsOf(asking: Asking, errors: FieldErrors, form?: SubmittedForm): Pa
     return { value: id, text: userText(withdrawnName(change, record.draft)), hint: userText(hint) }
   })
   const value = form?.text('candidate') ?? ''
+
   return [
     ACTS[act] === 'move' &&
       timeFields(texts, { name: 'end', label: t.newEnd, hint: rangeText(asking), value: end }, errors),
@@ -135,7 +141,7 @@ function fieldsOf(asking: Asking, errors: FieldErrors, form?: SubmittedForm): Pa
 }
 
 /** Returns the present end. That of a closed vote is past, so a reopening gets a day, if the draft allows it. */
-function proposedEnd({ request: { now }, act, records }: Asking): number {
+function proposeEnd({ request: { now }, act, records }: Asking): number {
   if (act !== 'reopen') return closingOf(records[0]!)
   return Math.min(now + DAY_MS, closingRange(act, records, now).to)
 }
@@ -146,7 +152,7 @@ function rangeText({ request: { texts, now }, act, records }: Asking): string {
   return texts.plans.range({ from: at(from), to: at(to) })
 }
 
-function intentIn(asking: Asking, form: SubmittedForm): ChangeIntent | { readonly errors: FieldErrors } {
+function takeIntent(asking: Asking, form: SubmittedForm): ChangeIntent | { readonly errors: FieldErrors } {
   const { request, act, records, candidates } = asking
   const kind = ACTS[act]
   if (kind === 'withdraw') {
@@ -154,6 +160,7 @@ function intentIn(asking: Asking, form: SubmittedForm): ChangeIntent | { readonl
     return candidate ? { kind, candidate } : { errors: { candidate: request.texts.plans.candidate } }
   }
   if (kind !== 'move') return { kind }
+
   const end = readTime(timeFrom(form, 'end'), request.now, zoneOf(records[0]!))
   const { from, to } = closingRange(act, records, request.now)
   const fits =

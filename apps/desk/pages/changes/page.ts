@@ -50,12 +50,13 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
   const t = texts.plans
   const { record } = election.slowest ?? {}
   if (record === undefined) return { title: t.title, body: paragraph(whyNoRecord(request, election)) }
+
   const group = await readGroupAt(request, election)
-  const all = affectedBy('close', group, now)
-  const selected = group.kind === 'meeting' ? all : selectedRecords(group)
+  const records = affectedBy('close', group, now)
+  const selected = group.kind === 'meeting' ? records : selectedRecords(group)
   const words = await loadChangeLocale(texts, record)
   // A change of one voter has another id on each ballot paper.
-  const wholes = groupBy([...requestsIn(all, now)], ([id, [first]]) =>
+  const wholes = groupBy([...requestsIn(records, now)], ([id, [first]]) =>
     first!.whole ? toHex(first!.whole.id) : id,
   )
   const requests = [...wholes.values()].map((parts) =>
@@ -63,9 +64,10 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
       request,
       election,
       words,
-      parts.flatMap(([, own]) => own),
+      parts.flatMap(([, parts]) => parts),
     ),
   )
+
   const needless = chooseEnding(group, snapshot) === 'draft' ? 'cancel' : 'draft'
   const offers: PageContent[] = (Object.keys(ACTS) as ChangeAct[])
     .filter(
@@ -82,21 +84,23 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
     offers.push(link(linkTo('release', { election: uuid }), texts.elections.tasks.release))
   const correction = correctionsHtml(request, election, (await loadVote(request, uuid))?.corrections)
   if (correction) offers.push(correction)
+
   const offices = await request.network!.knownOffices()
-  const history = all
-    .filter((one) => madeChanges(one).length > 0)
-    .map((one) => [
-      all.length > 1 && paragraph(userText(one.draft.name)),
-      historyHtml(request, offices, one, words),
+  const history = records
+    .filter((member) => madeChanges(member).length > 0)
+    .map((member) => [
+      records.length > 1 && paragraph(userText(member.draft.name)),
+      historyHtml(request, offices, member, words),
     ])
   const standstills = standstillLines(record, words)
+
   return {
     title: t.title,
     statesDeadline: latestCountStartOf(record) !== undefined,
     body: [
       awaitsCount(record) ? await waitHtml(request, election, record) : await courseHtml(request, record),
-      all.some(lacksRequiredPaperTotals) &&
-        reopeningProblems(all, now).map(({ message }) => paragraph(textOf(message, texts.tag))),
+      records.some(lacksRequiredPaperTotals) &&
+        reopeningProblems(records, now).map(({ message }) => paragraph(textOf(message, texts.tag))),
       requests.length > 0 && [heading(t.requests), requests],
       offers.length > 0 && [heading(t.offers), list(offers, 'rows')],
       hasEndedWithoutResult(record)

@@ -49,29 +49,29 @@ const PAGE_OF_ACT = {
 
 export const requestPage: DeskPage = electionPage({
   path: 'request',
-  show: answer,
-  submit: answer,
+  show: answerRequest,
+  submit: answerRequest,
   readsAnew: true,
   waitsFor: ['changes'],
 })
 
 /** Returns each signed request by its id, with its state in every election that has it. */
 export function requestsIn(
-  all: readonly ElectionRecord[],
+  records: readonly ElectionRecord[],
   now: number,
 ): ReadonlyMap<string, readonly AnyStatus[]> {
-  return groupBy([...waitingActs(all, now), ...dormantRequests(all, now)], idOf)
+  return groupBy([...waitingActs(records, now), ...dormantRequests(records, now)], idOf)
 }
 
 /** Returns the elections in which this clerk can sign a request, or retract from it. */
-function openTo(
+function selectOpen(
   does: 'sign' | 'retract',
   outcomes: readonly AnyStatus[],
   { registrar }: ElectionSnapshot,
 ): readonly AnyStatus[] {
-  return outcomes.filter((one) => {
-    const own = registrar === undefined ? -1 : registrarIndex(one.record, { publicKey: registrar })
-    return (does === 'sign' ? awaitedBy(one) : one.signers).includes(own)
+  return outcomes.filter((outcome) => {
+    const seat = registrar === undefined ? -1 : registrarIndex(outcome.record, { publicKey: registrar })
+    return (does === 'sign' ? awaitedBy(outcome) : outcome.signers).includes(seat)
   })
 }
 
@@ -92,16 +92,17 @@ export function requestHtml(
   const until = formatOf(texts).time(lapsesAt(outcomes[0]!))
   const waiting = { names: namesOf(awaited), needed: missing, isSome: missing < awaited.length, until }
   const to = (does: string): string => linkTo('request', { election: uuid, request: id, does })
+
   return sheet([
     subheading(lineHtml(changeText(asked.change, record.draft, words))),
     asked.reason !== '' && paragraph(lineHtml(words.changes.reason({ reason: words.name(asked.reason) }))),
-    paragraph(html`${t.appliesTo}: ${listed(outcomes.map((one) => one.record.draft.name))}`),
+    paragraph(html`${t.appliesTo}: ${listed(outcomes.map((outcome) => outcome.record.draft.name))}`),
     paragraph(html`${texts.signing.signed}: ${namesOf(signers)}`),
     outdatedBy
       ? [paragraph(words.changes.outdated), list(describeDecisions(outdatedBy, words).map(lineHtml))]
       : remark(awaited.length < missing ? t.refused : awaits({ ...waiting, hasUntil: true })),
-    openTo('sign', outcomes, snapshot).length > 0 && paragraph(linkButton(to('sign'), t.check)),
-    openTo('retract', outcomes, snapshot).length > 0 && [
+    selectOpen('sign', outcomes, snapshot).length > 0 && paragraph(linkButton(to('sign'), t.check)),
+    selectOpen('retract', outcomes, snapshot).length > 0 && [
       !outdatedBy &&
         details(askThem, readyText(texts, `text-${id}`, askThem, t.message({ election: name, until }))),
       paragraph(linkButton(to('retract'), t.retract, 'secondary')),
@@ -109,7 +110,7 @@ export function requestHtml(
   ])
 }
 
-async function answer(
+async function answerRequest(
   request: DeskPageRequest,
   election: DeskElection,
   form?: SubmittedForm,
@@ -121,11 +122,12 @@ async function answer(
   const does = (form?.text('does') ?? query.does) === 'sign' ? 'sign' : 'retract'
   const group = await readGroupAt(request, election)
   const outcomes = requestsIn(currentRecords(group), now).get(id) ?? []
-  const signings = openTo(does, outcomes, snapshot)
+  const signings = selectOpen(does, outcomes, snapshot)
   const common = { title: t[does], back: [linkTo('changes', { election: uuid }), t.title] as const }
   // The list of requests says what has outdated this one.
   if (signings.length === 0 && outcomes[0]?.outdatedBy) return { goTo: linkTo('changes', { election: uuid }) }
   if (signings.length === 0) return { ...common, body: paragraph(t.gone) }
+
   const { record, request: asked } = signings[0]!
   const { change } = asked
   const home = await fetchVotersHome(request, record)
@@ -150,6 +152,7 @@ async function answer(
   // Only the meeting's page checks that a motion's codes are still valid.
   if (does === 'sign' && change.kind === 'open' && group.kind === 'meeting')
     return { goTo: linkTo('meeting', { election: currentRecords(group)[0]!.draft.uuid }) }
+
   let plan: AnyPlan
   try {
     const signer = { publicKey: snapshot.registrar! }
@@ -161,6 +164,7 @@ async function answer(
     if (isFailure(error, 'change-invalid')) return { ...common, body: errorHtml(texts, error) }
     throw error
   }
+
   const signing = { plan, path: 'request', fields: { request: id, does } }
   return changeSigningPage(
     request,

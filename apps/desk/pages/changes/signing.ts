@@ -33,6 +33,7 @@ export async function changeSigningPage(
   const isRetraction = plan.act === 'retraction'
   const first = plan.requests[0]!
   const act = plan.act === 'draft-withdrawal' ? 'draft' : isRetraction ? undefined : actOf(first)
+
   const words = await loadChangeLocale(texts, first.record)
   const names = plan.requests.map(({ record, request }) => changeText(request.change, record.draft, words))
   const records = plan.requests.map(({ record }) => record)
@@ -42,12 +43,14 @@ export async function changeSigningPage(
   const turnouts = records.map(({ draft, voted }) =>
     records.length > 1 ? `${draft.name}: ${words.format.number(voted)}` : words.format.number(voted),
   )
+
   const pageUrl = linkTo(path === 'spares' ? path : 'changes', { election: election.uuid })
   // The task list has the next step of a correction, and the ways on from a cancelled ballot paper.
   const isOfPaper = election.group?.kind === 'papers' && election.papers === undefined
   const next = act === 'correct' || isOfPaper ? linkTo('election', { election: election.voteId }) : pageUrl
   const button = isRetraction ? t.retract : t.sign
   const isOfVoting = act !== 'draft' && act !== 'void'
+
   const page: SigningView<AnyPlan> = {
     ...signing,
     title: act === undefined ? button : t.acts[act],

@@ -51,6 +51,7 @@ async function countingHtml(
   questions: readonly AnyQuestion[],
 ): Promise<readonly Html[]> {
   if (!questions.some(isNumbers)) return []
+
   const { number, names } = formatOf(texts)
   const words = { texts: await countTexts(texts.tag), number, name: isolated, all: names }
   return questions.flatMap((question) => {

@@ -54,6 +54,7 @@ const subjects = new Map<string, PageSubject>()
 
 export function electionPage(page: ElectionPage): DeskPage {
   const { path, actions = {}, waitsFor = [path], readsAnew = false } = page
+
   const show: DeskPage['show'] = async (request) => {
     const uuid = request.query.election ?? ''
     const working = waitsFor.map((one) => workingScreen(request, linkTo(one, { election: uuid })))
@@ -62,36 +63,40 @@ export function electionPage(page: ElectionPage): DeskPage {
       ? { ...progress, subject: subjects.get(uuid) }
       : withElection(request, uuid, path, page.show)
   }
+
   const submit: DeskPage['submit'] = async (request, form) => {
     const uuid = form.text('election')
     const does = form.text('does')
     const action = Object.hasOwn(actions, does) ? actions[does] : page.submit
     if (readsAnew) request.network?.forgetAll()
-    const answerOf: ElectionPage['show'] = async (local, election) =>
+    const answerPage: ElectionPage['show'] = async (local, election) =>
       (await action?.(local, election, form)) ?? { goTo: linkTo(path, { election: uuid }) }
-    return withElection(request, uuid, path, answerOf, true)
+    return withElection(request, uuid, path, answerPage, true)
   }
+
   const hasForms = page.actions !== undefined || page.submit !== undefined
   return hasForms ? { path, show, submit } : { path, show }
 }
 
 /**
- * Loads an election and passes it to `answerOf`. If the resulting screen has no back link, adds one to the
+ * Loads an election and passes it to `answerPage`. If the resulting screen has no back link, adds one to the
  * election's tasks.
  */
 async function withElection(
   request: DeskPageRequest,
   uuid: string,
   path: string,
-  answerOf: ElectionPage['show'],
+  answerPage: ElectionPage['show'],
   settles = false,
 ): Promise<PageResponse> {
   const election = await loadElection(request, uuid, settles)
   if (election === undefined) return unknownElection(request)
+
   subjects.set(uuid, { name: election.name, timeZone: election.timeZone })
   return about(request, election, async (local): Promise<PageResponse> => {
-    const answer = detourOf(election, path) ?? (await answerOf(local, election))
+    const answer = detourOf(election, path) ?? (await answerPage(local, election))
     if (!('body' in answer) || answer.isWaiting) return answer
+
     const hasDeadline =
       answer.statesDeadline ||
       answer.notices?.some(({ when = true, deadline = 0 }) => when && deadline > request.now)

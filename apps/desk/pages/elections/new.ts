@@ -33,7 +33,8 @@ export const OFFICERS: readonly string[] = [
 export const newElectionPage: DeskPage = {
   path: 'new',
   show: async (request) => {
-    if (request.query.from !== undefined) return copying(request, request.query.from)
+    if (request.query.from !== undefined) return drawCopyForm(request, request.query.from)
+
     const t = request.texts.elections
     const hasRules = await takesRules(request)
     return {
@@ -64,7 +65,7 @@ export function newId(name = 'election'): ReturnType<typeof hidden> {
 }
 
 /** Says what a copy will have, and asks about the list of voters. */
-async function copying(request: DeskPageRequest, from: string): Promise<DeskScreen> {
+async function drawCopyForm(request: DeskPageRequest, from: string): Promise<DeskScreen> {
   const { texts } = request
   const t = texts.editor.copy
   const frame = {
@@ -73,9 +74,11 @@ async function copying(request: DeskPageRequest, from: string): Promise<DeskScre
   }
   const source = await sourceOf(request, from)
   if (source === undefined) return { ...frame, body: paragraph(t.refused) }
+
   const folder = new ElectionFolder(request.folder, from)
   const { voters } = await folder.progress.read()
   const hasList = voters !== undefined && (await pathExists(join(folder.path, voters.file)))
+
   return {
     ...frame,
     body: postForm('new', [
@@ -94,9 +97,9 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
   const election = new ElectionFolder(request.folder, form.text('election'))
   if (!(await election.hasDraft())) {
     const from = form.text('from')
-    const content = from === '' ? await begun(request, form) : await copied(request, form, election)
+    const content = from === '' ? await beginDraft(request, form) : await copyDraft(request, form, election)
     if (content === undefined) return { goTo: linkTo('new', { from }) }
-    const organiser = content.organiser ?? (await ownOrganiser(request, election))
+    const organiser = content.organiser ?? (await copyOrganiser(request, election))
     const printer = (await printersOf(request, content)).chosen || undefined
     await election.draft.change(() => ({ ...content, organiser, printer, uuid: election.uuid }))
   }
@@ -104,7 +107,7 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
 }
 
 /** Copies the desk's name, logo and colour for a new draft, if the network can publish them. */
-async function ownOrganiser(
+async function copyOrganiser(
   request: DeskPageRequest,
   { path }: ElectionFolder,
 ): Promise<DraftContent['organiser']> {
@@ -113,7 +116,7 @@ async function ownOrganiser(
   return carryOrganiser(organiser, { from: request.folder.path, to: path })
 }
 
-async function begun(request: DeskPageRequest, form: SubmittedForm): Promise<DraftContent> {
+async function beginDraft(request: DeskPageRequest, form: SubmittedForm): Promise<DraftContent> {
   const template = TEMPLATES.find((one) => one === form.text('template')) ?? 'yes-no'
   const hasRules = await takesRules(request)
   const { telephone, timeZone = machineTimeZone() } = await request.folder.settings.read()
@@ -125,16 +128,18 @@ async function begun(request: DeskPageRequest, form: SubmittedForm): Promise<Dra
   return { ...draft, spares, latestClosing, maker }
 }
 
-async function copied(
+async function copyDraft(
   request: DeskPageRequest,
   form: SubmittedForm,
   copy: ElectionFolder,
 ): Promise<DraftContent | undefined> {
   const source = await sourceOf(request, form.text('from'))
   if (source === undefined) return undefined
+
   const draft = await source.copyInto(copy)
   if (form.text('voters') === 'yes')
     await copyVoters(new ElectionFolder(request.folder, form.text('from')), copy)
+
   // The form does not show the administrator's name, which can be that of another office.
   const unnamed = !source.isOwn && { administrator: undefined }
   const officers = draft.corrects !== undefined && Object.fromEntries(OFFICERS.map((key) => [key, undefined]))

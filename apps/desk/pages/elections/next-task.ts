@@ -23,6 +23,7 @@ export function withNextTask(page: DeskPage): DeskPage {
   const show: DeskPage['show'] = async (request) => {
     const screen = await page.show(request)
     if (!('body' in screen) || screen.isWaiting) return screen
+
     const body = stack(screen.body)
     const next = !OWN_TASK.test(body.text) && (await nextTaskOn(request, page.path))
     if (!next) return screen
@@ -40,6 +41,7 @@ export interface OfferedTask {
 export async function nextTaskOn(request: DeskPageRequest, path: string): Promise<OfferedTask | undefined> {
   const vote = await loadVote(request, request.query.election ?? '')
   if (!vote) return undefined
+
   const isHere = (task: VoteTask): boolean => addressOf(task.election, task)?.startsWith(`${path}?`) === true
   // The maker of the codes finishes a follow-up on the page of its act.
   // The page of the codes has its own button for the backup.

@@ -40,7 +40,7 @@ import {
   stack,
   withLink,
 } from '../frame/components.ts'
-import { inZone, zonesOf } from '../frame/subject.ts'
+import { inZone, loadZones } from '../frame/subject.ts'
 import { type DeskPage, type DeskPageRequest, linkTo } from '../page.ts'
 import { subjectOf } from './due.ts'
 import { statusText } from './poll.ts'
@@ -55,38 +55,44 @@ export const electionsPage: DeskPage = {
     const reading = await network!.elections(newest)
     const more =
       reading.omitted > 0 && LIST_LENGTHS.find((length) => length > Math.max(newest, reading.value!.length))
-    const all = await withoutExchanges(network!, reading.value ?? [])
-    const published = await withLatestCopies(network!, all)
-    const outlines = await readListedGroups(network!, all)
+    const elections = await withoutExchanges(network!, reading.value ?? [])
+    const published = await withLatestCopies(network!, elections)
+    const outlines = await readListedGroups(network!, elections)
     const entries = entriesOf(published, outlines)
-    const known = new Set([...[...all, ...published].map(({ uuid }) => uuid), ...entries.map(({ id }) => id)])
+    const known = new Set([
+      ...[...elections, ...published].map(({ uuid }) => uuid),
+      ...entries.map(({ id }) => id),
+    ])
+
     const local = (await electionsIn(folder)).filter((uuid) => !known.has(uuid))
     const old = reading.omitted > 0 ? await findOldVotes(folder, network!, local, known) : []
     const unfinished = old.map(({ id, name }) =>
-      name === undefined ? undefined : rowOf(id, name, t.tasks['put-away']),
+      name === undefined ? undefined : drawRow(id, name, t.tasks['put-away']),
     )
     const unsent = local.filter((uuid) => !old.some(({ id }) => id === uuid))
-    const drafts = await Promise.all(unsent.map((uuid) => draftRow(request, uuid)))
-    const authors = await authorsOf(network!, published)
-    const zones = await zonesOf(
+    const drafts = await Promise.all(unsent.map((uuid) => drawDraftRow(request, uuid)))
+
+    const authors = await loadAuthors(network!, published)
+    const zones = await loadZones(
       request,
       entries.map(({ first }) => first.uuid),
     )
     const rowsIn = (belongs: (election: ElectionSummary) => boolean): readonly Html[] =>
       entries
         .filter(({ first }) => belongs(first))
-        .map((entry) => row(inZone(request, zones.get(entry.first.uuid)), entry, authors))
+        .map((entry) => drawEntry(inZone(request, zones.get(entry.first.uuid)), entry, authors))
     const groups: readonly (readonly [string, readonly (Html | undefined)[]])[] = [
       [t.groups.open, rowsIn(takesBallots)],
       [t.groups.held, rowsIn(awaitsCount)],
       [t.groups.coming, [...drafts, ...rowsIn(isUpcoming)]],
       [t.groups.over, [...rowsIn((one) => !isBeforeCount(one)).toReversed(), ...unfinished]],
     ]
+
     const due = await findDueLists(folder, now)
     const titleOf = (uuid: string): string =>
-      (all.find((one) => one.uuid === uuid) ?? old.find(({ id }) => id === uuid))?.name ?? t.unnamed
+      (elections.find((one) => one.uuid === uuid) ?? old.find(({ id }) => id === uuid))?.name ?? t.unnamed
     const reminders = [
-      ...(await requestReminders(request, all, outlines)),
+      ...(await drawReminders(request, elections, outlines)),
       ...due.map((uuid) =>
         withLink(
           texts.attendance.reminder({ election: titleOf(uuid) }),
@@ -95,6 +101,7 @@ export const electionsPage: DeskPage = {
         ),
       ),
     ]
+
     const shown = groups.filter(([, rows]) => rows.some((one) => one !== undefined))
     return {
       title: t.title,
@@ -122,13 +129,13 @@ export const electionsPage: DeskPage = {
 }
 
 /** Names the most urgent task of each election in which a request concerns this registrar. */
-async function requestReminders(
+async function drawReminders(
   request: DeskPageRequest,
-  all: readonly ElectionListEntry[],
+  elections: readonly ElectionListEntry[],
   outlines: ReadonlyMap<string, GroupOutline>,
 ): Promise<readonly Html[]> {
   const t = request.texts.elections
-  const lines = (await busyVotes(request, all, outlines)).map(async (vote) => {
+  const lines = (await loadBusyVotes(request, elections, outlines)).map(async (vote) => {
     const { name, snapshot } = vote
     const task = voteTasks(vote).due.find(
       (one) =>
@@ -139,6 +146,7 @@ async function requestReminders(
         (one.id === 'paper' && snapshot.files.paper?.step),
     )
     if (task === undefined) return []
+
     const subject = (await subjectOf(request, task.election, task)) ?? t.tasks[task.id]
     const label = html`${userText(name)} (${t.states[task.state === 'todo' ? 'todo' : 'awaited']}):`
     // Without a list of voters, a registrar can do nothing else.
@@ -149,9 +157,9 @@ async function requestReminders(
 }
 
 /** Loads this clerk's votes that can have requests. Those with files at this desk take precedence. */
-async function busyVotes(
+async function loadBusyVotes(
   desk: DeskPageRequest,
-  all: readonly ElectionListEntry[],
+  elections: readonly ElectionListEntry[],
   outlines: ReadonlyMap<string, GroupOutline>,
 ): Promise<readonly CurrentElection[]> {
   const folders = new Set(await electionsIn(desk.folder))
@@ -159,8 +167,9 @@ async function busyVotes(
     folders.has(uuid) || folders.has(outlines.get(uuid)?.id ?? '')
   const rank = (one: ElectionListEntry): number =>
     2 * Number(isOwn(one) && isBeforeCount(one)) + Number(isOwn(one) || isBeforeCount(one))
-  const newest = all.toSorted((a, b) => rank(a) - rank(b)).slice(-REQUESTS_READ_MAX)
+  const newest = elections.toSorted((a, b) => rank(a) - rank(b)).slice(-REQUESTS_READ_MAX)
   const readings = await Promise.all(newest.map(({ uuid }) => desk.network!.election(uuid)))
+
   const busy = readings
     .flatMap(({ value }) => value?.record ?? [])
     .filter(
@@ -183,31 +192,33 @@ async function busyVotes(
 /** Removes exchanges from the list, because an exchange appears as a task of its main election. */
 async function withoutExchanges(
   network: NetworkCache,
-  all: readonly ElectionListEntry[],
+  elections: readonly ElectionListEntry[],
 ): Promise<readonly ElectionListEntry[]> {
-  const administrators = all.map(({ administrator }) => administrator)
-  const hasSafeguards = all.every((one) => one.hasSafeguards)
+  const administrators = elections.map(({ administrator }) => administrator)
+  const hasSafeguards = elections.every((one) => one.hasSafeguards)
   const exchanges = await checkedExchangesAmong(
-    { elections: all, administrators, hasSafeguards },
+    { elections, administrators, hasSafeguards },
     async (uuid) => (await network.election(uuid)).value?.record.draft.questions,
   )
-  return all.filter(({ uuid }) => !exchanges.has(uuid))
+  return elections.filter(({ uuid }) => !exchanges.has(uuid))
 }
 
 /**
  * Returns the administrator's name for each election, keyed by uuid. The list shows these names because one
  * administrator can copy another's draft. Returns an empty map if all elections have the same administrator.
  */
-async function authorsOf(
+async function loadAuthors(
   network: NetworkCache,
-  all: readonly ElectionListEntry[],
+  elections: readonly ElectionListEntry[],
 ): Promise<ReadonlyMap<string, string>> {
-  if (new Set(all.map(({ administrator }) => administrator)).size < 2) return new Map()
+  if (new Set(elections.map(({ administrator }) => administrator)).size < 2) return new Map()
   const offices = await network.knownOffices()
-  return new Map(all.map((one) => [one.uuid, nameOf(offices, 'administrator', fromHex(one.administrator)!)]))
+  return new Map(
+    elections.map((one) => [one.uuid, nameOf(offices, 'administrator', fromHex(one.administrator)!)]),
+  )
 }
 
-async function draftRow(
+async function drawDraftRow(
   { texts, folder, network, now }: DeskPageRequest,
   uuid: string,
 ): Promise<Html | undefined> {
@@ -216,6 +227,7 @@ async function draftRow(
   // row here. Nor does a group's election, because it appears under its poll.
   if (isGroupFolder(election) || !(await election.hasDraft())) return undefined
   if ((await fetchPublishedPoll(election, network!)) !== undefined) return undefined
+
   const { name, corrects } = await election.draft.read()
   // A correction is a task of its vote. If it can no longer be published, the clerk must find it to delete it.
   if (corrects !== undefined) {
@@ -223,10 +235,10 @@ async function draftRow(
     if ((original && isCorrectable(original, now)) || (await network!.election(uuid)).value) return undefined
     return rowLink(linkTo('correction', { election: uuid }), userText(name), texts.elections.isDraft)
   }
-  return rowOf(uuid, name || texts.elections.unnamed, texts.elections.isDraft)
+  return drawRow(uuid, name || texts.elections.unnamed, texts.elections.isDraft)
 }
 
-function row(
+function drawEntry(
   { texts }: DeskPageRequest,
   { id, name, first, electorates = [] }: ElectionListRow,
   authors: ReadonlyMap<string, string>,
@@ -238,9 +250,9 @@ function row(
     electorates.length > 0 && details(texts.elections.groupsOf({ count: electorates.length }), links)
   const author = authors.get(first.uuid)
   const by = author && remark(html`${texts.keys.offices.administrator}: ${userText(author)}`)
-  return rowOf(id, name, statusText(texts, first), [by, more])
+  return drawRow(id, name, statusText(texts, first), [by, more])
 }
 
-function rowOf(uuid: string, name: string, about: string, more?: PageContent): Html {
+function drawRow(uuid: string, name: string, about: string, more?: PageContent): Html {
   return stack([rowLink(linkTo('election', { election: uuid }), userText(name), about), more])
 }

@@ -29,12 +29,13 @@ export async function papersHtml(
   corrections: readonly PendingCorrection[] = [],
 ): Promise<PageContent> {
   if (election.papers === undefined) return false
+
   const { texts } = request
   const t = texts.correction
   const leading = election.slowest!.record
-  const rowOf = async (record: ElectionRecord): Promise<PageContent> => {
+  const drawRow = async (record: ElectionRecord): Promise<PageContent> => {
     // A correction that is begun has its task.
-    if (correctionOf(record, corrections)) return false
+    if (findCorrection(record, corrections)) return false
     const status = statusText(texts, record)
     const note = status === statusText(texts, leading) ? isCorrectedElectionCopy(record) && t.isDone : status
     const name = userText(record.draft.name)
@@ -48,7 +49,8 @@ export async function papersHtml(
       offer && hasCountBegun(leading) ? details(texts.ending.again, offer) : offer,
     ]
   }
-  const rows = (await Promise.all(recordsOf(election).map(rowOf))).filter(Boolean)
+
+  const rows = (await Promise.all(recordsOf(election).map(drawRow))).filter(Boolean)
   return rows.length > 0 && [heading(texts.papers.title), list(rows, 'rows')]
 }
 
@@ -60,14 +62,14 @@ export function correctionsHtml(
 ): PageContent {
   const papers = election.papers ? recordsOf(election) : []
   const buttons = papers
-    .map((record) => correctionOf(record, corrections)?.copy?.snapshot.slowest?.record ?? record)
+    .map((record) => findCorrection(record, corrections)?.copy?.snapshot.slowest?.record ?? record)
     .map((record) => correctButton(request, election, record))
     .filter(Boolean)
   if (buttons.length === 0) return correctButton(request, election)
   return details(request.texts.plans.acts.correct, list(buttons, 'rows', { id: 'papers' }), true)
 }
 
-function correctionOf(
+function findCorrection(
   { draft }: ElectionRecord,
   corrections: readonly PendingCorrection[],
 ): PendingCorrection | undefined {

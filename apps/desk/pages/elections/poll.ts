@@ -35,6 +35,7 @@ export function statusText(texts: Texts, known: ElectionSummary | ElectionRecord
   const closesAt = closingOf(election)
   const t = texts.elections
   const status = statusOf(election)
+
   if (status === 'cancelled' || status === 'abandoned' || status === 'failed') return t[status]
   if (awaitsCount(election)) return t.obstacles.held
   if (course?.awaitsOpening) return t.byHand
@@ -44,7 +45,7 @@ export function statusText(texts: Texts, known: ElectionSummary | ElectionRecord
     : t.ended({ time: formatOf(texts).time(closesAt) })
 }
 
-export async function pollScreen(request: DeskPageRequest, poll: ElectionGroup): Promise<DeskScreen> {
+export async function drawPoll(request: DeskPageRequest, poll: ElectionGroup): Promise<DeskScreen> {
   const { id, name, members } = poll
   // The page of changes needs an electorate that can still change.
   const leading =
@@ -56,10 +57,10 @@ export async function pollScreen(request: DeskPageRequest, poll: ElectionGroup):
 
   return about(request, { name, timeZone: await fetchZone(request, firstId) }, async (local) => {
     const { texts } = local
-    const rowOf = async (member: GroupMember): Promise<Html> => {
+    const drawRow = async (member: GroupMember): Promise<Html> => {
       const uuid = firstIdOf(member)
       const state =
-        (isRead && (await nextTask(local, uuid))) ||
+        (isRead && (await describeNextTask(local, uuid))) ||
         statusText(texts, (member.looseCopy ?? member.read).record)
       return rowLink(linkTo('election', { election: uuid }), userText(member.name), state)
     }
@@ -68,7 +69,7 @@ export async function pollScreen(request: DeskPageRequest, poll: ElectionGroup):
       back: ['elections', texts.elections.title],
       body: [
         paragraph(texts.elections.pollStory({ count: members.length })),
-        list(await Promise.all(members.map(rowOf)), 'tasks'),
+        list(await Promise.all(members.map(drawRow)), 'tasks'),
         listed.some(({ hasSafeguards }) => hasSafeguards) &&
           paragraph(linkButton(linkTo('changes', { election: firstId }), texts.plans.title, 'secondary')),
         members.some(({ read }) => hasResult(read.record)) &&
@@ -83,7 +84,7 @@ function firstIdOf({ corrected, read }: GroupMember): string {
   return (corrected[0] ?? read).record.draft.uuid
 }
 
-async function nextTask(request: DeskPageRequest, uuid: string): Promise<string | undefined> {
+async function describeNextTask(request: DeskPageRequest, uuid: string): Promise<string | undefined> {
   const vote = await loadVote(request, uuid)
   const [next] = vote ? voteTasks(vote).due : []
   const t = request.texts.elections

@@ -28,9 +28,11 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
       title,
       body: [await rulesHtml(request, election.members), paragraph(texts.elections.compareTerms)],
     }
+
   const review = stepLink(election.uuid, 'review')
   const { plan } = await planDraft(request, election)
   if (!plan.ok) return { goTo: review }
+
   const { administrator } = election.snapshot
   const drafts = plan.value.content.drafts.map((draft) => ({ record: { ...draft, draft, administrator } }))
   return { title, back: [review, texts.draft.steps.review], body: await rulesHtml(request, drafts) }
@@ -43,17 +45,18 @@ export async function rulesHtml(
 ): Promise<PageContent> {
   const { texts, network } = request
   const hasProvisions = await takesRules(request)
+
   const sections = new Map<string, Html>()
   for (const election of elections) {
     const { record } = election
     const hasBudget = companionOf(record).rules?.questions.some(({ kind }) => kind === 'budget')
-    const own = [
+    const parts = [
       hasProvisions && (await provisionsHtml(texts, record)),
       await custodySection(request, election),
       record.draft.questions.some(isNumbers) && paragraph(texts.draft.counted.published),
       hasBudget && paragraph(texts.decision.unlimited),
     ]
-    for (const one of own.map(stack)) sections.set(one.text, one)
+    for (const section of parts.map(stack)) sections.set(section.text, section)
   }
   return [...sections.values(), await drawRisks(texts, network!)]
 }
@@ -65,6 +68,7 @@ async function provisionsHtml(texts: Texts, election: WithCompanion): Promise<Ht
   const { closing, spares, withdrawals } = provisionsOf(election)
   // The first ballot paper stands for all of them here, so its number would mislead.
   const origin = companionOf(election).series?.kind === 'papers' ? [] : originLines(election, words)
+
   return stack([
     origin.map((line) => paragraph(lineHtml(line))),
     heading(t.title),

@@ -74,7 +74,7 @@ export function standingTime(election: DeskElection, record: ElectionRecord): nu
 /** Draws each paper's turnout, or its number of voters until voting begins. A sum would count people twice. */
 function turnoutHtml(texts: LocalTexts, election: DeskElection): PageContent {
   const records = recordsOf(election).filter(
-    (one) => one.roll !== undefined && !hasEndedWithoutResult(one) && !isRoster(one),
+    (record) => record.roll !== undefined && !hasEndedWithoutResult(record) && !isRoster(record),
   )
   const rows = records.map((record): LabelledValue => {
     const turnout = summariseTurnout(record)
@@ -85,6 +85,7 @@ function turnoutHtml(texts: LocalTexts, election: DeskElection): PageContent {
     if (election.papers) return [userText(record.draft.name), value]
     return [isBegun ? texts.voting.voted : texts.elections.mayVote, value]
   })
+
   const further = rows.slice(TURNOUTS_SHOWN_MAX)
   return (
     rows.length > 0 &&
@@ -170,6 +171,7 @@ export function shortageChoices(
 ): readonly (readonly [address: string, name: Html])[] {
   const held = isRegistrar(snapshot) && findHeldUpPapers(group)
   const choices: (readonly [string, string])[] = []
+
   const isMoveAsked = tasks.some(({ request }) => request?.waiting?.request.change.kind === 'move')
   if (!isMoveAsked && selectSubjects('reopen', group, snapshot).length > 0)
     choices.push([linkTo('change', { election: uuid, act: 'reopen' }), texts.plans.acts.reopen])

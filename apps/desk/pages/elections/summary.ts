@@ -27,6 +27,7 @@ export async function electionSummary(
   const offices = await network!.knownOffices()
   const words = await loadDraftLocale(texts)
   const ballots = records.map((record, i) => ({ election: record, look: looks[i]! }))
+
   const origin: readonly LabelledValue[] = [
     [texts.keys.offices.administrator, userText(nameOf(offices, 'administrator', first.administrator))],
     [texts.elections.id, userText(uuid)],
@@ -39,6 +40,7 @@ export async function electionSummary(
     ballotsHtml(words, ballots, papers?.series),
     terms.filter((one, i) => terms.findIndex(({ text }) => text === one.text) === i),
   ]
+
   const copies = await Promise.all(
     records.map(async (record) => {
       const [original] = originalsIn({ lineage }, record)
@@ -48,6 +50,7 @@ export async function electionSummary(
       return { content: differencesHtml(texts, rows), isPlain: rows.every((row) => row.isPlain), isKnown }
     }),
   )
+
   const isFolded = hasSeenBallot || copies.every((one) => one?.isKnown && one.isPlain)
   const isShownWhole = !looks.some((look) => look.isIncomplete)
   return {

@@ -51,6 +51,7 @@ export function addressOf(
   if (id === 'finish-change')
     return linkTo('spares', { election: uuid, request: snapshot.files.lagging![0]! })
   if (request && id === 'signatures') return snapshot.files.roll && linkTo('codes', { election: uuid })
+
   if (id === 'delete-codes')
     return state === 'todo' ? linkTo('destroy', { election: uuid, what: 'codes' }) : undefined
   const page = state === 'blocked' ? undefined : pageOf(id)
@@ -76,6 +77,7 @@ export function deadlineHtml(
 ): Html | undefined {
   const deadline = deadlineOf(task, snapshot)
   if (deadline === undefined) return undefined
+
   const { kind, at } = deadline
   const t = texts.deadlines
   const format = formatOf(texts)
@@ -108,6 +110,7 @@ export function awaitedHtml(
   const time = until === 0 ? '' : formatOf(texts).time(until)
   if (names.length === 0)
     return id === 'exchange' ? remark(texts.enrolment.exchangeUntil({ time })) : undefined
+
   const body = [
     (request ? t.toRegistrar : id === 'correction' ? texts.correction.message : t.toTrustee)({
       election: name,
@@ -117,6 +120,7 @@ export function awaitedHtml(
     `${t.id}: ${voteId}`,
   ]
   const text = t.message({ body: body.filter(Boolean).join('\n') })
+
   const sentence = (some: readonly string[], count: number): Html | undefined => {
     if (some.length === 0) return undefined
     const who = { names: formatOf(texts).names(some), needed: count, isSome: count < some.length }

@@ -54,7 +54,7 @@ import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { dueHtml, taskName } from './due.ts'
 import { unknownElection } from './election-page.ts'
 import { papersHtml } from './papers.ts'
-import { pollScreen } from './poll.ts'
+import { drawPoll } from './poll.ts'
 import { findQuorum, standingHtml, standingTime } from './standing.ts'
 import { addressOf, awaitedHtml, deadlineHtml, type NamedTimes, staleHtml } from './task-parts.ts'
 
@@ -74,8 +74,9 @@ export const tasksPage: DeskPage = {
     const pageUrl = linkTo('election', { election: uuid })
     const working = workingScreen(request, pageUrl)
     if (working !== undefined) return working
+
     const group = isUuid(uuid) ? (await request.network!.group(uuid)).value : undefined
-    if (group?.kind === 'poll') return pollScreen(request, group)
+    if (group?.kind === 'poll') return drawPoll(request, group)
     const roster = group?.kind === 'meeting' && group.members[0]?.read.record
     if (roster) return { goTo: linkTo('election', { election: roster.draft.uuid }) }
 
@@ -87,6 +88,7 @@ export const tasksPage: DeskPage = {
     // The members of a cancelled meeting must still be told, and the results of a past one declared.
     const isOwed = election.kind === 'meeting' && dueTasks(election.snapshot).length > 0
     if (meeting !== undefined && !isOwed) return meeting
+
     const screen = await about(request, election, (local) => drawElection(local, election))
     const taken = await findTakenId(request, election)
     return {
@@ -99,6 +101,7 @@ export const tasksPage: DeskPage = {
     const election = await loadElection(request, form.text('election'))
     if (election === undefined) return unknownElection(request)
     await finishFollowUp(request, election.snapshot, form.text('done'))
+
     const paper = recordsOf(election).find(
       (one) => hasEndedWithoutResult(one) && one.draft.uuid === form.text('cancelled'),
     )
@@ -120,15 +123,16 @@ async function drawElection(request: DeskPageRequest, election: CurrentElection)
   const back = ['elections', t.title] as const
   const { due, others } = voteTasks(election)
   const named: NamedTimes = new Set([record && standingTime(election, record)])
-  const first = await firstHtml(request, election, due, named)
+  const first = await drawDue(request, election, due, named)
   const papers = await papersHtml(request, election, corrections)
+
   if (record && hasEndedWithoutResult(record)) {
     const end =
       isPastMeeting(record) && statusOf(record) !== 'cancelled'
         ? paragraph(link(linkTo('meeting', { election: uuid }), texts.ending.toMeeting))
         : await (corrections.length > 0 && !isCancelledAfterCount(record)
             ? courseHtml(request, record)
-            : abandoned(request, election, record))
+            : drawEnded(request, election, record))
     return { title, back, body: [first, end, papers] }
   }
 
@@ -185,7 +189,7 @@ function drawWays(
 }
 
 /** Draws the due tasks. During a correction the desks take turns, so the page then follows the network. */
-async function firstHtml(
+async function drawDue(
   request: DeskPageRequest,
   vote: CurrentElection,
   due: readonly VoteTask[],
@@ -193,15 +197,16 @@ async function firstHtml(
 ): Promise<Html> {
   const { texts, now } = request
   const { slowest, snapshot } = vote
-  const canCopy = (one: ElectionRecord): boolean =>
-    hasEndedWithoutResult(one) && now < closingOf(one) && isAdministratorOf(one, snapshot)
-  const lacksQuorum = (one: ElectionRecord): boolean => {
-    const quorum = findQuorum(vote, one)
+  const canCopy = (record: ElectionRecord): boolean =>
+    hasEndedWithoutResult(record) && now < closingOf(record) && isAdministratorOf(record, snapshot)
+  const lacksQuorum = (record: ElectionRecord): boolean => {
+    const quorum = findQuorum(vote, record)
     return quorum !== undefined && quorum.reached < quorum.needed
   }
   const isIdle =
     !hasEndedWithoutResult(slowest?.record) &&
     !recordsOf(snapshot).some((one) => canCopy(one) || shortageOf(one) || lacksQuorum(one))
+
   const turn = {
     id: 'turn',
     'data-version': due.map(({ id, state }) => `${id} ${state}`).join(),
@@ -225,7 +230,8 @@ function drawOpenTask(
 ): PageContent {
   const { texts } = request
   const { election } = task
-  const [name, address] = [taskName(texts, vote, task), addressOf(election, task)]
+  const name = taskName(texts, vote, task)
+  const address = addressOf(election, task)
   const state = texts.elections.states[task.state === 'todo' ? 'todo' : 'awaited']
   return [
     address ? rowLink(address, name, state) : paragraph(withDetail(html`<span>${name}</span>`, state)),
@@ -240,7 +246,8 @@ function drawOtherTasks({ texts }: DeskPageRequest, vote: CurrentElection, tasks
   const t = texts.elections
   const rows = new Map<string, Html>()
   for (const task of tasks) {
-    const [name, address] = [taskName(texts, vote, task), addressOf(task.election, task)]
+    const name = taskName(texts, vote, task)
+    const address = addressOf(task.election, task)
     if (address !== undefined)
       rows.set(address, rowLink(address, name, task.state === 'done' ? t.states.done : ''))
   }
@@ -257,7 +264,7 @@ function drawOtherTasks({ texts }: DeskPageRequest, vote: CurrentElection, tasks
   return block({ id: 'others' }, details(t.others, content))
 }
 
-async function abandoned(
+async function drawEnded(
   request: DeskPageRequest,
   election: DeskElection,
   record: ElectionRecord,

@@ -46,25 +46,28 @@ export function ballotHtml(words: DraftLocale, election: WithCompanion, look: De
 /** Draws what voters will read. The head and the translations that all ballot papers share stand once. */
 export function ballotsHtml(words: DraftLocale, ballots: readonly ShownBallot[], series?: PaperSeries): Html {
   const { texts } = words
-  const titleOf = ({ election, look }: ShownBallot, name = election.draft.name): Html =>
+  const drawTitle = ({ election, look }: ShownBallot, name = election.draft.name): Html =>
     titleHtml(name, readDescription(election.draft.description).text, look)
-  const questionsOf = ({ election, look }: ShownBallot): PageContent =>
+  const drawQuestions = ({ election, look }: ShownBallot): PageContent =>
     !isRoster(election) && questionsHtml(words, election.draft.questions, companionOf(election).rules, look)
+
   const first = ballots[0]!
   if (series === undefined)
-    return sheet([titleOf(first), questionsOf(first), translationsHtml(texts, translationsIn(first))])
-  const isHeadShared = ballots.every((one) => titleOf(one, '').text === titleOf(first, '').text)
-  const translations = ballots.map(translationsIn)
+    return sheet([drawTitle(first), drawQuestions(first), translationsHtml(texts, listTranslations(first))])
+
+  const isHeadShared = ballots.every((ballot) => drawTitle(ballot, '').text === drawTitle(first, '').text)
+  const translations = ballots.map(listTranslations)
   const known = translations.map((rows) => new Set(rows.map((row) => JSON.stringify(row))))
   const isShared = (row: TranslatedText): boolean => known.every((rows) => rows.has(JSON.stringify(row)))
+
   return sheet([
-    isHeadShared && titleOf(first, series.name),
+    isHeadShared && drawTitle(first, series.name),
     translationsHtml(texts, translations[0]!.filter(isShared)),
-    ballots.map((one, i) =>
+    ballots.map((ballot, i) =>
       stack([
-        isHeadShared ? heading(userText(one.election.draft.name)) : titleOf(one),
+        isHeadShared ? heading(userText(ballot.election.draft.name)) : drawTitle(ballot),
         paragraph(html`${texts.papers.audience}: <strong>${audienceHtml(texts, series, i)}</strong>`),
-        questionsOf(one),
+        drawQuestions(ballot),
         translationsHtml(
           texts,
           translations[i]!.filter((row) => !isShared(row)),
@@ -76,7 +79,7 @@ export function ballotsHtml(words: DraftLocale, ballots: readonly ShownBallot[],
 
 type TranslatedText = readonly [language: string, original: string, text: string]
 
-function translationsIn({ election, look }: ShownBallot): readonly TranslatedText[] {
+function listTranslations({ election, look }: ShownBallot): readonly TranslatedText[] {
   return [companionOf(election).translations, look.booklet?.translations]
     .flatMap((one) => Object.entries(one ?? {}))
     .flatMap(([language, pairs]) => Object.entries(pairs).map((pair) => [language, ...pair] as const))
@@ -107,6 +110,7 @@ export function termsHtml(
     oneBallot && provisions.options.oneBallot,
     returnCodes && t.returnCodes,
   ]
+
   return stack([
     facts([
       ...first,

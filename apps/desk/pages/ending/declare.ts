@@ -30,13 +30,13 @@ import { button, electionForm, field, foldedFields, hidden } from '../frame/fiel
 import { PLAN_FIELD, signingPage } from '../frame/signing.ts'
 import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
 import { decisionHtml } from '../results/tables.ts'
-import { differenceScreen } from './difference.ts'
+import { drawAcceptance } from './difference.ts'
 import {
-  drawnIn,
+  drawLotForm,
   isAbout,
   type LotEntries,
-  lotScreen,
   NONE_DRAWN,
+  takeLotEntries,
   unansweredTies,
   withLotEntries,
 } from './lot.ts'
@@ -45,8 +45,8 @@ import { pendingRequestsFor, signedHtml, signingAt } from './parts.ts'
 
 export const declarePage: DeskPage = electionPage({
   path: 'declare',
-  show: answer,
-  submit: answer,
+  show: answerDeclaration,
+  submit: answerDeclaration,
   readsAnew: true,
 })
 
@@ -62,7 +62,7 @@ function titleOf({ texts }: DeskPageRequest, { kind }: DeskElection): string {
   return texts.elections.tasks[kind === 'meeting' ? 'declare-all' : 'declare']
 }
 
-async function answer(
+async function answerDeclaration(
   request: DeskPageRequest,
   election: DeskElection,
   form?: SubmittedForm,
@@ -72,28 +72,32 @@ async function answer(
   const t = texts.ending
   const title = titleOf(request, election)
   if (slowest === undefined) return { title, body: paragraph(whyNoRecord(request, election)) }
+
   const group = await readGroupAt(request, election)
-  const all = currentRecords(group)
+  const records = currentRecords(group)
   const { registrar: publicKey } = snapshot
-  const due = requestsOf(all, now).filter(({ kind }) => kind === 'declare')
-  if (due.length === 0 && declaredAt(all) > 0) return { goTo: linkTo('declaration', { election: uuid }) }
+  const due = requestsOf(records, now).filter(({ kind }) => kind === 'declare')
+  if (due.length === 0 && declaredAt(records) > 0) return { goTo: linkTo('declaration', { election: uuid }) }
   const { obstacle } = tasksOf(snapshot).find(({ id }) => id.startsWith('declare')) ?? {}
   if (due.length === 0 || (group.kind === 'poll' && obstacle))
     return { title, body: paragraph(texts.elections.obstacles[obstacle ?? 'no-result']) }
   if (publicKey === undefined || !due.some(({ record }) => registrarSeatOf(record, publicKey) >= 0))
     return { title, body: paragraph(t.ofRegistrars) }
+
   for (const { record } of due) {
     const after = await afterwardsFile(new ElectionFolder(request.folder, record.draft.uuid)).read()
     const { isNotSound, isNotSoundStory } = texts.afterwards.result
     if (after.record?.problem !== undefined)
       return { title, body: [lead(isNotSound), paragraph(isNotSoundStory)] }
   }
-  const asked = pendingRequestsFor('declare', all, election)
+
+  const asked = pendingRequestsFor('declare', records, election)
   const isOwn = query.own !== undefined || form?.names.includes('drawn')
-  const own = paragraph(link(linkTo('declare', { election: uuid, own: 'yes' }), t.other))
+  const otherWay = paragraph(link(linkTo('declare', { election: uuid, own: 'yes' }), t.other))
   if (isOwn || asked.open.length + asked.signed.length === 0)
-    return ownAcceptance(request, election, group, form)
+    return askAcceptance(request, election, group, form)
   if (asked.open.length === 0) return { title, body: await signedHtml(request, election, asked) }
+
   try {
     const plan = planSignature(
       group,
@@ -101,38 +105,41 @@ async function answer(
       { publicKey },
       { castMail: await loadCastMail(request, election), now },
     )
-    return await signing(request, election, { group, plan, fields: {}, more: own }, form)
+    return await showSigning(request, election, { group, plan, fields: {}, more: otherWay }, form)
   } catch (error) {
-    if (isFailure(error, 'lot-unfit')) return { title, body: [errorHtml(texts, error), own] }
+    if (isFailure(error, 'lot-unfit')) return { title, body: [errorHtml(texts, error), otherWay] }
     throw error
   }
 }
 
 /** Asks for a reason to accept uncertain ballots, if they could change a verdict, and then goes on. */
-async function ownAcceptance(
+async function askAcceptance(
   request: DeskPageRequest,
   election: DeskElection,
   group: ElectionGroup,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { texts } = request
-  const { acceptance: earlier = '', ...drawn } = drawnIn(form)
-  const contests = contestsOf(dueIn(group, drawn))
+  const { acceptance: earlier = '', ...drawn } = takeLotEntries(form)
+  const contests = contestsOf(selectDue(group, drawn))
   const uncertain = contests.filter(({ isUncertain }) => isUncertain)
-  if (uncertain.length === 0) return ownDeclaration(request, election, group, drawn, form)
+  if (uncertain.length === 0) return askLots(request, election, group, drawn, form)
+
   const isAnswer = form?.names.includes('acceptance')
   const canWait = uncertain.length < contests.filter(isReady).length
   if (isAnswer && canWait && form!.text('does') === 'later') {
     const later = uncertain.map((one) => one.election)
-    return ownDeclaration(request, election, group, { ...drawn, later }, form)
+    return askLots(request, election, group, { ...drawn, later }, form)
   }
+
   const acceptance = isAnswer ? form!.text('acceptance') : earlier
   const fault = reasonError(acceptance)
-  if (fault === undefined) return ownDeclaration(request, election, group, { ...drawn, acceptance }, form)
+  if (fault === undefined) return askLots(request, election, group, { ...drawn, acceptance }, form)
+
   const stale = form?.text(PLAN_FIELD) ? { '': texts.signing.changed } : {}
   const errors = isAnswer ? { acceptance: texts.plans[fault] } : stale
   const overview = await contestsHtml(request, group, contests)
-  return differenceScreen(request, { uuid: election.uuid, overview, canWait, errors }, uncertain, acceptance)
+  return drawAcceptance(request, { uuid: election.uuid, overview, canWait, errors }, uncertain, acceptance)
 }
 
 function isReady({ records }: Pick<DeclaredContest, 'records'>): boolean {
@@ -140,7 +147,7 @@ function isReady({ records }: Pick<DeclaredContest, 'records'>): boolean {
 }
 
 /** Leaves out the papers that the clerk has put off, unless no other one can be declared. */
-function dueIn(group: ElectionGroup, { later }: Pick<LotEntries, 'later'>): ElectionGroup {
+function selectDue(group: ElectionGroup, { later }: Pick<LotEntries, 'later'>): ElectionGroup {
   const due = currentRecords(group).filter(({ draft }) => !later.includes(draft.uuid))
   return group.kind !== 'poll' && due.some((one) => isReady({ records: [one] }))
     ? narrowGroup(group, due)
@@ -148,7 +155,7 @@ function dueIn(group: ElectionGroup, { later }: Pick<LotEntries, 'later'>): Elec
 }
 
 /** Asks for the lots of all ties, and then shows the plan. */
-async function ownDeclaration(
+async function askLots(
   request: DeskPageRequest,
   election: DeskElection,
   group: ElectionGroup,
@@ -164,9 +171,10 @@ async function ownDeclaration(
   const fault = typed === '' ? undefined : reasonError(typed)
   const reason = fault ? '' : typed
   const castMail = await loadCastMail(request, election)
+
   const planWith = ({ lots, later }: LotEntries): ReturnType<typeof planDeclaration> =>
     planDeclaration(
-      dueIn(group, { later }),
+      selectDue(group, { later }),
       { publicKey: snapshot.registrar! },
       {
         lots,
@@ -177,6 +185,7 @@ async function ownDeclaration(
         now,
       },
     )
+
   let drawn = answers
   let errors: FieldErrors = form?.text(PLAN_FIELD) ? { '': texts.signing.changed } : {}
   try {
@@ -186,23 +195,27 @@ async function ownDeclaration(
     if (!isFailure(error, 'lot-unfit')) throw error
     drawn = { ...NONE_DRAWN, later: drawn.later, acceptance }
   }
+
   const answered = unansweredTies(planWith(drawn).contests, drawn)
   if (isAbout(answered, form)) {
     const next = withLotEntries(drawn, answered, form)
     errors = Object.fromEntries(next.wrong.map((name) => [name, t.lot.wrong]))
-    if (dueIn(group, next.drawn) === group && next.drawn.later.length > 0) errors = { 'place-1': t.lot.wrong }
+    if (selectDue(group, next.drawn) === group && next.drawn.later.length > 0)
+      errors = { 'place-1': t.lot.wrong }
     else drawn = next.drawn
   }
+
   const plan = planWith(drawn)
   const ties = unansweredTies(plan.contests, drawn)
   if (ties.length > 0) {
     const overview = await contestsHtml(request, group, plan.contests)
-    return lotScreen(
+    return drawLotForm(
       request,
       { uuid, overview, ties, drawn, canWait: plan.contests.length > 1, errors },
       form,
     )
   }
+
   const fields = { drawn: JSON.stringify(drawn), remark: reason }
   const wrong = fault ? { remark: texts.plans[fault] } : {}
   const remark = electionForm('declare', uuid, [
@@ -212,7 +225,8 @@ async function ownDeclaration(
   ])
   const hasAnswers = drawn.left.length + drawn.later.length + Object.keys(drawn.lots).length > 0
   const again = hasAnswers && paragraph(link(linkTo('declare', { election: uuid, own: 'yes' }), t.lot.again))
-  const page = await signing(
+
+  const page = await showSigning(
     request,
     election,
     { group, plan, fields, more: [!acceptsDifference && foldedFields(t.addRemark, remark), again] },
@@ -221,7 +235,7 @@ async function ownDeclaration(
   return 'body' in page ? { ...page, errors: { ...page.errors, ...wrong } } : page
 }
 
-async function signing(
+async function showSigning(
   request: DeskPageRequest,
   election: DeskElection,
   { group, plan, fields, more }: Declaring,
@@ -235,6 +249,7 @@ async function signing(
     contests.length > 1 && lead(userText(records[0]!.draft.name)),
     await decisionHtml(texts, decision),
   ])
+
   const title = titleOf(request, election)
   const summary = [
     await contestsHtml(request, group, contests),

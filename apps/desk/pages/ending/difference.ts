@@ -8,7 +8,7 @@ import { decisionHtml } from '../results/tables.ts'
 import type { LotForm } from './lot.ts'
 
 /** Shows the uncertain ballots of these contests, and the ways to an end. `typed` is the clerk's reason. */
-export async function differenceScreen(
+export async function drawAcceptance(
   { texts }: DeskPageRequest,
   { uuid, overview, canWait, errors }: Omit<LotForm, 'ties' | 'drawn'>,
   contests: readonly DeclaredContest[],
@@ -17,16 +17,21 @@ export async function differenceScreen(
   const t = texts.ending.difference
   const nameOf = ({ records }: DeclaredContest) => userText(records[0]!.draft.name)
   const isSingle = contests.length === 1 && !canWait
-  const figures = contests.map(async (one) => [
-    !isSingle && lead(nameOf(one)),
-    await decisionHtml(texts, one.decision),
+  const figures = contests.map(async (contest) => [
+    !isSingle && lead(nameOf(contest)),
+    await decisionHtml(texts, contest.decision),
   ])
+
   const links = contests
     .filter(isVoidable)
-    .map((one) =>
-      link(linkTo('change', { election: one.election, act: 'void' }), isSingle ? t.void : nameOf(one)),
+    .map((contest) =>
+      link(
+        linkTo('change', { election: contest.election, act: 'void' }),
+        isSingle ? t.void : nameOf(contest),
+      ),
     )
   const voiding = links.length > 0 && (isSingle ? paragraph(links) : [heading(t.void), list(links)])
+
   const form = electionForm('declare', uuid, [
     hidden('drawn', ''),
     field({ name: 'acceptance', label: t.reason, hint: texts.plans.reasonHint, value: typed }, errors),

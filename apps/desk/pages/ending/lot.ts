@@ -29,7 +29,7 @@ export interface LotEntries {
 
 export const NONE_DRAWN: LotEntries = { lots: {}, left: [], later: [] }
 
-export function drawnIn(form?: SubmittedForm): LotEntries {
+export function takeLotEntries(form?: SubmittedForm): LotEntries {
   try {
     return DRAWN.parse(JSON.parse(form?.text('drawn') ?? ''))
   } catch {
@@ -60,7 +60,7 @@ export function unansweredTies(
 }
 
 /** Names the fields of the form's tie with this index. The last of the tied answers needs none. */
-function placesOf({ answers }: ContestTie, index: number): readonly string[] {
+function nameFields({ answers }: ContestTie, index: number): readonly string[] {
   return answers.slice(1).map((_, i) => (index === 0 ? `place-${i + 1}` : `tie-${index + 1}-place-${i + 1}`))
 }
 
@@ -80,15 +80,18 @@ export function withLotEntries(
   ties: readonly ContestTie[],
   form: SubmittedForm,
 ): { readonly drawn: LotEntries; readonly wrong: readonly string[] } {
-  const [lots, left, later] = [{ ...before.lots }, [...before.left], [...before.later]]
+  const lots = { ...before.lots }
+  const left = [...before.left]
+  const later = [...before.later]
   const wrong: string[] = []
+
   for (const [index, tie] of ties.entries()) {
     const {
       answers,
       question,
       contest: { election },
     } = tie
-    const places = placesOf(tie, index)
+    const places = nameFields(tie, index)
     const chosen = new Set(places.flatMap((name) => answers.filter((one) => `${one}` === form.text(name))))
     const order = [...new Set([...chosen, ...answers])]
     if (chosen.size === places.length) lots[election] = withLot(lots[election] ?? [], { question, order })
@@ -109,7 +112,7 @@ export interface LotForm {
   readonly errors: FieldErrors
 }
 
-export function lotScreen({ texts }: DeskPageRequest, asked: LotForm, form?: SubmittedForm): DeskScreen {
+export function drawLotForm({ texts }: DeskPageRequest, asked: LotForm, form?: SubmittedForm): DeskScreen {
   const { uuid, overview, ties, drawn, canWait, errors } = asked
   const t = texts.ending.lot
   const groups = ties.map((tie, index) => {
@@ -118,7 +121,7 @@ export function lotScreen({ texts }: DeskPageRequest, asked: LotForm, form?: Sub
       { value: '', text: texts.choose },
       ...tie.answers.map((answer, i) => ({ value: `${answer}`, text: tie.names[i]! })),
     ]
-    const places = placesOf(tie, index).map((name, i) => {
+    const places = nameFields(tie, index).map((name, i) => {
       const chosen = isAbout(ties, form) ? form.text(name) : ''
       return selectField({ name, label: t.place({ number: i + 1 }), chosen, options }, errors)
     })
@@ -126,6 +129,7 @@ export function lotScreen({ texts }: DeskPageRequest, asked: LotForm, form?: Sub
     const legend = html`<h2>${paper}${userText(draft.questions[tie.question]!.question)}</h2>`
     return fieldGroup(legend, [paragraph(html`${t.tied} ${listed(tie.names)}`), places])
   })
+
   const fields = [
     hidden('drawn', JSON.stringify(drawn)),
     hidden('tie', keyOf(ties)),

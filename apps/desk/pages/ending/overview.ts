@@ -30,18 +30,21 @@ export async function checksHtml(
     .filter((record) => !isRoster(record))
     .map((record) => ({
       ...overviewPaper(record, words),
-      ...(released.includes(record) ? checksOf(record, words.changes) : { notes: [texts.ending.leftOut] }),
+      ...(released.includes(record)
+        ? describeChecks(record, words.changes)
+        : { notes: [texts.ending.leftOut] }),
     }))
   return overviewHtml(papers, words)
 }
 
-function checksOf(record: ElectionRecord, words: ChangeLocale): OverviewPaper {
+function describeChecks(record: ElectionRecord, words: ChangeLocale): OverviewPaper {
   const figures = reconciliationOf(record)
   const { struckOff, paperBallots = struckOff, toBeSealed } = figures
   const { rows } = reconciliationView(figures, words)
   const checks = rows
     .filter(({ name }) => ['cast', 'counting', 'struckOff', 'paperBallots'].includes(name))
     .map(({ name, ...row }) => ({ ...row, differs: name === 'paperBallots' && paperBallots !== struckOff }))
+
   const notes = rows
     .filter(({ name }) => (name === 'halfSigned' || name === 'waitingTickets') && figures[name] > 0)
     .map(({ label, value }) => `${label}: ${value}`)
@@ -65,6 +68,7 @@ export async function contestsHtml(
     })
     return { decision, notes: [...caveatLines(decision, words.verdicts), ...orders] }
   }
+
   if (group.kind === 'poll' || all.length === 1) return overviewHtml(contests.map(paperOf), words)
   const papers = all
     .filter((record) => !isRoster(record))

@@ -26,10 +26,12 @@ export function pendingRequestsFor(
   { snapshot: { registrar, now } }: DeskElection,
 ): PendingRequests {
   const parts = waitingActs(records, now).filter(({ request }) => request.change.kind === kind)
-  const whole = [...groupBy(parts, idOf).values()].filter((own) => own.length === own[0]!.whole?.elections)
+  const whole = [...groupBy(parts, idOf).values()].filter(
+    (statuses) => statuses.length === statuses[0]!.whole?.elections,
+  )
   const having = (seats: (part: AnyStatus) => readonly number[]): PendingRequests['open'] =>
-    whole.filter((own) =>
-      own.some((part) => registrar && seats(part).includes(registrarSeatOf(part.record, registrar))),
+    whole.filter((statuses) =>
+      statuses.some((part) => registrar && seats(part).includes(registrarSeatOf(part.record, registrar))),
     )
   return { signed: having(({ signers }) => signers), open: having(awaitedBy) }
 }

@@ -75,8 +75,8 @@ import { pendingRequestsFor, signedHtml, signingAt } from './parts.ts'
 
 export const releasePage: DeskPage = electionPage({
   path: 'release',
-  show: answer,
-  submit: answer,
+  show: answerRelease,
+  submit: answerRelease,
   readsAnew: true,
 })
 
@@ -87,7 +87,7 @@ export const countOthersPage: DeskPage = electionPage({
   readsAnew: true,
 })
 
-async function answer(
+async function answerRelease(
   request: DeskPageRequest,
   election: DeskElection,
   form?: SubmittedForm,
@@ -96,6 +96,7 @@ async function answer(
   const { slowest, snapshot } = election
   const title = texts.elections.tasks.release
   if (slowest === undefined) return { title, body: paragraph(whyNoRecord(request, election)) }
+
   const group = await readGroupAt(request, election)
   const all = currentRecords(group)
   const { registrar: publicKey } = snapshot
@@ -108,9 +109,11 @@ async function answer(
     return hasReleased(request, election)
       ? { goTo: linkTo('election', { election: election.uuid }) }
       : { title, body: await standingHtml(request, election, all) }
+
   const asked = pendingRequestsFor('release', all, election)
   const [open] = asked.open
   if (!open && asked.signed.length > 0) return { title, body: await signedHtml(request, election, asked) }
+
   const prior = findPriorCancellation(group, { publicKey }, now)
   if (prior !== undefined)
     return {
@@ -119,18 +122,18 @@ async function answer(
         : linkTo('request', { election: group.id, request: prior.id, does: 'sign' }),
     }
 
-  const known = await loadFacts(request, group)
-  if ('obstacle' in known) return { title, body: known.obstacle }
+  const releaseFacts = await loadFacts(request, group)
+  if ('obstacle' in releaseFacts) return { title, body: releaseFacts.obstacle }
   const plan = open
-    ? planSignature(group, idOf(open[0]!), { publicKey }, { ...known, now })
-    : planRelease(all, { publicKey }, { ...known, now })
-  if (plan.revocation) return revoking(request, election, 'release', plan, plan.revocation, form)
-  return signing(
+    ? planSignature(group, idOf(open[0]!), { publicKey }, { ...releaseFacts, now })
+    : planRelease(all, { publicKey }, { ...releaseFacts, now })
+  if (plan.revocation) return showRevocation(request, election, 'release', plan, plan.revocation, form)
+  return showSigning(
     request,
     election,
     await addConsequences(request, plan),
     all,
-    [...known.uncarried.values()].flat(),
+    [...releaseFacts.uncarried.values()].flat(),
     form,
   )
 }
@@ -150,16 +153,16 @@ async function answerForOthers(
   if (!slowest || !group || !papers || !publicKey || !isRegistrar(snapshot)) return { goTo: next }
 
   const title = texts.elections.tasks['count-others']
-  const known = await loadFacts(request, group)
-  if ('obstacle' in known) return { title, body: known.obstacle }
+  const releaseFacts = await loadFacts(request, group)
+  if ('obstacle' in releaseFacts) return { title, body: releaseFacts.obstacle }
   const words = { ...(await loadChangeLocale(texts, slowest.record)), name: String }
   const shortages = findShortMembers(narrowGroup(group, papers.short))
   const figures = joinSentences(shortages.map((short) => shortageText(short.member.name, short, words)))
-  const own = reasonError(figures) ? texts.elections.obstacles['too-few'] : announcingNothing(figures)
+  const newReason = reasonError(figures) ? texts.elections.obstacles['too-few'] : announcingNothing(figures)
   const reason =
-    requestsOf(papers.short, now).find((one) => leavesOutPapers(one, group))?.asked?.reason ?? own
-  const plan = planCountOfOthers(group, reason, { publicKey }, { ...known, now })
-  if (plan.revocation) return revoking(request, election, 'count-others', plan, plan.revocation, form)
+    requestsOf(papers.short, now).find((one) => leavesOutPapers(one, group))?.asked?.reason ?? newReason
+  const plan = planCountOfOthers(group, reason, { publicKey }, { ...releaseFacts, now })
+  if (plan.revocation) return showRevocation(request, election, 'count-others', plan, plan.revocation, form)
 
   const summary = [
     reason !== figures && paragraph(userText(figures)),
@@ -206,9 +209,9 @@ export async function planPlainRelease(
   )
   if (!isDue || findPriorCancellation(group, signer, now)) return undefined
 
-  const known = await loadFacts(request, group, prior)
-  if ('obstacle' in known) return undefined
-  const plan = await addConsequences(request, planRelease(all, signer, { ...known, group: all, now }))
+  const releaseFacts = await loadFacts(request, group, prior)
+  if ('obstacle' in releaseFacts) return undefined
+  const plan = await addConsequences(request, planRelease(all, signer, { ...releaseFacts, group: all, now }))
   return isPlain(plan) && plan.requests.length > 0 ? plan : undefined
 }
 
@@ -230,11 +233,11 @@ async function loadFacts(
   }
 
   const { client } = await request.network!.connection()
-  const known = await loadReleaseFacts(client, group, registersOf(request, homes))
+  const releaseFacts = await loadReleaseFacts(client, group, registersOf(request, homes))
   const uncounted = all.map(expect).filter(awaitsTotals)
-  return uncounted.length > 0 && known.missed.length === 0
+  return uncounted.length > 0 && releaseFacts.missed.length === 0
     ? { obstacle: totalsHtml(request, uncounted) }
-    : known
+    : releaseFacts
 }
 
 /** Whether this page has signed, and has nothing to report about that. */
@@ -244,7 +247,7 @@ function hasReleased({ work }: DeskPageRequest, { uuid }: DeskElection): boolean
 }
 
 /** Shows the figures for signing. If they are in doubt, first asks whether the clerk can put them right. */
-async function signing(
+async function showSigning(
   request: DeskPageRequest,
   election: DeskElection,
   plan: AnyPlan,
@@ -273,9 +276,9 @@ async function signing(
       ),
       uncarried.length > 0 && list(uncarried.map((voter) => nameHtml(texts, voter, false))),
       heading(t.canMend),
-      [...groupBy(doubtful, (one) => homes[records.indexOf(one)]!)].map(([home, own]) => [
-        new Set(homes).size > 1 && subheading(userText(own[0]!.draft.name)),
-        mendsHtml(request, home, own),
+      [...groupBy(doubtful, (one) => homes[records.indexOf(one)]!)].map(([home, members]) => [
+        new Set(homes).size > 1 && subheading(userText(members[0]!.draft.name)),
+        mendsHtml(request, home, members),
       ]),
       lacksCopy && paragraph(link(linkTo('election', { election: election.uuid }), texts.draft.toTasks)),
       doubtful.length > 0 && paragraph(t.despiteStory),
@@ -286,6 +289,7 @@ async function signing(
     ]
     return { title, body, errors: form?.text(PLAN_FIELD) ? { '': texts.signing.changed } : {} }
   }
+
   const common = signingAt('release', election, plan, { despite })
   const hasDeadline = records.some(latestCountStartOf)
   const page = {
@@ -343,7 +347,7 @@ function totalsHtml(
 }
 
 /** Shows the revocation that must come before the release. */
-async function revoking(
+async function showRevocation(
   request: DeskPageRequest,
   election: DeskElection,
   path: string,

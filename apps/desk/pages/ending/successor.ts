@@ -22,15 +22,15 @@ import { pendingRequestsFor, signedHtml, signingAt } from './parts.ts'
 
 export const successorPage: DeskPage = electionPage({
   path: 'successor',
-  show: answer,
-  submit: answer,
+  show: answerSuccession,
+  submit: answerSuccession,
   readsAnew: true,
 })
 
 const keyOf = ({ office, leaving, joining }: Omit<SuccessionAct, 'kind'>): string =>
   [office, toHex(leaving), toHex(joining)].join()
 
-async function answer(
+async function answerSuccession(
   request: DeskPageRequest,
   election: DeskElection,
   form?: SubmittedForm,
@@ -41,6 +41,7 @@ async function answer(
   const title = texts.elections.tasks.successor
   const decisions = await fetchDecisions(network!)
   if (!slowest || !decisions) return { title, body: paragraph(whyNoRecord(request, election)) }
+
   const all = currentRecords(await readGroupAt(request, election))
   const vacant = vacanciesOf(all, decisions)
   const orphaned = vacant.filter((one) => awaitsAdministrator(one, snapshot.administrator))
@@ -49,11 +50,13 @@ async function answer(
   const vacancies = standsIn
     ? orphaned
     : vacant.filter(({ records, orphans }) => orphans.length < records.length)
+
   const toTasks = paragraph(linkButton(linkTo('election', { election: uuid }), texts.continue))
   if (vacancies.length === 0)
     return { title, body: [paragraph(vacant.length > 0 ? t.standIn : t.none), toTasks] }
   if (!publicKey || !(standsIn || all.some((one) => registrarSeatOf(one, publicKey) >= 0)))
     return { title, body: paragraph(texts.ending.ofRegistrars) }
+
   const offices = await network!.knownOffices()
   const offers = vacancies.flatMap(({ office, leaving, successors }) =>
     successors.map(({ name, publicKey: joining }) => {
@@ -62,16 +65,18 @@ async function answer(
     }),
   )
   if (offers.length === 0) return { title, body: paragraph(texts.elections.obstacles['no-successor']) }
+
   const asked = pendingRequestsFor('succeed', standsIn ? [] : all, election)
   const act = asked.open[0]?.[0]?.request.change
   const isChoosing = query.own !== undefined
   const wanted = form ? form.text('seat') : !isChoosing && act?.kind === 'succeed' && keyOf(act)
   const isPlain = !form && !isChoosing && offers.length === 1 && asked.signed.length === 0
   const offer = isPlain ? offers[0] : offers.find(({ key }) => key === wanted)
-  const other =
+  const otherWay =
     offers.length > 1 && paragraph(link(linkTo('successor', { election: uuid, own: 'yes' }), t.other))
   if (!offer && !form && !isChoosing && asked.signed.length > 0)
-    return { title, body: [await signedHtml(request, election, asked), other] }
+    return { title, body: [await signedHtml(request, election, asked), otherWay] }
+
   const words = await loadChangeLocale(texts, slowest.record)
   if (offer === undefined) {
     const errors = form ? { seat: t.who } : {}
@@ -86,6 +91,7 @@ async function answer(
     ]
     return { title, errors, body: electionForm('successor', uuid, fields) }
   }
+
   const plan = planSuccession(all, offer.act, decisions, { publicKey }, { now })
   const summary = [
     lead(changeText(offer.act, slowest.record.draft, words)),
@@ -96,6 +102,11 @@ async function answer(
     standsIn && paragraph(t.standIn),
     paragraph(offer.act.office === 'trustee' ? t.ofTrustee : t.story),
   ]
-  const page = { ...signingAt('successor', election, plan, { seat: offer.key }), title, summary, more: other }
+  const page = {
+    ...signingAt('successor', election, plan, { seat: offer.key }),
+    title,
+    summary,
+    more: otherWay,
+  }
   return signingPage(request, { ...page, ...(standsIn && { signatures: undefined }), button: t.sign }, form)
 }

@@ -171,8 +171,8 @@ export function list(
 ): Html {
   const { tag, look, item }: { tag: string; look?: string; item?: string } = LISTS[kind]
   const rows = items
-    .filter((one) => one !== undefined && one !== false)
-    .map((one) => html`<li${attributesOf({ class: item })}>${stack(one)}</li>`)
+    .filter((content) => content !== undefined && content !== false)
+    .map((content) => html`<li${attributesOf({ class: item })}>${stack(content)}</li>`)
   return html`<${tag}${attributesOf({ class: look, ...attributes })}>${stack(rows)}</${tag}>`
 }
 

@@ -37,25 +37,27 @@ export interface PageLayout {
 }
 
 /** Returns the complete HTML document for a screen. */
-export function documentOf(screen: DeskScreen, around: PageLayout): string {
-  const { texts } = around
+export function drawDocument(screen: DeskScreen, layout: PageLayout): string {
+  const { texts } = layout
   const { title, subject, body, back, errors = {}, isWaiting = false } = screen
   const isWrong = Object.keys(errors).length > 0
-  const hasNetwork = around.network !== undefined
+  const hasNetwork = layout.network !== undefined
   const name = subject && (subject.name || texts.elections.unnamed)
   const isNamed = name === undefined || name === title
   const fullTitle = isNamed ? title : `${title} - ${name}`
-  const notices = [...(screen.notices ?? []), backupReminder(around), ...(around.notices ?? [])]
+
+  const notices = [...(screen.notices ?? []), backupReminder(layout), ...(layout.notices ?? [])]
   const { first, others } = sortNotices(
     notices,
-    around.offices.map(({ office }) => office),
+    layout.offices.map(({ office }) => office),
   )
   // The notice of a silent network takes the first place.
-  const [above, below] = around.silentSince === undefined ? [first, others] : [undefined, [first, ...others]]
+  const [above, below] = layout.silentSince === undefined ? [first, others] : [undefined, [first, ...others]]
+
   const main = stack([
-    around.isPractice && practiceNotice(texts),
+    layout.isPractice && practiceNotice(texts),
     back && paragraph(link(...back), { class: 'back' }),
-    hasNetwork && silenceOf(around, subject?.timeZone),
+    hasNetwork && drawSilence(layout, subject?.timeZone),
     !isNamed && paragraph(userText(name), { class: 'subject' }),
     html`<h1>${title}</h1>`,
     errorSummary(texts, errors),
@@ -63,6 +65,7 @@ export function documentOf(screen: DeskScreen, around: PageLayout): string {
     body,
     below.map((notice) => notice && noticeHtml(notice)),
   ])
+
   return html`<!DOCTYPE html>
 <html${languageOf(texts)}>
 <head>
@@ -76,22 +79,22 @@ export function documentOf(screen: DeskScreen, around: PageLayout): string {
 </head>
 <body${attributesOf({ 'data-waits': isWaiting && 'yes' })}>
 <header>
-${hasNetwork ? navigationOf(around) : paragraph(texts.desk)}
-${languageForm(texts, around.place)}
+${hasNetwork ? drawNavigation(layout) : paragraph(texts.desk)}
+${languageForm(texts, layout.place)}
 </header>
 <main id="main">
 ${main}
 </main>
 <p class="heard" role="status" id="status"></p>
 <footer>
-${lockForm(around, subject?.timeZone)}
+${lockForm(layout, subject?.timeZone)}
 ${postForm('close', button(texts.closing.close, undefined, 'secondary'))}</footer>
 </body>
 </html>
 `.text
 }
 
-function navigationOf({ texts, network, path }: PageLayout): Html {
+function drawNavigation({ texts, network, path }: PageLayout): Html {
   const rooms = { elections: texts.elections.title, keys: texts.keys.title, network: texts.rooms.network }
   const links = Object.entries(rooms).map(([page, name]) =>
     link(page, name, { 'aria-current': page === path && 'page' }),
@@ -134,7 +137,7 @@ function lockForm(
 }
 
 /** Draws the notice that the network is unreachable. A script shows or hides it while the page is open. */
-function silenceOf({ texts, silentSince, now, place }: PageLayout, timeZone?: string): Html {
+function drawSilence({ texts, silentSince, now, place }: PageLayout, timeZone?: string): Html {
   const t = texts.network
   const silence = silentSince
     ? t.silentSince({ time: formatOf({ ...texts, timeZone }).recentTime(silentSince, now) })

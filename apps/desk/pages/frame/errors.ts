@@ -22,6 +22,7 @@ export function codeOf(error: unknown): string | undefined {
 /** Returns the text for an error. */
 export function errorText(texts: Texts, error: unknown): string {
   if (error instanceof ImpossibleError) return textOf(error.words, texts.tag)
+
   const code = codeOf(error)
   const known: Readonly<Record<string, string>> = {
     ...texts.errors,

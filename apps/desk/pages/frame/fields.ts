@@ -101,6 +101,7 @@ export function field(
   })
   const content = value === undefined ? undefined : html` value="${typed(value)}"`
   const direction = attributesOf({ dir: (type === 'text' || type === 'search') && 'auto' })
+
   return stack([
     labelFor(name, label),
     hint !== undefined && html`<span class="hint" id="${name}-hint">${hint}</span>`,

@@ -32,10 +32,13 @@ export async function handoverForm(
   errors: FieldErrors = {},
 ): Promise<Html> {
   const { texts } = request
-  const own = await heldKey(request.folder, 'registrar')
+  const ownKey = await heldKey(request.folder, 'registrar')
   const offices = await request.network!.knownOffices()
-  const others = registrarsOf(slowest!.record).filter((key) => own === undefined || !equalBytes(key, own))
+  const others = registrarsOf(slowest!.record).filter(
+    (key) => ownKey === undefined || !equalBytes(key, ownKey),
+  )
   const names = formatOf(texts).names(others.map((key) => nameOf(offices, 'registrar', key)))
+
   return electionForm(path, uuid, [
     paragraph(texts.handover.send({ names })),
     await unlockField(request, 'registrar', errors),
@@ -53,7 +56,7 @@ export async function handoverDownload(
 ): OrErrors<DownloadResponse> {
   const opened = await unlocked(request, 'registrar', form)
   if ('errors' in opened) return opened
-  const content = encryptHandover(parts, handoverOf(request, election, step), opened.key)
+  const content = encryptHandover(parts, describeHandover(request, election, step), opened.key)
   return savedFile(`${step}-${election.uuid}.psephos`, content)
 }
 
@@ -67,15 +70,16 @@ export async function handoverParts(
 ): OrErrors<{ readonly parts: HandoverFiles }> {
   const opened = await unlocked(request, 'registrar', form)
   if ('errors' in opened) return opened
+
   try {
-    return { parts: openHandover(file, handoverOf(request, election, step), opened.key) }
+    return { parts: openHandover(file, describeHandover(request, election, step), opened.key) }
   } catch (error) {
     if (!isFailure(error)) throw error
     return { errors: { '': errorText(request.texts, error) } }
   }
 }
 
-function handoverOf(
+function describeHandover(
   { network }: DeskPageRequest,
   { uuid, snapshot }: DeskElection,
   step: string,

@@ -25,12 +25,13 @@ export const unlockPage: DeskPage = {
   path: 'unlock',
   show: async (request) => {
     const { next = 'elections' } = request.query
-    return (await request.keyring.key('registrar')) ? { goTo: next } : screenOf(request, { next })
+    return (await request.keyring.key('registrar')) ? { goTo: next } : drawUnlockForm(request, { next })
   },
   submit: async (request, form) => {
     const fields = { next: form.text('next'), form: form.text('form') }
     const opened = await unlocked(request, 'registrar', form)
-    if ('errors' in opened) return screenOf(request, fields, opened.errors)
+    if ('errors' in opened) return drawUnlockForm(request, fields, opened.errors)
+
     const last = waiting.get(request.keyring)
     if (last?.id !== fields.form) return { goTo: fields.next }
     waiting.delete(request.keyring)
@@ -44,7 +45,7 @@ export async function showUnlocked(
   next: string,
   show: DeskPage['show'],
 ): Promise<PageResponse> {
-  return (await show(request).catch(ifLocked(undefined))) ?? screenOf(request, { next })
+  return (await show(request).catch(ifLocked(undefined))) ?? drawUnlockForm(request, { next })
 }
 
 /** Handles a form, or asks for the passphrase that it needs. Tries the form's own passphrase first. */
@@ -55,15 +56,18 @@ export async function submitUnlocked(
 ): Promise<PageResponse> {
   const answer = await submit(request).catch(ifLocked(undefined))
   if (answer !== undefined) return answer
+
   const opened = await unlocked(request, 'registrar', form)
   if ('key' in opened) return submit(request)
-  const [id, election] = [randomUUID(), form.text('election')]
+
+  const id = randomUUID()
+  const election = form.text('election')
   waiting.set(request.keyring, { id, submit })
   const next = election === '' ? 'elections' : linkTo('election', { election })
-  return screenOf(request, { next, form: id }, form.exact('passphrase') === '' ? {} : opened.errors)
+  return drawUnlockForm(request, { next, form: id }, form.exact('passphrase') === '' ? {} : opened.errors)
 }
 
-async function screenOf(
+async function drawUnlockForm(
   request: DeskPageRequest,
   fields: Readonly<Record<string, string>>,
   errors: FieldErrors = {},

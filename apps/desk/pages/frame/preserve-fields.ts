@@ -7,7 +7,7 @@
  * The key under which the fields are kept in session storage. The entry is removed as soon as the page has
  * loaded.
  */
-const PLACE = 'typed'
+const STORAGE_KEY = 'typed'
 const FIELDS =
   'main :is(input:not([type="hidden"], [type="password"], [type="file"]), textarea:not([readonly]))'
 
@@ -40,13 +40,18 @@ export function hasChanges(form: HTMLFormElement): boolean {
 /** Saves the page's fields when `form` is submitted, and restores them after the page has reloaded. */
 export function preserveFields(form: HTMLFormElement): void {
   const page = location.pathname + location.search
-  const kept = JSON.parse(sessionStorage.getItem(PLACE) ?? 'null') as Typed | null
-  sessionStorage.removeItem(PLACE)
+  const stored = JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? 'null') as Typed | null
+  sessionStorage.removeItem(STORAGE_KEY)
+
   const now = fields()
-  if (kept?.page === page && kept.fields.length === now.length)
-    for (const [i, field] of now.entries()) fill(field, kept.fields[i] ?? null)
+  if (stored?.page === page && stored.fields.length === now.length)
+    for (const [i, field] of now.entries()) fill(field, stored.fields[i] ?? null)
+
   form.addEventListener('submit', () => {
-    sessionStorage.setItem(PLACE, JSON.stringify({ page, fields: fields().map(typedIn) } satisfies Typed))
+    sessionStorage.setItem(
+      STORAGE_KEY,
+      JSON.stringify({ page, fields: fields().map(typedIn) } satisfies Typed),
+    )
   })
 }
 

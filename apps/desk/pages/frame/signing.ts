@@ -67,22 +67,27 @@ export async function signingPage<P extends ActPlan>(
   const plan = await addConsequences(request, view.plan)
   const signing = { ...view, plan }
   const { next } = signing
-  const own = await heldKey(folder, plan.office)
-  if (own && isRemoved(await network!.knownOffices(), plan.office, own))
+
+  const ownKey = await heldKey(folder, plan.office)
+  if (ownKey && isRemoved(await network!.knownOffices(), plan.office, ownKey))
     return { title: signing.title, body: paragraph(texts.successor.removed) }
+
   const shown = form?.text(PLAN_FIELD)
-  if (!form || !shown) return screenOf(request, signing, {})
+  if (!form || !shown) return drawPlan(request, signing, {})
+
   // A double click sends the form twice. The second request then leads to the outcome of the first.
   const isRepeated = (): boolean => {
     const last = work.at(next)
     return last?.plan === shown && (last.state === 'running' || last.since > request.now)
   }
   if (isRepeated()) return { goTo: next }
-  if (shown !== hashOfPlan(plan)) return screenOf(request, signing, { '': texts.signing.changed })
+  if (shown !== hashOfPlan(plan)) return drawPlan(request, signing, { '': texts.signing.changed })
+
   const opened = await unlocked(request, plan.office, form)
-  if ('errors' in opened) return screenOf(request, signing, opened.errors)
+  if ('errors' in opened) return drawPlan(request, signing, opened.errors)
   if (isRepeated()) return { goTo: next }
-  if (work.at(next)?.state === 'running') return screenOf(request, signing, { '': texts.signing.busy })
+  if (work.at(next)?.state === 'running') return drawPlan(request, signing, { '': texts.signing.busy })
+
   const key = { ...opened.key, office: plan.office, path: keyPath(folder, plan.office) }
   await work.begin(
     next,
@@ -113,7 +118,7 @@ export function drawProblems({ texts }: DeskPageRequest, plan: ActPlan): readonl
   ]
 }
 
-async function screenOf<P extends ActPlan>(
+async function drawPlan<P extends ActPlan>(
   request: DeskPageRequest,
   signing: SigningView<P>,
   errors: FieldErrors,
@@ -124,12 +129,14 @@ async function screenOf<P extends ActPlan>(
   const canChange = fields.election && plan.problems.some(({ code }) => CHANGE_ADVISING.includes(code))
   const safer =
     canChange && paragraph(link(linkTo('changes', { election: fields.election! }), request.texts.plans.title))
+
   const form = postForm(signing.path, [
     hiddenFields({ ...fields, [PLAN_FIELD]: hashOfPlan(plan) }),
-    await effectOf(request, signing),
+    await drawEffect(request, signing),
     await unlockField(request, plan.office, errors),
     actions(button(signing.button)),
   ])
+
   return {
     title,
     errors,
@@ -141,20 +148,22 @@ async function screenOf<P extends ActPlan>(
 }
 
 /** Says who has signed, who must sign after this clerk, by when, and whether the act is final. */
-async function effectOf<P extends ActPlan>(
+async function drawEffect<P extends ActPlan>(
   { texts, folder, network }: DeskPageRequest,
   { signatures, canBeUndone }: SigningView<P>,
 ): Promise<PageContent> {
   const t = texts.signing
   if (signatures === undefined) return !canBeUndone && paragraph(t.final, { class: 'effect' })
+
   const { signed, awaited, missing, deadline } = signatures
   const format = formatOf(texts)
   const offices = (await network!.offices()).value
   const named = (keys: readonly Uint8Array[]): HtmlPart =>
     userText(format.names(keys.map((key) => offices?.nameOf('registrar', key) ?? toHex(key).slice(0, 16))))
-  const own = await heldKey(folder, 'registrar')
-  const others = awaited.filter((key) => own === undefined || !equalBytes(key, own))
+  const ownKey = await heldKey(folder, 'registrar')
+  const others = awaited.filter((key) => ownKey === undefined || !equalBytes(key, ownKey))
   const count = missing - (awaited.length - others.length)
+
   const rows = facts([
     signed.length > 0 && [t.signed, named(signed)],
     count > 0 && [t.awaited({ count, isSome: count < others.length }), named(others)],

@@ -25,7 +25,7 @@ export async function fetchZone(request: DeskPageRequest, uuid: string): Promise
 }
 
 /** Finds the zones for a list of elections. Reads only the newest records, because each takes a request. */
-export async function zonesOf(
+export async function loadZones(
   request: DeskPageRequest,
   uuids: readonly string[],
 ): Promise<ReadonlyMap<string, string>> {

@@ -36,13 +36,13 @@ import { button, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, type FieldErrors, linkTo } from '../page.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
-import { ELECTION_FILE, lettersIfAny, lettersIn, textKey } from './ready.ts'
+import { ELECTION_FILE, lettersIfAny, loadLetters, textKey } from './ready.ts'
 import { loadSettings, proposeSettings, settingsForm, takeSettings } from './settings.ts'
-import { sampleOf } from './text.ts'
+import { drawSample } from './text.ts'
 
 export const lettersPage: DeskPage = electionPage({
   path: 'letters',
-  show: screenOf,
+  show: drawLetters,
   actions: { reprint, printed: markPrinted, undo: markPrinted },
   submit: saveSettings,
 })
@@ -55,10 +55,11 @@ export const lettersFilePage: DeskPage = electionPage({
   path: 'letters-file',
   show: async (request, election) => {
     const { query, work } = request
-    const ready = await lettersIn(request, election, query.spares !== undefined)
-    if (query.sample !== undefined) return sampleOf(request.texts, ready)
-    const [from, upTo] = rangeOf(query, ready.voters.length)
+    const ready = await loadLetters(request, election, query.spares !== undefined)
+    if (query.sample !== undefined) return drawSample(request.texts, ready)
+    const [from, upTo] = findRange(query, ready.voters.length)
     if (!(from >= 0 && upTo <= ready.voters.length && from < upTo)) return unknownElection(request)
+
     const register = query.batch === undefined ? undefined : await loadChangedRegister(election)
     const isVoid = (code: string): boolean => register?.statusOfLetter(code).revoked !== undefined
     const key = ready.content.back && (await request.keyring.key('registrar'))
@@ -71,7 +72,7 @@ export const lettersFilePage: DeskPage = electionPage({
   },
 })
 
-function rangeOf(
+function findRange(
   { spares, letter, batch }: DeskPageRequest['query'],
   count: number,
 ): readonly [number, number] {
@@ -80,7 +81,7 @@ function rangeOf(
   return [(Number(batch) - 1) * LETTERS_IN_FILE_MAX, Math.min(Number(batch) * LETTERS_IN_FILE_MAX, count)]
 }
 
-async function screenOf(
+async function drawLetters(
   request: DeskPageRequest,
   election: DeskElection,
   errors: FieldErrors = {},
@@ -100,16 +101,19 @@ async function screenOf(
     return { ...common, body: paragraph(link(linkTo('letters', { election: progress.codesFrom }), t.again)) }
   if ((await FILE_GROUPS.codes.find(folder.path)).length === 0)
     return { ...common, body: paragraph(t.deleted) }
+
   const stored = await loadSettings(election)
   const isReady = progress.letters !== undefined && (await pathExists(join(folder.path, ELECTION_FILE)))
   const preset = isReady && stored ? stored : await proposeSettings(request, election)
   const editing = settingsForm(request, election, { stored, preset }, errors, sent)
   const outdated = outdatedListHtml(texts, election)
   if (!isReady) return { ...common, body: [outdated, editing] }
+
   const ready = await lettersIfAny(request, election)
   const doubts = ready?.doubts.map((doubt) => paragraph(messageText(doubt, texts.tag))) ?? []
   const lacksKey = withoutReturnKey(snapshot).length > 0
   const toKey = linkTo('return-key', { election: uuid })
+
   return {
     ...common,
     notices: [
@@ -129,7 +133,7 @@ async function screenOf(
         paragraph(texts.spares.printStory),
         paragraph(link(linkTo('letters-file', { election: uuid, spares: 1 }), texts.spares.print, NEW_TAB)),
       ],
-      batches(request, election, ready?.voters.length ?? progress.voters?.voters ?? 0),
+      drawBatches(request, election, ready?.voters.length ?? progress.voters?.voters ?? 0),
       task.state === 'done' &&
         !snapshot.files.lacksMailAddresses &&
         findTask(snapshot, 'mail')?.state === 'todo' &&
@@ -144,13 +148,14 @@ async function screenOf(
   }
 }
 
-function batches({ texts }: DeskPageRequest, { uuid, progress }: DeskElection, count: number): Html {
+function drawBatches({ texts }: DeskPageRequest, { uuid, progress }: DeskElection, count: number): Html {
   const t = texts.letters
-  const all = Array.from({ length: Math.ceil(count / LETTERS_IN_FILE_MAX) }, (_, i) => i + 1)
-  const next = all.find((batch) => !progress.printed.includes(batch))
+  const batches = Array.from({ length: Math.ceil(count / LETTERS_IN_FILE_MAX) }, (_, i) => i + 1)
+  const next = batches.find((batch) => !progress.printed.includes(batch))
+
   return list(
-    all.map((batch) => {
-      const [before, upTo] = rangeOf({ batch: String(batch) }, count)
+    batches.map((batch) => {
+      const [before, upTo] = findRange({ batch: String(batch) }, count)
       const isPrinted = progress.printed.includes(batch)
       return stack([
         linkButton(
@@ -196,7 +201,7 @@ async function saveSettings(
   const { uuid, folder } = election
   const isFirst = !(await pathExists(join(folder.path, ELECTION_FILE)))
   const errors = await takeSettings(request, election, form)
-  if (errors) return screenOf(request, election, errors, form)
+  if (errors) return drawLetters(request, election, errors, form)
 
   // A wording that exists before the first letters is that of an earlier election, and can name its dates.
   const { letters, letterTexts } = await folder.progress.read()

@@ -16,7 +16,7 @@ import type { DeskPageRequest } from '../page.ts'
 /** The file with the election's data for the letters, as `psephos election show --json` prints it. */
 export const ELECTION_FILE = 'election.json'
 
-export async function lettersIn(
+export async function loadLetters(
   { texts }: DeskPageRequest,
   election: DeskElection,
   spares = false,
@@ -24,6 +24,7 @@ export async function lettersIn(
   const { folder, progress } = election
   const { letters } = progress
   if (letters === undefined) throw new OfficeError('no-letters', texts.letters.settings)
+
   const record = election.slowest?.record
   const { timeZone } = election
   const { language, contact, page } = letters
@@ -45,6 +46,7 @@ export async function lettersIn(
     // Only letters for a web page, and the back with check numbers, have the office's contact details.
     ...((isPage || hasBack) && contact !== '' && { contact }),
   })
+
   const notice = {
     language: { tag: texts.tag, direction: LANGUAGES[texts.tag].direction },
     heading: texts.letters.private,
@@ -59,7 +61,7 @@ export async function lettersIfAny(
   election: DeskElection,
 ): Promise<ReadyLetters | undefined> {
   try {
-    return await lettersIn(request, election)
+    return await loadLetters(request, election)
   } catch (error) {
     if (isFailure(error)) return undefined
     throw error

@@ -74,35 +74,36 @@ export function settingsForm(
   form?: SubmittedForm,
 ): Html {
   const t = texts.letters
-  const textOf = (name: Exclude<keyof LetterSettings, 'isPreprinted'>): string =>
+  const shownValue = (name: Exclude<keyof LetterSettings, 'isPreprinted'>): string =>
     form?.text(name) ?? preset[name] ?? ''
-  const typed = (
+  const drawField = (
     name: 'page' | 'contact' | 'sender' | 'date',
     kind?: Pick<FormField, 'type' | 'more'>,
-  ): Html => field({ name, label: t[name], hint: t[`${name}Hint`], value: textOf(name), ...kind }, errors)
+  ): Html => field({ name, label: t[name], hint: t[`${name}Hint`], value: shownValue(name), ...kind }, errors)
+
   return electionForm('letters', election.uuid, [
     hidden('before', versionOf(stored ?? null)),
     choices({
       name: 'language',
       legend: t.language,
       hint: t.languageHint,
-      value: textOf('language'),
+      value: shownValue('language'),
       options: Object.entries(LANGUAGES).map(([value, { name }]) => ({
         value,
         text: html`<span lang="${value}">${name}</span>`,
       })),
     }),
-    typed('page'),
-    typed('contact', { more: { maxlength: CONTACT_LENGTH_MAX } }),
-    !hasNoPaper(election) && paperLocationField(texts, textOf('paperPlace')),
+    drawField('page'),
+    drawField('contact', { more: { maxlength: CONTACT_LENGTH_MAX } }),
+    !hasNoPaper(election) && paperLocationField(texts, shownValue('paperPlace')),
     foldedFields(texts.draft.more, [
-      typed('sender'),
+      drawField('sender'),
       checkbox(
         'preprinted',
         t.preprinted,
         form ? form.text('preprinted') === 'yes' : preset.isPreprinted === true,
       ),
-      typed('date', { type: 'date', more: { class: 'amount' } }),
+      drawField('date', { type: 'date', more: { class: 'amount' } }),
     ]),
     actions(button(t.make, 'settings')),
   ])
@@ -126,6 +127,7 @@ export async function takeSettings(
     isPreprinted: form.text('preprinted') === 'yes',
     paperPlace: form.text('paperPlace') || undefined,
   }
+
   const { page, sender, date } = letters
   if (page === '') return { page: t.noPage }
   if (/^http/i.test(page) && !parsePageAddress(page).ok)
@@ -135,6 +137,7 @@ export async function takeSettings(
   if (sender.length > SENDER_LENGTH_MAX) return { sender: t.tooLong({ most: SENDER_LENGTH_MAX }) }
   if (date !== '' && !isDay(date)) return { date: t.noDate }
   if (isOutdated(form, (await loadSettings(election)) ?? null, letters)) return { '': texts.changedElsewhere }
+
   const genesis = (await network!.offices()).value
   if (slowest === undefined || genesis === undefined) return { '': texts.errors['no-peer'] }
   const { client } = await network!.connection()
@@ -143,6 +146,7 @@ export async function takeSettings(
     warn: (text) => warnings.push(text),
   })
   if (warnings.length > 0 && !letters.isPreprinted) return { '': t.noLogo }
+
   await saveLetterSettings(folder, letters)
   await folder.keepShown({
     ...(papers && papersJson(papers)),

@@ -40,9 +40,9 @@ import { letterKind, lettersIfAny, textKey } from './ready.ts'
 
 const PATH = 'letter-text'
 
-export const letterTextPage: DeskPage = electionPage({ path: PATH, show: answerOf, submit: answerOf })
+export const letterTextPage: DeskPage = electionPage({ path: PATH, show: answerText, submit: answerText })
 
-async function answerOf(
+async function answerText(
   request: DeskPageRequest,
   election: DeskElection,
   form?: SubmittedForm,
@@ -52,6 +52,7 @@ async function answerOf(
   const ready = await lettersIfAny(request, election)
   if (ready === undefined || progress.letters === undefined)
     return { goTo: linkTo('letters', { election: uuid }) }
+
   const { isOneBallot, back } = ready.content
   const language = readLanguage(progress.letters.language, {
     oneBallot: isOneBallot,
@@ -60,19 +61,22 @@ async function answerOf(
   const usual = requireDefaultTemplate(language, letterKind(progress.letters)).trim()
   const key = textKey(progress.letters)
   const stored = progress.letterTexts?.[key] ?? usual
+
   if (form === undefined) {
     const notice = {
       rank: 'act',
       when: request.query.copied !== undefined,
       content: paragraph(texts.letters.text.copied),
     } as const
-    return { ...screenOf(texts, uuid, ready, { stored, text: stored }), notices: [notice] }
+    return { ...drawEditor(texts, uuid, ready, { stored, text: stored }), notices: [notice] }
   }
   // The usual text is only shown, so that the clerk's own text stays until they save.
-  if (form.text('does') === 'reset') return screenOf(texts, uuid, ready, { stored, text: usual })
+  if (form.text('does') === 'reset') return drawEditor(texts, uuid, ready, { stored, text: usual })
+
   const text = form.text('text')
-  const mistake = isOutdated(form, stored, text) ? texts.changedElsewhere : mistakeIn(texts, text, ready)
-  if (mistake !== undefined) return screenOf(texts, uuid, ready, { stored, text }, { text: mistake })
+  const mistake = isOutdated(form, stored, text) ? texts.changedElsewhere : findMistake(texts, text, ready)
+  if (mistake !== undefined) return drawEditor(texts, uuid, ready, { stored, text }, { text: mistake })
+
   await folder.progress.change((before) => {
     const { [key]: _, ...others } = before.letterTexts ?? {}
     return { ...before, letterTexts: text === usual ? others : { ...others, [key]: text } }
@@ -86,11 +90,12 @@ function columnsOf({ voters }: ReadyLetters): readonly string[] {
   return Object.keys(voters[0]?.columns ?? {}).filter((one) => one === 'weight' || !OWN_COLUMNS.includes(one))
 }
 
-function mistakeIn({ letters: t }: Texts, text: string, ready: ReadyLetters): string | undefined {
+function findMistake({ letters: t }: Texts, text: string, ready: ReadyLetters): string | undefined {
   if (text.length > LETTER_TEXT_LENGTH_MAX) return t.tooLong({ most: LETTER_TEXT_LENGTH_MAX })
   const template = readTemplate(text, columnsOf(ready), [])
   const line = template.ok ? undefined : /^line (\d+)/.exec(template.error.detail)?.[1]
   if (line !== undefined) return t.text.unknown({ line: text.split('\n')[Number(line) - 1]! })
+
   // A line with {contact} is left out if the office has no contact details.
   const blocks = template.ok ? dropLinesOf(template.value, 'contact') : []
   if (!hasField(blocks, 'credential')) return t.text.missing({ field: '{credential}' })
@@ -105,7 +110,7 @@ function placeField({ content }: ReadyLetters): LetterField {
 }
 
 /** Returns the first voter's letter with an invented code. */
-export function sampleOf(
+export function drawSample(
   { letters: t }: Texts,
   { content, voters, votersPapers }: ReadyLetters,
 ): DownloadResponse {
@@ -118,7 +123,7 @@ export function sampleOf(
   )
 }
 
-function screenOf(
+function drawEditor(
   texts: Texts,
   uuid: string,
   ready: ReadyLetters,
@@ -140,6 +145,7 @@ function screenOf(
     [placeField(ready)]: texts.letters.page,
     contact: texts.letters.contact,
   })
+
   return {
     title: t.title,
     back: [back, texts.elections.tasks.letters],

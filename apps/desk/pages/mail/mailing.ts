@@ -47,19 +47,19 @@ import {
 } from '../page.ts'
 import { TRIAL_CODE } from '../trial/draft.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
-import { decide, needLetters, outcomes } from './outcomes.ts'
+import { drawLetterless, drawOutcomes, takeOutcome } from './outcomes.ts'
 import { type MailingView, mailingForm, serverFirst } from './parts.ts'
 import { missingSecret, rememberSecret, secretFrom, secretPrompt } from './secret.ts'
 import {
+  createWriter,
+  drawProgress,
   LEFT_TO_RIGHT_MARK,
   mailingUrl,
   pause,
-  progressScreen,
   startSending,
   tryNow,
-  writerOf,
 } from './sending.ts'
-import { notYetText, obstacleText, sentTextOf, textOf } from './view.ts'
+import { loadMailText, loadSentText, notYetText, obstacleText } from './view.ts'
 
 export const mailingPage: DeskPage = electionPage({
   path: 'mailing',
@@ -67,12 +67,12 @@ export const mailingPage: DeskPage = electionPage({
     const mailing = mailingOf(election, request.query.mailing ?? '')
     if (mailing === undefined) return unknownElection(request)
     const mails = await loadMail(request, election)
-    return progressScreen(request, mails, mailing) ?? screenOf(request, mails, mailing)
+    return drawProgress(request, mails, mailing) ?? drawMailing(request, mails, mailing)
   },
   submit,
 })
 
-async function screenOf(
+async function drawMailing(
   request: DeskPageRequest,
   mails: ElectionMail,
   mailing: Mailing,
@@ -97,21 +97,22 @@ async function screenOf(
         ]),
       ],
     }
+
   return {
     ...common,
     body: [
       workReport(request, mailingUrl(mails, mailing)),
       outdatedListHtml(texts, election),
       mailing === 'cast' && paragraph(t.cast.complaints),
-      outcomes(request, { mails, mailing, errors, form }),
-      mailing === 'codes' && needLetters(request, mails),
-      await nextStep(request, { mails, mailing, errors, form }),
+      drawOutcomes(request, { mails, mailing, errors, form }),
+      mailing === 'codes' && drawLetterless(request, mails),
+      await drawNextStep(request, { mails, mailing, errors, form }),
     ],
   }
 }
 
 /** Draws the next step towards sending: setting up the server, writing the text, or checking an example. */
-async function nextStep(request: DeskPageRequest, view: MailingView): Promise<Html> {
+async function drawNextStep(request: DeskPageRequest, view: MailingView): Promise<Html> {
   const { mails, mailing, form } = view
   const t = request.texts.mail
   const { recipients, record, server, settings } = mails
@@ -120,33 +121,36 @@ async function nextStep(request: DeskPageRequest, view: MailingView): Promise<Ht
   const isOver = isForSome(mailing) && record.isDone(mailing)
   const waiting = isOver ? [] : waitingAmong(recipients, mailing, record)
   const [first] = waiting
+
   const obstacle =
     obstacleText(request, mails) ??
     (isInTime(mails, mailing) ? undefined : (notYetText(request, mails, mailing) ?? t.isOver)) ??
     (first === undefined ? t.nobodyWaits : undefined)
   if (obstacle !== undefined || first === undefined) return paragraph(obstacle)
   if (!server.isTested) return serverFirst(request.texts, mails)
+
   const isWrong = form?.text('does') === 'text'
   return settings.texts[mailing] === undefined || isWrong
-    ? writing(request, view)
-    : example(request, view, first, waiting.length)
+    ? drawEditor(request, view)
+    : drawExample(request, view, first, waiting.length)
 }
 
-async function writing(
+async function drawEditor(
   request: DeskPageRequest,
   { mails, mailing, errors, form }: MailingView,
 ): Promise<Html> {
   const t = request.texts.mail
-  const ready = await textOf(request, mails, mailing)
+  const ready = await loadMailText(request, mails, mailing)
   const typed = (name: keyof MailText): string =>
     form?.names.includes(name) ? form.exact(name) : ready[name]
   const { election, page, settings } = mails
   const isUnchanged = settings.texts[mailing] === undefined
   const isSilent = page === '' && isUnchanged && mailing !== 'cast'
-  const own = await votersTexts(request, election.progress.letters)
+  const voterTexts = await votersTexts(request, election.progress.letters)
   const query = { election: election.uuid, mailing }
+
   return stack([
-    isUnchanged && textLanguageForm(request.texts, own, { page: 'mailing', id: 'text', query }),
+    isUnchanged && textLanguageForm(request.texts, voterTexts, { page: 'mailing', id: 'text', query }),
     isSilent && panel(withLink(t.noPage, linkTo('letters', { election: election.uuid }), t.toLetters)),
     mailingForm(mails, mailing, [
       hidden('before', versionOf(settings.texts[mailing] ?? null)),
@@ -167,11 +171,15 @@ async function writing(
 }
 
 /** Returns the version of the e-mail's text and the mail server's settings, which the clerk approves with the example. */
-async function seenIn(request: DeskPageRequest, mails: ElectionMail, mailing: Mailing): Promise<string> {
-  return versionOf([await textOf(request, mails, mailing), mails.server])
+async function loadSeenVersion(
+  request: DeskPageRequest,
+  mails: ElectionMail,
+  mailing: Mailing,
+): Promise<string> {
+  return versionOf([await loadMailText(request, mails, mailing), mails.server])
 }
 
-async function example(
+async function drawExample(
   request: DeskPageRequest,
   { mails, mailing, errors }: MailingView,
   first: MailRecipient,
@@ -180,11 +188,12 @@ async function example(
   const { texts } = request
   const { server } = mails
   const t = texts.mail
-  const write = await writerOf(mails, mailing, await sentTextOf(request, mails, mailing), TRIAL_CODE)
+  const write = await createWriter(mails, mailing, await loadSentText(request, mails, mailing), TRIAL_CODE)
   const mail = await write({
     ...first,
     papers: mails.election.members.map(({ record }) => record.draft.name),
   })
+
   const forSome = { absent: t.sendAbsent, cast: t.cast.send }
   const sendText = isForSome(mailing) ? forSome[mailing] : t.send({ count, mailing })
   return stack([
@@ -199,12 +208,12 @@ async function example(
     ]),
     mailing === 'codes' && paragraph(texts.letters.falseCode),
     details(t.changeText, [
-      await writing(request, { mails, mailing, errors }),
+      await drawEditor(request, { mails, mailing, errors }),
       mailingForm(mails, mailing, [button(texts.resetText, 'reset', 'plain')]),
     ]),
     paragraph(t.sendStory({ minutes: Math.max(1, Math.ceil(count / server.pace)) })),
     mailingForm(mails, mailing, [
-      hidden('seen', await seenIn(request, mails, mailing)),
+      hidden('seen', await loadSeenVersion(request, mails, mailing)),
       secretPrompt(request, server, errors),
       actions(button(sendText, 'send')),
     ]),
@@ -219,6 +228,7 @@ async function submit(
   const { work } = request
   const mailing = mailingOf(election, form.text('mailing'))
   if (mailing === undefined) return unknownElection(request)
+
   const mails = await loadMail(request, election)
   const file = mailFile(mails.election.folder)
   const pageUrl = mailingUrl(mails, mailing)
@@ -227,6 +237,7 @@ async function submit(
   // While e-mails are being sent, the page only offers "pause" and "try-now". Any other form comes from an
   // outdated page, so ignore it.
   if (work.at(pageUrl)?.state === 'running' && does !== 'pause' && does !== 'try-now') return goOn
+
   switch (does) {
     case 'agree':
       await file.change((before) => ({ ...before, agreed: [...new Set([...before.agreed, mailing])] }))
@@ -241,9 +252,9 @@ async function submit(
       const errors = Object.entries(mailTextErrors(mailing, text, mails.election.name)).map(
         ([name, fault]) => [name, words[fault]] as const,
       )
-      if (errors.length > 0) return screenOf(request, mails, mailing, Object.fromEntries(errors), form)
+      if (errors.length > 0) return drawMailing(request, mails, mailing, Object.fromEntries(errors), form)
       if (isOutdated(form, mails.settings.texts[mailing] ?? null, text))
-        return screenOf(request, mails, mailing, { '': request.texts.changedElsewhere }, form)
+        return drawMailing(request, mails, mailing, { '': request.texts.changedElsewhere }, form)
       await file.change((before) => ({ ...before, texts: { ...before.texts, [mailing]: text } }))
       return goOn
     }
@@ -256,8 +267,8 @@ async function submit(
     case 'send':
       return send(request, mails, mailing, form)
     default: {
-      const errors = await decide(request, mails, mailing, form)
-      return errors === undefined ? goOn : screenOf(request, mails, mailing, errors, form)
+      const errors = await takeOutcome(request, mails, mailing, form)
+      return errors === undefined ? goOn : drawMailing(request, mails, mailing, errors, form)
     }
   }
 }
@@ -270,10 +281,12 @@ async function send(
 ): Promise<PageResponse> {
   const { texts, folder } = request
   if (!isReady(mails, mailing)) return { goTo: mailingUrl(mails, mailing) }
-  if (form.text('seen') !== (await seenIn(request, mails, mailing)))
-    return screenOf(request, mails, mailing, { '': texts.mail.changedElsewhere })
+  if (form.text('seen') !== (await loadSeenVersion(request, mails, mailing)))
+    return drawMailing(request, mails, mailing, { '': texts.mail.changedElsewhere })
+
   const password = await secretFrom(request, mails.server, form)
-  if (password === undefined) return screenOf(request, mails, mailing, missingSecret(request, mails.server))
+  if (password === undefined)
+    return drawMailing(request, mails, mailing, missingSecret(request, mails.server))
   rememberSecret(folder, mails.server, password)
   await startSending(request, mails, { mailing, password })
   return { goTo: mailingUrl(mails, mailing) }

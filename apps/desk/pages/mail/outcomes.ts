@@ -42,14 +42,15 @@ function votersWith(
 }
 
 /** Shows what has happened to a mailing's e-mails. Returns undefined if sending has not begun. */
-export function outcomes(request: DeskPageRequest, view: MailingView): Html | undefined {
+export function drawOutcomes(request: DeskPageRequest, view: MailingView): Html | undefined {
   const { mails, mailing, errors, form } = view
   const t = request.texts.mail
   const { record } = mails
   const count = (what: MailState['what']): number => votersWith(mails, mailing, what).length
   const unsure = votersWith(mails, mailing, 'sending')
-  if (record.progressOf(mailing).settled + unsure.length + heldUp(mails, mailing).length === 0)
+  if (record.progressOf(mailing).settled + unsure.length + listHeldUp(mails, mailing).length === 0)
     return undefined
+
   const shown = (['handed', 'refused', 'returned'] as const).filter((what) => count(what) > 0)
   return stack([
     unsure.length > 0 &&
@@ -67,8 +68,8 @@ export function outcomes(request: DeskPageRequest, view: MailingView): Html | un
     heading(t.result),
     shown.length > 0 && facts(shown.map((what) => [t.states[what], count(what)])),
     remark(t.resultStory),
-    later(request, mails, mailing),
-    refused(request, mails, mailing),
+    drawHeldUp(request, mails, mailing),
+    drawRefused(request, mails, mailing),
     record.isDone(mailing) &&
       (mailing === 'reminder' || mailing === 'absent') &&
       mailingForm(mails, mailing, [
@@ -106,7 +107,7 @@ export function namesHtml(
 }
 
 /** Lists the voters who need a letter, because their codes cannot be sent by e-mail. */
-export function needLetters(request: DeskPageRequest, mails: ElectionMail): Html | undefined {
+export function drawLetterless(request: DeskPageRequest, mails: ElectionMail): Html | undefined {
   const t = request.texts.mail
   const { recipients, record, election } = mails
   const voters = recipients.filter(({ voter, address }) => {
@@ -126,25 +127,25 @@ function reasonFor({ record }: ElectionMail, mailing: Mailing, { voter }: MailRe
 }
 
 /** Returns the voters whose e-mails wait again after a failure that is not the fault of their addresses. */
-function heldUp(mails: ElectionMail, mailing: Mailing): readonly MailRecipient[] {
+function listHeldUp(mails: ElectionMail, mailing: Mailing): readonly MailRecipient[] {
   return votersWith(mails, mailing, 'waiting').filter((one) => reasonFor(mails, mailing, one) !== undefined)
 }
 
 /** Says which e-mails wait again, and why. A fault of the sender goes first, because it needs action. */
-function later(request: DeskPageRequest, mails: ElectionMail, mailing: Mailing): Html | undefined {
+function drawHeldUp(request: DeskPageRequest, mails: ElectionMail, mailing: Mailing): Html | undefined {
   const t = request.texts.mail
   const reason = (one: MailRecipient): string => reasonFor(mails, mailing, one) ?? ''
-  const all = heldUp(mails, mailing)
-  const blocked = all.filter((one) => classifyReply(reason(one), 'message').cause === 'sender')
-  const [voters, text] = blocked.length > 0 ? [blocked, t.blocked] : [all, t.later]
+  const waiting = listHeldUp(mails, mailing)
+  const blocked = waiting.filter((one) => classifyReply(reason(one), 'message').cause === 'sender')
+  const [voters, text] = blocked.length > 0 ? [blocked, t.blocked] : [waiting, t.later]
   if (voters[0] === undefined) return undefined
   return stack([
     panel(text({ count: voters.length, reason: reason(voters[0]) }), { dir: 'auto' }),
-    details(t.whoWaits, [namesHtml(request, all, (one) => `${one.address}: ${reason(one)}`)]),
+    details(t.whoWaits, [namesHtml(request, waiting, (one) => `${one.address}: ${reason(one)}`)]),
   ])
 }
 
-function refused(request: DeskPageRequest, mails: ElectionMail, mailing: Mailing): Html | undefined {
+function drawRefused(request: DeskPageRequest, mails: ElectionMail, mailing: Mailing): Html | undefined {
   const t = request.texts.mail
   const voters = votersWith(mails, mailing, 'refused')
   if (voters.length === 0) return undefined
@@ -159,7 +160,7 @@ function refused(request: DeskPageRequest, mails: ElectionMail, mailing: Mailing
  * Handles the buttons that {@link outcomes} draws. Returns the form errors to show, or undefined if the page
  * should be reloaded.
  */
-export async function decide(
+export async function takeOutcome(
   { texts }: DeskPageRequest,
   mails: ElectionMail,
   mailing: Mailing,
@@ -173,6 +174,7 @@ export async function decide(
   ): Promise<undefined> => {
     for (const { voter } of voters) await book.note({ what, mailing, voter })
   }
+
   switch (form.text('does')) {
     case 'was-sent':
       return noteAll(votersWith(mails, mailing, 'sending'), 'handed')
@@ -200,12 +202,15 @@ async function noteReturned(
   const { server, settings, election } = mails
   const book = mailLogOf(election.folder)
   const quoted = [server.from, server.replyTo, ...Object.values(settings.texts[mailing] ?? {})].join('\n')
-  const [failed, innocent] = [findFailedAddresses(text, quoted), findInnocentAddresses(text, quoted)]
+  const failed = findFailedAddresses(text, quoted)
+  const innocent = findInnocentAddresses(text, quoted)
+
   // The clerk can also give up an e-mail that is held up again and again.
-  const tried = [...votersWith(mails, mailing, 'handed'), ...heldUp(mails, mailing)].map(
+  const tried = [...votersWith(mails, mailing, 'handed'), ...listHeldUp(mails, mailing)].map(
     ({ voter, address = '' }) => ({ voter, key: addressKey(address) }),
   )
   const returned = tried.filter(({ key }) => failed.has(key) || innocent.has(key))
+
   for (const { voter, key } of returned) {
     const reason = innocent.get(key)
     await book.note(
@@ -214,6 +219,7 @@ async function noteReturned(
         : { what: 'waiting', mailing, voter, reason },
     )
   }
+
   if (returned.length > 0) return undefined
   const named = extractAddresses(text)
   return { returned: tried.some(({ key }) => named.has(key)) ? t.noneFailed : t.noneFound }

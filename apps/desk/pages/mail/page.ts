@@ -33,26 +33,28 @@ import { notYetText, obstacleText } from './view.ts'
 
 export const mailPage: DeskPage = electionPage({
   path: 'mail',
-  show: async (request, election) => screenOf(request, await loadMail(request, election)),
+  show: async (request, election) => drawOverview(request, await loadMail(request, election)),
   submit: markReached,
 })
 
-function screenOf(request: DeskPageRequest, mails: ElectionMail): DeskScreen {
+function drawOverview(request: DeskPageRequest, mails: ElectionMail): DeskScreen {
   const { texts, work } = request
   const { election, recipients, record, server } = mails
   const t = texts.mail
   const title = texts.elections.tasks.mail
   const obstacle = obstacleText(request, mails)
   if (obstacle !== undefined) return { title, body: paragraph(obstacle) }
+
   const without = recipients.filter(({ address }) => address === undefined)
   if (without.length === recipients.length) return { title, body: paragraph(t.noAddresses) }
-  const standing = (mailing: Mailing): string => {
+  const describeState = (mailing: Mailing): string => {
     const { settled, voters } = record.progressOf(mailing)
     if (work.at(mailingUrl(mails, mailing))?.state === 'running' || (voters > 0 && !record.isDone(mailing)))
       return t.handedOver({ settled, all: voters })
     if (record.isDone(mailing)) return t.done
     return notYetText(request, mails, mailing) ?? t.states.waiting
   }
+
   return {
     title,
     body: [
@@ -81,7 +83,7 @@ function screenOf(request: DeskPageRequest, mails: ElectionMail): DeskScreen {
       list(
         mailingsOf(election).map((mailing) =>
           stack([
-            rowLink(mailingUrl(mails, mailing), t.mailings[mailing], standing(mailing)),
+            rowLink(mailingUrl(mails, mailing), t.mailings[mailing], describeState(mailing)),
             mailing === 'notice' && remark(t.noticeHint),
           ]),
         ),
@@ -114,6 +116,7 @@ function drawUnreached(
 ): PageContent {
   const t = texts.mail
   const { uuid } = election
+
   const rows = recipients.flatMap(({ name, id, voter, address = '' }): readonly Html[] => {
     const failure = record.failures.get(voter)
     if (failure === undefined || failure.isReached) return []

@@ -65,12 +65,12 @@ export async function secretFrom(
   form: SubmittedForm,
 ): Promise<string | undefined> {
   const signIn = signInOf(server)
-  const given = {
+  const typed = {
     password: form.exact('password'),
     microsoft: form.text('microsoft'),
     google: new TextDecoder().decode((await form.file('google'))?.bytes),
   }
-  return given[signIn] || (knownSecret(folder, server) ?? (server.user === '' ? '' : undefined))
+  return typed[signIn] || (knownSecret(folder, server) ?? (server.user === '' ? '' : undefined))
 }
 
 /** Returns the form error for a missing secret. */

@@ -29,7 +29,7 @@ import { button } from '../frame/fields.ts'
 import { type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 import { mailingForm } from './parts.ts'
 import { withSecret } from './secret.ts'
-import { isWebPage, sentTextOf } from './view.ts'
+import { isWebPage, loadSentText } from './view.ts'
 
 /** Returns the URL of a mailing's page. The URL also identifies the background job that sends the mailing. */
 export function mailingUrl({ election }: ElectionMail, mailing: Mailing): string {
@@ -72,17 +72,19 @@ export async function startSending(
   const { mailing, password, only } = order
   const pageUrl = mailingUrl(mails, mailing)
   if (work.at(pageUrl)?.state === 'running') return
+
   const controls: Controls = { pause: new AbortController() }
   running.set(work, (running.get(work) ?? new Map<string, Controls>()).set(pageUrl, controls))
-  const text = await sentTextOf(request, mails, mailing)
+  const text = await loadSentText(request, mails, mailing)
   // The key can lock long before a mailing ends, so the codes are read now.
-  const mailTo = await writerOf(mails, mailing, text)
+  const mailTo = await createWriter(mails, mailing, text)
+
   await work.begin(pageUrl, async (reporter) => {
     const ends = { pause: controls.pause.signal, stop: reporter.signal() }
     let current = mails
     for (;;) {
       const book = mailLogOf(current.election.folder)
-      const recipients = await recipientsOf(request, current, order, reporter)
+      const recipients = await fetchRecipients(request, current, order, reporter)
       if (only !== undefined && recipients.length > 0)
         await book.note({ what: 'waiting', mailing, voter: only.voter })
       const job = {
@@ -94,6 +96,7 @@ export async function startSending(
         server: current.server,
         password,
       }
+
       const lastHandedAt = (await book.read()).handedAt(mailing)
       try {
         return await withSecret(folder, () => sendMailing(job, ends))
@@ -134,7 +137,7 @@ async function reload(
 }
 
 /** Returns the recipients of a mailing: all voters, those who have not voted yet, or those with a ballot. */
-async function recipientsOf(
+async function fetchRecipients(
   { network }: DeskPageRequest,
   { election, recipients }: ElectionMail,
   { mailing, only }: SendRequest,
@@ -143,6 +146,7 @@ async function recipientsOf(
   const asked = only === undefined ? recipients : [only]
   // The e-mail `cast` would be false for a voter without a ballot, so even a single one is checked.
   if (mailing !== 'cast' && (mailing !== 'absent' || only !== undefined)) return asked
+
   const { client } = await network!.connection()
   const people = await fetchParticipation(client, election, reporter)
   if (mailing === 'cast') {
@@ -150,6 +154,7 @@ async function recipientsOf(
     if (voted.length === 0) warn(reporter, (t) => t.cast.none)
     return voted
   }
+
   const absent = new Set(people.filter(({ way }) => way === 'none').map(({ credential }) => credential))
   return recipients.filter(({ voter }) => absent.has(voter))
 }
@@ -166,7 +171,7 @@ const RIGHT_TO_LEFT = /[\p{Script=Arabic}\p{Script=Hebrew}]/u
  * Returns a function that composes the e-mail for a given voter. Reads the voting codes only if this is the
  * `codes` mailing.
  */
-export async function writerOf(
+export async function createWriter(
   mails: ElectionMail,
   mailing: Mailing,
   text: MailText,
@@ -191,13 +196,14 @@ export async function writerOf(
 }
 
 /** Shows a mailing's progress and a button to pause it. Undefined if the mailing is not being sent. */
-export function progressScreen(
+export function drawProgress(
   { texts, work }: DeskPageRequest,
   mails: ElectionMail,
   mailing: Mailing,
 ): DeskScreen | undefined {
   const pageUrl = mailingUrl(mails, mailing)
   if (work.at(pageUrl)?.state !== 'running') return undefined
+
   const t = texts.mail
   const { settled, voters } = mails.record.progressOf(mailing)
   const isBusy = running.get(work)?.get(pageUrl)?.retry !== undefined

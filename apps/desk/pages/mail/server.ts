@@ -51,14 +51,16 @@ export const mailServerPage: DeskPage = {
   path: 'mail-server',
   show: async (request) => {
     const { election = '', to = '' } = request.query
-    const pageUrl = placeOf(election, to)
+    const pageUrl = pageUrlOf(election, to)
     const settings = await serverFile(request.folder).read()
-    return workingScreen(request, pageUrl) ?? screenOf(request, election, to, { settings, stored: settings })
+    return (
+      workingScreen(request, pageUrl) ?? drawSettings(request, election, to, { settings, stored: settings })
+    )
   },
   submit,
 }
 
-const placeOf = (election: string, to: string): string => linkTo('mail-server', { election, to })
+const pageUrlOf = (election: string, to: string): string => linkTo('mail-server', { election, to })
 
 /** The settings to show in the form, and the stored settings. */
 interface Shown {
@@ -66,7 +68,7 @@ interface Shown {
   readonly stored: MailServer
 }
 
-function screenOf(
+function drawSettings(
   request: DeskPageRequest,
   election: string,
   to: string,
@@ -76,9 +78,10 @@ function screenOf(
   const { texts, work } = request
   const t = texts.mailServer
   const back = linkTo('mail', { election })
-  const pageUrl = placeOf(election, to)
+  const pageUrl = pageUrlOf(election, to)
   const hasArrived = to !== '' && work.at(pageUrl)?.state === 'done' && settings.isTested === true
   const editing = serverForm(request, election, { settings, stored }, to, errors)
+
   return {
     title: t.title,
     back: [back, texts.elections.tasks.mail],
@@ -107,7 +110,7 @@ export function serverForm(
     paragraph(t.story),
     electionFileForm('mail-server', election, [
       hidden('before', versionOf(valuesOf(stored))),
-      fieldsOf(texts, settings, errors),
+      drawFields(texts, settings, errors),
       signInFields(request, settings, errors),
       field(
         { name: 'to', label: t.to, value: to || settings.replyTo || settings.from, more: ADDRESS },
@@ -120,7 +123,7 @@ export function serverForm(
 
 const ADDRESS = { autocomplete: 'email', inputmode: 'email', spellcheck: 'false' }
 
-function fieldsOf(texts: Texts, settings: MailServer, errors: FieldErrors): Html {
+function drawFields(texts: Texts, settings: MailServer, errors: FieldErrors): Html {
   const t = texts.mailServer
   const { host, port, encryption, user, from, name, replyTo, pace } = settings
   const number = { type: 'number', more: { class: 'short', min: 1 } } as const
@@ -141,6 +144,7 @@ function fieldsOf(texts: Texts, settings: MailServer, errors: FieldErrors): Html
       more: { ...VERBATIM, autocomplete: 'username' },
     },
   ]
+
   return stack([
     first.map((one) => field(one, errors)),
     choices(
@@ -172,6 +176,7 @@ function signInFields(request: DeskPageRequest, settings: MailServer, errors: Fi
     microsoft: 'Microsoft 365 (OAuth)',
     google: 'Google Workspace (OAuth)',
   }
+
   return block({ class: 'part' }, [
     choices({
       name: 'signIn',
@@ -195,22 +200,25 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
   const file = serverFile(folder)
   const server = settingsFrom(form)
   const password = await secretFrom(request, server, form)
+
   const errors = {
-    ...mistakesOf(texts, server, to),
+    ...findMistakes(texts, server, to),
     ...(password === undefined && missingSecret(request, server)),
   }
   const stored = await file.read()
   const isLate = isOutdated(form, valuesOf(stored), valuesOf(server))
   const wrong = isLate ? { '': texts.changedElsewhere, ...errors } : errors
   if (password === undefined || Object.keys(wrong).length > 0)
-    return screenOf(request, election, to, { settings: server, stored }, wrong)
+    return drawSettings(request, election, to, { settings: server, stored }, wrong)
+
   const change = (isTested: boolean): Promise<ServerSettings> =>
     file.change((before) => ({ ...before, ...server, isTested }))
   await change(false)
   rememberSecret(folder, server, password)
-  const pageUrl = placeOf(election, to)
+
+  const pageUrl = pageUrlOf(election, to)
   await work.begin(pageUrl, async () => {
-    await sendTest(request, server, password, to)
+    await sendTestMail(request, server, password, to)
     await change(true)
   })
   return { goTo: pageUrl }
@@ -244,7 +252,7 @@ function settingsFrom(form: SubmittedForm): MailServer {
   }
 }
 
-function mistakesOf(texts: Texts, server: MailServer, to: string): FieldErrors {
+function findMistakes(texts: Texts, server: MailServer, to: string): FieldErrors {
   const t = texts.mailServer.faults
   const { host, port, from, replyTo, pace, oauth } = server
   const isNumber = (value: number, max: number): boolean =>
@@ -265,7 +273,7 @@ function mistakesOf(texts: Texts, server: MailServer, to: string): FieldErrors {
   }
 }
 
-async function sendTest(
+async function sendTestMail(
   { texts, folder }: DeskPageRequest,
   server: MailServer,
   password: string,

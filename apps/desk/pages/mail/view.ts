@@ -29,7 +29,7 @@ export function notYetText(
 }
 
 /** Returns the text that the clerk wrote for a mailing, or else the default text in the voters' language. */
-export async function textOf(
+export async function loadMailText(
   request: DeskPageRequest,
   mails: ElectionMail,
   mailing: Mailing,
@@ -37,11 +37,13 @@ export async function textOf(
   const { election, settings, page, contact } = mails
   const written = settings.texts[mailing]
   if (written !== undefined) return written
+
   const record = election.slowest?.record
   const { timeZone } = election
   const texts = await votersTexts(request, election.progress.letters)
   const time = (ms = 0): string => createTimeWriter(texts, timeZone)(ms)
-  const [safePage, safeContact] = [disableFields(page), disableFields(contact)]
+  const safePage = disableFields(page)
+  const safeContact = disableFields(contact)
   const provisions = record && provisionsOf(record)
   const closes = time(record && announcedEnd(closingOf(record), timeZone))
   const facts = {
@@ -59,6 +61,7 @@ export async function textOf(
     contact: safeContact,
     hasContact: safeContact !== '',
   }
+
   const { subject, text } = texts.mail.ready[mailing === 'absent' ? 'reminder' : mailing]
   const isInvitation = mailing === 'notice' || mailing === 'codes'
   const about = [
@@ -81,12 +84,12 @@ export function isWebPage({ page }: Pick<ElectionMail, 'page'>): boolean {
 }
 
 /** Returns the text as it is sent. In a practice, subject and body say so, whatever the clerk has written. */
-export async function sentTextOf(
+export async function loadSentText(
   request: DeskPageRequest,
   mails: ElectionMail,
   mailing: Mailing,
 ): Promise<MailText> {
-  const { subject, text } = await textOf(request, mails, mailing)
+  const { subject, text } = await loadMailText(request, mails, mailing)
   if (!request.network?.trust.genesis.practice) return { subject, text }
   const { title, notice } = (await votersTexts(request, mails.election.progress.letters)).practice
   return { subject: `[${title}] ${subject}`, text: `${notice}\n\n${text}` }

@@ -17,20 +17,20 @@ import { button, electionFileForm, field, hidden } from '../frame/fields.ts'
 import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
 import { serverFirst } from './parts.ts'
 import { missingSecret, rememberSecret, secretFrom, secretPrompt } from './secret.ts'
-import { mailingUrl, progressScreen, startSending } from './sending.ts'
+import { drawProgress, mailingUrl, startSending } from './sending.ts'
 
 export const mailVoterPage: DeskPage = electionPage({
   path: 'mail-voter',
   show: async (request, election) => {
     const { mailing = '', voter = '' } = request.query
-    const found = await find(request, election, mailing, voter)
-    if (found === undefined) return unknownElection(request)
-    return progressScreen(request, found.mails, found.mailing) ?? screenOf(request, found)
+    const resend = await findRecipient(request, election, mailing, voter)
+    if (resend === undefined) return unknownElection(request)
+    return drawProgress(request, resend.mails, resend.mailing) ?? drawForm(request, resend)
   },
   submit,
 })
 
-interface Found {
+interface Resend {
   readonly mails: ElectionMail
   readonly mailing: Mailing
   readonly recipient: MailRecipient
@@ -40,20 +40,21 @@ interface Found {
  * Finds a voter in the register. Returns undefined if the voter or the mailing is unknown. The caller must
  * then stop, because a mailing without a specific recipient goes to all voters.
  */
-async function find(
+async function findRecipient(
   request: DeskPageRequest,
   election: DeskElection,
   name: string,
   voter: string,
-): Promise<Found | undefined> {
-  const [mails, mailing] = [await loadMail(request, election), mailingOf(election, name)]
+): Promise<Resend | undefined> {
+  const mails = await loadMail(request, election)
+  const mailing = mailingOf(election, name)
   const recipient = mails.recipients.find((one) => one.voter === voter)
   return mailing === undefined || recipient === undefined ? undefined : { mails, mailing, recipient }
 }
 
-function screenOf(
+function drawForm(
   request: DeskPageRequest,
-  { mails, mailing, recipient }: Found,
+  { mails, mailing, recipient }: Resend,
   errors: FieldErrors = {},
   typed = recipient.address ?? recipient.email ?? '',
 ): DeskScreen {
@@ -62,6 +63,7 @@ function screenOf(
   const { record, server } = mails
   const { name, id, voter } = recipient
   const more = { inputmode: 'email', spellcheck: 'false', autocomplete: 'off' }
+
   return {
     title: t.one,
     back: [mailingUrl(mails, mailing), t.mailings[mailing]],
@@ -94,12 +96,14 @@ async function submit(
   form: SubmittedForm,
 ): Promise<PageResponse> {
   const { texts, folder, work } = request
-  const found = await find(request, election, form.text('mailing'), form.text('voter'))
-  if (found === undefined) return unknownElection(request)
-  const { mails, mailing, recipient } = found
+  const resend = await findRecipient(request, election, form.text('mailing'), form.text('voter'))
+  if (resend === undefined) return unknownElection(request)
+
+  const { mails, mailing, recipient } = resend
   const { voter } = recipient
   const pageUrl = mailingUrl(mails, mailing)
   if (!isReady(mails, mailing) || work.at(pageUrl)?.state === 'running') return { goTo: pageUrl }
+
   const typed = form.text('address')
   const address = extractAddress(typed)
   const password = await secretFrom(request, mails.server, form)
@@ -107,7 +111,8 @@ async function submit(
     ...(address === undefined && { address: texts.badAddress }),
     ...(password === undefined && missingSecret(request, mails.server)),
   }
-  if (address === undefined || password === undefined) return screenOf(request, found, errors, typed)
+  if (address === undefined || password === undefined) return drawForm(request, resend, errors, typed)
+
   rememberSecret(folder, mails.server, password)
   const book = mailLogOf(mails.election.folder)
   if (address !== recipient.address) await book.note({ what: 'address', voter, address })

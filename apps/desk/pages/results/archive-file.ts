@@ -72,8 +72,8 @@ async function collectFiles(
   const files = [...(await seriesReportFile(election.folder))]
   for (const [i, { draft }] of recordsOf(election).entries()) {
     const paper = await loadElection(request, draft.uuid)
-    const own = paper ? await collectOwnFiles(request, paper) : []
-    files.push(...own.map((file) => ({ ...file, name: `${i + 1}/${file.name}` })))
+    const paperFiles = paper ? await collectOwnFiles(request, paper) : []
+    files.push(...paperFiles.map((file) => ({ ...file, name: `${i + 1}/${file.name}` })))
   }
   return files
 }

@@ -58,7 +58,7 @@ import { drawRecount } from './result.ts'
 
 export const archivingPage: DeskPage = electionPage({
   path: 'put-away',
-  show: screenOf,
+  show: drawArchiving,
   actions: {
     archived: ({ now }, election) => remember(election, { archivedAt: now }),
     undo: (_, election) => remember(election, { archivedAt: undefined }),
@@ -73,13 +73,13 @@ export const archivingPage: DeskPage = electionPage({
 export const destroyPage: DeskPage = electionPage({
   path: 'destroy',
   show: async (request, election) => {
-    const id = placeIn(request.query.what)
-    return id === undefined ? unknownElection(request) : asking(request, election, id)
+    const id = findFileGroup(request.query.what)
+    return id === undefined ? unknownElection(request) : confirmDeletion(request, election, id)
   },
   submit: destroy,
 })
 
-function placeIn(text: string | undefined): FileGroupId | undefined {
+function findFileGroup(text: string | undefined): FileGroupId | undefined {
   return (Object.keys(FILE_GROUPS) as readonly FileGroupId[]).find((id) => id === text)
 }
 
@@ -103,9 +103,13 @@ function mayBeContested(record: ElectionRecord): boolean {
 }
 
 /** Returns the day from which a group of private files can be deleted, such as `2027-06-14`. */
-async function dayOf(id: FileGroupId, folder: ElectionFolder, record: ElectionRecord): Promise<string> {
-  const own = await FILE_GROUPS[id].until?.(folder)
-  if (own !== undefined && own !== '') return own
+async function loadDeletionDay(
+  id: FileGroupId,
+  folder: ElectionFolder,
+  record: ElectionRecord,
+): Promise<string> {
+  const until = await FILE_GROUPS[id].until?.(folder)
+  if (until !== undefined && until !== '') return until
   if (mayBeContested(record) && FILE_GROUPS[id].isEvidence)
     return contestDay(await afterwardsFile(folder).read(), record)
   const end = hasEndedWithoutResult(record)
@@ -114,7 +118,7 @@ async function dayOf(id: FileGroupId, folder: ElectionFolder, record: ElectionRe
   return isoTime(end).slice(0, 10)
 }
 
-async function screenOf(
+async function drawArchiving(
   request: DeskPageRequest,
   election: DeskElection,
   errors: FieldErrors = {},
@@ -125,6 +129,7 @@ async function screenOf(
   const record = slowest?.record
   const common = { title: texts.elections.tasks['put-away'], errors }
   if (!isOver(record)) return { ...common, body: paragraph(stillNeeded(request, election)) }
+
   const after = await afterwardsFile(folder).read()
   return {
     ...common,
@@ -134,10 +139,10 @@ async function screenOf(
           link(`${linkTo('result', { election: election.uuid })}#notice`, texts.afterwards.result.announce),
         ),
         heading(t.keep),
-        await keeping(request, election, after),
+        await drawKeeping(request, election, after),
       ],
       heading(t.destroy),
-      await destroying(request, election, record, after, errors),
+      await drawDeletions(request, election, record, after, errors),
       details(t.elsewhere, [list(t.elsewhereList), partiesHtml(request, election)]),
     ],
   }
@@ -151,7 +156,7 @@ function stillNeeded(request: DeskPageRequest, election: DeskElection): string {
     : texts.afterwards.putAway.stillNeeded({ until: formatOf(texts).time(closingOf(record)) })
 }
 
-async function keeping(
+async function drawKeeping(
   request: DeskPageRequest,
   election: DeskElection,
   after: ClosingSteps,
@@ -180,7 +185,7 @@ async function keeping(
   ]
 }
 
-async function destroying(
+async function drawDeletions(
   request: DeskPageRequest,
   election: DeskElection,
   record: ElectionRecord,
@@ -197,12 +202,13 @@ async function destroying(
     if (left.includes(id))
       return withDetailBelow(
         link(linkTo('destroy', { election: uuid, what: id }), name),
-        t.from({ day: formatOf(texts).day(await dayOf(id, folder, record)) }),
+        t.from({ day: formatOf(texts).day(await loadDeletionDay(id, folder, record)) }),
       )
     return deletedAt === undefined
       ? undefined
       : withDetailBelow(name, texts.deletedOn({ time: formatOf(texts).time(deletedAt) }))
   })
+
   return stack([
     paragraph(left.length === 0 ? t.nothingLeft : t.destroyStory),
     list(await Promise.all(rows), 'rows'),
@@ -238,11 +244,11 @@ async function setContestDay(
 ): FormOutcome {
   const until = form.text('until')
   if (!/^\d{4}-\d\d-\d\d$/.test(until) || Number.isNaN(Date.parse(until)))
-    return screenOf(request, election, { until: request.texts.afterwards.putAway.noDay })
+    return drawArchiving(request, election, { until: request.texts.afterwards.putAway.noDay })
   return remember(election, { contestUntil: until })
 }
 
-async function asking(
+async function confirmDeletion(
   request: DeskPageRequest,
   election: DeskElection,
   id: FileGroupId,
@@ -250,10 +256,11 @@ async function asking(
   const { uuid, folder, slowest } = election
   const { texts, now } = request
   const t = texts.afterwards.putAway
-  const place = texts.afterwards.places[id]
+  const group = texts.afterwards.places[id]
   const record = slowest?.record
   const back = [linkTo('put-away', { election: uuid }), texts.elections.tasks['put-away']] as const
-  const common = { title: place.name, ...(isOver(record) && { back }) }
+  const common = { title: group.name, ...(isOver(record) && { back }) }
+
   if (!mayDelete(election, id)) {
     const isKeyNeeded = id === 'codes' && withoutReturnKey(election.snapshot).length > 0
     return {
@@ -261,17 +268,18 @@ async function asking(
       body: paragraph(isKeyNeeded ? texts.digits.key.first : stillNeeded(request, election)),
     }
   }
-  const day = await dayOf(id, folder, record!)
+
+  const day = await loadDeletionDay(id, folder, record!)
   const warning = isOver(record) ? t.early({ day: formatOf(texts).day(day) }) : texts.letters.beforeDeleting
   return {
     ...common,
     notices: [{ rank: 'know', when: !isOver(record) || now < Date.parse(day), content: paragraph(warning) }],
     body: [
-      paragraph(place.loss),
+      paragraph(group.loss),
       id === 'codes' && hasDigits(election.snapshot) && paragraph(texts.digits.deletion),
       id === 'codes' && paragraph(texts.safekeeping.backup.remains),
       paragraph(texts.signing.final, { class: 'effect' }),
-      electionForm('destroy', uuid, [hidden('what', id), actions(button(place.destroy))]),
+      electionForm('destroy', uuid, [hidden('what', id), actions(button(group.destroy))]),
     ],
   }
 }
@@ -281,9 +289,10 @@ async function destroy(
   election: DeskElection,
   form: SubmittedForm,
 ): Promise<PageResponse> {
-  const id = placeIn(form.text('what'))
+  const id = findFileGroup(form.text('what'))
   if (id === undefined) return unknownElection(request)
-  if (!mayDelete(election, id)) return asking(request, election, id)
+  if (!mayDelete(election, id)) return confirmDeletion(request, election, id)
+
   for (const folder of await findFoldersToClear(request, election))
     await destroyFileGroup(folder, id, request.now)
   const isArchiving = id !== 'codes' || findTask(election.snapshot, 'put-away')?.obstacle === undefined

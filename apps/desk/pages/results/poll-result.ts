@@ -36,7 +36,7 @@ export const pollResultPage: DeskPage = { path: 'poll-result', show }
  * Returns warnings about a poll's electorates (groups of voters). The warnings name each electorate that has
  * no result, lacks the totals of its paper ballots, or has a different description from the first electorate.
  */
-export function gapsOf(
+export function describeGaps(
   texts: Texts,
   { members: electorates, otherDescriptions }: Pick<GroupResult, 'members' | 'otherDescriptions'>,
 ): readonly string[] {
@@ -62,52 +62,60 @@ async function show(request: DeskPageRequest): Promise<PageResponse> {
   if (poll === undefined && problem !== undefined)
     return { title: t.ofAll, back, body: errorHtml(texts, problem) }
   if (poll?.kind !== 'poll') return unknownElection(request)
+
   const counted = await asResult(countGroup(poll))
   if (!counted.ok) return { title: t.ofAll, back, body: errorHtml(texts, counted.error) }
 
   const { record } = poll.members[0]!.read
   const subject = { name: poll.name, timeZone: await electionZone(request, record.draft.uuid, record) }
-  return about(request, subject, async (local) => ({ back, ...(await resultOf(local, counted.value)) }))
+  return about(request, subject, async (local) => ({ back, ...(await drawSum(local, counted.value)) }))
 }
 
-async function resultOf(request: DeskPageRequest, poll: GroupResult): Promise<PageResponse> {
+async function drawSum(request: DeskPageRequest, poll: GroupResult): Promise<PageResponse> {
   const { id } = poll
   const records = currentRecords(poll)
   const { texts, query } = request
   const t = texts.afterwards.result
   if (poll.otherQuestions !== undefined)
     return { title: t.ofAll, body: panelOf([textOf(otherQuestionsMessage(poll.otherQuestions), texts.tag)]) }
+
   const parts = records.map((record) =>
     loadFigures(new ElectionFolder(request.folder, record.draft.uuid), record),
   )
   const sum = addFigures(await Promise.all(parts))
   if (sum === undefined) return { title: t.ofAll, body: paragraph(t.notYet) }
   const figures = { ...sum, uuid: id, name: poll.name }
+
   if (query.file === 'table')
-    return savedFile('result.xlsx', await resultTable(texts, figures, gapsOf(texts, poll)))
+    return savedFile('result.xlsx', await resultTable(texts, figures, describeGaps(texts, poll)))
   const files = writeRecountFiles(figures)
   const file = files.find(({ name }) => name === query.file)
   if (file !== undefined) return savedFile(file.name, file.content[0])
+
   const { page } = await presentSettings(request)
-  const own = await votersTexts(request)
+  const voterTexts = await votersTexts(request)
   const notice = await noticeText(
-    own,
+    voterTexts,
     figures,
-    formatOf(own).time(Math.max(...records.map(closingOf))),
+    formatOf(voterTexts).time(Math.max(...records.map(closingOf))),
     page[0],
   )
-  const warnings = [...gapsOf(own, poll), ...(await loneWarnings(request, own, poll.selected))]
+  const warnings = [
+    ...describeGaps(voterTexts, poll),
+    ...(await loneWarnings(request, voterTexts, poll.selected)),
+  ]
+
   return {
     title: t.ofAll,
     body: [
-      panelOf(gapsOf(texts, poll)),
+      panelOf(describeGaps(texts, poll)),
       await summaryHtml(texts, figures),
       paragraph(linkButton(linkTo('poll-result', { poll: id, file: 'table' }), t.saveTable, 'secondary')),
       files.length > 0 && [
         paragraph(t.otherPrograms),
         list(files.map(({ name }) => link(linkTo('poll-result', { poll: id, file: name }), name))),
       ],
-      announcementHtml(request, own, {
+      announcementHtml(request, voterTexts, {
         parts: [notice, ...warnings],
         page: 'poll-result',
         query: { poll: id },

@@ -10,8 +10,8 @@ import type { PublicFile } from '../../model/public-files.ts'
 export function writeRecountFiles(
   figures: ElectionFigures,
 ): readonly (PublicFile & { readonly content: readonly [Uint8Array] })[] {
-  return decide(figures).questions.flatMap((one, i) =>
-    Object.entries(writersOf(one, figures)).map(([ending, write]) => {
+  return decide(figures).questions.flatMap((question, i) =>
+    Object.entries(createWriters(question, figures)).map(([ending, write]) => {
       const [name, bytes] = [`question-${i + 1}.${ending}`, utf8(write())]
       return { id: name, name, bytes: bytes.length, content: [bytes] as const }
     }),
@@ -22,12 +22,17 @@ export function writeRecountFiles(
  * Returns the writers of a question's files, by their endings. A question without a verdict has none, because
  * another program would name winners from them.
  */
-function writersOf(one: DecidedQuestion, figures: ElectionFigures): Readonly<Record<string, () => string>> {
-  const { verdict } = one
-  const title = one.question.question
-  if (one.kind === 'numbers') {
+function createWriters(
+  decided: DecidedQuestion,
+  figures: ElectionFigures,
+): Readonly<Record<string, () => string>> {
+  const { verdict } = decided
+  const title = decided.question.question
+  if (decided.kind === 'numbers') {
     if (verdict.kind !== 'count' || verdict.status === 'tied') return {}
-    return { ...createBallotWriters(one, figures, title) }
+    return { ...createBallotWriters(decided, figures, title) }
   }
-  return isBudget(one) && verdict.kind === 'budget' ? { pb: () => formatBudgetFile(one, figures) } : {}
+  return isBudget(decided) && verdict.kind === 'budget'
+    ? { pb: () => formatBudgetFile(decided, figures) }
+    : {}
 }

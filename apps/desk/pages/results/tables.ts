@@ -94,7 +94,7 @@ export async function summaryHtml(texts: Texts, figures: ElectionFigures): Promi
 export async function decisionHtml(texts: Texts, decision: DecidedElection): Promise<Html> {
   const view = await viewOf(texts, decision, isolated)
   const questions = view.questions.map(
-    (one) => html`<h2>${userText(one.question)}</h2>${drawingHtml(drawQuestion(one))}`,
+    (question) => html`<h2>${userText(question.question)}</h2>${drawingHtml(drawQuestion(question))}`,
   )
   const turnout = html`${heading(texts.afterwards.result.turnout)}${drawingHtml(paragraphs(view.turnout))}`
   return html`${drawingHtml(paragraphs(view.finality))}${questions}${turnout}`
@@ -137,22 +137,25 @@ export async function resultTable(
   const decision = decide(figures)
   const { turnout } = decision
   const view = await viewOf(texts, decision, oneLine)
+
   const cells = ({ electronic, paper, sum }: VoteAmounts, scale = 1): readonly (string | number)[] =>
     [electronic, paper, sum].map((one) => (one === undefined ? '' : Number(one) / scale))
-  const votes = decision.questions.flatMap((one, i) => {
+  const votes = decision.questions.flatMap((decided, i) => {
     const { question, headline } = view.questions[i]!
-    if (one.kind === 'numbers') return headline.map((line) => [question, line, '', '', ''])
-    return inChoiceOrder(one.rows).map((row) => [
+    if (decided.kind === 'numbers') return headline.map((line) => [question, line, '', '', ''])
+    return inChoiceOrder(decided.rows).map((row) => [
       question,
       rowName(row, texts.paperTotals.blank),
       ...cells(row, decision.rules?.weightScale),
     ])
   })
+
   const { eligible = 0 } = turnout
   const { share, offRoll } = turnoutShare(decision, formatOf(texts))
   // With voters who are not on the roll, the share does not follow from the rows above it.
   const sentences = [...(offRoll > 0n ? view.turnout : []), ...view.finality, ...notes]
   const { columns } = (await loadVerdictTexts(texts.tag)).verdict
+
   return encodeWorkbook(
     [t.question, t.answer, columns.electronic, columns.paper, columns.sum],
     [
@@ -187,6 +190,7 @@ export async function noticeText(
     const votes = table === undefined ? [] : noticeLines(texts, table, decision.columns.length - 1)
     return [question, ...headline, ...reasons, ...votes, ...count].map(oneLine).join('\n')
   })
+
   return [
     ...(figures.organiser === undefined ? [] : [oneLine(figures.organiser.name)]),
     t.noticeBegin({ election: oneLine(figures.name), ended }),

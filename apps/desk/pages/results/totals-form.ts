@@ -59,7 +59,7 @@ import { broughtHtml, paperHeading } from './totals-parts.ts'
 import { differencesTable, type LabelledNumbers, rowLabel } from './totals-tables.ts'
 
 /** Draws the form with what this person has typed so far. It omits all on which the two people agree. */
-export function typingScreen(
+export function drawTypingForm(
   { texts }: DeskPageRequest,
   { uuid }: DeskElection,
   papers: readonly TotalsProgress[],
@@ -67,14 +67,15 @@ export function typingScreen(
 ): Html {
   const t = texts.paperTotals
   const person = personOf(papers[0]!.typed)
-  const isOnce = papers.every((one) => one.isOnce)
+  const isOnce = papers.every((paper) => paper.isOnce)
   const withLines = papers.filter(({ sheet, typed }) => rankedLeft(sheet, typed).length > 0)
   const isLong = withLines.length > 0 || papers.length > 1
   const isCorrecting = !isOnce && withLines.some(({ typed }) => typed.compared !== undefined)
+
   const status = { role: 'status', id: 'saving', 'data-saved': texts.saved, 'data-unsaved': texts.unsaved }
   const form = [
     hiddenFields({ ...formVersions(papers) }),
-    papers.map((one) => [paperHeading(one), sheetFields(texts, one, errors)]),
+    papers.map((paper) => [paperHeading(paper), sheetFields(texts, paper, errors)]),
     actions(
       button(isOnce ? t.check : t[`${person}Done`], 'type'),
       isLong && button(texts.save, 'save', 'secondary'),
@@ -82,9 +83,10 @@ export function typingScreen(
     isLong && paragraph('', status),
     fileFields(texts, papers, errors),
   ]
-  const notes = papers.flatMap((one) => {
-    const own = stack([disagreement(texts, one), broughtHtml(texts, one)])
-    return own.text === '' ? [] : [paperHeading(one), own]
+
+  const notes = papers.flatMap((paper) => {
+    const note = stack([drawDisagreement(texts, paper), broughtHtml(texts, paper)])
+    return note.text === '' ? [] : [paperHeading(paper), note]
   })
   return stack([
     notes.length > 0 && largePanel(notes),
@@ -107,7 +109,7 @@ function sheetFields(
   const t = texts.paperTotals
   const rows = rowsLeft(sheet, typed)
   const fields = typed.drafts?.[personOf(typed)] ?? {}
-  const fieldOf = (row: TotalsRow): Html => {
+  const drawField = (row: TotalsRow): Html => {
     const label = labelParts(sheet, row, t).join()
     // Turn off autocomplete, so that the browser does not suggest what the other person typed.
     const more = { class: 'short', inputmode: rowScale(sheet, row) ? 'text' : 'numeric', autocomplete: 'off' }
@@ -116,14 +118,15 @@ function sheetFields(
       field({ name: prefix + row.key, label, value: fields[row.key] ?? '', more }, errors),
     )
   }
+
   const groups = sheet.questions.map(({ question }, i) => {
     const lines = rankedLeft(sheet, typed)
       .filter(({ index }) => index === i)
       .map((one) => linesField(texts, { ...one, key: prefix + one.key }, fields[one.key] ?? '', errors))
-    const content = [...lines, ...rows.filter((row) => row.question === i).map(fieldOf)]
+    const content = [...lines, ...rows.filter((row) => row.question === i).map(drawField)]
     return content.length > 0 && fieldGroup(html`<strong>${userText(question)}</strong>`, content)
   })
-  return [rows.filter(({ question }) => question === undefined).map(fieldOf), groups]
+  return [rows.filter(({ question }) => question === undefined).map(drawField), groups]
 }
 
 /** Draws the field for the ballots of a ranked or graded question, below an example with its answers. */
@@ -136,6 +139,7 @@ function linesField(texts: Texts, { key, question }: RankedField, value: string,
   const example = question.answers.map((_, i) => start[i] ?? 0)
   const labels = labelsOf(question)
   const boxes = boxesOf(example, labels)
+
   const shown = (line: string, meaning: Html | string): LabelledValue => [
     html`<code dir="ltr">${line}</code>`,
     meaning,
@@ -144,6 +148,7 @@ function linesField(texts: Texts, { key, question }: RankedField, value: string,
     grade === labels[i] ? grade : `${labels[i]} = ${grade}`,
   )
   const more = { autocomplete: 'off', spellcheck: 'false' }
+
   return stack([
     paragraph(t.linesStory({ kind })),
     list(question.answers.map(userText)),
@@ -183,11 +188,12 @@ function fileFields(
 }
 
 /** Names the numbers and ballots on which the two people disagreed. */
-function disagreement(texts: Texts, { sheet, typed }: TotalsProgress): PageContent {
+function drawDisagreement(texts: Texts, { sheet, typed }: TotalsProgress): PageContent {
   const t = texts.paperTotals
   const { compared, settled } = typed
   // Release 0.5 stored only the settled numbers.
   if (compared === undefined && (sheet.hasDetails || Object.keys(settled).length === 0)) return undefined
+
   const places = rowsLeft(sheet, typed).map((row) => rowLabel(texts, sheet, row))
   const tables = rankedLeft(sheet, typed).map(({ key, question }) => {
     const differences = lineDifferences(question, compared?.first?.[key] ?? '', compared?.second?.[key] ?? '')
@@ -203,6 +209,7 @@ function disagreement(texts: Texts, { sheet, typed }: TotalsProgress): PageConte
     })
     return differencesTable(texts, [userText(question.question), t.firstPerson, t.secondPerson], rows)
   })
+
   return [
     places.length > 0 && [paragraph(t.differ), list(places)],
     tables.length > 0 && [paragraph(t.linesDiffer), tables],
@@ -222,6 +229,7 @@ export function typingErrors(texts: Texts, counting: TotalsProgress, fields: Tot
       .trim()
     errors[row.key] = `${label}: ${scale ? t.noVotes({ step: votesText(1, scale) }) : t.noNumber}`
   }
+
   for (const { key, question } of rankedLeft(sheet, typed)) {
     const unread = linesIn(question, fields[key] ?? '').filter(({ pile }) => pile === undefined)
     const named = unread.slice(0, PAPER_ERRORS_MAX).map(({ line, text }) => t.unreadLine({ line, text }))
@@ -232,11 +240,12 @@ export function typingErrors(texts: Texts, counting: TotalsProgress, fields: Tot
       : t.lineNeedsGrades({ count, grades: labels.join(' ') })
     if (named.length > 0) errors[key] = [...named, needs].join(' ')
   }
+
   if (Object.keys(errors).length > 0) return errors
-  return impossibleIn(texts, counting, totalsOf(sheet, takeOnce(sheet, typed, fields))!)
+  return findImpossible(texts, counting, totalsOf(sheet, takeOnce(sheet, typed, fields))!)
 }
 
-function impossibleIn(
+function findImpossible(
   { paperTotals: t, tag }: Texts,
   { record, sheet, typed }: TotalsProgress,
   totals: PaperTotals,
@@ -245,8 +254,9 @@ function impossibleIn(
   const left = rankedLeft(sheet, typed)
   const keyOf = (question?: number): string =>
     (left.find(({ index }) => index === question) ?? rows.find((row) => row.question === question))?.key ?? ''
+
   const refused = totalsWarnings(record, totals).filter(isRefused)
-  const found = refused.map(({ field: path, message }) => {
+  const errors = refused.map(({ field: path, message }) => {
     const question = path && Number(path[1])
     if (question === undefined || !rankedOf(sheet).some(({ index }) => index === question))
       return [keyOf(question), textOf(message, tag)]
@@ -258,5 +268,5 @@ function impossibleIn(
     }
     return [keyOf(question), t.otherSum(sums)]
   })
-  return Object.fromEntries(found)
+  return Object.fromEntries(errors)
 }

@@ -78,6 +78,7 @@ export function totalsStatusHtml(
     const plan = planTotals(one.record, one.registrar, own.totals, snapshot.now)
     return { one, totals: own.totals, fate, plan, isDisputed: fate !== 'agreed' && plan.rivals.length > 0 }
   })
+
   const isUniform = parts.every(({ fate }) => fate === parts[0]!.fate)
   const verdicts = {
     agreed: t.agreed,
@@ -87,6 +88,7 @@ export function totalsStatusHtml(
     'over-roll': textOf((all) => all.totals['over-roll'], texts.tag),
   }
   const task = findTask(snapshot, 'totals')
+
   return stack([
     isUniform && lead(verdicts[parts[0]!.fate]),
     task && awaitedHtml(request, election, task),

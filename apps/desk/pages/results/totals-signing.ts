@@ -91,7 +91,7 @@ export async function answerSigning(
       papers.some(({ typed }) => typed.files) &&
         details(
           texts.details,
-          papers.map((one) => broughtHtml(texts, one)),
+          papers.map((paper) => broughtHtml(texts, paper)),
         ),
       // Below the button, so that the clerk does not take these totals for the ones to sign.
       totals.parts.map(
@@ -183,12 +183,12 @@ function drawTotals(
 
   return [
     paragraph(papers.some(({ typed }) => typed.files) ? t.sameWithFile : story),
-    papers.map((one, i) => [
-      paperHeading(one),
-      totalsHtml(texts, one.sheet, plans[i]!.content.totals),
-      rivalsHtml(texts, election, one, plans[i]!),
+    papers.map((paper, i) => [
+      paperHeading(paper),
+      totalsHtml(texts, paper.sheet, plans[i]!.content.totals),
+      rivalsHtml(texts, election, paper, plans[i]!),
       plans[i]!.replaced && paragraph(t.replaces),
-      restartForm(texts, election, one),
+      restartForm(texts, election, paper),
     ]),
     later.length > 0 && paragraph(html`${t.later} ${listed(namesOf(later))}`),
     papers.some(({ sheet }) => rankedOf(sheet).length > 0) && paragraph(t.published),

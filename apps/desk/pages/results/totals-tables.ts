@@ -66,6 +66,7 @@ export function totalsHtml(texts: Texts, sheet: CountingSheet, totals: PaperTota
         listed(labelParts(sheet, figure, t)),
         valueText(texts, figure.value, rowScale(sheet, figure)),
       ])
+
   return stack([
     cellsOf(undefined).map(([label, value]) => paragraph(html`${label}: <strong>${value}</strong>`)),
     sheet.questions.map(({ question }, i) => {

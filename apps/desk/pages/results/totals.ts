@@ -33,7 +33,7 @@ import type { SubmittedForm } from '../forms.ts'
 import { actions, link, type PageContent, paragraph } from '../frame/components.ts'
 import { autosaveResponse } from '../frame/downloads.ts'
 import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
-import { fileKey, typingErrors, typingScreen } from './totals-form.ts'
+import { drawTypingForm, fileKey, typingErrors } from './totals-form.ts'
 import { restartForm, totalsStatusHtml } from './totals-parts.ts'
 import { answerSigning } from './totals-signing.ts'
 
@@ -43,7 +43,7 @@ const OUTCOMES = ['totals', 'paper', 'release']
 export const totalsPage: DeskPage = electionPage({
   path: 'totals',
   show: showTotals,
-  actions: { restart, sign, quietly },
+  actions: { restart, sign, quietly: autosave },
   submit: takeTyped,
   waitsFor: OUTCOMES,
 })
@@ -61,8 +61,8 @@ async function showTotals(
   const { texts } = request
   const { snapshot } = election
   const t = texts.paperTotals
-  const all = await loadCountings(request.folder, snapshot)
-  if (all.length === 0) {
+  const papers = await loadCountings(request.folder, snapshot)
+  if (papers.length === 0) {
     const task = findTask(snapshot, 'totals')
     const other = task?.obstacle === undefined ? t.ofOthers : texts.elections.obstacles[task.obstacle]
     const record = election.slowest?.record
@@ -78,18 +78,19 @@ async function showTotals(
       body: [paragraph(why), task && awaitedHtml(request, election, task)],
     }
   }
-  const open = papersToType(all)
-  if (open.length === 0 && all.some(({ step }) => step === 'sign'))
-    return answerSigning(request, election, all)
-  const stated = all.filter(({ step }) => step === 'stated')
+
+  const open = papersToType(papers)
+  if (open.length === 0 && papers.some(({ step }) => step === 'sign'))
+    return answerSigning(request, election, papers)
+  const stated = papers.filter(({ step }) => step === 'stated')
   const areAgreed = open.length > 0 && open.every(({ record }) => agreedTotals(record) !== undefined)
   return {
     title: open[0]?.step === 'second' ? t.secondTitle : texts.elections.tasks.totals,
     errors,
     notices: [{ rank: 'know', when: areAgreed, content: paragraph(t.agreed) }],
     body: [
-      open.length > 0 && typingScreen(request, election, open, errors),
-      open.map((one) => hasEntries(one.typed) && restartForm(texts, election, one)),
+      open.length > 0 && drawTypingForm(request, election, open, errors),
+      open.map((paper) => hasEntries(paper.typed) && restartForm(texts, election, paper)),
       open.length > 0 && drawOtherWays(request, election),
       stated.length > 0 && totalsStatusHtml(request, election, stated),
     ],
@@ -120,7 +121,7 @@ function restart({ folder }: DeskPageRequest, { snapshot }: DeskElection, form: 
 }
 
 /** Returns the papers of a form; none if another window has taken a step since the form was drawn. */
-async function papersSeen(
+async function loadSeenPapers(
   { folder }: DeskPageRequest,
   { snapshot }: DeskElection,
   form: SubmittedForm,
@@ -135,14 +136,14 @@ function fieldsOf({ sheet, typed, prefix }: TotalsProgress, form: SubmittedForm)
 }
 
 /** Saves the form while a person types. The answer has no version if another window has saved since. */
-function quietly(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
+function autosave(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
   return inFormTurn(request.folder, async () => {
-    const open = await papersSeen(request, election, form)
+    const open = await loadSeenPapers(request, election, form)
     if (open.length === 0 || form.text('version') !== formVersions(open).version) return autosaveResponse()
-    const saved = open.map(async (one) => {
-      const typed = withDraft(one.typed, fieldsOf(one, form))
-      if (versionOf(typed) !== versionOf(one.typed)) await one.file.change(() => typed)
-      return { ...one, typed }
+    const saved = open.map(async (paper) => {
+      const typed = withDraft(paper.typed, fieldsOf(paper, form))
+      if (versionOf(typed) !== versionOf(paper.typed)) await paper.file.change(() => typed)
+      return { ...paper, typed }
     })
     return autosaveResponse(formVersions(await Promise.all(saved)).version)
   })
@@ -150,7 +151,7 @@ function quietly(request: DeskPageRequest, election: DeskElection, form: Submitt
 
 async function takeTyped(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
   const errors = await inFormTurn(request.folder, async () =>
-    saveForm(request, await papersSeen(request, election, form), form),
+    saveForm(request, await loadSeenPapers(request, election, form), form),
   )
   return Object.keys(errors).length === 0 ? undefined : showTotals(request, election, errors)
 }
@@ -162,14 +163,15 @@ async function saveForm(
   form: SubmittedForm,
 ): Promise<FieldErrors> {
   const parts = await Promise.all(
-    open.map(async (one) => ({
-      ...one,
-      fields: fieldsOf(one, form),
-      ...(await filesIn(request, one, form)),
+    open.map(async (paper) => ({
+      ...paper,
+      fields: fieldsOf(paper, form),
+      ...(await takeFiles(request, paper, form)),
     })),
   )
   const hasFiles = parts.some(({ files, refused }) => Object.keys({ ...files, ...refused }).length > 0)
   const isDone = form.text('does') !== 'save' && !hasFiles
+
   // An empty paper is not counted yet, which differs from zeros. A form that changes nothing is a mistake.
   const empty = parts.filter(({ typed, fields }) => areBlank(fields) && !hasEntries(typed))
   const skipped = empty.length < parts.length || empty.some(({ typed }) => typed.isAgain) ? empty : []
@@ -179,6 +181,7 @@ async function saveForm(
     for (const [key, text] of Object.entries(isDone ? typingErrors(request.texts, part, fields) : refused))
       errors[key && prefix + key] ??= prefix === '' ? text : `${record.draft.name}: ${text}`
   }
+
   const endsTurn = isDone && Object.keys(errors).length === 0
   for (const part of parts) {
     const { sheet, fields, piles, files, isOnce } = part
@@ -194,7 +197,7 @@ async function saveForm(
 }
 
 /** Reads the ballot files of a form. */
-async function filesIn(
+async function takeFiles(
   { texts }: DeskPageRequest,
   { record, sheet, typed, prefix }: TotalsProgress,
   form: SubmittedForm,
@@ -202,6 +205,7 @@ async function filesIn(
   const refused: Record<string, string> = {}
   const piles: Record<string, string> = {}
   const files: Record<string, BroughtFile> = {}
+
   for (const ranked of takesFiles(sheet, typed) ? rankedOf(sheet) : []) {
     const file = await form.file(prefix + fileKey(ranked))
     if (file === undefined) continue
@@ -221,6 +225,8 @@ async function sign(request: DeskPageRequest, election: DeskElection, form: Subm
   const goTo = pages.find((page) => request.work.at(page)?.state === 'running')
   if (goTo !== undefined) return { goTo }
 
-  const all = await loadCountings(request.folder, election.snapshot)
-  return all.some(({ step }) => step === 'sign') ? answerSigning(request, election, all, form) : undefined
+  const papers = await loadCountings(request.folder, election.snapshot)
+  return papers.some(({ step }) => step === 'sign')
+    ? answerSigning(request, election, papers, form)
+    : undefined
 }

@@ -26,7 +26,7 @@ const PATH = 'calls'
 export const callsPage: DeskPage = electionPage({
   path: PATH,
   show,
-  actions: { count: counting(1), undo: counting(-1) },
+  actions: { count: createCounter(1), undo: createCounter(-1) },
 })
 
 /** Links to this page; undefined if the election has no return codes. */
@@ -48,11 +48,13 @@ export async function callsOf({ folder, snapshot }: DeskElection): Promise<numbe
 async function show({ texts }: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
   const { uuid, folder, snapshot } = election
   if (!hasDigits(snapshot)) return { goTo: linkTo('election', { election: uuid }) }
+
   const t = texts.digits.calls
   const { calls = 0 } = await afterwardsFile(folder).read()
   const running = recordsOf(election).filter(isBeforeClosing)
   const until = running.length > 0 && formatOf(texts).time(Math.min(...running.map(closingOf)))
   const canTest = findTask(snapshot, 'return-key')?.state === 'done'
+
   return {
     title: t.title,
     body: [
@@ -87,7 +89,7 @@ function counterHtml(texts: Texts, uuid: string, records: readonly ElectionRecor
   ])
 }
 
-function counting(step: 1 | -1): FormAction {
+function createCounter(step: 1 | -1): FormAction {
   return async (_, { uuid, folder, snapshot }) => {
     if (!hasDigits(snapshot)) return undefined
     await afterwardsFile(folder).change((after) => ({

@@ -38,6 +38,7 @@ async function show(
   const tasks = linkTo('election', { election: uuid })
   const task = findTask(election.snapshot, PATH)
   if (task === undefined) return { goTo: tasks }
+
   const pageUrl = linkTo(PATH, { election: uuid })
   const title = texts.elections.tasks['return-key']
   if (task.state === 'todo') {
@@ -57,6 +58,7 @@ async function show(
       form,
     )
   }
+
   const last = request.work.at(pageUrl)
   return {
     title,
@@ -86,6 +88,7 @@ function pagesOf({ progress: { letters } }: DeskElection): readonly string[] {
 async function test({ network, work }: DeskPageRequest, election: DeskElection): Promise<undefined> {
   const { uuid, members } = election
   if (findTask(election.snapshot, PATH)?.state !== 'done') return
+
   const keyed = members.filter(
     ({ record }) => record.returnKey !== undefined && !hasEndedWithoutResult(record),
   )

@@ -12,10 +12,11 @@ import { type DeskPage, type DeskPageRequest, type DeskScreen, type FieldErrors,
 
 export const saveCodesPage: DeskPage = electionPage({
   path: 'save-codes',
-  show: screenOf,
+  show: drawBackup,
   submit: async (request, election, form) => {
     const opened = await unlocked(request, 'registrar', form)
-    if ('errors' in opened) return screenOf(request, election, opened.errors)
+    if ('errors' in opened) return drawBackup(request, election, opened.errors)
+
     const day = isoTime(request.now).slice(0, 10)
     return savedFile(
       `backup-${election.voteId}-${day}.psephos`,
@@ -24,7 +25,7 @@ export const saveCodesPage: DeskPage = electionPage({
   },
 })
 
-async function screenOf(
+async function drawBackup(
   request: DeskPageRequest,
   { uuid }: DeskElection,
   errors: FieldErrors = {},

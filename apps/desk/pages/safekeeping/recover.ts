@@ -33,27 +33,27 @@ import { actions, paragraph } from '../frame/components.ts'
 import { codeOf, errorText } from '../frame/errors.ts'
 import { button, field, fileForm, VERBATIM } from '../frame/fields.ts'
 import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, RedirectResponse } from '../page.ts'
-import { restoring } from './restore.ts'
+import { awaitRestore } from './restore.ts'
 
 export const recoverPage: DeskPage = {
   path: 'recover',
   needsNoNetwork: true,
-  show: async (request) => (request.network ? { goTo: 'elections' } : screenOf(request)),
+  show: async (request) => (request.network ? { goTo: 'elections' } : drawForm(request)),
   submit: async (request, form) => {
     if (request.network) return { goTo: 'elections' }
     try {
       const answer = await recover(request, form)
-      return 'goTo' in answer ? answer : screenOf(request, answer.errors, form)
+      return 'goTo' in answer ? answer : drawForm(request, answer.errors, form)
     } catch (error) {
       if (!isFailure(error)) throw error
-      return screenOf(request, { '': errorText(request.texts, error) }, form)
+      return drawForm(request, { '': errorText(request.texts, error) }, form)
     }
   },
 }
 
 type Refused = { readonly errors: FieldErrors }
 
-function screenOf({ texts }: DeskPageRequest, errors: FieldErrors = {}, form?: SubmittedForm): DeskScreen {
+function drawForm({ texts }: DeskPageRequest, errors: FieldErrors = {}, form?: SubmittedForm): DeskScreen {
   const { recover: t, restore } = texts.safekeeping
   const id = { value: form?.text('id') ?? '', lines: 2, more: { ...VERBATIM, class: 'id' } }
   return {
@@ -81,33 +81,39 @@ async function recover(request: DeskPageRequest, form: SubmittedForm): Promise<R
   const { texts, folder, keyring } = request
   const file = await form.file('file')
   if (file === undefined) return { errors: { file: texts.noFile } }
+
   const passphrase = normalisePassphrase(form.exact('passphrase'))
-  const keys = await keysIn(request, form, passphrase)
+  const keys = await openKeys(request, form, passphrase)
   if ('errors' in keys) return keys
+
   const key = keys.get('registrar')!
-  const carried = await trustedNetwork(request, file.bytes, key, form.text('id'))
+  const carried = await trustNetwork(request, file.bytes, key, form.text('id'))
   if ('errors' in carried) return carried
+
   const network = new NetworkCache(carried.trust, carried.settings)
   try {
     const offices = await (await network.connection()).client.genesis()
-    const holders = [...keys].map(([office, own]) => ({
+    const holders = [...keys].map(([office, key]) => ({
       office,
-      own,
-      name: nameInNetwork(offices, office, own.publicKey),
+      own: key,
+      name: nameInNetwork(offices, office, key.publicKey),
     }))
     if (holders.some(({ name }) => name === undefined)) return { errors: { keys: texts.keys.strangeKey } }
+
     const { election } = claimsOf(file.bytes)
     const vote = await resolveElection(network, new ElectionFolder(folder, election))
     if (vote.members.length === 0) return { errors: { '': texts.errors['no-peer'] } }
-    for (const { office, own, name = '' } of holders) {
+
+    for (const { office, own: key, name = '' } of holders) {
       const held = await heldKey(folder, office)
-      if (!held || !equalBytes(held, own.publicKey))
-        await storeKey(folder, { office, name }, own.privateKey, { passphrase })
+      if (!held || !equalBytes(held, key.publicKey))
+        await storeKey(folder, { office, name }, key.privateKey, { passphrase })
       await noteKeyBackup(folder, office)
     }
+
     await folder.setNetwork(carried.genesis, carried.settings, carried.trust)
     await keyring.unlock('registrar', passphrase)
-    return await restoring(request, election, () =>
+    return await awaitRestore(request, election, () =>
       restoreVote({ ...request, network }, vote, file.bytes, key),
     )
   } finally {
@@ -116,13 +122,14 @@ async function recover(request: DeskPageRequest, form: SubmittedForm): Promise<R
 }
 
 /** Opens the chosen key files. One of them must be a registrar's. */
-async function keysIn(
+async function openKeys(
   { texts }: DeskPageRequest,
   form: SubmittedForm,
   passphrase: string,
 ): Promise<ReadonlyMap<DeskOffice, SigningKey> | Refused> {
   if (findPassphraseError(passphrase) !== undefined)
     return { errors: { passphrase: texts.keys.shortPassphrase } }
+
   const files = await form.files('keys')
   const keys = new Map<DeskOffice, SigningKey>()
   for (const { name, bytes } of files.slice(0, OFFICES.length)) {
@@ -137,12 +144,13 @@ async function keysIn(
       .catch(codeOf)
     if (code === 'passphrase-wrong') return { errors: { passphrase: texts.keys.wrongPassphrase } }
   }
+
   return keys.has('registrar') && keys.size === files.length
     ? keys
     : { errors: { keys: texts.safekeeping.recover.keysHint } }
 }
 
-async function trustedNetwork(
+async function trustNetwork(
   { texts }: DeskPageRequest,
   file: Uint8Array,
   key: SigningKey,
@@ -154,6 +162,7 @@ async function trustedNetwork(
   if (carried === undefined) return { errors: { file: texts.safekeeping.recover.noNetwork } }
   if (carried.trust.genesis.practice) return { errors: { file: texts.practice.notReal } }
   if (equalBytes(sender, key.publicKey)) return carried
+
   if (id === '') return { errors: { id: t.noId } }
   const { peers } = carried.settings
   const dictated = await fetchDictatedTrust(

@@ -19,7 +19,7 @@ export const registerPage: DeskPage = electionPage({
   show: async (request, election) => {
     const { plain, view } = request.query
     if (view === 'plain') return drawPlainFiles(request, election)
-    if (plain === undefined) return screenOf(request, election)
+    if (plain === undefined) return drawRegister(request, election)
     const withCodes = plain === 'codes'
     const zip = await plainZip(request, election, withCodes)
     return savedFile(`${withCodes ? 'codes' : 'registers'}-${election.voteId}.zip`, zip, 'zip')
@@ -27,12 +27,12 @@ export const registerPage: DeskPage = electionPage({
   actions: {
     handover: async (request, election, form) => {
       const answer = await handoverDownload(request, election, form, 'roll', await partsOf(request, election))
-      return 'errors' in answer ? screenOf(request, election, answer.errors) : answer
+      return 'errors' in answer ? drawRegister(request, election, answer.errors) : answer
     },
   },
 })
 
-async function screenOf(
+async function drawRegister(
   request: DeskPageRequest,
   election: DeskElection,
   errors: FieldErrors = {},
@@ -51,6 +51,7 @@ async function screenOf(
         backupForm(request, election),
       ],
     }
+
   return {
     title,
     errors,

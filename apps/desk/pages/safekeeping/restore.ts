@@ -29,7 +29,7 @@ import { plainFields, plainParts } from '../voters/plain-parts.ts'
 
 export const restorePage: DeskPage = electionPage({
   path: 'restore',
-  show: screenOf,
+  show: drawForm,
   submit,
   readsAnew: true,
 })
@@ -41,7 +41,7 @@ export function noRegisterHtml({ texts }: DeskPageRequest, { uuid }: DeskElectio
   )
 }
 
-async function screenOf(
+async function drawForm(
   request: DeskPageRequest,
   election: DeskElection,
   errors: FieldErrors = {},
@@ -52,6 +52,7 @@ async function screenOf(
   const last = work.at(linkTo('restore', { election: uuid }))
   const isPartial = last?.state === 'done' && snapshot.files.safekeeping?.register === 'lost'
   const asksTrust = codeOf(last?.error) === 'register-unconfirmed'
+
   return {
     title: texts.elections.tasks.restore,
     errors,
@@ -87,19 +88,20 @@ async function submit(
   form: SubmittedForm,
 ): Promise<PageResponse> {
   const { uuid } = election
-  const given = (await form.file('file')) ?? (await plainParts(request, election, form))
-  if ('errors' in given) return screenOf(request, election, given.errors)
+  const upload = (await form.file('file')) ?? (await plainParts(request, election, form))
+  if ('errors' in upload) return drawForm(request, election, upload.errors)
+
   const opened = await unlocked(request, 'registrar', form)
-  if ('errors' in opened) return screenOf(request, election, opened.errors)
-  const old = 'bytes' in given ? await openOldKey(request, given.bytes, opened.key, form) : {}
-  if ('errors' in old) return screenOf(request, election, old.errors)
+  if ('errors' in opened) return drawForm(request, election, opened.errors)
+  const old = 'bytes' in upload ? await openOldKey(request, upload.bytes, opened.key, form) : {}
+  if ('errors' in old) return drawForm(request, election, old.errors)
 
   const isTrusted = form.text('trust') === 'yes'
-  return restoring(request, uuid, async () => {
-    if ('bytes' in given)
-      return restoreVote(request, election, given.bytes, opened.key, { isTrusted, ...old })
+  return awaitRestore(request, uuid, async () => {
+    if ('bytes' in upload)
+      return restoreVote(request, election, upload.bytes, opened.key, { isTrusted, ...old })
     await takeRegisters(request, election, {
-      ...given,
+      ...upload,
       named: uuid,
       registrar: opened.key.publicKey,
       isTrusted,
@@ -112,11 +114,11 @@ async function submit(
 async function openOldKey(
   { texts, network }: DeskPageRequest,
   backup: Uint8Array,
-  own: SigningKey,
+  ownKey: SigningKey,
   form: SubmittedForm,
 ): Promise<{ readonly oldKey?: SigningKey } | { readonly errors: FieldErrors }> {
   const publicKey = findBackupKey(backup)
-  if (publicKey === undefined || equalBytes(publicKey, own.publicKey)) return {}
+  if (publicKey === undefined || equalBytes(publicKey, ownKey.publicKey)) return {}
   const offices = (await network?.offices())?.value
   if (offices === undefined || !isRemoved(offices, 'registrar', publicKey)) return {}
 
@@ -141,7 +143,7 @@ async function openOldKey(
 }
 
 /** Waits for `restore`, and leads to the vote's tasks, or to this page with the error. */
-export async function restoring(
+export async function awaitRestore(
   { work }: DeskPageRequest,
   election: string,
   restore: () => Promise<void>,

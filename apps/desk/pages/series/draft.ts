@@ -27,6 +27,7 @@ export function paperFields(texts: Texts, view: PaperFieldsView, number: number)
   const t = texts.papers
   const { draft, errors, wards = [] } = view
   if (draft.paperHeads === undefined) return undefined
+
   const head = draft.paperHeads[number - 1] ?? NEW_HEAD
   const values = { name: `values-${number}`, label: t.values, hint: t.valuesHint, lines: 2 }
   const audience =
@@ -39,6 +40,7 @@ export function paperFields(texts: Texts, view: PaperFieldsView, number: number)
           ),
           field({ ...values, value: head.values.join('\n') }, errors),
         ]
+
   return [
     number > 1 && checkbox(`joins-${number}`, t.joins, !beginsPaper(head, number - 1)),
     block({ class: 'paper-head' }, [
@@ -68,6 +70,7 @@ function wardFields(
     const isOpen = (c === 0 && values.length <= FEW_VALUES_MAX) || values.some(({ value }) => isTicked(value))
     return details(userText(heading), [hidden(`heading-${number}-${c}`, heading), boxes], isOpen)
   })
+
   const name = `column-${number}`
   return html`<fieldset id="${name}"><legend class="field">${t.audience}</legend>
 ${stack([html`<span class="hint">${t.tickHint}</span>`, errorAt(name, errors), columns])}</fieldset>`
@@ -75,15 +78,17 @@ ${stack([html`<span class="hint">${t.tickHint}</span>`, errorAt(name, errors), c
 
 /** Adds the chosen values that the list lacks. Dropping them could give a ward's paper to all voters. */
 function withChosen(wards: readonly WardColumn[], { column, values }: PaperHead): readonly WardColumn[] {
-  const own = wards.find(({ heading }) => nameKey(heading) === nameKey(column))
-  const offered = (column === '' ? wards : own ? [own] : []).flatMap((one) => one.values)
+  const wardColumn = wards.find(({ heading }) => nameKey(heading) === nameKey(column))
+  const offered = (column === '' ? wards : wardColumn ? [wardColumn] : []).flatMap((one) => one.values)
   const keys = new Set(offered.map(({ value }) => valueKey(value)))
   const missing = values
     .filter((one) => !keys.has(valueKey(one)))
-    .map((value) => ({ value, voters: own && 0 }))
+    .map((value) => ({ value, voters: wardColumn && 0 }))
   if (missing.length === 0) return wards
-  if (own === undefined) return [...wards, { heading: column || '?', values: missing }]
-  return wards.map((one) => (one === own ? { ...own, values: [...own.values, ...missing] } : one))
+  if (wardColumn === undefined) return [...wards, { heading: column || '?', values: missing }]
+  return wards.map((one) =>
+    one === wardColumn ? { ...wardColumn, values: [...wardColumn.values, ...missing] } : one,
+  )
 }
 
 /** Reads the fields of question `number`. Ticks in several columns give no column, which is a mistake. */

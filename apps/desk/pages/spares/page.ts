@@ -28,13 +28,13 @@ import {
   type PageResponse,
 } from '../page.ts'
 import { noRegisterHtml } from '../safekeeping/restore.ts'
-import { signersRegister, takeDecision } from './sign.ts'
+import { loadSignersRegister, takeDecision } from './sign.ts'
 
 export const sparesPage: DeskPage = electionPage({
   path: 'spares',
   show,
   submit: (request, election, form) =>
-    takeDecision(request, election, form, (errors) => screenOf(request, election, errors, form)),
+    takeDecision(request, election, form, (errors) => drawChanges(request, election, errors, form)),
   readsAnew: true,
 })
 
@@ -42,22 +42,24 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
   const [record] = recordsOf(election)
   const home = record && (await fetchVotersHome(request, record))
   if (home && home !== election.uuid) return { goTo: linkTo('spares', { election: home }) }
+
   // The parameter `request` leads straight to the signature. Only a new voter must be typed at each desk.
   const id = request.query.request
-  const register = id === undefined ? undefined : await signersRegister(election)
+  const register = id === undefined ? undefined : await loadSignersRegister(election)
   const row = register?.changes.find(({ requests }) => requests.includes(id!))
   const voter = row && isJoinable(row) && register!.find(row.person!)
-  if (!voter) return screenOf(request, election, {}, undefined, await nextTaskOn(request, 'spares'))
+  if (!voter) return drawChanges(request, election, {}, undefined, await nextTaskOn(request, 'spares'))
+
   const fields = { voter: toHex(voter.credentialOf()), cause: row.kind === 'replace' ? 'lost' : row.kind }
   const form = withFields(formOf(new FormData()), fields)
-  return takeDecision(request, election, form, (errors) => screenOf(request, election, errors))
+  return takeDecision(request, election, form, (errors) => drawChanges(request, election, errors))
 }
 
 function isJoinable({ state, kind, person }: VoterChangeRow): boolean {
   return state === 'waiting' && kind !== 'add' && person !== undefined
 }
 
-async function screenOf(
+async function drawChanges(
   request: DeskPageRequest,
   election: DeskElection,
   errors: FieldErrors = {},
@@ -69,8 +71,9 @@ async function screenOf(
   const { title, ...t } = texts.spares
   if (!recordsOf(election).some((record) => record.roll && maxVoterRemovals(record) > 0))
     return { title, body: paragraph(textOf((all) => all.spares.fixed, texts.tag)) }
-  const register = await signersRegister(election)
+  const register = await loadSignersRegister(election)
   if (register === undefined) return { title, body: noRegisterHtml(request, election) }
+
   // The task of handing out a letter takes the place of its row.
   const isDue = ({ requests }: VoterChangeRow): boolean =>
     next?.task.id === 'spare-letter' && requests.includes(next.task.request!.id)
@@ -86,10 +89,12 @@ async function screenOf(
   const [latest, earlier] = [rows.slice(0, current), rows.slice(current)].map((some) =>
     some.filter((row) => row !== undefined),
   )
+
   const hasSpares = recordsOf(election).some(givesCodes)
   const isAdding =
     form?.text('cause') === 'add' ||
     register.changes.some(({ kind, state }) => kind === 'add' && state === 'waiting')
+
   return {
     title,
     errors,

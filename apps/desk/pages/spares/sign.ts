@@ -28,7 +28,7 @@ const KINDS = { lost: 'replace', stolen: 'replace', proxy: 'proxy', add: 'add', 
 export type VoterChangeCause = keyof typeof KINDS
 
 /** Loads the register for signing; undefined if this desk has none. Throws if it lacks that of a paper. */
-export async function signersRegister(election: DeskElection): Promise<VoterRegister | undefined> {
+export async function loadSignersRegister(election: DeskElection): Promise<VoterRegister | undefined> {
   const all = await findRegister(election)
   if (all === undefined || !isRegistrar(election.snapshot)) return undefined
   return loadVoterRegister(
@@ -46,17 +46,20 @@ export async function takeDecision(
   const { texts } = request
   const { uuid, snapshot } = election
   const cause = form.text('cause') as VoterChangeCause
-  let register = await signersRegister(election)
+  let register = await loadSignersRegister(election)
   if (register === undefined || !Object.hasOwn(KINDS, cause)) return refuse({})
+
   const decision =
     cause === 'add'
-      ? additionIn(request, election, register, form)
-      : await choiceIn(request, election, register, form, cause)
+      ? takeAddition(request, election, register, form)
+      : await takeChoice(request, election, register, form, cause)
   if ('errors' in decision) return refuse(decision.errors)
+
   if (cause === 'add') {
     await notePerson(register.registers, decision.person)
     register = await loadVoterRegister(register.registers)
   }
+
   try {
     const { client } = await request.network!.connection()
     const newReason = texts.spares.causes[cause]
@@ -67,6 +70,7 @@ export async function takeDecision(
       { publicKey: snapshot.registrar! },
     )
     if (plan.requests.length === 0) return { goTo: linkTo('spares', { election: uuid }) }
+
     const names = ['cause', 'voter', 'person', 'number', 'weight', ...(decision.papers ?? [])]
     const signing = {
       plan,
@@ -90,17 +94,19 @@ export async function takeDecision(
 
 type Typed = VoterDecision | { readonly errors: FieldErrors }
 
-function additionIn(
+function takeAddition(
   { texts: { spares: t } }: DeskPageRequest,
   election: DeskElection,
   { elections, weightScale }: VoterRegister,
   form: SubmittedForm,
 ): Typed {
-  const [name, id] = [cleanName(form.text('person')), cleanName(form.text('number'))]
+  const name = cleanName(form.text('person'))
+  const id = cleanName(form.text('number'))
   if (voterNameError(name) !== undefined) return { errors: { person: t.wrong } }
   if (id !== '' && voterNameError(id) !== undefined) return { errors: { number: t.wrong } }
   const weight = weightIn(form.text('weight') || '1', weightScale)
   if (!weight) return { errors: { weight: t.wrong } }
+
   const papers = elections
     .map(({ record }) => record.draft.uuid)
     .filter((uuid) => election.papers === undefined || form.text(uuid) === 'yes')
@@ -108,7 +114,7 @@ function additionIn(
   return { kind: 'add', person: { name, id }, weight: BigInt(weight), papers }
 }
 
-async function choiceIn(
+async function takeChoice(
   { texts }: DeskPageRequest,
   { folder }: DeskElection,
   { people, elections }: VoterRegister,
@@ -118,6 +124,7 @@ async function choiceIn(
   const chosen = form.text('voter')
   const person = people.find((one) => toHex(one.credentialOf()) === chosen)
   if (person === undefined) return { errors: { '': texts.voting.nobody } }
+
   const file = await paperFileOf(folder).read()
   const isTicked = [...file.waiting, ...file.sent].some(({ credential }) => credential === chosen)
   // If no new code could vote, a stolen one can still be revoked.

@@ -1,6 +1,6 @@
 /** The verdict at the desk, in its notice and files, in the report and on the observers' page. */
 import assert from 'node:assert/strict'
-import { gapsOf } from '../../../../apps/desk/pages/results/poll-result.ts'
+import { describeGaps } from '../../../../apps/desk/pages/results/poll-result.ts'
 import { writeRecountFiles } from '../../../../apps/desk/pages/results/recount-files.ts'
 import {
   noticeText,
@@ -139,7 +139,7 @@ describe('the files of a result at the desk', () => {
 
   it('have no line in the notice that the name of a group made', () => {
     const otherDescriptions = ['South.\n\nThe motion has failed.\n']
-    assert.doesNotMatch(gapsOf(TEXTS, { members: [], otherDescriptions }).join(), /\n/)
+    assert.doesNotMatch(describeGaps(TEXTS, { members: [], otherDescriptions }).join(), /\n/)
   })
 
   it('have one turnout on both sheets if voters on paper are not on the roll', async () => {

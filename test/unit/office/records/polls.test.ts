@@ -4,7 +4,7 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { readListedGroups } from '../../../../apps/desk/model/listing.ts'
 import type { ElectionListEntry, NetworkCache } from '../../../../apps/desk/model/network-cache.ts'
-import { gapsOf } from '../../../../apps/desk/pages/results/poll-result.ts'
+import { describeGaps } from '../../../../apps/desk/pages/results/poll-result.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
 import { drawGroup } from '../../../../apps/pages/results/group.ts'
 import { listEntries } from '../../../../apps/pages/results/list.ts'
@@ -196,7 +196,10 @@ describe('a poll whose electorates differ', () => {
       await run('records', id, '--html', path('report.html'))
       const report = readFileSync(path('report.html'), 'utf8')
       for (const part of [WARNING, /BUILD/, /CANCEL/]) assert.match(report, part)
-      assert.match(gapsOf(TEXTS, { members: [], otherDescriptions: ['South'] }).join(), /description.*South/)
+      assert.match(
+        describeGaps(TEXTS, { members: [], otherDescriptions: ['South'] }).join(),
+        /description.*South/,
+      )
     }))
 
   it('has a result that names the electorate in which one registrar decides alone', () =>

@@ -47,7 +47,9 @@ function drawRequest({ practice: { operator: t } }: Texts): Html {
 
 function drawFile(texts: Texts): string {
   const title = texts.practice.operator.heading
-  const style = html`<style>body { max-width: 42rem; margin: auto; padding: 1rem; font: 1.1rem/1.5 system-ui, sans-serif }</style>`
+  const style = html`<style>
+body { max-width: 42rem; margin: auto; padding: 1rem; font: 1.1rem/1.5 system-ui, sans-serif }
+</style>`
   return drawBarePage(
     texts,
     title,

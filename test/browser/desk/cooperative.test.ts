@@ -127,7 +127,7 @@ async function tickOff({ pat }: TownScene): Promise<void> {
   await resume(pat, 'Strike off voters')
   for (const [i, name] of ON_PAPER.entries()) {
     await pat.type('Name of the voter', name)
-    await pat.click('Tick off a voter')
+    await pat.click('Add a voter to strike off')
     await pat.sees(`Review ${i + 1} voter`)
   }
 }

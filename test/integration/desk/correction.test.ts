@@ -274,7 +274,7 @@ describe('a correction', () => {
         const again = await restore(first, backups[0])
         await again.post('restore', { election, file: await saved(second, 'register'), trust: 'yes' })
         await again.send('paper', { election, does: 'carry' })
-        assert.match(await find(again), /Ticked off already/)
+        assert.match(await find(again), /Added already/)
         assert.doesNotMatch(words(await again.open(`election?election=${election}`)), /counted twice/)
       },
       { ...TERMS, paper: true },

@@ -133,8 +133,8 @@ describe('the page of paper voters', () => {
       await scene.browser.send('unlock', { passphrase, next: 'elections' })
       assert.match(words(await tick(scene, 'Fa')), /One person was found/)
       assert.match(words(await tick(scene, 'Dora')), /2 people were found/)
-      assert.match(words(await tick(scene, 'dora lee')), /1 voter is ticked off Dora Lee/)
-      assert.match(words(await tick(scene, 'Dora Lee')), /Ticked off already/)
+      assert.match(words(await tick(scene, 'dora lee')), /1 voter is to be struck off Dora Lee/)
+      assert.match(words(await tick(scene, 'Dora Lee')), /Added already/)
     }))
 
   it('prints a ballot paper, and a counting sheet in the order of the form, whose errors name their fields', () =>

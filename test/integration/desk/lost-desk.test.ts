@@ -162,8 +162,8 @@ describe('a lost desk', () => {
           }
 
           const first = await withoutElections(scene)
-          assert.match(await due(first, election), /Restore the register/)
-          assert.match((await first.post('paper', strikes)).text, /does not have the register/)
+          assert.match(await due(first, election), /Restore the list of voters/)
+          assert.match((await first.post('paper', strikes)).text, /does not have the signed list/)
           await first.post('restore', {
             election,
             passphrase,
@@ -182,8 +182,8 @@ describe('a lost desk', () => {
           }
           const found = async (name: string): Promise<string> =>
             (await third.browser.send('paper', { election, does: 'find', name })).text
-          assert.match(await found('Dora'), /Ticked off already/)
-          assert.doesNotMatch(await found('Cy'), /Ticked off already/)
+          assert.match(await found('Dora'), /Added already/)
+          assert.doesNotMatch(await found('Cy'), /Added already/)
           // This strike is signed at the lost desk, but its file is never sent.
           for (const browser of [first, third.browser]) {
             await tick(browser, election, 'Cy')

@@ -75,11 +75,11 @@ describe('the desk of a polling station', () => {
       assert.match(await send(code('Room 3'), ' '), /Type the name or number of your polling station/)
       assert.match(await send('Ada'), /This is not a code for voting on paper/)
       assert.match(await send(code('Room 4')), /made for another election or polling station/)
-      assert.match(await send(code('room 3')), /Ticked off: <bdi>Ada/)
+      assert.match(await send(code('room 3')), /To be struck off: <bdi>Ada/)
       assert.match(await send(code('Room 3')), /This code has already been accepted/)
       const stranger = createCredential(seededRandom('on no roll'))
       assert.match(await send(code('Room 3', stranger)), /does not belong to anybody who may vote here/)
-      assert.match((await browser.open(`paper?election=${election}`)).text, /1 voter is ticked off/)
+      assert.match((await browser.open(`paper?election=${election}`)).text, /1 voter is to be struck off/)
       assert.equal(recordOf(chain, election).paper, undefined, 'nobody is struck off yet')
       // Ben has voted on paper at another station.
       const voters = [publicCredential(credentialSecret(election, ben))]
@@ -135,7 +135,7 @@ describe('the desk of a polling station', () => {
           )
         }
         assert.equal(chain.state.head.height, height)
-        assert.match(await takeOver(browser, uuid, without!), /1 voter is ticked off/)
+        assert.match(await takeOver(browser, uuid, without!), /1 voter is to be struck off/)
         succeeded(await command('strike', uuid, fileOf(without!), '--yes'))
         assert.equal(undecidedStrikes(recordOf(chain, uuid)), 1)
         succeeded(await command('strike', uuid, `${code}\n`, '--station', '3', '--retract', '--yes'))

@@ -62,7 +62,7 @@ describe('voters on paper at the desk, if their credentials are unknown', () => 
       const voter = /name="voter" value="(\w+)"/.exec(found.text)?.[1] ?? 'nobody'
       assert.equal(voter, toHex(ticketOf(1)))
       const ticked = await browser.send('paper', { election: ELECTION, voter })
-      assert.match(ticked.text, /1 voter is ticked off/)
+      assert.match(ticked.text, /1 voter is to be struck off/)
       const done = await browser.send('strike', { election: ELECTION, passphrase: PASSPHRASE })
       assert.match(
         done.text,
@@ -88,10 +88,7 @@ describe('voters on paper at the desk, if their credentials are unknown', () => 
         agreeOn(chain, ELECTION, RELEASE)
         extend(chain, [])
         const { text } = await (await scene.restart()).open(`paper?election=${ELECTION}`)
-        assert.match(
-          text,
-          isStruck ? /were struck off in time/ : /1 voter was ticked off, but not struck off/,
-        )
+        assert.match(text, isStruck ? /were struck off in time/ : /1 voter was not struck off/)
       })
   })
 
@@ -103,8 +100,8 @@ describe('voters on paper at the desk, if their credentials are unknown', () => 
         const file = Buffer.from(`name,about,credential\n${name},11,${toHex(credential)}\n`)
         return (await browser.send('paper', { election: ELECTION, does: 'take-over', file })).text
       }
-      assert.match(await takeOver('Ada', ticketOf(1)), /does not match the register/)
-      assert.match(await takeOver('Ada', credentialOf(1)), /does not match the register/)
+      assert.match(await takeOver('Ada', ticketOf(1)), /does not match the list of voters/)
+      assert.match(await takeOver('Ada', credentialOf(1)), /does not match the list of voters/)
       assert.doesNotMatch(await takeOver('Ada', ticketOf(0)), /not checked|does not match/)
       assert.match(await takeOver('Voter 12ab', credentialOf(1)), /Voter 12ab.*not checked/s)
     }))

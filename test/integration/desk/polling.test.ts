@@ -162,10 +162,10 @@ describe('the desk while people vote', () => {
       let browser = await scene.restart()
       assert.match((await browser.open(`election?election=${election}`)).text, /Other tasks.*vote on paper</s)
       const first = await choose(browser, 'paper', 'ada', '12')
-      assert.match(first, /Time left[^<]*<\/dt><dd><span[^>]*>0:0[0-5]<.*1 voter is ticked off/s)
+      assert.match(first, /Time left[^<]*<\/dt><dd><span[^>]*>0:0[0-5]<.*1 voter is to be struck off/s)
       assert.match(
         (await browser.send('paper', { election, does: 'find', name: 'ada' })).text,
-        /Ticked off already/,
+        /Added already/,
       )
 
       const brought = await browser.send('paper', {
@@ -173,21 +173,18 @@ describe('the desk while people vote', () => {
         does: 'bring',
         list: Buffer.from('Name;Number\nCy;\nAda Müller;12\nAda Müller;99\nBenn;\n'),
       })
-      assert.match(
-        brought.text,
-        /Found among the voters<\/dt><dd>1<br><bdi>Cy.*Ticked off already<\/dt><dd>1</s,
-      )
+      assert.match(brought.text, /Found among the voters<\/dt><dd>1<br><bdi>Cy.*Added already<\/dt><dd>1</s)
       assert.match(brought.text, /Ada Müller \(99\): several people<br>Benn: nobody/)
       const seen = /name="seen" value="(\w+)"/.exec(brought.text)?.[1] ?? ''
       const taken = await browser.send('paper', { election, does: 'take', seen })
-      assert.match(taken.text, /Still to be found.*Benn.*2 voters are ticked off/s)
+      assert.match(taken.text, /Still to be found.*Benn.*2 voters are to be struck off/s)
       const ben = await browser.send('paper', { election, does: 'find', name: 'ben', unclear: 'Benn' })
       const ticked = await browser.send('paper', {
         election,
         voter: personIn(ben.text, '13'),
         unclear: 'Benn',
       })
-      assert.match(ticked.text, /3 voters are ticked off/)
+      assert.match(ticked.text, /3 voters are to be struck off/)
       assert.ok(!ticked.text.includes('Benn'))
       const untick = { election, does: 'untick', voter: personIn(ben.text, '13') }
       const preview = await browser.open(`strike?election=${election}`)
@@ -317,7 +314,7 @@ describe('the desk while people vote', () => {
       browser = await scene.restart()
       assert.match((await browser.open(`election?election=${election}`)).text, /Check that nobody was/)
       const late = await browser.open(`paper?election=${election}`)
-      assert.match(late.text, /2 voters were ticked off, but not struck off in time/)
+      assert.match(late.text, /2 voters were not struck off in time/)
       const twice = await browser.send('paper', { election, does: 'twice' })
       assert.match(twice.text, /1 person has voted electronically and on paper.*Ben/s)
       assert.ok(!twice.text.includes('<bdi>Cy'))

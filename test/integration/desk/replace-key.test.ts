@@ -77,7 +77,7 @@ describe('the page "Replace my key"', () => {
         /href="replace-key">Replace my key/,
       )
       const { text } = await browser.post('key', { office: 'registrar', passphrase: NEW_PASSPHRASE })
-      assert.match(text, /Replace my key.*What you lose.*voting codes.*registers.*What to do next/s)
+      assert.match(text, /Replace my key.*What you lose.*voting codes.*lists of voters.*What to do next/s)
       assert.equal((await browser.post('replace-key', { does: 'aside' })).status, 422)
 
       const before = await loadContents(folder)

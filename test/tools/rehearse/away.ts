@@ -141,10 +141,10 @@ async function beginEmails({ clerk, mails }: Scene): Promise<void> {
 async function cut({ clerk, network }: Scene): Promise<void> {
   await toTasks(clerk, BRIDGE)
   await clerk.click(/^(?:Next: )?Strike off voters who vote on paper/)
-  await clerk.page.getByText('Tick off a whole list').click()
+  await clerk.page.getByText('Import a whole list').click()
   await clerk.type('Or paste the list here', 'Voter 39\nVoter 40')
   await clerk.click('Continue')
-  await clerk.click('Tick off 2 voters')
+  await clerk.click('Add 2 voters')
   await clerk.click('Review 2 voters')
   await clerk.sees('Strike off 2 voters')
   await Promise.all([network.kill(0), network.kill(1)])

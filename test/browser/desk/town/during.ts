@@ -90,7 +90,7 @@ export async function strikeOff({ pat, sam }: TownScene): Promise<void> {
   await resume(pat, 'Strike off voters')
   for (const [i, voter] of ON_PAPER.entries()) {
     await pat.type('Name of the voter', VOTERS[voter]!)
-    await pat.click('Tick off a voter')
+    await pat.click('Add a voter to strike off')
     if (VOTERS[voter] === 'John Smith') await pat.click(streetOf(voter))
     await pat.sees(`Review ${i + 1} voter`)
   }

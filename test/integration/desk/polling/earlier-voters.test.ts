@@ -151,7 +151,7 @@ describe('a paper voter from before a correction', () => {
         const page = await see(scene, 'paper', copy)
         assert.match(page, isRenamed ? /Still to be found.*Cy/s : /value="carry".*Cy/s)
         await (isRenamed ? tickCy(scene, copy, /name="unclear" value="([^"]+)"/.exec(page)![1]) : carry())
-        assert.match(await see(scene, 'paper', copy), /1 voter was ticked off.*value="twice"/s)
+        assert.match(await see(scene, 'paper', copy), /1 voter was not struck off.*value="twice"/s)
       }))
 
   it('is a task on the copy although the clerk dismissed as many strikes of the original', () =>

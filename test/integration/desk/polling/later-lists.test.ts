@@ -82,7 +82,7 @@ describe('a list that comes after paper ballots were ruled out', () => {
       assert.match(await press(browser, first, 'Yes'), /Did everybody on this list vote after/)
       await browser.send('paper', { election, does: 'take', seen: formFields(second).seen! })
       await browser.send('paper', { election, does: 'take', seen: formFields(second).seen!, since: '0' })
-      assert.match(await press(browser, second, 'No'), /Nobody is ticked off now/)
+      assert.match(await press(browser, second, 'No'), /Nobody is to be struck off now/)
     }))
 
   it('strikes off a voter who has voted on paper again, despite unknown fields in the file', () =>
@@ -120,7 +120,10 @@ describe('a list that comes after paper ballots were ruled out', () => {
   it('strikes earlier voters off the other ballot papers, and later ones off the copy, too', () =>
     withCopyOfPaper(async (scene, copy) => {
       const { id } = scene
-      assert.match(await bring(scene, id, 'No', 'Cy', 'Ben'), /Nobody is ticked off now.*separate lists/s)
+      assert.match(
+        await bring(scene, id, 'No', 'Cy', 'Ben'),
+        /Nobody is to be struck off now.*separate lists/s,
+      )
       await bring(scene, id, 'All voted before', 'Cy', 'Ben')
       assert.match(await strike(await scene.restart(), id), /signed for 2 voters/)
       assert.equal(namedIn(recordOf(scene.chain, copy)), 0)
@@ -151,7 +154,7 @@ describe('a list that comes after paper ballots were ruled out', () => {
       const stale = await preview(await scene.restart(), election, 'Zed', 'Ben')
       makeKey(scene, await correctPaper(scene))
       const browser = await scene.restart()
-      assert.match(await press(browser, stale, 'Tick off'), /value="carry"/)
+      assert.match(await press(browser, stale, 'Add'), /value="carry"/)
       const { text } = await browser.send('paper', { election, does: 'no-carry' })
       assert.match(text, /Did everybody on this list vote after/)
     }))

@@ -201,10 +201,7 @@ describe('paper voters of several ballot papers', () => {
         extend(chain, [])
         const browser = await scene.restart()
         await browser.send('paper', { election, does: 'carry' })
-        assert.match(
-          words(await browser.open(`paper?election=${election}`)),
-          /2 voters were ticked off, but not/,
-        )
+        assert.match(words(await browser.open(`paper?election=${election}`)), /2 voters were not/)
         assert.match(
           words(await browser.send('paper', { election, does: 'twice' })),
           /1 person has voted.*Cy[^.]*: South/,

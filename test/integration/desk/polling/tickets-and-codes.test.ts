@@ -59,7 +59,7 @@ import {
 const PEOPLE = ['Ada', 'Ben', 'Cy']
 const REGISTRARS = { registrars: ['registrar 1', 'registrar 2'].map(keyOf) }
 const KEY = createCredential(seededRandom('a key'))
-const TAKEN = /Ticked off: /
+const TAKEN = /To be struck off: /
 
 /**
  * Opens an election whose roll comes from an exchange. The desk knows the tickets, but not the owner of
@@ -92,7 +92,7 @@ describe('one paper ballot for each voter: a voter who wants two paper ballots',
       const { text } = await browser.open(`paper-codes?election=${election}`)
       assert.match(text, /could get several ballots/)
       assert.doesNotMatch(text, / checked/)
-      assert.match(await showCode(browser), /Ticked off: .*name="only" value="yes" checked/s)
+      assert.match(await showCode(browser), /To be struck off: .*name="only" value="yes" checked/s)
     }))
 
   it('gets one for two codes that reach two windows of a desk at the same moment', () =>
@@ -104,13 +104,13 @@ describe('one paper ballot for each voter: a voter who wants two paper ballots',
   it('gets none for a code after one by name', () =>
     atAStation(async (browser) => {
       await browser.send('paper', { election, voter: toHex(ticketOf(0)) })
-      assert.match(await showCode(browser), /Voters have been ticked off by name/)
+      assert.match(await showCode(browser), /Voters have been added by name/)
     }))
 
   it('gets none for a code after another desk has struck off a voter by name', () =>
     atAStation(async (_, { chain, restart }) => {
       extend(chain, [aTicketStrike(chain, 'registrar 2', [0])])
-      assert.match(await showCode(await restart()), /Voters have been ticked off by name/)
+      assert.match(await showCode(await restart()), /Voters have been added by name/)
     }))
 
   it('gets none by name after one for a code, but a list of ballots that were handed out is still taken', () =>
@@ -118,13 +118,13 @@ describe('one paper ballot for each voter: a voter who wants two paper ballots',
       const send = async (fields: Record<string, string>): Promise<string> =>
         (await browser.send('paper', { election, ...fields })).text
       assert.match(await showCode(browser), TAKEN)
-      const refused = /Voters have been ticked off by code.*1 voter is ticked off/s
+      const refused = /Voters have been added by code.*1 voter is to be struck off/s
       assert.match(await send({ does: 'find', name: 'Ada' }), refused)
       assert.match(await send({ voter: toHex(ticketOf(0)) }), refused)
       const brought = await send({ does: 'bring', pasted: 'Name\nBen\nSy\n' })
       const seen = seenIn(brought)
-      assert.match(await send({ does: 'take', seen }), /2 voters are ticked off/)
-      assert.match(await send({ voter: toHex(ticketOf(2)), unclear: 'Sy' }), /3 voters are ticked off/)
+      assert.match(await send({ does: 'take', seen }), /2 voters are to be struck off/)
+      assert.match(await send({ voter: toHex(ticketOf(2)), unclear: 'Sy' }), /3 voters are to be struck off/)
     }))
 })
 
@@ -248,12 +248,12 @@ describe('a telephone code for a credential that is also a ticket', () => {
       const election = ELECTION
       const isTaken = async (number: number): Promise<boolean> => {
         const form = { election, station: '1', code: codeOf(number), only: 'yes' }
-        return (await browser.send('paper-codes', form)).text.includes('Ticked off: ')
+        return (await browser.send('paper-codes', form)).text.includes('To be struck off: ')
       }
       assert.ok(await isTaken(BEN))
       assert.ok(await isTaken(credentialNumber(0)))
       const named = await browser.send('paper', { election, voter: toHex(ticketOf(BEN)) })
-      assert.match(named.text, /ticked off by code/)
+      assert.match(named.text, /added by code/)
       await strike(browser, election)
       const record = recordOf(chain, election)
       assert.deepEqual([namedIn(record), record.tickets], [2, undefined])
@@ -286,7 +286,7 @@ describe('a telephone code for a credential that is also a ticket', () => {
       const file = Buffer.from(`name,about,credential,code\nBen,,${voter},\n`)
       await browser.send('paper', { election, does: 'take-over', file })
       const { text } = await browser.send('paper', { election, does: 'find', name: 'Ben' })
-      assert.match(text, new RegExp(`<button[^>]*value="${voter}".*Ticked off already`))
+      assert.match(text, new RegExp(`<button[^>]*value="${voter}".*Added already`))
       assert.doesNotMatch((await browser.send('paper', { election, voter })).text, /untick-file/)
     }))
 

@@ -90,7 +90,7 @@ describe('desks with a named maker', () => {
       )
       const roll = readFileSync(codesFile(maker, election, 'roll.json'))
       const unsealed = await browser.post('compare', { election, passphrase, roll, register, trust: 'yes' })
-      assert.match(unsealed.text, /needs a register with a valid seal/)
+      assert.match(unsealed.text, /needs a list of voters with a valid seal/)
       await browser.sign(await browser.post('compare', { election, file: old }), '')
       assert.equal(recordOf(second.chain, election).rolls[0]!.signers.length, 2)
 

@@ -269,7 +269,7 @@ describe('the mapping of a list at the desk', () => {
       assert.match(await upload('Name;Votes;Xz\nSala;paper;Quin\n', 'paper'), /What does each column mean/)
       await press('columns', { 'column-0-0': 'family', 'column-2-0': 'given' })
       await press('all-rows')
-      assert.match(await press('take'), /1 voter is ticked off/)
+      assert.match(await press('take'), /1 voter is to be struck off/)
       assert.match(await upload('Name;Votes;Xz\nRook;paper;Pia\n', 'paper'), /Which lines are meant/)
       assert.match(await press('all-rows'), /voters<\/dt><dd>1<br><bdi>Pia Rook/)
     }))
@@ -310,7 +310,7 @@ describe('the mapping of a list at the desk', () => {
       assert.match(await press('all-rows'), /voters<\/dt><dd>2/)
       await press('to-rows')
       assert.match(await press('rows', { 'value-1-1': 'yes' }), /voters<\/dt><dd>1<br><bdi>Quin Sala/)
-      assert.match(await press('take'), /1 voter is ticked off/)
+      assert.match(await press('take'), /1 voter is to be struck off/)
     }))
 
   it('keeps the reading of a list without a mapping, also for its stations', () =>

@@ -117,7 +117,7 @@ describe('the comparison of people: the desk of a second registrar', () => {
       for (const register of Object.values(FALSE_REGISTERS))
         assert.match(await compare(browser, register), /does not match yours/)
       for (const register of [REGISTER.replace(BEN!, ADA!), 'name,credential\nAda,x\n'])
-        assert.match(await compare(browser, register), /does not belong to this list/)
+        assert.match(await compare(browser, register), /two files do not belong together/)
       const secret = 'name,credential\nAda,ABCDE-FGHJKL-MNPQR-STUVWX\n'
       assert.match(await compare(browser, secret), /secret codes.*ask for register\.csv/)
       assert.match(await compare(browser), /href="#register"/)
@@ -136,10 +136,10 @@ describe('the comparison of people: the desk of a second registrar', () => {
       const refused = await takeOver(browser, election, `Ada,11,${BEN}`)
       await strike(browser, election, { trust: 'yes' })
       assert.equal(namedIn(scene), 0)
-      assert.match(refused, /does not match the register on this desk.*these entries differ: Ada/)
+      assert.match(refused, /does not match the list of voters on this desk.*these entries differ: Ada/)
       assert.match(
         await takeOver(browser, election, `Voter 1,Room 3,${BEN},forged`),
-        /does not match the register/,
+        /does not match the list of voters/,
       )
       assert.doesNotMatch(
         await takeOver(browser, election, `Ada,Another street,${ADA}`),
@@ -166,7 +166,7 @@ describe('the comparison of people: the desk of a second registrar', () => {
       const asked = await strike(browser, election)
       assert.equal(namedIn(scene), 0)
       assert.match(asked, /Ada.*\(not checked\).*could link a name to another voter/s)
-      assert.match(await strike(browser, election, { trust: 'no' }), /Nobody is ticked off now/)
+      assert.match(await strike(browser, election, { trust: 'no' }), /Nobody is to be struck off now/)
       await takeOver(browser, election, `Ada,11,${ADA}`)
       assert.match(await strike(browser, election, { trust: 'yes' }), /You have signed for 1 voter/)
     }, SECOND))

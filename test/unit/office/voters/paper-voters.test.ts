@@ -207,7 +207,7 @@ describe('lists of a polling station', () => {
       assert.match(await send({ does: 'take', seen }), /Still to be found.*Ben \(99\).*Soma.*Ada \(7\)/s)
       assert.match(await send({ does: 'find', name: 'Ben' }), /12, v1@.*no enrolment for them.*Ben.*99/s)
       const file = Buffer.from(`name,about,credential\nBen,99,${KEYS[1]}\n`)
-      assert.doesNotMatch(await send({ does: 'take-over', file }), /1 voter is ticked off/)
+      assert.doesNotMatch(await send({ does: 'take-over', file }), /1 voter is to be struck off/)
     }))
 })
 

@@ -81,7 +81,10 @@ describe("a desk with another registrar's file of voters on paper", () => {
       prepare(scene)
       const page = await takeOver(scene.browser, election, lineOf('Ada'), lineOf('invented'))
       assert.match(page, /not on the list of this election/)
-      assert.match((await scene.browser.open(`paper?election=${election}`)).text, /Nobody is ticked off now/)
+      assert.match(
+        (await scene.browser.open(`paper?election=${election}`)).text,
+        /Nobody is to be struck off now/,
+      )
     }, SECOND))
 
   it('takes the whole file back, and keeps its own ticks', () =>
@@ -97,7 +100,7 @@ describe("a desk with another registrar's file of voters on paper", () => {
       const page = await takeOver(browser, election, ...PEOPLE.map((name) => lineOf(name)))
       const source = /name="source" value="([^"]+)"/.exec(page)?.[1] ?? ''
       const { text } = await browser.send('paper', { election, does: 'untick-file', source })
-      assert.match(text, /1 voter is ticked off/)
+      assert.match(text, /1 voter is to be struck off/)
       assert.match(await strike(browser, election), /You have signed for 1 voter/)
     }, SECOND))
 
@@ -116,7 +119,7 @@ describe("a desk with another registrar's file of voters on paper", () => {
       assert.match(await strike(scene.browser, election), /invented&\S+ is not on the roll/)
       assert.equal(namedIn(scene), 1)
       const { text } = await scene.browser.open(`paper?election=${election}`)
-      assert.match(text, /You have signed for 1 voter.*1 voter is ticked off/s)
+      assert.match(text, /You have signed for 1 voter.*1 voter is to be struck off/s)
     }, SECOND))
 
   it('does not take a telephone code in it as checked, nor its station as a name', () =>
@@ -177,7 +180,7 @@ describe('a file with telephone codes from another registrar', () => {
       const file = Buffer.from(`name,about,credential,code\n${line}\n`)
       await scene.browser.send('paper', { election, does: 'take-over', file })
       const { text } = await scene.browser.open(`paper?election=${election}`)
-      assert.match(text, /1 voter is ticked off/)
+      assert.match(text, /1 voter is to be struck off/)
       assert.ok((await readFile(join(scene.folder, 'elections', election, 'paper.json'))).length < 1000)
     }, SECOND))
 })

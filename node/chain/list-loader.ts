@@ -1,6 +1,7 @@
 /**
  * Loads the lists of evicted elections for answers, and checks them against their records. A load runs in
- * slices of about a millisecond. Only if it pushes large lists out of the cache, the node pauses to free them.
+ * slices of about a millisecond. If it pushes large lists out of the cache, the node pauses to free them, at
+ * most once a minute.
  *
  * One small and one large election load at a time, so a meeting's past motions do not wait for a city's roll.
  * Clients' hosts take turns, and all requests for one election share its load. A request that waits too long
@@ -20,7 +21,7 @@ import {
 import { BUSY_LOADING, NetworkError } from '../../network/index.ts'
 import { type ChainStore, StorageError } from '../../storage/index.ts'
 import { JobLanes } from '../system/job-lanes.ts'
-import { collectGarbageIfCountLarge } from '../system/process/garbage-collection.ts'
+import { ThrottledCollector } from '../system/process/garbage-collection.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { LIST_WAIT_MS, MAX_LIST_WAITERS, SMALL_LIST_BYTES } from './limits.ts'
 import { ListCache } from './list-cache.ts'
@@ -48,6 +49,7 @@ interface Waiter {
 export class ListLoader {
   readonly cache: ListCache
   readonly #dependencies: ListLoaderDependencies
+  readonly #collector: ThrottledCollector
   readonly #lanes = { small: new JobLanes(1), large: new JobLanes(1) }
   readonly #waiters = new Set<Waiter>()
   readonly #damaged = new Set<string>()
@@ -56,6 +58,7 @@ export class ListLoader {
   constructor(dependencies: ListLoaderDependencies) {
     this.#dependencies = dependencies
     this.cache = new ListCache(dependencies.clock)
+    this.#collector = new ThrottledCollector(dependencies.clock)
   }
 
   /** Returns the lists of an election that `state` has evicted. Refuses with a `NetworkError`. */
@@ -91,6 +94,7 @@ export class ListLoader {
   /** Refuses all waiting requests. A running load ends after its slice. */
   stop(): void {
     this.#isStopped = true
+    this.#collector.stop()
     for (const { settle } of this.#waiters) settle(Promise.reject(createBusyError()))
   }
 
@@ -121,7 +125,7 @@ export class ListLoader {
     )
     if (loaded.ok) {
       // Dropped lists are old, so V8 would let several of them pile up before it frees them.
-      await collectGarbageIfCountLarge(this.cache.add(loaded.value))
+      if (!this.#isStopped) await this.#collector.collectIfLarge(this.cache.add(loaded.value))
       return loaded.value
     }
 

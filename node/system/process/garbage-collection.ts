@@ -5,6 +5,7 @@
 import type { Session } from 'node:inspector/promises'
 import { setFlagsFromString } from 'node:v8'
 import { type State, sumLiveElectionAgendas } from '../../../core/ledger/index.ts'
+import type { Clock, Timer } from '../time/clock.ts'
 import { measureResidentBytes } from './resident-memory.ts'
 
 /** How much a small heap may grow beyond its live objects before V8 collects it. */
@@ -13,6 +14,8 @@ const GROWTH_PERCENT = 50
 const LARGE = 32_768
 /** Maximum resident memory with which a process makes no collection of its own. */
 const ROOMY_BYTES = 350_000_000
+/** How long a collection that readers cause waits after the last one. */
+const THROTTLE_MS = 60_000
 
 let isHeapSmall = false
 let session: Promise<Session> | undefined
@@ -44,6 +47,35 @@ export async function collectGarbageIfMemoryTight(ciphertexts: number): Promise<
 /** Frees all garbage and compacts the heap, if `count` is a large number of voters or ciphertexts. */
 export async function collectGarbageIfCountLarge(count: number): Promise<void> {
   if (count >= LARGE) await collectGarbage()
+}
+
+/** Makes the collections that any reader can cause. Each stops the thread, so they are `THROTTLE_MS` apart. */
+export class ThrottledCollector {
+  readonly #clock: Clock
+  #allowedAt = Number.NEGATIVE_INFINITY
+  #postponed: Timer | undefined
+
+  constructor(clock: Clock) {
+    this.#clock = clock
+  }
+
+  /** Like {@link collectGarbageIfCountLarge}, but postpones a collection that comes too soon. */
+  async collectIfLarge(count: number): Promise<void> {
+    if (count < LARGE || this.#postponed !== undefined) return
+    const waitMs = this.#allowedAt - this.#clock.monotonic()
+    if (waitMs <= 0) return this.#collect()
+    this.#postponed = this.#clock.setTimer(waitMs, () => void this.#collect())
+  }
+
+  stop(): void {
+    this.#postponed?.cancel()
+  }
+
+  #collect(): Promise<void> {
+    this.#postponed = undefined
+    this.#allowedAt = this.#clock.monotonic() + THROTTLE_MS
+    return collectGarbage()
+  }
 }
 
 async function collectGarbage(): Promise<void> {

@@ -2,7 +2,11 @@ import { strict as assert } from 'node:assert'
 import { Session } from 'node:inspector/promises'
 import { mock } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
-import { collectGarbageIfMemoryTight } from '../../../../node/system/process/garbage-collection.ts'
+import {
+  collectGarbageIfMemoryTight,
+  ThrottledCollector,
+} from '../../../../node/system/process/garbage-collection.ts'
+import { createManualClock } from '../../../support/basics/manual-clock.ts'
 
 const LARGE = 32_768
 const ROOMY_BYTES = 350_000_000
@@ -48,5 +52,30 @@ describe('the collection before a step of a count', () => {
     pretendResident(ROOMY_BYTES + 1)
     await collectGarbageIfMemoryTight(LARGE)
     assert.equal(post.mock.callCount(), 1)
+  })
+})
+
+describe('the collections that readers cause', () => {
+  afterEach(() => mock.reset())
+
+  it('are a minute apart, and a postponed one takes place unless the node stops', async () => {
+    const post = mock.method(Session.prototype, 'post', async () => {})
+    const clock = createManualClock(0)
+    const collector = new ThrottledCollector(clock)
+    const countAfter = async (ms: number): Promise<number> => {
+      await clock.advance(ms)
+      await setImmediate()
+      return post.mock.callCount()
+    }
+
+    for (const voters of [LARGE, LARGE, LARGE]) await collector.collectIfLarge(voters)
+    assert.deepEqual([await countAfter(59_999), await countAfter(1)], [1, 2])
+
+    await collector.collectIfLarge(LARGE - 1)
+    assert.equal(await countAfter(60_000), 2)
+
+    for (const voters of [LARGE, LARGE]) await collector.collectIfLarge(voters)
+    collector.stop()
+    assert.equal(await countAfter(60_000), 3)
   })
 })

@@ -124,6 +124,8 @@ export async function checkStoredChain(
     onHeight?.(current, height)
   }
 
+  if (from === 1) await tryCheck(() => checkIndexKeys(store))
+
   const state = await tryCheck(() => loading)
   if (state !== undefined) await checkEndedElectionLists(store, state, history?.unchanged, tryCheck)
   return { height, faults: [...faults], count, sets, history, state: count === 0 ? state : undefined }
@@ -202,6 +204,11 @@ async function checkIndexes(
       if ((await store.findHeightsBySubject(subject, height, 1))[0] !== height)
         throw createDatabaseDamageError(`the index of elections does not have block ${height}`)
     })
+}
+
+/** Reads all keys of the transactions' index in parts, because a malformed key fails the look-ups beside it. */
+async function checkIndexKeys(store: ChainStore): Promise<void> {
+  for (let byte = 0; byte < 256; byte++) await store.findHeightsByIdPrefix(Uint8Array.of(byte), 2 ** 31 - 1)
 }
 
 /** Loads the stored state without the lists of ended elections, and checks it against the last block. */

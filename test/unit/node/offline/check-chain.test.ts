@@ -10,7 +10,7 @@ import { aGenesis } from '../../../support/ledger/ledger-builders.ts'
 import { aLongChain } from '../../../support/ledger/made-chain.ts'
 
 describe('the check of a chain', () => {
-  it('tells so many faults that a person reads them, and counts the rest', async () => {
+  it('finds a malformed key of the index, tells so many faults that a person reads them, and counts the rest', async () => {
     const height = MAX_REPORTED_ERRORS + 10
     const { chain, payloads } = aLongChain(aGenesis({ validators: 4 }), height)
     const { genesis, networkId, image } = chain
@@ -30,6 +30,12 @@ describe('the check of a chain', () => {
     }
     const sound = await checkStoredChain(store, chain)
     assert.deepEqual([sound.height, sound.faults, sound.count], [height, [], 0])
+
+    const key = buildBucketKey(BUCKET.transaction, new Uint8Array(21).fill(7))
+    await database.write([{ type: 'put', key, value: new Uint8Array(0) }])
+    assert.match((await checkStoredChain(store, chain)).faults.join(), /is not 12 bytes/)
+    await database.write([{ type: 'remove', key }])
+
     const lost = Array.from({ length: MAX_REPORTED_ERRORS + 1 }, (_, index) => index + 1)
     await database.write(
       lost.map((at) => ({ type: 'remove', key: buildBucketKey(BUCKET.certificate, encodeUint64(at)) })),

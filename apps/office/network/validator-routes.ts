@@ -28,17 +28,18 @@ function peerNameOf(address: string): PeerName {
 
 /**
  * Maps the validators' peer ids to their web addresses. A peer id that two cards claim gets none, so that a
- * validator cannot answer in another's name. A web address belongs to the first card that names it.
+ * validator cannot answer in another's name. A web address that two cards share belongs to neither, because
+ * the node behind it would count twice.
  */
 function mapWebAddresses(validators: AddressedValidators): ReadonlyMap<PeerName, string> {
   const ids = validators.map(({ addresses }) => peerNameOf(addresses[0] ?? ''))
   const pages = validators.map((validator) => listValidatorPageUrls([validator])[0])
+  const isUnique = <T>(item: T, list: readonly T[]): boolean => list.indexOf(item) === list.lastIndexOf(item)
 
   const byId = new Map<PeerName, string>()
   for (const [i, id] of ids.entries()) {
     const page = pages[i]
-    if (page !== undefined && pages.indexOf(page) === i && ids.indexOf(id) === ids.lastIndexOf(id))
-      byId.set(id, page)
+    if (page !== undefined && isUnique(page, pages) && isUnique(id, ids)) byId.set(id, page)
   }
   return byId
 }

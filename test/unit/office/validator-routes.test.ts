@@ -82,9 +82,9 @@ describe("the routes to a network's validators", () => {
     assert.deepEqual(silent, [{ peer: tcp('a'), detail: `closed; ${web('a')}: closed` }])
   })
 
-  it("let no card answer in another validator's name, and use a shared web address once", () => {
+  it("let no card answer in another validator's name, and use no web address that two cards share", () => {
     const peers = [tcp('a'), tcp('b')]
     assert.deepEqual(addWebAddresses(peers, [aValidator('b', 'liar'), ...VALIDATORS]), [...peers, web('a')])
-    assert.deepEqual(addWebAddresses(peers, [aValidator('a'), aValidator('b', 'a')]), [...peers, web('a')])
+    assert.deepEqual(addWebAddresses(peers, [aValidator('a'), aValidator('b', 'a')]), peers)
   })
 })

@@ -27,7 +27,9 @@ export class PeerAddresses {
   #proposed: readonly string[] | undefined
   #followed: readonly string[]
   readonly #pages: readonly string[]
-  readonly #validators: AddressedValidators
+  #validators: AddressedValidators
+  /** The peers with their web addresses, as they were when the desk took them. */
+  #taken: readonly string[]
   #former: readonly string[] = []
   readonly #formerPages = new Set<string>()
   /** Whether the settings lack what {@link stored} would write. */
@@ -41,10 +43,16 @@ export class PeerAddresses {
     this.#peers = [...peers, ...known]
     this.#followed = [...followed, ...known.filter((peer) => !founders.includes(peer))]
     this.#pages = page
+    this.#taken = this.addWebAddresses()
   }
 
   get peers(): readonly string[] {
     return this.#peers
+  }
+
+  /** The validators as last read. A connection needs them to tell which addresses belong to one validator. */
+  get validators(): AddressedValidators {
+    return this.#validators
   }
 
   /** Adds the validators' web addresses to these peers, because offices often block the other ports. */
@@ -74,13 +82,15 @@ export class PeerAddresses {
     this.isUnsaved ||= formerPages.length > 0 || followed.join() !== this.#followed.join()
     this.#followed = followed
     this.#former = former
+    this.#validators = validators
     for (const page of formerPages) this.#formerPages.add(page)
 
     const wanted = this.#peers.some(isWebAddress)
       ? listValidatorPageUrls(validators)
       : genesisPeers(offices.next)
     const next = [...new Set([...this.#peers.filter((peer) => !formerPeers.includes(peer)), ...wanted])]
-    this.#proposed = formerPeers.length > 0 ? next : undefined
+    const isRerouted = this.addWebAddresses().join() !== this.#taken.join()
+    this.#proposed = formerPeers.length > 0 || isRerouted ? next : undefined
     if (formerPeers.length > 0 || wanted.every((peer) => this.#peers.includes(peer))) return false
     this.take(next)
     return true
@@ -88,6 +98,7 @@ export class PeerAddresses {
 
   take(peers: readonly string[]): void {
     this.#peers = peers
+    this.#taken = this.addWebAddresses()
     this.#proposed = undefined
     this.isUnsaved = true
   }

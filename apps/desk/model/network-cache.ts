@@ -27,7 +27,12 @@ import {
 import { type CodedError, present, reasonOf, toHex } from '../../../core/base/index.ts'
 import type { ElectionSummary, Genesis } from '../../../core/ledger/index.ts'
 import type { Reporter } from '../../office/diagnostics/reporter.ts'
-import { type NetworkConnection, openClient, withClient } from '../../office/network/connection.ts'
+import {
+  type MoreOptions,
+  type NetworkConnection,
+  openClient,
+  withClient,
+} from '../../office/network/connection.ts'
 import { foundersOf } from '../../office/network/party-names.ts'
 import { hasOtherValidators, newerCheckpoint } from '../../office/plans/founding/checkpoint.ts'
 import {
@@ -101,6 +106,11 @@ export class NetworkCache {
 
   get peers(): readonly string[] {
     return this.addresses.addWebAddresses()
+  }
+
+  /** What a connection to {@link peers} needs besides them. */
+  get clientOptions(): MoreOptions {
+    return { ...this.#shared, validators: this.addresses.validators }
   }
 
   /** Starts again from a checkpoint that a person has vouched for, and forgets all that was read before. */
@@ -264,7 +274,13 @@ export class NetworkCache {
     if (proposed === undefined || this.#stop.signal.aborted) return
     const move = async (): Promise<void> => {
       const peers = this.addresses.addWebAddresses(proposed)
-      await withClient(this.trust, peers, this.#quiet, ({ client }) => client.governance(), this.#shared)
+      await withClient(
+        this.trust,
+        peers,
+        this.#quiet,
+        ({ client }) => client.governance(),
+        this.clientOptions,
+      )
       if (this.addresses.proposed?.join() !== proposed.join()) return
       this.addresses.take(proposed)
       this.#movedAt = Date.now()
@@ -304,7 +320,9 @@ export class NetworkCache {
 
   /** Runs work that sends transactions, on a connection of its own. Later reads ask the network again. */
   whileSending<T>(reporter: Reporter, send: (connection: NetworkConnection) => Promise<T>): Promise<T> {
-    return withClient(this.trust, this.peers, reporter, send, this.#shared).finally(() => this.forgetAll())
+    return withClient(this.trust, this.peers, reporter, send, this.clientOptions).finally(() =>
+      this.forgetAll(),
+    )
   }
 
   async stop(): Promise<void> {
@@ -359,7 +377,7 @@ export class NetworkCache {
 
   /** Returns the desk's open connection. */
   connection(): Promise<NetworkConnection> {
-    this.#connection ??= openClient(this.trust, this.peers, this.#quiet, this.#shared)
+    this.#connection ??= openClient(this.trust, this.peers, this.#quiet, this.clientOptions)
     const connection = this.#connection
     return connection.catch((error: unknown) => {
       if (this.#connection === connection) this.#connection = undefined

@@ -140,6 +140,10 @@ export const TLS_CONNECT_MS = 9000
 export const PROXY_HEAD_START_MS = 1000
 /** How long that direct connection may take. An office's firewall often drops it silently. */
 export const DIRECT_FALLBACK_MS = 5000
+/** How long a node or a site is only tried directly, before the proxy is tried too. */
+export const DIRECT_HEAD_START_MS = 700
+/** How long the proxy comes first after it has won. The server may only have been down for a moment. */
+export const PROXY_PREFERRED_MS = 60_000
 /** How long only one address of a validator is tried, before its next address is tried too. */
 export const ADDRESS_HEAD_START_MS = 500
 /** How long the test of the trustees waits for the nodes that a voters' page asks. */

@@ -81,11 +81,12 @@ for (const variables of cases) {
   console.log(await asked.then(() => 'ok', ({ fault }) => fault))
 }`
 
-/** Asks a node twice, and prints each status. */
+/** Reads a site, asks its node twice, and prints each status. */
 const POSTING = `
-import { createNodeFetch } from './apps/office/network/proxy-fetch.ts'
-const send = createNodeFetch()
-for (const _ of [1, 2]) console.log((await send(process.argv[1], { method: 'POST' })).status)`
+import { fetchDirectFirst } from './apps/office/network/proxy-fetch.ts'
+import { readSite } from './apps/office/network/site.ts'
+await readSite(process.argv[1], new AbortController().signal)
+for (const _ of [1, 2]) console.log((await fetchDirectFirst(process.argv[1], { method: 'POST' })).status)`
 
 describe('an office behind a proxy', () => {
   before(function () {
@@ -104,9 +105,11 @@ describe('an office behind a proxy', () => {
         const server = createServer(tls, ({ socket, url }, response) => {
           sources.push(socket.remoteAddress)
           // This stands for a proxy that inspects TLS, and does not reach the node.
-          const status = url === '/node' && socket.remoteAddress === FROM_PROXY ? 503 : 200
+          const status = url?.startsWith('/node') && socket.remoteAddress === FROM_PROXY ? 503 : 200
           response.writeHead(status, { 'content-type': 'application/json', connection: 'close' })
-          response.end(JSON.stringify({ issuer, jwks_uri: issuer, token_endpoint: issuer, keys: [] }))
+          const provider = { issuer, jwks_uri: issuer, token_endpoint: issuer, keys: [] }
+          const site = { network: 'a'.repeat(64), hosts: ['./'] }
+          response.end(JSON.stringify(url?.startsWith('/node') ? site : provider))
         }).listen(port, '127.0.0.1')
         const evaluate = async (code: string, argument: string, env: object) => {
           const node = [process.execPath, WITH_LOADER, '--input-type=module', '-e', code, argument]

@@ -28,7 +28,7 @@ import { requireFree, writeNewFile } from '../../office/files/read-write.ts'
 import { localTime } from '../../office/format/local-time.ts'
 import { count, oneLine } from '../../office/format/text.ts'
 import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
-import { fetchThroughProxy } from '../../office/network/proxy-fetch.ts'
+import { fetchDirectFirst } from '../../office/network/proxy-fetch.ts'
 import { printCustody } from '../../office/plans/drafts/custody.ts'
 import { requireUuid } from '../../office/register/codes/credentials.ts'
 import { desktopOpener, openBrowser } from '../browser.ts'
@@ -147,7 +147,7 @@ async function chooseServer(
   let failure: unknown
   for (const address of logIn) {
     try {
-      const notice = await readDesk(address, network, fetchThroughProxy)
+      const notice = await readDesk(address, network, fetchDirectFirst)
       if (notice.election !== election)
         throw new OfficeError('other-election', `server ${address} is for election ${notice.election}`)
       requireOpen(notice)
@@ -227,7 +227,7 @@ async function enrolAtServer(
       const entry = { entry: JSON.stringify(file.entry), token: result.token, desks: servers }
       await wait(TOKEN_SECOND_MS)
       await markAsSent(options.out, file, address)
-      return await client.handIn(entry, fetchThroughProxy)
+      return await client.handIn(entry, fetchDirectFirst)
     }
   } finally {
     await redirects.close()
@@ -243,7 +243,7 @@ async function resolveToken(
   server: string,
 ): Promise<Exclude<LogInResult, { reference: string }>> {
   if (!('reference' in result)) return result
-  return fetchToken({ desk: server, ...result }, fetchThroughProxy).then(
+  return fetchToken({ desk: server, ...result }, fetchDirectFirst).then(
     (token) => ({ token }),
     () => ({ refused: 'not-logged-in' }),
   )

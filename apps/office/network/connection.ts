@@ -28,7 +28,7 @@ import type { Reporter } from '../diagnostics/reporter.ts'
 import { interrupted, isFailure, OfficeError, usageError } from '../error.ts'
 import { readInput } from '../files/read-write.ts'
 import { GENESIS_BYTES_MAX } from '../limits.ts'
-import { createNodeFetch } from './proxy-fetch.ts'
+import { fetchDirectFirst } from './proxy-fetch.ts'
 import { type AddressedValidators, addWebAddresses, ValidatorRoutes } from './validator-routes.ts'
 
 export interface ConnectionOptions {
@@ -67,9 +67,9 @@ async function withCheckpoint(root: TrustRoot, directory: string, named?: string
     : { ...trust, checkpoint: await runAsRootIfPathNamed(named, () => loadCheckpoint(named, trust)) }
 }
 
-type MoreOptions = Partial<
+export type MoreOptions = Partial<
   Pick<ClientDependencies, 'store' | 'shelf' | 'wallClock' | 'inLineMs' | 'reached'> &
-    Pick<ClientOptions, 'trustingPeriodMs' | 'canDial'>
+    Pick<ClientOptions, 'trustingPeriodMs' | 'canDial'> & { readonly validators: AddressedValidators }
 >
 
 /** Connects, runs `use`, and closes the connection. */
@@ -102,7 +102,7 @@ export async function openClient(
     throw new OfficeError('no-peer', 'the genesis file has no address of a peer; give one with --peer')
 
   const signal = reporter.signal()
-  const { trustingPeriodMs, canDial, ...dependencies } = more
+  const { trustingPeriodMs, canDial, validators, ...dependencies } = more
   const { reader, transport, close } = await connectToValidators(
     { trust, peers, canDial, trustingPeriodMs },
     {
@@ -110,6 +110,7 @@ export async function openClient(
       sleep: (ms) => wait(ms, undefined, { signal }).catch(interrupted),
       onWarning: reporter.warn,
     },
+    validators,
   )
   return { trust, client: wrapReader(reader), transport, close }
 }
@@ -118,16 +119,17 @@ export async function openClient(
 export function connectToValidators(
   options: ClientOptions,
   dependencies: Omit<Parameters<typeof connect>[1], 'createTransport'>,
+  known: AddressedValidators = checkpointOrGenesisValidators(options.trust),
 ): Promise<ClientConnection> {
   const routes = new ValidatorRoutes()
-  const peers = routes.group(options.peers, checkpointOrGenesisValidators(options.trust))
+  const peers = routes.group(options.peers, known)
 
   return connect(
     { ...options, peers },
     {
       ...dependencies,
       createTransport: async (networkId) =>
-        routes.wrap(await createClientTransport(networkId, createNodeFetch())),
+        routes.wrap(await createClientTransport(networkId, fetchDirectFirst)),
       listAddresses: (validators) => routes.group(listAllAddresses(validators), validators),
     },
   )

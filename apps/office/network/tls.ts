@@ -1,16 +1,21 @@
 /**
  * Opens the TLS connections of all office programs: to nodes, web sites and identity providers.
  *
- * The proxy comes first, as in curl. The direct way starts if the proxy fails or is slow, because a machine
- * can have a proxy that does not reach a server in its own network. The first finished handshake wins, so no
- * request is sent twice.
+ * A machine can have a proxy that does not reach a server in its own network. So the second way starts if the
+ * first fails or is slow. The first finished handshake wins, so no request is sent twice.
  */
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { isIP } from 'node:net'
 import tls, { type ConnectionOptions, type SecureContext, type TLSSocket } from 'node:tls'
 import { FAMILY_ATTEMPT_MS, raceStaggered } from '../../../network/index.ts'
-import { DIRECT_FALLBACK_MS, PROXY_HEAD_START_MS, TLS_CONNECT_MS } from '../limits.ts'
+import {
+  DIRECT_FALLBACK_MS,
+  DIRECT_HEAD_START_MS,
+  PROXY_HEAD_START_MS,
+  PROXY_PREFERRED_MS,
+  TLS_CONNECT_MS,
+} from '../limits.ts'
 import { connectTunnel, proxyFor, type TlsServer } from './proxy.ts'
 
 /** Where Debian, Red Hat, SUSE, and Alpine or macOS keep the machine's certificate authorities. */
@@ -49,27 +54,53 @@ export function loadSecureContext(): SecureContext {
   return context
 }
 
-/** Connects to a server and checks its certificate. If both ways fail, throws the error of the proxy's way. */
-export async function connectTls(server: TlsServer): Promise<TLSSocket> {
-  const proxy = proxyFor(server)
-  if (proxy === undefined) return connectOneWay(server, undefined, TLS_CONNECT_MS)
+/** The servers that have answered directly, and when the proxy last led to each of the others. */
+const lastWays = new Map<string, 'direct' | number>()
 
-  let proxyFailure: unknown
-  const ways = [
-    (stop: AbortSignal) =>
-      connectOneWay(server, proxy, TLS_CONNECT_MS, stop).catch((error: unknown) => {
-        proxyFailure = error
-        throw error
-      }),
-    (stop: AbortSignal) => connectOneWay(server, undefined, DIRECT_FALLBACK_MS, stop),
-  ]
-  try {
-    return await raceStaggered(ways, PROXY_HEAD_START_MS, new AbortController().signal, (way, stop) =>
-      way(stop),
-    )
-  } catch {
-    throw proxyFailure
+/**
+ * Connects to a node or a site. The direct way comes first, and stays the only one once it has worked: a proxy
+ * that inspects TLS finishes every handshake, even if it cannot reach the server.
+ */
+export async function connectDirectFirst(server: TlsServer): Promise<TLSSocket> {
+  const name = `${server.host}:${server.port}`
+  const last = lastWays.get(name)
+  if (last === 'direct') return connectOneWay(server, undefined, TLS_CONNECT_MS)
+  if (last !== undefined && performance.now() - last < PROXY_PREFERRED_MS) return connectProxyFirst(server)
+
+  const { socket, isDirect } = await raceWays(server, true)
+  if (lastWays.get(name) !== 'direct') lastWays.set(name, isDirect ? 'direct' : performance.now())
+  return socket
+}
+
+/** Connects to a service on the internet, such as an identity provider. The proxy comes first, as in curl. */
+export async function connectProxyFirst(server: TlsServer): Promise<TLSSocket> {
+  return (await raceWays(server, false)).socket
+}
+
+/** Connects to a server and checks its certificate. If both ways fail, throws the error of the proxy's way. */
+async function raceWays(
+  server: TlsServer,
+  isDirectFirst: boolean,
+): Promise<{ readonly socket: TLSSocket; readonly isDirect: boolean }> {
+  const proxy = proxyFor(server)
+  const ways = proxy === undefined ? [true] : [isDirectFirst, !isDirectFirst]
+  let failure: unknown
+  const connect = async (isDirect: boolean, stop: AbortSignal) => {
+    const timeoutMs = isDirect && !ways[0] ? DIRECT_FALLBACK_MS : TLS_CONNECT_MS
+    try {
+      return { socket: await connectOneWay(server, isDirect ? undefined : proxy, timeoutMs, stop), isDirect }
+    } catch (error) {
+      if (!isDirect || failure === undefined) failure = error
+      throw error
+    }
   }
+
+  // Loading the authorities must not use up the head start.
+  loadSecureContext()
+  const headStartMs = isDirectFirst ? DIRECT_HEAD_START_MS : PROXY_HEAD_START_MS
+  return raceStaggered(ways, headStartMs, new AbortController().signal, connect).catch(() => {
+    throw failure
+  })
 }
 
 /** Connects through this proxy, or else directly. */

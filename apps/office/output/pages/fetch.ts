@@ -11,7 +11,7 @@ import { loadFailureExplainer } from '../../../../network/index.ts'
 import { OfficeError } from '../../error.ts'
 import { readAtMost } from '../../files/read-write.ts'
 import { PAGE_FILE_TIMEOUT_MS } from '../../limits.ts'
-import { connectTls } from '../../network/tls.ts'
+import { connectDirectFirst } from '../../network/tls.ts'
 import { browserHeaders } from './browser-headers.ts'
 
 /** A server's answer. */
@@ -41,7 +41,7 @@ const DECODERS: ReadonlyMap<string, (() => Transform) | undefined> = new Map([
 
 const TLS_AGENT = new https.Agent({ keepAlive: true })
 TLS_AGENT.createConnection = ({ host, port }, done) => {
-  connectTls({ host: host!, port: Number(port) }).then(
+  connectDirectFirst({ host: host!, port: Number(port) }).then(
     (socket) => done!(null, socket),
     (error: Error) => done!(error, undefined as never),
   )

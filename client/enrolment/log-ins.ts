@@ -29,6 +29,7 @@ export async function handIn(
     throw new PsephosError('answers-invalid', 'this is not an entry that prepareLogIn has made')
 
   const { record } = await electionWithoutVotes(reader, uuid)
+  reader.signal?.throwIfAborted()
   return handInAt(
     desks,
     entry,

@@ -1,20 +1,36 @@
 /** Tells the caller of an aborted cast whether the ballot may have left the device. */
 import { PsephosError } from '../error.ts'
+import { untilAborted } from '../rpc/until-aborted.ts'
 import type { OwnCastOptions } from '../voting/cast.ts'
 
 /**
- * Runs a cast, which must add `hooks` to its options, and words its error after an abort. `ballot` has a tracker
- * once the ballot is signed. `castBallot` signs nothing after an abort, so a ballot without one never leaves.
+ * Runs a cast with these options until its signal aborts, and words its error then. `ballot` has a tracker once
+ * the ballot is signed. `castBallot` signs nothing after an abort, so a ballot without one never leaves.
  */
-export async function abortableCast<T>(
+export async function abortableCast(
   signal: AbortSignal | undefined,
   ballot: { tracker?: string; stored?: Promise<unknown> },
-  cast: (hooks: Pick<OwnCastOptions, 'signal' | 'onSigned'>) => Promise<T>,
-): Promise<T> {
+  options: unknown,
+  cast: (options: OwnCastOptions) => unknown,
+): Promise<unknown> {
+  const given: OwnCastOptions = Object(options)
+  let isFinal = false
+  const hooks: OwnCastOptions = {
+    signal,
+    onSigned: (signed) => Object.assign(ballot, signed),
+    onProgress: (progress) => {
+      isFinal = progress.step === 'final'
+      given.onProgress?.(progress)
+    },
+  }
+
+  let casting: unknown
   try {
-    return await cast({ signal, onSigned: (signed) => Object.assign(ballot, signed) })
+    return await untilAborted(signal, async () => (casting = cast({ ...given, ...hooks })))
   } catch (error) {
     if (!signal?.aborted) throw error
+    if (isFinal) return casting
+
     // The caller may `resume` or `close` next, so the ballot must be in the store.
     await ballot.stored
     const { tracker } = ballot

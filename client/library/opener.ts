@@ -2,7 +2,7 @@
  * Gives all methods of the library one manner: each explains wrong arguments and ids, and ends with its signal.
  * Our own pages use the methods without this wrapper.
  */
-import type { CastBallot, LightClient, Opener, Order, Voter } from '../api.ts'
+import type { LightClient, Opener, Voter } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { untilAborted } from '../rpc/until-aborted.ts'
 import { type ClientPlatform, lightClientOf, openSession, type Session, voterOf } from '../voter.ts'
@@ -113,27 +113,28 @@ function callVoter(session: Session, { name, args, signal }: Call, warn: Warn): 
   }
   if (LOOPS.includes(name)) return explainLoop(invoke(voter, name, args) as AsyncIterable<unknown>, explain)
 
-  const call = <T>(given: readonly unknown[]): Promise<T> =>
-    untilAborted(signal, async () => (invoke(voter, name, given) as Promise<T>).catch(explain)).catch(
-      (error) => {
-        if (signal?.aborted) callStop.abort(signal.reason)
-        throw error
-      },
-    )
+  const start = async <T>(...given: readonly unknown[]): Promise<T> =>
+    (invoke(voter, name, given) as Promise<T>).catch(explain)
+  const stopIfAborted = (error: unknown): never => {
+    if (signal?.aborted) callStop.abort(signal.reason)
+    throw error
+  }
+  const call = <T>(): Promise<T> => untilAborted(signal, () => start<T>(...args)).catch(stopIfAborted)
+
   switch (name) {
     case 'cast':
-      return abortableCast(signal, {}, (hooks) => call([{ ...(args[0] as Order), ...hooks }]))
+      return abortableCast(signal, {}, args[0], start).catch(stopIfAborted)
     case 'resume':
-      return abortableCast(signal, { tracker: Object(args[0]).tracker }, () => call(args))
+      return abortableCast(signal, { tracker: Object(args[0]).tracker }, args[0], start).catch(stopIfAborted)
     case 'prepare':
     case 'prepareExchange':
-      return call<object>(args).then((prepared) => wrapPrepared(prepared, warn))
+      return call<object>().then((prepared) => wrapPrepared(prepared, warn))
     case 'followMeeting':
-      return call(args).catch((error) => {
+      return call().catch((error) => {
         if (!signal?.aborted) throw error
       })
     default:
-      return call(args)
+      return call()
   }
 }
 
@@ -168,11 +169,6 @@ function wrapPrepared(prepared: object, warn: Warn): object {
   // All calls send the same ballot, so an aborted call must know of the earlier ones.
   const ballot = {}
   return wrapMethods(prepared, PREPARED, warn, ({ args: [timeoutMs, options], signal }) =>
-    abortableCast(signal, ballot, (hooks) =>
-      untilAborted(
-        signal,
-        () => invoke(prepared, 'cast', [timeoutMs, { ...Object(options), ...hooks }]) as Promise<CastBallot>,
-      ),
-    ),
+    abortableCast(signal, ballot, options, (hooked) => invoke(prepared, 'cast', [timeoutMs, hooked])),
   )
 }

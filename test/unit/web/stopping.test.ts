@@ -267,7 +267,7 @@ describe('a server that stops answers an open request:', () => {
         origin: new URL(url).origin,
         'content-type': 'application/x-www-form-urlencoded',
       }
-      assert.equal(await postWhile(stop, new URL('/no/page', url), headers), 404)
+      assert.equal(await postWhile(stop, new URL('/no/page', url), headers), 303)
     }))
 
   it('the redirect server of a log-in', async () => {

@@ -302,7 +302,8 @@ async function tickHtml(
   ]
   const offersCodes = !election.papers && takesCodes(election) && (people === undefined || logsIn(snapshot))
   return [
-    isFirst && [paragraph(t.story), rankingsHtml(texts, snapshot.slowest!.record)],
+    isFirst && paragraph(t.story),
+    file.sent.length === 0 && rankingsHtml(texts, snapshot.slowest!.record),
     deadline - now < COUNTDOWN_MS && facts([[t.left, left]]),
     await drawOtherRoll(request, election),
     people === undefined

@@ -4,7 +4,9 @@ import { strict as assert } from 'node:assert'
 import { setTimeout as wait } from 'node:timers/promises'
 import { createReader } from '../../../../client/connection/connect.ts'
 import { readBallot, readElection } from '../../../../client/queries/certified-reads.ts'
+import { memoryBallotStore } from '../../../../client/voting/ballot-store.ts'
 import { resumeBallot, type VotingReader } from '../../../../client/voting/cast.ts'
+import { pendingBallots } from '../../../../client/voting/pending-ballots.ts'
 import { prepareBallot } from '../../../../client/voting/prepare.ts'
 import { verifyReceipt } from '../../../../client/voting/receipt.ts'
 import { toHex } from '../../../../core/base/index.ts'
@@ -61,8 +63,9 @@ describe('the way to a head: a peer that chooses the blocks that it shows', () =
     })
     const reader = createReader({ trust: chain, peers: [address], overlap: 'third' }, { transport })
     await readBallot(reader, { uuid, ballotId: ballotId(ballot) })
-    const kept = { of: async () => [{ ballot }], remove: async () => {} }
-    const voting = { ...reader, kept } as unknown as VotingReader
+    const shelf = memoryBallotStore()
+    await pendingBallots(shelf, chain.networkId).add({ ballot }, recordOf(chain, uuid).draft.closesAt)
+    const voting = { ...reader, shelf } as unknown as VotingReader
     const cast = await resumeBallot(voting, uuid, tracker(ballotId(ballot)))
     const verdict = verifyReceipt(cast!.receipt, chain)
     assert.equal(verdict.ok || verdict.error.code, true)

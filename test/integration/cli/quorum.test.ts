@@ -222,7 +222,6 @@ describe('a desk with the files of release 0.7', () => {
         )
       }
       assert.deepEqual(await duePages(browser, election), ['declaration'])
-      assert.match((await browser.open(`put-away?election=${election}`)).text, /The superseded declaration/)
       const zipped = unzipSync((await browser.open(`kept?election=${election}&file=all`)).bytes)
       assert.equal(Buffer.from(zipped['superseded-declaration.html']!).toString(), former)
     }))

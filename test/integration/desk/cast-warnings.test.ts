@@ -76,7 +76,7 @@ describe('the warning about the e-mail that a ballot counts', () => {
     withCountedPoll(async ({ wards, browser, doubt }) => {
       for (const ward of wards) await noteSent(ward, 'refused')
       assert.match(await doubt(), /^cast-unsent/)
-      for (const { folder } of wards) await browser.send('unreached', { election: folder.uuid, voter })
+      for (const { folder } of wards) await browser.send('mail', { election: folder.uuid, voter })
       assert.equal(await doubt(), '')
     }))
 

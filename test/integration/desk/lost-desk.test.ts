@@ -98,7 +98,7 @@ async function signPapers(scene: PapersScene): Promise<void> {
 
 async function tick(browser: DeskBrowser, election: string, name: string): Promise<void> {
   const { text } = await browser.send('paper', { election, does: 'find', name })
-  await browser.send('paper', { election, does: 'tick', voter: /name="voter" value="(\w+)"/.exec(text)![1]! })
+  await browser.send('paper', { election, voter: /name="voter" value="(\w+)"/.exec(text)![1]! })
 }
 
 describe('a lost desk', () => {

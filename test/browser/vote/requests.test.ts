@@ -56,7 +56,7 @@ describe("the requests of the voters' page", () => {
       const starting = aTownWithPages(join(directory, 'town'), byDepth(2, 4), undefined, undefined, [], HERE)
       const [browser, town] = await Promise.all([startChromium(), starting])
       try {
-        stages = (await openAllAtPresent(town, skipTo, 2, Object.values(DRAFTS))).map((open) => {
+        stages = (await openAllAtPresent(town, skipTo, 3, Object.values(DRAFTS))).map((open) => {
           const codes = [...open.credentials]
           return { town, browser, open, code: () => codes.pop()! }
         })

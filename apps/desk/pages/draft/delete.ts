@@ -31,6 +31,7 @@ async function isDeletable(request: DeskPageRequest, election: DeskElection): Pr
   const { uuid, folder, progress, snapshot } = election
   if (isSent(election, await folder.draft.read(), now) || snapshot.files.roll !== undefined) return false
   if (work.at(linkTo('publish', { election: uuid }))?.state === 'running') return false
+
   // The folders of groups and of ballot papers are made for sending, and do not record the attempt.
   const wasSent =
     progress.isPublishing || (progress.publisher ?? (await pollDraftOf(request, uuid))) !== undefined
@@ -48,6 +49,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
   const { texts } = request
   const t = texts.editor.delete
   if (!(await isDeletable(request, election))) return { title: t.title, body: paragraph(t.refused) }
+
   const { uuid, name, folder, progress } = election
   const questions = (await folder.draft.read()).questions.map(({ question }) => userText(question))
   return {

@@ -12,7 +12,7 @@ import type { FormStep } from './steps.ts'
 export type FieldPosition = readonly [number, ...number[]]
 
 /** Returns the number of an answer within its question, such as "2", or "2.3" for a candidate. */
-export const shownNumber = (place: readonly number[]): string => place.slice(1).join('.')
+export const shownNumber = (position: readonly number[]): string => position.slice(1).join('.')
 
 /** The form's names for the keys of a draft, where they differ. The numbers of the path follow the name. */
 const NAMES: Readonly<Record<string, string>> = {
@@ -51,25 +51,27 @@ export function fieldErrors(
 ): FieldErrors {
   const errors: Record<string, string> = {}
   for (const problem of problems) {
-    const parts = [labelOf(texts, problem), textOf(problem.message, texts.tag)]
-    errors[nameOf(problem, draft)] ??= parts.filter(Boolean).join(': ')
+    const parts = [findLabel(texts, problem), textOf(problem.message, texts.tag)]
+    errors[findFieldName(problem, draft)] ??= parts.filter(Boolean).join(': ')
   }
   return errors
 }
 
-function numbersOf({ field = [] }: Problem): readonly number[] {
+function listNumbers({ field = [] }: Problem): readonly number[] {
   return field.flatMap((key) => (typeof key === 'number' ? key + 1 : []))
 }
 
-function nameOf(problem: Problem, draft: Partial<DraftContent>): string {
-  const key = problem.field?.findLast((one) => typeof one === 'string') ?? ''
-  const numbers = numbersOf(problem)
+function findFieldName(problem: Problem, draft: Partial<DraftContent>): string {
+  const key = problem.field?.findLast((part) => typeof part === 'string') ?? ''
+  const numbers = listNumbers(problem)
   const [number = 0] = numbers
+
   if (key in TIMES) {
     const time = key as keyof typeof TIMES
     const isDateRight = problem.code.startsWith('time-') && partsOf(textIn(draft[time])).date !== ''
     return `${TIMES[time]}-${isDateRight ? 'time' : 'date'}`
   }
+
   if (key === 'questions' && number === 0) return ''
   if (key === 'document') return `document-${number}-name`
   if (key === 'majority' && numbers.length === 1) return `needs-${number}`
@@ -78,10 +80,11 @@ function nameOf(problem: Problem, draft: Partial<DraftContent>): string {
 }
 
 /** Names a problem's field for the list of errors, unless its message does. */
-function labelOf({ draft: t }: Texts, problem: Problem): string | undefined {
+function findLabel({ draft: t }: Texts, problem: Problem): string | undefined {
   const { code, field: [key] = [] } = problem
-  const numbers = numbersOf(problem)
+  const numbers = listNumbers(problem)
   const isText = code.startsWith('text-')
+
   if (isText && (key === 'name' || key === 'description')) return t[key]
   if (code.startsWith('time-') && (key === 'opensAt' || key === 'closesAt'))
     return key === 'opensAt' ? t.opens : t.closes

@@ -52,9 +52,9 @@ interface StepForm {
 }
 
 const FORMS: Readonly<Record<FormStep, StepForm>> = {
-  details: { draw: detailFields, read: detailsFrom },
-  voters: { draw: electorateFields, read: electorateFrom },
-  ballot: { draw: ballotFields, read: ballotFrom },
+  details: { draw: drawDetails, read: readDetails },
+  voters: { draw: drawElectorate, read: readElectorate },
+  ballot: { draw: drawBallot, read: readBallot },
   letters: { draw: provisionFields, read: (form, draft, { voters }) => provisionsFrom(form, draft, voters) },
 }
 
@@ -70,11 +70,12 @@ export function draftForm(texts: Texts, view: DraftView): Html {
     hidden('version', version),
     hidden('window', randomUUID()),
     hidden('step', step),
-    defaultButton(texts),
+    drawDefaultButton(texts),
     into ? translationFields(texts, draft, into) : FORMS[step].draw(texts, view),
     actions(button(texts.continue, 'check'), button(texts.save, 'save', 'secondary')),
     paragraph('', { role: 'status', id: 'saving', 'data-saved': texts.saved, 'data-unsaved': texts.unsaved }),
   ]
+
   // The list of voters is sent with a button, because it leads away from the step's other fields.
   const uploads = step === 'voters' ? { enctype: 'multipart/form-data' } : uploading(texts)
   return electionForm('draft', draft.uuid, content, { 'data-saves': 'saving', ...uploads })
@@ -84,7 +85,7 @@ export function draftForm(texts: Texts, view: DraftView): Html {
  * Draws an invisible Save button to go first in the form. The Enter key triggers a form's first button, which
  * therefore must not be a Remove button.
  */
-function defaultButton(texts: Texts): Html {
+function drawDefaultButton(texts: Texts): Html {
   return button(texts.save, 'save', undefined, { class: 'heard', tabindex: -1 })
 }
 
@@ -96,18 +97,20 @@ export function draftFrom(form: SubmittedForm, before: DraftContent, context: Co
   else
     for (const { read } of step ? [FORMS[step]] : Object.values(FORMS))
       draft = { ...draft, ...read(form, draft, context) }
+
   if (context.hasRules) draft = withSuggested(draft, suggestedFor(before, context.voters), context.voters)
   if (form.text('does') === DROP_TRANSLATIONS)
     draft = {
       ...draft,
       translations: selectTranslations(new Set(translatableTexts(draft)), draft.translations),
     }
+
   // Parsing puts the fields into the same order as reading the file does. The order matters, because the
   // draft's version is a hash of its JSON.
   return draftContent.parse(present(draft))
 }
 
-function detailFields(texts: Texts, { draft, errors, hasRules, files }: DraftView): PageContent {
+function drawDetails(texts: Texts, { draft, errors, hasRules, files }: DraftView): PageContent {
   const t = texts.draft
   return [
     field({ name: 'name', label: t.name, value: draft.name }, errors),
@@ -123,7 +126,7 @@ function detailFields(texts: Texts, { draft, errors, hasRules, files }: DraftVie
   ]
 }
 
-function detailsFrom(form: SubmittedForm, draft: DraftContent, { hasRules }: Context): Partial<DraftContent> {
+function readDetails(form: SubmittedForm, draft: DraftContent, { hasRules }: Context): Partial<DraftContent> {
   return {
     name: form.text('name').replace(/\s+/g, ' '),
     description: form.text('description'),
@@ -135,7 +138,7 @@ function detailsFrom(form: SubmittedForm, draft: DraftContent, { hasRules }: Con
   }
 }
 
-function ballotFields(texts: Texts, view: DraftView): PageContent {
+function drawBallot(texts: Texts, view: DraftView): PageContent {
   const { draft, hasRules } = view
   const options = templatesFor(hasRules).map((value) => ({
     value,
@@ -155,7 +158,7 @@ function ballotFields(texts: Texts, view: DraftView): PageContent {
 }
 
 /** Reads the ballot. Adds, removes or moves a question or an answer at the press of a button. */
-function ballotFrom(
+function readBallot(
   form: SubmittedForm,
   _draft: DraftContent,
   { texts, hasRules }: Context,
@@ -163,9 +166,10 @@ function ballotFrom(
   const papers = questionOrder(form)
   const questions = papers
     .flatMap((paper) => paper.questions)
-    .map((one) => questionFrom(withAbstention(form, texts), one, texts.tag))
-  const template = TEMPLATES.find((one) => one === form.text('template')) ?? 'one'
+    .map((number) => questionFrom(withAbstention(form, texts), number, texts.tag))
+  const template = TEMPLATES.find((name) => name === form.text('template')) ?? 'one'
   if (form.text('does') === 'add-question') questions.push(createQuestion(template, texts.draft, hasRules))
+
   if (form.text('lists') !== 'papers') return { questions, paperHeads: undefined }
   const heads = papers.flatMap((paper) =>
     paper.questions.map((_, i) => (i === 0 ? paperHeadFrom(form, paper.head) : NO_HEAD)),
@@ -173,7 +177,7 @@ function ballotFrom(
   return { questions, paperHeads: questions.map((_, i) => heads[i] ?? NEW_HEAD) }
 }
 
-function electorateFields(texts: Texts, { draft, errors, hasRules, voters }: DraftView): PageContent {
+function drawElectorate(texts: Texts, { draft, errors, hasRules, voters }: DraftView): PageContent {
   const list =
     voters === undefined
       ? [listFields(texts, errors), paragraph(texts.draft.importNow)]
@@ -194,7 +198,7 @@ function electorateFields(texts: Texts, { draft, errors, hasRules, voters }: Dra
   ]
 }
 
-function electorateFrom(form: SubmittedForm, draft: DraftContent): Partial<DraftContent> {
+function readElectorate(form: SubmittedForm, draft: DraftContent): Partial<DraftContent> {
   return {
     ...quorumFrom(form),
     exchange: exchangeFrom(form, draft),

@@ -39,6 +39,7 @@ export function votersFields(
   const ofOneList = draft.paperHeads === undefined ? 'one' : 'papers'
   const value = draft.electorates === undefined ? ofOneList : 'several'
   const names = groupNames(draft).join('\n')
+
   const fields = [
     // An autosave drops the papers while another answer is chosen. This field brings them back.
     hidden('heads', JSON.stringify(draft.paperHeads ?? [])),
@@ -66,7 +67,10 @@ export function groupsFrom(
   if (form.text('lists') !== 'several') return undefined
   return linesOf(form.text('groups'))
     .map((line) => line.replace(/\s+/g, ' '))
-    .map((name) => electorates.find((one) => typeof one !== 'string' && one.name === name) ?? name)
+    .map(
+      (name) =>
+        electorates.find((electorate) => typeof electorate !== 'string' && electorate.name === name) ?? name,
+    )
 }
 
 /** Draws the time zone, which the clerk picks by city, and the telephone number. */
@@ -78,9 +82,10 @@ export function townFields(
   const t = texts.draft
   const zones = [...new Set([...Intl.supportedValuesOf('timeZone'), 'UTC', chosen])]
   const options = zones
-    .map((zone) => ({ value: zone, text: placeText(zone) }))
-    .sort((one, other) => one.text.localeCompare(other.text))
+    .map((zone) => ({ value: zone, text: formatZone(zone) }))
+    .sort((a, b) => a.text.localeCompare(b.text))
   const name = formatOf(texts).zone(chosen)
+
   return stack([
     paragraph(
       chosen === machineTimeZone()
@@ -99,7 +104,7 @@ function townOf(zone: string): string {
 }
 
 /** Formats a time zone as `Athens (Europe)`, so that people can find their city by its first letters. */
-function placeText(zone: string): string {
+function formatZone(zone: string): string {
   const region = zone.split('/').slice(0, -1).join(', ')
   return region === '' ? zone : `${townOf(zone)} (${region.replaceAll('_', ' ')})`
 }

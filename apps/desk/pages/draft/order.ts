@@ -13,13 +13,16 @@ export function numbersIn({ names }: SubmittedForm, prefix: string): readonly nu
 }
 
 /** The pressed button, such as `up-answer-1-3`: what it does, and to which of the items named `prefix`. */
-function pressed(form: SubmittedForm, prefix: string): { verb: string; item: number; step: number } {
+function findPressedButton(
+  form: SubmittedForm,
+  prefix: string,
+): { verb: string; item: number; step: number } {
   const [, verb = '', item] = new RegExp(`^(up|down|remove)-${prefix}-(\\d+)$`).exec(form.text('does')) ?? []
   return { verb, item: Number(item), step: verb === 'up' ? -1 : 1 }
 }
 
 /** Swaps an item with its neighbour; undefined if either is missing. */
-function swapped<T>(items: readonly T[], at: number, step: number): readonly T[] | undefined {
+function swapItems<T>(items: readonly T[], at: number, step: number): readonly T[] | undefined {
   const [item, neighbour] = [items[at], items[at + step]]
   if (item === undefined || neighbour === undefined) return undefined
   return items.with(at, neighbour).with(at + step, item)
@@ -37,9 +40,10 @@ export function answerOrder(form: SubmittedForm, parent: string, language: strin
     const { compare } = new Intl.Collator(language, { numeric: true })
     return rows.toSorted((a, b) => compare(form.text(`${prefix}-${a}`), form.text(`${prefix}-${b}`)))
   }
-  const { verb, item, step } = pressed(form, prefix)
+
+  const { verb, item, step } = findPressedButton(form, prefix)
   if (verb === 'remove') return rows.filter((row) => row !== item)
-  return swapped(rows, rows.indexOf(item), step) ?? rows
+  return swapItems(rows, rows.indexOf(item), step) ?? rows
 }
 
 /** The questions of one ballot paper. */
@@ -54,18 +58,21 @@ export interface PaperOrder {
  * because it would get other voters. At the edge of a paper, the whole paper moves.
  */
 export function questionOrder(form: SubmittedForm): readonly PaperOrder[] {
-  const papers = papersIn(form)
-  const { verb, item, step } = pressed(form, 'question')
+  const papers = listPapers(form)
+  const { verb, item, step } = findPressedButton(form, 'question')
   const at = papers.findIndex(({ questions }) => questions.includes(item))
   if (at < 0) return papers
+
   const { head, questions: before } = papers[at]!
   const questions =
-    verb === 'remove' ? before.filter((one) => one !== item) : swapped(before, before.indexOf(item), step)
+    verb === 'remove'
+      ? before.filter((number) => number !== item)
+      : swapItems(before, before.indexOf(item), step)
   if (questions !== undefined) return papers.with(at, { head, questions })
-  return swapped(papers, at, step) ?? papers
+  return swapItems(papers, at, step) ?? papers
 }
 
-function papersIn(form: SubmittedForm): readonly PaperOrder[] {
+function listPapers(form: SubmittedForm): readonly PaperOrder[] {
   const papers: { head: number; questions: number[] }[] = []
   for (const number of numbersIn(form, 'question')) {
     if (papers.length === 0 || (form.text(`joins-${number}`) === '' && form.text('lists') === 'papers'))
@@ -83,12 +90,14 @@ export function focusAfter(form: SubmittedForm, { questions }: DraftContent): st
   const does = form.text('does')
   if (does === 'add-question') return `question-${questions.length}`
   if (/^(upload|drop)-(picture|document)/.test(does)) return `${does.replace(/^\w+-/, '')}-file`
+
   const number = Number(/\d+/.exec(does)?.[0])
   if (does.startsWith('remove-question')) return `question-${Math.min(number, questions.length)}`
   if (/^(up|down)-question/.test(does)) {
     const order = questionOrder(form).flatMap((paper) => paper.questions)
     return does.replace(/\d+/, `${order.indexOf(number) + 1}`)
   }
+
   const question = questions[number - 1]
   if (question === undefined) return undefined
   const [, list] = /^(?:add-answer|paste)-\d+-(\d+)$/.exec(does) ?? /-\d+-(\d+)-\d+$/.exec(does) ?? []
@@ -96,8 +105,9 @@ export function focusAfter(form: SubmittedForm, { questions }: DraftContent): st
   const answers = answersOf(question)
   const count = list ? profileOf(answers[Number(list) - 1] ?? '').candidates?.length : answers.length
   if (count === undefined) return undefined
+
   if (/^(add-answer|abstain)/.test(does)) return `${prefix}-${count}`
-  const { verb, item, step } = pressed(form, prefix)
+  const { verb, item, step } = findPressedButton(form, prefix)
   if (verb === '') return `${prefix}-1`
   if (verb === 'remove') return `${prefix}-${Math.min(item, count)}`
   return `${verb}-${prefix}-${Math.max(1, Math.min(item + step, count))}`

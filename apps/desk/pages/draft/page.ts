@@ -49,22 +49,24 @@ export const draftPage: DeskPage = electionPage({
   show: async (request, election) => {
     if (election.poll !== undefined) return { goTo: linkTo('election', { election: election.poll }) }
     const draft = await election.folder.draft.read()
-    if (isSent(election, draft, request.now)) return fixed(request, election)
+    if (isSent(election, draft, request.now)) return showPublished(request, election)
+
     const { step, into, check, open } = request.query
     // A meeting has one form, and its review follows the list.
     if (draft.meeting)
       return {
         goTo: linkTo('new-meeting', { draft: draft.uuid, ...(step === 'ballot' && { review: 'yes' }) }),
       }
-    const faulty = check === undefined ? undefined : await firstFaulty(request, draft)
+
+    const faulty = check === undefined ? undefined : await findFaultyStep(request, draft)
     const errors = (step === 'ballot' && refusedPictures.get(election.folder.path)) || {}
     const location = { ...formLocationOf(step, into), errors, open: Number(open) || undefined }
-    return writing(request, election, { draft, ...(faulty ?? location) })
+    return showForm(request, election, { draft, ...(faulty ?? location) })
   },
   submit,
 })
 
-async function fixed(request: DeskPageRequest, election: DeskElection): Promise<DeskScreen> {
+async function showPublished(request: DeskPageRequest, election: DeskElection): Promise<DeskScreen> {
   const { texts, now } = request
   const { uuid, name, slowest, folder } = election
   const t = texts.draft
@@ -72,6 +74,7 @@ async function fixed(request: DeskPageRequest, election: DeskElection): Promise<
   const isPublished = record !== undefined
   const terms = record && (await electionSummary(request, election, { hasSeenBallot: false }))
   const proofreader = await loadProofreader(folder)
+
   return {
     title: name,
     body: [
@@ -87,7 +90,7 @@ async function fixed(request: DeskPageRequest, election: DeskElection): Promise<
   }
 }
 
-async function writing(
+async function showForm(
   request: DeskPageRequest,
   { uuid, folder, progress }: DeskElection,
   shown: Pick<DraftView, 'draft' | 'errors'> & Partial<DraftView>,
@@ -106,6 +109,7 @@ async function writing(
     voters: progress.voters?.voters,
     wards: list && wardColumns(list),
   })
+
   const hasPreview = step === 'details' || step === 'ballot'
   return {
     title: into ? `${texts.draft.translate}: ${LANGUAGES[into].name}` : texts.draft.steps[step],
@@ -118,7 +122,7 @@ async function writing(
 }
 
 /** Finds the first of these steps that has problems. */
-async function firstFaulty(
+async function findFaultyStep(
   request: DeskPageRequest,
   draft: DraftContent,
   steps: readonly DraftStep[] = STEPS,
@@ -142,43 +146,52 @@ async function submit(
   const address = linkTo('draft', { election: election.uuid, step, ...(into && { into }) })
   const before = await file.read()
   if (isSent(election, before, now)) return isQuiet ? autosaveResponse() : { goTo: address }
+
   const { form: filled, errors } = isQuiet
     ? { form: posted, errors: {} }
-    : await amended(request, election.folder, posted)
+    : await amendForm(request, election.folder, posted)
   const pictures = await collectPictures(posted)
   // Mistakes and pictures refer to the numbers in the form, so with them a button only saves.
   const form =
     Object.keys(errors).length + pictures.length > 0 ? withFields(filled, { does: 'save' }) : filled
+
   const context = { texts, hasRules: await takesRules(request), voters: election.progress.voters?.voters }
   const edit = (draft: DraftContent): DraftContent => markedDraft(request, draftFrom(form, draft, context))
   const open = Number(form.text('open')) || undefined
-  const again = (draft: DraftContent, found: FieldErrors, version = versionOf(draft)): Promise<DeskScreen> =>
-    writing(request, election, { step, into, form, draft, errors: found, version, open })
+  const showAgain = (
+    draft: DraftContent,
+    mistakes: FieldErrors,
+    version = versionOf(draft),
+  ): Promise<DeskScreen> =>
+    showForm(request, election, { step, into, form, draft, errors: mistakes, version, open })
+
   const seen = form.text('version')
   let saved: DraftContent | undefined
   try {
     saved = await saveDraft(file, { window: form.text('window'), seen, isQuiet }, edit)
   } catch (error) {
     // Saving failed, perhaps because the disk is full. The form keeps the text that the clerk typed.
-    return isQuiet ? autosaveResponse() : again(edit(before), { '': errorText(texts, error) }, seen)
+    return isQuiet ? autosaveResponse() : showAgain(edit(before), { '': errorText(texts, error) }, seen)
   }
+
   if (isQuiet) return autosaveResponse(saved && versionOf(saved))
   if (saved === undefined) {
     const current = await file.read()
-    return again(edit(current), { '': texts.changedElsewhere }, versionOf(current))
+    return showAgain(edit(current), { '': texts.changedElsewhere }, versionOf(current))
   }
-  if (Object.keys(errors).length > 0) return again(saved, errors)
+  if (Object.keys(errors).length > 0) return showAgain(saved, errors)
+
   if (pictures.length > 0) await addPictures(request, election.folder, pictures)
   const focus = focusAfter(form, saved)
   // The first number in an element's id is that of its question.
   const shown = Number(/\d+/.exec(focus ?? '')?.[0] ?? open)
   const page = shown > 1 ? `${address}&open=${shown}` : address
   const goTo = focus ? `${page}#${focus}` : page
-  return (await onward(request, election, form, saved)) ?? { goTo }
+  return (await leaveForm(request, election, form, saved)) ?? { goTo }
 }
 
 /** Answers a button that leaves the form; undefined for all other buttons. */
-async function onward(
+async function leaveForm(
   request: DeskPageRequest,
   election: DeskElection,
   form: SubmittedForm,
@@ -187,25 +200,29 @@ async function onward(
   const { uuid } = election
   const [does, language = ''] = form.text('does').split('-')
   if (does === 'look') return { goTo: linkTo('draft-look', { election: uuid }) }
+
   const offered = draft.electorates ? undefined : await uploadedList(request, election, 'voters', form)
   if (offered) await offerList(election, offered)
   if (offered || does === 'voters') return { goTo: linkTo('voters', { election: uuid }) }
   if (does === 'translate') return { goTo: linkTo('draft', { election: uuid, into: language }) }
   if (does !== 'check') return undefined
+
   const { step = 'letters', into } = formLocationOf(form.text('step'), form.text('into'))
   if (into) return { goTo: stepLink(uuid, step) }
   // A correction is complete from the start.
   const next = (draft.corrects ?? election.progress.replaces) ? 'review' : STEPS[STEPS.indexOf(step) + 1]!
-  const faulty = await firstFaulty(request, draft, next === 'review' ? STEPS : [step])
-  if (faulty) return writing(request, election, { draft, ...faulty })
+  const faulty = await findFaultyStep(request, draft, next === 'review' ? STEPS : [step])
+  if (faulty) return showForm(request, election, { draft, ...faulty })
+
   // The first draft fills the gaps in the town's profile.
   const { telephone, timeZone } = draft
-  if (step === 'details') await request.folder.settings.change((own) => ({ telephone, timeZone, ...own }))
+  if (step === 'details')
+    await request.folder.settings.change((settings) => ({ telephone, timeZone, ...settings }))
   return { goTo: stepLink(uuid, next) }
 }
 
 /** Takes in pasted answers and chosen files. */
-async function amended(
+async function amendForm(
   { texts }: DeskPageRequest,
   { path }: ElectionFolder,
   posted: SubmittedForm,

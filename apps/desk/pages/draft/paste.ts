@@ -52,11 +52,12 @@ export function withPasted(form: SubmittedForm, { tag, editor: { paste: t } }: T
   for (const box of form.names.filter((name) => /^paste(-\d+)+$/.test(name))) {
     const number = box.replace('paste-', '')
     if (form.text(box) === '') continue
+
     const isUsed = (row: number): boolean =>
       ['answer', 'statement', 'picture', 'cost'].some((name) => form.text(`${name}-${number}-${row}`) !== '')
     const last = numbersIn(form, `answer-${number}`).findLast(isUsed) ?? 0
     const second = form.text(`second-${number}`)
-    const answers = answersIn(form.exact(box), second, t)
+    const answers = splitAnswers(form.exact(box), second, t)
     if (typeof answers === 'string') errors[box] = answers
     else if (second === 'cost' && form.text(`decides-${number}`) !== 'budget') errors[box] = t.noBudget
     else if (last + answers.length > MAX_ANSWERS)
@@ -71,31 +72,34 @@ export function withPasted(form: SubmittedForm, { tag, editor: { paste: t } }: T
 }
 
 /** Returns the answers of a pasted text, or the reason why it is unclear. */
-function answersIn(text: string, second: string, t: Messages): readonly PastedAnswer[] | string {
-  const rows = rowsOf(text)
+function splitAnswers(text: string, second: string, t: Messages): readonly PastedAnswer[] | string {
+  const rows = splitRows(text)
   if (rows === undefined) return t.quotes
+
   const answers: PastedAnswer[] = []
   for (const { number: line, cells } of rows) {
-    const [answer = '', other, ...more] = second === 'answer' ? [cells.filter(Boolean).join(' ')] : cells
+    const [answer = '', extra, ...more] = second === 'answer' ? [cells.filter(Boolean).join(' ')] : cells
     if (answer.includes('\n') || cells.some((cell) => cell.includes('\t'))) return t.quotes
     const isBroken = (second === 'statement' ? answer : cells.join()).search(SOFT_BREAKS) >= 0
     if (answer === '' || more.length > 0 || isBroken) return t.columns({ line })
-    if (other !== undefined && second !== 'statement' && second !== 'cost') return t.unclear({ line })
-    answers.push(other === undefined ? { answer } : { answer, [second]: other.replace(SOFT_BREAKS, '\n') })
+    if (extra !== undefined && second !== 'statement' && second !== 'cost') return t.unclear({ line })
+    answers.push(extra === undefined ? { answer } : { answer, [second]: extra.replace(SOFT_BREAKS, '\n') })
   }
   return answers
 }
 
 /** Splits a text into lines and cells; undefined if its quotation marks leave that in doubt. */
-function rowsOf(pasted: string): readonly { number: number; cells: readonly string[] }[] | undefined {
+function splitRows(pasted: string): readonly { number: number; cells: readonly string[] }[] | undefined {
   // Word processors copy the bullets of a list. In a table, their line breaks stay inside a cell.
   const plain = pasted.replace(/(?<=^|[\v\f\u0085])[•\uf0b7]\t/gm, '')
   const isTable = plain.split('\n').some((line) => line.trim().includes('\t'))
   const text = isTable ? plain : plain.replace(SOFT_BREAKS, '\n')
+
   if (text.includes('\t')) {
     const rows = readDelimited(text, '\t')
     return rows.ok ? rows.value : undefined
   }
+
   const lines = text.split('\n').map((line) => line.trim())
   // Spreadsheets put a cell of several lines in quotation marks. All other marks belong to the answer.
   if (lines.some((line) => line.startsWith('"') && line.split('"').length % 2 === 0)) return undefined

@@ -85,17 +85,17 @@ export function questionsHtml(
         remark(userText(ruleOf(words, question))),
         gradesHtml(question),
         blankHtml(texts, question),
-        notesHtml(texts, look, i),
-        answersHtml(words, question, rules?.questions[i], look.booklet?.profiles[i]),
-        sentences([
+        drawNotes(texts, look, i),
+        drawAnswers(words, question, rules?.questions[i], look.booklet?.profiles[i]),
+        drawSentences([
           ...statedSeats(words, question),
           ...ruleLines(question, rules?.questions[i], localeForRules(rules, words)),
           ...tieRules(question, { ...words.format, texts: words.counting, name: words.name }),
         ]),
-        sentences(impliedLines(question, rules?.questions[i], words)),
+        drawSentences(impliedLines(question, rules?.questions[i], words)),
       ]),
     ),
-    sentences(quorumLines(rules, words)),
+    drawSentences(quorumLines(rules, words)),
   ])
 }
 
@@ -105,7 +105,7 @@ function statedSeats({ rules }: RuleLocale, question: AnyQuestion): readonly str
   return count > 1 ? [rules.seats({ count })] : []
 }
 
-function sentences(lines: readonly string[]): Html | undefined {
+function drawSentences(lines: readonly string[]): Html | undefined {
   return lines.length === 0 ? undefined : paragraph(html`<bdi>${lineHtml(joinSentences(lines))}</bdi>`)
 }
 
@@ -140,7 +140,7 @@ function blankHtml({ draft }: Texts, question: AnyQuestion): Html | undefined {
 }
 
 /** Links to the document of question `i`, and says if its answers come in a random order. */
-function notesHtml({ look: t }: Texts, { appearance, documentAt }: DeskAppearance, i: number): Html {
+function drawNotes({ look: t }: Texts, { appearance, documentAt }: DeskAppearance, i: number): Html {
   const { document, randomOrder } = appearance?.questions?.[i] ?? {}
   return stack([
     document && documentAt && paragraph(link(documentAt(i), html`${userText(document.name)} (PDF)`)),
@@ -148,7 +148,7 @@ function notesHtml({ look: t }: Texts, { appearance, documentAt }: DeskAppearanc
   ])
 }
 
-function answersHtml(
+function drawAnswers(
   words: RuleLocale,
   question: AnyQuestion,
   rule: QuestionRule | undefined,
@@ -165,6 +165,7 @@ function answersHtml(
       block({}, [line, statement && proseHtml(statement)]),
     ])
   })
+
   const kind = profiles.some(({ statement, picture }) => statement ?? picture) ? 'rows' : 'bullets'
   if (!isLists(question)) return list(answers, kind)
   const lists = question.answers.map(({ length }) => answers.splice(0, length))

@@ -60,13 +60,14 @@ export function provisionFields(texts: Texts, view: ProvisionsView): PageContent
     const value = textIn(draft[`${name}Closing`] ?? suggested[`${name}Closing`])
     return timeFields(texts, { name, label: t[name], value }, errors)
   }
+
   const spares = { name: 'spares', ...t.spares, value: textIn(draft.spares ?? suggested.spares), ...COUNT }
-  const paper = paperField(texts, view)
+  const paper = drawPaperQuestion(texts, view)
   const printer = selectField({ name: 'printer', label: digits.printer, ...printers })
   if (!hasRules) return [paper, printer]
   const hints: Readonly<Record<string, string>> = { oneBallot: t.oneBallotHint }
   const rare = [
-    reopenField(texts, draft),
+    drawReopening(texts, draft),
     option('earliest', draft.earliestClosing, time('earliest')),
     SWITCH_NAMES.map((name) => option(name, draft[name], hints[name] && remark(hints[name]))),
     drawMinimum(texts, view),
@@ -76,6 +77,7 @@ export function provisionFields(texts: Texts, view: ProvisionsView): PageContent
   const hasRare = (['reopenWithin', 'earliestClosing', ...SWITCH_NAMES] as const).some((name) => draft[name])
   const hasDigits = isYes(draft.returnCodes)
   const story = [paragraph(digits.story), paragraph(digits.limits), list(digits.remains)]
+
   return [
     paper,
     heading(t.title),
@@ -88,7 +90,7 @@ export function provisionFields(texts: Texts, view: ProvisionsView): PageContent
 }
 
 /** Asks about paper. No answer is chosen at first, because "no" is final once the election is published. */
-function paperField(texts: Texts, { draft, errors }: ProvisionsView): Html {
+function drawPaperQuestion(texts: Texts, { draft, errors }: ProvisionsView): Html {
   const t = texts.ending.paper
   const answer = paperSetting(draft)
   const value = answer === undefined ? '' : answer ? 'yes' : 'no'
@@ -108,7 +110,7 @@ export function paperLocationField({ draft: t }: Texts, value: string): Html {
 function drawMinimum(texts: Texts, { draft, errors, hasEndings }: ProvisionsView): Html {
   const t = texts.provisions
   const [name, value] = hasEndings
-    ? ['leastBallots', statedMinimum(draft)]
+    ? ['leastBallots', findStatedMinimum(draft)]
     : ['leastVoters', draft.leastVoters]
   const hint = joinSentences([
     t.leastVotersHint,
@@ -118,7 +120,7 @@ function drawMinimum(texts: Texts, { draft, errors, hasEndings }: ProvisionsView
 }
 
 /** Returns the minimum that a clerk has chosen. A copy states the desk's default, which is no choice. */
-function statedMinimum({ leastBallots, leastVoters }: DraftContent): unknown {
+function findStatedMinimum({ leastBallots, leastVoters }: DraftContent): unknown {
   return leastBallots === BALLOTS_MIN && leastVoters !== BALLOTS_MIN ? undefined : leastBallots
 }
 
@@ -131,12 +133,12 @@ function readMinimum(form: SubmittedForm, draft: DraftContent): Partial<DraftCon
   const endsEarly = form.text('has-earliest') === 'yes'
 
   if (!hasEndings) return { leastVoters: endsEarly ? typed : undefined }
-  if (text === textIn(statedMinimum(draft)))
+  if (text === textIn(findStatedMinimum(draft)))
     return { leastVoters: endsEarly ? (draft.leastVoters ?? early) : undefined }
   return { leastBallots: typed ?? BALLOTS_MIN, leastVoters: endsEarly ? early : undefined }
 }
 
-function reopenField(texts: Texts, { reopenWithin }: DraftContent): Html {
+function drawReopening(texts: Texts, { reopenWithin }: DraftContent): Html {
   const t = texts.provisions
   const chosen = textIn(reopenWithin)
   const options = [
@@ -153,13 +155,16 @@ export async function printersOf(
   request: DeskPageRequest,
   draft: DraftContent,
 ): Promise<ProvisionsView['printers']> {
-  const all = (await fetchDraftContext(request)).genesis.registrars.filter((one) => !isVacancy(one))
-  const registrars = draft.registrars?.flatMap((name) => findParty(name, all) ?? []) ?? all
-  const own = await heldKey(request.folder, 'registrar')
+  const parties = (await fetchDraftContext(request)).genesis.registrars.filter(
+    (registrar) => !isVacancy(registrar),
+  )
+  const registrars = draft.registrars?.flatMap((name) => findParty(name, parties) ?? []) ?? parties
+  const ownKey = await heldKey(request.folder, 'registrar')
+
   const chosen =
     findParty(makerNameOf(draft) ?? textIn(draft.printer), registrars) ??
     (draft.registrars && registrars[0]) ??
-    registrars.find(({ publicKey }) => own && equalBytes(publicKey, own))
+    registrars.find(({ publicKey }) => ownKey && equalBytes(publicKey, ownKey))
   return {
     chosen: chosen ? toHex(chosen.publicKey) : '',
     options: registrars.map(({ name, publicKey }) => ({ value: toHex(publicKey), text: name })),
@@ -176,6 +181,7 @@ export function provisionsFrom(
     form.text(name) === 'yes' ? value : undefined
   const { latestClosing, earliestClosing, spares } = suggestedFor(draft, voters)
   const paper = form.text('paper') === '' ? paperSetting(draft) : form.text('paper') === 'yes'
+
   return {
     latestClosing: ifTicked('has-latest', timeFrom(form, 'latest') || latestClosing),
     reopenWithin: ifTicked('has-latest', form.text('reopenWithin') || undefined),

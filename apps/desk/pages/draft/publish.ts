@@ -39,9 +39,9 @@ import { allotmentHtml } from '../series/parts.ts'
 import { loadDraftLocale } from './preview.ts'
 import { stepLink, stepsHtml } from './steps.ts'
 
-export const publishPage: DeskPage = electionPage({ path: 'publish', show: review, submit: review })
+export const publishPage: DeskPage = electionPage({ path: 'publish', show: showReview, submit: showReview })
 
-async function review(
+async function showReview(
   request: DeskPageRequest,
   election: DeskElection,
   form?: SubmittedForm,
@@ -49,20 +49,23 @@ async function review(
   const { texts, now } = request
   const t = texts.publish
   const { uuid, folder, progress, snapshot } = election
-  if (election.poll !== undefined) return onward((await loadElection(request, election.poll)) ?? election)
-  if (election.members.length > 0) return onward(election)
+  if (election.poll !== undefined) return leadOnward((await loadElection(request, election.poll)) ?? election)
+  if (election.members.length > 0) return leadOnward(election)
   if (await correctedBy(folder)) return { goTo: linkTo('correction', { election: uuid }) }
+
   if (form?.names.includes('proofreader')) await saveProofreader(folder, form.text('proofreader'))
   const { draft, plan } = await planDraft(request, election)
   // An interrupted publication must go on with the same draft, even if an earlier desk checked less.
   const problems = draftProblems(draft, now, (await fetchDraftContext(request)).genesis)
   if (problems.some(({ code }) => !['paper-missing', 'group-alone'].includes(code) || !progress.isPublishing))
     return { goTo: linkTo('draft', { election: uuid, check: 'yes' }) }
+
   const title = texts.draft.steps.review
   const steps = stepsHtml(texts, uuid, 'review')
   if (lacksEligible(draft) && !progress.isPublishing)
-    return { title, body: [steps, paragraph(textOf((all) => all.draft['eligible-missing'], texts.tag))] }
+    return { title, body: [steps, paragraph(textOf((words) => words.draft['eligible-missing'], texts.tag))] }
   if (!plan.ok) return { title, body: [steps, rejectionHtml(texts, plan.error)] }
+
   const next = stepLink(uuid, 'review')
   const series = plan.value.papers?.series
   const voters = series && !progress.isPublishing ? await loadAcceptedList(folder, progress) : undefined
@@ -76,19 +79,21 @@ async function review(
     const lines = [...problems, ...warnings].map(({ message }) => paragraph(textOf(message, texts.tag)))
     return { title, body: [summary, lines, obstacle, rulesLink(texts, uuid)] }
   }
+
   const { poll } = plan.value
   const shortList = checkMinimum(plan.value, progress.voters?.voters)
   const signing: SigningView<PublicationPlan> = {
     title,
     plan: { ...plan.value, warnings: [...(plan.value.warnings ?? []), ...shortList] },
     summary,
-    more: await moreHtml(texts, election, plan.value),
+    more: await drawMore(texts, election, plan.value),
     button: poll ? t.publishGroups({ count: poll.names.length }) : t.publish,
     path: 'publish',
     fields: { election: uuid },
     sign: (approved, session) => sendDraft(request, folder, draft, approved, session),
     next,
   }
+
   const response = await signingPage(request, signing, form)
   // The terms have all times, each with its meaning.
   return 'body' in response ? { ...response, statesDeadline: true } : response
@@ -114,7 +119,7 @@ export function rejectionHtml(
 }
 
 /** Leads to the files that are still missing, or else to the codes if this desk can make them now. */
-function onward({ uuid, progress, snapshot }: DeskElection): RedirectResponse {
+function leadOnward({ uuid, progress, snapshot }: DeskElection): RedirectResponse {
   const makesCodes =
     progress.voters && tasksOf(snapshot).some(({ id, state }) => id === 'codes' && state === 'todo')
   return {
@@ -134,14 +139,15 @@ export async function planHtml(
   const draft = plan.content.drafts[0]!
   const first = { ...draft, draft }
   const words = await loadDraftLocale(texts)
-  const ballots = (papers?.drafts ?? [{ ...draft, name: content.name }]).map((one, paper, all) => {
-    const before = all.slice(0, paper).flatMap(({ questions }) => questions).length
+  const ballots = (papers?.drafts ?? [{ ...draft, name: content.name }]).map((ballot, paper, drafts) => {
+    const before = drafts.slice(0, paper).flatMap(({ questions }) => questions).length
     const documentAt = (question: number): string => draftDocumentLink(uuid, before + question)
-    return { election: { ...one, draft: one }, look: { ...plannedAppearance(one), documentAt } }
+    return { election: { ...ballot, draft: ballot }, look: { ...plannedAppearance(ballot), documentAt } }
   })
+
   const offices = await request.network!.knownOffices()
   const makers = plan.content.drafts
-    .flatMap((one) => findNamedCodeMaker({ ...one, draft: one }) ?? [])
+    .flatMap((paper) => findNamedCodeMaker({ ...paper, draft: paper }) ?? [])
     .map((key) => nameOf(offices, 'registrar', key))
   const terms = [
     ballotsHtml(words, ballots, papers?.series),
@@ -151,15 +157,19 @@ export async function planHtml(
       content.paperPlace !== undefined && [texts.publish.paperPlace, userText(content.paperPlace)],
     ]),
   ]
-  const hasProfiles = content.questions.flatMap(profilesOf).some((one) => one.statement || one.picture)
-  return [terms, accessHtml(texts, content, plan), hasProfiles && paragraph(texts.look.forever)]
+
+  const hasProfiles = content.questions
+    .flatMap(profilesOf)
+    .some((profile) => profile.statement || profile.picture)
+  return [terms, drawAccess(texts, content, plan), hasProfiles && paragraph(texts.look.forever)]
 }
 
 /** Says that voters log in, and lists the steps before the opening with their deadlines. */
-function accessHtml(texts: LocalTexts, content: DraftContent, plan: PublicationPlan): PageContent {
+function drawAccess(texts: LocalTexts, content: DraftContent, plan: PublicationPlan): PageContent {
   const t = texts.enrolment
   const access = accessOf(content)
   if (access === 'letters') return undefined
+
   const { time } = formatOf(texts)
   const { opensAt } = plan.content.drafts[0]!
   const { first, reserve } = plan.schedules?.[0] ?? {}
@@ -176,15 +186,18 @@ function accessHtml(texts: LocalTexts, content: DraftContent, plan: PublicationP
   ]
 }
 
-async function moreHtml(
+async function drawMore(
   texts: Texts,
   { uuid, folder, snapshot }: DeskElection,
   { namesakes }: PublicationPlan,
 ): Promise<PageContent> {
-  const links = namesakes.map((one) => link(linkTo('election', { election: one.uuid }), userText(one.name)))
+  const links = namesakes.map((namesake) =>
+    link(linkTo('election', { election: namesake.uuid }), userText(namesake.name)),
+  )
   const value = await loadProofreader(folder)
   const name = field({ name: 'proofreader', label: texts.draft.wasProofRead, value })
   const form = electionForm('publish', uuid, [name, actions(button(texts.save, undefined, 'secondary'))])
+
   return [
     links.length > 0 && details(texts.editor.sameName, list(links)),
     !snapshot.files.isTried &&

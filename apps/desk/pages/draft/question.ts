@@ -100,7 +100,10 @@ function drawQuestionFields(texts: Texts, i: number, view: QuestionsView): PageC
   const hasLists = 'lists' in draft.questions[i]!
   const ruled = hasRules && !isCounted(asked) && { texts, question: asked, number, errors, hasLists }
   const isYesOrNo = 'motion' in asked && asked.answers.length === 2
-  const answers = [drawAnswers(texts, i, view, ruled), !hasLists && ruleField(texts, asked, number, errors)]
+  const answers = [
+    drawAnswers(texts, i, view, ruled),
+    !hasLists && drawRuleField(texts, asked, number, errors),
+  ]
 
   return [
     hasRules && paperFields(texts, view, number),
@@ -110,7 +113,7 @@ function drawQuestionFields(texts: Texts, i: number, view: QuestionsView): PageC
     ruled && decisionFields(ruled),
     foldedFields(t.more, [
       isYesOrNo && answers,
-      hasLists && remark(textOf((all) => all.draft['lists-need-candidate'], texts.tag)),
+      hasLists && remark(textOf((words) => words.draft['lists-need-candidate'], texts.tag)),
       !hasLists && !isCounted(asked) && checkbox(`blank-${number}`, t.blank, asked.blank),
       ruled && rareDecisionFields(ruled),
       isCounted(asked) && [
@@ -121,7 +124,7 @@ function drawQuestionFields(texts: Texts, i: number, view: QuestionsView): PageC
     ]),
     count > 1 &&
       block({ class: 'moves' }, [
-        arrows(`question-${number}`, i, count, (way) => texts.editor.moveQuestion[way]({ number })),
+        drawArrows(`question-${number}`, i, count, (way) => texts.editor.moveQuestion[way]({ number })),
         button(t.removeQuestion({ number }), `remove-question-${number}`, 'plain'),
       ]),
   ]
@@ -143,11 +146,11 @@ function drawAnswers(
   return [
     answers.map((answer, k) =>
       block({ class: 'answer' }, [
-        answerRow(texts, [number, k + 1], answer, answers.length, errors),
+        drawAnswerRow(texts, [number, k + 1], answer, answers.length, errors),
         ruled && !hasLists && costField(ruled, k),
         ruled && cannotWinField(ruled, k),
         hasRules && profileFields(texts, [number, k + 1], answer, view),
-        candidatesPart(texts, [number, k + 1], answer, view),
+        drawCandidates(texts, [number, k + 1], answer, view),
       ]),
     ),
     actions(
@@ -162,31 +165,32 @@ function drawAnswers(
 }
 
 /** Draws the row of an answer, a list or a candidate. `count` includes its neighbours. */
-function answerRow(
+function drawAnswerRow(
   texts: Texts,
-  place: FieldPosition,
+  position: FieldPosition,
   answer: DraftAnswer,
   count: number,
   errors: FieldErrors,
 ): Html {
   const t = texts.draft
   const { name: value, candidates } = profileOf(answer)
-  const name = `answer-${place.join('-')}`
-  const number = shownNumber(place)
-  const numbers = { answer: number, question: place[0] }
+  const name = `answer-${position.join('-')}`
+  const number = shownNumber(position)
+  const numbers = { answer: number, question: position[0] }
   const { list, candidate } = texts.editor.parties
-  const label = place.length > 2 ? candidate : candidates ? list : t.answer
+  const label = position.length > 2 ? candidate : candidates ? list : t.answer
+
   return block({ class: 'row' }, [
     field({ name, label: label({ number }), value }, errors),
     count > 1 &&
       block({ class: 'moves' }, [
-        arrows(name, place.at(-1)! - 1, count, (way) => texts.editor.moveAnswer[way](numbers)),
+        drawArrows(name, position.at(-1)! - 1, count, (way) => texts.editor.moveAnswer[way](numbers)),
         rowButton(t.remove, t.removeAnswerOf(numbers), `remove-${name}`),
       ]),
   ])
 }
 
-function candidatesPart(
+function drawCandidates(
   texts: Texts,
   list: FieldPosition,
   answer: DraftAnswer,
@@ -194,11 +198,12 @@ function candidatesPart(
 ): Html | undefined {
   const { candidates } = profileOf(answer)
   if (candidates === undefined) return undefined
+
   const add = texts.editor.parties.addCandidate({ number: shownNumber(list) })
   return block({ class: 'list-candidates' }, [
-    candidates.map((one, k) => [
-      answerRow(texts, [...list, k + 1], one, candidates.length, view.errors),
-      view.hasRules && profileFields(texts, [...list, k + 1], one, view),
+    candidates.map((candidate, k) => [
+      drawAnswerRow(texts, [...list, k + 1], candidate, candidates.length, view.errors),
+      view.hasRules && profileFields(texts, [...list, k + 1], candidate, view),
     ]),
     actions(button(add, `add-answer-${list.join('-')}`, 'plain')),
     pasteFields(texts, list.join('-'), view.hasRules ? ['answer', 'statement'] : ['answer'], view),
@@ -206,7 +211,7 @@ function candidatesPart(
 }
 
 /** Draws the buttons that move an item. At the end of the list, a button does nothing but keeps the focus. */
-function arrows(item: string, at: number, count: number, labelOf: (way: 'up' | 'down') => string): Html {
+function drawArrows(item: string, at: number, count: number, labelOf: (way: 'up' | 'down') => string): Html {
   const arrow = (way: 'up' | 'down', sign: string, isAtEnd: boolean): Html =>
     button(sign, `${way}-${item}`, undefined, {
       id: `${way}-${item}`,
@@ -218,10 +223,16 @@ function arrows(item: string, at: number, count: number, labelOf: (way: 'up' | '
 }
 
 /** Draws the field for how many answers voters may choose, for the seats of a ranking, or for the grades. */
-function ruleField({ draft: t }: Texts, question: BareQuestion, number: number, errors: FieldErrors): Html {
+function drawRuleField(
+  { draft: t }: Texts,
+  question: BareQuestion,
+  number: number,
+  errors: FieldErrors,
+): Html {
   const count = { type: 'number', more: { min: 1, max: question.answers.length, class: 'short' } } as const
   if (!isCounted(question))
     return field({ name: `max-${number}`, label: t.max, value: `${question.max}`, ...count }, errors)
+
   const { grades, seats = 1 } = question
   const key = grades ? 'grades' : 'seats'
   const input = grades ? { value: grades.join('\n'), lines: 5 } : { value: `${seats}`, ...count }
@@ -234,6 +245,7 @@ export function questionFrom(form: SubmittedForm, number: number, language: stri
   const rows = answerOrder(form, `${number}`, language)
   const wording = { question: form.text(`question-${number}`), ...presentationFrom(form, number, rows) }
   const has = (name: string): boolean => form.names.includes(`${name}-${number}`)
+
   if (has('parties')) {
     const { answers, ...others } = wording
     const lists = rows.map((row, k) => {
@@ -243,6 +255,7 @@ export function questionFrom(form: SubmittedForm, number: number, language: stri
     })
     return { ...others, lists, ...decisionFrom(form, number, rows) }
   }
+
   const count = (name: string): number =>
     Math.max(1, Math.min(rows.length, Math.trunc(Number(form.text(`${name}-${number}`))) || 1))
   const unshown = fieldsIn(unicodeJson(utf8(form.text(`unshown-${number}`))))
@@ -252,6 +265,7 @@ export function questionFrom(form: SubmittedForm, number: number, language: stri
     const blank = form.text(`blank-${number}`) === 'yes'
     return { ...wording, blank, min, max, ...decisionFrom(form, number, rows) }
   }
+
   const counted = { ...wording, ...countedTiesFrom(form, number), ...irregularMarksFrom(form, number) }
   if (has('grades'))
     return {

@@ -16,9 +16,13 @@ import { workReport } from '../frame/working.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { pollDraftOf } from './source.ts'
 
-export const resumePage: DeskPage = electionPage({ path: 'publish-files', show: resume, submit: resume })
+export const resumePage: DeskPage = electionPage({
+  path: 'publish-files',
+  show: showResumption,
+  submit: showResumption,
+})
 
-async function resume(
+async function showResumption(
   request: DeskPageRequest,
   election: DeskElection,
   form?: SubmittedForm,
@@ -26,12 +30,14 @@ async function resume(
   const { texts } = request
   const fields = { election: election.uuid }
   if (!lacksFiles(election.snapshot)) return { goTo: linkTo('election', fields) }
+
   const title = texts.look.resume
   const next = linkTo('publish-files', fields)
   const summary = [
     request.work.at(next) === undefined && workReport(request, linkTo('publish', fields)),
     paragraph(texts.errors['files-missing']),
   ]
+
   const plan = election.snapshot.administrator && (await planAgain(request, election))
   if (plan === undefined) return { title, body: summary }
   const signing = { title, plan, summary, button: title, path: 'publish-files', fields, next }
@@ -54,6 +60,7 @@ async function planAgain(
     const roster = { ...record.draft, companion: record.companion!, files: [...context.files!.values()] }
     return publicationOf({ drafts: [roster] }, context)
   }
+
   const origin = await loadElection(request, (await pollDraftOf(request, uuid)) ?? uuid)
   if (!origin?.snapshot.files.hasDraft) return undefined
   const { plan } = await planDraft(request, origin)

@@ -41,7 +41,7 @@ export interface QuestionFormView {
 }
 
 /** Returns the kind of a question's rule. */
-function decisionOf(question: PlainQuestion): Decision {
+function findDecision(question: PlainQuestion): Decision {
   if ('method' in question) return 'lists'
   return DECISIONS.find((kind) => kind in question) ?? 'none'
 }
@@ -52,7 +52,7 @@ function costsIn({ answers, costs }: PlainQuestion): readonly string[] {
 }
 
 /** Returns the indices of the answers for and against a motion; -1 for an answer that the question lacks. */
-function sidesIn({ answers, motion }: PlainQuestion): readonly [number, number] {
+function findSides({ answers, motion }: PlainQuestion): readonly [number, number] {
   if (motion === undefined) return [0, 1]
   const sides = fieldsIn(motion)
   const indexOf = (side: unknown): number => answers.findIndex((answer, k) => side === answer || side === k)
@@ -73,7 +73,9 @@ export function costField({ texts, question, number, errors }: QuestionFormView,
 /** Draws the box that keeps answer `k` from winning, once the question has such an answer. */
 export function cannotWinField({ texts, question, number }: QuestionFormView, k: number): PageContent {
   if (question.cannotWin === undefined) return undefined
-  const isTicked = [question.cannotWin].flat().some((one) => one === k || one === question.answers[k])
+  const isTicked = [question.cannotWin]
+    .flat()
+    .some((answer) => answer === k || answer === question.answers[k])
   const label = texts.decision.cannotWin({ number: k + 1 })
   return onlyFor(CONTESTS, checkbox(`cannotWin-${number}-${k + 1}`, label, isTicked))
 }
@@ -88,14 +90,15 @@ export function abstainButton({ texts, question, number }: QuestionFormView): Pa
 export function withAbstention(form: SubmittedForm, { meeting: { abstain } }: Texts): SubmittedForm {
   const [, number] = /^abstain-(\d+)$/.exec(form.text('does')) ?? []
   if (number === undefined) return form
+
   const rows = numbersIn(form, `answer-${number}`)
-  const row = rows.find((one) => form.text(`answer-${number}-${one}`) === abstain) ?? rows.length + 1
-  const place = `${number}-${row}`
+  const row = rows.find((index) => form.text(`answer-${number}-${index}`) === abstain) ?? rows.length + 1
+  const position = `${number}-${row}`
   return withFields(form, {
-    [`answer-${place}`]: abstain,
-    [`cannotWin-${place}`]: 'yes',
+    [`answer-${position}`]: abstain,
+    [`cannotWin-${position}`]: 'yes',
     // A party list needs a candidate.
-    [`answer-${place}-1`]: form.text(`answer-${place}-1`) || abstain,
+    [`answer-${position}-1`]: form.text(`answer-${position}-1`) || abstain,
   })
 }
 
@@ -106,10 +109,10 @@ export function decisionFields(view: QuestionFormView): PageContent {
   const seats = { name: `places-${number}`, label: texts.draft.counted.seats, more: AMOUNT }
   return [
     block({ id: `cannotWin-${number}` }, errorAt(`cannotWin-${number}`, errors)),
-    onlyFor(['motion'], majorityFields(view)[0]),
+    onlyFor(['motion'], drawMajorities(view)[0]),
     onlyFor(['seats', 'lists'], field({ ...seats, value: textIn(question.seats ?? question.max) }, errors)),
     onlyFor(['lists'], choiceOf(`method-${number}`, t.method, APPORTIONMENTS, t.methods, question.method)),
-    onlyFor(['budget'], [budgetField(view, 'budget'), budgetField(view, 'currency')]),
+    onlyFor(['budget'], [drawBudgetField(view, 'budget'), drawBudgetField(view, 'currency')]),
   ]
 }
 
@@ -117,7 +120,7 @@ export function decisionFields(view: QuestionFormView): PageContent {
 export function rareDecisionFields(view: QuestionFormView): PageContent {
   const { texts, question, number, errors, hasLists } = view
   const t = texts.decision
-  const decision = decisionOf(question)
+  const decision = findDecision(question)
   const share = (kind: ShareField['kind'], name: 'needs' | 'threshold', written: unknown): Html =>
     shareFields(texts, { kind, name: `${name}-${number}`, label: t[name], written, hasSeats: true }, errors)
   const needs = decision === 'seats' ? question.majority : undefined
@@ -130,16 +133,16 @@ export function rareDecisionFields(view: QuestionFormView): PageContent {
       t.fundings,
       question.tooCostly,
     ),
-    budgetField(view, 'minimumVotes'),
+    drawBudgetField(view, 'minimumVotes'),
     tieFields(view, `budgetTies-${number}`, ['cheaper-first']),
   ]
   return [
     choiceOf(`decides-${number}`, t.decides, hasLists ? ['none', 'lists'] : DECISIONS, t.decisions, decision),
-    onlyFor(['motion'], [sideFields(view), remark(t.abstentions), majorityFields(view).slice(1)]),
+    onlyFor(['motion'], [drawSides(view), remark(t.abstentions), drawMajorities(view).slice(1)]),
     onlyFor(['seats'], share('optionalMajority', 'needs', needs)),
     onlyFor(
       ['lists'],
-      [share('threshold', 'threshold', question.threshold), hasLists && candidateFields(view)],
+      [share('threshold', 'threshold', question.threshold), hasLists && drawCandidateRules(view)],
     ),
     onlyFor(['seats', 'lists'], tieFields(view, `ties-${number}`, [])),
     onlyFor(['budget'], ofBudget),
@@ -157,7 +160,7 @@ function choiceOf<V extends string>(
   return selectField({ name, label, chosen: textIn(chosen), options })
 }
 
-function candidateFields({ texts, question, number }: QuestionFormView): PageContent {
+function drawCandidateRules({ texts, question, number }: QuestionFormView): PageContent {
   const t = texts.editor.parties
   return [
     choiceOf(
@@ -171,7 +174,7 @@ function candidateFields({ texts, question, number }: QuestionFormView): PageCon
   ]
 }
 
-function sideFields({ texts, question, number, errors }: QuestionFormView): PageContent {
+function drawSides({ texts, question, number, errors }: QuestionFormView): PageContent {
   const t = texts.decision
   const answers = question.answers.map((_, k) => ({
     value: `${k + 1}`,
@@ -184,11 +187,11 @@ function sideFields({ texts, question, number, errors }: QuestionFormView): Page
       errors,
     )
   }
-  const [yes, no] = sidesIn(question)
+  const [yes, no] = findSides(question)
   return block({ class: 'sides' }, [block({}, side('for', yes)), block({}, side('against', no))])
 }
 
-function majorityFields({ texts, question, number, errors }: QuestionFormView): readonly Html[] {
+function drawMajorities({ texts, question, number, errors }: QuestionFormView): readonly Html[] {
   const t = texts.decision
   const [first, second, ...more] = 'motion' in question ? [question.majority].flat() : []
   return [first, second, ...more].map((written, k) => {
@@ -198,7 +201,7 @@ function majorityFields({ texts, question, number, errors }: QuestionFormView): 
   })
 }
 
-function budgetField(view: QuestionFormView, key: 'budget' | 'currency' | 'minimumVotes'): Html {
+function drawBudgetField(view: QuestionFormView, key: 'budget' | 'currency' | 'minimumVotes'): Html {
   const { texts, question, number, errors } = view
   const t = texts.decision
   const more = { currency: { class: 'amount' }, budget: MONEY, minimumVotes: AMOUNT }[key]
@@ -245,7 +248,7 @@ export function countedTiesFrom(
   const name = `ties-${number}`
   const chosen = form.text(name)
   if (chosen === 'lot' || chosen === 'answer-order') return { lot: chosen === 'lot' }
-  const tieOrder = tieOrderFrom(form, name, number)
+  const tieOrder = readTieOrder(form, name, number)
   return chosen === 'typed' || tieOrder.length > 0 ? { tieOrder } : {}
 }
 
@@ -256,7 +259,7 @@ function tieOrderField({ decision: t }: Texts, name: string, order: unknown, err
 }
 
 /** Reads that field, without the answer that the clerk is removing from question `number`. */
-function tieOrderFrom(form: SubmittedForm, name: string, number: number): readonly string[] {
+function readTieOrder(form: SubmittedForm, name: string, number: number): readonly string[] {
   const [, removed = ''] = new RegExp(`^remove-(answer-${number}-\\d+)$`).exec(form.text('does')) ?? []
   return linesOf(form.text(`${name}-order`)).filter((answer) => answer !== form.text(removed))
 }
@@ -280,11 +283,11 @@ export function irregularMarksFrom(form: SubmittedForm, number: number): Pick<Co
 
 /** Reads the rule of a question. `rows` has the numbers that the question's answers have in the form. */
 export function decisionFrom(form: SubmittedForm, number: number, rows: readonly number[]): RuleFields {
-  const fields = Object.entries(chosenFields(form, number, rows))
+  const fields = Object.entries(readRule(form, number, rows))
   return Object.fromEntries(fields.filter(([, value]) => value !== undefined))
 }
 
-function chosenFields(form: SubmittedForm, number: number, rows: readonly number[]): RuleFields {
+function readRule(form: SubmittedForm, number: number, rows: readonly number[]): RuleFields {
   const text = (name: string): string => form.text(`${name}-${number}`)
   const answers = rows.map((row) => form.text(`answer-${number}-${row}`))
   const answerAt = (row: number): string | number | null => {
@@ -297,8 +300,9 @@ function chosenFields(form: SubmittedForm, number: number, rows: readonly number
   const seats = {
     seats: storedNumber(text('places')),
     cannotWin,
-    ...tiesFrom(form, `ties-${number}`, number),
+    ...readTies(form, `ties-${number}`, number),
   }
+
   switch (text('decides')) {
     case 'motion':
       return {
@@ -323,15 +327,15 @@ function chosenFields(form: SubmittedForm, number: number, rows: readonly number
         cannotWin,
         tooCostly: text('tooCostly'),
         minimumVotes: storedNumber(text('minimumVotes')) || undefined,
-        ...tiesFrom(form, `budgetTies-${number}`, number),
+        ...readTies(form, `budgetTies-${number}`, number),
       }
     default:
       return {}
   }
 }
 
-function tiesFrom(form: SubmittedForm, name: string, number: number): RuleFields {
+function readTies(form: SubmittedForm, name: string, number: number): RuleFields {
   const ties = form.text(name)
-  if (ties === 'typed') return { tieOrder: tieOrderFrom(form, name, number) }
+  if (ties === 'typed') return { tieOrder: readTieOrder(form, name, number) }
   return ties === 'open' || ties === '' ? {} : { ties }
 }

@@ -51,22 +51,23 @@ export interface ShareField {
 export function shareFields(texts: Texts, share: ShareField, errors: FieldErrors): Html {
   const t = texts.decision
   const { kind, name, label, written } = share
-  const { option, amount } = chosenIn(share)
+  const { option, amount } = findOption(share)
   const { ending, plus } = splitPhrase(written)
   const options = OFFERED[kind].map((value) => ({ value, text: t.shares[value] }))
   const offered = (['valid', 'perSeat', 'ballots', 'eligible'] as const).filter(
-    (one) => one !== 'perSeat' || share.hasSeats,
+    (base) => base !== 'perSeat' || share.hasSeats,
   )
   const bases =
     kind === 'quorum'
-      ? (['people', 'weights'] as const).map((one) => ({
-          value: QUORUM_WORDS.share[one],
-          text: t.counts[one],
+      ? (['people', 'weights'] as const).map((base) => ({
+          value: QUORUM_WORDS.share[base],
+          text: t.counts[base],
         }))
-      : offered.map((one) => ({ value: BASE_WORDS[one], text: t.bases[one] }))
+      : offered.map((base) => ({ value: BASE_WORDS[base], text: t.bases[base] }))
   const base = ending === QUORUM_WORDS.fixed.weights ? QUORUM_WORDS.share.weights : ending
   const typed = { name: `${name}-amount`, label: t.amount, hint: t.amountHint, value: amount }
   const parts = BASE_PARTS.map((part) => checkbox(`${name}-${part}`, t.plus[part], plus.includes(part)))
+
   return block({ class: 'optional' }, [
     selectField({ name, label, chosen: option, options }, errors),
     block({ class: 'if-typed' }, field({ ...typed, more: { class: 'amount' } })),
@@ -78,7 +79,7 @@ export function shareFields(texts: Texts, share: ShareField, errors: FieldErrors
 }
 
 /** Returns the option that stands for a draft's phrase, and the amount to show in the field below it. */
-function chosenIn({ kind, written }: ShareField): { readonly option: Option; readonly amount: string } {
+function findOption({ kind, written }: ShareField): { readonly option: Option; readonly amount: string } {
   if (written === undefined) return { option: OFFERED[kind][0], amount: '' }
   const { comparison, amount, ending } = splitPhrase(written)
   const isMore = comparison === OPTIONS.typedMoreThan
@@ -86,15 +87,20 @@ function chosenIn({ kind, written }: ShareField): { readonly option: Option; rea
     const number = wholeIn(amount)
     return { option: 'typedNumber', amount: isMore && number !== undefined ? String(number + 1) : amount }
   }
-  const common = OFFERED[kind].find((one) => OPTIONS[one] === `${comparison} ${amount}`)
+
+  const common = OFFERED[kind].find((option) => OPTIONS[option] === `${comparison} ${amount}`)
   if (common !== undefined) return { option: common, amount: '' }
   return { option: isMore ? 'typedMoreThan' : 'typedAtLeast', amount }
 }
 
 /** Reads the fields of a share as the phrase for the draft. Returns undefined if the clerk wants none. */
 export function shareFrom(form: SubmittedForm, name: string): string | undefined {
-  const [option, words] = Object.entries(OPTIONS).find(([one]) => one === form.text(name)) ?? ['none', '']
+  const [option, words] = Object.entries(OPTIONS).find(([option]) => option === form.text(name)) ?? [
+    'none',
+    '',
+  ]
   if (option === 'none') return undefined
+
   const amount = option.startsWith('typed') ? form.text(`${name}-amount`) : ''
   const base = form.text(`${name}-base`)
   const unit = QUORUM_WORDS.fixed[base === QUORUM_WORDS.share.weights ? 'weights' : 'people']

@@ -31,15 +31,15 @@ const TIMES = ['opensAt', 'closesAt', 'earliestClosing', 'latestClosing']
 export async function sourceOf(request: DeskPageRequest, id: string): Promise<CopySource | undefined> {
   // The folders of groups and of a series have a draft, but their files stay with the original draft.
   const origin = new ElectionFolder(request.folder, (await pollDraftOf(request, id)) ?? id)
-  const own = new ElectionFolder(request.folder, id)
-  const source = await findContent(request, own, origin)
+  const folder = new ElectionFolder(request.folder, id)
+  const source = await findContent(request, folder, origin)
   if (source === undefined) return undefined
 
   const copyInto = async (copy: ElectionFolder): Promise<DraftContent> => {
     const groups = (await loadSentGroups(origin)).map((uuid) => new ElectionFolder(request.folder, uuid))
-    await copyLetters([own, ...groups, origin], copy)
+    await copyLetters([folder, ...groups, origin], copy)
     // A correction stays at its polling place.
-    const paperPlace = findPaperPlace(own, await own.progress.read(), await own.draft.read())
+    const paperPlace = findPaperPlace(folder, await folder.progress.read(), await folder.draft.read())
     return { ...(await source.copyInto(copy)), ...present({ paperPlace }) }
   }
   return { ...source, copyInto }
@@ -47,14 +47,15 @@ export async function sourceOf(request: DeskPageRequest, id: string): Promise<Co
 
 async function findContent(
   request: DeskPageRequest,
-  own: ElectionFolder,
+  folder: ElectionFolder,
   origin: ElectionFolder,
 ): Promise<CopySource | undefined> {
-  const { value: group } = await request.network!.group(own.uuid)
+  const { value: group } = await request.network!.group(folder.uuid)
   // The draft of a series still has the mistakes of its corrected papers.
   const isOutdated = group?.kind === 'papers' && group.members.some(({ corrected }) => corrected.length > 0)
-  if (isOutdated || !(await origin.hasDraft())) return group && publishedSource(request.network!, group)
-  const draft = await ((await own.hasDraft()) ? own : origin).draft.read()
+  if (isOutdated || !(await origin.hasDraft())) return group && findPublishedSource(request.network!, group)
+
+  const draft = await ((await folder.hasDraft()) ? folder : origin).draft.read()
   return {
     name: draft.name,
     isOwn: true,
@@ -62,7 +63,7 @@ async function findContent(
   }
 }
 
-function publishedSource(network: NetworkCache, group: ElectionGroup): CopySource | undefined {
+function findPublishedSource(network: NetworkCache, group: ElectionGroup): CopySource | undefined {
   const { name, kind, members, missing } = group
   const records = currentRecords(group)
   const drafts = records.flatMap((record) => draftOf(record) ?? [])
@@ -75,8 +76,10 @@ function publishedSource(network: NetworkCache, group: ElectionGroup): CopySourc
       whole.push(
         draftContent.parse(await copyWithFiles(client, record, { ...drafts[i] }, path, `${FILES}/${i + 1}`)),
       )
-    if (isPaperGroup(group)) return joinedPapers(group, whole)
-    return kind === 'poll' ? { ...whole[0]!, name, electorates: members.map((one) => one.name) } : whole[0]!
+    if (isPaperGroup(group)) return joinPapers(group, whole)
+    return kind === 'poll'
+      ? { ...whole[0]!, name, electorates: members.map((member) => member.name) }
+      : whole[0]!
   }
   return { name, isOwn: false, copyInto }
 }
@@ -93,18 +96,20 @@ export function draftOf(record: ElectionRecord): DraftContent | undefined {
   return draftContent.safeParse({ ...fields, ...Object.fromEntries(times), uuid: '', timeZone }).data
 }
 
-function joinedPapers({ series }: PaperGroup, drafts: readonly DraftContent[]): DraftContent {
+function joinPapers({ series }: PaperGroup, drafts: readonly DraftContent[]): DraftContent {
   const paperHeads = drafts.flatMap(({ name, questions }, paper) =>
     questions.map((_, i) => (i === 0 ? { ...NO_HEAD, name, ...audienceOf(series, paper) } : NO_HEAD)),
   )
+
   let translations: DraftContent['translations']
-  for (const [tag, pairs] of drafts.flatMap((one) => Object.entries(one.translations ?? {})))
+  for (const [tag, pairs] of drafts.flatMap((draft) => Object.entries(draft.translations ?? {})))
     translations = { ...translations, [tag]: { ...translations?.[tag], ...pairs } }
+
   return {
     ...drafts[0]!,
     translations,
     name: series.name,
-    questions: drafts.flatMap((one) => one.questions),
+    questions: drafts.flatMap((draft) => draft.questions),
     paperHeads,
   }
 }

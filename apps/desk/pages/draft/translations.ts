@@ -24,10 +24,11 @@ export function translationsHtml({ draft: t, editor, tag }: Texts, draft: DraftC
     button(draft.translations?.[lang] ? `${name} ✓` : name, `translate-${lang}`, 'secondary', { lang }),
   )
   const drop = button(editor.dropTranslations, DROP_TRANSLATIONS, 'secondary', { id: DROP_TRANSLATIONS })
+
   return [
     details(t.translate, actions(buttons)),
     outdated.length > 0 && [
-      paragraph(textOf((all) => all.draft['translation-outdated'], tag)),
+      paragraph(textOf((words) => words.draft['translation-outdated'], tag)),
       list(outdated.map(userText)),
       drop,
     ],
@@ -59,6 +60,7 @@ export function translationsFrom(
     (i) => [form.exact(`original-${i}`), form.text(`translation${i}`)] as const,
   )
   const pairs = [...new Map([...Object.entries(before ?? {}), ...typed])].filter(([, text]) => text !== '')
-  const all = pairs.length === 0 ? others : { ...draft.translations, [lang]: Object.fromEntries(pairs) }
-  return Object.keys(all).length === 0 ? undefined : all
+  const translations =
+    pairs.length === 0 ? others : { ...draft.translations, [lang]: Object.fromEntries(pairs) }
+  return Object.keys(translations).length === 0 ? undefined : translations
 }

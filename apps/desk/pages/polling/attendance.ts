@@ -40,9 +40,9 @@ import {
 
 export const attendancePage: DeskPage = electionPage({
   path: 'attendance',
-  show: screenOf,
+  show: showAttendance,
   actions: { destroy },
-  submit: make,
+  submit: makeList,
 })
 
 /**
@@ -93,7 +93,7 @@ async function printed(
 `.text
 }
 
-async function screenOf(
+async function showAttendance(
   request: DeskPageRequest,
   election: DeskElection,
   errors: FieldErrors = {},
@@ -104,6 +104,7 @@ async function screenOf(
   const t = texts.attendance
   const common = { title: t.title, errors }
   const until = await loadDeletionDay(folder)
+
   if (until !== undefined)
     return {
       ...common,
@@ -115,11 +116,13 @@ async function screenOf(
           content: paragraph(t.isDue),
         },
       ],
-      body: await madeHtml(request, election, until),
+      body: await drawMadeList(request, election, until),
     }
+
   const record = snapshot.slowest?.record
   if (record === undefined || !hasCountBegun(record))
     return { ...common, body: paragraph(texts.elections.obstacles['not-closed']) }
+
   const { deletedAt } = await attendanceFile(folder).read()
   const gone =
     deletedAt === undefined
@@ -127,7 +130,8 @@ async function screenOf(
       : paragraph(texts.deletedOn({ time: formatOf(texts).time(deletedAt) }))
   if (!isRegistrar(snapshot) || (await registerOf(election)) === undefined)
     return { ...common, body: [gone, paragraph(t.noRegister)] }
-  const typed = (name: 'reason' | 'until', type: 'text' | 'date', preset: string): Html => {
+
+  const drawField = (name: 'reason' | 'until', type: 'text' | 'date', preset: string): Html => {
     const value = form?.text(name) ?? preset
     return field({ name, label: t[`${name}Field`], hint: t[`${name}Hint`], type, value }, errors)
   }
@@ -138,8 +142,8 @@ async function screenOf(
       gone,
       paragraph(t.story),
       electionForm('attendance', uuid, [
-        typed('reason', 'text', ''),
-        typed('until', 'date', contestDay({}, record)),
+        drawField('reason', 'text', ''),
+        drawField('until', 'date', contestDay({}, record)),
         await unlockField(request, 'registrar', errors),
         actions(button(t.make, 'make')),
       ]),
@@ -147,7 +151,7 @@ async function screenOf(
   }
 }
 
-async function madeHtml(
+async function drawMadeList(
   { texts, now }: DeskPageRequest,
   { uuid, folder }: DeskElection,
   until: string,
@@ -188,7 +192,7 @@ async function destroy({ now }: DeskPageRequest, { folder }: DeskElection): Prom
   if ((await loadDeletionDay(folder)) !== undefined) await deleteAttendance(folder, now)
 }
 
-async function make(
+async function makeList(
   request: DeskPageRequest,
   election: DeskElection,
   form: SubmittedForm,
@@ -208,7 +212,8 @@ async function make(
     ...((!/^\d{4}-\d\d-\d\d$/.test(until) || !(Date.parse(until) > now)) && { until: t.noDay }),
     ...('errors' in opened && opened.errors),
   } as FieldErrors
-  if (Object.keys(errors).length > 0) return screenOf(request, election, errors, form)
+  if (Object.keys(errors).length > 0) return showAttendance(request, election, errors, form)
+
   const { client } = await network!.connection()
   const { voters, voting } = texts
   const words = { name: voters.name, number: voters.id, email: voters.email, way: t.wayColumn, ways: voting }

@@ -102,7 +102,7 @@ export async function lookUpVoter(
   const parts: Html[] = []
   for (const box of await loadBoxes(election))
     if (credentialIn(box, fromHex(voter.credential)!))
-      parts.push(await standingIn(box, request, election, voter))
+      parts.push(await drawStanding(box, request, election, voter))
   return stack([parts, callsLink(request.texts, election)])
 }
 
@@ -110,10 +110,10 @@ export async function lookUpVoter(
 export function drawUnlistedAdvice(request: DeskPageRequest, election: DeskElection): Html {
   const { voting, spares } = request.texts
   const canAdd = recordsOf(election).some(hasLettersLeft)
-  return sayHtml(request, canAdd ? [voting.sayNobody[0]!, spares.sayAdd] : voting.sayNobody)
+  return drawAdvice(request, canAdd ? [voting.sayNobody[0]!, spares.sayAdd] : voting.sayNobody)
 }
 
-async function standingIn(
+async function drawStanding(
   box: RegisterElection,
   request: DeskPageRequest,
   election: DeskElection,
@@ -124,21 +124,23 @@ async function standingIn(
   const t = texts.voting
   const { record } = box.read
   const current = currentCodeIn(box, fromHex(voter.credential)!)
-  const top = election.papers && subheading(userText(record.draft.name))
-  if (current === undefined) return stack([top, lead(texts.spares.removed)])
+  const paperName = election.papers && subheading(userText(record.draft.name))
+  if (current === undefined) return stack([paperName, lead(texts.spares.removed)])
+
   const reading = await network!.voter(record.draft.uuid, current)
   const hasSpare = isFromSpareLetter(record, current)
   // Do not fall back to a cached answer, because the voter may have voted since.
   if (reading.value === undefined || reading.problem !== undefined)
-    return stack([top, panel(texts.errors['no-peer'])])
+    return stack([paperName, panel(texts.errors['no-peer'])])
+
   const isTicked = tickedIn(await paperFileOf(folder).read(), [record.draft.uuid])(voter)
-  const standing = caseOf(reading.value, isTicked)
+  const standing = findCase(reading.value, isTicked)
   return stack([
-    top,
+    paperName,
     lead(t.cases[standing]),
     standing === 'voted' && provisionsOf(record).returnCodes && paragraph(texts.digits.lookUp.unknown),
     hasSpare && paragraph(texts.spares.hasSpare),
-    sayHtml(request, adviceFor(request, standing, record, hasSpare)),
+    drawAdvice(request, chooseAdvice(request, standing, record, hasSpare)),
   ])
 }
 
@@ -147,7 +149,7 @@ const REPRINT = 3
 /** The place of the offer to vote on paper, among the same sentences. */
 const ON_PAPER = 4
 
-function adviceFor(
+function chooseAdvice(
   { texts }: DeskPageRequest,
   standing: VoterCase,
   record: ElectionRecord,
@@ -159,10 +161,12 @@ function adviceFor(
   // With return codes, a ballot that has arrived may be a cheating page's, and a call must change nothing.
   // Such a draft need not offer voting on paper, so the clerk does not promise it.
   const { sayArrived, sayNothing, sayInPerson, sayCallBack } = texts.digits.lookUp
+
   if (standing === 'not-voted') {
     const checks = usual.filter((_, i) => !(hasSpare && i === REPRINT) && !(returnCodes && i === ON_PAPER))
     return returnCodes ? [sayNothing, sayInPerson, ...checks] : [...checks, ...offer]
   }
+
   if (standing === 'not-on-roll' && returnCodes) return [sayCallBack]
   if (standing !== 'voted') return usual
   if (returnCodes) return [sayArrived, sayInPerson]
@@ -171,7 +175,7 @@ function adviceFor(
   return offer.length > 0 ? [again, ...offer, onPaper] : [again, onPaper, late]
 }
 
-function sayHtml({ texts }: DeskPageRequest, sentences: readonly string[]): Html {
+function drawAdvice({ texts }: DeskPageRequest, sentences: readonly string[]): Html {
   return stack([paragraph(texts.voting.whatToSay), list(sentences)])
 }
 
@@ -189,7 +193,7 @@ type VoterCase = 'not-on-roll' | 'on-paper' | 'ticked' | 'voted' | 'not-voted'
  * Returns the state of a voter. `isTicked` says whether this desk has ticked the voter off for voting on
  * paper.
  */
-function caseOf(
+function findCase(
   { isOnRoll, isStruckOff, tracker }: Pick<CertifiedVoter, 'isOnRoll' | 'isStruckOff' | 'tracker'>,
   isTicked: boolean,
 ): VoterCase {

@@ -35,13 +35,14 @@ export const PLAIN_NAME = 'voters-on-paper.csv'
 const STEP = 'strikes'
 
 /** Lists all voters that this registrar has struck off, so that a later file replaces each earlier one. */
-async function sentCsv(election: DeskElection): Promise<Uint8Array> {
+async function formatSentVoters(election: DeskElection): Promise<Uint8Array> {
   const { sent } = await paperFileOf(election.folder).read()
   const more = election.papers ? ['copies'] : []
   const rows = sent.map(({ name, about, credential, code = '', copies }) => {
     const answers = Object.entries(copies ?? {}).map((entry) => entry.join('='))
     return [name, about, credential, code, ...more.map(() => (copies ? answers.join(' ') || 'none' : ''))]
   })
+
   const isLeftOut = (uuid: string): boolean => sent.some(({ copies }) => copies?.[uuid] !== 'yes')
   if (election.papers && copiesAmong(recordsOf(election)).some(isLeftOut))
     rows.push([COPIES_MARK, '', '', '', ''])
@@ -52,7 +53,7 @@ async function sentCsv(election: DeskElection): Promise<Uint8Array> {
 /** Downloads the file without encryption, for registrars who use commands or an older desk. */
 export const paperFilePage: DeskPage = electionPage({
   path: 'paper-file',
-  show: async (_, election) => savedFile(PLAIN_NAME, await sentCsv(election), 'csv'),
+  show: async (_, election) => savedFile(PLAIN_NAME, await formatSentVoters(election), 'csv'),
 })
 
 export async function saveFile(
@@ -60,7 +61,7 @@ export async function saveFile(
   election: DeskElection,
   form: SubmittedForm,
 ): ReturnType<typeof handoverDownload> {
-  return handoverDownload(request, election, form, STEP, { [PLAIN_NAME]: await sentCsv(election) })
+  return handoverDownload(request, election, form, STEP, { [PLAIN_NAME]: await formatSentVoters(election) })
 }
 
 export async function saveHtml(
@@ -92,6 +93,7 @@ export async function takeOverHtml(
 export function sourcesHtml({ texts }: DeskPageRequest, uuid: string, file: PaperFile): Html | undefined {
   const sources = sourcesIn(file)
   if (sources.length === 0) return undefined
+
   const t = texts.paper
   const untick = button(t.untickFile, 'untick-file', 'plain')
   const rows = sources.map((source) => {
@@ -132,34 +134,41 @@ export async function takeOver(
   const file = await form.file('file')
   if (file === undefined) return { file: request.texts.noFile }
   if (election.papers && people.length === 0) return { file: texts.noRegister }
+
   const opened = isHandover(file.bytes)
     ? await handoverParts(request, election, form, STEP, file.bytes)
     : undefined
   if (opened && 'errors' in opened) return opened.errors
-  const voters = votersIn(opened?.parts[PLAIN_NAME] ?? file.bytes)
+  const voters = parseVoters(opened?.parts[PLAIN_NAME] ?? file.bytes)
   if (voters === undefined || voters.length === 0) return { file: t.badFile }
   if (!takesCodes(election) && voters.some(({ code }) => code !== undefined)) return { file: t.onlyNames }
+
   const kinds = new Map<string, Kind>(
     people.map(({ credential, isTicket }) => [credential, isTicket ? 'ticket' : 'credential']),
   )
   for (const { credential } of voters) {
-    const kind = kinds.get(credential) ?? (await kindOf(network!, election, fromHex(credential)!))
+    const kind = kinds.get(credential) ?? (await fetchKind(network!, election, fromHex(credential)!))
     if (kind === undefined) return { file: texts.errors['no-peer'] }
     if (kind === 'unknown') return { file: t.otherElection }
     kinds.set(credential, kind)
   }
+
   const { voters: checked, contradicting } = checkLines(texts, uuid, voters, people, absent)
   if (contradicting.length > 0)
     return { file: t.contradicts({ names: formatOf(texts).names(contradicting) }) }
-  const source = sourceOf(file.name, voters)
+
+  const source = identifyFile(file.name, voters)
   const refused = refusedIn(await paperFileOf(folder).read())
   const uuids = election.lineage.map(({ draft }) => draft.uuid)
-  const told = new Map(voters.map((one) => [one.credential, one.copies && Object.entries(one.copies)]))
+  const copyAnswers = new Map(
+    voters.map((voter) => [voter.credential, voter.copies && Object.entries(voter.copies)]),
+  )
   const imported = checked.map((voter) => {
     const isTicket = voter.code === undefined && kinds.get(voter.credential) === 'ticket'
-    const answers = election.papers && told.get(voter.credential)?.filter(([id]) => uuids.includes(id))
+    const answers = election.papers && copyAnswers.get(voter.credential)?.filter(([id]) => uuids.includes(id))
     return { ...voter, source, isTicket, copies: answers && Object.fromEntries([...refused, ...answers]) }
   })
+
   await paperFileOf(folder).change((before) => ticked(before, imported))
   return {}
 }
@@ -169,7 +178,7 @@ export async function takeOver(
  * every registrar's file has the same name. White space and control characters are normalised, so that the id
  * stays the same when it is sent in a form.
  */
-function sourceOf(name: string, lines: readonly KnownVoter[]): string {
+function identifyFile(name: string, lines: readonly KnownVoter[]): string {
   const plainName = name.replace(/[\s\p{C}]+/gu, ' ')
   return `${plainName} (${digestOf(lines).match(/.{8}/g)!.join(' ')})`.trim()
 }
@@ -180,18 +189,19 @@ type Kind = 'ticket' | 'credential' | 'unknown'
  * Says whether a key is a ticket in a finished exchange, a credential on the election's roll, or unknown.
  * Returns undefined if the network does not answer.
  */
-async function kindOf(
+async function fetchKind(
   network: Pick<NetworkCache, 'voter'>,
   { uuid, snapshot }: DeskElection,
   credential: Uint8Array,
 ): Promise<Kind | undefined> {
   // For several ballot papers, only a register knows the voters.
   if (snapshot.kind === 'papers') return 'unknown'
+
   const held = heldExchanges(snapshot).filter(({ record }) => hasResult(record))
-  for (const place of [...held.map(({ record }) => record.draft.uuid), uuid]) {
-    const { value } = await network.voter(place, credential)
+  for (const id of [...held.map(({ record }) => record.draft.uuid), uuid]) {
+    const { value } = await network.voter(id, credential)
     if (value === undefined) return undefined
-    if (value.isOnRoll) return place === uuid ? 'credential' : 'ticket'
+    if (value.isOnRoll) return id === uuid ? 'credential' : 'ticket'
   }
   return 'unknown'
 }
@@ -200,7 +210,7 @@ async function kindOf(
  * Parses another registrar's file of people who voted on paper. Returns undefined if the bytes are not such a
  * file.
  */
-function votersIn(bytes: Uint8Array): readonly KnownVoter[] | undefined {
+function parseVoters(bytes: Uint8Array): readonly KnownVoter[] | undefined {
   const holders = readHolders(bytes)
   if (!holders.ok) return undefined
   const lines = holders.value.filter(({ name }) => name !== COPIES_MARK)

@@ -31,7 +31,7 @@ import { actions, panel, paragraph } from '../frame/components.ts'
 import { button, choices, electionForm, field } from '../frame/fields.ts'
 import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
 
-export const paperCodesPage: DeskPage = electionPage({ path: 'paper-codes', show: screenOf, submit })
+export const paperCodesPage: DeskPage = electionPage({ path: 'paper-codes', show: showScanner, submit })
 
 /**
  * Whether the desk has accepted a scanned code whose owner is not among `people`. Ticking voters off by name
@@ -47,7 +47,7 @@ function hasNames({ waiting, sent, unclear }: PaperFile): boolean {
   return unclear.length > 0 || [...waiting, ...sent].some(({ code }) => code === undefined)
 }
 
-async function screenOf(
+async function showScanner(
   request: DeskPageRequest,
   { uuid, folder, snapshot }: DeskElection,
   errors: FieldErrors = {},
@@ -56,6 +56,7 @@ async function screenOf(
   const t = request.texts.paperCodes
   const back = linkTo('paper', { election: uuid })
   if (!isStrikeable(snapshot) || !takesCodes(snapshot)) return { goTo: back }
+
   const { waiting } = await paperFileOf(folder).read()
   const last = request.query.taken === undefined ? undefined : waiting.at(-1)
   const weight = last && /^[\d./]+$/.exec(request.query.weight ?? '')?.[0]
@@ -63,6 +64,7 @@ async function screenOf(
     { value: 'yes', text: t.only },
     { value: 'no', text: request.texts.noOrUnsure },
   ]
+
   return {
     title: t.title,
     back: [back, request.texts.paper.title],
@@ -100,41 +102,46 @@ async function submit(
   const station = form.text('station').trim()
   const only = form.text('only')
   const refuse = (errors: FieldErrors): Promise<PageResponse> =>
-    screenOf(request, election, errors, { station, only })
+    showScanner(request, election, errors, { station, only })
+
   if (!isStrikeable(snapshot) || !takesCodes(snapshot)) return { goTo: linkTo('paper', { election: uuid }) }
   if (only !== 'yes') return refuse({ only: only === 'no' ? t.noCodes : request.texts.paper.noAnswer })
   if (station === '') return refuse({ station: t.noStation })
-  const read = readPaperCode(form.text('code'), { uuid, station })
-  if (read === undefined) return refuse({ code: t.noCode })
-  if ('fault' in read) return refuse({ code: t.wrong })
+  const scanned = readPaperCode(form.text('code'), { uuid, station })
+  if (scanned === undefined) return refuse({ code: t.noCode })
+  if ('fault' in scanned) return refuse({ code: t.wrong })
+
   // Check the roll, because anybody can make a valid code for an invented credential.
-  const { value, problem } = await request.network!.voter(uuid, read.credential)
+  const { value, problem } = await request.network!.voter(uuid, scanned.credential)
   if (value === undefined || problem !== undefined) return refuse({ code: request.texts.errors['no-peer'] })
   const { record } = snapshot.slowest!
-  if (!value.isOnRoll || !isValidCode(record, read.credential, value.place))
+  if (!value.isOnRoll || !isValidCode(record, scanned.credential, value.place))
     return refuse({ code: t.notOnRoll })
   if (value.isStruckOff) return refuse({ code: t.again })
-  const credential = toHex(read.credential)
-  const first = toHex(firstCredential(record, read.credential))
-  const known = ownerOfCode((await loadPaperPeople(election)) ?? [], first)
+
+  const credential = toHex(scanned.credential)
+  const first = toHex(firstCredential(record, scanned.credential))
+  const owner = ownerOfCode((await loadPaperPeople(election)) ?? [], first)
   // Remove white space. A valid code can contain any amount of it, which could make the exported file
   // unreadable for the other registrars.
   const code = form.text('code').replace(/\s+/g, '')
-  const voter = known ?? { name: t.voter({ code: credential.slice(0, 8) }), about: station, credential, code }
+  const voter = owner ?? { name: t.voter({ code: credential.slice(0, 8) }), about: station, credential, code }
   const hasTickets = record.tickets !== undefined
   let fault: string | undefined
+
   // Check and save in one step, because another window can tick off the same voter at the same moment.
   await paperFileOf(folder).change((file) => {
     if (
       [...file.waiting, ...file.sent].some(
-        (one) => toHex(firstCredential(record, fromHex(one.credential)!)) === first,
+        (tick) => toHex(firstCredential(record, fromHex(tick.credential)!)) === first,
       )
     )
       fault = t.again
-    else if (known === undefined && (hasTickets || hasNames(file))) fault = t.afterNames
+    else if (owner === undefined && (hasTickets || hasNames(file))) fault = t.afterNames
     return fault === undefined ? ticked(file, [voter]) : file
   })
   if (fault !== undefined) return refuse({ code: fault })
+
   // Show the clerk the weight of the scanned credential. The paper ballot must get this weight and not the
   // voter's own, because the voter might have shown the code of someone who has fewer votes.
   const weight = record.roll?.isWeighted ? { weight: votesText(value.weight, statedScale(record)) } : {}

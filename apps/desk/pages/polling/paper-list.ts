@@ -59,7 +59,7 @@ interface Matches {
   readonly warnings: readonly TranslatableMessage[]
 }
 
-function matchOptionsOf({ layout }: VoterList): MatchOptions {
+function chooseMatchOptions({ layout }: VoterList): MatchOptions {
   // Only a clerk gives one column both meanings, and so says that its numbers identify the voters.
   const { name, id = -1 } = layout.columns
   return { stated: name.includes(id) ? ['id'] : [] }
@@ -72,14 +72,14 @@ function readStationList(
   offered: OfferedList,
 ): Promise<ListImport> {
   return importOf(request, election, 'paper', offered, (list) =>
-    matchColumns(list, electorate, matchOptionsOf(list)),
+    matchColumns(list, electorate, chooseMatchOptions(list)),
   )
 }
 
-function matchesOf(electorate: DeskElectorate, list: VoterList): Matches {
+function matchLines(electorate: DeskElectorate, list: VoterList): Matches {
   const voters = new Set<RegisteredVoter>()
   const unclear: Matches['unclear'][number][] = []
-  const rows = matchPaperList(list, electorate, matchOptionsOf(list))
+  const rows = matchPaperList(list, electorate, chooseMatchOptions(list))
   for (const row of rows) {
     if ('voter' in row) voters.add(row.voter)
     else unclear.push({ name: labelOf(row.written), doubt: row.doubt })
@@ -87,7 +87,7 @@ function matchesOf(electorate: DeskElectorate, list: VoterList): Matches {
   return { voters: [...voters], unclear, warnings: readingWarnings(rows) }
 }
 
-function doubtText({ paper: t }: LocalTexts, { name, doubt }: Matches['unclear'][number]): string {
+function describeDoubt({ paper: t }: LocalTexts, { name, doubt }: Matches['unclear'][number]): string {
   const texts = {
     unknown: t.noPerson,
     several: t.severalPeople,
@@ -116,7 +116,7 @@ export function importFormHtml({ texts }: DeskPageRequest, uuid: string, errors:
 }
 
 /** Asks from which of the `periods` a list is. */
-function questionHtml(texts: LocalTexts, periods: readonly number[]): Html {
+function askForPeriod(texts: LocalTexts, periods: readonly number[]): Html {
   const t = texts.paper
   const times = periods.map((start) => formatOf(texts).time(start))
   const answer = (text: string, value: string): Html =>
@@ -149,10 +149,11 @@ export async function previewScreen(
   const t = texts.paper
   const current = await readStationList(request, election, electorate, offered!)
   if (current.ready === undefined) return mappingScreen(current)
+
   const isTicked = tickedIn(paper, copiesAmong(recordsOf(snapshot)))
   const starts = await loadStartTimes(request, election, paper)
   const periods = periodsOf(election, starts)
-  const { voters, unclear, warnings } = matchesOf(electorate, current.ready)
+  const { voters, unclear, warnings } = matchLines(electorate, current.ready)
   const added = voters.filter((voter) => !isTicked(voter))
   const count = voters.length - added.length
   const some = (all: readonly HtmlPart[]): Html => countedLines(all, NAMES_SHOWN)
@@ -161,7 +162,7 @@ export async function previewScreen(
     facts([
       [t.matched, some(names)],
       count > 0 && [t.alreadyTicked, count],
-      unclear.length > 0 && [t.unclear, some(unclear.map((one) => doubtText(texts, one)))],
+      unclear.length > 0 && [t.unclear, some(unclear.map((one) => describeDoubt(texts, one)))],
     ]),
     ...rowsTexts(texts, current.ready.layout).map((text) => paragraph(text)),
     ...warnings.map((warning) => paragraph(textOf(warning, texts.tag))),
@@ -170,7 +171,7 @@ export async function previewScreen(
       hidden('seen', versionOf([offered, starts])),
       periods.at(-1) === 0
         ? actions(button(added.length === 0 ? texts.continue : t.take({ count: added.length }), 'take'))
-        : questionHtml(texts, periods),
+        : askForPeriod(texts, periods),
     ]),
   ])
   return { title: t.listTitle, body: [found, waysBack(current)] }
@@ -232,7 +233,7 @@ export async function takeList(
       if (list === undefined || since === undefined) break
       if (offered.step !== undefined && offered.options.mapping)
         await rememberColumns(request.folder, 'paper', list.layout)
-      const { voters, unclear } = matchesOf(electorate, list)
+      const { voters, unclear } = matchLines(electorate, list)
       // Namesakes from two periods must stay two tasks, so the second one is marked with its period.
       const period = [since, periods.find((start) => start > since)].map((at) =>
         at ? formatOf(texts).time(at) : '…',

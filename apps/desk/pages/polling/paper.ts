@@ -116,14 +116,14 @@ async function showPaper(
   if (obstacle !== undefined) return { ...common, body: paragraph(obstacle) }
 
   const file = await paperFileOf(election.folder).read()
-  const status = await checkedStatus(request, election)
+  const status = await fetchStatus(request, election)
   const notices = listNotices(request, election, status)
   if (status.step === 'uncopied')
     return { ...common, notices, body: await askAboutCopy(request, election, file) }
   if (hasCountBegun(pollingRecord(election)!)) {
     const { uuid } = election
     const search = [unclearHtml(request, uuid, file), searchForm(texts, 'paper', uuid, errors), outcome.found]
-    const late = status.step ? search : await lateHtml(request, election, file)
+    const late = status.step ? search : await drawLateVoters(request, election, file)
     return { ...common, body: [heading(texts.paper.lateTitle), late] }
   }
 
@@ -132,13 +132,13 @@ async function showPaper(
 
   const views = listViews(texts, election, status, electorate !== undefined)
   const view =
-    [...views.keys()].find((one) => one === wanted) ?? (status.step && VIEW_OF_STEP[status.step]) ?? 'tick'
+    [...views.keys()].find((key) => key === wanted) ?? (status.step && VIEW_OF_STEP[status.step]) ?? 'tick'
   views.delete(view)
   const body = [
     status.step === 'lapsed'
       ? lapsedHtml(texts, election.uuid)
       : status.sent > 0 && paragraph(texts.paper.struck({ count: status.sent })),
-    view === 'tick' && (await tickHtml(request, election, file, status, outcome)),
+    view === 'tick' && (await drawTickView(request, election, file, status, outcome)),
     view === 'take-over' && (await takeOverHtml(request, election.uuid, errors)),
     view === 'handover' && (await saveHtml(request, election, errors)),
     drawOtherWays(texts, election, status, views),
@@ -163,7 +163,7 @@ function listNotices(
   const { problem, readAt } = election.reading
   const asOf = problem && texts.elections.asOf({ time: formatOf(texts).recentTime(readAt!, now) })
   return [
-    riskNotice(texts, election, status),
+    warnOfRisk(texts, election, status),
     { rank: 'know', when: asOf !== undefined, content: paragraph(asOf) },
   ]
 }
@@ -177,8 +177,11 @@ async function askAboutCopy(
   const { texts } = request
   const t = texts.paper
   const { uuid } = election
-  const each = await Promise.all(recordsOf(election).map((one) => loadPaperStatus(request, uuid, [one])))
-  const copy = recordsOf(election).find((_, i) => each[i]!.step === 'uncopied') ?? pollingRecord(election)!
+  const statuses = await Promise.all(
+    recordsOf(election).map((record) => loadPaperStatus(request, uuid, [record])),
+  )
+  const copy =
+    recordsOf(election).find((_, i) => statuses[i]!.step === 'uncopied') ?? pollingRecord(election)!
   const { ticks: voters } = await findUncopiedVoters(request, uuid, [copy])
   const isCarried = file.carried?.[copy.draft.uuid] !== undefined
 
@@ -241,7 +244,7 @@ function drawOtherWays(
 }
 
 /** Reads the status. While strikes wait for signatures, also looks for lapses that the counters hide. */
-async function checkedStatus(request: DeskPageRequest, election: DeskElection): Promise<PaperStatus> {
+async function fetchStatus(request: DeskPageRequest, election: DeskElection): Promise<PaperStatus> {
   const { uuid, slowest, takenBack } = election
   const status = await loadPaperStatus(request, uuid, recordsOf(election), slowest!.time, takenBack)
   const isWaiting = status.step === 'awaits-me' || status.step === 'awaits-others'
@@ -250,7 +253,7 @@ async function checkedStatus(request: DeskPageRequest, election: DeskElection): 
 }
 
 /** Says how many voters can still be counted twice, who must act, and by when. */
-function riskNotice(
+function warnOfRisk(
   texts: Texts,
   { snapshot }: DeskElection,
   { step, atRisk, deadline, sent }: PaperStatus,
@@ -260,9 +263,10 @@ function riskNotice(
   const others = registrarsOf(record).filter((key) => !equalBytes(key, snapshot.registrar!))
   const isFirst =
     record.draft.registrarThreshold > 1 &&
-    !recordsOf(snapshot).some((one) => !hasEndedWithoutResult(one) && undecidedStrikes(one) > 0)
+    !recordsOf(snapshot).some((copy) => !hasEndedWithoutResult(copy) && undecidedStrikes(copy) > 0)
   const turn = step === 'awaits-others' ? 'others' : step === 'awaits-me' ? 'file' : isFirst ? 'both' : 'own'
   const names = format.names(others.map(snapshot.nameOf))
+
   const content = [
     paragraph(html`<strong>${texts.paper.atRisk({ count: atRisk })}</strong>`),
     paragraph(
@@ -283,7 +287,7 @@ function riskNotice(
   }
 }
 
-async function tickHtml(
+async function drawTickView(
   request: DeskPageRequest,
   election: DeskElection,
   file: PaperFile,
@@ -301,6 +305,7 @@ async function tickHtml(
     actions(button(t.tick, 'tick', 'secondary')),
   ]
   const offersCodes = !election.papers && takesCodes(election) && (people === undefined || logsIn(snapshot))
+
   return [
     isFirst && paragraph(t.story),
     file.sent.length === 0 && rankingsHtml(texts, snapshot.slowest!.record),
@@ -310,7 +315,7 @@ async function tickHtml(
       ? noRegisterHtml(request, election)
       : section({ id: 'tick', tabindex: '-1' }, [electionForm('paper#tick', uuid, search), found]),
     unclearHtml(request, uuid, file),
-    waitingHtml(request, election, file, people),
+    drawWaiting(request, election, file, people),
     sourcesHtml(request, uuid, file),
     people && importFormHtml(request, uuid, errors),
     paragraph(link(linkTo('paper-forms', { election: uuid }), texts.paperTotals.printBallot)),
@@ -319,7 +324,7 @@ async function tickHtml(
   ]
 }
 
-function waitingHtml(
+function drawWaiting(
   { texts }: DeskPageRequest,
   election: DeskElection,
   file: PaperFile,
@@ -483,7 +488,7 @@ async function find(
 }
 
 /** Shows, after the closing, the voters who were not struck off in time. */
-async function lateHtml(
+async function drawLateVoters(
   request: DeskPageRequest,
   election: DeskElection,
   file: PaperFile,
@@ -492,10 +497,12 @@ async function lateHtml(
   const t = texts.paper
   const { waiting, sent, twice } = file
   if (waiting.length + sent.length === 0) return paragraph(t.noneTicked)
+
   const late = await fetchLate(request, election, file).catch((error: unknown) => {
     if (!isFailure(error)) throw error
   })
   if (!late) return panel(texts.errors['no-peer'])
+
   const count = late.length
   const form = electionForm(
     'paper',
@@ -505,6 +512,7 @@ async function lateHtml(
   if (count === 0) return [paragraph(t.allDone), !twice && unconfirmedIn(election, file).length > 0 && form]
   if (twice === undefined) return [lead(t.late({ count })), form]
   if (twice.length === 0) return paragraph(t.noneTwice)
+
   const unchecked = new Set(uncheckedAmong(twice, await loadPaperPeople(election)))
   const rows = twice.map((voter) => [
     nameHtml(texts, voter, unchecked.has(voter)),

@@ -22,8 +22,8 @@ const PATH = 'retract-strike'
 
 export const retractStrikePage: DeskPage = electionPage({
   path: PATH,
-  show: answer,
-  submit: answer,
+  show: showRetraction,
+  submit: showRetraction,
   readsAnew: true,
   waitsFor: ['paper'],
 })
@@ -43,7 +43,7 @@ export function lapsedHtml({ unstrike: t }: Texts, election: string): Html {
   ])
 }
 
-async function answer(
+async function showRetraction(
   request: DeskPageRequest,
   election: DeskElection,
   form?: SubmittedForm,
@@ -55,16 +55,18 @@ async function answer(
   const frame = { title: t.title, back: [next, texts.paper.title] as const }
   const voters = canRetract(election) ? await fetchUnfinished(request, election) : []
   if (voters.length === 0) return { ...frame, body: paragraph(t.none) }
-  const voter = voters.find((one) => tickOf(one) === form?.text('voter'))
+
+  const voter = voters.find((tick) => tickOf(tick) === form?.text('voter'))
   if (voter === undefined) {
     const errors = form ? { voter: t.who } : {}
-    const options = voters.map((one) => ({ value: tickOf(one), text: nameHtml(texts, one, false) }))
+    const options = voters.map((tick) => ({ value: tickOf(tick), text: nameHtml(texts, tick, false) }))
     const fields = [
       choices({ name: 'voter', legend: t.who, options }, errors),
       actions(button(texts.continue)),
     ]
     return { ...frame, errors, body: electionForm(PATH, uuid, fields) }
   }
+
   const signing: SigningView<StrikePlan> = {
     ...frame,
     plan: await planTickRetraction(request, election, voter),

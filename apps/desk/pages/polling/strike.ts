@@ -22,12 +22,12 @@ import { nameHtml } from './look-up.ts'
 
 export const strikePage: DeskPage = electionPage({
   path: 'strike',
-  show: signing,
-  submit: signing,
+  show: showStrikes,
+  submit: showStrikes,
   waitsFor: ['paper'],
 })
 
-async function signing(
+async function showStrikes(
   request: DeskPageRequest,
   election: DeskElection,
   form?: SubmittedForm,
@@ -37,29 +37,34 @@ async function signing(
   const isAgain = (form?.text('again') ?? request.query.again) === 'yes'
   const fields = { election: election.uuid, ...(isAgain && { again: 'yes' }) }
   const next = linkTo('paper', { election: election.uuid })
+
   const trust = form?.text('trust') ?? ''
   if (trust === 'no') await untickUnchecked(election)
   const plan = await planTicks(request, election, isAgain)
   if (plan === undefined) return { goTo: next }
+
   const { ticks, unchecked, records } = plan
   const { unclear } = await paperFileOf(election.folder).read()
   const names = ticks.map((voter) => nameHtml(texts, voter, unchecked.has(voter)))
   const common = { title: t.strikeTitle, back: [next, t.title] as const }
   if (plan.needsTrust && trust !== 'yes')
-    return { ...common, body: [list(names, 'numbers'), trustForm(texts, fields)] }
+    return { ...common, body: [list(names, 'numbers'), askForTrust(texts, fields)] }
+
   // The network does not say who has named whom, so only the first signer knows who must follow.
-  const isFirst = records.every((one) => undecidedStrikes(one) === 0) && !ticks.some(({ source }) => source)
+  const isFirst =
+    records.every((record) => undecidedStrikes(record) === 0) && !ticks.some(({ source }) => source)
   const [registrars, count] = [registrarsOf(records[0]!), records[0]!.draft.registrarThreshold]
   const deadline = requestDeadline('strikes', records)
   const format = formatOf(texts)
   const signers = userText(format.names(registrars.map(election.snapshot.nameOf)))
-  const page: SigningView<TicksPlan> = {
+
+  const view: SigningView<TicksPlan> = {
     ...common,
     plan,
     summary: [
       paragraph(t.strikeStory),
       list(names, 'numbers'),
-      records.map((one) => rankingsHtml(texts, one)).find(Boolean),
+      records.map((record) => rankingsHtml(texts, record)).find(Boolean),
       !isFirst &&
         facts([
           [t.signers({ count }), signers],
@@ -75,7 +80,7 @@ async function signing(
     sign: (approved, session) => signTicks(election, approved, session),
     next,
   }
-  return signingPage(request, page, form)
+  return signingPage(request, view, form)
 }
 
 /**
@@ -88,7 +93,7 @@ export function rankingsHtml(texts: Texts, record: ElectionRecord): Html | undef
 }
 
 /** Asks whether the clerk relies on the names that this desk cannot check. */
-function trustForm({ paper: t, tag }: Texts, fields: Readonly<Record<string, string>>): Html {
+function askForTrust({ paper: t, tag }: Texts, fields: Readonly<Record<string, string>>): Html {
   const answer = (value: string, text: string): Html =>
     button(text, undefined, 'secondary', { name: 'trust', value })
   return postForm('strike', [

@@ -31,13 +31,13 @@ const PATH = 'unstrike'
 
 export const unstrikePage: DeskPage = electionPage({
   path: PATH,
-  show: answer,
-  submit: answer,
+  show: showUnstrike,
+  submit: showUnstrike,
   readsAnew: true,
   waitsFor: ['election'],
 })
 
-async function answer(
+async function showUnstrike(
   request: DeskPageRequest,
   election: DeskElection,
   form?: SubmittedForm,
@@ -48,31 +48,34 @@ async function answer(
   if (!isRegistrar(snapshot) || !recordsOf(election).some(takesUnstrikes))
     return { title: t.agreed, body: paragraph(texts.plans.nothing) }
   const id = form?.text('request') ?? query.request
-  if (id) return cosigning(request, election, id, form)
-  const search = (errors: FieldErrors, found?: PageContent): PageResponse => ({
+  if (id) return showCosigning(request, election, id, form)
+
+  const showSearch = (errors: FieldErrors, found?: PageContent): PageResponse => ({
     title: t.agreed,
     errors,
     body: [paragraph(t.who), searchForm(texts, PATH, uuid, errors), found],
   })
-  if (form === undefined) return search({})
+  if (form === undefined) return showSearch({})
   const known = await loadKnownVoters(election)
   const voter = known.find((one) => tickOf(one) === form.text('voter'))
   if (voter === undefined) {
     const name = form.text('name')
-    if (name === '' || looksLikeCode(name)) return search({ name: texts.voting[name ? 'isCode' : 'noName'] })
+    if (name === '' || looksLikeCode(name))
+      return showSearch({ name: texts.voting[name ? 'isCode' : 'noName'] })
     const found = findPeople(known, name)
-    if (found.length === 0) return search({ name: texts.voting.nobody })
+    if (found.length === 0) return showSearch({ name: texts.voting.nobody })
     const rows = found.slice(0, FOUND_MAX).map((one) => voterButton({ ...one, credential: tickOf(one) }))
-    return search({}, [
+    return showSearch({}, [
       found.length > FOUND_MAX &&
         paragraph(texts.voting.foundMany({ count: found.length, shown: FOUND_MAX })),
       electionForm(PATH, uuid, list(rows, 'rows')),
     ])
   }
+
   const fields = { voter: tickOf(voter) }
-  const waiting = await requestsAbout(election, [voter])
+  const waiting = await findRequests(election, [voter])
   if (waiting.length > 0)
-    return signing(request, election, { plan: changePlan(waiting), voters: [voter], fields }, form)
+    return showSigning(request, election, { plan: changePlan(waiting), voters: [voter], fields }, form)
   try {
     // The voter has cast no paper ballot, so the strikes of corrected ballot papers go, too.
     const { copies: _, ...chosen } = paperVoterOf(voter)
@@ -84,46 +87,47 @@ async function answer(
       { publicKey: snapshot.registrar! },
       { reason: t.reason, now },
     )
-    return await signing(request, election, { plan, voters: [voter], fields }, form)
+    return await showSigning(request, election, { plan, voters: [voter], fields }, form)
   } catch (error) {
-    if (error instanceof ImpossibleError) return search({ name: textOf(error.words, texts.tag) })
+    if (error instanceof ImpossibleError) return showSearch({ name: textOf(error.words, texts.tag) })
     throw error
   }
 }
 
-function openRequests(election: DeskElection): readonly AnyStatus[] {
+function listOpenRequests(election: DeskElection): readonly AnyStatus[] {
   return pendingRequestsFor('unstrike', recordsOf(election), election).open.flat()
 }
 
 /** Returns for each ballot paper a request that awaits this clerk, and names no other voters than these. */
-async function requestsAbout(
+async function findRequests(
   election: DeskElection,
   voters: readonly KnownVoter[],
 ): Promise<readonly AnyStatus[]> {
   const ticks = new Set(voters.map(tickOf))
-  const found = new Map<string, AnyStatus>()
-  for (const one of openRequests(election))
-    if ((await votersOfRequest(election, one))?.every((voter) => ticks.has(tickOf(voter))))
-      found.set(one.record.draft.uuid, one)
-  return [...found.values()]
+  const requests = new Map<string, AnyStatus>()
+  for (const status of listOpenRequests(election))
+    if ((await votersOfRequest(election, status))?.every((voter) => ticks.has(tickOf(voter))))
+      requests.set(status.record.draft.uuid, status)
+  return [...requests.values()]
 }
 
-async function cosigning(
+async function showCosigning(
   request: DeskPageRequest,
   election: DeskElection,
   id: string,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { texts } = request
-  const asked = openRequests(election).find((one) => idOf(one) === id)
+  const asked = listOpenRequests(election).find((status) => idOf(status) === id)
   const voters = asked && (await votersOfRequest(election, asked))
   if (asked === undefined || voters === undefined)
     return {
       title: texts.unstrike.agreed,
       body: asked ? noRegisterHtml(request, election) : paragraph(texts.plans.gone),
     }
-  const others = (await requestsAbout(election, voters)).filter(({ record }) => record !== asked.record)
-  return signing(
+
+  const others = (await findRequests(election, voters)).filter(({ record }) => record !== asked.record)
+  return showSigning(
     request,
     election,
     { plan: changePlan([asked, ...others]), voters, fields: { request: id } },
@@ -131,7 +135,7 @@ async function cosigning(
   )
 }
 
-async function signing(
+async function showSigning(
   request: DeskPageRequest,
   election: DeskElection,
   { plan, voters, fields }: Pick<SigningView<AnyPlan>, 'plan' | 'fields'> & { voters: readonly KnownVoter[] },
@@ -147,7 +151,7 @@ async function signing(
       list(voters.map((voter) => nameHtml(texts, voter, unchecked.includes(voter)))),
       paragraph(t.restores),
       facts([
-        [texts.plans.reason, listed([...new Set(plan.requests.map((one) => one.request.reason))])],
+        [texts.plans.reason, listed([...new Set(plan.requests.map((status) => status.request.reason))])],
         election.papers !== undefined && [
           texts.plans.appliesTo,
           listed(plan.requests.map(({ record }) => record.draft.name)),

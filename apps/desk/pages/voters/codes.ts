@@ -75,9 +75,10 @@ async function show(
   if (task?.state === 'todo') return codesSigning(request, election)
   const isOwn = task?.state === 'done' && snapshot.files.roll !== undefined
   const hasFile = isOwn && members[0]!.record.draft.registrars.length > 1
-  const standing = isOwn ? request.texts.compare.done : t.ofOthers({ name: makerName(election) })
+  const standing = isOwn ? request.texts.compare.done : t.ofOthers({ name: nameMaker(election) })
   const obstacle = task?.obstacle ?? (hasCodesElsewhere(snapshot) ? 'other-desk' : undefined)
   const text = obstacle ? elections.obstacles[obstacle] : standing
+
   return {
     title: t.title,
     errors,
@@ -95,7 +96,7 @@ async function show(
   }
 }
 
-function makerName({ snapshot }: DeskElection): string {
+function nameMaker({ snapshot }: DeskElection): string {
   const maker = makerOf(snapshot)
   return maker === undefined ? '' : snapshot.nameOf(maker)
 }
@@ -105,7 +106,7 @@ export function takeoverHtml({ texts }: DeskPageRequest, election: DeskElection)
   const form = electionForm('codes', election.uuid, button(texts.codes.takeOver, undefined, 'secondary'))
   return (
     mayMakeCodes(election.snapshot) &&
-    details(texts.codes.takeOver, [paragraph(texts.codes.rival({ name: makerName(election) })), form])
+    details(texts.codes.takeOver, [paragraph(texts.codes.rival({ name: nameMaker(election) })), form])
   )
 }
 
@@ -135,6 +136,7 @@ export async function codesSigning(
   const record = ownRecord(election)
   const needsLetters = !keepsCodes && record !== undefined && isCorrectedElectionCopy(record)
   const [story, begin] = keepsCodes ? [t.keptStory, t.keep] : [t.story, t.make({ count })]
+
   const [rival] = othersRolls(snapshot)
   const source = { list: await hashList(folder, voters), codes, published: publishedRolls(election) }
   const isElsewhere = hasCodesElsewhere(snapshot)
@@ -143,6 +145,7 @@ export async function codesSigning(
     'rival-roll': rival !== undefined && t.rival({ name: snapshot.nameOf(rival.publisher) }),
   })
   const ofMaker = hasCodesFor(election, voters) ? [] : replacementProblems(election.members)
+
   const signing = {
     title: t.title,
     plan: await planFrom(request, election, source, [...problems, ...ofMaker, ...doubts]),
@@ -161,5 +164,6 @@ export async function codesSigning(
       await publishCodes(request, election, voters, session)
     },
   }
+
   return rollSigningPage(request, election, signing, form)
 }

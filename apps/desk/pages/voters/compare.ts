@@ -60,19 +60,22 @@ async function show(
   const t = texts.compare
   const compared = request.query.file === undefined ? comparedIn(request, election) : undefined
   if (compared === undefined || (await comparingOf(election)) !== 'sign')
-    return fileScreen(request, election, form ? { '': texts.signing.changed } : {})
+    return askForFile(request, election, form ? { '': texts.signing.changed } : {})
+
   const { all, rolls, problems } = compared.plan
   const last = rolls.at(-1)!
-  const now = election.members.find(({ record }) => record.draft.uuid === last.record.draft.uuid)
-  const standing = now && rollStatusOf(now.record, last.roll)
+  const member = election.members.find(({ record }) => record.draft.uuid === last.record.draft.uuid)
+  const standing = member && rollStatusOf(member.record, last.roll)
   // A named maker can have signed another register since the comparison.
   if (standing === undefined || (namesMaker(snapshot) && standing.signers.length === 0))
-    return fileScreen(request, election, { '': texts.errors['roll-unknown'] })
+    return askForFile(request, election, { '': texts.errors['roll-unknown'] })
+
   const doubts = problemsOf({
     'rival-roll': snapshot.files.roll !== undefined && t.twoLists,
     'withdraws-signature': hasSignedOthersRoll(snapshot) && t.withdraws,
   })
   const source = { rolls: hashOfPlan(compared.plan), list: compared.list }
+
   return rollSigningPage(
     request,
     election,
@@ -94,7 +97,7 @@ async function show(
   )
 }
 
-async function fileScreen(
+async function askForFile(
   request: DeskPageRequest,
   election: DeskElection,
   errors: FieldErrors,
@@ -105,19 +108,22 @@ async function fileScreen(
   const rolls = othersRolls(snapshot)
   const comparing = await comparingOf(election)
   const common = { title: texts.elections.tasks.compare, errors }
+
   if (rolls.length === 0 || comparing === undefined) {
-    const isSigned = rolls[0]?.signers.some((one) => equalBytes(one, snapshot.registrar!)) === true
+    const isSigned = rolls[0]?.signers.some((key) => equalBytes(key, snapshot.registrar!)) === true
     return { ...common, body: outcomeHtml(request, election, isSigned ? t.done : t.notNeeded) }
   }
-  const toList = linkButton(linkTo('voters', { election: uuid }), texts.elections.tasks.voters)
-  if (progress.voters === undefined) return { ...common, body: [paragraph(t.listFirst), paragraph(toList)] }
-  const publisher = rolls.map((one) => snapshot.nameOf(one.publisher)).join(' / ')
+  const listButton = linkButton(linkTo('voters', { election: uuid }), texts.elections.tasks.voters)
+  if (progress.voters === undefined)
+    return { ...common, body: [paragraph(t.listFirst), paragraph(listButton)] }
+
+  const publisher = rolls.map((roll) => snapshot.nameOf(roll.publisher)).join(' / ')
   const pageUrl = linkTo('compare', { election: uuid })
-  const trust = papers ? undefined : trustHtml(request, pageUrl)
+  const trust = papers ? undefined : askForTrust(request, pageUrl)
   return {
     ...common,
     body: [
-      differencesHtml(request, pageUrl),
+      drawDifferences(request, pageUrl),
       comparing === 'sign' && hasLapsed(election) && paragraph(t.lapsed),
       paragraph(comparing === 'sign' ? t.story({ publisher }) : t.keepStory),
       electionFileForm('compare', uuid, [
@@ -142,7 +148,7 @@ function hasLapsed({ snapshot, progress, slowest }: DeskElection): boolean {
  * Asks whether the clerk trusts the sender of a register. The question appears only if the last imported
  * register had no valid seal. A seal proves who made the register.
  */
-function trustHtml({ texts: { compare: t }, work }: DeskPageRequest, pageUrl: string): Html | undefined {
+function askForTrust({ texts: { compare: t }, work }: DeskPageRequest, pageUrl: string): Html | undefined {
   if (codeOf(work.at(pageUrl)?.error) !== 'register-unproven') return undefined
   const options = [
     { value: 'yes', text: t.trust },
@@ -152,9 +158,10 @@ function trustHtml({ texts: { compare: t }, work }: DeskPageRequest, pageUrl: st
 }
 
 /** Shows the people whose entries differed when the two lists were last compared. */
-function differencesHtml({ texts, work }: DeskPageRequest, pageUrl: string): Html | undefined {
+function drawDifferences({ texts, work }: DeskPageRequest, pageUrl: string): Html | undefined {
   const error = work.at(pageUrl)?.error
   if (!(error instanceof PeopleDiffer)) return undefined
+
   const { strangers, missing, reweighted } = error.differences
   const kinds = [
     [texts.compare.strangers, strangers],
@@ -173,19 +180,21 @@ async function submit(
 ): Promise<PageResponse | undefined> {
   if (form.names.includes(PLAN_FIELD) || form.names.includes('carry')) return show(request, election, form)
   if ((await comparingOf(election)) === undefined || election.progress.voters === undefined) return undefined
+
   const opened = await unlocked(request, 'registrar', form)
-  if ('errors' in opened) return fileScreen(request, election, opened.errors)
-  const given = await partsIn(request, election, form)
-  if ('errors' in given) return fileScreen(request, election, given.errors)
+  if ('errors' in opened) return askForFile(request, election, opened.errors)
+  const files = await openParts(request, election, form)
+  if ('errors' in files) return askForFile(request, election, files.errors)
+
   const unproven = form.text('trust') === 'yes' ? 'trust' : 'refuse'
   await request.work.begin(linkTo('compare', { election: election.uuid }), (reporter) =>
-    compareParts(request, election, { ...given, ...opened, unproven }, reporter),
+    compareParts(request, election, { ...files, ...opened, unproven }, reporter),
   )
   return undefined
 }
 
 /** Returns the parts of the form's encrypted file, or else its plain files. */
-async function partsIn(
+async function openParts(
   request: DeskPageRequest,
   election: DeskElection,
   form: SubmittedForm,

@@ -23,8 +23,10 @@ export async function withEarlierPaper<P extends ActPlan>(
   const isOwnRoll = copy !== undefined && !election.snapshot.exchanges?.length
   const count = isOwnRoll ? earlierPaperVoters(copy, election.lineage) : 0
   if (count === 0) return signingPage(request, signing, form)
+
   const carry = form?.text('carry')
   if (carry !== 'yes' && carry !== 'no') return earlierPaperPrompt(request, signing, count)
+
   const isCarried = carry === 'yes'
   const page: SigningView<P> = {
     ...signing,

@@ -25,8 +25,8 @@ export async function drawNews(
   { uuid, progress, members }: DeskElection,
 ): Promise<PageContent> {
   const { texts } = request
-  const own = await votersTexts(request, progress.letters)
-  const format = formatOf(own)
+  const publicTexts = await votersTexts(request, progress.letters)
+  const format = formatOf(publicTexts)
   const [page = ''] = (await presentSettings(request)).page
 
   const parts = members.flatMap(({ record, time }) => {
@@ -38,18 +38,18 @@ export async function drawNews(
       hasPage: page !== '',
     }
     if (statusOf(record) === 'frozen')
-      return own.voting.newsBefore({ ...news, from: format.time(openingOf(record)) })
-    const share = turnoutText(own, summariseTurnout(record))
+      return publicTexts.voting.newsBefore({ ...news, from: format.time(openingOf(record)) })
+    const share = turnoutText(publicTexts, summariseTurnout(record))
     return isBeforeClosing(record)
-      ? own.voting.news({ ...news, share, time: format.time(time) })
-      : own.voting.newsAfter({ ...news, share })
+      ? publicTexts.voting.news({ ...news, share, time: format.time(time) })
+      : publicTexts.voting.newsAfter({ ...news, share })
   })
 
   return (
     parts.length > 0 &&
     details(texts.voting.newsLabel, [
-      readyText(texts, 'news', texts.voting.newsLabel, publicText(request, own, parts.join('\n\n'))),
-      textLanguageForm(texts, own, { page: 'all-voters', id: 'news', query: { election: uuid } }),
+      readyText(texts, 'news', texts.voting.newsLabel, publicText(request, publicTexts, parts.join('\n\n'))),
+      textLanguageForm(texts, publicTexts, { page: 'all-voters', id: 'news', query: { election: uuid } }),
     ])
   )
 }

@@ -47,10 +47,10 @@ export async function outdatedPeopleHtml(
     const shown = formatOf(texts).names(names.slice(0, NAMES_SHOWN))
     return names.length === 0 ? '0' : `${names.length}: ${shown}${names.length > NAMES_SHOWN ? ', …' : ''}`
   }
-  const { changed, shared } = namesInBoth(accepted, newest)
+  const { changed, shared } = compareSharedNames(accepted, newest)
   const people = facts([
-    [t.onlyNewest, some(namesOnlyIn(newest, accepted))],
-    [t.onlyAccepted, some(namesOnlyIn(accepted, newest))],
+    [t.onlyNewest, some(findExtraNames(newest, accepted))],
+    [t.onlyAccepted, some(findExtraNames(accepted, newest))],
     [texts.voters.changed, some(changed)],
     [t.sharedNames, some(shared)],
   ])
@@ -63,12 +63,13 @@ export async function outdatedPeopleHtml(
 }
 
 /**
- * Returns the names that occur more often in `list` than in `other`, once for each extra occurrence. Voter
+ * Returns the names that occur more often in `list` than in `otherList`, once for each extra occurrence. Voter
  * numbers are ignored, because they can change.
  */
-function namesOnlyIn(list: readonly ListedVoter[], other: readonly ListedVoter[]): readonly string[] {
+function findExtraNames(list: readonly ListedVoter[], otherList: readonly ListedVoter[]): readonly string[] {
   const left = new Map<string, number>()
-  for (const { name } of other) left.set(nameKey(name), (left.get(nameKey(name)) ?? 0) + 1)
+  for (const { name } of otherList) left.set(nameKey(name), (left.get(nameKey(name)) ?? 0) + 1)
+
   const names: string[] = []
   for (const { name } of list) {
     const count = left.get(nameKey(name)) ?? 0
@@ -82,7 +83,7 @@ function namesOnlyIn(list: readonly ListedVoter[], other: readonly ListedVoter[]
  * Compares the people whose names are on both lists. `changed` names those with a new weight. `shared` has
  * the names that several people share, because the desk cannot tell these people apart.
  */
-function namesInBoth(
+function compareSharedNames(
   accepted: readonly ListedVoter[],
   newest: readonly ListedVoter[],
 ): { readonly changed: readonly string[]; readonly shared: readonly string[] } {
@@ -90,11 +91,13 @@ function namesInBoth(
   const newestNames = new Set(newest.map(({ name }) => nameKey(name)))
   const changed: string[] = []
   const shared = new Map<string, string>()
+
   for (const voter of accepted) {
     const match = matches.get(voter)
     const key = nameKey(voter.name)
     if (match === undefined && newestNames.has(key)) shared.set(key, voter.name)
     if (match !== undefined && !haveSameVotes(match, voter)) changed.push(voter.name)
   }
+
   return { changed, shared: [...shared.values()] }
 }

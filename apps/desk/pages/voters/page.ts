@@ -70,17 +70,17 @@ import { tableLinks } from './table.ts'
 
 export const votersPage: DeskPage = electionPage({
   path: 'voters',
-  show: screenOf,
+  show: showVoters,
   waitsFor: ['codes'],
-  submit: unlessFixed(answer),
+  submit: unlessFixed(answerMapping),
   actions: {
-    bring: unlessFixed(bring),
+    bring: unlessFixed(uploadList),
     discard: unlessFixed((_, election) => offerList(election, undefined)),
-    take: unlessFixed(accept),
+    take: unlessFixed(acceptList),
   },
 })
 
-async function screenOf(
+async function showVoters(
   request: DeskPageRequest,
   election: DeskElection,
   errors: FieldErrors = {},
@@ -92,19 +92,19 @@ async function screenOf(
   if (offered !== undefined && !isFixed(election)) {
     const current = await importOf(request, election, 'voters', offered)
     if (current.ready === undefined) return mappingScreen(current, errors)
-    const scale = lackingScale(election, current.ready)
-    if (scale !== undefined) return tooFineScreen(current, scale)
+    const scale = findLackingScale(election, current.ready)
+    if (scale !== undefined) return refuseFineVotes(current, scale)
     const earlier =
       voters && (await hasList(folder, voters)) ? (await viewList(folder, voters)).list : undefined
-    const preview = understood(
+    const preview = drawPreview(
       current,
       current.ready,
-      await wardHeadings(election, current.ready),
+      await findWardHeadings(election, current.ready),
       earlier?.ok ? earlier.value : undefined,
     )
     return { title: t.isRight, errors, body: [preview, waysBack(current)] }
   }
-  if (voters === undefined) return { title: t.title, errors, body: bringing(request, uuid, errors) }
+  if (voters === undefined) return { title: t.title, errors, body: drawUpload(request, uuid, errors) }
   if (!(await hasList(folder, voters)))
     return { title: t.title, errors, body: paragraph(texts.elections.obstacles['no-voters']) }
   const { list } = await viewList(folder, voters)
@@ -113,7 +113,7 @@ async function screenOf(
   const areMade = isFixed(election) || (election.acceptedRoll && !mayFixRegister(election.slowest!.record))
   if (!areMade && (request.query.newer !== undefined || errors.list !== undefined)) {
     const back = [linkTo('voters', { election: uuid }), texts.back] as const
-    return { title: t.replace, back, errors, body: bringing(request, uuid, errors) }
+    return { title: t.replace, back, errors, body: drawUpload(request, uuid, errors) }
   }
   return {
     title: t.title,
@@ -121,11 +121,11 @@ async function screenOf(
     body: [
       lead(t.taken({ count: voters.voters })),
       list.ok && (await outdatedPeopleHtml(texts, election, list.value)),
-      list.ok && [firstRows(request, list.value), tableLinks(texts, uuid, list.value)],
+      list.ok && [drawSample(request, list.value), tableLinks(texts, uuid, list.value)],
       areMade
         ? paragraph(t.isFixed)
         : actions(
-            linkButton(draftStep(election) ?? linkTo('election', { election: uuid }), texts.continue),
+            linkButton(findDraftStep(election) ?? linkTo('election', { election: uuid }), texts.continue),
             linkButton(linkTo('voters', { election: uuid, newer: 'yes' }), t.replace, 'secondary'),
           ),
     ],
@@ -138,16 +138,17 @@ function isFixed({ snapshot }: DeskElection): boolean {
 }
 
 /** Returns the parts of one vote that a list needs, if the published election cannot count its votes. */
-function lackingScale({ members: [first] }: DeskElection, { voters }: VoterList): bigint | undefined {
+function findLackingScale({ members: [first] }: DeskElection, { voters }: VoterList): bigint | undefined {
   return first && findFinerScale(voters, requiredScale(first.record))
 }
 
-function tooFineScreen(current: ListImport, scale: bigint): DeskScreen {
+function refuseFineVotes(current: ListImport, scale: bigint): DeskScreen {
   const { columns: t, decision, plans, voters: words } = current.request.texts
   const { voters, lines } = current.ready!
   const required = requiredScale(current.election.members[0]!.record)
-  const index = voters.findIndex((one) => findFinerScale([one], required) !== undefined)
+  const index = voters.findIndex((voter) => findFinerScale([voter], required) !== undefined)
   const { name, typedWeight } = voters[index]!
+
   return {
     title: t.refused,
     body: [
@@ -159,7 +160,7 @@ function tooFineScreen(current: ListImport, scale: bigint): DeskScreen {
   }
 }
 
-function bringing({ texts }: DeskPageRequest, uuid: string, errors: FieldErrors): Html {
+function drawUpload({ texts }: DeskPageRequest, uuid: string, errors: FieldErrors): Html {
   return electionFileForm('voters', uuid, [
     listFields(texts, errors),
     actions(button(texts.continue, 'bring')),
@@ -167,11 +168,15 @@ function bringing({ texts }: DeskPageRequest, uuid: string, errors: FieldErrors)
 }
 
 /** Returns the columns that decide the ballot papers. Until a draft names one, a sole candidate counts. */
-async function wardHeadings({ papers, folder }: DeskElection, list: VoterList): Promise<readonly string[]> {
+async function findWardHeadings(
+  { papers, folder }: DeskElection,
+  list: VoterList,
+): Promise<readonly string[]> {
   if (papers) return audienceColumns(papers.series)
   const named = (await folder.draft.read()).paperHeads?.flatMap(({ column }) => column || [])
   if (named?.length !== 0) return named ?? []
-  const candidates = wardColumns(list).map((one) => one.heading)
+
+  const candidates = wardColumns(list).map((column) => column.heading)
   return candidates.length === 1 ? candidates : []
 }
 
@@ -179,7 +184,7 @@ async function wardHeadings({ papers, folder }: DeskElection, list: VoterList): 
 const ROWS_SHOWN = 6
 const NAMES_SHOWN = 8
 
-function understood(
+function drawPreview(
   { request, election, digest }: ListImport,
   list: VoterList,
   wards: readonly string[],
@@ -199,7 +204,7 @@ function understood(
   const exchanges = (election.snapshot.exchanges ?? []).flatMap(
     ({ record }) => exchangeIn(record.draft.questions) ?? [],
   )
-  const left = votesWithoutExchange(
+  const unexchanged = votesWithoutExchange(
     exchanges,
     voters,
     election.slowest && statedScale(election.slowest.record),
@@ -209,11 +214,11 @@ function understood(
     ...checkPostalAddresses(list, true),
     ...(warning ? [warning] : []),
   ].map((doubt) => textOf(doubt, texts.tag))
-  if (left.length > 0) doubts.push(texts.enrolment.noExchange({ votes: left.join(', ') }))
+  if (unexchanged.length > 0) doubts.push(texts.enrolment.noExchange({ votes: unexchanged.join(', ') }))
   const cells = Object.fromEntries(
     list.otherColumns.map((heading, i) => [heading, voters[0]!.others?.[i] ?? '']),
   )
-  const window = formatAddressLines(
+  const addressLines = formatAddressLines(
     voters[0]!.name,
     list.address,
     cells,
@@ -244,12 +249,15 @@ function understood(
         ),
       ],
       isPrinted(list.address) &&
-        window.length > 1 && [texts.columns.firstAddress, window.map((line) => html`${userText(line)}<br>`)],
+        addressLines.length > 1 && [
+          texts.columns.firstAddress,
+          addressLines.map((line) => html`${userText(line)}<br>`),
+        ],
       ...(['added', 'removed', 'changed'] as const).map(
         (kind): LabelledValue | false => differences !== undefined && [t[kind], some(differences[kind])],
       ),
     ]),
-    firstRows(request, list),
+    drawSample(request, list),
     tableLinks(texts, election.uuid, list, true),
     foreignNames.length > 0 && paragraph(t.spelling({ names: formatOf(texts).names(foreignNames) })),
     layout.headings.length > 1 && [heading(texts.columns.understood), meaningsHtml(texts, layout, wards)],
@@ -272,7 +280,7 @@ function replacesRoll(snapshot: ElectionSnapshot): boolean {
 }
 
 /** Draws the first and the last voters, as the mapping reads them. */
-function firstRows({ texts }: DeskPageRequest, { voters, isWeighted, layout }: VoterList): Html {
+function drawSample({ texts }: DeskPageRequest, { voters, isWeighted, layout }: VoterList): Html {
   const t = texts.voters
   const { id, email } = layout.columns
   const half = ROWS_SHOWN / 2
@@ -311,7 +319,7 @@ function unlessFixed(action: FormAction): FormAction {
   }
 }
 
-async function bring(
+async function uploadList(
   request: DeskPageRequest,
   election: DeskElection,
   form: SubmittedForm,
@@ -319,10 +327,10 @@ async function bring(
   const offered = await uploadedList(request, election, 'voters', form)
   return offered
     ? offerList(election, offered)
-    : screenOf(request, election, { list: request.texts.voters.nothing })
+    : showVoters(request, election, { list: request.texts.voters.nothing })
 }
 
-async function answer(
+async function answerMapping(
   request: DeskPageRequest,
   election: DeskElection,
   form: SubmittedForm,
@@ -338,7 +346,7 @@ async function answer(
  * Accepts the list that the clerk has seen. If the list has since been changed in another window, shows the
  * list again instead.
  */
-async function accept(
+async function acceptList(
   request: DeskPageRequest,
   election: DeskElection,
   form: SubmittedForm,
@@ -349,23 +357,26 @@ async function accept(
   if (offered === undefined) return { goTo }
   const { ready: list, digest } = await importOf(request, election, 'voters', offered)
   if (list === undefined || form.text('seen') !== digest) return { goTo }
-  if (lackingScale(election, list) !== undefined) return { goTo }
+  if (findLackingScale(election, list) !== undefined) return { goTo }
   if (election.papers && allot(election.papers.series, list).faults.length > 0) return { goTo }
+
   // Lists are compared as JSON, so the fields need the order in which the progress file returns them.
   const mapping = VOTER_MAPPING.parse(list.layout.mapping)
   const voters = { file: offered.file, options: { mapping }, voters: list.voters.length }
+
   await rememberColumns(request.folder, 'voters', list.layout)
   if (replacesRoll(snapshot)) return codesSigning(request, election, form, voters)
   await adoptIfFitting(election, voters, list.voters)
   await useList(folder, voters)
   await followVoters(election, voters.voters, request.now)
+
   // After a newer list, this page says whose codes are outdated.
-  if (progress.voters !== undefined) return { goTo: draftStep(election) ?? goTo }
+  if (progress.voters !== undefined) return { goTo: findDraftStep(election) ?? goTo }
   const next = findTask(snapshot, 'compare')?.state === 'todo' ? 'compare' : 'election'
-  return { goTo: draftStep(election) ?? linkTo(next, { election: uuid }) }
+  return { goTo: findDraftStep(election) ?? linkTo(next, { election: uuid }) }
 }
 
 /** Returns the address of the step that follows the list, if the election is an unpublished draft. */
-function draftStep({ uuid, members, progress }: DeskElection): string | undefined {
+function findDraftStep({ uuid, members, progress }: DeskElection): string | undefined {
   return members.length === 0 && !progress.isPublishing ? stepLink(uuid, 'ballot') : undefined
 }

@@ -66,7 +66,10 @@ export async function drawPerson(
 
 /** Whether the codes are valid, and the voting has not closed. */
 export function takesCalls(election: DeskElection): boolean {
-  return !isSinglePaper(election) && recordsOf(election).some((one) => !isDraft(one) && isBeforeClosing(one))
+  return (
+    !isSinglePaper(election) &&
+    recordsOf(election).some((record) => !isDraft(record) && isBeforeClosing(record))
+  )
 }
 
 async function drawStrike(

@@ -22,6 +22,7 @@ export function plainFields(
     (path) => work.at(linkTo(path, { election: election.uuid }))?.state === 'failed',
   )
   const isWanted = query.view === 'plain' || (question ?? errors.roll ?? errors.register) !== undefined
+
   const fields = partNames(election).map((label) =>
     field({ name: fieldOf(label), label, type: 'file' }, errors),
   )
@@ -40,6 +41,7 @@ export async function plainParts(
     if (plain === undefined) errors[fieldOf(name)] = request.texts.noFile
     else parts[name] = plain.bytes
   }
+
   if (Object.keys(parts).length === 0) return { errors: { file: request.texts.noFile } }
   return Object.keys(errors).length > 0 ? { errors } : { parts }
 }

@@ -36,16 +36,18 @@ export async function rollSigningPage<P extends ActPlan>(
     records = members.map(({ record }) => record),
     next = linkTo(signing.path, { election: uuid }),
   } = signing
+
   const { files, registrar, exchanges = [] } = snapshot
-  const rolls = [...members, ...exchanges].flatMap((one) => singleMember(one).rolls)
+  const rolls = [...members, ...exchanges].flatMap((member) => singleMember(member).rolls)
   const hasSigned = rolls.some((roll) => roll.signers.some((key) => registrar && equalBytes(key, registrar)))
   const { summary, more, isShownWhole } = await electionSummary(request, election, {
     hasSeenBallot: (files.hasDraft && election.progress.publisher !== undefined) || hasSigned,
   })
   if (!isShownWhole) return { title, body: [summary, more] }
+
   const { record } = members[0]!
   const signed = signers.map((key) => registrarSeatOf(record, key))
-  const whole = {
+  const shared = {
     summary: [signing.summary, summary],
     more: [more, signing.more],
     signatures: signaturesOf(
@@ -53,12 +55,13 @@ export async function rollSigningPage<P extends ActPlan>(
       signed,
       requestDeadline(
         'roll',
-        records.filter((one) => isDraft(one) && !one.roll),
+        records.filter((copy) => isDraft(copy) && !copy.roll),
       ),
     ),
     fields: { election: uuid, ...signing.fields },
   }
-  return withEarlierPaper(request, election, { ...signing, ...whole, next }, form)
+
+  return withEarlierPaper(request, election, { ...signing, ...shared, next }, form)
 }
 
 /** Returns the problems, by their codes, for which a page has a text. */

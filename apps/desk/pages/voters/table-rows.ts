@@ -49,12 +49,12 @@ const prepared = new WeakMap<VoterList, readonly VoterRow[]>()
 export function listRows(list: VoterList): readonly VoterRow[] {
   const rows =
     prepared.get(list) ??
-    warningsByVoter(list).map((doubts, i) => rowOf(list.voters[i]!, doubts, list.lines[i]))
+    warningsByVoter(list).map((doubts, i) => toRow(list.voters[i]!, doubts, list.lines[i]))
   prepared.set(list, rows)
   return rows
 }
 
-function rowOf(voter: VoterRow['voter'], doubts: readonly VoterWarning[], line?: number): VoterRow {
+function toRow(voter: VoterRow['voter'], doubts: readonly VoterWarning[], line?: number): VoterRow {
   const { name, id, email, others = [] } = voter
   return { voter, line, doubts, states: [], key: searchKey([name, id, email, ...others].join(';')) }
 }
@@ -64,40 +64,42 @@ export async function rowsWithStates(election: DeskElection, list?: VoterList): 
   const rows = list ? listRows(list) : []
   const { people, absent = [] } = (await loadPaperElectorate(election)) ?? {}
   if (people === undefined) {
-    const states = commonStates(election)
+    const states = findCommonStates(election)
     return rows.map((row) => ({ ...row, states }))
   }
+
   const mails = await mailLogOf(election.folder).read()
-  const statesOf = await stateFinder(election, mails)
-  const matches = list ? matchesOf(people, list) : []
+  const findStates = await loadStateFinder(election, mails)
+  const matches = list ? matchPeople(people, list) : []
   const listed = rows.map((row, index): VoterRow => {
     const person = matches[index]
     if (person === undefined) return { ...row, states: ['noCode'] }
     return {
       ...withEmail(row, mails.addresses.get(person.credential)),
       person,
-      states: statesOf(person, index),
+      states: findStates(person, index),
     }
   })
-  const others = people
+
+  const unlisted = people
     .filter((person) => person.listed === undefined)
     .map(
       (person): VoterRow => ({
-        ...rowOf(person, []),
+        ...toRow(person, []),
         person,
-        states: list ? ['unlisted', ...statesOf(person)] : statesOf(person),
+        states: list ? ['unlisted', ...findStates(person)] : findStates(person),
       }),
     )
   // Without their rows, the clerk could take a namesake in the register for one of these people.
-  const missing = list ? [] : absent.map((voter): VoterRow => ({ ...rowOf(voter, []), states: ['noCode'] }))
-  return [...listed, ...others, ...missing]
+  const missing = list ? [] : absent.map((voter): VoterRow => ({ ...toRow(voter, []), states: ['noCode'] }))
+  return [...listed, ...unlisted, ...missing]
 }
 
 type Matches = readonly (RegisteredVoter | undefined)[]
 const matched = new WeakMap<readonly RegisteredVoter[], Matches>()
 
 /** Finds each voter of the list in the register. The desk reads `people` anew when the list changes. */
-function matchesOf(people: readonly RegisteredVoter[], { voters }: VoterList): Matches {
+function matchPeople(people: readonly RegisteredVoter[], { voters }: VoterList): Matches {
   if (!matched.has(people)) {
     const byVoter = new Map(people.map((person) => [person.listed && identityOf(person.listed), person]))
     matched.set(
@@ -113,7 +115,7 @@ function identityOf({ name, id, email }: VoterRow['voter']): string {
 }
 
 /** Returns the state of all voters while this desk has no register of an accepted roll. Empty if unknown. */
-function commonStates({ snapshot, progress }: DeskElection): readonly VoterRowState[] {
+function findCommonStates({ snapshot, progress }: DeskElection): readonly VoterRowState[] {
   const { members, rolls, acceptedRoll, files } = snapshot
   if (members.length === 0 || acceptedRoll !== undefined || logsIn(snapshot)) return []
   if (files.roll === undefined) return rolls.length === 0 ? ['noCode'] : []
@@ -124,7 +126,7 @@ function commonStates({ snapshot, progress }: DeskElection): readonly VoterRowSt
 /** Puts an address that the clerk has corrected in the place of the list's. */
 function withEmail(row: VoterRow, email: string | undefined): VoterRow {
   if (email === undefined || email === row.voter.email) return row
-  return rowOf(
+  return toRow(
     { ...row.voter, email },
     row.doubts.filter((doubt) => !doubt.endsWith('Email')),
     row.line,
@@ -132,7 +134,7 @@ function withEmail(row: VoterRow, email: string | undefined): VoterRow {
 }
 
 /** Returns a function that finds a person's states. `index` is the person's index in the list. */
-async function stateFinder(
+async function loadStateFinder(
   election: DeskElection,
   mails: MailRecord,
 ): Promise<(person: RegisteredVoter, index?: number) => readonly VoterRowState[]> {
@@ -141,6 +143,7 @@ async function stateFinder(
   const hasLetters = (await registerOf(election)) !== undefined
   const printed = new Set(election.progress.printed)
   const access = logsIn(election.snapshot) ? 'enrolled' : 'code'
+
   return (person, index) => {
     const states: VoterRowState[] = [person.revoked ?? access]
     if (hasLetters && index !== undefined && person.revoked === undefined)

@@ -60,7 +60,7 @@ type Wanted = (name: 'search' | 'only' | 'page' | 'offered' | 'voter' | 'does') 
 /** Links to the table. If `voters` is given, also counts their warnings, each with a link to these voters. */
 export function tableLinks(texts: Texts, uuid: string, voters?: VoterList, isOffered = false): PageContent {
   const query = { election: uuid, ...(isOffered && { offered: 'yes' }) }
-  const doubts = filtersOf(texts, voters ? listRows(voters) : [])
+  const doubts = listFilters(texts, voters ? listRows(voters) : [])
   return [
     doubts.length > 0 &&
       list(doubts.map(({ value, text }) => link(linkTo(PATH, { ...query, only: value }), text))),
@@ -93,24 +93,25 @@ async function drawVoters(
     return { ...frame, body: [restoring || paragraph(texts.elections.obstacles['no-voters']), more] }
 
   const errors: FieldErrors = looksLikeCode(wanted('search')) ? { search: texts.voting.isCode } : {}
-  const filters = filtersOf(texts, rows)
+  const filters = listFilters(texts, rows)
   const search: VoterSearch = {
     text: errors.search === undefined ? wanted('search') : '',
     only: filters.find(({ value }) => value === wanted('only'))?.value,
     voter: wanted('voter'),
   }
-  const found = findRows(rows, search)
-  const isSearched = found !== rows
+  const matches = findRows(rows, search)
+  const isSearched = matches !== rows
   // A person who is in no register has a row, too. So a single match is no namesake of such a person.
-  const person = isSearched && found.length === 1 && search.only === undefined ? found[0]!.person : undefined
+  const person =
+    isSearched && matches.length === 1 && search.only === undefined ? matches[0]!.person : undefined
 
-  const formOf: FormDrawer = (content) =>
+  const drawForm: FormDrawer = (content) =>
     electionForm(PATH, uuid, [offered && hidden('offered', 'yes'), content])
-  const table = drawTablePage(texts, found, {
+  const table = drawTablePage(texts, matches, {
     ...search,
     page: wanted('page'),
     isWeighted: voters?.isWeighted === true,
-    formOf,
+    formOf: drawForm,
   })
   const isFolded = !isSearched && !offered && acceptedRoll !== undefined && wanted('page') === ''
   return {
@@ -119,9 +120,9 @@ async function drawVoters(
     body: [
       offered ? paragraph(t.offered) : outdatedListHtml(texts, election),
       restoring,
-      formOf(drawSearch(texts, search, filters, errors)),
+      drawForm(drawSearch(texts, search, filters, errors)),
       isFolded ? details(t.title, [table, remark(t.limits)]) : table,
-      found.length === 0 && !offered && takesCalls(election) && drawUnlistedAdvice(request, election),
+      matches.length === 0 && !offered && takesCalls(election) && drawUnlistedAdvice(request, election),
       person ? await drawPerson(request, election, person, wanted('does') === 'help') : more,
     ],
   }
@@ -150,7 +151,7 @@ function findRows(rows: readonly VoterRow[], { text, only, voter }: VoterSearch)
 function drawSearch(
   texts: Texts,
   { text, only }: VoterSearch,
-  filters: ReturnType<typeof filtersOf>,
+  filters: ReturnType<typeof listFilters>,
   errors: FieldErrors,
 ): Html {
   const t = texts.table
@@ -166,7 +167,7 @@ function drawSearch(
 /** Draws one page of the table, and the buttons for the other pages. */
 function drawTablePage(
   texts: Texts,
-  found: readonly VoterRow[],
+  matches: readonly VoterRow[],
   {
     text,
     only,
@@ -175,17 +176,17 @@ function drawTablePage(
   }: VoterSearch & { readonly page: string; readonly isWeighted: boolean; readonly formOf: FormDrawer },
 ): PageContent {
   const t = texts.table
-  if (found.length === 0) return paragraph(t.none, { role: 'status' })
+  if (matches.length === 0) return paragraph(t.none, { role: 'status' })
 
-  const pages = Math.ceil(found.length / TABLE_ROWS_MAX)
+  const pages = Math.ceil(matches.length / TABLE_ROWS_MAX)
   const page = Math.max(1, Math.min(pages, Math.trunc(Number(wanted.page)) || 1))
   const from = (page - 1) * TABLE_ROWS_MAX
-  const shown = found.slice(from, from + TABLE_ROWS_MAX)
+  const shown = matches.slice(from, from + TABLE_ROWS_MAX)
   const { number } = formatOf(texts)
-  const range = { from: number(from + 1), to: number(from + shown.length), all: number(found.length) }
-  const table = tableHtml(texts, shown, wanted.isWeighted)
+  const range = { from: number(from + 1), to: number(from + shown.length), all: number(matches.length) }
+  const table = drawTable(texts, shown, wanted.isWeighted)
   return [
-    found.length > 1 && paragraph(t.range(range), { role: 'status' }),
+    matches.length > 1 && paragraph(t.range(range), { role: 'status' }),
     shown.length > 1 && shown.some(({ person }) => person) ? formOf(table) : table,
     pages > 1 &&
       formOf([hidden('search', text), hidden('only', only ?? ''), pageButtons(texts, page, pages)]),
@@ -197,9 +198,11 @@ function drawLinks(texts: Texts, election: DeskElection): PageContent {
   const { uuid, papers, snapshot, acceptedRoll } = election
   const { files } = snapshot
   const records = recordsOf(election)
-  const canAdd = isRegistrar(snapshot) && records.some((one) => takesVoterChanges(one) && givesCodes(one))
+  const canAdd =
+    isRegistrar(snapshot) && records.some((record) => takesVoterChanges(record) && givesCodes(record))
   const hasOwnRegister = isRegistrar(snapshot) && acceptedRoll !== undefined && acceptedRoll === files.roll
   const mayList = hasOwnRegister && hasCountBegun(snapshot.slowest?.record)
+
   return [
     canAdd && paragraph(link(`${linkTo('spares', { election: uuid })}#person`, texts.spares.add)),
     callsLink(texts, election),
@@ -210,7 +213,7 @@ function drawLinks(texts: Texts, election: DeskElection): PageContent {
 }
 
 /** Returns the marks that occur in these rows, each with its number of voters. */
-function filtersOf(texts: Texts, rows: readonly VoterRow[]): readonly { value: VoterMark; text: string }[] {
+function listFilters(texts: Texts, rows: readonly VoterRow[]): readonly { value: VoterMark; text: string }[] {
   const counts = countMarks(rows)
   const { marks } = texts.table
   return (Object.keys(marks) as VoterMark[])
@@ -229,7 +232,7 @@ function pageButtons({ table: t }: Texts, page: number, pages: number): Html {
   )
 }
 
-function tableHtml(texts: Texts, rows: readonly VoterRow[], isWeighted: boolean): Html {
+function drawTable(texts: Texts, rows: readonly VoterRow[], isWeighted: boolean): Html {
   const { table: t, voters } = texts
   const lines = (parts: readonly HtmlPart[]): HtmlPart =>
     parts.length === 0 ? undefined : parts.map((part) => block({}, part))

@@ -35,7 +35,7 @@ export function shortened(text: string): string {
 }
 
 /** Returns the meanings of each column: those of the submitted form, or else those of the layout. */
-function meaningsIn(
+function listMeanings(
   { headings, roles }: VoterListLayout,
   form?: SubmittedForm,
 ): readonly (readonly string[])[] {
@@ -52,9 +52,9 @@ function meaningsIn(
 /** Says in a line for each column how the desk reads it. `wards` are headings that decide the papers. */
 export function meaningsHtml(texts: Texts, layout: VoterListLayout, wards: readonly string[]): Html {
   const names = new Map(meaningOptions(texts).map(({ value, text }) => [value, text]))
-  const rows = meaningsIn(layout).map((own, column): LabelledValue => {
-    const meanings = own.map((value) => names.get(value)!)
-    if (own.length === 0 && wards.includes(layout.headings[column]!)) meanings.push(names.get('papers')!)
+  const rows = listMeanings(layout).map((values, column): LabelledValue => {
+    const meanings = values.map((value) => names.get(value)!)
+    if (values.length === 0 && wards.includes(layout.headings[column]!)) meanings.push(names.get('papers')!)
     if (column === layout.columns.weight) meanings.push(texts.voters.votes)
     const heading = shortened(layout.headings[column]!) || columnLetter(column)
     return [userText(heading), meanings.length > 0 ? listed(meanings) : quiet(texts.columns.noMeaning)]
@@ -62,7 +62,7 @@ export function meaningsHtml(texts: Texts, layout: VoterListLayout, wards: reado
   return facts(rows)
 }
 
-function tickedIn(form: SubmittedForm): readonly number[] {
+function findSkippedLines(form: SubmittedForm): readonly number[] {
   return form.names.flatMap((name) => /^skip-(\d+)$/.exec(name)?.slice(1).map(Number) ?? [])
 }
 
@@ -76,12 +76,13 @@ export function columnFields(
 ): PageContent {
   const t = texts.columns
   const { sheet, heading, rows, leftOut, mapping } = layout
-  const numbers = (some: readonly TableRow[]): readonly number[] => some.map(({ number }) => number)
+  const numbers = (part: readonly TableRow[]): readonly number[] => part.map(({ number }) => number)
   const groups = [numbers(takeEndRows(rows)), numbers(leftOut), linesToConfirm(layout), named]
   const shown = new Set(groups.flatMap((lines) => lines.slice(0, TABLE_ROWS_MAX)))
-  const skipped = form ? tickedIn(form) : (mapping.skippedRows ?? [])
+  const skipped = form ? findSkippedLines(form) : (mapping.skippedRows ?? [])
   const candidates = sheet.rows.filter((row, i) => i < HEADING_ROWS_MAX || row === heading)
   const isOpen = isHeadingOpen(layout)
+
   return [
     panelOf(warningTexts(texts, layout)),
     selectField(
@@ -104,8 +105,8 @@ export function columnFields(
     errorAt('columns', errors),
     section(
       { class: 'columns', id: 'columns', tabindex: 0, 'aria-label': texts.voters.title },
-      html`<table><thead>${headHtml(texts, layout, form)}</thead>
-<tbody>${rowsHtml(texts, layout, shown, new Set(skipped))}</tbody></table>`,
+      html`<table><thead>${drawHead(texts, layout, form)}</thead>
+<tbody>${drawRows(texts, layout, shown, new Set(skipped))}</tbody></table>`,
     ),
     rows.length + leftOut.length > shown.size &&
       field(
@@ -122,14 +123,14 @@ export function columnFields(
   ]
 }
 
-function headHtml(texts: Texts, layout: VoterListLayout, form?: SubmittedForm): Html {
+function drawHead(texts: Texts, layout: VoterListLayout, form?: SubmittedForm): Html {
   const t = texts.columns
   const options = meaningOptions(texts)
-  const cells = meaningsIn(layout, form).map((own, column) => {
+  const cells = listMeanings(layout, form).map((values, column) => {
     const [letter, heading] = [columnLetter(column), shortened(layout.headings[column]!)]
     const name = `${letter} ${heading}`.trim()
-    const hasEmptyList = own.length === 0 || form?.text('does') === 'add-meaning'
-    const lists = (hasEmptyList ? [...own, ''] : own).map((chosen, i) => {
+    const hasEmptyList = values.length === 0 || form?.text('does') === 'add-meaning'
+    const lists = (hasEmptyList ? [...values, ''] : values).map((chosen, i) => {
       const id = `column-${column}-${i}`
       return select(
         { id, name: id, chosen, options },
@@ -141,23 +142,25 @@ function headHtml(texts: Texts, layout: VoterListLayout, form?: SubmittedForm): 
       title: html`<th scope="col">${quiet(letter)} ${userText(heading)}</th>`,
     }
   })
+
   return html`<tr><td></td>${cells.map(({ choice }) => choice)}</tr>
 <tr><th scope="col">${t.leaveOut}</th>${cells.map(({ title }) => title)}</tr>`
 }
 
-function rowsHtml(
+function drawRows(
   { columns: t }: Texts,
   { sheet, heading, headings, doubts }: VoterListLayout,
   shown: ReadonlySet<number>,
   skipped: ReadonlySet<number>,
 ): Html {
   const rows = sheet.rows.filter((row) => row !== heading)
-  const wide = (text: string): Html => html`<td colspan="${headings.length}">${userText(text)}</td>`
+  const drawWideCell = (text: string): Html => html`<td colspan="${headings.length}">${userText(text)}</td>`
+
   return stack(
     rows.map((row, i) => {
       const { number, cells } = row
       if (!shown.has(number))
-        return shown.has(rows[i - 1]?.number ?? 0) && html`<tr><td>…</td>${wide('')}</tr>`
+        return shown.has(rows[i - 1]?.number ?? 0) && html`<tr><td>…</td>${drawWideCell('')}</tr>`
       const isTitle = number < (heading?.number ?? 0)
       const box = attributesOf({
         name: `skip-${number}`,
@@ -166,7 +169,7 @@ function rowsHtml(
         disabled: isTitle,
       })
       const content = isTitle
-        ? wide(shortened(rowText(row)))
+        ? drawWideCell(shortened(rowText(row)))
         : headings.map((_, column) => html`<td>${userText(shortened(cells[column] ?? ''))}</td>`)
       if (doubts.some(({ lines }) => lines?.includes(number)))
         return html`<tr><th scope="row">${t.doubtful.question({ line: number })}</th>${content}</tr>`
@@ -192,6 +195,7 @@ export function columnsFrom(
   const lines = new Set(layout.sheet.rows.map(({ number }) => number))
   if (headingRow !== 0 && !lines.has(headingRow))
     return { errors: { headingRow: t.sentence({ text: t.chooseHeading }) } }
+
   const words = form
     .text('lines')
     .split(/[\s,;،、，]+/)
@@ -200,31 +204,35 @@ export function columnsFrom(
   const isBelowHeading = (line: number): boolean => lines.has(line) && line > headingRow
   const wrong = words.find((_, i) => !isBelowHeading(typed[i]!))
   if (wrong !== undefined) return { errors: { lines: t.noLine({ line: wrong }) } }
-  const skipped = new Set([...tickedIn(form), ...typed].filter(isBelowHeading))
+
+  const skipped = new Set([...findSkippedLines(form), ...typed].filter(isBelowHeading))
   // The number of the selecting column also fits another line of headings.
   const { selection } = layout
   const selected = selection && { only: { ...selection.only, column: selection.column + 1 } }
-  const ticked = withRows(
+  const withSkipped = withRows(
     { ...fileOptionsOf(before), ...selected, headingRow, keepRows: before.keepRows ?? [] },
     layout,
     skipped,
   )
-  const { options: answered, errors } = linesFrom(texts, form, layout, ticked)
+  const { options: answered, errors } = linesFrom(texts, form, layout, withSkipped)
   // A line that is no voter may be the new heading.
   const options = { ...answered, skipRows: (answered.skipRows ?? []).filter(isBelowHeading) }
-  const meanings = meaningsIn(layout, form)
+
+  const meanings = listMeanings(layout, form)
   const isSameHeading = headingRow === layout.mapping.headingRow
   // Other headings give a better proposal, but it must not replace the clerk's own choices.
-  if (!isSameHeading && !before.mapping && isDeepStrictEqual(meanings, meaningsIn(layout)))
+  if (!isSameHeading && !before.mapping && isDeepStrictEqual(meanings, listMeanings(layout)))
     return { options, isSeen: false }
+
   const roles = rolesOf(meanings, layout.roles)
   if (roles.name === undefined) return { errors: { columns: t.noName } }
-  const clash = clashIn(texts, meanings, meaningsIn(layout))
+  const clash = clashIn(texts, meanings, listMeanings(layout))
   if (clash !== undefined)
     return {
       errors: { ...errors, columns: clash.say(columnsText(clash.columns, layout.headings.map(shortened))) },
     }
   if (errors !== undefined && isSameHeading) return { errors }
+
   const known = new Set(layout.mapping.skippedRows)
   return {
     options: withRoles(options, { ...roles, weight }),

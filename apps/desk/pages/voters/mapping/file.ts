@@ -32,6 +32,7 @@ export function fileFields(
     options: answers,
   })
   const hasHiddenRows = sheets.some(({ name, hasHiddenRows }) => hasHiddenRows && name === (sheet ?? name))
+
   return [
     sheets.length > 1 &&
       question(
@@ -43,7 +44,11 @@ export function fileFields(
       question(
         'encoding',
         encoding,
-        spellings.map((one) => ({ value: one.encoding, text: userText(one.text), hint: one.encoding })),
+        spellings.map((spelling) => ({
+          value: spelling.encoding,
+          text: userText(spelling.text),
+          hint: spelling.encoding,
+        })),
       ),
     (separator !== undefined || mayHaveOtherSeparator(view)) &&
       question(
@@ -57,11 +62,12 @@ export function fileFields(
         hiddenRows,
         HIDDEN_ROWS.map((value) => ({ value, text: t.hiddenRows[value] })),
       ),
-  ].filter((one) => one !== false)
+  ].filter((group) => group !== false)
 }
 
 function mayHaveOtherSeparator({ list, layout }: ListView): boolean {
   if (layout === undefined) return !list.ok && list.error.code === 'csv-malformed'
+
   const lines = takeEndRows(layout.rows).map(({ cells }) => cells.join(''))
   const isFrequent = (sign: string): boolean =>
     2 * lines.filter((line) => line.includes(sign)).length > lines.length

@@ -15,18 +15,16 @@ interface Meaning {
 const NAME_PARTS = ['given', 'middle', 'name', 'family', 'suffix'] as const
 const LINES = ['line', 'line2', 'line3'] as const
 
-function meaningsFor(role: VoterRole, labels: readonly Label[], prefix = ''): readonly Meaning[] {
+function toMeanings(role: VoterRole, labels: readonly Label[], prefix = ''): readonly Meaning[] {
   return labels.map((label) => ({ value: prefix + label, role, label }))
 }
 
 /** The meanings of one role stand in the order in which their columns are joined. */
 const MEANINGS: readonly Meaning[] = [
-  ...meaningsFor('name', NAME_PARTS),
-  ...(['id', 'email', 'papers'] as const).flatMap((role) => meaningsFor(role, [role])),
+  ...toMeanings('name', NAME_PARTS),
+  ...(['id', 'email', 'papers'] as const).flatMap((role) => toMeanings(role, [role])),
   ...(['', 'mailing-'] as const).flatMap((prefix) =>
-    ADDRESS_PARTS.flatMap((part) =>
-      meaningsFor(`${prefix}${part}`, part === 'line' ? LINES : [part], prefix),
-    ),
+    ADDRESS_PARTS.flatMap((part) => toMeanings(`${prefix}${part}`, part === 'line' ? LINES : [part], prefix)),
   ),
 ]
 
@@ -50,7 +48,7 @@ export function meaningsOf(roles: RoleColumns<VoterRole>, column: number): reado
     const values =
       role === 'name'
         ? (NAMES[columns.length - 1] ?? NAMES[2])
-        : MEANINGS.filter((one) => one.role === role).map(({ value }) => value)
+        : MEANINGS.filter((meaning) => meaning.role === role).map(({ value }) => value)
     return [values[columns.indexOf(column)] ?? values.at(-1)!]
   })
 }
@@ -63,9 +61,11 @@ export function rolesOf(
   const roles: Partial<Record<VoterRole, readonly number[]>> = {}
   for (const { value, role } of MEANINGS) {
     const chosen = [...meanings.keys()].filter((column) => meanings[column]!.includes(value))
-    const kept = (before[role] ?? []).filter((column) => chosen.includes(column))
+    const earlier = (before[role] ?? []).filter((column) => chosen.includes(column))
     if (chosen.length > 0)
-      roles[role] = [...new Set([...(roles[role] ?? []), ...(kept.length === chosen.length ? kept : chosen)])]
+      roles[role] = [
+        ...new Set([...(roles[role] ?? []), ...(earlier.length === chosen.length ? earlier : chosen)]),
+      ]
   }
   return roles
 }
@@ -94,15 +94,17 @@ export function clashIn(
   before: readonly (readonly string[])[],
 ): Clash | undefined {
   const t = texts.columns
-  const having = (...values: readonly string[]): readonly number[] =>
+  const findColumns = (...values: readonly string[]): readonly number[] =>
     [...meanings.keys()].filter((column) => values.some((value) => meanings[column]!.includes(value)))
+
   for (const { value } of MEANINGS.filter(({ label }) => !REPEATABLE.includes(label))) {
-    const chosen = having(value)
+    const chosen = findColumns(value)
     if (chosen.length < 2 || chosen.every((column) => before[column]!.includes(value))) continue
     const meaning = meaningOptions(texts).find((option) => option.value === value)!.text
     return { columns: chosen, say: (columns) => t.onlyOne({ meaning, columns }) }
   }
-  const named = having('name', 'given', 'middle', 'family')
-  if (having('name').length === 0 || named.length === 1) return undefined
+
+  const named = findColumns('name', 'given', 'middle', 'family')
+  if (findColumns('name').length === 0 || named.length === 1) return undefined
   return { columns: named, say: (columns) => t.wholeOrParts({ meaning: t.meanings.name, columns }) }
 }

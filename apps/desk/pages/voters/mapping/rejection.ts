@@ -62,12 +62,14 @@ export function listRejectionHtml(
   // The office's text ends with advice for the command line, which a clerk cannot follow.
   const [statement] = error.detail.split(/[.;] (?=[^.;]* --[a-z])/)
   const exact = paragraph(`${statement}.`, { lang: 'en', dir: 'ltr' })
+
   if ('fault' in error && error.fault !== undefined) {
     const { kind, lines, name } = error.fault
     const text = texts.voters.faults[kind]({ line: lines[0]!, lines: lines.join(', '), name })
     return largePanel([paragraph(text), details(texts.details, exact)])
   }
   if (layout?.doubts.some(({ isBlocking }) => isBlocking)) return panelOf(warningTexts(texts, layout))
+
   const reason = texts.reasons.list[REASONS[error.code] ?? 'other']
   const [, number] = /^line (\d+)\b/.exec(error.detail) ?? []
   const text = number === undefined ? reason : `${texts.voters.line({ number })} ${reason}`

@@ -25,6 +25,7 @@ export function rowsFields(texts: Texts, layout: VoterListLayout, form?: Submitt
   const keys = selection?.only.values?.map(valueKey)
   const isSelected = (value?: string): boolean =>
     value === undefined ? keys === undefined : keys?.includes(valueKey(value)) === true
+
   return [
     paragraph(t.rowsStory),
     selection && rowsTexts(texts, layout).map((text) => paragraph(text)),
@@ -68,6 +69,6 @@ export function rowsTexts(
     ...(selection ? [selectionMessage(selection, headings)] : []),
     ...openColumns(layout, used)
       .filter(({ column }) => column !== selection?.column)
-      .map((one) => openColumnWarning(one, layout).message),
+      .map((open) => openColumnWarning(open, layout).message),
   ].map((message) => texts.columns.sentence({ text: textOf(message, texts.tag) }))
 }

@@ -63,13 +63,14 @@ export async function importOf(
     view = { list: ok({ ...view.list.value, layout }), layout }
   }
 
-  const reached = offered.step ?? firstStep(kind, view)
+  const reached = offered.step ?? chooseFirstStep(kind, view)
   const asksRows =
     kind === 'paper' && reached === 'preview' && view.layout && openColumns(view.layout).length > 0
   const step = asksRows ? 'rows' : reached
   // A station's list makes no voters, because its lines are matched with the register.
   const isInDoubt = kind === 'voters' && view.layout !== undefined && linesToConfirm(view.layout).length > 0
   const ready = step === 'preview' && !isInDoubt && view.list.ok ? view.list.value : undefined
+
   return {
     request,
     election,
@@ -82,9 +83,10 @@ export async function importOf(
   }
 }
 
-function firstStep(kind: ListKind, { list }: ListView): ListImport['step'] {
+function chooseFirstStep(kind: ListKind, { list }: ListView): ListImport['step'] {
   if (!list.ok) return 'columns'
   if (kind === 'paper') return 'preview'
+
   const { layout } = list.value
   if (layout.heading === undefined || layout.doubts.some(({ option }) => option !== 'weightColumn'))
     return 'columns'
@@ -109,11 +111,12 @@ export async function uploadedList(
 ): Promise<OfferedList | undefined> {
   const { name, bytes } = (await form.file('list')) ?? { name: '', bytes: utf8(form.text('pasted')) }
   if (bytes.length === 0) return undefined
+
   const file = await storeList(election.folder, name, bytes, kind)
   return proposeColumns(request.folder, election, kind, { file, options: {} })
 }
 
-function formOf({ kind, election, digest }: ListImport, content: PageContent): Html {
+function drawForm({ kind, election, digest }: ListImport, content: PageContent): Html {
   return electionForm(kind, election.uuid, [hidden('shown', digest), content])
 }
 
@@ -123,7 +126,7 @@ export function waysBack(current: ListImport): Html {
   const { columns: t, voters } = request.texts
   const canSelect =
     step === 'preview' && view.layout && (view.layout.selection ?? findValueColumns(view.layout)[0])
-  return formOf(
+  return drawForm(
     current,
     actions(
       view.layout && step !== 'columns' && button(t.change, 'to-columns', 'plain'),
@@ -163,31 +166,39 @@ export async function mappingScreen(
       await loadFileChoices(election.folder, offered),
       offered.options,
     )
-    const again = [questions.map((one) => choices(one)), actions(button(t.read, 'read', 'secondary'))]
-    const folded = questions.length > 0 && details(t.isMisread, formOf(current, again))
+    const again = [
+      questions.map((question) => choices(question)),
+      actions(button(t.read, 'read', 'secondary')),
+    ]
+    const folded = questions.length > 0 && details(t.isMisread, drawForm(current, again))
     const named = [...(offered.options.keepRows ?? []), ...(lineErrorOf(view)?.lines ?? [])]
     if (layout !== undefined) {
       const story = paragraph([
         t.story({ count: layout.headings.length }),
         current.kind === 'voters' ? ` ${t.votesLater}` : '',
       ])
-      return screen(t.title, story, formOf(current, columnFields(texts, layout, named, errors, form)), folded)
+      return screen(
+        t.title,
+        story,
+        drawForm(current, columnFields(texts, layout, named, errors, form)),
+        folded,
+      )
     }
     const asked = questions.find(({ name }) => name === open)
     if (asked === undefined) return screen(t.refused, refusal, paragraph(texts.voters.wrong), folded)
-    return screen(t.fileTitle, formOf(current, [choices(asked), actions(button(texts.continue, 'read'))]))
+    return screen(t.fileTitle, drawForm(current, [choices(asked), actions(button(texts.continue, 'read'))]))
   }
   if (step === 'votes')
-    return screen(t.votes.title, formOf(current, votesFields(texts, layout, errors, form)))
-  if (step === 'rows') return screen(t.rowsTitle, formOf(current, rowsFields(texts, layout, form)))
+    return screen(t.votes.title, drawForm(current, votesFields(texts, layout, errors, form)))
+  if (step === 'rows') return screen(t.rowsTitle, drawForm(current, rowsFields(texts, layout, form)))
   // A sum may show only once the names and the votes have their columns.
   if (linesToConfirm(layout).length > 0)
     return screen(
       t.doubtful.title,
-      formOf(current, [lineFields(texts, layout, errors, form), actions(button(texts.continue, 'lines'))]),
+      drawForm(current, [lineFields(texts, layout, errors, form), actions(button(texts.continue, 'lines'))]),
     )
   if (open === 'decimalSign')
-    return screen(t.votes.title, formOf(current, decimalFields(texts, layout, errors)))
+    return screen(t.votes.title, drawForm(current, decimalFields(texts, layout, errors)))
   const lines = linesToSkip(view)
   const skip = lines.length === 1 ? t.skipLine({ line: lines[0]! }) : t.skipLines({ count: lines.length })
   const maySkip = lines.length > 0 && lines.length < layout.rows.length
@@ -198,7 +209,7 @@ export async function mappingScreen(
     drawNamesakes(texts, view),
     paragraph(mayBeTwo ? t.otherAddresses : t.remedies),
     maySkip &&
-      formOf(
+      drawForm(
         current,
         actions(mayBeTwo && button(t.byAddress, 'by-address'), button(skip, 'skip', 'secondary')),
       ),
@@ -212,13 +223,14 @@ export async function submitMapping(
   save: (offered: OfferedList) => Promise<unknown>,
 ): Promise<DeskScreen | undefined> {
   if (form.text('shown') !== current.digest) return undefined
-  const next = await answerIn(current, form)
+
+  const next = await applyAnswer(current, form)
   if (next === undefined) return undefined
   if (!('errors' in next)) return void (await save(next))
   return current.ready ? undefined : mappingScreen(current, next.errors, form)
 }
 
-async function answerIn(
+async function applyAnswer(
   { request, election, kind, offered, view, step }: ListImport,
   form: SubmittedForm,
 ): Promise<OfferedList | { readonly errors: FieldErrors } | undefined> {

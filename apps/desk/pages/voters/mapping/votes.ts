@@ -17,6 +17,7 @@ const DATE = /^\d{4}([-./])\d\d?\1\d\d?$|^\d\d?([-./])\d\d?\2\d{2,4}$/
 /** Whether the desk proposes a column of votes, or a column without a meaning has numbers other than dates. */
 export function mayHaveVotes({ headings, rows, roles, columns, doubts }: VoterListLayout): boolean {
   if (columns.weight !== undefined || doubts.some(({ option }) => option === 'weightColumn')) return true
+
   const used = Object.values(roles).flat()
   const isNumber = (cell = ''): boolean => /^\P{L}{0,3}\p{N}/u.test(cell) && !DATE.test(cell)
   return headings.some(
@@ -42,6 +43,7 @@ export function votesFields(
   })
   const answers = (['no', 'yes'] as const).map((value) => ({ value, text: t[value] }))
   const chosen = form?.text('weight') ?? `${columns.weight ?? ''}`
+
   return [
     block({ class: 'option' }, [
       choices(
@@ -74,6 +76,7 @@ export function votesFrom(
 ): { readonly weight: readonly number[] } | { readonly errors: FieldErrors } {
   if (form.text('weighted') === 'no') return { weight: [] }
   if (form.text('weighted') !== 'yes') return { errors: { weighted: t.choose } }
+
   const weight = [...headings.keys()].filter((column) => `${column}` === form.text('weight'))
   return weight.length > 0 ? { weight } : { errors: { weight: t.votes.noColumn } }
 }
@@ -87,11 +90,12 @@ export function decimalFields(
   const t = texts.columns.votes
   const cells = rows.map((row) => (row.cells[columns.weight!] ?? '').normalize('NFKC'))
   const number = cells.find((cell) => /[.,]/.test(cell)) ?? cells[0]!
-  const [own, other] = number.includes(',') ? [',', '.'] : ['.', ',']
+  const [sign, otherSign] = number.includes(',') ? [',', '.'] : ['.', ',']
   const options = [
-    { value: own, text: t.decimals },
-    { value: other, text: t.thousands, hint: userText(number.replace(own, '')) },
+    { value: sign, text: t.decimals },
+    { value: otherSign, text: t.thousands, hint: userText(number.replace(sign, '')) },
   ]
+
   return [
     choices({ name: 'decimalSign', legend: t.sign({ number }), options }, errors),
     actions(button(texts.continue, 'decimals')),

@@ -14,7 +14,7 @@ import type { PageContent } from '../../frame/components.ts'
 import { choices } from '../../frame/fields.ts'
 import type { FieldErrors } from '../../page.ts'
 
-function sentenceOf(texts: Texts, { message }: MappingWarning): string {
+function formatWarning(texts: Texts, { message }: MappingWarning): string {
   return texts.columns.sentence({ text: textOf(message, texts.tag) })
 }
 
@@ -22,7 +22,7 @@ function sentenceOf(texts: Texts, { message }: MappingWarning): string {
 export function warningTexts(texts: Texts, { doubts }: VoterListLayout): readonly string[] {
   return doubts
     .filter(({ option, lines }) => option !== 'weightColumn' && lines === undefined)
-    .map((doubt) => sentenceOf(texts, doubt))
+    .map((doubt) => formatWarning(texts, doubt))
 }
 
 /** Whether the clerk must choose the heading. Every plain list of names could begin with one, so it only warns. */
@@ -45,17 +45,18 @@ export function lineFields(
 ): PageContent {
   const t = texts.columns.doubtful
   // A warning quotes only the start of a line, which may lack the name.
-  const nameOn = (line: number): string =>
+  const findName = (line: number): string =>
     joinName(layout.sheet.rows.find(({ number }) => number === line)!.cells, layout.columns)
+
   return linesToConfirm(layout).map((line) =>
     choices(
       {
         name: `line-${line}`,
         legend: t.question({ line }),
-        hint: sentenceOf(texts, layout.doubts.find(({ lines }) => lines?.includes(line))!),
+        hint: formatWarning(texts, layout.doubts.find(({ lines }) => lines?.includes(line))!),
         value: form?.text(`line-${line}`) ?? '',
         options: [
-          { value: 'keep', text: t.keep, hint: userText(nameOn(line)) },
+          { value: 'keep', text: t.keep, hint: userText(findName(line)) },
           { value: 'skip', text: t.skip },
         ],
       },
@@ -75,6 +76,7 @@ export function linesFrom(
   const answered = (answer: string): number[] => asked.filter((line) => form.text(`line-${line}`) === answer)
   const keepRows = [...(before.keepRows ?? []), ...answered('keep')]
   const skipRows = [...(before.skipRows ?? []), ...answered('skip')]
+
   const errors = asked
     .filter((line) => !keepRows.includes(line) && !skipRows.includes(line))
     .map((line) => [`line-${line}`, t.doubtful.unanswered({ line })])

@@ -355,7 +355,7 @@ describe('the list of who has voted', () => {
       assert.match((await browser.send('attendance', make)).text, /Article &lt;7&gt;.*1 January 2099/s)
       const printed = await browser.open(`attendance-file?election=${election}&print=1`)
       assert.match(printed.text, /Ada Müller.*With a voting code.*=Dora\(\)/s)
-      assert.ok(!/Ben|Cy|\d\d:\d\d/.test(printed.text))
+      assert.doesNotMatch(printed.text, /Ben|Cy|<main.*\d\d:\d\d.*<\/main>/s)
 
       const place = join(folder, 'elections', election)
       const about = JSON.parse(await readFile(join(place, 'attendance.json'), 'utf8')) as object

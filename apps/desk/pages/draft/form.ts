@@ -21,6 +21,7 @@ import { organiserHtml, pictureIn, uploading } from '../appearance/parts.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, block, facts, type PageContent, paragraph, remark } from '../frame/components.ts'
 import { button, electionForm, field, foldedFields, hidden, selectField } from '../frame/fields.ts'
+import { submitRow } from '../frame/patterns.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import { paperHeadFrom } from '../series/draft.ts'
 import { listFields } from '../voters/mapping/steps.ts'
@@ -70,7 +71,8 @@ export function draftForm(texts: Texts, view: DraftView): Html {
     hidden('version', version),
     hidden('window', randomUUID()),
     hidden('step', step),
-    drawDefaultButton(texts),
+    // The Enter key triggers a form's first button. This invisible one keeps it from removing something.
+    button(texts.save, 'save', undefined, { class: 'heard', tabindex: -1 }),
     into ? translationFields(texts, draft, into) : FORMS[step].draw(texts, view),
     actions(button(texts.continue, 'check'), button(texts.save, 'save', 'secondary')),
     paragraph('', { role: 'status', id: 'saving', 'data-saved': texts.saved, 'data-unsaved': texts.unsaved }),
@@ -79,14 +81,6 @@ export function draftForm(texts: Texts, view: DraftView): Html {
   // The list of voters is sent with a button, because it leads away from the step's other fields.
   const uploads = step === 'voters' ? { enctype: 'multipart/form-data' } : uploading(texts)
   return electionForm('draft', draft.uuid, content, { 'data-saves': 'saving', ...uploads })
-}
-
-/**
- * Draws an invisible Save button to go first in the form. The Enter key triggers a form's first button, which
- * therefore must not be a Remove button.
- */
-function drawDefaultButton(texts: Texts): Html {
-  return button(texts.save, 'save', undefined, { class: 'heard', tabindex: -1 })
 }
 
 /** Reads the form of one step into the draft. A form that names no step has the fields of all steps. */
@@ -150,7 +144,7 @@ function drawBallot(texts: Texts, view: DraftView): PageContent {
   return [
     drawQuestions(texts, view),
     selectField({ name: 'template', label: texts.editor.kind, chosen, options }),
-    actions(button(texts.draft.addQuestion, 'add-question', 'secondary')),
+    submitRow(texts.draft.addQuestion, 'add-question', 'secondary'),
     !hasRules && remark(texts.decision.noRules),
     draft.paperHeads && hidden('lists', 'papers'),
     translationsHtml(texts, draft),
@@ -181,7 +175,7 @@ function drawElectorate(texts: Texts, { draft, errors, hasRules, voters }: Draft
   const list =
     voters === undefined
       ? [listFields(texts, errors), paragraph(texts.draft.importNow)]
-      : [facts([[texts.voters.count, voters]]), actions(button(texts.voters.title, 'voters', 'secondary'))]
+      : [facts([[texts.voters.count, voters]]), submitRow(texts.voters.title, 'voters', 'secondary')]
   const hasList = voters !== undefined && draft.electorates === undefined
   const hasScale = draft.weightScale !== undefined
   const rare = [

@@ -1,8 +1,10 @@
 /** The links that copy an election and delete a draft. */
+
 import { type ElectionRecord, isRoster } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/format/html.ts'
 import { actions, link } from '../frame/components.ts'
+import { pageLink } from '../frame/patterns.ts'
 import { linkTo } from '../page.ts'
 
 export function copyLink(texts: Texts, id: string): Html {
@@ -14,6 +16,6 @@ export function draftLinks(texts: Texts, uuid: string, record?: ElectionRecord):
   if (record && isRoster(record))
     return actions(link(linkTo('new-meeting', { from: uuid }), texts.editor.copy.title))
   if (record !== undefined) return actions(copyLink(texts, uuid))
-  const deletion = link(linkTo('delete-draft', { election: uuid }), texts.editor.delete.title)
+  const deletion = link(pageLink('delete-draft', uuid), texts.editor.delete.title)
   return actions(copyLink(texts, uuid), deletion)
 }

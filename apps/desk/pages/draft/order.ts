@@ -23,7 +23,8 @@ function findPressedButton(
 
 /** Swaps an item with its neighbour; undefined if either is missing. */
 function swapItems<T>(items: readonly T[], at: number, step: number): readonly T[] | undefined {
-  const [item, neighbour] = [items[at], items[at + step]]
+  const item = items[at]
+  const neighbour = items[at + step]
   if (item === undefined || neighbour === undefined) return undefined
   return items.with(at, neighbour).with(at + step, item)
 }

@@ -4,7 +4,7 @@
  */
 
 import { LANGUAGES } from '../../../locales/index.ts'
-import { html, userText } from '../../../office/format/html.ts'
+import { userText } from '../../../office/format/html.ts'
 import { isChangeable } from '../../../office/plans/changes/subjects.ts'
 import { draftProblems } from '../../model/draft.ts'
 import { fetchDraftContext, takesEndings, takesLots, takesRules } from '../../model/draft-context.ts'
@@ -23,9 +23,10 @@ import { addPictures, collectPictures, refusedPictures } from '../appearance/man
 import { electionPage } from '../elections/election-page.ts'
 import { electionSummary } from '../elections/summary.ts'
 import { type SubmittedForm, withFields } from '../forms.ts'
-import { block, linkButton, paragraph } from '../frame/components.ts'
+import { block, paragraph } from '../frame/components.ts'
 import { autosaveResponse } from '../frame/downloads.ts'
 import { errorText } from '../frame/errors.ts'
+import { buttonLine, goToPage, pageLink } from '../frame/patterns.ts'
 import {
   type DeskPage,
   type DeskPageRequest,
@@ -42,12 +43,13 @@ import { type DraftView, draftForm, draftFrom, formLocationOf } from './form.ts'
 import { focusAfter } from './order.ts'
 import { type AmendedForm, withPasted } from './paste.ts'
 import { printersOf } from './provision-fields.ts'
+import type { FormStep } from './steps.ts'
 import { type DraftStep, STEPS, stepLink, stepsHtml } from './steps.ts'
 
 export const draftPage: DeskPage = electionPage({
   path: 'draft',
   show: async (request, election) => {
-    if (election.poll !== undefined) return { goTo: linkTo('election', { election: election.poll }) }
+    if (election.poll !== undefined) return goToPage('election', election.poll)
     const draft = await election.folder.draft.read()
     if (isSent(election, draft, request.now)) return showPublished(request, election)
 
@@ -71,21 +73,16 @@ async function showPublished(request: DeskPageRequest, election: DeskElection): 
   const { uuid, name, slowest, folder } = election
   const t = texts.draft
   const record = slowest?.record
-  const isPublished = record !== undefined
   const terms = record && (await electionSummary(request, election, { hasSeenBallot: false }))
   const proofreader = await loadProofreader(folder)
 
   return {
     title: name,
     body: [
-      paragraph(isPublished ? t.isPublished : t.isSending),
-      isPublished &&
-        isChangeable(record, now) &&
-        paragraph(linkButton(linkTo('changes', { election: uuid }), texts.plans.title, 'secondary')),
-      proofreader !== '' && paragraph(html`${t.wasProofRead} ${userText(proofreader)}`),
-      !isPublished && paragraph(linkButton(linkTo('publish', { election: uuid }), t.publishAgain)),
-      terms?.summary,
-      terms?.more,
+      paragraph(record ? t.isPublished : t.isSending),
+      record && isChangeable(record, now) && buttonLine('changes', uuid, texts.plans.title, 'secondary'),
+      proofreader !== '' && paragraph([t.wasProofRead, ' ', userText(proofreader)]),
+      terms ? [terms.summary, terms.more] : buttonLine('publish', uuid, t.publishAgain),
     ],
   }
 }
@@ -127,11 +124,13 @@ async function findFaultyStep(
   draft: DraftContent,
   steps: readonly DraftStep[] = STEPS,
 ): Promise<Pick<DraftView, 'step' | 'errors'> | undefined> {
-  const all = draftProblems(draft, request.now, (await fetchDraftContext(request)).genesis)
-  const problems = steps
-    .map((step) => all.filter((one) => stepOf(one) === step))
-    .find((own) => own.length > 0)
-  return problems && { step: stepOf(problems[0]!), errors: fieldErrors(request.texts, problems, draft) }
+  const problems = draftProblems(draft, request.now, (await fetchDraftContext(request)).genesis)
+  for (const step of steps) {
+    const ofStep = problems.filter((problem) => stepOf(problem) === step)
+    if (ofStep.length > 0)
+      return { step: step as FormStep, errors: fieldErrors(request.texts, ofStep, draft) }
+  }
+  return undefined
 }
 
 async function submit(
@@ -143,7 +142,7 @@ async function submit(
   const { draft: file } = election.folder
   const isQuiet = posted.text('does') === 'quietly'
   const { step = 'ballot', into } = formLocationOf(posted.text('step'), posted.text('into'))
-  const address = linkTo('draft', { election: election.uuid, step, ...(into && { into }) })
+  const address = pageLink('draft', election.uuid, { step, ...(into && { into }) })
   const before = await file.read()
   if (isSent(election, before, now)) return isQuiet ? autosaveResponse() : { goTo: address }
 
@@ -199,12 +198,12 @@ async function leaveForm(
 ): Promise<PageResponse | undefined> {
   const { uuid } = election
   const [does, language = ''] = form.text('does').split('-')
-  if (does === 'look') return { goTo: linkTo('draft-look', { election: uuid }) }
+  if (does === 'look') return goToPage('draft-look', uuid)
 
   const offered = draft.electorates ? undefined : await uploadedList(request, election, 'voters', form)
   if (offered) await offerList(election, offered)
-  if (offered || does === 'voters') return { goTo: linkTo('voters', { election: uuid }) }
-  if (does === 'translate') return { goTo: linkTo('draft', { election: uuid, into: language }) }
+  if (offered || does === 'voters') return goToPage('voters', uuid)
+  if (does === 'translate') return goToPage('draft', uuid, { into: language })
   if (does !== 'check') return undefined
 
   const { step = 'letters', into } = formLocationOf(form.text('step'), form.text('into'))

@@ -2,14 +2,16 @@
  * Adds the answers that the clerk has pasted, one on each line. Spreadsheets separate columns with tabs. The
  * desk does not guess what a second column means, and never splits a line at a comma.
  */
+
 import { MAX_ANSWERS } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
 import type { Html } from '../../../office/format/html.ts'
 import { readDelimited } from '../../../office/reading/tables/delimited.ts'
 import { type SubmittedForm, withFields } from '../forms.ts'
-import { actions, details } from '../frame/components.ts'
-import { button, field, selectField } from '../frame/fields.ts'
+import { details } from '../frame/components.ts'
+import { field, selectField } from '../frame/fields.ts'
+import { submitRow, toOptions } from '../frame/patterns.ts'
 import type { FieldErrors } from '../page.ts'
 import { numbersIn } from './order.ts'
 
@@ -34,13 +36,14 @@ export function pasteFields(
   meanings: readonly SecondColumn[],
   { form, errors }: Partial<AmendedForm>,
 ): Html {
-  const [name, column] = [`paste-${number}`, `second-${number}`]
+  const name = `paste-${number}`
+  const column = `second-${number}`
   const value = form?.exact(name) ?? ''
-  const options = (['none', ...meanings] as const).map((one) => ({ value: one, text: t.meanings[one] }))
+  const options = toOptions(['none', ...meanings], t.meanings)
   const content = [
     field({ name, label: t.label, hint: t.hint, value, lines: 6 }, errors),
     selectField({ name: column, label: t.second, chosen: form?.text(column) ?? '', options }),
-    actions(button(t.add, name, 'secondary')),
+    submitRow(t.add, name, 'secondary'),
   ]
   return details(t.title, content, value !== '')
 }

@@ -25,6 +25,7 @@ import { proseHtml } from '../../../office/output/report/drawing.ts'
 import { isolated } from '../../../office/output/report/locale.ts'
 import { organiserHtml, pictureHtml } from '../appearance/parts.ts'
 import type { DeskAppearance } from '../appearance/shown.ts'
+import type { PageContent } from '../frame/components.ts'
 import {
   block,
   heading,
@@ -74,35 +75,33 @@ export function questionsHtml(
   rules: ElectionRules | undefined,
   look: DeskAppearance = {},
 ): Html {
-  const { texts } = words
-  const t = texts.draft
-  const numberOf = (i: number): Html | undefined =>
-    questions.length > 1 ? html`<span class="place">${t.questionOf({ number: i + 1 })}</span>` : undefined
-  return stack([
-    questions.map((question, i) =>
-      section({ class: 'ballot' }, [
-        subheading([numberOf(i), userText(question.question)]),
-        remark(userText(ruleOf(words, question))),
-        gradesHtml(question),
-        blankHtml(texts, question),
-        drawNotes(texts, look, i),
-        drawAnswers(words, question, rules?.questions[i], look.booklet?.profiles[i]),
-        drawSentences([
-          ...statedSeats(words, question),
-          ...ruleLines(question, rules?.questions[i], localeForRules(rules, words)),
-          ...tieRules(question, { ...words.format, texts: words.counting, name: words.name }),
-        ]),
-        drawSentences(impliedLines(question, rules?.questions[i], words)),
-      ]),
-    ),
-    drawSentences(quorumLines(rules, words)),
-  ])
-}
+  const parts = questions.map((question, i) => {
+    const number =
+      questions.length > 1
+        ? html`<span class="place">${words.texts.draft.questionOf({ number: i + 1 })}</span>`
+        : undefined
+    const { grades = [], settings, isBlankAllowed } = (isNumbers(question) && statedMethod(question)) || {}
+    const seats = settings?.seats ?? 1
+    const rule = rules?.questions[i]
 
-/** Says how many seats a question with rankings or grades fills, if they are several. */
-function statedSeats({ rules }: RuleLocale, question: AnyQuestion): readonly string[] {
-  const count = (isNumbers(question) && statedMethod(question)?.settings.seats) || 1
-  return count > 1 ? [rules.seats({ count })] : []
+    return section({ class: 'ballot' }, [
+      subheading([number, userText(question.question)]),
+      remark(userText(ruleOf(words, question))),
+      // On a shared line, the name of one grade could look like several grades.
+      grades.length > 0 && list(grades.map(userText), 'numbers', { class: 'quiet' }),
+      // The rule of a multiple-choice question already says whether a blank vote is allowed.
+      isBlankAllowed === false && remark(words.texts.draft.counted.noBlank),
+      drawNotes(words.texts, look, i),
+      drawAnswers(words, question, rule, look.booklet?.profiles[i]),
+      drawSentences([
+        ...(seats > 1 ? [words.rules.seats({ count: seats })] : []),
+        ...ruleLines(question, rule, localeForRules(rules, words)),
+        ...tieRules(question, { ...words.format, texts: words.counting, name: words.name }),
+      ]),
+      drawSentences(impliedLines(question, rule, words)),
+    ])
+  })
+  return stack([parts, drawSentences(quorumLines(rules, words))])
 }
 
 function drawSentences(lines: readonly string[]): Html | undefined {
@@ -123,29 +122,13 @@ export function ruleOf({ texts, choiceRule }: DraftLocale, question: AnyQuestion
   return t.counted.rankRule
 }
 
-/** Lists the grades one per line. On a shared line, the name of one grade could look like several grades. */
-function gradesHtml(question: AnyQuestion): Html | undefined {
-  const grades = (isNumbers(question) && statedMethod(question)?.grades) || []
-  const items = grades.map(userText)
-  return grades.length === 0 ? undefined : list(items, 'numbers', { class: 'quiet' })
-}
-
-/**
- * Draws a note if a ranking or grading question forbids a blank vote. For a multiple-choice question,
- * `ruleOf` already says whether a blank vote is allowed.
- */
-function blankHtml({ draft }: Texts, question: AnyQuestion): Html | undefined {
-  const isForbidden = isNumbers(question) && statedMethod(question)?.isBlankAllowed === false
-  return isForbidden ? remark(draft.counted.noBlank) : undefined
-}
-
 /** Links to the document of question `i`, and says if its answers come in a random order. */
-function drawNotes({ look: t }: Texts, { appearance, documentAt }: DeskAppearance, i: number): Html {
+function drawNotes({ look: t }: Texts, { appearance, documentAt }: DeskAppearance, i: number): PageContent {
   const { document, randomOrder } = appearance?.questions?.[i] ?? {}
-  return stack([
-    document && documentAt && paragraph(link(documentAt(i), html`${userText(document.name)} (PDF)`)),
+  return [
+    document && documentAt && paragraph(link(documentAt(i), [userText(document.name), ' (PDF)'])),
     randomOrder && remark(t.randomOrder),
-  ])
+  ]
 }
 
 function drawAnswers(

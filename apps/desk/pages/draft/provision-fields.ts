@@ -28,6 +28,7 @@ import {
   selectField,
 } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { toOptions } from '../frame/patterns.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import type { DeskPageRequest } from '../page.ts'
 import type { QuestionsView } from './question.ts'
@@ -46,13 +47,14 @@ export interface ProvisionsView extends QuestionsView {
 
 export function provisionFields(texts: Texts, view: ProvisionsView): PageContent {
   const { draft, errors, hasRules, voters, printers } = view
-  const [t, digits] = [texts.provisions, texts.digits.draft]
+  const t = texts.provisions
+  const digits = texts.digits.draft
   const suggested = suggestedFor(draft, voters)
   const tick = (name: string, label: string, isOn: boolean, more?: PageContent): Html =>
     block({ class: 'option', id: name }, [
       errorAt(name, errors),
       checkbox(name, label, isOn),
-      more !== undefined && block({ class: 'if-ticked' }, more),
+      more && block({ class: 'if-ticked' }, more),
     ])
   const option = (name: keyof typeof t.options, value: unknown, more?: PageContent): Html =>
     tick(`has-${name}`, t.options[name], value !== undefined && value !== false, more)
@@ -65,11 +67,11 @@ export function provisionFields(texts: Texts, view: ProvisionsView): PageContent
   const paper = drawPaperQuestion(texts, view)
   const printer = selectField({ name: 'printer', label: digits.printer, ...printers })
   if (!hasRules) return [paper, printer]
-  const hints: Readonly<Record<string, string>> = { oneBallot: t.oneBallotHint }
+
   const rare = [
     drawReopening(texts, draft),
     option('earliest', draft.earliestClosing, time('earliest')),
-    SWITCH_NAMES.map((name) => option(name, draft[name], hints[name] && remark(hints[name]))),
+    SWITCH_NAMES.map((name) => option(name, draft[name], name === 'oneBallot' && remark(t.oneBallotHint))),
     drawMinimum(texts, view),
     printer,
     view.hasEndings === true && option('maker', draft.maker, remark(t.makerHint)),
@@ -94,7 +96,7 @@ function drawPaperQuestion(texts: Texts, { draft, errors }: ProvisionsView): Htm
   const t = texts.ending.paper
   const answer = paperSetting(draft)
   const value = answer === undefined ? '' : answer ? 'yes' : 'no'
-  const options = (['no', 'yes'] as const).map((one) => ({ value: one, text: t[one] }))
+  const options = toOptions(['no', 'yes'], t)
   return block({ class: 'option' }, [
     choices({ name: 'paper', legend: t.question, value, options }, errors),
     block({ class: 'if-ticked' }, paperLocationField(texts, draft.paperPlace ?? '')),
@@ -109,9 +111,8 @@ export function paperLocationField({ draft: t }: Texts, value: string): Html {
 /** Draws the one minimum of ballots. An older network keeps it only for an early end. */
 function drawMinimum(texts: Texts, { draft, errors, hasEndings }: ProvisionsView): Html {
   const t = texts.provisions
-  const [name, value] = hasEndings
-    ? ['leastBallots', findStatedMinimum(draft)]
-    : ['leastVoters', draft.leastVoters]
+  const name = hasEndings ? 'leastBallots' : 'leastVoters'
+  const value = hasEndings ? findStatedMinimum(draft) : draft.leastVoters
   const hint = joinSentences([
     t.leastVotersHint,
     t.minimumHint({ count: BALLOTS_MIN, early: DEFAULT_MIN_VOTERS }),

@@ -2,7 +2,6 @@
 
 import { findNamedCodeMaker, provisionsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { textOf } from '../../../office/diagnostics/message.ts'
 import type { Problem } from '../../../office/diagnostics/problem.ts'
 import { listed, userText } from '../../../office/format/html.ts'
 import { nameOf } from '../../../office/network/party-names.ts'
@@ -23,18 +22,13 @@ import { draftDocumentLink, plannedAppearance } from '../appearance/shown.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { ballotsHtml, rulesLink, termsHtml } from '../elections/terms.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, details, link, list, type PageContent, paragraph } from '../frame/components.ts'
-import { button, electionForm, field } from '../frame/fields.ts'
+import { details, link, list, type PageContent, paragraph } from '../frame/components.ts'
+import { electionForm, field } from '../frame/fields.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
+import { drawMessage, goToPage, linkLine, pageLink, submitRow } from '../frame/patterns.ts'
 import { reasonHtml } from '../frame/reason.ts'
-import { type SigningView, signingPage } from '../frame/signing.ts'
-import {
-  type DeskPage,
-  type DeskPageRequest,
-  linkTo,
-  type PageResponse,
-  type RedirectResponse,
-} from '../page.ts'
+import { drawProblems, type SigningView, signingPage } from '../frame/signing.ts'
+import type { DeskPage, DeskPageRequest, PageResponse, RedirectResponse } from '../page.ts'
 import { allotmentHtml } from '../series/parts.ts'
 import { loadDraftLocale } from './preview.ts'
 import { stepLink, stepsHtml } from './steps.ts'
@@ -51,19 +45,19 @@ async function showReview(
   const { uuid, folder, progress, snapshot } = election
   if (election.poll !== undefined) return leadOnward((await loadElection(request, election.poll)) ?? election)
   if (election.members.length > 0) return leadOnward(election)
-  if (await correctedBy(folder)) return { goTo: linkTo('correction', { election: uuid }) }
+  if (await correctedBy(folder)) return goToPage('correction', uuid)
 
   if (form?.names.includes('proofreader')) await saveProofreader(folder, form.text('proofreader'))
   const { draft, plan } = await planDraft(request, election)
   // An interrupted publication must go on with the same draft, even if an earlier desk checked less.
   const problems = draftProblems(draft, now, (await fetchDraftContext(request)).genesis)
   if (problems.some(({ code }) => !['paper-missing', 'group-alone'].includes(code) || !progress.isPublishing))
-    return { goTo: linkTo('draft', { election: uuid, check: 'yes' }) }
+    return goToPage('draft', uuid, { check: 'yes' })
 
   const title = texts.draft.steps.review
   const steps = stepsHtml(texts, uuid, 'review')
   if (lacksEligible(draft) && !progress.isPublishing)
-    return { title, body: [steps, paragraph(textOf((words) => words.draft['eligible-missing'], texts.tag))] }
+    return { title, body: [steps, drawMessage(texts, (words) => words.draft['eligible-missing'])] }
   if (!plan.ok) return { title, body: [steps, rejectionHtml(texts, plan.error)] }
 
   const next = stepLink(uuid, 'review')
@@ -75,9 +69,7 @@ async function showReview(
   const summary = [steps, wards, await planHtml(request, election, draft, plan.value)]
   if (snapshot.administrator === undefined) {
     const obstacle = paragraph(texts.elections.obstacles['not-administrator'])
-    const { problems, warnings = [] } = plan.value
-    const lines = [...problems, ...warnings].map(({ message }) => paragraph(textOf(message, texts.tag)))
-    return { title, body: [summary, lines, obstacle, rulesLink(texts, uuid)] }
+    return { title, body: [summary, drawProblems(request, plan.value), obstacle, rulesLink(texts, uuid)] }
   }
 
   const { poll } = plan.value
@@ -122,9 +114,7 @@ export function rejectionHtml(
 function leadOnward({ uuid, progress, snapshot }: DeskElection): RedirectResponse {
   const makesCodes =
     progress.voters && tasksOf(snapshot).some(({ id, state }) => id === 'codes' && state === 'todo')
-  return {
-    goTo: linkTo(makesCodes && !lacksFiles(snapshot) ? 'codes' : 'publish-files', { election: uuid }),
-  }
+  return goToPage(makesCodes && !lacksFiles(snapshot) ? 'codes' : 'publish-files', uuid)
 }
 
 export async function planHtml(
@@ -134,14 +124,12 @@ export async function planHtml(
   plan: PublicationPlan,
 ): Promise<PageContent> {
   const { texts } = request
-  const { uuid } = election
   const { papers, poll } = plan
   const draft = plan.content.drafts[0]!
-  const first = { ...draft, draft }
   const words = await loadDraftLocale(texts)
   const ballots = (papers?.drafts ?? [{ ...draft, name: content.name }]).map((ballot, paper, drafts) => {
     const before = drafts.slice(0, paper).flatMap(({ questions }) => questions).length
-    const documentAt = (question: number): string => draftDocumentLink(uuid, before + question)
+    const documentAt = (question: number): string => draftDocumentLink(election.uuid, before + question)
     return { election: { ...ballot, draft: ballot }, look: { ...plannedAppearance(ballot), documentAt } }
   })
 
@@ -151,7 +139,7 @@ export async function planHtml(
     .map((key) => nameOf(offices, 'registrar', key))
   const terms = [
     ballotsHtml(words, ballots, papers?.series),
-    termsHtml(texts, first, [
+    termsHtml(texts, { ...draft, draft }, [
       poll !== undefined && [texts.publish.groups, listed(poll.names)],
       makers.length > 0 && [texts.publish.maker, listed([...new Set(makers)])],
       content.paperPlace !== undefined && [texts.publish.paperPlace, userText(content.paperPlace)],
@@ -192,16 +180,15 @@ async function drawMore(
   { namesakes }: PublicationPlan,
 ): Promise<PageContent> {
   const links = namesakes.map((namesake) =>
-    link(linkTo('election', { election: namesake.uuid }), userText(namesake.name)),
+    link(pageLink('election', namesake.uuid), userText(namesake.name)),
   )
   const value = await loadProofreader(folder)
   const name = field({ name: 'proofreader', label: texts.draft.wasProofRead, value })
-  const form = electionForm('publish', uuid, [name, actions(button(texts.save, undefined, 'secondary'))])
+  const form = electionForm('publish', uuid, [name, submitRow(texts.save, undefined, 'secondary')])
 
   return [
     links.length > 0 && details(texts.editor.sameName, list(links)),
-    !snapshot.files.isTried &&
-      paragraph(link(linkTo('trial', { election: uuid }), texts.elections.tasks.trial)),
+    !snapshot.files.isTried && linkLine('trial', uuid, texts.elections.tasks.trial),
     details(texts.publish.proofreader, form, value !== ''),
     rulesLink(texts, uuid),
   ]

@@ -1,6 +1,7 @@
 /** Draws the fields of one question of a draft, and reads them from the submitted form. */
 
-import { unicodeJson, utf8 } from '../../../../core/base/index.ts'
+import { present, unicodeJson, utf8 } from '../../../../core/base/index.ts'
+import { MISTAKES } from '../../../../core/election/counting/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
 import { type Html, html, typed } from '../../../office/format/html.ts'
@@ -35,6 +36,7 @@ import {
   stack,
 } from '../frame/components.ts'
 import { button, checkbox, field, foldedFields, hasMistake, hidden, rowButton } from '../frame/fields.ts'
+import { submitRow } from '../frame/patterns.ts'
 import type { FieldErrors } from '../page.ts'
 import { type PaperFieldsView, paperFields } from '../series/draft.ts'
 import { type FieldPosition, shownNumber } from './field-errors.ts'
@@ -44,12 +46,10 @@ import {
   abstainButton,
   cannotWinField,
   costField,
-  countedTieFields,
   countedTiesFrom,
   decisionFields,
   decisionFrom,
-  irregularMarksField,
-  irregularMarksFrom,
+  drawCountingRules,
   type QuestionFormView,
   rareDecisionFields,
 } from './rule-fields.ts'
@@ -116,10 +116,12 @@ function drawQuestionFields(texts: Texts, i: number, view: QuestionsView): PageC
       hasLists && remark(textOf((words) => words.draft['lists-need-candidate'], texts.tag)),
       !hasLists && !isCounted(asked) && checkbox(`blank-${number}`, t.blank, asked.blank),
       ruled && rareDecisionFields(ruled),
-      isCounted(asked) && [
-        countedTieFields({ texts, number, errors }, asked, view.hasLots ? drawsLot(asked, draft) : undefined),
-        hasRules && irregularMarksField(texts, asked, number),
-      ],
+      isCounted(asked) &&
+        drawCountingRules(
+          { texts, question: asked, number, errors },
+          view.hasLots ? drawsLot(asked, draft) : undefined,
+          hasRules,
+        ),
       hasRules && presentationFields(texts, i, view),
     ]),
     count > 1 &&
@@ -147,8 +149,7 @@ function drawAnswers(
     answers.map((answer, k) =>
       block({ class: 'answer' }, [
         drawAnswerRow(texts, [number, k + 1], answer, answers.length, errors),
-        ruled && !hasLists && costField(ruled, k),
-        ruled && cannotWinField(ruled, k),
+        ruled && [!hasLists && costField(ruled, k), cannotWinField(ruled, k)],
         hasRules && profileFields(texts, [number, k + 1], answer, view),
         drawCandidates(texts, [number, k + 1], answer, view),
       ]),
@@ -205,7 +206,7 @@ function drawCandidates(
       drawAnswerRow(texts, [...list, k + 1], candidate, candidates.length, view.errors),
       view.hasRules && profileFields(texts, [...list, k + 1], candidate, view),
     ]),
-    actions(button(add, `add-answer-${list.join('-')}`, 'plain')),
+    submitRow(add, `add-answer-${list.join('-')}`, 'plain'),
     pasteFields(texts, list.join('-'), view.hasRules ? ['answer', 'statement'] : ['answer'], view),
   ])
 }
@@ -256,23 +257,25 @@ export function questionFrom(form: SubmittedForm, number: number, language: stri
     return { ...others, lists, ...decisionFrom(form, number, rows) }
   }
 
+  const text = (name: string): string => form.text(`${name}-${number}`)
   const count = (name: string): number =>
-    Math.max(1, Math.min(rows.length, Math.trunc(Number(form.text(`${name}-${number}`))) || 1))
-  const unshown = fieldsIn(unicodeJson(utf8(form.text(`unshown-${number}`))))
+    Math.max(1, Math.min(rows.length, Math.trunc(Number(text(name))) || 1))
+  const unshown = fieldsIn(unicodeJson(utf8(text('unshown'))))
   if (!has('grades') && !has('seats')) {
     const max = count('max')
     const min = Math.min(Number(unshown.min ?? 1), max)
-    const blank = form.text(`blank-${number}`) === 'yes'
-    return { ...wording, blank, min, max, ...decisionFrom(form, number, rows) }
+    return { ...wording, blank: text('blank') === 'yes', min, max, ...decisionFrom(form, number, rows) }
   }
 
-  const counted = { ...wording, ...countedTiesFrom(form, number), ...irregularMarksFrom(form, number) }
+  const mistakes = MISTAKES.find((rule) => rule === text('mistakes'))
+  const counted = { ...wording, ...countedTiesFrom(form, number), ...present({ mistakes }) }
+
   if (has('grades'))
     return {
       method: 'majority-judgment',
       ...unshown,
       ...counted,
-      grades: linesOf(form.text(`grades-${number}`)),
+      grades: linesOf(text('grades')),
     }
   // Keep the counting method from the draft's file, unless the number of seats has changed.
   const isKept = 'method' in unshown && (unshown.seats ?? 1) === count('seats')

@@ -2,6 +2,8 @@
  * The form fields that say what a question's votes decide. The form has the fields of all kinds of rule, and
  * the style sheet shows those of the chosen kind. The draft keeps only these.
  */
+
+import { present } from '../../../../core/base/index.ts'
 import { MISTAKES } from '../../../../core/election/counting/index.ts'
 import { APPORTIONMENTS, BASES } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
@@ -19,6 +21,7 @@ import {
 import { type SubmittedForm, withFields } from '../forms.ts'
 import { block, type PageContent, remark } from '../frame/components.ts'
 import { button, checkbox, errorAt, field, selectField } from '../frame/fields.ts'
+import { toOptions } from '../frame/patterns.ts'
 import type { FieldErrors } from '../page.ts'
 import { numbersIn } from './order.ts'
 import { type ShareField, shareFields, shareFrom } from './share-fields.ts'
@@ -46,11 +49,6 @@ function findDecision(question: PlainQuestion): Decision {
   return DECISIONS.find((kind) => kind in question) ?? 'none'
 }
 
-/** Returns the cost of each answer as the form shows it. */
-function costsIn({ answers, costs }: PlainQuestion): readonly string[] {
-  return answers.map((answer, k) => textIn(Array.isArray(costs) ? costs[k] : fieldsIn(costs)[answer]))
-}
-
 /** Returns the indices of the answers for and against a motion; -1 for an answer that the question lacks. */
 function findSides({ answers, motion }: PlainQuestion): readonly [number, number] {
   if (motion === undefined) return [0, 1]
@@ -66,7 +64,8 @@ function onlyFor(kinds: readonly Decision[], content: PageContent): Html {
 /** Draws the field for the cost of answer `k`. */
 export function costField({ texts, question, number, errors }: QuestionFormView, k: number): Html {
   const label = texts.decision.cost({ number: k + 1 })
-  const value = costsIn(question)[k] ?? ''
+  const { answers, costs } = question
+  const value = textIn(Array.isArray(costs) ? costs[k] : fieldsIn(costs)[answers[k]!])
   return onlyFor(['budget'], field({ name: `cost-${number}-${k + 1}`, label, value, more: MONEY }, errors))
 }
 
@@ -111,7 +110,7 @@ export function decisionFields(view: QuestionFormView): PageContent {
     block({ id: `cannotWin-${number}` }, errorAt(`cannotWin-${number}`, errors)),
     onlyFor(['motion'], drawMajorities(view)[0]),
     onlyFor(['seats', 'lists'], field({ ...seats, value: textIn(question.seats ?? question.max) }, errors)),
-    onlyFor(['lists'], choiceOf(`method-${number}`, t.method, APPORTIONMENTS, t.methods, question.method)),
+    onlyFor(['lists'], drawChoice(view, 'method', t.method, APPORTIONMENTS, t.methods)),
     onlyFor(['budget'], [drawBudgetField(view, 'budget'), drawBudgetField(view, 'currency')]),
   ]
 }
@@ -120,58 +119,58 @@ export function decisionFields(view: QuestionFormView): PageContent {
 export function rareDecisionFields(view: QuestionFormView): PageContent {
   const { texts, question, number, errors, hasLists } = view
   const t = texts.decision
+  const { parties } = texts.editor
   const decision = findDecision(question)
-  const share = (kind: ShareField['kind'], name: 'needs' | 'threshold', written: unknown): Html =>
+  const drawShare = (kind: ShareField['kind'], name: 'needs' | 'threshold', written: unknown): Html =>
     shareFields(texts, { kind, name: `${name}-${number}`, label: t[name], written, hasSeats: true }, errors)
-  const needs = decision === 'seats' ? question.majority : undefined
+  const drawTies = (key: string, more: readonly TieRule[]): Html =>
+    drawTieFields(view, key, ['open', ...more], question.ties, question.tieOrder)
+
+  const ofLists = [
+    drawShare('threshold', 'threshold', question.threshold),
+    hasLists && [
+      drawChoice(view, 'candidates', parties.who, RULE.candidates.unwrap().options, parties.candidates),
+      drawChoice(view, 'unfilled', parties.rest, RULE.unfilled.unwrap().options, parties.unfilled),
+    ],
+  ]
   const ofBudget = [
     remark(t.unlimited),
-    choiceOf(
-      `tooCostly-${number}`,
-      t.tooCostly,
-      RULE.tooCostly.unwrap().options,
-      t.fundings,
-      question.tooCostly,
-    ),
+    drawChoice(view, 'tooCostly', t.tooCostly, RULE.tooCostly.unwrap().options, t.fundings),
     drawBudgetField(view, 'minimumVotes'),
-    tieFields(view, `budgetTies-${number}`, ['cheaper-first']),
+    drawTies('budgetTies', ['cheaper-first']),
   ]
   return [
-    choiceOf(`decides-${number}`, t.decides, hasLists ? ['none', 'lists'] : DECISIONS, t.decisions, decision),
+    drawChoice(view, 'decides', t.decides, hasLists ? ['none', 'lists'] : DECISIONS, t.decisions, decision),
     onlyFor(['motion'], [drawSides(view), remark(t.abstentions), drawMajorities(view).slice(1)]),
-    onlyFor(['seats'], share('optionalMajority', 'needs', needs)),
     onlyFor(
-      ['lists'],
-      [share('threshold', 'threshold', question.threshold), hasLists && drawCandidateRules(view)],
+      ['seats'],
+      drawShare('optionalMajority', 'needs', decision === 'seats' ? question.majority : undefined),
     ),
-    onlyFor(['seats', 'lists'], tieFields(view, `ties-${number}`, [])),
+    onlyFor(['lists'], ofLists),
+    onlyFor(['seats', 'lists'], drawTies('ties', [])),
     onlyFor(['budget'], ofBudget),
   ]
 }
 
-function choiceOf<V extends string>(
-  name: string,
+/** The form of any question, also of a ranking or of grades. */
+type AnyQuestionView = Omit<QuestionFormView, 'question' | 'hasLists'> & { readonly question: object }
+type TieRule = keyof Texts['decision']['tieRules']
+
+/** Draws a drop-down list for the setting `key` of a question. */
+function drawChoice<V extends string>(
+  { question, number }: AnyQuestionView,
+  key: string,
   label: string,
   values: readonly V[],
   words: Readonly<Record<V, string>>,
-  chosen: unknown,
+  chosen: unknown = fieldsIn(question)[key],
 ): Html {
-  const options = values.map((value) => ({ value, text: words[value] }))
-  return selectField({ name, label, chosen: textIn(chosen), options })
-}
-
-function drawCandidateRules({ texts, question, number }: QuestionFormView): PageContent {
-  const t = texts.editor.parties
-  return [
-    choiceOf(
-      `candidates-${number}`,
-      t.who,
-      RULE.candidates.unwrap().options,
-      t.candidates,
-      question.candidates,
-    ),
-    choiceOf(`unfilled-${number}`, t.rest, RULE.unfilled.unwrap().options, t.unfilled, question.unfilled),
-  ]
+  return selectField({
+    name: `${key}-${number}`,
+    label,
+    chosen: textIn(chosen),
+    options: toOptions(values, words),
+  })
 }
 
 function drawSides({ texts, question, number, errors }: QuestionFormView): PageContent {
@@ -180,15 +179,17 @@ function drawSides({ texts, question, number, errors }: QuestionFormView): PageC
     value: `${k + 1}`,
     text: texts.draft.answer({ number: k + 1 }),
   }))
-  const side = (name: 'for' | 'against', answer: number): Html => {
+  const sides = findSides(question)
+
+  const lists = (['for', 'against'] as const).map((name, i) => {
+    const answer = sides[i]!
     const options = answer < 0 ? [{ value: '', text: '–' }, ...answers] : answers
-    return selectField(
-      { name: `${name}-${number}`, label: t[name], chosen: `${answer + 1}`, options },
-      errors,
+    return block(
+      {},
+      selectField({ name: `${name}-${number}`, label: t[name], chosen: `${answer + 1}`, options }, errors),
     )
-  }
-  const [yes, no] = findSides(question)
-  return block({ class: 'sides' }, [block({}, side('for', yes)), block({}, side('against', no))])
+  })
+  return block({ class: 'sides' }, lists)
 }
 
 function drawMajorities({ texts, question, number, errors }: QuestionFormView): readonly Html[] {
@@ -210,37 +211,60 @@ function drawBudgetField(view: QuestionFormView, key: 'budget' | 'currency' | 'm
   return field({ name: `${key}-${number}`, label: t[key], ...hint, value, more }, errors)
 }
 
-function tieFields(
-  { texts, question, errors }: QuestionFormView,
-  name: string,
-  more: readonly 'cheaper-first'[],
+/** Draws the rule for ties, with these `rules` before the usual ones, and the field for a typed order. */
+function drawTieFields(
+  view: AnyQuestionView,
+  key: string,
+  rules: readonly TieRule[],
+  rule: unknown,
+  order: unknown,
 ): Html {
-  const t = texts.decision
-  const { ties, tieOrder } = question
-  const chosen = tieOrder === undefined ? ties : 'typed'
+  const t = view.texts.decision
+  const name = `${key}-${view.number}-order`
+  const value = [order].flat().map(textIn).join('\n')
+
   return block({ class: 'optional' }, [
-    choiceOf(name, t.ties, ['open', ...more, 'answer-order', 'typed'], t.tieRules, chosen),
-    block({ class: 'if-typed' }, tieOrderField(texts, name, tieOrder, errors)),
+    drawChoice(
+      view,
+      key,
+      t.ties,
+      [...rules, 'answer-order', 'typed'],
+      t.tieRules,
+      order === undefined ? rule : 'typed',
+    ),
+    block(
+      { class: 'if-typed' },
+      field({ name, label: t.tieOrder, hint: t.tieOrderHint, value, lines: 4 }, view.errors),
+    ),
   ])
 }
 
-/** Draws the rule for ties in a ranking or in grades. `isByLot` is undefined if the network has no lots. */
-export function countedTieFields(
-  { texts, number, errors }: Pick<QuestionFormView, 'texts' | 'number' | 'errors'>,
-  { tieOrder }: CountedQuestion,
+/**
+ * Draws the rules of a ranking or of grades: for ties, and for rankings with a mistake, which only methods with
+ * rounds have. `isByLot` is undefined if the network has no lots.
+ */
+export function drawCountingRules(
+  view: AnyQuestionView & { readonly question: CountedQuestion },
   isByLot: boolean | undefined,
-): Html {
-  const t = texts.decision
-  const name = `ties-${number}`
-  const lot = isByLot === undefined ? [] : (['lot'] as const)
-  const chosen = tieOrder !== undefined ? 'typed' : isByLot ? 'lot' : 'answer-order'
-  return block({ class: 'optional' }, [
-    choiceOf(name, t.ties, [...lot, 'answer-order', 'typed'], t.tieRules, chosen),
-    block({ class: 'if-typed' }, tieOrderField(texts, name, tieOrder, errors)),
-  ])
+  hasRules: boolean,
+): PageContent {
+  const t = view.texts.decision
+  const { method, tieOrder } = view.question
+  return [
+    drawTieFields(
+      view,
+      'ties',
+      isByLot === undefined ? [] : ['lot'],
+      isByLot ? 'lot' : 'answer-order',
+      tieOrder,
+    ),
+    hasRules &&
+      ['instant-runoff', 'stv', 'scottish-stv'].includes(method) &&
+      drawChoice(view, 'mistakes', t.ranking, ['usual', ...MISTAKES], t.rankings),
+  ]
 }
 
-/** Reads the fields that `countedTieFields` draws. */
+/** Reads the rule for ties that `drawCountingRules` draws. */
 export function countedTiesFrom(
   form: SubmittedForm,
   number: number,
@@ -252,39 +276,15 @@ export function countedTiesFrom(
   return chosen === 'typed' || tieOrder.length > 0 ? { tieOrder } : {}
 }
 
-/** Draws the field for the order in which answers win a tie. */
-function tieOrderField({ decision: t }: Texts, name: string, order: unknown, errors: FieldErrors): Html {
-  const value = [order].flat().map(textIn).join('\n')
-  return field({ name: `${name}-order`, label: t.tieOrder, hint: t.tieOrderHint, value, lines: 4 }, errors)
-}
-
-/** Reads that field, without the answer that the clerk is removing from question `number`. */
+/** Reads the typed order for ties, without the answer that the clerk is removing from question `number`. */
 function readTieOrder(form: SubmittedForm, name: string, number: number): readonly string[] {
   const [, removed = ''] = new RegExp(`^remove-(answer-${number}-\\d+)$`).exec(form.text('does')) ?? []
   return linesOf(form.text(`${name}-order`)).filter((answer) => answer !== form.text(removed))
 }
 
-/** Draws the rule for rankings with a mistake. Only methods with rounds have one. */
-export function irregularMarksField(
-  texts: Texts,
-  question: CountedQuestion,
-  number: number,
-): Html | undefined {
-  const t = texts.decision
-  if (!['instant-runoff', 'stv', 'scottish-stv'].includes(question.method)) return undefined
-  return choiceOf(`mistakes-${number}`, t.ranking, ['usual', ...MISTAKES], t.rankings, question.mistakes)
-}
-
-/** Reads the field that `irregularMarksField` draws. */
-export function irregularMarksFrom(form: SubmittedForm, number: number): Pick<CountedQuestion, 'mistakes'> {
-  const mistakes = MISTAKES.find((one) => one === form.text(`mistakes-${number}`))
-  return mistakes === undefined ? {} : { mistakes }
-}
-
 /** Reads the rule of a question. `rows` has the numbers that the question's answers have in the form. */
 export function decisionFrom(form: SubmittedForm, number: number, rows: readonly number[]): RuleFields {
-  const fields = Object.entries(readRule(form, number, rows))
-  return Object.fromEntries(fields.filter(([, value]) => value !== undefined))
+  return present(readRule(form, number, rows))
 }
 
 function readRule(form: SubmittedForm, number: number, rows: readonly number[]): RuleFields {

@@ -1,4 +1,5 @@
 /** The form fields for a majority, a threshold or a quorum. The draft stores each of them as one phrase. */
+
 import { BASE_PARTS } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/format/html.ts'
@@ -13,6 +14,7 @@ import { type DraftContent, fieldsIn, storedNumber, textIn } from '../../store/d
 import type { SubmittedForm } from '../forms.ts'
 import { block, type PageContent } from '../frame/components.ts'
 import { COUNT, checkbox, field, foldedFields, selectField } from '../frame/fields.ts'
+import { toOptions } from '../frame/patterns.ts'
 import type { FieldErrors } from '../page.ts'
 
 /** The options of a share's list, each with the words that it puts into the draft. */
@@ -53,17 +55,16 @@ export function shareFields(texts: Texts, share: ShareField, errors: FieldErrors
   const { kind, name, label, written } = share
   const { option, amount } = findOption(share)
   const { ending, plus } = splitPhrase(written)
-  const options = OFFERED[kind].map((value) => ({ value, text: t.shares[value] }))
-  const offered = (['valid', 'perSeat', 'ballots', 'eligible'] as const).filter(
-    (base) => base !== 'perSeat' || share.hasSeats,
-  )
+  const options = toOptions(OFFERED[kind], t.shares)
   const bases =
     kind === 'quorum'
-      ? (['people', 'weights'] as const).map((base) => ({
-          value: QUORUM_WORDS.share[base],
-          text: t.counts[base],
+      ? (['people', 'weights'] as const).map((unit) => ({
+          value: QUORUM_WORDS.share[unit],
+          text: t.counts[unit],
         }))
-      : offered.map((base) => ({ value: BASE_WORDS[base], text: t.bases[base] }))
+      : (['valid', 'perSeat', 'ballots', 'eligible'] as const)
+          .filter((key) => key !== 'perSeat' || share.hasSeats)
+          .map((key) => ({ value: BASE_WORDS[key], text: t.bases[key] }))
   const base = ending === QUORUM_WORDS.fixed.weights ? QUORUM_WORDS.share.weights : ending
   const typed = { name: `${name}-amount`, label: t.amount, hint: t.amountHint, value: amount }
   const parts = BASE_PARTS.map((part) => checkbox(`${name}-${part}`, t.plus[part], plus.includes(part)))
@@ -107,9 +108,7 @@ export function shareFrom(form: SubmittedForm, name: string): string | undefined
   const plus = BASE_PARTS.filter((part) => form.text(`${name}-${part}`) === 'yes').map(
     (part) => PART_WORDS[part],
   )
-  return [words, amount, option === 'typedNumber' ? unit : base, ...plus]
-    .filter((part) => part !== '')
-    .join(' ')
+  return [words, amount, option === 'typedNumber' ? unit : base, ...plus].filter(Boolean).join(' ')
 }
 
 /** Draws the election's quorum. If it is missed, no question is decided. */

@@ -68,8 +68,8 @@ import {
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import { addConsequences, PLAN_FIELD, signingPage } from '../frame/signing.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
-import { nameHtml } from '../polling/look-up.ts'
 import { lapsedHtml } from '../polling/retract.ts'
+import { nameHtml } from '../polling/search.ts'
 import { checksHtml } from './overview.ts'
 import { pendingRequestsFor, signedHtml, signingAt } from './parts.ts'
 

@@ -3,11 +3,10 @@
  * registrar can make the list. The clerk must give a reason for making it, and set a day for deleting it. The
  * desk reminds the clerk on that day.
  */
+
 import { hasCountBegun } from '../../../../core/ledger/index.ts'
-import { LANGUAGES } from '../../../locales/index.ts'
-import { type Html, html, pageHead, userText } from '../../../office/format/html.ts'
+import { type Html, userText } from '../../../office/format/html.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
-import { BASE_STYLE } from '../../../office/output/report/style.ts'
 import { readList } from '../../../office/reading/tables/read.ts'
 import { attendanceWorkbook } from '../../../office/register/turnout/attendance.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -22,21 +21,18 @@ import {
   loadDeletionDay,
   makeAttendance,
 } from '../../store/attendance.ts'
+import type { FormOutcome } from '../elections/election-page.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, facts, linkButton, NEW_TAB, paragraph, stack, table } from '../frame/components.ts'
+import type { PageContent } from '../frame/components.ts'
+import { actions, block, facts, heading, lead, linkButton, paragraph, table } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
-import { button, electionForm, field } from '../frame/fields.ts'
+import { electionForm, field } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { pageLink, submitRow } from '../frame/patterns.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
-import {
-  type DeskPage,
-  type DeskPageRequest,
-  type DeskScreen,
-  type FieldErrors,
-  linkTo,
-  type PageResponse,
-} from '../page.ts'
+import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors } from '../page.ts'
+import { showPrintout } from './paper-forms.ts'
 
 export const attendancePage: DeskPage = electionPage({
   path: 'attendance',
@@ -56,41 +52,27 @@ export const attendanceFilePage: DeskPage = electionPage({
     if ((await loadDeletionDay(election.folder)) === undefined) return unknownElection(request)
     const content = await desk.read(VOTERS_BYTES_MAX, 'elections', election.uuid, 'who-voted.xlsx')
     if (query.print === undefined) return savedFile('who-voted.xlsx', content, 'xlsx')
-    return {
-      content: await printed(request, election, content),
-      type: 'text/html; charset=utf-8',
-      policy: "default-src 'none'; style-src 'unsafe-inline'; form-action 'none'; frame-ancestors 'none'",
-    }
+    return showPrintout(request.texts.attendance.print, await drawPrintout(request, election, content))
   },
 })
 
-const PRINT_STYLE = `${BASE_STYLE}@page { margin: 18mm 16mm }
-h1 { font-size: 16pt } table { width: 100%; border-collapse: collapse }
-th, td { text-align: start; padding: .3em .7em .3em 0; border-bottom: .5pt solid #999;
-  overflow-wrap: anywhere }
-thead th { border-bottom: 1pt solid #111 } tr { break-inside: avoid }
-`
-
-async function printed(
+async function drawPrintout(
   { texts }: DeskPageRequest,
   { name, folder }: DeskElection,
   list: Uint8Array,
-): Promise<string> {
+): Promise<Html> {
   const t = texts.attendance
   const read = readList(list)
   const [head, ...rows] = read.ok ? (read.value.sheets[0]?.rows ?? []) : []
   const { reason, until } = await attendanceFile(folder).read()
   const columns = head?.cells ?? []
-  const content = stack([
-    html`<h1>${t.title}: ${userText(name)}</h1>`,
-    paragraph(html`${t.reason}: ${userText(reason)}`),
-    paragraph(html`<strong>${t.deleteOn({ day: formatOf(texts).day(until) })}</strong>`),
+
+  return block({ class: 'printout', id: 'attendance' }, [
+    heading([t.title, ': ', userText(name)]),
+    facts([[t.reason, userText(reason)]]),
+    lead(t.deleteOn({ day: formatOf(texts).day(until) })),
     table({ columns, rows: rows.map(({ cells }) => columns.map((_, i) => userText(cells[i] ?? ''))) }),
   ])
-  const { direction } = LANGUAGES[texts.tag]
-  return html`${pageHead({ language: texts.tag, direction, title: t.title, style: PRINT_STYLE })}
-<body><main>${content}</main></body></html>
-`.text
 }
 
 async function showAttendance(
@@ -125,9 +107,7 @@ async function showAttendance(
 
   const { deletedAt } = await attendanceFile(folder).read()
   const gone =
-    deletedAt === undefined
-      ? undefined
-      : paragraph(texts.deletedOn({ time: formatOf(texts).time(deletedAt) }))
+    deletedAt !== undefined && paragraph(texts.deletedOn({ time: formatOf(texts).time(deletedAt) }))
   if (!isRegistrar(snapshot) || (await registerOf(election)) === undefined)
     return { ...common, body: [gone, paragraph(t.noRegister)] }
 
@@ -145,7 +125,7 @@ async function showAttendance(
         drawField('reason', 'text', ''),
         drawField('until', 'date', contestDay({}, record)),
         await unlockField(request, 'registrar', errors),
-        actions(button(t.make, 'make')),
+        submitRow(t.make, 'make'),
       ]),
     ],
   }
@@ -155,57 +135,42 @@ async function drawMadeList(
   { texts, now }: DeskPageRequest,
   { uuid, folder }: DeskElection,
   until: string,
-): Promise<Html> {
+): Promise<PageContent> {
   const t = texts.attendance
+  const { result, places } = texts.afterwards
   const { reason } = await attendanceFile(folder).read()
-  const day = formatOf(texts).day(until)
-  return stack([
+
+  return [
     facts([
       [t.reason, userText(reason)],
-      [t.until, day],
+      [t.until, formatOf(texts).day(until)],
     ]),
-    paragraph(
-      stack([
-        linkButton(linkTo('attendance-file', { election: uuid, print: 1 }), t.print, 'secondary', NEW_TAB),
-        linkButton(
-          linkTo('attendance-file', { election: uuid }),
-          texts.afterwards.result.saveTable,
-          'secondary',
-        ),
-      ]),
+    actions(
+      linkButton(pageLink('attendance-file', uuid, { print: 1 }), t.print, 'secondary'),
+      linkButton(pageLink('attendance-file', uuid), result.saveTable, 'secondary'),
     ),
     paragraph(t.copies),
     electionForm('attendance', uuid, [
       paragraph(texts.signing.final),
-      actions(
-        button(
-          texts.afterwards.places.attendance.destroy,
-          'destroy',
-          isDue(until, now) ? undefined : 'secondary',
-        ),
-      ),
+      submitRow(places.attendance.destroy, 'destroy', isDue(until, now) ? undefined : 'secondary'),
     ]),
-  ])
+  ]
 }
 
 async function destroy({ now }: DeskPageRequest, { folder }: DeskElection): Promise<undefined> {
   if ((await loadDeletionDay(folder)) !== undefined) await deleteAttendance(folder, now)
 }
 
-async function makeList(
-  request: DeskPageRequest,
-  election: DeskElection,
-  form: SubmittedForm,
-): Promise<PageResponse> {
+async function makeList(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
   const { texts, network, work, now } = request
   const { uuid, folder, snapshot } = election
   const t = texts.attendance
-  const pageUrl = linkTo('attendance', { election: uuid })
   const isThere = (await loadDeletionDay(folder)) !== undefined
-  const register = await registerOf(election)
   const mayMake = hasCountBegun(snapshot.slowest?.record) && isRegistrar(snapshot)
-  if (isThere || register === undefined || !mayMake) return { goTo: pageUrl }
-  const [reason, until] = [form.text('reason'), form.text('until')]
+  if (isThere || (await registerOf(election)) === undefined || !mayMake) return undefined
+
+  const reason = form.text('reason')
+  const until = form.text('until')
   const opened = await unlocked(request, 'registrar', form)
   const errors = {
     ...(reason === '' && { reason: t.noReason }),
@@ -217,10 +182,10 @@ async function makeList(
   const { client } = await network!.connection()
   const { voters, voting } = texts
   const words = { name: voters.name, number: voters.id, email: voters.email, way: t.wayColumn, ways: voting }
-  await work.begin(pageUrl, (reporter) =>
+  await work.begin(pageLink('attendance', uuid), (reporter) =>
     makeAttendance(folder, { reason, until }, async () =>
       attendanceWorkbook(await fetchParticipation(client, election, reporter), words),
     ),
   )
-  return { goTo: pageUrl }
+  return undefined
 }

@@ -9,8 +9,7 @@
 import type { CertifiedVoter } from '../../../../client/index.ts'
 import { fromHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
-import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, userText } from '../../../office/format/html.ts'
+import { type Html, userText } from '../../../office/format/html.ts'
 import { hasLettersLeft, isFromSpareLetter } from '../../../office/register/codes/validity.ts'
 import {
   credentialIn,
@@ -20,78 +19,11 @@ import {
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { loadBoxes } from '../../model/paper/boxes.ts'
-import type { DeskElectorate } from '../../model/paper/people.ts'
-import { findPeople } from '../../model/paper/search.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
-import {
-  actions,
-  lead,
-  list,
-  panel,
-  paragraph,
-  quiet,
-  stack,
-  subheading,
-  withDetail,
-} from '../frame/components.ts'
-import { button, electionForm, field } from '../frame/fields.ts'
-import type { DeskPageRequest, FieldErrors } from '../page.ts'
+import { lead, list, panel, paragraph, stack, subheading } from '../frame/components.ts'
+import type { DeskPageRequest } from '../page.ts'
 import { callsLink } from '../return-codes/calls.ts'
-
-/** Maximum number of people that a search shows. */
-export const FOUND_MAX = 20
-
-/** The outcome of a search: either HTML to show, or form errors. */
-export interface SearchResult {
-  readonly found?: Html
-  readonly errors?: FieldErrors
-}
-
-export function searchForm(
-  texts: Texts,
-  path: string,
-  uuid: string,
-  errors?: FieldErrors,
-  text = texts.voting.find,
-  more?: Html,
-): Html {
-  const { name: label, nameHint: hint } = texts.voting
-  return electionForm(path, uuid, [
-    more,
-    field({ name: 'name', label, hint, type: 'search', more: { autocomplete: 'off' } }, errors),
-    actions(button(text, 'find', 'secondary')),
-  ])
-}
-
-/**
- * Draws a note about people who match the search and are on the list of voters, but are in no register.
- * Without this note, the clerk might mistakenly select another person with the same name.
- */
-export function absentHtml(
-  { texts }: DeskPageRequest,
-  absent: DeskElectorate['absent'],
-  text: string,
-): Html | undefined {
-  const found = findPeople(absent, text)
-  if (found.length === 0) return undefined
-  const rows = found.slice(0, FOUND_MAX).map(({ name, about }) => withDetail(userText(name), userText(about)))
-  const more =
-    found.length > FOUND_MAX
-      ? paragraph(texts.voting.foundMany({ count: found.length, shown: FOUND_MAX }))
-      : undefined
-  return stack([paragraph(texts.paper.absentStory, { role: 'status' }), more, list(rows, 'rows')])
-}
-
-/** Draws a voter's name as a button that chooses this voter. */
-export function chooseButton({ name, about, credential }: KnownVoter): Html {
-  const attributes = { name: 'voter', value: credential, 'aria-label': about !== '' && `${name}, ${about}` }
-  return button(userText(name), undefined, 'plain', attributes)
-}
-
-export function voterButton(voter: KnownVoter): Html {
-  return withDetail(chooseButton(voter), userText(voter.about))
-}
 
 /** Asks the network about one voter, and draws what the clerk can say, for each of the voter's ballot papers. */
 export async function lookUpVoter(
@@ -177,13 +109,6 @@ function chooseAdvice(
 
 function drawAdvice({ texts }: DeskPageRequest, sentences: readonly string[]): Html {
   return stack([paragraph(texts.voting.whatToSay), list(sentences)])
-}
-
-/** Draws a voter's name, with a mark if this desk could not check the name. */
-export function nameHtml(texts: Texts, { name, about, code }: KnownVoter, isUnchecked: boolean): Html {
-  const label = code === undefined ? undefined : `${texts.paper.station} `
-  const mark = isUnchecked ? html` <strong>${texts.paper.unchecked}</strong>` : undefined
-  return html`${userText(name)} ${quiet(html`${label}${userText(about)}`)}${mark}`
 }
 
 /** The state of a voter whose code does not work. */

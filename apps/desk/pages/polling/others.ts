@@ -23,11 +23,12 @@ import { heldExchanges } from '../../model/tasks/enrolment.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, details, list, type PageContent, stack, withDetailBelow } from '../frame/components.ts'
+import { details, list, withDetailBelow } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { button, electionFileForm, electionForm, field, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { handoverDownload, handoverForm, handoverParts } from '../frame/handover.ts'
+import { handoverDownload, handoverParts } from '../frame/handover.ts'
+import { submitRow } from '../frame/patterns.ts'
 import { unlockField } from '../frame/unlock.ts'
 import type { DeskPage, DeskPageRequest, FieldErrors } from '../page.ts'
 
@@ -64,14 +65,6 @@ export async function saveFile(
   return handoverDownload(request, election, form, STEP, { [PLAIN_NAME]: await formatSentVoters(election) })
 }
 
-export async function saveHtml(
-  request: DeskPageRequest,
-  election: DeskElection,
-  errors: FieldErrors,
-): Promise<PageContent> {
-  return handoverForm(request, election, 'paper', errors)
-}
-
 /** Draws the form that imports another registrar's file. */
 export async function takeOverHtml(
   request: DeskPageRequest,
@@ -82,7 +75,7 @@ export async function takeOverHtml(
   return electionFileForm('paper', uuid, [
     field({ name: 'file', label: request.texts.registrarFile, type: 'file' }, errors),
     await unlockField(request, 'registrar', errors),
-    actions(button(t.takeOverButton, 'take-over')),
+    submitRow(t.takeOverButton, 'take-over'),
   ])
 }
 
@@ -99,11 +92,11 @@ export function sourcesHtml({ texts }: DeskPageRequest, uuid: string, file: Pape
   const rows = sources.map((source) => {
     const names = file.waiting.filter((line) => line.source === source).map(({ name }) => name)
     const first = listed(names.length > NAMES_SHOWN ? [...names.slice(0, NAMES_SHOWN), '…'] : names)
-    return stack([
+    return [
       html`<strong>${sourceHtml(texts, sources, source)}</strong><br>`,
       withDetailBelow(t.waiting({ count: names.length }), first),
       electionForm('paper', uuid, [hidden('source', source), untick]),
-    ])
+    ]
   })
   return details(t.takenFiles, list(rows, 'rows'))
 }
@@ -118,7 +111,7 @@ export function sourceHtml({ paper }: Texts, sources: readonly string[], source:
 }
 
 /**
- * Imports another registrar's file of people who voted on paper, and returns error messages for the form.
+ * Imports another registrar's file of people who voted on paper. Returns the form's errors if it fails.
  * Rejects the whole file if it has a credential that is not on any roll, or if a line contradicts this desk's
  * register (`people`). With return codes, also rejects a file that has a code from a phone.
  */
@@ -127,12 +120,12 @@ export async function takeOver(
   election: DeskElection,
   { people, absent }: DeskElectorate,
   form: SubmittedForm,
-): Promise<FieldErrors> {
+): Promise<FieldErrors | undefined> {
   const { texts, network } = request
   const t = texts.paper
   const { uuid, folder } = election
   const file = await form.file('file')
-  if (file === undefined) return { file: request.texts.noFile }
+  if (file === undefined) return { file: texts.noFile }
   if (election.papers && people.length === 0) return { file: texts.noRegister }
 
   const opened = isHandover(file.bytes)
@@ -170,7 +163,7 @@ export async function takeOver(
   })
 
   await paperFileOf(folder).change((before) => ticked(before, imported))
-  return {}
+  return undefined
 }
 
 /**

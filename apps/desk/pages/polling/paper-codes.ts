@@ -27,9 +27,10 @@ import { ticked } from '../../model/paper/ticks.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, panel, paragraph } from '../frame/components.ts'
-import { button, choices, electionForm, field } from '../frame/fields.ts'
-import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
+import { panel, paragraph } from '../frame/components.ts'
+import { choices, electionForm, field, VERBATIM } from '../frame/fields.ts'
+import { goToPage, pageLink, submitRow, toOptions } from '../frame/patterns.ts'
+import type { DeskPage, DeskPageRequest, FieldErrors, PageResponse } from '../page.ts'
 
 export const paperCodesPage: DeskPage = electionPage({ path: 'paper-codes', show: showScanner, submit })
 
@@ -54,16 +55,13 @@ async function showScanner(
   { station = '', only = '' } = request.query,
 ): Promise<PageResponse> {
   const t = request.texts.paperCodes
-  const back = linkTo('paper', { election: uuid })
+  const back = pageLink('paper', uuid)
   if (!isStrikeable(snapshot) || !takesCodes(snapshot)) return { goTo: back }
 
   const { waiting } = await paperFileOf(folder).read()
   const last = request.query.taken === undefined ? undefined : waiting.at(-1)
   const weight = last && /^[\d./]+$/.exec(request.query.weight ?? '')?.[0]
-  const options = [
-    { value: 'yes', text: t.only },
-    { value: 'no', text: request.texts.noOrUnsure },
-  ]
+  const options = toOptions(['yes', 'no'], { yes: t.only, no: request.texts.noOrUnsure })
 
   return {
     title: t.title,
@@ -77,15 +75,8 @@ async function showScanner(
       electionForm('paper-codes', uuid, [
         choices({ name: 'only', legend: t.onlyQuestion, value: only, options }, errors),
         field({ name: 'station', label: t.station, hint: t.stationHint, value: station }, errors),
-        field(
-          {
-            name: 'code',
-            label: t.code,
-            more: { autocomplete: 'off', spellcheck: 'false' },
-          },
-          errors,
-        ),
-        actions(button(t.take)),
+        field({ name: 'code', label: t.code, more: VERBATIM }, errors),
+        submitRow(t.take),
       ]),
       paragraph(t.ballotThen),
     ],
@@ -99,12 +90,12 @@ async function submit(
 ): Promise<PageResponse> {
   const { uuid, folder, snapshot } = election
   const t = request.texts.paperCodes
-  const station = form.text('station').trim()
+  const station = form.text('station')
   const only = form.text('only')
   const refuse = (errors: FieldErrors): Promise<PageResponse> =>
     showScanner(request, election, errors, { station, only })
 
-  if (!isStrikeable(snapshot) || !takesCodes(snapshot)) return { goTo: linkTo('paper', { election: uuid }) }
+  if (!isStrikeable(snapshot) || !takesCodes(snapshot)) return goToPage('paper', uuid)
   if (only !== 'yes') return refuse({ only: only === 'no' ? t.noCodes : request.texts.paper.noAnswer })
   if (station === '') return refuse({ station: t.noStation })
   const scanned = readPaperCode(form.text('code'), { uuid, station })
@@ -145,5 +136,5 @@ async function submit(
   // Show the clerk the weight of the scanned credential. The paper ballot must get this weight and not the
   // voter's own, because the voter might have shown the code of someone who has fewer votes.
   const weight = record.roll?.isWeighted ? { weight: votesText(value.weight, statedScale(record)) } : {}
-  return { goTo: `${linkTo('paper-codes', { election: uuid, station, only, taken: '1', ...weight })}#code` }
+  return { goTo: `${pageLink('paper-codes', uuid, { station, only, taken: '1', ...weight })}#code` }
 }

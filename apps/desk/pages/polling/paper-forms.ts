@@ -14,7 +14,7 @@ import { loadChangeLocale } from '../changes/parts.ts'
 import { loadDraftLocale, questionsHtml } from '../draft/preview.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { actions, heading, type PageContent, paragraph, stack, subheading } from '../frame/components.ts'
-import type { DeskPage } from '../page.ts'
+import type { DeskPage, DeskScreen } from '../page.ts'
 import { type LabelledNumbers, numbersTable } from '../results/totals-tables.ts'
 
 /** The number of empty lines for different rankings on a counting sheet. */
@@ -33,11 +33,15 @@ export const paperFormsPage: DeskPage = electionPage({
     })
 
     const t = request.texts.paperTotals
-    const title = isSheet ? t.printSheet : t.printBallot
-    const print = html`<button type="button" data-prints hidden>${title}</button>`
-    return { title, statesDeadline: true, body: [actions(print), await Promise.all(forms)] }
+    return showPrintout(isSheet ? t.printSheet : t.printBallot, await Promise.all(forms))
   },
 })
+
+/** Shows content whose parts have the class `printout`. The browser prints only these parts. */
+export function showPrintout(title: string, content: PageContent): DeskScreen {
+  const print = html`<button type="button" data-prints hidden>${title}</button>`
+  return { title, statesDeadline: true, body: [actions(print), content] }
+}
 
 /** Draws the questions as the review shows them. The style sheet puts a box before each answer. */
 async function drawBallot(texts: Texts, record: ElectionRecord): Promise<PageContent> {

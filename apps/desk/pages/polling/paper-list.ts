@@ -3,8 +3,8 @@
  * voter, and which are unclear. If a correction has ruled out paper ballots, it asks when the voters voted.
  */
 
-import { type TranslatableMessage, textOf } from '../../../office/diagnostics/message.ts'
-import { type Html, type HtmlPart, userText } from '../../../office/format/html.ts'
+import type { TranslatableMessage } from '../../../office/diagnostics/message.ts'
+import type { Html } from '../../../office/format/html.ts'
 import type { VoterList } from '../../../office/reading/voters/voter-list.ts'
 import { labelOf } from '../../../office/register/codes/compare.ts'
 import { matchColumns } from '../../../office/register/turnout/matched-columns.ts'
@@ -26,18 +26,11 @@ import type { OfferedList } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { SubmittedForm } from '../forms.ts'
-import {
-  actions,
-  countedLines,
-  details,
-  facts,
-  heading,
-  paragraph,
-  stack,
-  withDetail,
-} from '../frame/components.ts'
-import { button, electionFileForm, electionForm, hidden } from '../frame/fields.ts'
+import type { PageContent } from '../frame/components.ts'
+import { countedLines, details, facts, heading, paragraph } from '../frame/components.ts'
+import { electionFileForm, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
+import { answerButtons, drawMessage, paragraphs, submitRow } from '../frame/patterns.ts'
 import type { DeskPageRequest, DeskScreen, FieldErrors } from '../page.ts'
 import { rowsTexts } from '../voters/mapping/rows.ts'
 import {
@@ -49,6 +42,7 @@ import {
   uploadedList,
   waysBack,
 } from '../voters/mapping/steps.ts'
+import { drawName } from './search.ts'
 
 /** The lines of a list, matched with the voters. */
 interface Matches {
@@ -108,7 +102,7 @@ export function importFormHtml({ texts }: DeskPageRequest, uuid: string, errors:
       paragraph(t.listStory),
       electionFileForm('paper', uuid, [
         listFields(texts, errors),
-        actions(button(texts.continue, 'bring', 'secondary')),
+        submitRow(texts.continue, 'bring', 'secondary'),
       ]),
     ],
     errors.list !== undefined,
@@ -116,21 +110,20 @@ export function importFormHtml({ texts }: DeskPageRequest, uuid: string, errors:
 }
 
 /** Asks from which of the `periods` a list is. */
-function askForPeriod(texts: LocalTexts, periods: readonly number[]): Html {
+function askForPeriod(texts: LocalTexts, periods: readonly number[]): PageContent {
   const t = texts.paper
   const times = periods.map((start) => formatOf(texts).time(start))
-  const answer = (text: string, value: string): Html =>
-    button(text, undefined, 'secondary', { name: 'since', value })
   const earlier = periods.slice(0, -1).map((start, i) => {
-    const [from, time] = [times[i]!, times[i + 1]!]
-    return answer(start === 0 ? t.allBefore({ time }) : t.allBetween({ from, time }), `${start}`)
+    const time = times[i + 1]!
+    return [start === 0 ? t.allBefore({ time }) : t.allBetween({ from: times[i]!, time }), start] as const
   })
-  return stack([
+
+  return [
     heading(t.whenQuestion({ time: times.at(-1)! })),
     paragraph(t.whenStory),
     hidden('does', 'take'),
-    actions(answer(t.allAfter, `${periods.at(-1)}`), ...earlier, answer(t.notAll, 'mixed')),
-  ])
+    answerButtons('since', [[t.allAfter, periods.at(-1)!], ...earlier, [t.notAll, 'mixed']]),
+  ]
 }
 
 /** Maximum number of matched names, and of unclear names, in the preview. */
@@ -156,98 +149,86 @@ export async function previewScreen(
   const { voters, unclear, warnings } = matchLines(electorate, current.ready)
   const added = voters.filter((voter) => !isTicked(voter))
   const count = voters.length - added.length
-  const some = (all: readonly HtmlPart[]): Html => countedLines(all, NAMES_SHOWN)
-  const names = added.map((one) => withDetail(userText(one.name), userText(one.about)))
-  const found = stack([
+
+  const body = [
     facts([
-      [t.matched, some(names)],
+      [t.matched, countedLines(added.map(drawName), NAMES_SHOWN)],
       count > 0 && [t.alreadyTicked, count],
-      unclear.length > 0 && [t.unclear, some(unclear.map((one) => describeDoubt(texts, one)))],
+      unclear.length > 0 && [
+        t.unclear,
+        countedLines(
+          unclear.map((line) => describeDoubt(texts, line)),
+          NAMES_SHOWN,
+        ),
+      ],
     ]),
-    ...rowsTexts(texts, current.ready.layout).map((text) => paragraph(text)),
-    ...warnings.map((warning) => paragraph(textOf(warning, texts.tag))),
+    paragraphs(rowsTexts(texts, current.ready.layout)),
+    warnings.map((warning) => drawMessage(texts, warning)),
     unclear.length > 0 && paragraph(t.unclearStory),
     electionForm('paper', uuid, [
       hidden('seen', versionOf([offered, starts])),
       periods.at(-1) === 0
-        ? actions(button(added.length === 0 ? texts.continue : t.take({ count: added.length }), 'take'))
+        ? submitRow(added.length === 0 ? texts.continue : t.take({ count: added.length }), 'take')
         : askForPeriod(texts, periods),
     ]),
-  ])
-  return { title: t.listTitle, body: [found, waysBack(current)] }
+    waysBack(current),
+  ]
+  return { title: t.listTitle, body }
 }
 
-/** Handles an answer about the columns of a list. Returns the screen again if the answer is not saved. */
-export async function mapList(
+/**
+ * Handles the forms that upload, map, discard or accept a list. Returns the screen of an unsaved answer, or the
+ * error for the list's field. Returns undefined otherwise.
+ */
+export async function submitList(
   request: DeskPageRequest,
   election: DeskElection,
   electorate: DeskElectorate,
   form: SubmittedForm,
-): Promise<DeskScreen | undefined> {
-  const paper = paperFileOf(election.folder)
-  const { offered } = await paper.read()
-  if (offered === undefined) return undefined
-  return submitMapping(await readStationList(request, election, electorate, offered), form, (next) =>
-    paper.change((before) => ({ ...before, offered: next })),
-  )
-}
-
-/** Handles the forms that upload, discard or accept a list. Returns the error messages. */
-export async function takeList(
-  request: DeskPageRequest,
-  election: DeskElection,
-  electorate: DeskElectorate,
-  form: SubmittedForm,
-): Promise<FieldErrors> {
+): Promise<DeskScreen | string | undefined> {
   const { texts } = request
-  const { folder } = election
-  const paper = paperFileOf(folder)
-  const current = await paper.read()
-  const { offered } = current
-  const offer = (next: PaperFile['offered']): Promise<unknown> =>
-    paper.change((before) => ({ ...before, offered: next }))
-  switch (form.text('does')) {
-    case 'bring': {
-      const uploaded = await uploadedList(request, election, 'paper', form)
-      if (uploaded === undefined) return { list: texts.voters.nothing }
-      await offer(uploaded)
-      break
-    }
-    case 'discard':
-      await offer(undefined)
-      break
-    case 'take': {
-      const starts = await loadStartTimes(request, election, current)
-      // Show the preview again if the list or the corrections have changed meanwhile.
-      if (offered === undefined || form.text('seen') !== versionOf([offered, starts])) break
-      const periods = periodsOf(election, starts)
-      if (form.text('since') === 'mixed') {
-        await offer(undefined)
-        const time = formatOf(texts).time(periods.at(-1)!)
-        return {
-          list: periods.length > 1 ? texts.paper.splitList({ time }) : texts.paper.laterList({ time }),
-        }
-      }
-      const since = periods.at(-1) === 0 ? 0 : periods.find((start) => `${start}` === form.text('since'))
-      const { ready: list } = await readStationList(request, election, electorate, offered)
-      if (list === undefined || since === undefined) break
-      if (offered.step !== undefined && offered.options.mapping)
-        await rememberColumns(request.folder, 'paper', list.layout)
-      const { voters, unclear } = matchLines(electorate, list)
-      // Namesakes from two periods must stay two tasks, so the second one is marked with its period.
-      const period = [since, periods.find((start) => start > since)].map((at) =>
-        at ? formatOf(texts).time(at) : '…',
-      )
-      const names = unclear.map(({ name }) =>
-        election.papers && isOpenElsewhere(current, name, starts, since)
-          ? `${name} (${period.join(' – ')})`
-          : name,
-      )
-      await paper.change((before) => ({
-        ...withList(election, before, { voters, names }, starts, since),
-        offered: undefined,
-      }))
-    }
+  const does = form.text('does')
+  const paper = paperFileOf(election.folder)
+  const offer = async (offered?: OfferedList): Promise<undefined> =>
+    void (await paper.change((before) => ({ ...before, offered })))
+
+  if (does === 'discard') return offer()
+  if (does === 'bring') {
+    const uploaded = await uploadedList(request, election, 'paper', form)
+    return uploaded ? offer(uploaded) : texts.voters.nothing
   }
-  return {}
+
+  const file = await paper.read()
+  const { offered } = file
+  if (offered === undefined) return undefined
+  const current = await readStationList(request, election, electorate, offered)
+  if (does !== 'take') return submitMapping(current, form, offer)
+
+  // Show the preview again if the list or the corrections have changed meanwhile.
+  const starts = await loadStartTimes(request, election, file)
+  if (form.text('seen') !== versionOf([offered, starts])) return undefined
+
+  const { time } = formatOf(texts)
+  const periods = periodsOf(election, starts)
+  if (form.text('since') === 'mixed') {
+    await offer()
+    return texts.paper[periods.length > 1 ? 'splitList' : 'laterList']({ time: time(periods.at(-1)!) })
+  }
+  const since = periods.at(-1) === 0 ? 0 : periods.find((start) => `${start}` === form.text('since'))
+  const list = current.ready
+  if (list === undefined || since === undefined) return undefined
+
+  if (offered.step !== undefined && offered.options.mapping)
+    await rememberColumns(request.folder, 'paper', list.layout)
+  const { voters, unclear } = matchLines(electorate, list)
+  // Namesakes from two periods must stay two tasks, so the second one is marked with its period.
+  const period = [since, periods.find((start) => start > since)].map((at) => (at ? time(at) : '…'))
+  const names = unclear.map(({ name }) =>
+    election.papers && isOpenElsewhere(file, name, starts, since) ? `${name} (${period.join(' – ')})` : name,
+  )
+  await paper.change((before) => ({
+    ...withList(election, before, { voters, names }, starts, since),
+    offered: undefined,
+  }))
+  return undefined
 }

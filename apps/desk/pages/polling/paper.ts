@@ -1,6 +1,10 @@
 /**
- * The page about voting on paper. The clerk ticks voters off here, by name or by importing a list. The
- * ticked-off voters are collected and later struck off together (`strike.ts`).
+ * The page about voting on paper. A strike takes three steps:
+ *
+ * 1. The clerk notes a voter here, by name (`tickVoter`), from a station's list (`paper-list.ts`) or from another
+ *    registrar's file (`others.ts`). This tick only adds the voter to the desk's file `paper.json`.
+ * 2. `drawWaiting` leads to `strike.ts`, which plans the strikes of all waiting voters and shows the plan.
+ * 3. The registrar signs that plan there. If the totals can follow at once, their page signs both.
  */
 
 import { equalBytes } from '../../../../core/base/index.ts'
@@ -21,25 +25,18 @@ import { nameKey } from '../../../office/reading/voters/names.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { uncheckedAmong } from '../../model/paper/checked.ts'
-import { copiesAmong, dateTicks, findUncopiedVoters, votingNow } from '../../model/paper/copies.ts'
+import { dateTicks, findUncopiedVoters, votingNow } from '../../model/paper/copies.ts'
 import { canJoinActs, planJoinedStrikes } from '../../model/paper/joined-acts.ts'
 import { fetchLapsed, fetchLate, findDoubleVoters, unconfirmedIn } from '../../model/paper/late.ts'
 import { type DeskElectorate, loadPaperElectorate, loadPaperPeople } from '../../model/paper/people.ts'
-import { findPeople, looksLikeCode, type RegisteredVoter } from '../../model/paper/search.ts'
+import { findPeople, type RegisteredVoter } from '../../model/paper/search.ts'
 import { countersOf, loadPaperStatus, type PaperStatus, type PaperStep } from '../../model/paper/status.ts'
 import { carryOver, hasNoPaper, pollingRecord, takesCodes } from '../../model/paper/strike.ts'
-import {
-  sourcesIn,
-  ticked,
-  tickedIn,
-  tickOf,
-  unticked,
-  waitingIn,
-  withoutSource,
-} from '../../model/paper/ticks.ts'
+import { sourcesIn, ticked, tickOf, unticked, waitingIn, withoutSource } from '../../model/paper/ticks.ts'
 import { logsIn } from '../../model/tasks/enrolment.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { type PaperFile, paperFileOf } from '../../store/paper.ts'
+import type { FormOutcome } from '../elections/election-page.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { drawOtherRoll } from '../enrolment/agreement.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -56,28 +53,31 @@ import {
   type PageContent,
   panel,
   paragraph,
-  quiet,
   remark,
   section,
-  stack,
 } from '../frame/components.ts'
-import { button, electionForm, field, hidden, rowButton } from '../frame/fields.ts'
+import { button, electionForm, hidden, rowButton } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { handoverForm } from '../frame/handover.ts'
+import { goToPage, linkLine, pageLink, submitRow } from '../frame/patterns.ts'
 import { leftText } from '../frame/time-left.ts'
-import {
-  type DeskPage,
-  type DeskPageRequest,
-  type DeskScreen,
-  linkTo,
-  type PageResponse,
-  type ScreenNotice,
-} from '../page.ts'
+import type { DeskPage, DeskPageRequest, DeskScreen, PageResponse, ScreenNotice } from '../page.ts'
 import { noRegisterHtml } from '../safekeeping/restore.ts'
-import { absentHtml, FOUND_MAX, nameHtml, type SearchResult, searchForm, voterButton } from './look-up.ts'
-import { saveFile, saveHtml, sourceHtml, sourcesHtml, takeOver, takeOverHtml } from './others.ts'
+import { saveFile, sourceHtml, sourcesHtml, takeOver, takeOverHtml } from './others.ts'
 import { hasNamelessCodes } from './paper-codes.ts'
-import { importFormHtml, mapList, previewScreen, takeList } from './paper-list.ts'
+import { importFormHtml, previewScreen, submitList } from './paper-list.ts'
 import { canRetract, lapsedHtml } from './retract.ts'
+import type { SearchResult } from './search.ts'
+import {
+  checkSearch,
+  drawMatches,
+  drawName,
+  drawSearchField,
+  drawSearchForm,
+  loadTicks,
+  nameHtml,
+  voterButton,
+} from './search.ts'
 import { rankingsHtml } from './strike.ts'
 import { searchScreen, unclearHtml } from './unclear.ts'
 
@@ -122,8 +122,9 @@ async function showPaper(
     return { ...common, notices, body: await askAboutCopy(request, election, file) }
   if (hasCountBegun(pollingRecord(election)!)) {
     const { uuid } = election
-    const search = [unclearHtml(request, uuid, file), searchForm(texts, 'paper', uuid, errors), outcome.found]
-    const late = status.step ? search : await drawLateVoters(request, election, file)
+    const late = status.step
+      ? [unclearHtml(request, uuid, file), drawSearchForm(texts, 'paper', uuid, errors), outcome.found]
+      : await drawLateVoters(request, election, file)
     return { ...common, body: [heading(texts.paper.lateTitle), late] }
   }
 
@@ -140,7 +141,7 @@ async function showPaper(
       : status.sent > 0 && paragraph(texts.paper.struck({ count: status.sent })),
     view === 'tick' && (await drawTickView(request, election, file, status, outcome)),
     view === 'take-over' && (await takeOverHtml(request, election.uuid, errors)),
-    view === 'handover' && (await saveHtml(request, election, errors)),
+    view === 'handover' && (await handoverForm(request, election, 'paper', errors)),
     drawOtherWays(texts, election, status, views),
   ]
   return { ...common, notices, body }
@@ -219,7 +220,7 @@ function drawOtherWays(
 ): PageContent {
   const t = texts.paper
   const { uuid } = election
-  const addressOf = (view: View): string => linkTo('paper', { election: uuid, view })
+  const addressOf = (view: View): string => pageLink('paper', uuid, { view })
   // Each registrar may have signed for voters that the other lacks, so files must pass both ways.
   const swaps = sent > 0 && (step === 'awaits-me' || step === 'awaits-others')
   const urgent = [...views].filter(([view]) => swaps && view !== 'tick')
@@ -235,9 +236,8 @@ function drawOtherWays(
       actions(urgent.map(([view, title]) => linkButton(addressOf(view), title, 'secondary'))),
     list([
       ...others.map(([view, title]) => link(addressOf(view), title)),
-      canTakeBack && link(linkTo('retract-strike', { election: uuid }), texts.unstrike.title),
-      recordsOf(election).some(takesUnstrikes) &&
-        link(linkTo('unstrike', { election: uuid }), texts.unstrike.agreed),
+      canTakeBack && link(pageLink('retract-strike', uuid), texts.unstrike.title),
+      recordsOf(election).some(takesUnstrikes) && link(pageLink('unstrike', uuid), texts.unstrike.agreed),
     ]),
     step && VIEW_OF_STEP[step] && details(t.mistaken, electionForm('paper', uuid, dismissal)),
   ]
@@ -301,8 +301,8 @@ async function drawTickView(
   const left = html`<span${attributesOf({ 'data-until': deadline })}>${leftText(deadline - now)}</span>`
   const isFirst = file.sent.length + file.waiting.length === 0
   const search = [
-    field({ name: 'name', label: texts.voting.name, type: 'search', more: { autocomplete: 'off' } }, errors),
-    actions(button(t.tick, 'tick', 'secondary')),
+    drawSearchField({ name: 'name', label: texts.voting.name }, errors),
+    submitRow(t.tick, 'tick', 'secondary'),
   ]
   const offersCodes = !election.papers && takesCodes(election) && (people === undefined || logsIn(snapshot))
 
@@ -318,8 +318,8 @@ async function drawTickView(
     drawWaiting(request, election, file, people),
     sourcesHtml(request, uuid, file),
     people && importFormHtml(request, uuid, errors),
-    paragraph(link(linkTo('paper-forms', { election: uuid }), texts.paperTotals.printBallot)),
-    offersCodes && paragraph(link(linkTo('paper-codes', { election: uuid }), texts.paperCodes.title)),
+    linkLine('paper-forms', uuid, texts.paperTotals.printBallot),
+    offersCodes && linkLine('paper-codes', uuid, texts.paperCodes.title),
     !provisionsOf(snapshot.slowest!.record).reconcile && remark(t.margin({ minutes: MARGIN_MINUTES })),
   ]
 }
@@ -339,13 +339,13 @@ function drawWaiting(
   const unchecked = uncheckedAmong(latest, people)
   const rows = latest.map((voter) => {
     const untick = rowButton(t.untick, t.untickName({ name: voter.name }), 'untick')
-    return stack([
+    return [
       html`<span>${nameHtml(texts, voter, unchecked.includes(voter))}</span>`,
       electionForm('paper', uuid, [hidden('voter', tickOf(voter)), untick]),
-    ])
+    ]
   })
-  const review = [linkTo('strike', { election: uuid }), t.goOn({ count: waiting.length })] as const
-  const count = linkButton(linkTo('totals', { election: uuid }), texts.elections.tasks.totals)
+  const review = [pageLink('strike', uuid), t.goOn({ count: waiting.length })] as const
+  const count = linkButton(pageLink('totals', uuid), texts.elections.tasks.totals)
 
   return section({ id: 'waiting', tabindex: '-1' }, [
     heading(t.waiting({ count: waiting.length })),
@@ -355,136 +355,158 @@ function drawWaiting(
   ])
 }
 
-async function submit(
-  request: DeskPageRequest,
-  election: DeskElection,
-  form: SubmittedForm,
-): Promise<PageResponse> {
-  const { uuid, folder, snapshot } = election
-  const goTo = linkTo('paper', { election: uuid })
-  const record = snapshot.slowest?.record
-  if (record === undefined || hasNoPaper(election) || !isRegistrar(snapshot)) return { goTo }
+async function submit(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
+  const { uuid, folder, snapshot, slowest } = election
+  if (slowest === undefined || hasNoPaper(election) || !isRegistrar(snapshot)) return undefined
+
   const does = form.text('does')
+  const address = pageLink('paper', uuid)
+  const isUntick = does.startsWith('untick')
   // The search for double votes waits until the clerk has said who voted on paper.
-  if (hasCountBegun(record) && (!snapshot.files.paper?.step || does.startsWith('untick'))) {
-    if (does !== 'twice') return { goTo }
+  if (hasCountBegun(slowest.record) && (!snapshot.files.paper?.step || isUntick)) {
+    if (does !== 'twice') return undefined
     // Reading the register asks for the passphrase, which work in the background cannot do.
     await loadPaperPeople(election)
-    await request.work.begin(goTo, (reporter) => findDoubleVoters(request, election, reporter))
-    return { goTo }
+    return void (await request.work.begin(address, (reporter) =>
+      findDoubleVoters(request, election, reporter),
+    ))
   }
+  // A tick cannot be removed while voters are being struck off.
+  if (isUntick && request.work.at(address)?.state === 'running') return undefined
+
+  const electorate = (await loadPaperElectorate(election)) ?? { people: [], absent: [] }
+  const change = async (edit: (file: PaperFile) => PaperFile): FormOutcome =>
+    void (await paperFileOf(folder).change(edit))
+  switch (does) {
+    case 'untick':
+      return change((file) => unticked(file, [form.text('voter')]))
+    case 'untick-file':
+      return change((file) => withoutSource(file, form.text('source')))
+    case 'dismiss':
+      return change((file) => ({ ...file, dismissed: form.text('counters') }))
+    case 'drop':
+      return change((file) => ticked(file, [], [form.text('unclear')]))
+    case 'carry':
+    case 'no-carry':
+      return void (await carryOver(request, election, does === 'carry', form.text('copy')))
+    case 'handover': {
+      const saved = await saveFile(request, election, form)
+      return 'errors' in saved ? showPaper(request, election, saved, does) : saved
+    }
+    case 'take-over': {
+      const errors = await takeOver(request, election, electorate, form)
+      if (errors) return showPaper(request, election, { errors }, does)
+      const joins = canJoinActs(election) && typeof (await planJoinedStrikes(request, election)) === 'object'
+      return goToPage(joins ? 'totals' : 'strike', uuid)
+    }
+  }
+
+  if (does === 'find' || does === 'tick' || form.text('voter') !== '')
+    return tickVoter(request, election, electorate, form)
+  const outcome = await submitList(request, election, electorate, form)
+  return typeof outcome === 'string'
+    ? showPaper(request, election, { errors: { list: outcome } }, 'tick')
+    : outcome
+}
+
+/** Adds the chosen voter to the waiting ones. If the form names no single voter, shows the search's matches. */
+async function tickVoter(
+  request: DeskPageRequest,
+  election: DeskElection,
+  electorate: DeskElectorate,
+  form: SubmittedForm,
+): Promise<PageResponse> {
   const { texts } = request
+  const { uuid, folder } = election
+  const { people } = electorate
+  const does = form.text('does')
   const unclear = form.text('unclear')
   const paper = paperFileOf(folder)
-  const electorate = (await loadPaperElectorate(election)) ?? { people: [], absent: [] }
-  const { people } = electorate
   // Once the desk has accepted a scanned code whose owner it does not know, the clerk can no longer tick
   // voters off by name. Unclear names from an imported list are an exception, because those voters have
   // already received a paper ballot and must be struck off.
   const isBarred = (file: PaperFile): boolean => unclear === '' && hasNamelessCodes(file, people)
   const barred = { errors: { name: texts.paperCodes.afterCodes } }
+
   const named = does === 'tick' ? await findByWholeName(election, electorate, form.text('name')) : undefined
-  const credential = named?.credential ?? form.text('voter')
   if (does === 'find' || (does === 'tick' && named === undefined)) {
-    if (isBarred(await paper.read())) return showPaper(request, election, barred, 'tick')
-    const result = await find(request, election, electorate, form)
+    const result = isBarred(await paper.read())
+      ? barred
+      : await searchVoters(request, election, electorate, form)
     return unclear === ''
       ? showPaper(request, election, result, 'tick')
       : searchScreen(texts, uuid, unclear, result)
   }
-  if (does === 'handover') {
-    const saved = await saveFile(request, election, form)
-    return 'errors' in saved ? showPaper(request, election, saved, does) : saved
-  }
-  // A tick cannot be removed while voters are being struck off.
-  if (does.startsWith('untick') && request.work.at(goTo)?.state === 'running') return { goTo }
-  if (does === 'untick') await paper.change((file) => unticked(file, [form.text('voter')]))
-  else if (does === 'untick-file') await paper.change((file) => withoutSource(file, form.text('source')))
-  else if (does === 'carry' || does === 'no-carry')
-    await carryOver(request, election, does === 'carry', form.text('copy'))
-  else if (does === 'dismiss') await paper.change((file) => ({ ...file, dismissed: form.text('counters') }))
-  else if (does === 'drop') await paper.change((file) => ticked(file, [], [unclear]))
-  else if (credential !== '') {
-    const chosen = people.filter((voter) => voter.credential === credential)
-    const ticksIn = (file: PaperFile) =>
+
+  const credential = named?.credential ?? form.text('voter')
+  const chosen = people.filter((voter) => voter.credential === credential)
+  const after = await paper.change((file) => {
+    if (isBarred(file) || chosen.length === 0) return file
+    const ticks =
       election.papers && unclear !== '' ? dateTicks(file, unclear, chosen) : votingNow(election, chosen)
-    const after = await paper.change((file) =>
-      isBarred(file) || chosen.length === 0 ? file : ticked(file, ticksIn(file), [unclear]),
-    )
-    if (isBarred(after)) return showPaper(request, election, barred, 'tick')
-    // Focus the search field for the next voter.
-    return { goTo: `${goTo}#name` }
-  } else if (does === 'take-over') {
-    const errors = await takeOver(request, election, electorate, form)
-    if (Object.keys(errors).length > 0) return showPaper(request, election, { errors }, does)
-    const joins = canJoinActs(election) && typeof (await planJoinedStrikes(request, election)) === 'object'
-    return { goTo: linkTo(joins ? 'totals' : 'strike', { election: uuid }) }
-  } else {
-    const question = await mapList(request, election, electorate, form)
-    if (question !== undefined) return question
-    const errors = await takeList(request, election, electorate, form)
-    if (Object.keys(errors).length > 0) return showPaper(request, election, { errors }, 'tick')
-  }
-  return { goTo }
+    return ticked(file, ticks, [unclear])
+  })
+  // Focus the search field for the next voter.
+  return isBarred(after)
+    ? showPaper(request, election, barred, 'tick')
+    : { goTo: `${pageLink('paper', uuid)}#name` }
 }
 
 /** Returns the voter with exactly this name, if the search finds nobody else and the voter can be ticked off. */
 async function findByWholeName(
-  { folder, snapshot }: DeskElection,
+  election: DeskElection,
   { people, absent }: DeskElectorate,
   name: string,
 ): Promise<RegisteredVoter | undefined> {
   const [voter, ...others] = findPeople(people, name)
   if (voter === undefined || others.length + findPeople(absent, name).length > 0) return undefined
 
-  const isTicked = tickedIn(await paperFileOf(folder).read(), copiesAmong(recordsOf(snapshot)))
+  const isTicked = await loadTicks(election)
   const isNamed = nameKey(voter.name) === nameKey(name)
   return isNamed && voter.revoked !== 'removed' && !isTicked(voter) ? voter : undefined
 }
 
 /** Searches for people by name, so that the clerk can select the right person and tick that person off. */
-async function find(
-  request: DeskPageRequest,
-  { uuid, folder, snapshot }: DeskElection,
+async function searchVoters(
+  { texts }: DeskPageRequest,
+  election: DeskElection,
   { people, absent }: DeskElectorate,
   form: SubmittedForm,
 ): Promise<SearchResult> {
-  const { texts } = request
   const t = texts.paper
   const name = form.text('name')
-  if (name === '') return { errors: { name: texts.voting.noName } }
-  if (looksLikeCode(name)) return { errors: { name: texts.voting.isCode } }
-  const found = findPeople(people, name)
-  const others = absentHtml(request, absent, name)
-  if (found.length === 0) return others === undefined ? { errors: { name: t.nobody } } : { found: others }
-  const file = await paperFileOf(folder).read()
-  const isTicked = tickedIn(file, copiesAmong(recordsOf(snapshot)))
-  // If a voter is ticked off only in another registrar's file, let the clerk tick the voter off here too. The
-  // imported tick would vanish if the clerk removed that file.
-  const files = sourcesIn(file)
-  const sources = new Map(waitingIn(file).map((voter) => [tickOf(voter), voter.source]))
-  const rows = found.slice(0, FOUND_MAX).map((voter) => {
-    if (voter.revoked === 'removed')
-      return html`${userText(voter.name)} ${quiet(userText(voter.about))} ${texts.spares.removed}`
+  const matches = findPeople(people, name)
+  const unregistered = findPeople(absent, name)
+  const errors = checkSearch(texts, name, matches.length + unregistered.length, t.nobody)
+  if (errors) return { errors }
+
+  const file = await paperFileOf(election.folder).read()
+  const isTicked = await loadTicks(election)
+  const mark = html`<strong>${t.isTicked}</strong>`
+  const drawRow = (voter: RegisteredVoter): PageContent => {
+    if (voter.revoked === 'removed') return [drawName(voter), texts.spares.removed]
     if (!isTicked(voter)) return voterButton(voter)
-    const mark = html`<strong>${t.isTicked}</strong>`
-    const source = sources.get(tickOf(voter))
-    if (source !== undefined) return html`${voterButton(voter)} ${mark} ${sourceHtml(texts, files, source)}`
-    return html`${userText(voter.name)} ${quiet(userText(voter.about))} ${mark}`
-  })
-  const count =
-    found.length > FOUND_MAX
-      ? texts.voting.foundMany({ count: found.length, shown: FOUND_MAX })
-      : t.found({ count: found.length })
-  return {
-    found: stack([
-      paragraph(count, { role: 'status' }),
-      found.every((voter) => voter.revoked === 'removed' || (isTicked(voter) && !sources.get(tickOf(voter))))
-        ? list(rows, 'rows')
-        : electionForm('paper', uuid, [hidden('unclear', form.text('unclear')), list(rows, 'rows')]),
-      others,
-    ]),
+    // If a voter is ticked off only in another registrar's file, let the clerk tick the voter off here too. The
+    // imported tick would vanish if the clerk removed that file.
+    const source = waitingIn(file).find((tick) => tickOf(tick) === tickOf(voter))?.source
+    return source === undefined
+      ? [drawName(voter), mark]
+      : [voterButton(voter), mark, sourceHtml(texts, sourcesIn(file), source)]
   }
+
+  const found = [
+    matches.length > 0 &&
+      electionForm('paper', election.uuid, [
+        hidden('unclear', form.text('unclear')),
+        drawMatches(texts, matches, drawRow, t.found({ count: matches.length })),
+      ]),
+    // Without this note, the clerk might take a namesake for a person who is on the list, but in no register.
+    unregistered.length > 0 && [
+      paragraph(t.absentStory, { role: 'status' }),
+      drawMatches(texts, unregistered, drawName),
+    ],
+  ]
+  return { found }
 }
 
 /** Shows, after the closing, the voters who were not struck off in time. */
@@ -504,11 +526,7 @@ async function drawLateVoters(
   if (!late) return panel(texts.errors['no-peer'])
 
   const count = late.length
-  const form = electionForm(
-    'paper',
-    election.uuid,
-    actions(button(count ? t.lookTwice : texts.continue, 'twice')),
-  )
+  const form = electionForm('paper', election.uuid, submitRow(count ? t.lookTwice : texts.continue, 'twice'))
   if (count === 0) return [paragraph(t.allDone), !twice && unconfirmedIn(election, file).length > 0 && form]
   if (twice === undefined) return [lead(t.late({ count })), form]
   if (twice.length === 0) return paragraph(t.noneTwice)

@@ -2,7 +2,6 @@
 
 import { canStrikeVotersOff } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/format/html.ts'
 import type { StrikePlan } from '../../../office/plans/voters/strike.ts'
 import { canStrikesLapse } from '../../../office/register/codes/older-elections.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -12,11 +11,13 @@ import { planTickRetraction, signTickRetraction } from '../../model/paper/strike
 import { tickOf } from '../../model/paper/ticks.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, lead, link, linkButton, paragraph, stack } from '../frame/components.ts'
-import { button, choices, electionForm } from '../frame/fields.ts'
+import type { PageContent } from '../frame/components.ts'
+import { lead, linkButton, paragraph } from '../frame/components.ts'
+import { choices, electionForm } from '../frame/fields.ts'
+import { linkLine, pageLink, submitRow } from '../frame/patterns.ts'
 import { type SigningView, signingPage } from '../frame/signing.ts'
-import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
-import { nameHtml } from './look-up.ts'
+import type { DeskPage, DeskPageRequest, PageResponse } from '../page.ts'
+import { nameHtml } from './search.ts'
 
 const PATH = 'retract-strike'
 
@@ -34,13 +35,13 @@ export function canRetract(election: DeskElection): boolean {
 }
 
 /** Offers to sign lapsed strikes again, or to take one back. */
-export function lapsedHtml({ unstrike: t }: Texts, election: string): Html {
-  return stack([
+export function lapsedHtml({ unstrike: t }: Texts, uuid: string): PageContent {
+  return [
     paragraph(t.lapsed),
-    paragraph(linkButton(linkTo('strike', { election, again: 'yes' }), t.again)),
+    paragraph(linkButton(pageLink('strike', uuid, { again: 'yes' }), t.again)),
     paragraph(t.byOthers),
-    paragraph(link(linkTo(PATH, { election }), t.title)),
-  ])
+    linkLine(PATH, uuid, t.title),
+  ]
 }
 
 async function showRetraction(
@@ -51,7 +52,7 @@ async function showRetraction(
   const { texts } = request
   const { uuid } = election
   const t = texts.unstrike
-  const next = linkTo('paper', { election: uuid })
+  const next = pageLink('paper', uuid)
   const frame = { title: t.title, back: [next, texts.paper.title] as const }
   const voters = canRetract(election) ? await fetchUnfinished(request, election) : []
   if (voters.length === 0) return { ...frame, body: paragraph(t.none) }
@@ -60,10 +61,7 @@ async function showRetraction(
   if (voter === undefined) {
     const errors = form ? { voter: t.who } : {}
     const options = voters.map((tick) => ({ value: tickOf(tick), text: nameHtml(texts, tick, false) }))
-    const fields = [
-      choices({ name: 'voter', legend: t.who, options }, errors),
-      actions(button(texts.continue)),
-    ]
+    const fields = [choices({ name: 'voter', legend: t.who, options }, errors), submitRow(texts.continue)]
     return { ...frame, errors, body: electionForm(PATH, uuid, fields) }
   }
 

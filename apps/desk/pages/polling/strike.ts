@@ -1,9 +1,15 @@
-/** The page that signs the strikes of all ticked-off voters, and with `again=yes` the unfinished ones. */
+/**
+ * The page that signs the strikes of all voters who wait on the page `paper.ts`, and with `again=yes` the
+ * unfinished ones.
+ *
+ * The page and its form run the same function. It plans the strikes from the desk's ticks, and passes the plan to
+ * `signingPage`. That function shows the plan with its hash. When the form comes back with the hash of the same plan,
+ * it unlocks the registrar's key and calls the view's `sign`, which sends the strikes and records them as sent.
+ */
 
 import { isNumbers } from '../../../../core/election/index.ts'
 import { type ElectionRecord, registrarsOf, undecidedStrikes } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { textOf } from '../../../office/diagnostics/message.ts'
 import { type Html, userText } from '../../../office/format/html.ts'
 import { takesPaperRankings } from '../../../office/reading/ballots/paper-figures.ts'
 import { requestDeadline } from '../../../office/reading/chain/requests.ts'
@@ -13,12 +19,13 @@ import { planTicks, signTicks, type TicksPlan, untickUnchecked } from '../../mod
 import { paperFileOf } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, facts, heading, list, paragraph } from '../frame/components.ts'
-import { button, hiddenFields, postForm } from '../frame/fields.ts'
+import { facts, heading, list, paragraph } from '../frame/components.ts'
+import { hiddenFields, postForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { answerButtons, drawMessage, pageLink } from '../frame/patterns.ts'
 import { type SigningView, signingPage } from '../frame/signing.ts'
-import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
-import { nameHtml } from './look-up.ts'
+import type { DeskPage, DeskPageRequest, PageResponse } from '../page.ts'
+import { nameHtml } from './search.ts'
 
 export const strikePage: DeskPage = electionPage({
   path: 'strike',
@@ -36,7 +43,7 @@ async function showStrikes(
   const t = texts.paper
   const isAgain = (form?.text('again') ?? request.query.again) === 'yes'
   const fields = { election: election.uuid, ...(isAgain && { again: 'yes' }) }
-  const next = linkTo('paper', { election: election.uuid })
+  const next = pageLink('paper', election.uuid)
 
   const trust = form?.text('trust') ?? ''
   if (trust === 'no') await untickUnchecked(election)
@@ -53,10 +60,11 @@ async function showStrikes(
   // The network does not say who has named whom, so only the first signer knows who must follow.
   const isFirst =
     records.every((record) => undecidedStrikes(record) === 0) && !ticks.some(({ source }) => source)
-  const [registrars, count] = [registrarsOf(records[0]!), records[0]!.draft.registrarThreshold]
+  const first = records[0]!
+  const count = first.draft.registrarThreshold
   const deadline = requestDeadline('strikes', records)
   const format = formatOf(texts)
-  const signers = userText(format.names(registrars.map(election.snapshot.nameOf)))
+  const signers = userText(format.names(registrarsOf(first).map(election.snapshot.nameOf)))
 
   const view: SigningView<TicksPlan> = {
     ...common,
@@ -72,7 +80,7 @@ async function showStrikes(
         ]),
     ],
     more: unclear.length > 0 && paragraph(t.unclearLeft({ count: unclear.length })),
-    signatures: isFirst ? signaturesOf(records[0]!, [], deadline) : undefined,
+    signatures: isFirst ? signaturesOf(first, [], deadline) : undefined,
     canBeUndone: plan.canBeUndone,
     button: t.strike({ count: ticks.length }),
     path: 'strike',
@@ -93,13 +101,15 @@ export function rankingsHtml(texts: Texts, record: ElectionRecord): Html | undef
 }
 
 /** Asks whether the clerk relies on the names that this desk cannot check. */
-function askForTrust({ paper: t, tag }: Texts, fields: Readonly<Record<string, string>>): Html {
-  const answer = (value: string, text: string): Html =>
-    button(text, undefined, 'secondary', { name: 'trust', value })
+function askForTrust(texts: Texts, fields: Readonly<Record<string, string>>): Html {
+  const t = texts.paper
   return postForm('strike', [
     hiddenFields(fields),
-    paragraph(textOf((all) => all.uncheckedNames, tag)),
+    drawMessage(texts, (words) => words.uncheckedNames),
     heading(t.trustQuestion),
-    actions(answer('no', t.noTrust), answer('yes', t.trust)),
+    answerButtons('trust', [
+      [t.noTrust, 'no'],
+      [t.trust, 'yes'],
+    ]),
   ])
 }

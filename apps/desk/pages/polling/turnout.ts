@@ -6,10 +6,11 @@ import { formatOf } from '../frame/format.ts'
 /** Formats the turnout, for example as `1,204 of 2,320 voters (51.9%)`. */
 export function turnoutText(texts: Texts, { electronic, paper, voters }: TurnoutSummary): string {
   const voted = electronic + paper
-  const percent = formatOf(texts).share(voted, voters)
+  const { share, number } = formatOf(texts)
+  const percent = share(voted, voters)
   return texts.voting.share({
-    part: formatOf(texts).number(voted),
-    whole: formatOf(texts).number(voters),
+    part: number(voted),
+    whole: number(voters),
     percent,
     hasPercent: percent !== '',
   })

@@ -11,7 +11,7 @@ import { recordsOf } from '../../model/members.ts'
 import { loadBoxes } from '../../model/paper/boxes.ts'
 import { uncheckedAmong } from '../../model/paper/checked.ts'
 import { loadPaperPeople } from '../../model/paper/people.ts'
-import { findPeople, looksLikeCode } from '../../model/paper/search.ts'
+import { findPeople } from '../../model/paper/search.ts'
 import { paperVoterOf } from '../../model/paper/strike.ts'
 import { tickOf } from '../../model/paper/ticks.ts'
 import { loadKnownVoters, signUnstrike, votersOfRequest } from '../../model/paper/unstrike.ts'
@@ -22,10 +22,11 @@ import { pendingRequestsFor, signingAt } from '../ending/parts.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { facts, list, type PageContent, paragraph } from '../frame/components.ts'
 import { electionForm } from '../frame/fields.ts'
+import { pageLink } from '../frame/patterns.ts'
 import { type SigningView, signingPage } from '../frame/signing.ts'
-import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
+import type { DeskPage, DeskPageRequest, FieldErrors, PageResponse } from '../page.ts'
 import { noRegisterHtml } from '../safekeeping/restore.ts'
-import { FOUND_MAX, nameHtml, searchForm, voterButton } from './look-up.ts'
+import { checkSearch, drawMatches, drawSearchForm, nameHtml, voterButton } from './search.ts'
 
 const PATH = 'unstrike'
 
@@ -53,23 +54,21 @@ async function showUnstrike(
   const showSearch = (errors: FieldErrors, found?: PageContent): PageResponse => ({
     title: t.agreed,
     errors,
-    body: [paragraph(t.who), searchForm(texts, PATH, uuid, errors), found],
+    body: [paragraph(t.who), drawSearchForm(texts, PATH, uuid, errors), found],
   })
   if (form === undefined) return showSearch({})
+
   const known = await loadKnownVoters(election)
-  const voter = known.find((one) => tickOf(one) === form.text('voter'))
+  const voter = known.find((person) => tickOf(person) === form.text('voter'))
   if (voter === undefined) {
     const name = form.text('name')
-    if (name === '' || looksLikeCode(name))
-      return showSearch({ name: texts.voting[name ? 'isCode' : 'noName'] })
-    const found = findPeople(known, name)
-    if (found.length === 0) return showSearch({ name: texts.voting.nobody })
-    const rows = found.slice(0, FOUND_MAX).map((one) => voterButton({ ...one, credential: tickOf(one) }))
-    return showSearch({}, [
-      found.length > FOUND_MAX &&
-        paragraph(texts.voting.foundMany({ count: found.length, shown: FOUND_MAX })),
-      electionForm(PATH, uuid, list(rows, 'rows')),
-    ])
+    const matches = findPeople(known, name)
+    const errors = checkSearch(texts, name, matches.length, texts.voting.nobody)
+    if (errors) return showSearch(errors)
+    const rows = drawMatches(texts, matches, (person) =>
+      voterButton({ ...person, credential: tickOf(person) }),
+    )
+    return showSearch({}, electionForm(PATH, uuid, rows))
   }
 
   const fields = { voter: tickOf(voter) }
@@ -161,7 +160,7 @@ async function showSigning(
     canBeUndone: true,
     button: texts.plans.sign,
     sign: (approved, session) => signUnstrike(election, voters, approved, session),
-    next: linkTo('election', { election: election.uuid }),
+    next: pageLink('election', election.uuid),
   }
   return signingPage(request, page, form)
 }

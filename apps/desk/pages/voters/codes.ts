@@ -9,13 +9,7 @@ import type { ApprovedSession } from '../../../office/signing/plan.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { ownRecord } from '../../model/members.ts'
 import { partNames } from '../../model/safekeeping/registers.ts'
-import {
-  type ClerkTask,
-  hasCodesElsewhere,
-  mayMakeCodes,
-  othersRolls,
-  tasksOf,
-} from '../../model/tasks/index.ts'
+import { findTask, hasCodesElsewhere, mayMakeCodes, othersRolls } from '../../model/tasks/index.ts'
 import { useList } from '../../model/voters/code-sets.ts'
 import { hasCodesFor, planCodes, publishCodes, publishedRolls } from '../../model/voters/codes.ts'
 import { partsOf, readPart } from '../../model/voters/comparison.ts'
@@ -26,9 +20,11 @@ import type { StoredList } from '../../store/election.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { details, type PageContent, paragraph } from '../frame/components.ts'
+import { savedFile } from '../frame/downloads.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { handoverDownload, handoverForm } from '../frame/handover.ts'
-import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
+import { pageLink } from '../frame/patterns.ts'
+import type { DeskPage, DeskPageRequest, FieldErrors, PageResponse } from '../page.ts'
 import { backupForm } from '../safekeeping/backup.ts'
 import { outcomeHtml, problemsOf, rollSigningPage } from './signing.ts'
 import { tableLinks } from './table.ts'
@@ -38,31 +34,23 @@ export const codesPage: DeskPage = electionPage({
   show,
   actions: { handover },
   submit: async (request, election, form) =>
-    taskOf(election)?.state === 'todo' || mayMakeCodes(election.snapshot)
+    findTask(election.snapshot, 'codes')?.state === 'todo' || mayMakeCodes(election.snapshot)
       ? codesSigning(request, election, form)
       : undefined,
   // Bypass the cache, because the same registrar may have made the codes at another desk a moment ago.
   readsAnew: true,
 })
 
-const TYPES: Readonly<Record<string, string>> = {
-  'roll.json': 'application/json',
-  'register.csv': 'text/csv; charset=utf-8',
-}
-
 /** Serves the roll without encryption. With the `register` query parameter, serves its register instead. */
 export const rollPage: DeskPage = electionPage({
   path: 'roll',
   show: async (request, election) => {
     if (election.snapshot.files.roll === undefined) return unknownElection(request)
+
     const name = partNames(election).at(request.query.register === undefined ? 0 : -1)!
-    return { content: await readPart(election, name), type: TYPES[name] ?? 'application/zip', saveAs: name }
+    return savedFile(name, await readPart(election, name), name.split('.')[1] as 'json' | 'csv' | 'zip')
   },
 })
-
-function taskOf({ snapshot }: DeskElection): ClerkTask | undefined {
-  return tasksOf(snapshot).find(({ id }) => id === 'codes')
-}
 
 async function show(
   request: DeskPageRequest,
@@ -71,28 +59,23 @@ async function show(
 ): Promise<PageResponse> {
   const { codes: t, elections } = request.texts
   const { snapshot, members } = election
-  const task = taskOf(election)
+  const task = findTask(snapshot, 'codes')
   if (task?.state === 'todo') return codesSigning(request, election)
+
   const isOwn = task?.state === 'done' && snapshot.files.roll !== undefined
-  const hasFile = isOwn && members[0]!.record.draft.registrars.length > 1
   const standing = isOwn ? request.texts.compare.done : t.ofOthers({ name: nameMaker(election) })
   const obstacle = task?.obstacle ?? (hasCodesElsewhere(snapshot) ? 'other-desk' : undefined)
   const text = obstacle ? elections.obstacles[obstacle] : standing
+  const todo = isOwn && [
+    members[0]!.record.draft.registrars.length > 1 &&
+      (await handoverForm(request, election, 'codes', errors)),
+    backupForm(request, election),
+  ]
 
   return {
     title: t.title,
     errors,
-    body: [
-      outcomeHtml(
-        request,
-        election,
-        text,
-        hasFile
-          ? [await handoverForm(request, election, 'codes', errors), backupForm(request, election)]
-          : isOwn && backupForm(request, election),
-      ),
-      takeoverHtml(request, election),
-    ],
+    body: [outcomeHtml(request, election, text, todo), takeoverHtml(request, election)],
   }
 }
 
@@ -157,7 +140,7 @@ export async function codesSigning(
     button: hasCodesFor(election, voters) ? t.goOn : begin,
     path: offered ? 'voters' : 'codes',
     fields: offered ? { does: 'take', seen: form!.text('seen') } : {},
-    next: linkTo('codes', { election: uuid }),
+    next: pageLink('codes', uuid),
     sign: async (_: unknown, session: ApprovedSession) => {
       // Store the list first. If the roll cannot be replaced, the clerk needs it to check another registrar's roll.
       if (offered) await useList(folder, offered)

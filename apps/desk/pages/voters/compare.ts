@@ -17,29 +17,14 @@ import { namesMaker } from '../../model/voters/maker.ts'
 import { planFrom } from '../../model/voters/rolls.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import {
-  actions,
-  countedLines,
-  details,
-  facts,
-  lead,
-  linkButton,
-  list,
-  paragraph,
-} from '../frame/components.ts'
+import { countedLines, details, facts, lead, list, paragraph } from '../frame/components.ts'
 import { codeOf } from '../frame/errors.ts'
-import { button, choices, electionFileForm, field } from '../frame/fields.ts'
+import { choices, electionFileForm, field } from '../frame/fields.ts'
 import { handoverParts } from '../frame/handover.ts'
+import { buttonLine, pageLink, submitRow, toOptions } from '../frame/patterns.ts'
 import { PLAN_FIELD } from '../frame/signing.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
-import {
-  type DeskPage,
-  type DeskPageRequest,
-  type DeskScreen,
-  type FieldErrors,
-  linkTo,
-  type PageResponse,
-} from '../page.ts'
+import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
 import { takeoverHtml } from './codes.ts'
 import { plainFields, plainParts } from './plain-parts.ts'
 import { outcomeHtml, problemsOf, rollSigningPage } from './signing.ts'
@@ -90,7 +75,7 @@ async function show(
       signers: standing.signers,
       button: texts.enrolment.signTitle,
       path: 'compare',
-      back: [linkTo('compare', { election: election.uuid, file: 'other' }), texts.voters.other],
+      back: [pageLink('compare', election.uuid, { file: 'other' }), texts.voters.other],
       sign: (approved, session) => signCompared(request, election, compared, approved, session),
     },
     form,
@@ -113,12 +98,14 @@ async function askForFile(
     const isSigned = rolls[0]?.signers.some((key) => equalBytes(key, snapshot.registrar!)) === true
     return { ...common, body: outcomeHtml(request, election, isSigned ? t.done : t.notNeeded) }
   }
-  const listButton = linkButton(linkTo('voters', { election: uuid }), texts.elections.tasks.voters)
   if (progress.voters === undefined)
-    return { ...common, body: [paragraph(t.listFirst), paragraph(listButton)] }
+    return {
+      ...common,
+      body: [paragraph(t.listFirst), buttonLine('voters', uuid, texts.elections.tasks.voters)],
+    }
 
   const publisher = rolls.map((roll) => snapshot.nameOf(roll.publisher)).join(' / ')
-  const pageUrl = linkTo('compare', { election: uuid })
+  const pageUrl = pageLink('compare', uuid)
   const trust = papers ? undefined : askForTrust(request, pageUrl)
   return {
     ...common,
@@ -130,7 +117,7 @@ async function askForFile(
         field({ name: 'file', label: texts.registrarFile, type: 'file' }, errors),
         plainFields(request, election, errors, trust),
         await unlockField(request, 'registrar', errors),
-        actions(button(comparing === 'sign' ? t.open : t.keep)),
+        submitRow(comparing === 'sign' ? t.open : t.keep),
       ]),
       takeoverHtml(request, election),
     ],
@@ -150,10 +137,8 @@ function hasLapsed({ snapshot, progress, slowest }: DeskElection): boolean {
  */
 function askForTrust({ texts: { compare: t }, work }: DeskPageRequest, pageUrl: string): Html | undefined {
   if (codeOf(work.at(pageUrl)?.error) !== 'register-unproven') return undefined
-  const options = [
-    { value: 'yes', text: t.trust },
-    { value: 'no', text: t.noTrust },
-  ]
+
+  const options = toOptions(['yes', 'no'], { yes: t.trust, no: t.noTrust })
   return choices({ name: 'trust', legend: t.trustQuestion, options })
 }
 
@@ -187,7 +172,7 @@ async function submit(
   if ('errors' in files) return askForFile(request, election, files.errors)
 
   const unproven = form.text('trust') === 'yes' ? 'trust' : 'refuse'
-  await request.work.begin(linkTo('compare', { election: election.uuid }), (reporter) =>
+  await request.work.begin(pageLink('compare', election.uuid), (reporter) =>
     compareParts(request, election, { ...files, ...opened, unproven }, reporter),
   )
   return undefined

@@ -6,8 +6,9 @@ import type { DeskElection } from '../../model/load-election.ts'
 import { ownRecord } from '../../model/members.ts'
 import { settleEarlierPaper } from '../../model/paper/strike.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, paragraph } from '../frame/components.ts'
-import { button, hiddenFields, postForm } from '../frame/fields.ts'
+import { paragraph } from '../frame/components.ts'
+import { hiddenFields, postForm } from '../frame/fields.ts'
+import { answerButtons } from '../frame/patterns.ts'
 import { type SigningView, signingPage } from '../frame/signing.ts'
 import type { DeskPageRequest, PageResponse } from '../page.ts'
 
@@ -46,12 +47,13 @@ export function earlierPaperPrompt(
   { title, path, fields }: Pick<SigningView<ActPlan>, 'title' | 'path' | 'fields'>,
   count: number,
 ): PageResponse {
-  const answer = (value: string, text: string) =>
-    button(text, undefined, 'secondary', { name: 'carry', value })
   const body = postForm(path, [
     hiddenFields(fields),
     paragraph(texts.ending.carryQuestion({ count })),
-    actions(answer('yes', texts.paper.carry), answer('no', texts.paper.noCarry)),
+    answerButtons('carry', [
+      [texts.paper.carry, 'yes'],
+      [texts.paper.noCarry, 'no'],
+    ]),
   ])
   return { title, body }
 }

@@ -10,11 +10,12 @@ import { nameKey } from '../../../office/reading/voters/names.ts'
 import { haveSameVotes } from '../../../office/reading/voters/scale.ts'
 import type { ListedVoter, VoterList } from '../../../office/reading/voters/voter-list.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { viewList } from '../../model/voters/list.ts'
+import { loadAcceptedList } from '../../model/voters/list.ts'
 import { keepsOldAddresses, matchByName } from '../../model/voters/newer-addresses.ts'
-import { block, facts, largePanel, link, paragraph } from '../frame/components.ts'
+import type { LabelledValue } from '../frame/components.ts'
+import { block, facts, largePanel, paragraph } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'
-import { linkTo } from '../page.ts'
+import { linkLine, paragraphs } from '../frame/patterns.ts'
 
 /** Maximum number of names shown for each kind of difference. */
 const NAMES_SHOWN = 100
@@ -25,8 +26,11 @@ const NAMES_SHOWN = 100
  */
 export function outdatedListHtml({ elections }: Texts, { uuid, progress }: DeskElection): Html | undefined {
   if (progress.newerVoters === undefined) return undefined
-  const toVoters = link(linkTo('voters', { election: uuid }), elections.outdatedLink)
-  return block({}, [paragraph(elections.outdatedList, { class: 'effect' }), paragraph(toVoters)])
+
+  return block({}, [
+    paragraph(elections.outdatedList, { class: 'effect' }),
+    linkLine('voters', uuid, elections.outdatedLink),
+  ])
 }
 
 /**
@@ -38,28 +42,43 @@ export async function outdatedPeopleHtml(
   { uuid, folder, progress, snapshot }: DeskElection,
   { voters: accepted, address }: VoterList,
 ): Promise<Html | undefined> {
-  if (progress.newerVoters === undefined) return undefined
-  const { list } = await viewList(folder, progress.newerVoters)
-  if (!list.ok) return undefined
-  const newest = list.value.voters
+  const list = await loadAcceptedList(folder, { ...progress, voters: progress.newerVoters })
+  if (list === undefined) return undefined
+
   const t = texts.elections
-  const some = (names: readonly string[]): string => {
-    const shown = formatOf(texts).names(names.slice(0, NAMES_SHOWN))
-    return names.length === 0 ? '0' : `${names.length}: ${shown}${names.length > NAMES_SHOWN ? ', …' : ''}`
-  }
+  const newest = list.voters
   const { changed, shared } = compareSharedNames(accepted, newest)
-  const people = facts([
-    [t.onlyNewest, some(findExtraNames(newest, accepted))],
-    [t.onlyAccepted, some(findExtraNames(accepted, newest))],
-    [texts.voters.changed, some(changed)],
-    [t.sharedNames, some(shared)],
+  const people = drawNameCounts(texts, NAMES_SHOWN, [
+    [t.onlyNewest, findExtraNames(newest, accepted)],
+    [t.onlyAccepted, findExtraNames(accepted, newest)],
+    [texts.voters.changed, changed],
+    [t.sharedNames, shared],
   ])
-  const addresses = keepsOldAddresses(address, list.value.address) ? [t.oldAddresses] : []
+
   const hasSpares = snapshot.slowest && provisionsOf(snapshot.slowest.record).spares !== undefined
-  const advice = hasSpares ? [t.outdatedHelp[1]!, texts.spares.outdated] : t.outdatedHelp
-  const help = [...addresses, ...advice].map((text) => paragraph(text))
-  const remedy = hasSpares && paragraph(link(linkTo('spares', { election: uuid }), texts.spares.title))
-  return largePanel([paragraph(t.outdatedList), people, ...help, remedy])
+  return largePanel([
+    paragraph(t.outdatedList),
+    facts(people),
+    keepsOldAddresses(address, list.address) && paragraph(t.oldAddresses),
+    paragraphs(hasSpares ? [t.outdatedHelp[1]!, texts.spares.outdated] : t.outdatedHelp),
+    hasSpares && linkLine('spares', uuid, texts.spares.title),
+  ])
+}
+
+/** Says for each label how many names it has, followed by the first `max` of them. */
+export function drawNameCounts(
+  texts: Texts,
+  max: number,
+  groups: readonly (readonly [string, readonly string[]])[],
+): readonly LabelledValue[] {
+  return groups.map(([label, names]) => [
+    label,
+    [
+      names.length,
+      names.length > 0 ? [': ', formatOf(texts).names(names.slice(0, max))] : '',
+      names.length > max ? ', …' : '',
+    ],
+  ])
 }
 
 /**

@@ -5,8 +5,9 @@
 
 import { votesText } from '../../../../client/format/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
-import { type Html, type HtmlPart, html, userText } from '../../../office/format/html.ts'
+import { type Html, html, userText } from '../../../office/format/html.ts'
 import { formatAddressLines, isPrinted } from '../../../office/reading/voters/addresses/address.ts'
 import { VOTER_MAPPING } from '../../../office/reading/voters/mapping.ts'
 import { findFinerScale, requiredScale, statedScale } from '../../../office/reading/voters/scale.ts'
@@ -18,39 +19,32 @@ import { votesWithoutExchange } from '../../../office/register/rolls/exchange/we
 import { allot, audienceColumns } from '../../../office/register/rolls/series/allot.ts'
 import { followVoters } from '../../model/draft-editing.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { type ElectionSnapshot, findTask, isCosigned, mayReplaceRoll } from '../../model/tasks/index.ts'
+import { findTask, isCosigned, mayReplaceRoll } from '../../model/tasks/index.ts'
 import { useList } from '../../model/voters/code-sets.ts'
-import { differencesOf, hasList, viewList } from '../../model/voters/list.ts'
+import { differencesOf, hasList, loadAcceptedList } from '../../model/voters/list.ts'
 import { rememberColumns } from '../../model/voters/mapping.ts'
 import { offerList } from '../../model/voters/offer.ts'
 import { adoptIfFitting } from '../../model/voters/stored-register.ts'
 import { wardColumns } from '../../model/voters/wards.ts'
 import { stepLink } from '../draft/steps.ts'
+import type { FormOutcome } from '../elections/election-page.ts'
 import { electionPage, type FormAction } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
+import type { PageContent } from '../frame/components.ts'
 import {
   actions,
   countedLines,
   facts,
   heading,
-  type LabelledValue,
   lead,
   linkButton,
   panelOf,
   paragraph,
-  stack,
-  table,
 } from '../frame/components.ts'
-import { button, electionFileForm, electionForm, hidden } from '../frame/fields.ts'
+import { electionFileForm, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import {
-  type DeskPage,
-  type DeskPageRequest,
-  type DeskScreen,
-  type FieldErrors,
-  linkTo,
-  type PageResponse,
-} from '../page.ts'
+import { buttonLine, pageLink, submitRow } from '../frame/patterns.ts'
+import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
 import { allotmentHtml } from '../series/parts.ts'
 import { codesSigning } from './codes.ts'
 import { meaningsHtml, shortened } from './mapping/columns.ts'
@@ -65,8 +59,8 @@ import {
   waysBack,
 } from './mapping/steps.ts'
 import { warningTexts } from './mapping/warnings.ts'
-import { outdatedPeopleHtml } from './outdated-list.ts'
-import { tableLinks } from './table.ts'
+import { drawNameCounts, outdatedPeopleHtml } from './outdated-list.ts'
+import { drawColumns, tableLinks } from './table.ts'
 
 export const votersPage: DeskPage = electionPage({
   path: 'voters',
@@ -89,44 +83,46 @@ async function showVoters(
   const { uuid, progress, folder } = election
   const t = texts.voters
   const { offered, voters } = progress
+
   if (offered !== undefined && !isFixed(election)) {
     const current = await importOf(request, election, 'voters', offered)
-    if (current.ready === undefined) return mappingScreen(current, errors)
-    const scale = findLackingScale(election, current.ready)
+    const { ready } = current
+    if (ready === undefined) return mappingScreen(current, errors)
+    const scale = findLackingScale(election, ready)
     if (scale !== undefined) return refuseFineVotes(current, scale)
-    const earlier =
-      voters && (await hasList(folder, voters)) ? (await viewList(folder, voters)).list : undefined
-    const preview = drawPreview(
-      current,
-      current.ready,
-      await findWardHeadings(election, current.ready),
-      earlier?.ok ? earlier.value : undefined,
-    )
-    return { title: t.isRight, errors, body: [preview, waysBack(current)] }
+    return { title: t.isRight, errors, body: [await drawPreview(current, ready), waysBack(current)] }
   }
-  if (voters === undefined) return { title: t.title, errors, body: drawUpload(request, uuid, errors) }
+
+  const upload = electionFileForm('voters', uuid, [
+    listFields(texts, errors),
+    submitRow(texts.continue, 'bring'),
+  ])
+  if (voters === undefined) return { title: t.title, errors, body: upload }
   if (!(await hasList(folder, voters)))
     return { title: t.title, errors, body: paragraph(texts.elections.obstacles['no-voters']) }
-  const { list } = await viewList(folder, voters)
+
   // A registrar that has made no codes may change its list of voters even after a roll is accepted. Until
   // voting opens, it can compare the new list with that roll's register.
   const areMade = isFixed(election) || (election.acceptedRoll && !mayFixRegister(election.slowest!.record))
-  if (!areMade && (request.query.newer !== undefined || errors.list !== undefined)) {
-    const back = [linkTo('voters', { election: uuid }), texts.back] as const
-    return { title: t.replace, back, errors, body: drawUpload(request, uuid, errors) }
-  }
+  if (!areMade && (request.query.newer !== undefined || errors.list !== undefined))
+    return { title: t.replace, back: [pageLink('voters', uuid), texts.back], errors, body: upload }
+
+  const list = await loadAcceptedList(folder, progress)
   return {
     title: t.title,
     errors,
     body: [
       lead(t.taken({ count: voters.voters })),
-      list.ok && (await outdatedPeopleHtml(texts, election, list.value)),
-      list.ok && [drawSample(request, list.value), tableLinks(texts, uuid, list.value)],
+      list && [
+        await outdatedPeopleHtml(texts, election, list),
+        drawSample(texts, list),
+        tableLinks(texts, uuid, list),
+      ],
       areMade
         ? paragraph(t.isFixed)
         : actions(
-            linkButton(findDraftStep(election) ?? linkTo('election', { election: uuid }), texts.continue),
-            linkButton(linkTo('voters', { election: uuid, newer: 'yes' }), t.replace, 'secondary'),
+            linkButton(findDraftStep(election) ?? pageLink('election', uuid), texts.continue),
+            linkButton(pageLink('voters', uuid, { newer: 'yes' }), t.replace, 'secondary'),
           ),
     ],
   }
@@ -154,17 +150,10 @@ function refuseFineVotes(current: ListImport, scale: bigint): DeskScreen {
     body: [
       paragraph(html`${words.line({ number: lines[index]! })} ${userText(name)} (${typedWeight})`),
       panelOf([t.votes.tooFine({ field: decision.weightScale.label, scale: `${scale}` })]),
-      paragraph(linkButton(linkTo('changes', { election: current.election.uuid }), plans.title, 'secondary')),
+      buttonLine('changes', current.election.uuid, plans.title, 'secondary'),
       waysBack(current),
     ],
   }
-}
-
-function drawUpload({ texts }: DeskPageRequest, uuid: string, errors: FieldErrors): Html {
-  return electionFileForm('voters', uuid, [
-    listFields(texts, errors),
-    actions(button(texts.continue, 'bring')),
-  ])
 }
 
 /** Returns the columns that decide the ballot papers. Until a draft names one, a sole candidate counts. */
@@ -184,62 +173,46 @@ async function findWardHeadings(
 const ROWS_SHOWN = 6
 const NAMES_SHOWN = 8
 
-function drawPreview(
-  { request, election, digest }: ListImport,
+/** Draws the voters as the desk has read them, with all warnings, and the button that accepts the list. */
+async function drawPreview(
+  { request: { texts }, election, digest }: ListImport,
   list: VoterList,
-  wards: readonly string[],
-  earlier?: VoterList,
-): Html {
-  const { texts } = request
+): Promise<PageContent> {
   const t = texts.voters
+  const { uuid, folder, progress, papers } = election
   const { voters, leftOut, layout, isWeighted, weightScale } = list
+  const format = formatOf(texts)
   const votes = voters.reduce((sum, { weight }) => sum + weight, 0n)
-  const total = votesText(votes, weightScale, formatOf(texts))
   const foreignNames = [
     ...new Set(voters.map(({ name }) => name).filter((name) => /[^\0-\x7f]/.test(name))),
   ].slice(0, 3)
-  const warning = isWeighted
-    ? weightWarning(weightReport(voters.map(({ weight }) => weight)), weightScale)
-    : undefined
-  const exchanges = (election.snapshot.exchanges ?? []).flatMap(
-    ({ record }) => exchangeIn(record.draft.questions) ?? [],
-  )
-  const unexchanged = votesWithoutExchange(
-    exchanges,
-    voters,
-    election.slowest && statedScale(election.slowest.record),
-  )
-  const doubts = [
-    ...listWarnings(list),
-    ...checkPostalAddresses(list, true),
-    ...(warning ? [warning] : []),
-  ].map((doubt) => textOf(doubt, texts.tag))
-  if (unexchanged.length > 0) doubts.push(texts.enrolment.noExchange({ votes: unexchanged.join(', ') }))
-  const cells = Object.fromEntries(
-    list.otherColumns.map((heading, i) => [heading, voters[0]!.others?.[i] ?? '']),
-  )
+
+  const first = voters[0]!
+  const cells = Object.fromEntries(list.otherColumns.map((heading, i) => [heading, first.others?.[i] ?? '']))
   const addressLines = formatAddressLines(
-    voters[0]!.name,
+    first.name,
     list.address,
     cells,
-    election.progress.letters?.language ?? texts.tag,
+    progress.letters?.language ?? texts.tag,
   )
-  const series = election.papers?.series
-  const allotment = series && allot(series, list)
+
+  const wards = await findWardHeadings(election, list)
+  const allotment = papers && allot(papers.series, list)
+  const earlier = await loadAcceptedList(folder, progress)
   const differences = earlier && differencesOf(earlier.voters, voters)
-  const some = (names: readonly string[]): HtmlPart =>
-    names.length === 0
-      ? 0
-      : [
-          names.length,
-          ': ',
-          formatOf(texts).names(names.slice(0, NAMES_SHOWN)),
-          names.length > NAMES_SHOWN ? ', …' : '',
-        ]
-  return stack([
+  const changes = differences
+    ? (['added', 'removed', 'changed'] as const).map((kind) => [t[kind], differences[kind]] as const)
+    : []
+  const warnings = [
+    ...rowsTexts(texts, layout, wards),
+    ...warningTexts(texts, layout),
+    ...listDoubts(texts, election, list),
+  ]
+
+  return [
     facts([
       [t.count, voters.length],
-      [t.votes, isWeighted ? total : texts.columns.votes.oneEach],
+      [t.votes, isWeighted ? votesText(votes, weightScale, format) : texts.columns.votes.oneEach],
       layout.sheet.name !== undefined && [t.sheet, layout.sheet.name],
       leftOut.length > 0 && [
         t.leftOut,
@@ -253,59 +226,52 @@ function drawPreview(
           texts.columns.firstAddress,
           addressLines.map((line) => html`${userText(line)}<br>`),
         ],
-      ...(['added', 'removed', 'changed'] as const).map(
-        (kind): LabelledValue | false => differences !== undefined && [t[kind], some(differences[kind])],
-      ),
+      ...drawNameCounts(texts, NAMES_SHOWN, changes),
     ]),
-    drawSample(request, list),
-    tableLinks(texts, election.uuid, list, true),
-    foreignNames.length > 0 && paragraph(t.spelling({ names: formatOf(texts).names(foreignNames) })),
+    drawSample(texts, list),
+    tableLinks(texts, uuid, list, true),
+    foreignNames.length > 0 && paragraph(t.spelling({ names: format.names(foreignNames) })),
     layout.headings.length > 1 && [heading(texts.columns.understood), meaningsHtml(texts, layout, wards)],
-    panelOf([...new Set([...rowsTexts(texts, layout, wards), ...warningTexts(texts, layout), ...doubts])]),
-    allotment && allotmentHtml(texts, series, allotment),
+    panelOf([...new Set(warnings)]),
+    allotment && allotmentHtml(texts, papers.series, allotment),
     !allotment?.faults.length &&
-      electionForm('voters', election.uuid, [
+      electionForm('voters', uuid, [
         hidden('seen', digest),
-        actions(button(t.take({ count: voters.length }), 'take')),
+        submitRow(t.take({ count: voters.length }), 'take'),
       ]),
-  ])
+  ]
 }
 
-/**
- * Whether accepting a new list of voters replaces the codes and their roll. A roll that another registrar has
- * signed cannot be replaced.
- */
-function replacesRoll(snapshot: ElectionSnapshot): boolean {
-  return mayReplaceRoll(snapshot) && !isCosigned(snapshot)
+/** Returns the warnings about a list's people, addresses and votes. */
+function listDoubts(texts: Texts, { snapshot, slowest }: DeskElection, list: VoterList): readonly string[] {
+  const { voters, isWeighted, weightScale } = list
+  const warning = isWeighted && weightWarning(weightReport(voters.map(({ weight }) => weight)), weightScale)
+  const doubts = [
+    ...listWarnings(list),
+    ...checkPostalAddresses(list, true),
+    ...(warning ? [warning] : []),
+  ].map((doubt) => textOf(doubt, texts.tag))
+
+  const exchanges = (snapshot.exchanges ?? []).flatMap(
+    ({ record }) => exchangeIn(record.draft.questions) ?? [],
+  )
+  const unexchanged = votesWithoutExchange(exchanges, voters, slowest && statedScale(slowest.record))
+  if (unexchanged.length > 0) doubts.push(texts.enrolment.noExchange({ votes: unexchanged.join(', ') }))
+  return doubts
 }
 
 /** Draws the first and the last voters, as the mapping reads them. */
-function drawSample({ texts }: DeskPageRequest, { voters, isWeighted, layout }: VoterList): Html {
-  const t = texts.voters
-  const { id, email } = layout.columns
+function drawSample({ voters: t }: Texts, { voters, isWeighted, layout: { columns } }: VoterList): Html {
   const half = ROWS_SHOWN / 2
-  const present = (cells: readonly (HtmlPart | false)[]): readonly HtmlPart[] =>
-    cells.filter((cell) => cell !== false)
-  const cellsOf = (voter: VoterList['voters'][number]): readonly HtmlPart[] =>
-    present([
-      userText(voter.name),
-      isWeighted && (voter.typedWeight ?? voter.weight),
-      id !== undefined && userText(voter.id ?? ''),
-      email !== undefined && userText(voter.email ?? ''),
-    ])
-  return table({
-    caption: t.title,
-    columns: present([
-      t.name,
-      isWeighted && t.votes,
-      id !== undefined && t.id,
-      email !== undefined && t.email,
-    ]),
-    rows:
-      voters.length <= ROWS_SHOWN
-        ? voters.map(cellsOf)
-        : [...voters.slice(0, half).map(cellsOf), 'gap', ...voters.slice(-half).map(cellsOf)],
-  })
+  const rows =
+    voters.length <= ROWS_SHOWN ? voters : [...voters.slice(0, half), 'gap' as const, ...voters.slice(-half)]
+
+  return drawColumns<VoterList['voters'][number]>(t.title, rows, [
+    [t.name, ({ name }) => userText(name)],
+    isWeighted && [t.votes, ({ typedWeight, weight }) => typedWeight ?? weight],
+    columns.id !== undefined && [t.id, ({ id = '' }) => userText(id)],
+    columns.email !== undefined && [t.email, ({ email = '' }) => userText(email)],
+  ])
 }
 
 /**
@@ -314,7 +280,7 @@ function drawSample({ texts }: DeskPageRequest, { voters, isWeighted, layout }: 
  */
 function unlessFixed(action: FormAction): FormAction {
   return async (request, election, form) => {
-    const isBusy = request.work.at(linkTo('codes', { election: election.uuid }))?.state === 'running'
+    const isBusy = request.work.at(pageLink('codes', election.uuid))?.state === 'running'
     return isFixed(election) || isBusy ? undefined : action(request, election, form)
   }
 }
@@ -350,30 +316,30 @@ async function acceptList(
   request: DeskPageRequest,
   election: DeskElection,
   form: SubmittedForm,
-): Promise<PageResponse> {
-  const { uuid, folder, progress, snapshot } = election
+): FormOutcome {
+  const { uuid, folder, progress, snapshot, papers } = election
   const { offered } = progress
-  const goTo = linkTo('voters', { election: uuid })
-  if (offered === undefined) return { goTo }
+  if (offered === undefined) return undefined
+
   const { ready: list, digest } = await importOf(request, election, 'voters', offered)
-  if (list === undefined || form.text('seen') !== digest) return { goTo }
-  if (findLackingScale(election, list) !== undefined) return { goTo }
-  if (election.papers && allot(election.papers.series, list).faults.length > 0) return { goTo }
+  if (list === undefined || form.text('seen') !== digest) return undefined
+  if (findLackingScale(election, list) !== undefined) return undefined
+  if (papers && allot(papers.series, list).faults.length > 0) return undefined
 
   // Lists are compared as JSON, so the fields need the order in which the progress file returns them.
   const mapping = VOTER_MAPPING.parse(list.layout.mapping)
   const voters = { file: offered.file, options: { mapping }, voters: list.voters.length }
 
   await rememberColumns(request.folder, 'voters', list.layout)
-  if (replacesRoll(snapshot)) return codesSigning(request, election, form, voters)
+  // The list replaces the codes and their roll, unless another registrar has signed that roll.
+  if (mayReplaceRoll(snapshot) && !isCosigned(snapshot)) return codesSigning(request, election, form, voters)
   await adoptIfFitting(election, voters, list.voters)
   await useList(folder, voters)
   await followVoters(election, voters.voters, request.now)
 
   // After a newer list, this page says whose codes are outdated.
-  if (progress.voters !== undefined) return { goTo: findDraftStep(election) ?? goTo }
-  const next = findTask(snapshot, 'compare')?.state === 'todo' ? 'compare' : 'election'
-  return { goTo: findDraftStep(election) ?? linkTo(next, { election: uuid }) }
+  const firstNext = findTask(snapshot, 'compare')?.state === 'todo' ? 'compare' : 'election'
+  return { goTo: findDraftStep(election) ?? pageLink(progress.voters ? 'voters' : firstNext, uuid) }
 }
 
 /** Returns the address of the step that follows the list, if the election is an unpublished draft. */

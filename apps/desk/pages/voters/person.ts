@@ -2,22 +2,21 @@
  * Draws all that a clerk can do for one voter. Only the button for help asks the network whether this voter has
  * voted, because that is confidential.
  */
+
 import { isBeforeClosing, isDraft } from '../../../../core/ledger/index.ts'
-import { type Html, html, userText } from '../../../office/format/html.ts'
+import { type Html, html } from '../../../office/format/html.ts'
 import { takesVoterChanges } from '../../../office/plans/voters/code-change.ts'
 import { givesCodes } from '../../../office/register/codes/validity.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { mailingsOf } from '../../model/mail.ts'
 import { recordsOf } from '../../model/members.ts'
-import { copiesAmong } from '../../model/paper/copies.ts'
 import type { RegisteredVoter } from '../../model/paper/search.ts'
 import { isStrikeable } from '../../model/paper/strike.ts'
-import { tickedIn } from '../../model/paper/ticks.ts'
 import { loadChangedRegister } from '../../model/spares.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { mailLogOf } from '../../store/mail.ts'
-import { paperFileOf } from '../../store/paper.ts'
+import type { TagAttributes } from '../frame/components.ts'
 import {
   actions,
   heading,
@@ -28,11 +27,12 @@ import {
   paragraph,
   remark,
   section,
-  withDetail,
 } from '../frame/components.ts'
 import { button, choices, electionForm, hidden } from '../frame/fields.ts'
-import { type DeskPageRequest, linkTo } from '../page.ts'
+import { pageLink, submitRow, toOptions } from '../frame/patterns.ts'
+import type { DeskPageRequest } from '../page.ts'
 import { lookUpVoter } from '../polling/look-up.ts'
+import { drawName, loadTicks } from '../polling/search.ts'
 import { isSinglePaper } from '../series/parts.ts'
 import type { VoterChangeCause } from '../spares/sign.ts'
 
@@ -45,15 +45,14 @@ export async function drawPerson(
 ): Promise<Html> {
   const { voting: t, letters, digits } = request.texts
   const canHelp = takesCalls(election) && !person.isTicket
-  const fields = [hidden('voter', person.credential), button(t.help, 'help', 'secondary')]
-  const help = canHelp && electionForm('all-voters#person', election.uuid, fields)
+  const help = canHelp && drawAction('all-voters#person', election, person, t.help, 'help')
   const strike = await drawStrike(request, election, person)
   const codeState = await describeCode(request, election, person)
   const reprint = codeState === undefined && drawReprint(request, election, person)
   const mails = await drawMails(request, election, person)
 
   return section({ id: 'person', tabindex: '-1' }, [
-    heading(withDetail(userText(person.name), userText(person.about))),
+    heading(drawName(person)),
     codeState && paragraph(codeState),
     canHelp && asksNetwork && [paragraph(t.helpStory), await lookUpVoter(request, election, person)],
     actions(help, reprint, strike),
@@ -62,6 +61,18 @@ export async function drawPerson(
     mails.length > 0 && list(mails),
     drawChange(request, election, person),
   ])
+}
+
+/** Draws a button that sends this voter to the page at `path`. */
+function drawAction(
+  path: string,
+  { uuid }: DeskElection,
+  { credential }: RegisteredVoter,
+  text: string,
+  does?: string,
+  more?: TagAttributes,
+): Html {
+  return electionForm(path, uuid, [hidden('voter', credential), button(text, does, 'secondary')], more)
 }
 
 /** Whether the codes are valid, and the voting has not closed. */
@@ -74,17 +85,17 @@ export function takesCalls(election: DeskElection): boolean {
 
 async function drawStrike(
   { texts }: DeskPageRequest,
-  { uuid, folder, snapshot }: DeskElection,
+  election: DeskElection,
   person: RegisteredVoter,
 ): Promise<PageContent> {
+  const { snapshot } = election
   const { allowsPaper, paper } = snapshot.files
   if (!isRegistrar(snapshot) || !isStrikeable(snapshot) || allowsPaper === false) return false
   // After a correction, the clerk must first say whether the earlier paper ballots count.
   if (paper?.step === 'uncopied' || person.revoked === 'removed') return false
 
-  const isTicked = tickedIn(await paperFileOf(folder).read(), copiesAmong(recordsOf(snapshot)))
-  const fields = [hidden('voter', person.credential), button(texts.table.strike, undefined, 'secondary')]
-  return !isTicked(person) && electionForm('paper', uuid, fields)
+  const isTicked = await loadTicks(election)
+  return !isTicked(person) && drawAction('paper', election, person, texts.table.strike)
 }
 
 /** Says that a voter is removed, or has a spare letter; undefined if the first letter is valid. */
@@ -103,14 +114,15 @@ function drawReprint(
   election: DeskElection,
   person: RegisteredVoter,
 ): PageContent {
-  const { uuid, progress, acceptedRoll, snapshot } = election
+  const { progress, acceptedRoll, snapshot } = election
   const { roll, safekeeping } = snapshot.files
   if (person.revoked || progress.letters === undefined || !recordsOf(election).some(isBeforeClosing))
     return false
   if (acceptedRoll !== roll || safekeeping?.codes === 'deleted') return false
 
-  const fields = [hidden('voter', person.credential), button(texts.voting.printAgain, 'reprint', 'secondary')]
-  return electionForm('letters', uuid, fields, { target: NEW_TAB.target })
+  return drawAction('letters', election, person, texts.voting.printAgain, 'reprint', {
+    target: NEW_TAB.target,
+  })
 }
 
 /** Links to each mailing that has begun. Only the e-mail about a cast ballot goes to a voter with a revoked code. */
@@ -123,10 +135,7 @@ async function drawMails(
   return mailingsOf(election)
     .filter((mailing) => record.progressOf(mailing).voters > 0 && (mailing === 'cast' || !revoked))
     .map((mailing) =>
-      link(
-        linkTo('mail-voter', { election: election.uuid, mailing, voter }),
-        html`${t.one}: ${t.mailings[mailing]}`,
-      ),
+      link(pageLink('mail-voter', election.uuid, { mailing, voter }), html`${t.one}: ${t.mailings[mailing]}`),
     )
 }
 
@@ -143,10 +152,10 @@ function drawChange(
   const causes: readonly VoterChangeCause[] = records.some(givesCodes)
     ? ['lost', 'stolen', 'proxy', 'remove']
     : ['stolen', 'remove']
-  const options = causes.map((value) => ({ value, text: t.causes[value] }))
+  const options = toOptions(causes, t.causes)
   return electionForm('spares', election.uuid, [
     hidden('voter', person.credential),
     choices({ name: 'cause', legend: t.change, hint: t.reason, value: causes[0]!, options }),
-    actions(button(texts.continue, 'check', 'secondary')),
+    submitRow(texts.continue, 'check', 'secondary'),
   ])
 }

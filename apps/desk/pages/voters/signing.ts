@@ -1,4 +1,5 @@
 /** The parts that all pages share on which a registrar signs a roll. */
+
 import { equalBytes } from '../../../../core/base/index.ts'
 import { type ElectionRecord, isDraft, registrarSeatOf } from '../../../../core/ledger/index.ts'
 import type { Problem } from '../../../office/diagnostics/problem.ts'
@@ -9,9 +10,10 @@ import type { DeskElection } from '../../model/load-election.ts'
 import { singleMember } from '../../model/members.ts'
 import { electionSummary } from '../elections/summary.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { linkButton, type PageContent, paragraph } from '../frame/components.ts'
+import { type PageContent, paragraph } from '../frame/components.ts'
+import { buttonLine, pageLink } from '../frame/patterns.ts'
 import type { SigningView } from '../frame/signing.ts'
-import { type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
+import type { DeskPageRequest, PageResponse } from '../page.ts'
 import { withEarlierPaper } from './earlier-paper.ts'
 
 type RollSigning<P extends ActPlan> = Omit<SigningView<P>, 'fields' | 'next'> &
@@ -34,7 +36,7 @@ export async function rollSigningPage<P extends ActPlan>(
     title,
     signers = [],
     records = members.map(({ record }) => record),
-    next = linkTo(signing.path, { election: uuid }),
+    next = pageLink(signing.path, uuid),
   } = signing
 
   const { files, registrar, exchanges = [] } = snapshot
@@ -76,10 +78,9 @@ export function outcomeHtml(
   text: string,
   todo?: PageContent,
 ): PageContent {
-  const onward = linkButton(
-    linkTo('election', { election: uuid }),
-    request.texts.continue,
-    todo ? 'secondary' : undefined,
-  )
-  return [paragraph(text), todo, paragraph(onward)]
+  return [
+    paragraph(text),
+    todo,
+    buttonLine('election', uuid, request.texts.continue, todo ? 'secondary' : undefined),
+  ]
 }

@@ -100,14 +100,13 @@ const matched = new WeakMap<readonly RegisteredVoter[], Matches>()
 
 /** Finds each voter of the list in the register. The desk reads `people` anew when the list changes. */
 function matchPeople(people: readonly RegisteredVoter[], { voters }: VoterList): Matches {
-  if (!matched.has(people)) {
-    const byVoter = new Map(people.map((person) => [person.listed && identityOf(person.listed), person]))
-    matched.set(
-      people,
-      voters.map((voter) => byVoter.get(identityOf(voter))),
-    )
-  }
-  return matched.get(people)!
+  const known = matched.get(people)
+  if (known) return known
+
+  const byVoter = new Map(people.map((person) => [person.listed && identityOf(person.listed), person]))
+  const matches = voters.map((voter) => byVoter.get(identityOf(voter)))
+  matched.set(people, matches)
+  return matches
 }
 
 function identityOf({ name, id, email }: VoterRow['voter']): string {
@@ -139,7 +138,8 @@ async function loadStateFinder(
   mails: MailRecord,
 ): Promise<(person: RegisteredVoter, index?: number) => readonly VoterRowState[]> {
   const paper = await paperFileOf(election.folder).read()
-  const [isTicked, isStruck] = [tickedIn(paper), tickedIn({ ...paper, waiting: [] })]
+  const isTicked = tickedIn(paper)
+  const isStruck = tickedIn({ ...paper, waiting: [] })
   const hasLetters = (await registerOf(election)) !== undefined
   const printed = new Set(election.progress.printed)
   const access = logsIn(election.snapshot) ? 'enrolled' : 'code'

@@ -4,6 +4,7 @@
  * that the clerk has not accepted yet.
  */
 
+import { present } from '../../../../core/base/index.ts'
 import { hasCountBegun } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, type HtmlPart, html, listed, userText } from '../../../office/format/html.ts'
@@ -18,7 +19,6 @@ import { isRegistrar } from '../../model/tasks/task.ts'
 import { hasList, viewList } from '../../model/voters/list.ts'
 import { electionPage } from '../elections/election-page.ts'
 import {
-  actions,
   block,
   details,
   link,
@@ -31,10 +31,12 @@ import {
   section,
   table,
 } from '../frame/components.ts'
-import { button, electionForm, field, hidden, selectField } from '../frame/fields.ts'
+import { button, electionForm, hidden, hiddenFields, selectField } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { answerButtons, linkLine, pageLink } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, type FieldErrors, linkTo } from '../page.ts'
-import { chooseButton, drawUnlistedAdvice } from '../polling/look-up.ts'
+import { drawUnlistedAdvice } from '../polling/look-up.ts'
+import { chooseButton, drawSearchField } from '../polling/search.ts'
 import { callsLink } from '../return-codes/calls.ts'
 import { noRegisterHtml } from '../safekeeping/restore.ts'
 import { paperLinks } from '../series/parts.ts'
@@ -84,7 +86,7 @@ async function drawVoters(
 
   const frame = {
     title: t.open,
-    ...(offered && { back: [linkTo('voters', { election: uuid }), texts.back] as const }),
+    ...(offered && { back: [pageLink('voters', uuid), texts.back] as const }),
   }
   const more = !offered && [drawLinks(texts, election), await drawNews(request, election)]
   const lacksRegister = acceptedRoll !== undefined && !offered && !rows.some(({ person }) => person)
@@ -94,33 +96,32 @@ async function drawVoters(
 
   const errors: FieldErrors = looksLikeCode(wanted('search')) ? { search: texts.voting.isCode } : {}
   const filters = listFilters(texts, rows)
-  const search: VoterSearch = {
-    text: errors.search === undefined ? wanted('search') : '',
-    only: filters.find(({ value }) => value === wanted('only'))?.value,
-    voter: wanted('voter'),
-  }
-  const matches = findRows(rows, search)
+  const text = errors.search === undefined ? wanted('search') : ''
+  const only = filters.find(({ value }) => value === wanted('only'))?.value
+  const matches = findRows(rows, text, only, wanted('voter'))
   const isSearched = matches !== rows
   // A person who is in no register has a row, too. So a single match is no namesake of such a person.
-  const person =
-    isSearched && matches.length === 1 && search.only === undefined ? matches[0]!.person : undefined
+  const person = isSearched && matches.length === 1 && only === undefined ? matches[0]!.person : undefined
 
   const drawForm: FormDrawer = (content) =>
     electionForm(PATH, uuid, [offered && hidden('offered', 'yes'), content])
-  const table = drawTablePage(texts, matches, {
-    ...search,
-    page: wanted('page'),
-    isWeighted: voters?.isWeighted === true,
-    formOf: drawForm,
-  })
+  const options = [{ value: '', text: t.title }, ...filters]
+  const search = block({ class: 'sides search' }, [
+    block({}, drawSearchField({ name: 'search', label: t.search, value: text }, errors)),
+    block({}, selectField({ name: 'only', label: t.only, chosen: only ?? '', options })),
+    button(texts.voting.find),
+  ])
+  const searchFields = hiddenFields({ search: text, only: only ?? '' })
+  const table = drawTablePage(texts, matches, wanted('page'), voters, drawForm, searchFields)
   const isFolded = !isSearched && !offered && acceptedRoll !== undefined && wanted('page') === ''
+
   return {
     ...frame,
     errors,
     body: [
       offered ? paragraph(t.offered) : outdatedListHtml(texts, election),
       restoring,
-      drawForm(drawSearch(texts, search, filters, errors)),
+      drawForm(search),
       isFolded ? details(t.title, [table, remark(t.limits)]) : table,
       matches.length === 0 && !offered && takesCalls(election) && drawUnlistedAdvice(request, election),
       person ? await drawPerson(request, election, person, wanted('does') === 'help') : more,
@@ -128,18 +129,17 @@ async function drawVoters(
   }
 }
 
-interface VoterSearch {
-  readonly text: string
-  readonly only: VoterMark | undefined
-  /** The credential of the voter whom the clerk has chosen; empty before that. */
-  readonly voter: string
-}
-
 type FormDrawer = (content: PageContent) => Html
 
-/** Returns the matching rows, or `rows` itself if the search is empty. */
-function findRows(rows: readonly VoterRow[], { text, only, voter }: VoterSearch): readonly VoterRow[] {
+/** Returns the row of the chosen `voter` (a credential), or the matching rows. An empty search returns `rows` itself. */
+function findRows(
+  rows: readonly VoterRow[],
+  text: string,
+  only: VoterMark | undefined,
+  voter: string,
+): readonly VoterRow[] {
   if (voter !== '') return rows.filter(({ person }) => person?.credential === voter)
+
   const words = searchWords(text)
   if (words.length === 0 && only === undefined) return rows
   return rows.filter(
@@ -148,48 +148,36 @@ function findRows(rows: readonly VoterRow[], { text, only, voter }: VoterSearch)
   )
 }
 
-function drawSearch(
-  texts: Texts,
-  { text, only }: VoterSearch,
-  filters: ReturnType<typeof listFilters>,
-  errors: FieldErrors,
-): Html {
-  const t = texts.table
-  const more = { autocomplete: 'off' }
-  const options = [{ value: '', text: t.title }, ...filters]
-  return block({ class: 'sides search' }, [
-    block({}, field({ name: 'search', label: t.search, value: text, type: 'search', more }, errors)),
-    block({}, selectField({ name: 'only', label: t.only, chosen: only ?? '', options })),
-    button(texts.voting.find),
-  ])
-}
-
-/** Draws one page of the table, and the buttons for the other pages. */
+/** Draws one page of the table, and the buttons for the other pages. Their form repeats the `search`. */
 function drawTablePage(
   texts: Texts,
   matches: readonly VoterRow[],
-  {
-    text,
-    only,
-    formOf,
-    ...wanted
-  }: VoterSearch & { readonly page: string; readonly isWeighted: boolean; readonly formOf: FormDrawer },
+  wantedPage: string,
+  voters: VoterList | undefined,
+  drawForm: FormDrawer,
+  search: Html,
 ): PageContent {
   const t = texts.table
   if (matches.length === 0) return paragraph(t.none, { role: 'status' })
 
   const pages = Math.ceil(matches.length / TABLE_ROWS_MAX)
-  const page = Math.max(1, Math.min(pages, Math.trunc(Number(wanted.page)) || 1))
+  const page = Math.max(1, Math.min(pages, Math.trunc(Number(wantedPage)) || 1))
   const from = (page - 1) * TABLE_ROWS_MAX
   const shown = matches.slice(from, from + TABLE_ROWS_MAX)
+
   const { number } = formatOf(texts)
   const range = { from: number(from + 1), to: number(from + shown.length), all: number(matches.length) }
-  const table = drawTable(texts, shown, wanted.isWeighted)
+  const table = drawTable(texts, shown, voters?.isWeighted === true)
+  const buttons = answerButtons('page', [
+    page > 2 && [t.first, 1],
+    page > 1 && [t.previous, page - 1],
+    page < pages && [t.next, page + 1],
+    page < pages - 1 && [t.last, pages],
+  ])
   return [
     matches.length > 1 && paragraph(t.range(range), { role: 'status' }),
-    shown.length > 1 && shown.some(({ person }) => person) ? formOf(table) : table,
-    pages > 1 &&
-      formOf([hidden('search', text), hidden('only', only ?? ''), pageButtons(texts, page, pages)]),
+    shown.length > 1 && shown.some(({ person }) => person) ? drawForm(table) : table,
+    pages > 1 && drawForm([search, buttons]),
   ]
 }
 
@@ -204,10 +192,9 @@ function drawLinks(texts: Texts, election: DeskElection): PageContent {
   const mayList = hasOwnRegister && hasCountBegun(snapshot.slowest?.record)
 
   return [
-    canAdd && paragraph(link(`${linkTo('spares', { election: uuid })}#person`, texts.spares.add)),
+    canAdd && paragraph(link(`${pageLink('spares', uuid)}#person`, texts.spares.add)),
     callsLink(texts, election),
-    (mayList || files.attendance !== undefined) &&
-      paragraph(link(linkTo('attendance', { election: uuid }), texts.attendance.title)),
+    (mayList || files.attendance !== undefined) && linkLine('attendance', uuid, texts.attendance.title),
     mayList && papers && paperLinks(texts, papers, 'attendance', () => texts.attendance.title),
   ]
 }
@@ -221,45 +208,52 @@ function listFilters(texts: Texts, rows: readonly VoterRow[]): readonly { value:
     .map((mark) => ({ value: mark, text: `${marks[mark]} (${formatOf(texts).number(counts.get(mark)!)})` }))
 }
 
-function pageButtons({ table: t }: Texts, page: number, pages: number): Html {
-  const to = (text: string, value: number): Html =>
-    button(text, undefined, 'secondary', { name: 'page', value })
-  return actions(
-    page > 2 && to(t.first, 1),
-    page > 1 && to(t.previous, page - 1),
-    page < pages && to(t.next, page + 1),
-    page < pages - 1 && to(t.last, pages),
-  )
-}
+function drawTable({ table: t, voters }: Texts, rows: readonly VoterRow[], isWeighted: boolean): Html {
+  const drawLines = (parts: readonly PageContent[]): HtmlPart => {
+    const lines = parts.filter(Boolean)
+    return lines.length === 0 ? undefined : lines.map((line) => block({}, line))
+  }
 
-function drawTable(texts: Texts, rows: readonly VoterRow[], isWeighted: boolean): Html {
-  const { table: t, voters } = texts
-  const lines = (parts: readonly HtmlPart[]): HtmlPart =>
-    parts.length === 0 ? undefined : parts.map((part) => block({}, part))
-  const drawDetails = ({ voter: { email, others = [] } }: VoterRow): HtmlPart =>
-    lines([
-      ...(email ? [userText(email)] : []),
-      ...(others.some(Boolean) ? [quiet(listed(others.filter(Boolean)))] : []),
-    ])
-  const all: readonly (readonly [string, (row: VoterRow) => HtmlPart])[] = [
+  const columns: readonly (Column<VoterRow> | false)[] = [
     [t.line, ({ line }) => line],
     [
       voters.name,
       ({ voter, person }) => (person && rows.length > 1 ? chooseButton(person) : userText(voter.name)),
     ],
     [voters.id, ({ voter }) => voter.id && userText(voter.id)],
-    [voters.votes, ({ voter }) => (isWeighted ? (voter.typedWeight ?? voter.weight) : undefined)],
-    [t.details, drawDetails],
+    isWeighted && [voters.votes, ({ voter }) => voter.typedWeight ?? voter.weight],
+    [
+      t.details,
+      ({ voter: { email, others = [] } }) =>
+        drawLines([email && userText(email), others.some(Boolean) && quiet(listed(others.filter(Boolean)))]),
+    ],
     [
       t.marks.doubtful,
-      ({ doubts }) => lines(doubts.map((doubt) => html`<strong>${t.marks[doubt]}</strong>`)),
+      ({ doubts }) => drawLines(doubts.map((doubt) => html`<strong>${t.marks[doubt]}</strong>`)),
     ],
-    [t.state, ({ states }) => lines(states.map((state) => t.marks[state]))],
+    [t.state, ({ states }) => drawLines(states.map((state) => t.marks[state]))],
   ]
-  const columns = all.filter(([, cellOf]) => rows.some((row) => cellOf(row) !== undefined))
-  const cells = rows.map((row) => columns.map(([, cellOf]) => cellOf(row)))
   return section(
     { class: 'voters', tabindex: 0, 'aria-label': t.title },
-    table({ columns: columns.map(([name]) => name), rows: cells }),
+    drawColumns(undefined, rows, columns),
   )
+}
+
+/** A column's heading, and the function that draws its cell in a row. */
+type Column<Row> = readonly [string, (row: Row) => HtmlPart]
+
+/** Draws a table, without the columns whose cells are all undefined. */
+export function drawColumns<Row>(
+  caption: string | undefined,
+  rows: readonly (Row | 'gap')[],
+  columns: readonly (Column<Row> | false)[],
+): Html {
+  const shown = columns
+    .filter((column) => column !== false)
+    .filter(([, drawCell]) => rows.some((row) => row !== 'gap' && drawCell(row) !== undefined))
+  return table({
+    ...present({ caption }),
+    columns: shown.map(([name]) => name),
+    rows: rows.map((row) => (row === 'gap' ? 'gap' : shown.map(([, drawCell]) => drawCell(row)))),
+  })
 }

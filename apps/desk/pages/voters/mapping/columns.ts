@@ -4,7 +4,7 @@ import type { Texts } from '../../../../locales/compiled/desk.ts'
 import { type Html, html, listed, userText } from '../../../../office/format/html.ts'
 import { takeEndRows } from '../../../../office/reading/tables/mapping.ts'
 import { wholeNumberIn } from '../../../../office/reading/tables/numbers.ts'
-import { columnLetter, type TableRow } from '../../../../office/reading/tables/table.ts'
+import { columnLetter } from '../../../../office/reading/tables/table.ts'
 import type { VoterListLayout } from '../../../../office/reading/voters/layout.ts'
 import { columnsText, rowText } from '../../../../office/reading/voters/proposal/mapping-warning.ts'
 import type { VoterOptions } from '../../../../office/reading/voters/voter-list.ts'
@@ -76,8 +76,11 @@ export function columnFields(
 ): PageContent {
   const t = texts.columns
   const { sheet, heading, rows, leftOut, mapping } = layout
-  const numbers = (part: readonly TableRow[]): readonly number[] => part.map(({ number }) => number)
-  const groups = [numbers(takeEndRows(rows)), numbers(leftOut), linesToConfirm(layout), named]
+  const groups = [
+    ...[takeEndRows(rows), leftOut].map((part) => part.map(({ number }) => number)),
+    linesToConfirm(layout),
+    named,
+  ]
   const shown = new Set(groups.flatMap((lines) => lines.slice(0, TABLE_ROWS_MAX)))
   const skipped = form ? findSkippedLines(form) : (mapping.skippedRows ?? [])
   const candidates = sheet.rows.filter((row, i) => i < HEADING_ROWS_MAX || row === heading)
@@ -127,8 +130,7 @@ function drawHead(texts: Texts, layout: VoterListLayout, form?: SubmittedForm): 
   const t = texts.columns
   const options = meaningOptions(texts)
   const cells = listMeanings(layout, form).map((values, column) => {
-    const [letter, heading] = [columnLetter(column), shortened(layout.headings[column]!)]
-    const name = `${letter} ${heading}`.trim()
+    const name = `${columnLetter(column)} ${shortened(layout.headings[column]!)}`.trim()
     const hasEmptyList = values.length === 0 || form?.text('does') === 'add-meaning'
     const lists = (hasEmptyList ? [...values, ''] : values).map((chosen, i) => {
       const id = `column-${column}-${i}`
@@ -137,14 +139,15 @@ function drawHead(texts: Texts, layout: VoterListLayout, form?: SubmittedForm): 
         { 'aria-label': (i === 0 ? t.meaning : t.furtherMeaning)({ name }) },
       )
     })
-    return {
-      choice: html`<td>${lists}</td>`,
-      title: html`<th scope="col">${quiet(letter)} ${userText(heading)}</th>`,
-    }
+    return html`<td>${lists}</td>`
   })
 
-  return html`<tr><td></td>${cells.map(({ choice }) => choice)}</tr>
-<tr><th scope="col">${t.leaveOut}</th>${cells.map(({ title }) => title)}</tr>`
+  const titles = layout.headings.map(
+    (heading, column) =>
+      html`<th scope="col">${quiet(columnLetter(column))} ${userText(shortened(heading))}</th>`,
+  )
+  return html`<tr><td></td>${cells}</tr>
+<tr><th scope="col">${t.leaveOut}</th>${titles}</tr>`
 }
 
 function drawRows(

@@ -1,4 +1,5 @@
 /** The questions on how a file becomes cells: its sheet, spelling, separator and hidden rows. */
+
 import { present } from '../../../../../core/base/index.ts'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
 import { userText } from '../../../../office/format/html.ts'
@@ -9,6 +10,7 @@ import type { FileChoices, ListView } from '../../../model/voters/list.ts'
 import { fileOptionsOf } from '../../../model/voters/mapping.ts'
 import type { SubmittedForm } from '../../forms.ts'
 import type { RadioGroup } from '../../frame/fields.ts'
+import { toOptions } from '../../frame/patterns.ts'
 
 const HIDDEN_ROWS = ['keep', 'skip'] as const
 const SEPARATOR_NAMES = { '\t': 'tab', ';': 'semicolon', ',': 'comma', '|': 'bar' } as const
@@ -25,12 +27,7 @@ export function fileFields(
     name: keyof typeof t.questions,
     value: string | undefined,
     answers: RadioGroup['options'],
-  ): RadioGroup => ({
-    name,
-    legend: t.questions[name],
-    ...present({ value }),
-    options: answers,
-  })
+  ): RadioGroup => ({ name, legend: t.questions[name], ...present({ value }), options: answers })
   const hasHiddenRows = sheets.some(({ name, hasHiddenRows }) => hasHiddenRows && name === (sheet ?? name))
 
   return [
@@ -54,14 +51,9 @@ export function fileFields(
       question(
         'separator',
         separator && SEPARATOR_NAMES[separator],
-        Object.values(SEPARATOR_NAMES).map((value) => ({ value, text: t.separators[value] })),
+        toOptions(Object.values(SEPARATOR_NAMES), t.separators),
       ),
-    hasHiddenRows &&
-      question(
-        'hiddenRows',
-        hiddenRows,
-        HIDDEN_ROWS.map((value) => ({ value, text: t.hiddenRows[value] })),
-      ),
+    hasHiddenRows && question('hiddenRows', hiddenRows, toOptions(HIDDEN_ROWS, t.hiddenRows)),
   ].filter((group) => group !== false)
 }
 

@@ -1,4 +1,5 @@
 /** The question which lines of a list are meant, if a column such as "Voted on paper" may say so. */
+
 import type { Texts } from '../../../../locales/compiled/desk.ts'
 import { textOf } from '../../../../office/diagnostics/message.ts'
 import { userText } from '../../../../office/format/html.ts'
@@ -16,6 +17,7 @@ import { valueKey } from '../../../../office/reading/voters/values.ts'
 import type { SubmittedForm } from '../../forms.ts'
 import { actions, type PageContent, paragraph } from '../../frame/components.ts'
 import { button, checkbox, fieldGroup } from '../../frame/fields.ts'
+import { paragraphs } from '../../frame/patterns.ts'
 import { shortened } from './columns.ts'
 
 /** Draws a box for each value. No box is ticked until the clerk has chosen. */
@@ -28,7 +30,7 @@ export function rowsFields(texts: Texts, layout: VoterListLayout, form?: Submitt
 
   return [
     paragraph(t.rowsStory),
-    selection && rowsTexts(texts, layout).map((text) => paragraph(text)),
+    selection && paragraphs(rowsTexts(texts, layout)),
     findValueColumns(layout).map(({ column, choices }) =>
       fieldGroup(
         userText(columnsText([column], headings.map(shortened))),

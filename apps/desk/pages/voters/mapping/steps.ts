@@ -4,6 +4,7 @@
  * votes, and passes the columns only if it is unreadable. The preview leads back to each of these screens. If
  * a column may say which lines are meant, a station's list always passes that question.
  */
+
 import { isDeepStrictEqual } from 'node:util'
 import { ok, utf8 } from '../../../../../core/base/index.ts'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
@@ -20,6 +21,7 @@ import type { ListKind } from '../../../store/known-columns.ts'
 import type { SubmittedForm } from '../../forms.ts'
 import { actions, details, type PageContent, paragraph } from '../../frame/components.ts'
 import { button, choices, electionForm, field, hidden } from '../../frame/fields.ts'
+import { submitRow } from '../../frame/patterns.ts'
 import type { DeskPageRequest, DeskScreen, FieldErrors } from '../../page.ts'
 import { columnFields, columnsFrom } from './columns.ts'
 import { fileFields, fileOptionsFrom } from './file.ts'
@@ -143,67 +145,60 @@ export async function mappingScreen(
   errors: FieldErrors = {},
   form?: SubmittedForm,
 ): Promise<DeskScreen> {
-  const {
-    request: { texts },
-    election,
-    offered,
-    view,
-    step,
-  } = current
+  const { request, view, step } = current
+  const { texts } = request
   const { list, layout } = view
   const t = texts.columns
-  const screen = (title: string, ...body: PageContent[]): DeskScreen => ({
+  const frame = (title: string, ...body: PageContent[]): DeskScreen => ({
     title,
     errors,
     body: [body, waysBack(current)],
   })
+  const ask = (title: string, ...fields: PageContent[]): DeskScreen => frame(title, drawForm(current, fields))
   const open = list.ok ? undefined : optionOf(list.error)
   const refusal = !list.ok && listRejectionHtml(texts, list.error, layout)
+
   if (layout === undefined || step === 'columns') {
+    const { election, offered } = current
     const questions = fileFields(
       texts,
       view,
       await loadFileChoices(election.folder, offered),
       offered.options,
     )
-    const again = [
-      questions.map((question) => choices(question)),
-      actions(button(t.read, 'read', 'secondary')),
-    ]
+    const again = [questions.map((question) => choices(question)), submitRow(t.read, 'read', 'secondary')]
     const folded = questions.length > 0 && details(t.isMisread, drawForm(current, again))
-    const named = [...(offered.options.keepRows ?? []), ...(lineErrorOf(view)?.lines ?? [])]
     if (layout !== undefined) {
+      const named = [...(offered.options.keepRows ?? []), ...(lineErrorOf(view)?.lines ?? [])]
       const story = paragraph([
         t.story({ count: layout.headings.length }),
         current.kind === 'voters' ? ` ${t.votesLater}` : '',
       ])
-      return screen(
+      return frame(
         t.title,
         story,
         drawForm(current, columnFields(texts, layout, named, errors, form)),
         folded,
       )
     }
+
     const asked = questions.find(({ name }) => name === open)
-    if (asked === undefined) return screen(t.refused, refusal, paragraph(texts.voters.wrong), folded)
-    return screen(t.fileTitle, drawForm(current, [choices(asked), actions(button(texts.continue, 'read'))]))
+    if (asked === undefined) return frame(t.refused, refusal, paragraph(texts.voters.wrong), folded)
+    return ask(t.fileTitle, choices(asked), submitRow(texts.continue, 'read'))
   }
-  if (step === 'votes')
-    return screen(t.votes.title, drawForm(current, votesFields(texts, layout, errors, form)))
-  if (step === 'rows') return screen(t.rowsTitle, drawForm(current, rowsFields(texts, layout, form)))
+
+  if (step === 'votes') return ask(t.votes.title, votesFields(texts, layout, errors, form))
+  if (step === 'rows') return ask(t.rowsTitle, rowsFields(texts, layout, form))
   // A sum may show only once the names and the votes have their columns.
   if (linesToConfirm(layout).length > 0)
-    return screen(
-      t.doubtful.title,
-      drawForm(current, [lineFields(texts, layout, errors, form), actions(button(texts.continue, 'lines'))]),
-    )
-  if (open === 'decimalSign')
-    return screen(t.votes.title, drawForm(current, decimalFields(texts, layout, errors)))
+    return ask(t.doubtful.title, lineFields(texts, layout, errors, form), submitRow(texts.continue, 'lines'))
+  if (open === 'decimalSign') return ask(t.votes.title, decimalFields(texts, layout, errors))
+
   const lines = linesToSkip(view)
   const skip = lines.length === 1 ? t.skipLine({ line: lines[0]! }) : t.skipLines({ count: lines.length })
   const maySkip = lines.length > 0 && lines.length < layout.rows.length
   const mayBeTwo = current.kind === 'voters' && findNamesakeColumn(view) !== undefined
-  return screen(
+  return frame(
     t.refused,
     refusal,
     drawNamesakes(texts, view),
@@ -230,15 +225,22 @@ export async function submitMapping(
   return current.ready ? undefined : mappingScreen(current, next.errors, form)
 }
 
-async function applyAnswer(
-  { request, election, kind, offered, view, step }: ListImport,
-  form: SubmittedForm,
-): Promise<OfferedList | { readonly errors: FieldErrors } | undefined> {
+/** The list with a form's answer, or the form's errors. Undefined if the form does not belong to the list's step. */
+type Answer = OfferedList | { readonly errors: FieldErrors } | undefined
+
+async function applyAnswer(current: ListImport, form: SubmittedForm): Promise<Answer> {
+  const { request, election, kind, offered, view, step } = current
   const { texts } = request
   const { file, options } = offered
   const { layout } = view
   const does = form.text('does')
   const unanswered = { errors: { '': texts.columns.choose } }
+  const preview = (answers: OfferedList['options']): Answer => ({ file, options: answers, step: 'preview' })
+  const amend = (answers: OfferedList['options']): Answer => ({
+    ...offered,
+    options: { ...options, ...answers },
+  })
+
   if (does === 'read') {
     const next = await proposeColumns(request.folder, election, kind, {
       file,
@@ -248,66 +250,68 @@ async function applyAnswer(
   }
   if (layout === undefined) return undefined
   if (does === 'to-columns') return { ...offered, step: 'columns' }
+
   switch (`${step} ${does}`) {
     case 'columns add-meaning':
       return { errors: {} }
-    case 'columns columns': {
-      // The votes in a station's list must never be the reason why it is refused.
-      const weight = kind === 'voters' || view.list.ok ? (layout.roles.weight ?? []) : []
-      const answer = columnsFrom(texts, form, layout, options, weight)
-      if ('errors' in answer) return answer
-      const next = { file, options: answer.options }
-      const after = (await viewList(election.folder, next)).layout
-      if (!(after?.selection?.among ?? after?.rows)?.length)
-        return { errors: { columns: texts.columns.noVoter } }
-      const following = kind === 'voters' ? 'votes' : 'preview'
-      return { ...next, step: answer.isSeen ? following : 'columns' }
-    }
+    case 'columns columns':
+      return applyColumns(current, layout, form)
     case 'votes votes': {
       const answer = votesFrom(texts, form, layout)
       if ('errors' in answer) return answer
       // The clerk may not have passed the columns, whose form states the heading and the lines.
       const { headingRow = 0, skippedRows } = layout.mapping
       const stated = withRows({ ...options, headingRow }, layout, new Set(skippedRows))
-      return { file, options: withRoles(stated, { ...layout.roles, ...answer }), step: 'preview' }
+      return preview(withRoles(stated, { ...layout.roles, ...answer }))
     }
     case 'rows rows': {
       const only = rowsFrom(form, layout)
       if (only === undefined) return { errors: { '': texts.columns.oneColumn } }
       // The other columns stay open until the clerk rules them out.
       const { allRows: _, ...others } = options
-      const next = { ...others, only }
-      return { file, options: form.text('settled') ? { ...next, allRows: true } : next, step: 'preview' }
+      return preview({ ...others, only, ...(form.text('settled') && { allRows: true }) })
     }
     case 'rows all-rows': {
       const { only: _, ...others } = options
-      return { file, options: { ...others, allRows: true }, step: 'preview' }
+      return preview({ ...others, allRows: true })
     }
     case 'preview to-rows':
       return { ...offered, step: 'rows' }
+    case 'preview to-votes':
+      return { ...offered, step: 'votes' }
     case 'preview lines': {
-      const answer = linesFrom(texts, form, layout, options)
-      return answer.errors ? { errors: answer.errors } : { ...offered, options: answer.options }
+      const { errors, options: answers } = linesFrom(texts, form, layout, options)
+      return errors ? { errors } : amend(answers)
     }
     case 'preview decimals': {
       const decimalSign = form.text('decimalSign')
-      return decimalSign === '.' || decimalSign === ','
-        ? { ...offered, options: { ...options, decimalSign } }
-        : unanswered
+      return decimalSign === '.' || decimalSign === ',' ? amend({ decimalSign }) : unanswered
     }
     case 'preview by-address': {
       const column = findNamesakeColumn(view)
-      if (column === undefined) return undefined
-      return { ...offered, options: { ...options, ...withRoles(options, { ...layout.roles, id: [column] }) } }
+      return column === undefined ? undefined : amend(withRoles(options, { ...layout.roles, id: [column] }))
     }
     case 'preview skip':
-      return {
-        ...offered,
-        options: { ...options, skipRows: [...(options.skipRows ?? []), ...linesToSkip(view)] },
-      }
-    case 'preview to-votes':
-      return { ...offered, step: 'votes' }
+      return amend({ skipRows: [...(options.skipRows ?? []), ...linesToSkip(view)] })
     default:
       return undefined
   }
+}
+
+async function applyColumns(
+  { request: { texts }, election, kind, offered, view }: ListImport,
+  layout: VoterListLayout,
+  form: SubmittedForm,
+): Promise<Answer> {
+  // The votes in a station's list must never be the reason why it is refused.
+  const weight = kind === 'voters' || view.list.ok ? (layout.roles.weight ?? []) : []
+  const answer = columnsFrom(texts, form, layout, offered.options, weight)
+  if ('errors' in answer) return answer
+
+  const next = { file: offered.file, options: answer.options }
+  const after = (await viewList(election.folder, next)).layout
+  if (!(after?.selection?.among ?? after?.rows)?.length) return { errors: { columns: texts.columns.noVoter } }
+
+  const following = kind === 'voters' ? 'votes' : 'preview'
+  return { ...next, step: answer.isSeen ? following : 'columns' }
 }

@@ -1,11 +1,13 @@
 /** The questions whether voters have different numbers of votes, and how these numbers are written. */
+
 import type { Texts } from '../../../../locales/compiled/desk.ts'
 import { userText } from '../../../../office/format/html.ts'
 import { columnLetter } from '../../../../office/reading/tables/table.ts'
 import type { VoterListLayout } from '../../../../office/reading/voters/layout.ts'
 import type { SubmittedForm } from '../../forms.ts'
-import { actions, block, type PageContent } from '../../frame/components.ts'
-import { button, choices, selectField } from '../../frame/fields.ts'
+import { block, type PageContent } from '../../frame/components.ts'
+import { choices, selectField } from '../../frame/fields.ts'
+import { submitRow, toOptions } from '../../frame/patterns.ts'
 import type { FieldErrors } from '../../page.ts'
 import { shortened } from './columns.ts'
 
@@ -41,7 +43,7 @@ export function votesFields(
     const name = `${columnLetter(column)} ${shortened(heading)}`.trim()
     return { value: `${column}`, text: `${name}: ${shortened(cells.join(' · '))}` }
   })
-  const answers = (['no', 'yes'] as const).map((value) => ({ value, text: t[value] }))
+  const answers = toOptions(['no', 'yes'], t)
   const chosen = form?.text('weight') ?? `${columns.weight ?? ''}`
 
   return [
@@ -64,7 +66,7 @@ export function votesFields(
         ),
       ),
     ]),
-    actions(button(texts.continue, 'votes')),
+    submitRow(texts.continue, 'votes'),
   ]
 }
 
@@ -90,7 +92,8 @@ export function decimalFields(
   const t = texts.columns.votes
   const cells = rows.map((row) => (row.cells[columns.weight!] ?? '').normalize('NFKC'))
   const number = cells.find((cell) => /[.,]/.test(cell)) ?? cells[0]!
-  const [sign, otherSign] = number.includes(',') ? [',', '.'] : ['.', ',']
+  const sign = number.includes(',') ? ',' : '.'
+  const otherSign = sign === ',' ? '.' : ','
   const options = [
     { value: sign, text: t.decimals },
     { value: otherSign, text: t.thousands, hint: userText(number.replace(sign, '')) },
@@ -98,6 +101,6 @@ export function decimalFields(
 
   return [
     choices({ name: 'decimalSign', legend: t.sign({ number }), options }, errors),
-    actions(button(texts.continue, 'decimals')),
+    submitRow(texts.continue, 'decimals'),
   ]
 }

@@ -5,9 +5,9 @@ import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { draftProblems } from '../../../apps/desk/model/draft.ts'
 import { createGroupFolders } from '../../../apps/desk/model/groups.ts'
-import { fieldErrors } from '../../../apps/desk/pages/draft/field-errors.ts'
-import { draftFrom } from '../../../apps/desk/pages/draft/form.ts'
-import { withPasted } from '../../../apps/desk/pages/draft/paste.ts'
+import { toFieldErrors } from '../../../apps/desk/pages/draft/field-errors.ts'
+import { applyDraftForm } from '../../../apps/desk/pages/draft/form.ts'
+import { addPastedAnswers } from '../../../apps/desk/pages/draft/paste.ts'
 import { type DraftContent, draftContent, NO_HEAD } from '../../../apps/desk/store/draft.ts'
 import { ElectionFolder } from '../../../apps/desk/store/election.ts'
 import { DeskFolder } from '../../../apps/desk/store/folder.ts'
@@ -37,7 +37,7 @@ const draftWith = (questions: readonly object[], more: Partial<DraftContent> = {
   draftContent.parse({ ...DRAFT, questions, ...more })
 
 const pressed = (draft: DraftContent, does: string, typed: Typed = {}): DraftContent =>
-  draftFrom(withPasted(formFor(draft, { ...typed, does }), TEXTS).form, draft, {
+  applyDraftForm(addPastedAnswers(formFor(draft, { ...typed, does }), TEXTS).form, draft, {
     texts: TEXTS,
     hasRules: true,
   })
@@ -80,11 +80,11 @@ describe('pasted answers', () => {
       [box('Bo\t4', 'cost'), /with a budget/],
       [box('Bo\n'.repeat(256)), /at most 256/],
     ] as const) {
-      const { form, errors } = withPasted(formFor(draft, typed), TEXTS)
+      const { form, errors } = addPastedAnswers(formFor(draft, typed), TEXTS)
       assert.match(errors['paste-1']!, reason)
       assert.deepEqual([form.exact('paste-1'), form.text('answer-1-2')], [typed['paste-1'], ''])
     }
-    assert.deepEqual(withPasted(formFor(draft, box('Bo\n'.repeat(255))), TEXTS).errors, {})
+    assert.deepEqual(addPastedAnswers(formFor(draft, box('Bo\n'.repeat(255))), TEXTS).errors, {})
   })
 })
 
@@ -149,9 +149,9 @@ describe('editing a draft', () => {
   it('moves a question with the settings of its file, even if the form is sent twice', () => {
     const draft = draftWith([PLAIN, RANKED])
     const form = formFor(draft, { does: 'up-question-2' })
-    const once = draftFrom(form, draft, { texts: TEXTS, hasRules: true })
+    const once = applyDraftForm(form, draft, { texts: TEXTS, hasRules: true })
     assert.deepEqual(once.questions, [RANKED, PLAIN])
-    assert.deepEqual(draftFrom(form, once, { texts: TEXTS, hasRules: true }), once)
+    assert.deepEqual(applyDraftForm(form, once, { texts: TEXTS, hasRules: true }), once)
   })
 
   it('never moves a question to the voters of another ballot paper', () => {
@@ -184,7 +184,7 @@ describe('editing a draft', () => {
 
   it('says at its field by how many characters an answer is too long', () => {
     const answers = ['ж'.repeat(512), 'ж'.repeat(513)]
-    assert.deepEqual(fieldErrors(TEXTS, draftProblems(draftWith([{ ...PLAIN, answers }]), 0)), {
+    assert.deepEqual(toFieldErrors(TEXTS, draftProblems(draftWith([{ ...PLAIN, answers }]), 0)), {
       'answer-1-2': 'Answer 2: This text is too long. Shorten it by one character.',
     })
   })

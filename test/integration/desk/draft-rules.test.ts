@@ -1,7 +1,7 @@
 /** Choosing the rules of a draft at the desk. */
 
 import { strict as assert } from 'node:assert'
-import { draftFrom } from '../../../apps/desk/pages/draft/form.ts'
+import { applyDraftForm } from '../../../apps/desk/pages/draft/form.ts'
 import { trialElection } from '../../../apps/desk/pages/trial/draft.ts'
 import {
   type DraftContent,
@@ -31,7 +31,7 @@ const draftWith = (rule: RuleFields, more: Partial<DraftContent> = {}): DraftCon
 
 /** Draws a draft's form, and submits it with these changes. */
 function edited(draft: DraftContent, changes: Typed = {}): DraftContent {
-  return draftFrom(formFor(draft, changes), draft, { texts: TEXTS, hasRules: true })
+  return applyDraftForm(formFor(draft, changes), draft, { texts: TEXTS, hasRules: true })
 }
 
 /** Publishes a yes/no question with the form's defaults and these changes. Returns the draft's page. */

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { draftProblems } from '../../../apps/desk/model/draft.ts'
-import { fieldErrors } from '../../../apps/desk/pages/draft/field-errors.ts'
-import { draftForm } from '../../../apps/desk/pages/draft/form.ts'
+import { toFieldErrors } from '../../../apps/desk/pages/draft/field-errors.ts'
+import { drawDraftForm } from '../../../apps/desk/pages/draft/form.ts'
 import { formOf, type SubmittedForm, withFields } from '../../../apps/desk/pages/forms.ts'
 import type { DraftContent, DraftPresentation, QuestionTemplate } from '../../../apps/desk/store/draft.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
@@ -23,13 +23,13 @@ export function allFields(page: string): Readonly<Record<string, string>> {
 /** Draws all steps of a draft without a desk, and returns their form with these changes. */
 export function formFor(draft: DraftContent, typed: Readonly<Record<string, string>>): SubmittedForm {
   const view = { draft, version: '', errors: {}, hasRules: true, printers: { chosen: '', options: [] } }
-  const pages = FORM_STEPS.map((step) => draftForm(TEXTS, { ...view, step }).text)
+  const pages = FORM_STEPS.map((step) => drawDraftForm(TEXTS, { ...view, step }).text)
   return withFields(formOf(new FormData()), { ...allFields(withoutStep(pages.join(''))), ...typed })
 }
 
 /** Returns the names of the form fields that show a problem. */
 export function wrongFields(draft: DraftContent, now = 0): readonly string[] {
-  return Object.keys(fieldErrors(TEXTS, draftProblems(draft, now), draft))
+  return Object.keys(toFieldErrors(TEXTS, draftProblems(draft, now), draft))
 }
 
 export interface DraftEditor {

@@ -14,8 +14,8 @@ import { carryOrganiser, loadFormFiles } from '../../store/draft-files.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import type { DeskSettings } from '../../store/folder.ts'
 import { organiserFile } from '../../store/profile.ts'
-import { fieldErrors } from '../draft/field-errors.ts'
-import { townFields } from '../draft/more-fields.ts'
+import { toFieldErrors } from '../draft/field-errors.ts'
+import { drawTownFields } from '../draft/more-fields.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, paragraph, sheet } from '../frame/components.ts'
@@ -90,7 +90,7 @@ async function drawAppearance(
     html`<input type="color" data-picks="colour" aria-label="${t.pick}" hidden>`,
     hidden('logo', logo),
     field({ name: 'newLogo', label: t.logo, hint: t.pictureHint, ...PICTURE_FILE }, errors),
-    town && townFields(texts, town, errors),
+    town && drawTownFields(texts, town, errors),
     draft && checkbox('forAll', t.forAll, isForAll),
     actions(
       button(texts.save, 'save'),
@@ -128,7 +128,7 @@ async function submit(
   if (organiser?.name) checkLabel(organiser.name, root.at('organiser', 'name'))
   checkTelephone(telephone, root)
   const errors = {
-    ...fieldErrors(texts, root.problems),
+    ...toFieldErrors(texts, root.problems),
     ...(organiser && findMistakes(organiser, texts)),
     ...(logo?.ok === false && { newLogo: logo.error.detail }),
   }

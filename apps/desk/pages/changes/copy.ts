@@ -30,8 +30,8 @@ import type { ElectionSnapshot } from '../../model/tasks/task.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { copyVoters } from '../../model/voters/copy-voters.ts'
 import { ElectionFolder } from '../../store/election.ts'
-import { draftLinks } from '../draft/links.ts'
-import { type CopySource, draftOf, pollDraftOf, sourceOf } from '../draft/source.ts'
+import { drawDraftLinks } from '../draft/links.ts'
+import { type CopySource, findPollDraft, loadCopySource, recordToDraft } from '../draft/source.ts'
 import { stepLink } from '../draft/steps.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { newId, OFFICERS } from '../elections/new.ts'
@@ -92,7 +92,7 @@ async function prepareRedraft(
   request: DeskPageRequest,
   election: DeskElection,
 ): Promise<CopySource['copyInto'] | undefined> {
-  const source = isRedrafted(election) ? await sourceOf(request, election.uuid) : undefined
+  const source = isRedrafted(election) ? await loadCopySource(request, election.uuid) : undefined
   if (source === undefined) return undefined
 
   const officers = await loadOfficers(request, election.members[0]!.record)
@@ -117,10 +117,10 @@ async function prepareCorrection(
   if (isPollWithoutCopies(await client.wholeGroup(uuid))) return undefined
 
   const officers = await loadOfficers(request, record)
-  const certified = closingOf(record) !== closesAt && draftOf(record)
+  const certified = closingOf(record) !== closesAt && recordToDraft(record)
   const closing = certified && Object.fromEntries(CLOSING.map((key) => [key, certified[key]]))
 
-  const source = await sourceOf(request, uuid)
+  const source = await loadCopySource(request, uuid)
   return (
     source &&
     (async (folder) => ({
@@ -244,9 +244,9 @@ export async function copyHtml(
     return paragraph(linkButton(linkTo('election', { election: voteId }), t.toCopy))
 
   const offer = !papers && (await copyOffer(request, election, record))
-  if (!snapshot.files.hasDraft) return stack([offer, draftLinks(texts, uuid, record)])
+  if (!snapshot.files.hasDraft) return stack([offer, drawDraftLinks(texts, uuid, record)])
 
-  const from = (!papers && statusOf(record) === 'cancelled' && (await pollDraftOf(request, uuid))) || uuid
+  const from = (!papers && statusOf(record) === 'cancelled' && (await findPollDraft(request, uuid))) || uuid
   return stack([
     offer || (await withdrawnHtml(texts, record)),
     offer && lettersOfCopyHtml(texts, snapshot, record) && !hasDigits(snapshot) && paragraph(t.againStory),

@@ -24,7 +24,7 @@ import { findTask } from '../../model/tasks/index.ts'
 import { loadAcceptedList } from '../../model/voters/list.ts'
 import { accessOf } from '../../store/draft.ts'
 import { ElectionFolder } from '../../store/election.ts'
-import { planHtml, rejectionHtml } from '../draft/publish.ts'
+import { drawPlan, drawRejection } from '../draft/publish.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { rulesLink } from '../elections/terms.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -42,7 +42,7 @@ import type { LocalTexts } from '../frame/format.ts'
 import { type SigningView, signingPage } from '../frame/signing.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { allotmentHtml } from '../series/parts.ts'
-import { earlierPaperPrompt } from '../voters/earlier-paper.ts'
+import { askAboutEarlierPaper } from '../voters/earlier-paper.ts'
 import { editLinks, withdrawnHtml } from './copy.ts'
 import { type DifferenceRow, differenceRows, differencesHtml } from './differences.ts'
 
@@ -79,7 +79,7 @@ async function reviewCorrection(
   const { draft, plan: publication } = await planDraft(request, edit, timely)
   if (draftProblems(draft, now, (await fetchDraftContext(request)).genesis).length > 0)
     return { goTo: linkTo('draft', { election: uuid, check: 'yes' }) }
-  if (!publication.ok) return refusal(rejectionHtml(texts, publication.error))
+  if (!publication.ok) return refusal(drawRejection(texts, publication.error))
 
   const series = publication.value.papers?.series
   const voters = series && (await loadAcceptedList(folder, edit.progress))
@@ -99,10 +99,10 @@ async function reviewCorrection(
   const frame = { title, path: PATH, fields: { election: uuid, opening: draft.opensAt } }
   const onPaper = countPaperVoters(plan, corrected.lineage)
   const carry = form?.text('carry') ?? ''
-  if (onPaper > 0 && carry !== 'yes' && carry !== 'no') return earlierPaperPrompt(request, frame, onPaper)
+  if (onPaper > 0 && carry !== 'yes' && carry !== 'no') return askAboutEarlierPaper(request, frame, onPaper)
 
   const isCarried = onPaper > 0 ? carry === 'yes' : undefined
-  const whole = await planHtml(request, edit, draft, plan.publication)
+  const whole = await drawPlan(request, edit, draft, plan.publication)
   const isPlain = rows.every((row) => row.isPlain) && accessOf(draft) === 'letters'
   const signatures = plan.ending?.act === 'change' ? signaturesUnder(plan.ending.requests, now) : undefined
   const signing: SigningView<CorrectionPlan> = {

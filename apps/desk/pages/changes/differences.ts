@@ -15,7 +15,7 @@ import {
   type DraftDifference,
   TIME_PATH,
 } from '../../../office/reading/drafts/differences.ts'
-import { type DraftLocale, loadDraftLocale, ruleOf } from '../draft/preview.ts'
+import { type DraftLocale, describeRule, loadDraftLocale } from '../draft/preview.ts'
 import { facts, heading, type LabelledValue, type PageContent } from '../frame/components.ts'
 import { type LocalTexts, previewFormatOf } from '../frame/format.ts'
 import { loadChangeLocale, zoneOf } from './parts.ts'
@@ -157,7 +157,7 @@ function questionLines(words: DraftLocale, election: WithCompanion, index: numbe
 
   const { rules } = companionOf(election)
   return [
-    ruleOf(words, question),
+    describeRule(words, question),
     ...ruleLines(question, rules?.questions[index], localeForRules(rules, words)),
     ...tieRules(question, { ...words.format, texts: words.counting, name: words.name }),
   ]

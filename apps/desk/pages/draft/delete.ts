@@ -11,7 +11,7 @@ import { actions, countedLines, facts, linkButton, paragraph } from '../frame/co
 import { button, electionForm } from '../frame/fields.ts'
 import { pageLink } from '../frame/patterns.ts'
 import type { DeskPage, DeskPageRequest, DeskScreen } from '../page.ts'
-import { pollDraftOf } from './source.ts'
+import { findPollDraft } from './source.ts'
 
 const QUESTIONS_SHOWN = 10
 
@@ -35,7 +35,7 @@ async function isDeletable(request: DeskPageRequest, election: DeskElection): Pr
 
   // The folders of groups and of ballot papers are made for sending, and do not record the attempt.
   const wasSent =
-    progress.isPublishing || (progress.publisher ?? (await pollDraftOf(request, uuid))) !== undefined
+    progress.isPublishing || (progress.publisher ?? (await findPollDraft(request, uuid))) !== undefined
   for (const id of [...(wasSent ? [uuid] : []), ...(await loadSentGroups(folder))]) {
     if ((await new ElectionFolder(desk, id).roll()) !== undefined) return false
     const { value, problem } = await network!.group(id)

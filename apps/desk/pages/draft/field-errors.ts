@@ -44,7 +44,7 @@ export function stepOf({ field: [key = 'questions'] = [] }: Problem): FormStep {
 }
 
 /** Returns the first message for each form field that has a problem. */
-export function fieldErrors(
+export function toFieldErrors(
   texts: Texts,
   problems: readonly Problem[],
   draft: Partial<DraftContent> = {},

@@ -24,15 +24,27 @@ import { button, electionForm, field, foldedFields, hidden, selectField } from '
 import { submitRow } from '../frame/patterns.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import { paperHeadFrom } from '../series/draft.ts'
-import { listFields } from '../voters/mapping/steps.ts'
-import { accessField, exchangeFrom, groupsFrom, papersFrom, townFields, votersFields } from './more-fields.ts'
-import { questionOrder } from './order.ts'
-import { type ProvisionsView, provisionFields, provisionsFrom } from './provision-fields.ts'
-import { drawQuestions, questionFrom } from './question.ts'
-import { withAbstention } from './rule-fields.ts'
-import { eligibleFields, quorumField, quorumFrom, scaleField } from './share-fields.ts'
+import { drawListFields } from '../voters/mapping/steps.ts'
+import {
+  drawAccessField,
+  drawGroupFields,
+  drawTownFields,
+  takeExchange,
+  takeGroups,
+  takePapers,
+} from './more-fields.ts'
+import { orderQuestions } from './order.ts'
+import { drawProvisions, type ProvisionsView, takeProvisions } from './provision-fields.ts'
+import { drawQuestions, takeQuestion } from './question.ts'
+import { addAbstention } from './rule-fields.ts'
+import { drawEligibleFields, drawQuorumField, drawScaleField, takeQuorum } from './share-fields.ts'
 import type { FormStep } from './steps.ts'
-import { DROP_TRANSLATIONS, translationFields, translationsFrom, translationsHtml } from './translations.ts'
+import {
+  DROP_TRANSLATIONS,
+  drawTranslationFields,
+  drawTranslations,
+  takeTranslations,
+} from './translations.ts'
 
 /** A step, or the translation of the ballot `into` a language. */
 export interface FormLocation {
@@ -56,7 +68,7 @@ const FORMS: Readonly<Record<FormStep, StepForm>> = {
   details: { draw: drawDetails, read: readDetails },
   voters: { draw: drawElectorate, read: readElectorate },
   ballot: { draw: drawBallot, read: readBallot },
-  letters: { draw: provisionFields, read: (form, draft, { voters }) => provisionsFrom(form, draft, voters) },
+  letters: { draw: drawProvisions, read: (form, draft, { voters }) => takeProvisions(form, draft, voters) },
 }
 
 /** Reads the place that an address or a form names. */
@@ -65,7 +77,7 @@ export function formLocationOf(step = '', into = ''): FormLocation {
   return Object.hasOwn(FORMS, step) ? { step: step as FormStep } : {}
 }
 
-export function draftForm(texts: Texts, view: DraftView): Html {
+export function drawDraftForm(texts: Texts, view: DraftView): Html {
   const { draft, version, step = 'details', into } = view
   const content = [
     hidden('version', version),
@@ -73,7 +85,7 @@ export function draftForm(texts: Texts, view: DraftView): Html {
     hidden('step', step),
     // The Enter key triggers a form's first button. This invisible one keeps it from removing something.
     button(texts.save, 'save', undefined, { class: 'heard', tabindex: -1 }),
-    into ? translationFields(texts, draft, into) : FORMS[step].draw(texts, view),
+    into ? drawTranslationFields(texts, draft, into) : FORMS[step].draw(texts, view),
     actions(button(texts.continue, 'check'), button(texts.save, 'save', 'secondary')),
     paragraph('', { role: 'status', id: 'saving', 'data-saved': texts.saved, 'data-unsaved': texts.unsaved }),
   ]
@@ -84,10 +96,10 @@ export function draftForm(texts: Texts, view: DraftView): Html {
 }
 
 /** Reads the form of one step into the draft. A form that names no step has the fields of all steps. */
-export function draftFrom(form: SubmittedForm, before: DraftContent, context: Context): DraftContent {
+export function applyDraftForm(form: SubmittedForm, before: DraftContent, context: Context): DraftContent {
   const { step, into } = formLocationOf(form.text('step'), form.text('into'))
   let draft = before
-  if (into) draft = { ...draft, translations: translationsFrom(form, draft, into) }
+  if (into) draft = { ...draft, translations: takeTranslations(form, draft, into) }
   else
     for (const { read } of step ? [FORMS[step]] : Object.values(FORMS))
       draft = { ...draft, ...read(form, draft, context) }
@@ -112,7 +124,7 @@ function drawDetails(texts: Texts, { draft, errors, hasRules, files }: DraftView
     (['opens', 'closes'] as const).map((name) =>
       timeFields(texts, { name, label: t[name], value: draft[`${name}At`] }, errors),
     ),
-    townFields(texts, draft, errors),
+    drawTownFields(texts, draft, errors),
     hasRules && [
       organiserHtml(draft.organiser, pictureIn(files?.get(`logo ${draft.organiser?.logo}`))),
       paragraph(button(texts.look.title, 'look', 'plain')),
@@ -147,7 +159,7 @@ function drawBallot(texts: Texts, view: DraftView): PageContent {
     submitRow(texts.draft.addQuestion, 'add-question', 'secondary'),
     !hasRules && remark(texts.decision.noRules),
     draft.paperHeads && hidden('lists', 'papers'),
-    translationsHtml(texts, draft),
+    drawTranslations(texts, draft),
   ]
 }
 
@@ -157,10 +169,10 @@ function readBallot(
   _draft: DraftContent,
   { texts, hasRules }: Context,
 ): Partial<DraftContent> {
-  const papers = questionOrder(form)
+  const papers = orderQuestions(form)
   const questions = papers
     .flatMap((paper) => paper.questions)
-    .map((number) => questionFrom(withAbstention(form, texts), number, texts.tag))
+    .map((number) => takeQuestion(addAbstention(form, texts), number, texts.tag))
   const template = TEMPLATES.find((name) => name === form.text('template')) ?? 'one'
   if (form.text('does') === 'add-question') questions.push(createQuestion(template, texts.draft, hasRules))
 
@@ -174,29 +186,29 @@ function readBallot(
 function drawElectorate(texts: Texts, { draft, errors, hasRules, voters }: DraftView): PageContent {
   const list =
     voters === undefined
-      ? [listFields(texts, errors), paragraph(texts.draft.importNow)]
+      ? [drawListFields(texts, errors), paragraph(texts.draft.importNow)]
       : [facts([[texts.voters.count, voters]]), submitRow(texts.voters.title, 'voters', 'secondary')]
   const hasList = voters !== undefined && draft.electorates === undefined
   const hasScale = draft.weightScale !== undefined
   const rare = [
-    accessField(texts, draft, errors),
-    hasRules && eligibleFields(texts, draft, errors),
-    hasRules && (!hasList || hasScale) && scaleField(texts, draft.weightScale, errors),
+    drawAccessField(texts, draft, errors),
+    hasRules && drawEligibleFields(texts, draft, errors),
+    hasRules && (!hasList || hasScale) && drawScaleField(texts, draft.weightScale, errors),
   ]
 
   return [
     block({ class: 'one-list' }, list),
-    draft.corrects === undefined && votersFields(texts, draft, errors, hasRules),
-    hasRules && quorumField(texts, draft, errors),
+    draft.corrects === undefined && drawGroupFields(texts, draft, errors, hasRules),
+    hasRules && drawQuorumField(texts, draft, errors),
     foldedFields(texts.draft.more, rare, hasScale || (draft.eligible ?? draft.exchange) !== undefined),
   ]
 }
 
 function readElectorate(form: SubmittedForm, draft: DraftContent): Partial<DraftContent> {
   return {
-    ...quorumFrom(form),
-    exchange: exchangeFrom(form, draft),
-    electorates: groupsFrom(form, draft),
-    paperHeads: papersFrom(form, draft),
+    ...takeQuorum(form),
+    exchange: takeExchange(form, draft),
+    electorates: takeGroups(form, draft),
+    paperHeads: takePapers(form, draft),
   }
 }

@@ -7,15 +7,15 @@ import { actions, link } from '../frame/components.ts'
 import { pageLink } from '../frame/patterns.ts'
 import { linkTo } from '../page.ts'
 
-export function copyLink(texts: Texts, id: string): Html {
+export function drawCopyLink(texts: Texts, id: string): Html {
   return link(linkTo('new', { from: id }), texts.editor.copy.title)
 }
 
 /** Draws the links for an election's page. `record` is undefined until the election is published. */
-export function draftLinks(texts: Texts, uuid: string, record?: ElectionRecord): Html {
+export function drawDraftLinks(texts: Texts, uuid: string, record?: ElectionRecord): Html {
   if (record && isRoster(record))
     return actions(link(linkTo('new-meeting', { from: uuid }), texts.editor.copy.title))
-  if (record !== undefined) return actions(copyLink(texts, uuid))
+  if (record !== undefined) return actions(drawCopyLink(texts, uuid))
   const deletion = link(pageLink('delete-draft', uuid), texts.editor.delete.title)
-  return actions(copyLink(texts, uuid), deletion)
+  return actions(drawCopyLink(texts, uuid), deletion)
 }

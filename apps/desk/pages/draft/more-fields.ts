@@ -24,7 +24,7 @@ import type { FieldErrors } from '../page.ts'
  * Draws the field that asks whether there are several groups of voters. A second field, for the groups'
  * names, is hidden until the clerk chooses several groups.
  */
-export function votersFields(
+export function drawGroupFields(
   texts: Texts,
   draft: DraftContent,
   errors: FieldErrors,
@@ -53,14 +53,14 @@ export function votersFields(
 }
 
 /** Reads whether there are several ballot papers, and returns a head for each question if so. */
-export function papersFrom(form: SubmittedForm, draft: DraftContent): DraftContent['paperHeads'] {
+export function takePapers(form: SubmittedForm, draft: DraftContent): DraftContent['paperHeads'] {
   if (form.text('lists') !== 'papers') return undefined
   const shown = draftContent.safeParse({ uuid: '', paperHeads: unicodeJson(utf8(form.text('heads'))) }).data
   return draft.paperHeads ?? draft.questions.map((_, i) => shown?.paperHeads?.[i] ?? NEW_HEAD)
 }
 
 /** Reads the names of the groups. If the draft's file has further settings for a group, they are kept. */
-export function groupsFrom(
+export function takeGroups(
   form: SubmittedForm,
   { electorates = [] }: DraftContent,
 ): DraftContent['electorates'] {
@@ -74,7 +74,7 @@ export function groupsFrom(
 }
 
 /** Draws the time zone, which the clerk picks by city, and the telephone number. */
-export function townFields(
+export function drawTownFields(
   texts: Texts,
   { timeZone: chosen = machineTimeZone(), telephone = '' }: Pick<DeskSettings, 'timeZone' | 'telephone'>,
   errors: FieldErrors,
@@ -109,7 +109,7 @@ function formatZone(zone: string): string {
   return region === '' ? zone : `${townOf(zone)} (${region.replaceAll('_', ' ')})`
 }
 
-export function accessField(texts: Texts, draft: DraftContent, errors: FieldErrors): Html {
+export function drawAccessField(texts: Texts, draft: DraftContent, errors: FieldErrors): Html {
   const t = texts.enrolment
   const options = ACCESSES.map((value) => ({ value, ...t.access[value] }))
   return choices({ name: 'access', legend: t.howToEnter, value: accessOf(draft), options }, errors)
@@ -119,7 +119,7 @@ export function accessField(texts: Texts, draft: DraftContent, errors: FieldErro
  * Reads the form field that says how voters get onto the roll. If the draft already has times for its
  * exchange, they are kept, because they can only be set in the draft's file.
  */
-export function exchangeFrom(form: SubmittedForm, { exchange }: DraftContent): DraftContent['exchange'] {
+export function takeExchange(form: SubmittedForm, { exchange }: DraftContent): DraftContent['exchange'] {
   const access = form.text('access')
   if (access === 'log-in') return false
   if (access !== 'hidden') return undefined

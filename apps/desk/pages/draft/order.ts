@@ -33,7 +33,7 @@ function swapItems<T>(items: readonly T[], at: number, step: number): readonly T
  * Returns the numbers of answers in their new order. `parent` is a question, such as `1`, or one of its party
  * lists, such as `1-2`. A new answer has no fields in the form.
  */
-export function answerOrder(form: SubmittedForm, parent: string, language: string): readonly number[] {
+export function orderAnswers(form: SubmittedForm, parent: string, language: string): readonly number[] {
   const prefix = `answer-${parent}`
   const rows = numbersIn(form, prefix)
   if (form.text('does') === `add-${prefix}`) return [...rows, rows.length + 1]
@@ -58,7 +58,7 @@ export interface PaperOrder {
  * Returns the numbers of the questions in their new order, paper by paper. A question never leaves its paper,
  * because it would get other voters. At the edge of a paper, the whole paper moves.
  */
-export function questionOrder(form: SubmittedForm): readonly PaperOrder[] {
+export function orderQuestions(form: SubmittedForm): readonly PaperOrder[] {
   const papers = listPapers(form)
   const { verb, item, step } = findPressedButton(form, 'question')
   const at = papers.findIndex(({ questions }) => questions.includes(item))
@@ -87,7 +87,7 @@ function listPapers(form: SubmittedForm): readonly PaperOrder[] {
  * Returns the id of the element that gets the focus after a button. A button that moves something keeps the
  * focus, so that the Enter key moves it further.
  */
-export function focusAfter(form: SubmittedForm, { questions }: DraftContent): string | undefined {
+export function chooseFocus(form: SubmittedForm, { questions }: DraftContent): string | undefined {
   const does = form.text('does')
   if (does === 'add-question') return `question-${questions.length}`
   if (/^(upload|drop)-(picture|document)/.test(does)) return `${does.replace(/^\w+-/, '')}-file`
@@ -95,7 +95,7 @@ export function focusAfter(form: SubmittedForm, { questions }: DraftContent): st
   const number = Number(/\d+/.exec(does)?.[0])
   if (does.startsWith('remove-question')) return `question-${Math.min(number, questions.length)}`
   if (/^(up|down)-question/.test(does)) {
-    const order = questionOrder(form).flatMap((paper) => paper.questions)
+    const order = orderQuestions(form).flatMap((paper) => paper.questions)
     return does.replace(/\d+/, `${order.indexOf(number) + 1}`)
   }
 

@@ -37,14 +37,14 @@ import {
 } from '../page.ts'
 import { markedDraft } from '../practice/mark.ts'
 import { previewFrame } from '../trial/voters-page.ts'
-import { uploadedList } from '../voters/mapping/steps.ts'
-import { fieldErrors, stepOf } from './field-errors.ts'
-import { type DraftView, draftForm, draftFrom, formLocationOf } from './form.ts'
-import { focusAfter } from './order.ts'
-import { type AmendedForm, withPasted } from './paste.ts'
-import { printersOf } from './provision-fields.ts'
+import { storeUploadedList } from '../voters/mapping/steps.ts'
+import { stepOf, toFieldErrors } from './field-errors.ts'
+import { applyDraftForm, type DraftView, drawDraftForm, formLocationOf } from './form.ts'
+import { chooseFocus } from './order.ts'
+import { type AmendedForm, addPastedAnswers } from './paste.ts'
+import { loadPrinters } from './provision-fields.ts'
 import type { FormStep } from './steps.ts'
-import { type DraftStep, STEPS, stepLink, stepsHtml } from './steps.ts'
+import { type DraftStep, drawSteps, STEPS, stepLink } from './steps.ts'
 
 export const draftPage: DeskPage = electionPage({
   path: 'draft',
@@ -95,14 +95,14 @@ async function showForm(
   const { texts } = request
   const { draft, errors, step = 'details', into } = shown
   const list = step === 'ballot' && draft.paperHeads ? await loadAcceptedList(folder, progress) : undefined
-  const form = draftForm(texts, {
+  const form = drawDraftForm(texts, {
     version: versionOf(draft),
     ...shown,
     files: await loadFormFiles(draft, folder.path),
     hasRules: await takesRules(request),
     hasLots: await takesLots(request),
     hasEndings: await takesEndings(request),
-    printers: await printersOf(request, draft),
+    printers: await loadPrinters(request, draft),
     voters: progress.voters?.voters,
     wards: list && wardColumns(list),
   })
@@ -112,7 +112,7 @@ async function showForm(
     title: into ? `${texts.draft.translate}: ${LANGUAGES[into].name}` : texts.draft.steps[step],
     errors,
     body: [
-      stepsHtml(texts, uuid, step),
+      drawSteps(texts, uuid, step),
       hasPreview && !into ? block({ class: 'beside' }, [form, previewFrame(texts, uuid)]) : form,
     ],
   }
@@ -128,7 +128,7 @@ async function findFaultyStep(
   for (const step of steps) {
     const ofStep = problems.filter((problem) => stepOf(problem) === step)
     if (ofStep.length > 0)
-      return { step: step as FormStep, errors: fieldErrors(request.texts, ofStep, draft) }
+      return { step: step as FormStep, errors: toFieldErrors(request.texts, ofStep, draft) }
   }
   return undefined
 }
@@ -155,7 +155,8 @@ async function submit(
     Object.keys(errors).length + pictures.length > 0 ? withFields(filled, { does: 'save' }) : filled
 
   const context = { texts, hasRules: await takesRules(request), voters: election.progress.voters?.voters }
-  const edit = (draft: DraftContent): DraftContent => markedDraft(request, draftFrom(form, draft, context))
+  const edit = (draft: DraftContent): DraftContent =>
+    markedDraft(request, applyDraftForm(form, draft, context))
   const open = Number(form.text('open')) || undefined
   const showAgain = (
     draft: DraftContent,
@@ -181,7 +182,7 @@ async function submit(
   if (Object.keys(errors).length > 0) return showAgain(saved, errors)
 
   if (pictures.length > 0) await addPictures(request, election.folder, pictures)
-  const focus = focusAfter(form, saved)
+  const focus = chooseFocus(form, saved)
   // The first number in an element's id is that of its question.
   const shown = Number(/\d+/.exec(focus ?? '')?.[0] ?? open)
   const page = shown > 1 ? `${address}&open=${shown}` : address
@@ -200,7 +201,7 @@ async function leaveForm(
   const [does, language = ''] = form.text('does').split('-')
   if (does === 'look') return goToPage('draft-look', uuid)
 
-  const offered = draft.electorates ? undefined : await uploadedList(request, election, 'voters', form)
+  const offered = draft.electorates ? undefined : await storeUploadedList(request, election, 'voters', form)
   if (offered) await offerList(election, offered)
   if (offered || does === 'voters') return goToPage('voters', uuid)
   if (does === 'translate') return goToPage('draft', uuid, { into: language })
@@ -228,6 +229,6 @@ async function amendForm(
 ): Promise<AmendedForm> {
   refusedPictures.delete(path)
   const uploaded = await storeUploads(posted, texts, path)
-  const { form, errors } = withPasted(uploaded.form, texts)
+  const { form, errors } = addPastedAnswers(uploaded.form, texts)
   return { form, errors: { ...uploaded.errors, ...errors } }
 }

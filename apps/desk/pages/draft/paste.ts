@@ -30,7 +30,7 @@ export interface AmendedForm {
 }
 
 /** Draws the box for the answers of a question (`1`) or a party list (`1-2`). A refused text stays in it. */
-export function pasteFields(
+export function drawPasteFields(
   { editor: { paste: t } }: Texts,
   number: string,
   meanings: readonly SecondColumn[],
@@ -49,7 +49,7 @@ export function pasteFields(
 }
 
 /** Moves the pasted answers into the fields after each question's last answer. */
-export function withPasted(form: SubmittedForm, { tag, editor: { paste: t } }: Texts): AmendedForm {
+export function addPastedAnswers(form: SubmittedForm, { tag, editor: { paste: t } }: Texts): AmendedForm {
   const fields: Record<string, string> = {}
   const errors: Record<string, string> = {}
   for (const box of form.names.filter((name) => /^paste(-\d+)+$/.test(name))) {

@@ -69,7 +69,7 @@ export function titleHtml(name: string, description: string, { appearance, logo 
 }
 
 /** Returns the questions and rules as voters will read them. */
-export function questionsHtml(
+export function drawQuestionPreviews(
   words: DraftLocale,
   questions: readonly AnyQuestion[],
   rules: ElectionRules | undefined,
@@ -86,7 +86,7 @@ export function questionsHtml(
 
     return section({ class: 'ballot' }, [
       subheading([number, userText(question.question)]),
-      remark(userText(ruleOf(words, question))),
+      remark(userText(describeRule(words, question))),
       // On a shared line, the name of one grade could look like several grades.
       grades.length > 0 && list(grades.map(userText), 'numbers', { class: 'quiet' }),
       // The rule of a multiple-choice question already says whether a blank vote is allowed.
@@ -109,7 +109,7 @@ function drawSentences(lines: readonly string[]): Html | undefined {
 }
 
 /** Says how voters answer a question: by choosing, ranking or grading. */
-export function ruleOf({ texts, choiceRule }: DraftLocale, question: AnyQuestion): string {
+export function describeRule({ texts, choiceRule }: DraftLocale, question: AnyQuestion): string {
   const t = texts.draft
   if (isLists(question)) return t.counted.listsRule
   if (!isNumbers(question))

@@ -45,7 +45,7 @@ export interface ProvisionsView extends QuestionsView {
   readonly printers: Pick<SelectField, 'chosen' | 'options'>
 }
 
-export function provisionFields(texts: Texts, view: ProvisionsView): PageContent {
+export function drawProvisions(texts: Texts, view: ProvisionsView): PageContent {
   const { draft, errors, hasRules, voters, printers } = view
   const t = texts.provisions
   const digits = texts.digits.draft
@@ -99,11 +99,11 @@ function drawPaperQuestion(texts: Texts, { draft, errors }: ProvisionsView): Htm
   const options = toOptions(['no', 'yes'], t)
   return block({ class: 'option' }, [
     choices({ name: 'paper', legend: t.question, value, options }, errors),
-    block({ class: 'if-ticked' }, paperLocationField(texts, draft.paperPlace ?? '')),
+    block({ class: 'if-ticked' }, drawPaperLocation(texts, draft.paperPlace ?? '')),
   ])
 }
 
-export function paperLocationField({ draft: t }: Texts, value: string): Html {
+export function drawPaperLocation({ draft: t }: Texts, value: string): Html {
   const more = { maxlength: CONTACT_LENGTH_MAX }
   return field({ name: 'paperPlace', label: t.paperPlace, hint: t.paperHint, value, more })
 }
@@ -152,7 +152,7 @@ function drawReopening(texts: Texts, { reopenWithin }: DraftContent): Html {
 }
 
 /** Lists the draft's registrars. Unless the draft names another printer, this desk's registrar is chosen. */
-export async function printersOf(
+export async function loadPrinters(
   request: DeskPageRequest,
   draft: DraftContent,
 ): Promise<ProvisionsView['printers']> {
@@ -173,7 +173,7 @@ export async function printersOf(
 }
 
 /** Reads the step. An option that is off is undefined, and an empty field gets its suggested value. */
-export function provisionsFrom(
+export function takeProvisions(
   form: SubmittedForm,
   draft: DraftContent,
   voters?: number,

@@ -31,7 +31,7 @@ import { drawProblems, type SigningView, signingPage } from '../frame/signing.ts
 import type { DeskPage, DeskPageRequest, PageResponse, RedirectResponse } from '../page.ts'
 import { allotmentHtml } from '../series/parts.ts'
 import { loadDraftLocale } from './preview.ts'
-import { stepLink, stepsHtml } from './steps.ts'
+import { drawSteps, stepLink } from './steps.ts'
 
 export const publishPage: DeskPage = electionPage({ path: 'publish', show: showReview, submit: showReview })
 
@@ -55,10 +55,10 @@ async function showReview(
     return goToPage('draft', uuid, { check: 'yes' })
 
   const title = texts.draft.steps.review
-  const steps = stepsHtml(texts, uuid, 'review')
+  const steps = drawSteps(texts, uuid, 'review')
   if (lacksEligible(draft) && !progress.isPublishing)
     return { title, body: [steps, drawMessage(texts, (words) => words.draft['eligible-missing'])] }
-  if (!plan.ok) return { title, body: [steps, rejectionHtml(texts, plan.error)] }
+  if (!plan.ok) return { title, body: [steps, drawRejection(texts, plan.error)] }
 
   const next = stepLink(uuid, 'review')
   const series = plan.value.papers?.series
@@ -66,7 +66,7 @@ async function showReview(
   const allotment = series && voters && allot(series, voters)
   const wards = allotment && allotmentHtml(texts, series, { ...allotment, doubts: [] })
   if (allotment?.faults.length) return { title, body: [steps, wards] }
-  const summary = [steps, wards, await planHtml(request, election, draft, plan.value)]
+  const summary = [steps, wards, await drawPlan(request, election, draft, plan.value)]
   if (snapshot.administrator === undefined) {
     const obstacle = paragraph(texts.elections.obstacles['not-administrator'])
     return { title, body: [summary, drawProblems(request, plan.value), obstacle, rulesLink(texts, uuid)] }
@@ -101,7 +101,7 @@ function checkMinimum({ content }: PublicationPlan, voters = Infinity): readonly
   return [{ code: 'roll-too-short', message: (t) => t.ending.belowMinimum({ voters, least, isEarly }) }]
 }
 
-export function rejectionHtml(
+export function drawRejection(
   texts: Texts,
   { obstacle, detail }: Pick<ExchangePlanRejection, 'obstacle' | 'detail'>,
 ): PageContent {
@@ -117,7 +117,7 @@ function leadOnward({ uuid, progress, snapshot }: DeskElection): RedirectRespons
   return goToPage(makesCodes && !lacksFiles(snapshot) ? 'codes' : 'publish-files', uuid)
 }
 
-export async function planHtml(
+export async function drawPlan(
   request: DeskPageRequest,
   election: DeskElection,
   content: DraftContent,

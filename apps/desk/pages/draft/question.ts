@@ -40,18 +40,18 @@ import { submitRow } from '../frame/patterns.ts'
 import type { FieldErrors } from '../page.ts'
 import { type PaperFieldsView, paperFields } from '../series/draft.ts'
 import { type FieldPosition, shownNumber } from './field-errors.ts'
-import { answerOrder } from './order.ts'
-import { pasteFields } from './paste.ts'
+import { orderAnswers } from './order.ts'
+import { drawPasteFields } from './paste.ts'
 import {
-  abstainButton,
-  cannotWinField,
-  costField,
-  countedTiesFrom,
-  decisionFields,
-  decisionFrom,
+  drawAbstainButton,
+  drawCannotWin,
+  drawCostField,
   drawCountingRules,
+  drawDecisionFields,
+  drawRareDecisionFields,
   type QuestionFormView,
-  rareDecisionFields,
+  takeCountedTies,
+  takeDecision,
 } from './rule-fields.ts'
 
 export interface QuestionsView extends FilesView, Pick<PaperFieldsView, 'wards'> {
@@ -110,12 +110,12 @@ function drawQuestionFields(texts: Texts, i: number, view: QuestionsView): PageC
     field({ name: `question-${number}`, label: t.questionText, value: asked.question, lines: 2 }, errors),
     hidden(`unshown-${number}`, JSON.stringify(asked, UNSHOWN[isCounted(asked) ? 'counted' : 'plain'])),
     !isYesOrNo && answers,
-    ruled && decisionFields(ruled),
+    ruled && drawDecisionFields(ruled),
     foldedFields(t.more, [
       isYesOrNo && answers,
       hasLists && remark(textOf((words) => words.draft['lists-need-candidate'], texts.tag)),
       !hasLists && !isCounted(asked) && checkbox(`blank-${number}`, t.blank, asked.blank),
-      ruled && rareDecisionFields(ruled),
+      ruled && drawRareDecisionFields(ruled),
       isCounted(asked) &&
         drawCountingRules(
           { texts, question: asked, number, errors },
@@ -149,19 +149,19 @@ function drawAnswers(
     answers.map((answer, k) =>
       block({ class: 'answer' }, [
         drawAnswerRow(texts, [number, k + 1], answer, answers.length, errors),
-        ruled && [!hasLists && costField(ruled, k), cannotWinField(ruled, k)],
+        ruled && [!hasLists && drawCostField(ruled, k), drawCannotWin(ruled, k)],
         hasRules && profileFields(texts, [number, k + 1], answer, view),
         drawCandidates(texts, [number, k + 1], answer, view),
       ]),
     ),
     actions(
       button(add, `add-answer-${number}`, 'secondary'),
-      ruled && abstainButton(ruled),
+      ruled && drawAbstainButton(ruled),
       answers.length > 2 && button(texts.editor.sort, `sort-${number}`, 'plain'),
     ),
     hasLists
       ? hidden(`parties-${number}`, 'yes')
-      : pasteFields(texts, `${number}`, hasRules ? ['answer', 'statement', 'cost'] : ['answer'], view),
+      : drawPasteFields(texts, `${number}`, hasRules ? ['answer', 'statement', 'cost'] : ['answer'], view),
   ]
 }
 
@@ -207,7 +207,7 @@ function drawCandidates(
       view.hasRules && profileFields(texts, [...list, k + 1], candidate, view),
     ]),
     submitRow(add, `add-answer-${list.join('-')}`, 'plain'),
-    pasteFields(texts, list.join('-'), view.hasRules ? ['answer', 'statement'] : ['answer'], view),
+    drawPasteFields(texts, list.join('-'), view.hasRules ? ['answer', 'statement'] : ['answer'], view),
   ])
 }
 
@@ -242,8 +242,8 @@ function drawRuleField(
 }
 
 /** Reads one question. `language` says how its answers are sorted, if the clerk has asked for that. */
-export function questionFrom(form: SubmittedForm, number: number, language: string): DraftQuestion {
-  const rows = answerOrder(form, `${number}`, language)
+export function takeQuestion(form: SubmittedForm, number: number, language: string): DraftQuestion {
+  const rows = orderAnswers(form, `${number}`, language)
   const wording = { question: form.text(`question-${number}`), ...presentationFrom(form, number, rows) }
   const has = (name: string): boolean => form.names.includes(`${name}-${number}`)
 
@@ -251,10 +251,10 @@ export function questionFrom(form: SubmittedForm, number: number, language: stri
     const { answers, ...others } = wording
     const lists = rows.map((row, k) => {
       const list = `${number}-${row}`
-      const candidates = answersFrom(form, list, answerOrder(form, list, language))
+      const candidates = answersFrom(form, list, orderAnswers(form, list, language))
       return { ...profileOf(answers[k]!), candidates: candidates.length > 0 ? candidates : [''] }
     })
-    return { ...others, lists, ...decisionFrom(form, number, rows) }
+    return { ...others, lists, ...takeDecision(form, number, rows) }
   }
 
   const text = (name: string): string => form.text(`${name}-${number}`)
@@ -264,11 +264,11 @@ export function questionFrom(form: SubmittedForm, number: number, language: stri
   if (!has('grades') && !has('seats')) {
     const max = count('max')
     const min = Math.min(Number(unshown.min ?? 1), max)
-    return { ...wording, blank: text('blank') === 'yes', min, max, ...decisionFrom(form, number, rows) }
+    return { ...wording, blank: text('blank') === 'yes', min, max, ...takeDecision(form, number, rows) }
   }
 
   const mistakes = MISTAKES.find((rule) => rule === text('mistakes'))
-  const counted = { ...wording, ...countedTiesFrom(form, number), ...present({ mistakes }) }
+  const counted = { ...wording, ...takeCountedTies(form, number), ...present({ mistakes }) }
 
   if (has('grades'))
     return {

@@ -14,7 +14,7 @@ import { paragraph } from '../frame/components.ts'
 import { signingPage } from '../frame/signing.ts'
 import { workReport } from '../frame/working.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
-import { pollDraftOf } from './source.ts'
+import { findPollDraft } from './source.ts'
 
 export const resumePage: DeskPage = electionPage({
   path: 'publish-files',
@@ -61,7 +61,7 @@ async function planAgain(
     return publicationOf({ drafts: [roster] }, context)
   }
 
-  const origin = await loadElection(request, (await pollDraftOf(request, uuid)) ?? uuid)
+  const origin = await loadElection(request, (await findPollDraft(request, uuid)) ?? uuid)
   if (!origin?.snapshot.files.hasDraft) return undefined
   const { plan } = await planDraft(request, origin)
   return plan.ok && plan.value.elections.includes(record.draft.uuid) ? plan.value : undefined

@@ -24,7 +24,7 @@ import { button, checkbox, errorAt, field, selectField } from '../frame/fields.t
 import { toOptions } from '../frame/patterns.ts'
 import type { FieldErrors } from '../page.ts'
 import { numbersIn } from './order.ts'
-import { type ShareField, shareFields, shareFrom } from './share-fields.ts'
+import { drawShareFields, type ShareField, takeShare } from './share-fields.ts'
 
 const DECISIONS = ['none', 'motion', 'seats', 'lists', 'budget'] as const
 type Decision = (typeof DECISIONS)[number]
@@ -62,7 +62,7 @@ function onlyFor(kinds: readonly Decision[], content: PageContent): Html {
 }
 
 /** Draws the field for the cost of answer `k`. */
-export function costField({ texts, question, number, errors }: QuestionFormView, k: number): Html {
+export function drawCostField({ texts, question, number, errors }: QuestionFormView, k: number): Html {
   const label = texts.decision.cost({ number: k + 1 })
   const { answers, costs } = question
   const value = textIn(Array.isArray(costs) ? costs[k] : fieldsIn(costs)[answers[k]!])
@@ -70,7 +70,7 @@ export function costField({ texts, question, number, errors }: QuestionFormView,
 }
 
 /** Draws the box that keeps answer `k` from winning, once the question has such an answer. */
-export function cannotWinField({ texts, question, number }: QuestionFormView, k: number): PageContent {
+export function drawCannotWin({ texts, question, number }: QuestionFormView, k: number): PageContent {
   if (question.cannotWin === undefined) return undefined
   const isTicked = [question.cannotWin]
     .flat()
@@ -80,13 +80,13 @@ export function cannotWinField({ texts, question, number }: QuestionFormView, k:
 }
 
 /** Draws the button that adds "Abstain", unless the question has an answer that cannot win. */
-export function abstainButton({ texts, question, number }: QuestionFormView): PageContent {
+export function drawAbstainButton({ texts, question, number }: QuestionFormView): PageContent {
   const label = texts.decision.addAbstain({ name: texts.meeting.abstain })
   return question.cannotWin === undefined && onlyFor(CONTESTS, button(label, `abstain-${number}`, 'plain'))
 }
 
 /** Adds the fields of the answer "Abstain" to a form, if the clerk has pressed that button. */
-export function withAbstention(form: SubmittedForm, { meeting: { abstain } }: Texts): SubmittedForm {
+export function addAbstention(form: SubmittedForm, { meeting: { abstain } }: Texts): SubmittedForm {
   const [, number] = /^abstain-(\d+)$/.exec(form.text('does')) ?? []
   if (number === undefined) return form
 
@@ -102,7 +102,7 @@ export function withAbstention(form: SubmittedForm, { meeting: { abstain } }: Te
 }
 
 /** Draws the fields that each rule needs. */
-export function decisionFields(view: QuestionFormView): PageContent {
+export function drawDecisionFields(view: QuestionFormView): PageContent {
   const { texts, question, number, errors } = view
   const t = texts.decision
   const seats = { name: `places-${number}`, label: texts.draft.counted.seats, more: AMOUNT }
@@ -116,13 +116,17 @@ export function decisionFields(view: QuestionFormView): PageContent {
 }
 
 /** Draws the choice of another rule, and the fields that most clerks leave unchanged. */
-export function rareDecisionFields(view: QuestionFormView): PageContent {
+export function drawRareDecisionFields(view: QuestionFormView): PageContent {
   const { texts, question, number, errors, hasLists } = view
   const t = texts.decision
   const { parties } = texts.editor
   const decision = findDecision(question)
   const drawShare = (kind: ShareField['kind'], name: 'needs' | 'threshold', written: unknown): Html =>
-    shareFields(texts, { kind, name: `${name}-${number}`, label: t[name], written, hasSeats: true }, errors)
+    drawShareFields(
+      texts,
+      { kind, name: `${name}-${number}`, label: t[name], written, hasSeats: true },
+      errors,
+    )
   const drawTies = (key: string, more: readonly TieRule[]): Html =>
     drawTieFields(view, key, ['open', ...more], question.ties, question.tieOrder)
 
@@ -198,7 +202,7 @@ function drawMajorities({ texts, question, number, errors }: QuestionFormView): 
   return [first, second, ...more].map((written, k) => {
     const kind = k === 0 ? 'majority' : 'optionalMajority'
     const label = k === 0 ? t.majority : t.furtherMajority
-    return shareFields(texts, { kind, name: `majority-${number}-${k + 1}`, label, written }, errors)
+    return drawShareFields(texts, { kind, name: `majority-${number}-${k + 1}`, label, written }, errors)
   })
 }
 
@@ -265,7 +269,7 @@ export function drawCountingRules(
 }
 
 /** Reads the rule for ties that `drawCountingRules` draws. */
-export function countedTiesFrom(
+export function takeCountedTies(
   form: SubmittedForm,
   number: number,
 ): Pick<CountedQuestion, 'lot' | 'tieOrder'> {
@@ -283,7 +287,7 @@ function readTieOrder(form: SubmittedForm, name: string, number: number): readon
 }
 
 /** Reads the rule of a question. `rows` has the numbers that the question's answers have in the form. */
-export function decisionFrom(form: SubmittedForm, number: number, rows: readonly number[]): RuleFields {
+export function takeDecision(form: SubmittedForm, number: number, rows: readonly number[]): RuleFields {
   return present(readRule(form, number, rows))
 }
 
@@ -307,15 +311,15 @@ function readRule(form: SubmittedForm, number: number, rows: readonly number[]):
     case 'motion':
       return {
         motion: { for: answerAt(Number(text('for'))), against: answerAt(Number(text('against'))) },
-        majority: BASES.flatMap((_, k) => shareFrom(form, `majority-${number}-${k + 1}`) ?? []),
+        majority: BASES.flatMap((_, k) => takeShare(form, `majority-${number}-${k + 1}`) ?? []),
       }
     case 'seats':
-      return { ...seats, majority: shareFrom(form, `needs-${number}`) }
+      return { ...seats, majority: takeShare(form, `needs-${number}`) }
     case 'lists':
       return {
         ...seats,
         method: text('method'),
-        threshold: shareFrom(form, `threshold-${number}`),
+        threshold: takeShare(form, `threshold-${number}`),
         candidates: text('candidates') || undefined,
         unfilled: text('unfilled') || undefined,
       }

@@ -50,7 +50,7 @@ export interface ShareField {
 }
 
 /** Draws a list of common shares, a field for any other share, and a list of its possible bases. */
-export function shareFields(texts: Texts, share: ShareField, errors: FieldErrors): Html {
+export function drawShareFields(texts: Texts, share: ShareField, errors: FieldErrors): Html {
   const t = texts.decision
   const { kind, name, label, written } = share
   const { option, amount } = findOption(share)
@@ -95,7 +95,7 @@ function findOption({ kind, written }: ShareField): { readonly option: Option; r
 }
 
 /** Reads the fields of a share as the phrase for the draft. Returns undefined if the clerk wants none. */
-export function shareFrom(form: SubmittedForm, name: string): string | undefined {
+export function takeShare(form: SubmittedForm, name: string): string | undefined {
   const [option, words] = Object.entries(OPTIONS).find(([option]) => option === form.text(name)) ?? [
     'none',
     '',
@@ -112,13 +112,13 @@ export function shareFrom(form: SubmittedForm, name: string): string | undefined
 }
 
 /** Draws the election's quorum. If it is missed, no question is decided. */
-export function quorumField(texts: Texts, { quorum }: DraftContent, errors: FieldErrors): Html {
+export function drawQuorumField(texts: Texts, { quorum }: DraftContent, errors: FieldErrors): Html {
   const label = texts.decision.quorumOfAll
-  return shareFields(texts, { kind: 'quorum', name: 'quorum', label, written: quorum }, errors)
+  return drawShareFields(texts, { kind: 'quorum', name: 'quorum', label, written: quorum }, errors)
 }
 
 /** Draws the fields for the number and the weight of the people who may vote. */
-export function eligibleFields(
+export function drawEligibleFields(
   { decision: t }: Texts,
   { eligible }: DraftContent,
   errors: FieldErrors,
@@ -135,13 +135,13 @@ export function eligibleFields(
 }
 
 /** Draws the field for the parts of one vote. Only an administrator without the list of voters needs it. */
-export function scaleField({ decision: t }: Texts, scale: unknown, errors: FieldErrors): Html {
+export function drawScaleField({ decision: t }: Texts, scale: unknown, errors: FieldErrors): Html {
   return field({ name: 'weightScale', ...t.weightScale, value: textIn(scale), ...COUNT }, errors)
 }
 
-/** Reads the fields that `quorumField`, `eligibleFields` and `scaleField` draw. */
-export function quorumFrom(form: SubmittedForm): Pick<DraftContent, 'quorum' | 'eligible' | 'weightScale'> {
-  const quorum = shareFrom(form, 'quorum')
+/** Reads the fields that `drawQuorumField`, `drawEligibleFields` and `drawScaleField` draw. */
+export function takeQuorum(form: SubmittedForm): Pick<DraftContent, 'quorum' | 'eligible' | 'weightScale'> {
+  const quorum = takeShare(form, 'quorum')
   const [people, weight, scale] = ['eligible', 'eligible-weight', 'weightScale'].map((name) =>
     storedNumber(form.text(name)),
   )

@@ -28,9 +28,9 @@ export interface CopySource {
 const TIMES = ['opensAt', 'closesAt', 'earliestClosing', 'latestClosing']
 
 /** Finds an election, a poll or a series; undefined if it is unknown, or the form cannot show its questions. */
-export async function sourceOf(request: DeskPageRequest, id: string): Promise<CopySource | undefined> {
+export async function loadCopySource(request: DeskPageRequest, id: string): Promise<CopySource | undefined> {
   // The folders of groups and of a series have a draft, but their files stay with the original draft.
-  const origin = new ElectionFolder(request.folder, (await pollDraftOf(request, id)) ?? id)
+  const origin = new ElectionFolder(request.folder, (await findPollDraft(request, id)) ?? id)
   const folder = new ElectionFolder(request.folder, id)
   const source = await findContent(request, folder, origin)
   if (source === undefined) return undefined
@@ -66,7 +66,7 @@ async function findContent(
 function findPublishedSource(network: NetworkCache, group: ElectionGroup): CopySource | undefined {
   const { name, kind, members, missing } = group
   const records = currentRecords(group)
-  const drafts = records.flatMap((record) => draftOf(record) ?? [])
+  const drafts = records.flatMap((record) => recordToDraft(record) ?? [])
   if (drafts.length < records.length || missing.length > 0) return undefined
 
   const copyInto = async ({ path }: ElectionFolder): Promise<DraftContent> => {
@@ -85,7 +85,7 @@ function findPublishedSource(network: NetworkCache, group: ElectionGroup): CopyS
 }
 
 /** Writes a published election as a draft; undefined if the form cannot show its questions. */
-export function draftOf(record: ElectionRecord): DraftContent | undefined {
+export function recordToDraft(record: ElectionRecord): DraftContent | undefined {
   if (isRoster(record)) return undefined
   const fields = contentFields(record)
   const timeZone = zoneOf(record)
@@ -115,7 +115,7 @@ function joinPapers({ series }: PaperGroup, drafts: readonly DraftContent[]): Dr
 }
 
 /** Returns the id of this desk's draft of a poll or a series. `id` can also be that of a group. */
-export async function pollDraftOf({ folder }: DeskPageRequest, id: string): Promise<string | undefined> {
+export async function findPollDraft({ folder }: DeskPageRequest, id: string): Promise<string | undefined> {
   for (const uuid of await electionsIn(folder))
     if ((await loadSentGroups(new ElectionFolder(folder, uuid))).includes(id)) return uuid
   return undefined

@@ -14,7 +14,7 @@ export function stepLink(election: string, step: DraftStep): string {
 }
 
 /** Draws the links to all steps of a draft. */
-export function stepsHtml({ draft: t }: Texts, uuid: string, current: DraftStep): Html {
+export function drawSteps({ draft: t }: Texts, uuid: string, current: DraftStep): Html {
   const links = STEPS.map((step) =>
     link(stepLink(uuid, step), t.steps[step], { 'aria-current': step === current && 'step' }),
   )

@@ -18,7 +18,7 @@ import { numbersIn } from './order.ts'
 export const DROP_TRANSLATIONS = 'drop-translations'
 
 /** Draws a button for each language, and lists the outdated translations. */
-export function translationsHtml({ draft: t, editor, tag }: Texts, draft: DraftContent): PageContent {
+export function drawTranslations({ draft: t, editor, tag }: Texts, draft: DraftContent): PageContent {
   const outdated = outdatedTexts(draft)
   const buttons = Object.entries(LANGUAGES).map(([lang, { name }]) =>
     button(draft.translations?.[lang] ? `${name} ✓` : name, `translate-${lang}`, 'secondary', { lang }),
@@ -36,7 +36,7 @@ export function translationsHtml({ draft: t, editor, tag }: Texts, draft: DraftC
 }
 
 /** Draws a field for each text. The form carries the originals, because another window can change them. */
-export function translationFields(texts: Texts, draft: DraftContent, lang: Language): PageContent {
+export function drawTranslationFields(texts: Texts, draft: DraftContent, lang: Language): PageContent {
   const known = new Map(Object.entries(draft.translations?.[lang] ?? {}))
   const fields = translatableTexts(draft).map((text, i) => {
     const value = known.get(text) ?? ''
@@ -50,7 +50,7 @@ export function translationFields(texts: Texts, draft: DraftContent, lang: Langu
 }
 
 /** Reads these fields. An empty one removes its translation. */
-export function translationsFrom(
+export function takeTranslations(
   form: SubmittedForm,
   draft: DraftContent,
   lang: Language,

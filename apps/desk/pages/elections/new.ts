@@ -13,8 +13,8 @@ import { createQuestion, type DraftContent, NO_DRAFT, TEMPLATES, templatesFor } 
 import { carryOrganiser } from '../../store/draft-files.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { organiserFile } from '../../store/profile.ts'
-import { printersOf } from '../draft/provision-fields.ts'
-import { sourceOf } from '../draft/source.ts'
+import { loadPrinters } from '../draft/provision-fields.ts'
+import { loadCopySource } from '../draft/source.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, lead, list, paragraph, quiet } from '../frame/components.ts'
 import { button, checkbox, hidden, postForm } from '../frame/fields.ts'
@@ -72,7 +72,7 @@ async function drawCopyForm(request: DeskPageRequest, from: string): Promise<Des
     title: t.title,
     back: [linkTo('election', { election: from }), texts.draft.toTasks] as const,
   }
-  const source = await sourceOf(request, from)
+  const source = await loadCopySource(request, from)
   if (source === undefined) return { ...frame, body: paragraph(t.refused) }
 
   const folder = new ElectionFolder(request.folder, from)
@@ -100,7 +100,7 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
     const content = from === '' ? await beginDraft(request, form) : await copyDraft(request, form, election)
     if (content === undefined) return { goTo: linkTo('new', { from }) }
     const organiser = content.organiser ?? (await copyOrganiser(request, election))
-    const printer = (await printersOf(request, content)).chosen || undefined
+    const printer = (await loadPrinters(request, content)).chosen || undefined
     await election.draft.change(() => ({ ...content, organiser, printer, uuid: election.uuid }))
   }
   return { goTo: linkTo('draft', { election: election.uuid }) }
@@ -123,7 +123,7 @@ async function beginDraft(request: DeskPageRequest, form: SubmittedForm): Promis
   const questions = [createQuestion(template, request.texts.draft, hasRules)]
   const draft = { ...NO_DRAFT, uuid: '', questions, telephone, timeZone }
   const { spares, latestClosing } = hasRules ? suggestedFor(draft) : {}
-  const hasColleagues = (await printersOf(request, draft)).options.length > 1
+  const hasColleagues = (await loadPrinters(request, draft)).options.length > 1
   const maker = (hasColleagues && (await takesEndings(request))) || undefined
   return { ...draft, spares, latestClosing, maker }
 }
@@ -133,7 +133,7 @@ async function copyDraft(
   form: SubmittedForm,
   copy: ElectionFolder,
 ): Promise<DraftContent | undefined> {
-  const source = await sourceOf(request, form.text('from'))
+  const source = await loadCopySource(request, form.text('from'))
   if (source === undefined) return undefined
 
   const draft = await source.copyInto(copy)

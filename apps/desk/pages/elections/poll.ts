@@ -16,7 +16,7 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, userText } from '../../../office/format/html.ts'
 import { voteTasks } from '../../model/tasks/vote.ts'
 import { loadVote } from '../../model/vote.ts'
-import { copyLink } from '../draft/links.ts'
+import { drawCopyLink } from '../draft/links.ts'
 import { linkButton, list, paragraph, rowLink } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'
 import { about, fetchZone } from '../frame/subject.ts'
@@ -74,7 +74,7 @@ export async function drawPoll(request: DeskPageRequest, poll: ElectionGroup): P
           paragraph(linkButton(linkTo('changes', { election: firstId }), texts.plans.title, 'secondary')),
         members.some(({ read }) => hasResult(read.record)) &&
           paragraph(linkButton(linkTo('poll-result', { poll: id }), texts.afterwards.result.ofAll)),
-        paragraph(copyLink(texts, id)),
+        paragraph(drawCopyLink(texts, id)),
       ],
     }
   })

@@ -42,7 +42,7 @@ import {
 } from '../frame/components.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
 import { type DeskPageRequest, linkTo } from '../page.ts'
-import { turnoutText } from '../polling/turnout.ts'
+import { formatTurnout } from '../polling/turnout.ts'
 import { statusText } from './poll.ts'
 
 /** Maximum number of ballot papers whose turnout is not folded, so that the next step stays in sight. */
@@ -79,7 +79,7 @@ function turnoutHtml(texts: LocalTexts, election: DeskElection): PageContent {
   const rows = records.map((record): LabelledValue => {
     const turnout = summariseTurnout(record)
     const isBegun = hasTurnout(record)
-    const figure = isBegun ? turnoutText(texts, turnout) : texts.papers.voters({ count: turnout.voters })
+    const figure = isBegun ? formatTurnout(texts, turnout) : texts.papers.voters({ count: turnout.voters })
     const quorum = quorumText(texts, election, record)
     const value = quorum === undefined ? figure : html`${figure}<br><strong>${quorum}</strong>`
     if (election.papers) return [userText(record.draft.name), value]

@@ -30,7 +30,7 @@ import { loadVote } from '../../model/vote.ts'
 import { followUpsFile } from '../../store/follow-ups.ts'
 import { copyHtml } from '../changes/copy.ts'
 import { courseHtml } from '../changes/parts.ts'
-import { draftLinks } from '../draft/links.ts'
+import { drawDraftLinks } from '../draft/links.ts'
 import {
   actions,
   block,
@@ -50,7 +50,7 @@ import { about } from '../frame/subject.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
 import { isPastMeeting, meetingDetour } from '../meeting/entries.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
-import { outdatedListHtml } from '../voters/outdated-list.ts'
+import { drawOutdatedList } from '../voters/outdated-list.ts'
 import { dueHtml, taskName } from './due.ts'
 import { unknownElection } from './election-page.ts'
 import { papersHtml } from './papers.ts'
@@ -148,7 +148,7 @@ async function drawElection(request: DeskPageRequest, election: CurrentElection)
       record && (await standingHtml(request, election, record)),
       first,
       obstacles.map((obstacle) => paragraph(t.obstacles[obstacle])),
-      outdatedListHtml(texts, election),
+      drawOutdatedList(texts, election),
       papers,
       open.length > 0 &&
         list(
@@ -259,7 +259,7 @@ function drawOtherTasks({ texts }: DeskPageRequest, vote: CurrentElection, tasks
     slowest &&
       isRegistrar(snapshot) &&
       paragraph(link(linkTo('register', { election: uuid, view: 'plain' }), texts.plainFiles)),
-    draftLinks(texts, uuid, slowest?.record),
+    drawDraftLinks(texts, uuid, slowest?.record),
   ]
   return block({ id: 'others' }, details(t.others, content))
 }

@@ -17,7 +17,7 @@ import { type Html, html, userText } from '../../../office/format/html.ts'
 import { mayBeElectorate } from '../../../office/plans/drafts/preview.ts'
 import { isShortElection } from '../../../office/plans/drafts/terms.ts'
 import type { DeskAppearance } from '../appearance/shown.ts'
-import { type DraftLocale, questionsHtml, titleHtml } from '../draft/preview.ts'
+import { type DraftLocale, drawQuestionPreviews, titleHtml } from '../draft/preview.ts'
 import {
   facts,
   heading,
@@ -49,7 +49,8 @@ export function ballotsHtml(words: DraftLocale, ballots: readonly ShownBallot[],
   const drawTitle = ({ election, look }: ShownBallot, name = election.draft.name): Html =>
     titleHtml(name, readDescription(election.draft.description).text, look)
   const drawQuestions = ({ election, look }: ShownBallot): PageContent =>
-    !isRoster(election) && questionsHtml(words, election.draft.questions, companionOf(election).rules, look)
+    !isRoster(election) &&
+    drawQuestionPreviews(words, election.draft.questions, companionOf(election).rules, look)
 
   const first = ballots[0]!
   if (series === undefined)

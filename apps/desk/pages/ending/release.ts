@@ -68,8 +68,8 @@ import {
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import { addConsequences, PLAN_FIELD, signingPage } from '../frame/signing.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
-import { lapsedHtml } from '../polling/retract.ts'
-import { nameHtml } from '../polling/search.ts'
+import { drawLapsed } from '../polling/retract.ts'
+import { drawCheckedName } from '../polling/search.ts'
 import { checksHtml } from './overview.ts'
 import { pendingRequestsFor, signedHtml, signingAt } from './parts.ts'
 
@@ -274,7 +274,7 @@ async function showSigning(
       mergeProblems(plan.problems).map(({ code, message }) =>
         paragraph(textOf(message, texts.tag), { 'data-code': code }),
       ),
-      uncarried.length > 0 && list(uncarried.map((voter) => nameHtml(texts, voter, false))),
+      uncarried.length > 0 && list(uncarried.map((voter) => drawCheckedName(texts, voter, false))),
       heading(t.canMend),
       [...groupBy(doubtful, (one) => homes[records.indexOf(one)]!)].map(([home, members]) => [
         new Set(homes).size > 1 && subheading(userText(members[0]!.draft.name)),
@@ -333,7 +333,7 @@ async function strikesHtml(
   const toPaper = linkButton(linkTo('paper', { election: home.uuid }), texts.elections.tasks.paper)
   if (!signsTicks && needsOwnSignature(home.snapshot.files.paper))
     return [paragraph(texts.elections.obstacles['not-struck']), paragraph(toPaper)]
-  return (await fetchLapsed(request, home)).length > 0 ? lapsedHtml(texts, home.uuid) : undefined
+  return (await fetchLapsed(request, home)).length > 0 ? drawLapsed(texts, home.uuid) : undefined
 }
 
 function totalsHtml(

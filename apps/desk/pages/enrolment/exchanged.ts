@@ -18,7 +18,7 @@ import type { SubmittedForm } from '../forms.ts'
 import { list } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'
 import type { DeskPage, DeskPageRequest, PageResponse } from '../page.ts'
-import { outcomeHtml, problemsOf, rollSigningPage } from '../voters/signing.ts'
+import { drawOutcome, listProblems, showRollSigning } from '../voters/signing.ts'
 import { findExchangeGaps } from './gaps.ts'
 
 export const exchangedPage: DeskPage = electionPage({ path: 'exchanged', show, submit: show })
@@ -34,7 +34,7 @@ async function show(
   const task = findTask(snapshot, 'exchanged')
   if (task?.state !== 'todo') {
     const text = task?.obstacle === undefined ? texts.compare.done : texts.elections.obstacles[task.obstacle]
-    return { title: t.exchangedTitle, body: outcomeHtml(request, election, text) }
+    return { title: t.exchangedTitle, body: drawOutcome(request, election, text) }
   }
 
   const records = livingExchanges(snapshot).map(({ record }) => record)
@@ -48,11 +48,11 @@ async function show(
   const problems = [
     ...(await findExchangeGaps(texts, election)),
     ...records.filter(isShortExchange).flatMap(({ draft }) =>
-      problemsOf({
+      listProblems({
         'short-exchange': t.shortExchange({ from: time(draft.opensAt), to: time(draft.closesAt) }),
       }),
     ),
-    ...problemsOf({
+    ...listProblems({
       'not-exchanged': sizes.some((size) => size.ballots < size.tickets) && t.notAllExchanged,
     }),
     ...(await findLostExchanges(request, election)),
@@ -61,7 +61,7 @@ async function show(
   const lacksGroup = heldExchanges(snapshot).some(
     ({ record }) => record.voted === 0 || hasEndedWithoutResult(record),
   )
-  return rollSigningPage(
+  return showRollSigning(
     request,
     election,
     {
@@ -95,7 +95,7 @@ async function findLostExchanges(
     })
     const enrolled =
       sizes.length === 0 ? '' : ` ${texts.enrolment.hadEnrolled({ enrolled: Math.max(...sizes) })}`
-    return problemsOf({
+    return listProblems({
       'exchange-lost': texts.enrolment.exchangeLost({ weight: Number(weight) }) + enrolled,
     })
   })

@@ -16,7 +16,7 @@ import {
 import type { DeskElection } from '../../model/load-election.ts'
 import { viewList } from '../../model/voters/list.ts'
 import type { MadeRoll } from '../../store/enrolment.ts'
-import { problemsOf } from '../voters/signing.ts'
+import { listProblems } from '../voters/signing.ts'
 
 /** Returns the problems of the election's exchanges. `rolls` are those that the registrar is about to sign. */
 export async function findExchangeGaps(
@@ -42,7 +42,7 @@ export async function findExchangeGaps(
   )
   const sizes = [...new Set(small)].sort((a, b) => a - b)
 
-  return problemsOf({
+  return listProblems({
     'without-exchange': weights.length > 0 && t.withoutExchange({ votes: weights.join(', ') }),
     'small-groups': sizes.length > 0 && t.smallGroups({ sizes: sizes.join(', ') }),
   })

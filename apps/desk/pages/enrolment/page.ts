@@ -54,7 +54,7 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
-import { problemsOf, rollSigningPage } from '../voters/signing.ts'
+import { listProblems, showRollSigning } from '../voters/signing.ts'
 import { compareRolls, drawEvidenceFiles, drawOtherRoll, drawRemoval } from './agreement.ts'
 import { findExchangeGaps } from './gaps.ts'
 
@@ -313,11 +313,11 @@ async function sign(
 
   const t = texts.enrolment
   const problems = [
-    ...problemsOf({ 'in-two-groups': allowsTwice && t.twice({ names: formatOf(texts).names(twice) }) }),
+    ...listProblems({ 'in-two-groups': allowsTwice && t.twice({ names: formatOf(texts).names(twice) }) }),
     ...(await findExchangeGaps(texts, election, seen.rolls)),
   ]
 
-  return rollSigningPage(
+  return showRollSigning(
     request,
     election,
     {

@@ -35,7 +35,7 @@ import { printable } from '../frame/downloads.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, type FieldErrors, linkTo } from '../page.ts'
-import { outdatedListHtml } from '../voters/outdated-list.ts'
+import { drawOutdatedList } from '../voters/outdated-list.ts'
 import { ELECTION_FILE, lettersIfAny, loadLetters, textKey } from './ready.ts'
 import { loadSettings, proposeSettings, settingsForm, takeSettings } from './settings.ts'
 import { drawSample } from './text.ts'
@@ -106,7 +106,7 @@ async function drawLetters(
   const isReady = progress.letters !== undefined && (await pathExists(join(folder.path, ELECTION_FILE)))
   const preset = isReady && stored ? stored : await proposeSettings(request, election)
   const editing = settingsForm(request, election, { stored, preset }, errors, sent)
-  const outdated = outdatedListHtml(texts, election)
+  const outdated = drawOutdatedList(texts, election)
   if (!isReady) return { ...common, body: [outdated, editing] }
 
   const ready = await lettersIfAny(request, election)

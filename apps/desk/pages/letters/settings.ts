@@ -20,7 +20,7 @@ import { ElectionFolder, type LetterSettings } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { findContact, findPaperPlace, saveLetterSettings } from '../../store/letters.ts'
 import { contactOf } from '../../store/profile.ts'
-import { paperLocationField } from '../draft/provision-fields.ts'
+import { drawPaperLocation } from '../draft/provision-fields.ts'
 import { isOutdated, type SubmittedForm } from '../forms.ts'
 import { actions } from '../frame/components.ts'
 import {
@@ -95,7 +95,7 @@ export function settingsForm(
     }),
     drawField('page'),
     drawField('contact', { more: { maxlength: CONTACT_LENGTH_MAX } }),
-    !hasNoPaper(election) && paperLocationField(texts, shownValue('paperPlace')),
+    !hasNoPaper(election) && drawPaperLocation(texts, shownValue('paperPlace')),
     foldedFields(texts.draft.more, [
       drawField('sender'),
       checkbox(

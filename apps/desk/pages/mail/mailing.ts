@@ -46,7 +46,7 @@ import {
   type PageResponse,
 } from '../page.ts'
 import { TRIAL_CODE } from '../trial/draft.ts'
-import { outdatedListHtml } from '../voters/outdated-list.ts'
+import { drawOutdatedList } from '../voters/outdated-list.ts'
 import { drawLetterless, drawOutcomes, takeOutcome } from './outcomes.ts'
 import { type MailingView, mailingForm, serverFirst } from './parts.ts'
 import { missingSecret, rememberSecret, secretFrom, secretPrompt } from './secret.ts'
@@ -102,7 +102,7 @@ async function drawMailing(
     ...common,
     body: [
       workReport(request, mailingUrl(mails, mailing)),
-      outdatedListHtml(texts, election),
+      drawOutdatedList(texts, election),
       mailing === 'cast' && paragraph(t.cast.complaints),
       drawOutcomes(request, { mails, mailing, errors, form }),
       mailing === 'codes' && drawLetterless(request, mails),

@@ -25,7 +25,7 @@ import {
 } from '../frame/components.ts'
 import { electionForm, hidden, rowButton } from '../frame/fields.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
-import { outdatedListHtml } from '../voters/outdated-list.ts'
+import { drawOutdatedList } from '../voters/outdated-list.ts'
 import { namesHtml } from './outcomes.ts'
 import { mailingUrl } from './sending.ts'
 import { serverForm } from './server.ts'
@@ -58,7 +58,7 @@ function drawOverview(request: DeskPageRequest, mails: ElectionMail): DeskScreen
   return {
     title,
     body: [
-      outdatedListHtml(texts, election),
+      drawOutdatedList(texts, election),
       drawUnreached(request, mails),
       checksMaker(election)
         ? paragraph(t.cast.story)

@@ -38,7 +38,7 @@ import { rollStatusOf } from '../../../office/plans/rolls/roll-transactions.ts'
 import type { RollFile } from '../../../office/register/codes/roll.ts'
 import { hashOfPlan } from '../../../office/signing/plan.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
-import { loadDraftLocale, questionsHtml } from '../draft/preview.ts'
+import { drawQuestionPreviews, loadDraftLocale } from '../draft/preview.ts'
 import {
   actions,
   block,
@@ -68,7 +68,7 @@ export async function drawMotion(texts: Texts, { record, stage }: MeetingMotion)
   const reason = cancellationOf(record)?.request.reason
   const wording = sheet([
     text !== '' && proseHtml(text),
-    questionsHtml(await loadDraftLocale(texts), record.draft.questions, companionOf(record).rules),
+    drawQuestionPreviews(await loadDraftLocale(texts), record.draft.questions, companionOf(record).rules),
   ])
   // After the signing, the wording is folded, so that turnout and buttons fit on a laptop's screen.
   return [

@@ -25,8 +25,8 @@ import { type ApprovedPlan, coveredBy, hashOfPlan } from '../../../office/signin
 import type { SigningSession } from '../../../office/signing/session.ts'
 import { loadMotionRoll, meetingKeys, seatIn } from '../../model/meeting.ts'
 import { linesOf } from '../../store/draft.ts'
-import { fieldErrors } from '../draft/field-errors.ts'
-import { shareFields, shareFrom } from '../draft/share-fields.ts'
+import { toFieldErrors } from '../draft/field-errors.ts'
+import { drawShareFields, takeShare } from '../draft/share-fields.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, largePanel, paragraph } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
@@ -37,7 +37,7 @@ import { linkIn, meetingPage, signMeetingAct } from './meeting-page.ts'
 
 export const motionPage: DeskPage = meetingPage('motion', show, submit)
 
-/** The names under which `fieldErrors` reports the fields of the first question. */
+/** The names under which `toFieldErrors` reports the fields of the first question. */
 const [MAJORITY, NEEDS, SEATS] = ['majority-1-1', 'needs-1', 'places-1'] as const
 
 async function show(request: DeskPageRequest, meeting: MeetingProceedings): Promise<PageResponse> {
@@ -66,7 +66,11 @@ async function drawWording(
   const number = meeting.motions.length + 1
   const rule =
     seats === undefined
-      ? shareFields(texts, { kind: 'majority', name: MAJORITY, label: decision.majority, written }, errors)
+      ? drawShareFields(
+          texts,
+          { kind: 'majority', name: MAJORITY, label: decision.majority, written },
+          errors,
+        )
       : [
           field(
             {
@@ -79,7 +83,7 @@ async function drawWording(
             errors,
           ),
           field({ name: SEATS, label: draft.counted.seats, value: `${seats}`, ...COUNT }, errors),
-          shareFields(
+          drawShareFields(
             texts,
             { kind: 'optionalMajority', name: NEEDS, label: decision.needs, written, hasSeats: true },
             errors,
@@ -96,7 +100,11 @@ async function drawWording(
       field({ name: 'question', label: draft.questionText, value: question, lines: 2 }, errors),
       field({ name: 'description', label: draft.description, value: description, lines: 2 }),
       rule,
-      shareFields(texts, { kind: 'quorum', name: 'quorum', label: decision.quorum, written: quorum }, errors),
+      drawShareFields(
+        texts,
+        { kind: 'quorum', name: 'quorum', label: decision.quorum, written: quorum },
+        errors,
+      ),
       actions(button(t.put)),
     ]),
   }
@@ -107,17 +115,17 @@ function wordingFrom(form: SubmittedForm, request: DeskPageRequest): MotionWordi
   const common = {
     question: markedName(request, linesOf(form.text('question')).join(' ')),
     description: form.text('description'),
-    quorum: shareFrom(form, 'quorum'),
+    quorum: takeShare(form, 'quorum'),
   }
   if (!form.names.includes(SEATS))
     return {
       ...common,
       answers: [...texts.draft.yesNo, texts.meeting.abstain],
-      majority: shareFrom(form, MAJORITY),
+      majority: takeShare(form, MAJORITY),
     }
 
   const seats = wholeIn(form.text(SEATS)) ?? 0
-  return { ...common, answers: linesOf(form.text('candidates')), seats, majority: shareFrom(form, NEEDS) }
+  return { ...common, answers: linesOf(form.text('candidates')), seats, majority: takeShare(form, NEEDS) }
 }
 
 function findMistakes(wording: MotionWording, texts: Texts, { roster }: MeetingProceedings): FieldErrors {
@@ -134,7 +142,7 @@ function findMistakes(wording: MotionWording, texts: Texts, { roster }: MeetingP
   return {
     ...(question === '' && { question: textOf((t) => t.draft['questions-none'], texts.tag) }),
     ...(isShort && { candidates: texts.meeting.fewCandidates }),
-    ...fieldErrors(texts, ruled.ok ? [] : (ruled.error.problems ?? [])),
+    ...toFieldErrors(texts, ruled.ok ? [] : (ruled.error.problems ?? [])),
   }
 }
 

@@ -32,9 +32,9 @@ import { copyLetters } from '../../store/letters.ts'
 import { organiserFile } from '../../store/profile.ts'
 import { organiserHtml, pictureIn } from '../appearance/parts.ts'
 import { plannedAppearance } from '../appearance/shown.ts'
-import { fieldErrors } from '../draft/field-errors.ts'
+import { toFieldErrors } from '../draft/field-errors.ts'
 import { loadDraftLocale } from '../draft/preview.ts'
-import { scaleField } from '../draft/share-fields.ts'
+import { drawScaleField } from '../draft/share-fields.ts'
 import { newId } from '../elections/new.ts'
 import { rulesHtml } from '../elections/rules.ts'
 import { ballotHtml, termsHtml } from '../elections/terms.ts'
@@ -55,7 +55,7 @@ import {
   type PageResponse,
 } from '../page.ts'
 import { markedName } from '../practice/mark.ts'
-import { listFields, uploadedList } from '../voters/mapping/steps.ts'
+import { drawListFields, storeUploadedList } from '../voters/mapping/steps.ts'
 
 export const newMeetingPage: DeskPage = {
   path: 'new-meeting',
@@ -159,11 +159,11 @@ async function drawMeetingForm(
     voters
       ? [
           paragraph(texts.voters.taken({ count: voters.voters })),
-          details(texts.voters.replace, listFields(texts, errors)),
+          details(texts.voters.replace, drawListFields(texts, errors)),
         ]
-      : [paragraph(texts.draft.importNow), listFields(texts, errors)],
+      : [paragraph(texts.draft.importNow), drawListFields(texts, errors)],
     field({ ...spares, value: form.text('spares') }, errors),
-    (voters === undefined || scale !== '') && scaleField(texts, scale, errors),
+    (voters === undefined || scale !== '') && drawScaleField(texts, scale, errors),
     actions(button(texts.continue)),
   ]
 
@@ -173,7 +173,7 @@ async function drawMeetingForm(
 async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
   const folder = draftFolder(request, form)
   const election = { folder, progress: await folder.progress.read() }
-  const offered = await uploadedList(request, election, 'voters', form)
+  const offered = await storeUploadedList(request, election, 'voters', form)
   if (offered) await offerList(election, offered)
 
   // A signature changes no field, and deletes the draft.
@@ -201,7 +201,7 @@ async function checkMeeting(request: DeskPageRequest, form: SubmittedForm): Prom
     timeZone: machineTimeZone(),
   }
   const ofDraft = Object.entries(
-    fieldErrors(texts, draftProblems({ ...NO_DRAFT, uuid: '', paper: false, ...basics }, now), basics),
+    toFieldErrors(texts, draftProblems({ ...NO_DRAFT, uuid: '', paper: false, ...basics }, now), basics),
   )
   const errors = Object.fromEntries(ofDraft.filter(([name]) => form.names.includes(name)))
 

@@ -66,7 +66,7 @@ export async function saveFile(
 }
 
 /** Draws the form that imports another registrar's file. */
-export async function takeOverHtml(
+export async function drawTakeOver(
   request: DeskPageRequest,
   uuid: string,
   errors: FieldErrors,
@@ -83,7 +83,7 @@ export async function takeOverHtml(
  * Offers to remove each imported file whose voters are not struck off yet. Shows the first few voters of each
  * file, so that the clerk can recognise it.
  */
-export function sourcesHtml({ texts }: DeskPageRequest, uuid: string, file: PaperFile): Html | undefined {
+export function drawSources({ texts }: DeskPageRequest, uuid: string, file: PaperFile): Html | undefined {
   const sources = sourcesIn(file)
   if (sources.length === 0) return undefined
 
@@ -93,7 +93,7 @@ export function sourcesHtml({ texts }: DeskPageRequest, uuid: string, file: Pape
     const names = file.waiting.filter((line) => line.source === source).map(({ name }) => name)
     const first = listed(names.length > NAMES_SHOWN ? [...names.slice(0, NAMES_SHOWN), '…'] : names)
     return [
-      html`<strong>${sourceHtml(texts, sources, source)}</strong><br>`,
+      html`<strong>${drawSource(texts, sources, source)}</strong><br>`,
       withDetailBelow(t.waiting({ count: names.length }), first),
       electionForm('paper', uuid, [hidden('source', source), untick]),
     ]
@@ -105,7 +105,7 @@ export function sourcesHtml({ texts }: DeskPageRequest, uuid: string, file: Pape
  * Labels an imported file with its position in `sources` and its name. Leaves out the file's hash, which
  * means nothing to a clerk.
  */
-export function sourceHtml({ paper }: Texts, sources: readonly string[], source: string): Html {
+export function drawSource({ paper }: Texts, sources: readonly string[], source: string): Html {
   const name = source.replace(/ ?\([0-9a-f ]+\)$/, '')
   return html`${paper.takenFile({ number: sources.indexOf(source) + 1 })}: ${userText(name)}`
 }

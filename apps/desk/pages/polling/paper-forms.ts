@@ -11,7 +11,7 @@ import { languageOf, votersTexts } from '../../languages.ts'
 import { recordsOf } from '../../model/members.ts'
 import { rowsLeft } from '../../model/paper/double-entry.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
-import { loadDraftLocale, questionsHtml } from '../draft/preview.ts'
+import { drawQuestionPreviews, loadDraftLocale } from '../draft/preview.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { actions, heading, type PageContent, paragraph, stack, subheading } from '../frame/components.ts'
 import type { DeskPage, DeskScreen } from '../page.ts'
@@ -48,7 +48,7 @@ async function drawBallot(texts: Texts, record: ElectionRecord): Promise<PageCon
   const withdrawn = withdrawalLines(record, await loadChangeLocale(texts, record))
   return [
     withdrawn.map((line) => paragraph(lineHtml(line))),
-    questionsHtml(await loadDraftLocale(texts), record.draft.questions, companionOf(record).rules),
+    drawQuestionPreviews(await loadDraftLocale(texts), record.draft.questions, companionOf(record).rules),
   ]
 }
 

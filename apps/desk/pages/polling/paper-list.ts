@@ -32,15 +32,15 @@ import { electionFileForm, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
 import { answerButtons, drawMessage, paragraphs, submitRow } from '../frame/patterns.ts'
 import type { DeskPageRequest, DeskScreen, FieldErrors } from '../page.ts'
-import { rowsTexts } from '../voters/mapping/rows.ts'
+import { describeRows } from '../voters/mapping/rows.ts'
 import {
-  importOf,
+  drawListFields,
+  drawWaysBack,
   type ListImport,
-  listFields,
-  mappingScreen,
+  loadImport,
+  showMapping,
+  storeUploadedList,
   submitMapping,
-  uploadedList,
-  waysBack,
 } from '../voters/mapping/steps.ts'
 import { drawName } from './search.ts'
 
@@ -65,7 +65,7 @@ function readStationList(
   electorate: DeskElectorate,
   offered: OfferedList,
 ): Promise<ListImport> {
-  return importOf(request, election, 'paper', offered, (list) =>
+  return loadImport(request, election, 'paper', offered, (list) =>
     matchColumns(list, electorate, chooseMatchOptions(list)),
   )
 }
@@ -94,14 +94,14 @@ function describeDoubt({ paper: t }: LocalTexts, { name, doubt }: Matches['uncle
 }
 
 /** Draws the form that imports a list. */
-export function importFormHtml({ texts }: DeskPageRequest, uuid: string, errors: FieldErrors): Html {
+export function drawImportForm({ texts }: DeskPageRequest, uuid: string, errors: FieldErrors): Html {
   const t = texts.paper
   return details(
     t.byList,
     [
       paragraph(t.listStory),
       electionFileForm('paper', uuid, [
-        listFields(texts, errors),
+        drawListFields(texts, errors),
         submitRow(texts.continue, 'bring', 'secondary'),
       ]),
     ],
@@ -130,7 +130,7 @@ function askForPeriod(texts: LocalTexts, periods: readonly number[]): PageConten
 const NAMES_SHOWN = 12
 
 /** Returns the preview of a list that the clerk has not accepted yet. */
-export async function previewScreen(
+export async function showPreview(
   request: DeskPageRequest,
   election: DeskElection,
   electorate: DeskElectorate,
@@ -141,7 +141,7 @@ export async function previewScreen(
   const { offered } = paper
   const t = texts.paper
   const current = await readStationList(request, election, electorate, offered!)
-  if (current.ready === undefined) return mappingScreen(current)
+  if (current.ready === undefined) return showMapping(current)
 
   const isTicked = tickedIn(paper, copiesAmong(recordsOf(snapshot)))
   const starts = await loadStartTimes(request, election, paper)
@@ -162,7 +162,7 @@ export async function previewScreen(
         ),
       ],
     ]),
-    paragraphs(rowsTexts(texts, current.ready.layout)),
+    paragraphs(describeRows(texts, current.ready.layout)),
     warnings.map((warning) => drawMessage(texts, warning)),
     unclear.length > 0 && paragraph(t.unclearStory),
     electionForm('paper', uuid, [
@@ -171,7 +171,7 @@ export async function previewScreen(
         ? submitRow(added.length === 0 ? texts.continue : t.take({ count: added.length }), 'take')
         : askForPeriod(texts, periods),
     ]),
-    waysBack(current),
+    drawWaysBack(current),
   ]
   return { title: t.listTitle, body }
 }
@@ -194,7 +194,7 @@ export async function submitList(
 
   if (does === 'discard') return offer()
   if (does === 'bring') {
-    const uploaded = await uploadedList(request, election, 'paper', form)
+    const uploaded = await storeUploadedList(request, election, 'paper', form)
     return uploaded ? offer(uploaded) : texts.voters.nothing
   }
 

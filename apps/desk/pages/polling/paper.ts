@@ -63,23 +63,23 @@ import { goToPage, linkLine, pageLink, submitRow } from '../frame/patterns.ts'
 import { leftText } from '../frame/time-left.ts'
 import type { DeskPage, DeskPageRequest, DeskScreen, PageResponse, ScreenNotice } from '../page.ts'
 import { noRegisterHtml } from '../safekeeping/restore.ts'
-import { saveFile, sourceHtml, sourcesHtml, takeOver, takeOverHtml } from './others.ts'
+import { drawSource, drawSources, drawTakeOver, saveFile, takeOver } from './others.ts'
 import { hasNamelessCodes } from './paper-codes.ts'
-import { importFormHtml, previewScreen, submitList } from './paper-list.ts'
-import { canRetract, lapsedHtml } from './retract.ts'
+import { drawImportForm, showPreview, submitList } from './paper-list.ts'
+import { canRetract, drawLapsed } from './retract.ts'
 import type { SearchResult } from './search.ts'
 import {
   checkSearch,
+  drawCheckedName,
   drawMatches,
   drawName,
   drawSearchField,
   drawSearchForm,
+  drawVoterChoice,
   loadTicks,
-  nameHtml,
-  voterButton,
 } from './search.ts'
-import { rankingsHtml } from './strike.ts'
-import { searchScreen, unclearHtml } from './unclear.ts'
+import { warnOfRankings } from './strike.ts'
+import { drawUnclearNames, showUnclearSearch } from './unclear.ts'
 
 /**
  * How many minutes earlier than electronic voting the voting on paper should end. This leaves time to tick
@@ -123,13 +123,13 @@ async function showPaper(
   if (hasCountBegun(pollingRecord(election)!)) {
     const { uuid } = election
     const late = status.step
-      ? [unclearHtml(request, uuid, file), drawSearchForm(texts, 'paper', uuid, errors), outcome.found]
+      ? [drawUnclearNames(request, uuid, file), drawSearchForm(texts, 'paper', uuid, errors), outcome.found]
       : await drawLateVoters(request, election, file)
     return { ...common, body: [heading(texts.paper.lateTitle), late] }
   }
 
   const electorate = await loadPaperElectorate(election)
-  if (electorate && file.offered) return previewScreen(request, election, electorate, file)
+  if (electorate && file.offered) return showPreview(request, election, electorate, file)
 
   const views = listViews(texts, election, status, electorate !== undefined)
   const view =
@@ -137,10 +137,10 @@ async function showPaper(
   views.delete(view)
   const body = [
     status.step === 'lapsed'
-      ? lapsedHtml(texts, election.uuid)
+      ? drawLapsed(texts, election.uuid)
       : status.sent > 0 && paragraph(texts.paper.struck({ count: status.sent })),
     view === 'tick' && (await drawTickView(request, election, file, status, outcome)),
-    view === 'take-over' && (await takeOverHtml(request, election.uuid, errors)),
+    view === 'take-over' && (await drawTakeOver(request, election.uuid, errors)),
     view === 'handover' && (await handoverForm(request, election, 'paper', errors)),
     drawOtherWays(texts, election, status, views),
   ]
@@ -193,7 +193,7 @@ async function askAboutCopy(
       paragraph(isCarried ? texts.ending.carries({ isCarried }) : t.uncopied),
       actions(button(t.carry, 'carry'), button(t.noCarry, 'no-carry', 'secondary')),
     ]),
-    voters.length > 0 && list(voters.map((voter) => nameHtml(texts, voter, false))),
+    voters.length > 0 && list(voters.map((voter) => drawCheckedName(texts, voter, false))),
   ]
 }
 
@@ -308,16 +308,16 @@ async function drawTickView(
 
   return [
     isFirst && paragraph(t.story),
-    file.sent.length === 0 && rankingsHtml(texts, snapshot.slowest!.record),
+    file.sent.length === 0 && warnOfRankings(texts, snapshot.slowest!.record),
     deadline - now < COUNTDOWN_MS && facts([[t.left, left]]),
     await drawOtherRoll(request, election),
     people === undefined
       ? noRegisterHtml(request, election)
       : section({ id: 'tick', tabindex: '-1' }, [electionForm('paper#tick', uuid, search), found]),
-    unclearHtml(request, uuid, file),
+    drawUnclearNames(request, uuid, file),
     drawWaiting(request, election, file, people),
-    sourcesHtml(request, uuid, file),
-    people && importFormHtml(request, uuid, errors),
+    drawSources(request, uuid, file),
+    people && drawImportForm(request, uuid, errors),
     linkLine('paper-forms', uuid, texts.paperTotals.printBallot),
     offersCodes && linkLine('paper-codes', uuid, texts.paperCodes.title),
     !provisionsOf(snapshot.slowest!.record).reconcile && remark(t.margin({ minutes: MARGIN_MINUTES })),
@@ -340,7 +340,7 @@ function drawWaiting(
   const rows = latest.map((voter) => {
     const untick = rowButton(t.untick, t.untickName({ name: voter.name }), 'untick')
     return [
-      html`<span>${nameHtml(texts, voter, unchecked.includes(voter))}</span>`,
+      html`<span>${drawCheckedName(texts, voter, unchecked.includes(voter))}</span>`,
       electionForm('paper', uuid, [hidden('voter', tickOf(voter)), untick]),
     ]
   })
@@ -435,7 +435,7 @@ async function tickVoter(
       : await searchVoters(request, election, electorate, form)
     return unclear === ''
       ? showPaper(request, election, result, 'tick')
-      : searchScreen(texts, uuid, unclear, result)
+      : showUnclearSearch(texts, uuid, unclear, result)
   }
 
   const credential = named?.credential ?? form.text('voter')
@@ -485,13 +485,13 @@ async function searchVoters(
   const mark = html`<strong>${t.isTicked}</strong>`
   const drawRow = (voter: RegisteredVoter): PageContent => {
     if (voter.revoked === 'removed') return [drawName(voter), texts.spares.removed]
-    if (!isTicked(voter)) return voterButton(voter)
+    if (!isTicked(voter)) return drawVoterChoice(voter)
     // If a voter is ticked off only in another registrar's file, let the clerk tick the voter off here too. The
     // imported tick would vanish if the clerk removed that file.
     const source = waitingIn(file).find((tick) => tickOf(tick) === tickOf(voter))?.source
     return source === undefined
       ? [drawName(voter), mark]
-      : [voterButton(voter), mark, sourceHtml(texts, sourcesIn(file), source)]
+      : [drawVoterChoice(voter), mark, drawSource(texts, sourcesIn(file), source)]
   }
 
   const found = [
@@ -533,7 +533,7 @@ async function drawLateVoters(
 
   const unchecked = new Set(uncheckedAmong(twice, await loadPaperPeople(election)))
   const rows = twice.map((voter) => [
-    nameHtml(texts, voter, unchecked.has(voter)),
+    drawCheckedName(texts, voter, unchecked.has(voter)),
     voter.papers && html`: ${listed(voter.papers)}`,
   ])
   return [lead(t.twice({ count: twice.length })), list(rows), list(t.twiceSteps, 'numbers')]

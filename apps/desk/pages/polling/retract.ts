@@ -17,7 +17,7 @@ import { choices, electionForm } from '../frame/fields.ts'
 import { linkLine, pageLink, submitRow } from '../frame/patterns.ts'
 import { type SigningView, signingPage } from '../frame/signing.ts'
 import type { DeskPage, DeskPageRequest, PageResponse } from '../page.ts'
-import { nameHtml } from './search.ts'
+import { drawCheckedName } from './search.ts'
 
 const PATH = 'retract-strike'
 
@@ -35,7 +35,7 @@ export function canRetract(election: DeskElection): boolean {
 }
 
 /** Offers to sign lapsed strikes again, or to take one back. */
-export function lapsedHtml({ unstrike: t }: Texts, uuid: string): PageContent {
+export function drawLapsed({ unstrike: t }: Texts, uuid: string): PageContent {
   return [
     paragraph(t.lapsed),
     paragraph(linkButton(pageLink('strike', uuid, { again: 'yes' }), t.again)),
@@ -60,7 +60,7 @@ async function showRetraction(
   const voter = voters.find((tick) => tickOf(tick) === form?.text('voter'))
   if (voter === undefined) {
     const errors = form ? { voter: t.who } : {}
-    const options = voters.map((tick) => ({ value: tickOf(tick), text: nameHtml(texts, tick, false) }))
+    const options = voters.map((tick) => ({ value: tickOf(tick), text: drawCheckedName(texts, tick, false) }))
     const fields = [choices({ name: 'voter', legend: t.who, options }, errors), submitRow(texts.continue)]
     return { ...frame, errors, body: electionForm(PATH, uuid, fields) }
   }
@@ -68,7 +68,7 @@ async function showRetraction(
   const signing: SigningView<StrikePlan> = {
     ...frame,
     plan: await planTickRetraction(request, election, voter),
-    summary: [lead(nameHtml(texts, voter, false)), paragraph(t.effect)],
+    summary: [lead(drawCheckedName(texts, voter, false)), paragraph(t.effect)],
     canBeUndone: true,
     button: texts.plans.retract,
     path: PATH,

@@ -81,18 +81,18 @@ export function drawName({ name, about }: Pick<KnownVoter, 'name' | 'about'>): H
 }
 
 /** Draws a voter's name, with a mark if this desk could not check the name. */
-export function nameHtml(texts: Texts, { name, about, code }: KnownVoter, isUnchecked: boolean): Html {
+export function drawCheckedName(texts: Texts, { name, about, code }: KnownVoter, isUnchecked: boolean): Html {
   const label = code === undefined ? undefined : `${texts.paper.station} `
   const mark = isUnchecked ? html` <strong>${texts.paper.unchecked}</strong>` : undefined
   return html`${userText(name)} ${quiet([label, userText(about)])}${mark}`
 }
 
 /** Draws a voter's name as a button that chooses this voter. */
-export function chooseButton({ name, about, credential }: KnownVoter): Html {
+export function drawNameButton({ name, about, credential }: KnownVoter): Html {
   const attributes = { name: 'voter', value: credential, 'aria-label': about !== '' && `${name}, ${about}` }
   return button(userText(name), undefined, 'plain', attributes)
 }
 
-export function voterButton(voter: KnownVoter): Html {
-  return withDetail(chooseButton(voter), userText(voter.about))
+export function drawVoterChoice(voter: KnownVoter): Html {
+  return withDetail(drawNameButton(voter), userText(voter.about))
 }

@@ -25,7 +25,7 @@ import { formatOf } from '../frame/format.ts'
 import { answerButtons, drawMessage, pageLink } from '../frame/patterns.ts'
 import { type SigningView, signingPage } from '../frame/signing.ts'
 import type { DeskPage, DeskPageRequest, PageResponse } from '../page.ts'
-import { nameHtml } from './search.ts'
+import { drawCheckedName } from './search.ts'
 
 export const strikePage: DeskPage = electionPage({
   path: 'strike',
@@ -52,7 +52,7 @@ async function showStrikes(
 
   const { ticks, unchecked, records } = plan
   const { unclear } = await paperFileOf(election.folder).read()
-  const names = ticks.map((voter) => nameHtml(texts, voter, unchecked.has(voter)))
+  const names = ticks.map((voter) => drawCheckedName(texts, voter, unchecked.has(voter)))
   const common = { title: t.strikeTitle, back: [next, t.title] as const }
   if (plan.needsTrust && trust !== 'yes')
     return { ...common, body: [list(names, 'numbers'), askForTrust(texts, fields)] }
@@ -72,7 +72,7 @@ async function showStrikes(
     summary: [
       paragraph(t.strikeStory),
       list(names, 'numbers'),
-      records.map((record) => rankingsHtml(texts, record)).find(Boolean),
+      records.map((record) => warnOfRankings(texts, record)).find(Boolean),
       !isFirst &&
         facts([
           [t.signers({ count }), signers],
@@ -95,7 +95,7 @@ async function showStrikes(
  * Says that rankings and grades on paper become public, or that an older network cannot count them. Returns
  * undefined if the election has no questions of these kinds.
  */
-export function rankingsHtml(texts: Texts, record: ElectionRecord): Html | undefined {
+export function warnOfRankings(texts: Texts, record: ElectionRecord): Html | undefined {
   if (takesPaperRankings(record)) return paragraph(texts.paperTotals.published)
   return record.draft.questions.some(isNumbers) ? paragraph(texts.paper.rankings) : undefined
 }

@@ -4,7 +4,7 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { formatOf } from '../frame/format.ts'
 
 /** Formats the turnout, for example as `1,204 of 2,320 voters (51.9%)`. */
-export function turnoutText(texts: Texts, { electronic, paper, voters }: TurnoutSummary): string {
+export function formatTurnout(texts: Texts, { electronic, paper, voters }: TurnoutSummary): string {
   const voted = electronic + paper
   const { share, number } = formatOf(texts)
   const percent = share(voted, voters)

@@ -12,7 +12,11 @@ import type { SearchResult } from './search.ts'
 import { drawSearchForm } from './search.ts'
 
 /** Lists the unclear names. A search leaves out the details, so that it finds all people with the name. */
-export function unclearHtml({ texts }: DeskPageRequest, uuid: string, { unclear }: PaperFile): PageContent {
+export function drawUnclearNames(
+  { texts }: DeskPageRequest,
+  uuid: string,
+  { unclear }: PaperFile,
+): PageContent {
   const t = texts.paper
   const rows = unclear.map((name) => [
     userText(name),
@@ -26,7 +30,7 @@ export function unclearHtml({ texts }: DeskPageRequest, uuid: string, { unclear 
 }
 
 /** Shows the search for one unclear name. A search with another spelling is still about that name. */
-export function searchScreen(
+export function showUnclearSearch(
   texts: Texts,
   uuid: string,
   unclear: string,

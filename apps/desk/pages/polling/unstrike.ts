@@ -26,7 +26,7 @@ import { pageLink } from '../frame/patterns.ts'
 import { type SigningView, signingPage } from '../frame/signing.ts'
 import type { DeskPage, DeskPageRequest, FieldErrors, PageResponse } from '../page.ts'
 import { noRegisterHtml } from '../safekeeping/restore.ts'
-import { checkSearch, drawMatches, drawSearchForm, nameHtml, voterButton } from './search.ts'
+import { checkSearch, drawCheckedName, drawMatches, drawSearchForm, drawVoterChoice } from './search.ts'
 
 const PATH = 'unstrike'
 
@@ -66,7 +66,7 @@ async function showUnstrike(
     const errors = checkSearch(texts, name, matches.length, texts.voting.nobody)
     if (errors) return showSearch(errors)
     const rows = drawMatches(texts, matches, (person) =>
-      voterButton({ ...person, credential: tickOf(person) }),
+      drawVoterChoice({ ...person, credential: tickOf(person) }),
     )
     return showSearch({}, electionForm(PATH, uuid, rows))
   }
@@ -147,7 +147,7 @@ async function showSigning(
     ...signingAt(PATH, election, plan, fields),
     title: t.agreed,
     summary: [
-      list(voters.map((voter) => nameHtml(texts, voter, unchecked.includes(voter)))),
+      list(voters.map((voter) => drawCheckedName(texts, voter, unchecked.includes(voter)))),
       paragraph(t.restores),
       facts([
         [texts.plans.reason, listed([...new Set(plan.requests.map((status) => status.request.reason))])],

@@ -40,7 +40,7 @@ import type { SubmittedForm } from '../forms.ts'
 import { details, heading, link, list, type PageContent, paragraph } from '../frame/components.ts'
 import { type SigningView, signingPage } from '../frame/signing.ts'
 import { type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
-import { nameHtml } from '../polling/search.ts'
+import { drawCheckedName } from '../polling/search.ts'
 import { broughtHtml, othersAgreedHtml, paperHeading, restartForm, rivalsHtml } from './totals-parts.ts'
 import { totalsHtml } from './totals-tables.ts'
 
@@ -79,7 +79,7 @@ export async function answerSigning(
       strikes && [
         paragraph(texts.paper.strikeStory),
         list(
-          strikes.ticks.map((voter) => nameHtml(texts, voter, false)),
+          strikes.ticks.map((voter) => drawCheckedName(texts, voter, false)),
           'numbers',
         ),
       ],

@@ -25,7 +25,7 @@ import {
   type PageResponse,
   type RedirectResponse,
 } from '../page.ts'
-import { plainFields, plainParts } from '../voters/plain-parts.ts'
+import { collectPlainParts, drawPlainFields } from '../voters/plain-parts.ts'
 
 export const restorePage: DeskPage = electionPage({
   path: 'restore',
@@ -61,7 +61,7 @@ async function drawForm(
       paragraph(t.newer),
       electionFileForm('restore', uuid, [
         field({ name: 'file', label: t.file, type: 'file' }, errors),
-        plainFields(request, election, errors),
+        drawPlainFields(request, election, errors),
         (errors['old-key'] ?? errors.old) !== undefined && [
           field({ name: 'old-key', label: texts.keys.file, type: 'file' }, errors),
           field(
@@ -88,7 +88,7 @@ async function submit(
   form: SubmittedForm,
 ): Promise<PageResponse> {
   const { uuid } = election
-  const upload = (await form.file('file')) ?? (await plainParts(request, election, form))
+  const upload = (await form.file('file')) ?? (await collectPlainParts(request, election, form))
   if ('errors' in upload) return drawForm(request, election, upload.errors)
 
   const opened = await unlocked(request, 'registrar', form)

@@ -26,8 +26,8 @@ import { handoverDownload, handoverForm } from '../frame/handover.ts'
 import { pageLink } from '../frame/patterns.ts'
 import type { DeskPage, DeskPageRequest, FieldErrors, PageResponse } from '../page.ts'
 import { backupForm } from '../safekeeping/backup.ts'
-import { outcomeHtml, problemsOf, rollSigningPage } from './signing.ts'
-import { tableLinks } from './table.ts'
+import { drawOutcome, listProblems, showRollSigning } from './signing.ts'
+import { drawTableLinks } from './table.ts'
 
 export const codesPage: DeskPage = electionPage({
   path: 'codes',
@@ -35,7 +35,7 @@ export const codesPage: DeskPage = electionPage({
   actions: { handover },
   submit: async (request, election, form) =>
     findTask(election.snapshot, 'codes')?.state === 'todo' || mayMakeCodes(election.snapshot)
-      ? codesSigning(request, election, form)
+      ? showCodesSigning(request, election, form)
       : undefined,
   // Bypass the cache, because the same registrar may have made the codes at another desk a moment ago.
   readsAnew: true,
@@ -60,7 +60,7 @@ async function show(
   const { codes: t, elections } = request.texts
   const { snapshot, members } = election
   const task = findTask(snapshot, 'codes')
-  if (task?.state === 'todo') return codesSigning(request, election)
+  if (task?.state === 'todo') return showCodesSigning(request, election)
 
   const isOwn = task?.state === 'done' && snapshot.files.roll !== undefined
   const standing = isOwn ? request.texts.compare.done : t.ofOthers({ name: nameMaker(election) })
@@ -75,7 +75,7 @@ async function show(
   return {
     title: t.title,
     errors,
-    body: [outcomeHtml(request, election, text, todo), takeoverHtml(request, election)],
+    body: [drawOutcome(request, election, text, todo), drawTakeover(request, election)],
   }
 }
 
@@ -85,7 +85,7 @@ function nameMaker({ snapshot }: DeskElection): string {
 }
 
 /** Offers to make the codes in another registrar's place. */
-export function takeoverHtml({ texts }: DeskPageRequest, election: DeskElection): PageContent {
+export function drawTakeover({ texts }: DeskPageRequest, election: DeskElection): PageContent {
   const form = electionForm('codes', election.uuid, button(texts.codes.takeOver, undefined, 'secondary'))
   return (
     mayMakeCodes(election.snapshot) &&
@@ -104,7 +104,7 @@ async function handover(
 }
 
 /** The signing page for the codes of the list in use, or of an `offered` list that replaces it. */
-export async function codesSigning(
+export async function showCodesSigning(
   request: DeskPageRequest,
   election: DeskElection,
   form?: SubmittedForm,
@@ -123,7 +123,7 @@ export async function codesSigning(
   const [rival] = othersRolls(snapshot)
   const source = { list: await hashList(folder, voters), codes, published: publishedRolls(election) }
   const isElsewhere = hasCodesElsewhere(snapshot)
-  const problems = problemsOf({
+  const problems = listProblems({
     'other-desk': isElsewhere && texts.elections.obstacles['other-desk'],
     'rival-roll': rival !== undefined && t.rival({ name: snapshot.nameOf(rival.publisher) }),
   })
@@ -136,7 +136,7 @@ export async function codesSigning(
       paragraph(offered || (isElsewhere && !keepsCodes) ? t.replaces : story),
       needsLetters && paragraph(texts.publish.letters({ areKept: false })),
     ],
-    more: !offered && details(texts.voters.title, tableLinks(texts, uuid)),
+    more: !offered && details(texts.voters.title, drawTableLinks(texts, uuid)),
     button: hasCodesFor(election, voters) ? t.goOn : begin,
     path: offered ? 'voters' : 'codes',
     fields: offered ? { does: 'take', seen: form!.text('seen') } : {},
@@ -148,5 +148,5 @@ export async function codesSigning(
     },
   }
 
-  return rollSigningPage(request, election, signing, form)
+  return showRollSigning(request, election, signing, form)
 }

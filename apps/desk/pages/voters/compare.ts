@@ -25,9 +25,9 @@ import { buttonLine, pageLink, submitRow, toOptions } from '../frame/patterns.ts
 import { PLAN_FIELD } from '../frame/signing.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
 import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
-import { takeoverHtml } from './codes.ts'
-import { plainFields, plainParts } from './plain-parts.ts'
-import { outcomeHtml, problemsOf, rollSigningPage } from './signing.ts'
+import { drawTakeover } from './codes.ts'
+import { collectPlainParts, drawPlainFields } from './plain-parts.ts'
+import { drawOutcome, listProblems, showRollSigning } from './signing.ts'
 
 export const comparePage: DeskPage = electionPage({ path: 'compare', show, submit })
 
@@ -55,13 +55,13 @@ async function show(
   if (standing === undefined || (namesMaker(snapshot) && standing.signers.length === 0))
     return askForFile(request, election, { '': texts.errors['roll-unknown'] })
 
-  const doubts = problemsOf({
+  const doubts = listProblems({
     'rival-roll': snapshot.files.roll !== undefined && t.twoLists,
     'withdraws-signature': hasSignedOthersRoll(snapshot) && t.withdraws,
   })
   const source = { rolls: hashOfPlan(compared.plan), list: compared.list }
 
-  return rollSigningPage(
+  return showRollSigning(
     request,
     election,
     {
@@ -96,7 +96,7 @@ async function askForFile(
 
   if (rolls.length === 0 || comparing === undefined) {
     const isSigned = rolls[0]?.signers.some((key) => equalBytes(key, snapshot.registrar!)) === true
-    return { ...common, body: outcomeHtml(request, election, isSigned ? t.done : t.notNeeded) }
+    return { ...common, body: drawOutcome(request, election, isSigned ? t.done : t.notNeeded) }
   }
   if (progress.voters === undefined)
     return {
@@ -115,11 +115,11 @@ async function askForFile(
       paragraph(comparing === 'sign' ? t.story({ publisher }) : t.keepStory),
       electionFileForm('compare', uuid, [
         field({ name: 'file', label: texts.registrarFile, type: 'file' }, errors),
-        plainFields(request, election, errors, trust),
+        drawPlainFields(request, election, errors, trust),
         await unlockField(request, 'registrar', errors),
         submitRow(comparing === 'sign' ? t.open : t.keep),
       ]),
-      takeoverHtml(request, election),
+      drawTakeover(request, election),
     ],
   }
 }
@@ -187,5 +187,5 @@ async function openParts(
   const file = await form.file('file')
   return file
     ? handoverParts(request, election, form, 'roll', file.bytes)
-    : plainParts(request, election, form)
+    : collectPlainParts(request, election, form)
 }

@@ -13,7 +13,7 @@ import { type SigningView, signingPage } from '../frame/signing.ts'
 import type { DeskPageRequest, PageResponse } from '../page.ts'
 
 /** Shows the question if it is open, and otherwise the signing page, whose act then includes the answer. */
-export async function withEarlierPaper<P extends ActPlan>(
+export async function signAfterPaperQuestion<P extends ActPlan>(
   request: DeskPageRequest,
   election: DeskElection,
   signing: SigningView<P>,
@@ -26,7 +26,7 @@ export async function withEarlierPaper<P extends ActPlan>(
   if (count === 0) return signingPage(request, signing, form)
 
   const carry = form?.text('carry')
-  if (carry !== 'yes' && carry !== 'no') return earlierPaperPrompt(request, signing, count)
+  if (carry !== 'yes' && carry !== 'no') return askAboutEarlierPaper(request, signing, count)
 
   const isCarried = carry === 'yes'
   const page: SigningView<P> = {
@@ -42,7 +42,7 @@ export async function withEarlierPaper<P extends ActPlan>(
 }
 
 /** Asks about `count` earlier paper ballots. The answer comes in the field `carry`. */
-export function earlierPaperPrompt(
+export function askAboutEarlierPaper(
   { texts }: DeskPageRequest,
   { title, path, fields }: Pick<SigningView<ActPlan>, 'title' | 'path' | 'fields'>,
   count: number,

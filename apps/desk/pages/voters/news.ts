@@ -17,7 +17,7 @@ import { readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { textLanguageForm } from '../frame/language.ts'
 import type { DeskPageRequest } from '../page.ts'
-import { turnoutText } from '../polling/turnout.ts'
+import { formatTurnout } from '../polling/turnout.ts'
 
 /** The text has one part for each ballot paper. */
 export async function drawNews(
@@ -39,7 +39,7 @@ export async function drawNews(
     }
     if (statusOf(record) === 'frozen')
       return publicTexts.voting.newsBefore({ ...news, from: format.time(openingOf(record)) })
-    const share = turnoutText(publicTexts, summariseTurnout(record))
+    const share = formatTurnout(publicTexts, summariseTurnout(record))
     return isBeforeClosing(record)
       ? publicTexts.voting.news({ ...news, share, time: format.time(time) })
       : publicTexts.voting.newsAfter({ ...news, share })

@@ -24,7 +24,7 @@ const NAMES_SHOWN = 100
  * Draws the warning that appears on the tasks, letters and e-mails pages. Returns undefined if the accepted
  * roll matches the newest list.
  */
-export function outdatedListHtml({ elections }: Texts, { uuid, progress }: DeskElection): Html | undefined {
+export function drawOutdatedList({ elections }: Texts, { uuid, progress }: DeskElection): Html | undefined {
   if (progress.newerVoters === undefined) return undefined
 
   return block({}, [
@@ -37,7 +37,7 @@ export function outdatedListHtml({ elections }: Texts, { uuid, progress }: DeskE
  * Draws the differences between the accepted list of voters and the newest list; undefined if there is no
  * newer list.
  */
-export async function outdatedPeopleHtml(
+export async function drawOutdatedPeople(
   texts: Texts,
   { uuid, folder, progress, snapshot }: DeskElection,
   { voters: accepted, address }: VoterList,

@@ -46,21 +46,21 @@ import { formatOf } from '../frame/format.ts'
 import { buttonLine, pageLink, submitRow } from '../frame/patterns.ts'
 import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
 import { allotmentHtml } from '../series/parts.ts'
-import { codesSigning } from './codes.ts'
-import { meaningsHtml, shortened } from './mapping/columns.ts'
-import { rowsTexts } from './mapping/rows.ts'
+import { showCodesSigning } from './codes.ts'
+import { drawMeanings, shortenCell } from './mapping/columns.ts'
+import { describeRows } from './mapping/rows.ts'
 import {
-  importOf,
+  drawListFields,
+  drawWaysBack,
   type ListImport,
-  listFields,
-  mappingScreen,
+  loadImport,
+  showMapping,
+  storeUploadedList,
   submitMapping,
-  uploadedList,
-  waysBack,
 } from './mapping/steps.ts'
-import { warningTexts } from './mapping/warnings.ts'
-import { drawNameCounts, outdatedPeopleHtml } from './outdated-list.ts'
-import { drawColumns, tableLinks } from './table.ts'
+import { formatWarnings } from './mapping/warnings.ts'
+import { drawNameCounts, drawOutdatedPeople } from './outdated-list.ts'
+import { drawColumns, drawTableLinks } from './table.ts'
 
 export const votersPage: DeskPage = electionPage({
   path: 'voters',
@@ -85,16 +85,16 @@ async function showVoters(
   const { offered, voters } = progress
 
   if (offered !== undefined && !isFixed(election)) {
-    const current = await importOf(request, election, 'voters', offered)
+    const current = await loadImport(request, election, 'voters', offered)
     const { ready } = current
-    if (ready === undefined) return mappingScreen(current, errors)
+    if (ready === undefined) return showMapping(current, errors)
     const scale = findLackingScale(election, ready)
     if (scale !== undefined) return refuseFineVotes(current, scale)
-    return { title: t.isRight, errors, body: [await drawPreview(current, ready), waysBack(current)] }
+    return { title: t.isRight, errors, body: [await drawPreview(current, ready), drawWaysBack(current)] }
   }
 
   const upload = electionFileForm('voters', uuid, [
-    listFields(texts, errors),
+    drawListFields(texts, errors),
     submitRow(texts.continue, 'bring'),
   ])
   if (voters === undefined) return { title: t.title, errors, body: upload }
@@ -114,9 +114,9 @@ async function showVoters(
     body: [
       lead(t.taken({ count: voters.voters })),
       list && [
-        await outdatedPeopleHtml(texts, election, list),
+        await drawOutdatedPeople(texts, election, list),
         drawSample(texts, list),
-        tableLinks(texts, uuid, list),
+        drawTableLinks(texts, uuid, list),
       ],
       areMade
         ? paragraph(t.isFixed)
@@ -151,7 +151,7 @@ function refuseFineVotes(current: ListImport, scale: bigint): DeskScreen {
       paragraph(html`${words.line({ number: lines[index]! })} ${userText(name)} (${typedWeight})`),
       panelOf([t.votes.tooFine({ field: decision.weightScale.label, scale: `${scale}` })]),
       buttonLine('changes', current.election.uuid, plans.title, 'secondary'),
-      waysBack(current),
+      drawWaysBack(current),
     ],
   }
 }
@@ -204,8 +204,8 @@ async function drawPreview(
     ? (['added', 'removed', 'changed'] as const).map((kind) => [t[kind], differences[kind]] as const)
     : []
   const warnings = [
-    ...rowsTexts(texts, layout, wards),
-    ...warningTexts(texts, layout),
+    ...describeRows(texts, layout, wards),
+    ...formatWarnings(texts, layout),
     ...listDoubts(texts, election, list),
   ]
 
@@ -217,7 +217,7 @@ async function drawPreview(
       leftOut.length > 0 && [
         t.leftOut,
         countedLines(
-          leftOut.map(({ line, text }) => html`${t.line({ number: line })} ${userText(shortened(text))}`),
+          leftOut.map(({ line, text }) => html`${t.line({ number: line })} ${userText(shortenCell(text))}`),
           NAMES_SHOWN,
         ),
       ],
@@ -229,9 +229,9 @@ async function drawPreview(
       ...drawNameCounts(texts, NAMES_SHOWN, changes),
     ]),
     drawSample(texts, list),
-    tableLinks(texts, uuid, list, true),
+    drawTableLinks(texts, uuid, list, true),
     foreignNames.length > 0 && paragraph(t.spelling({ names: format.names(foreignNames) })),
-    layout.headings.length > 1 && [heading(texts.columns.understood), meaningsHtml(texts, layout, wards)],
+    layout.headings.length > 1 && [heading(texts.columns.understood), drawMeanings(texts, layout, wards)],
     panelOf([...new Set(warnings)]),
     allotment && allotmentHtml(texts, papers.series, allotment),
     !allotment?.faults.length &&
@@ -290,7 +290,7 @@ async function uploadList(
   election: DeskElection,
   form: SubmittedForm,
 ): Promise<PageResponse | undefined> {
-  const offered = await uploadedList(request, election, 'voters', form)
+  const offered = await storeUploadedList(request, election, 'voters', form)
   return offered
     ? offerList(election, offered)
     : showVoters(request, election, { list: request.texts.voters.nothing })
@@ -303,7 +303,7 @@ async function answerMapping(
 ): Promise<DeskScreen | undefined> {
   const { offered } = election.progress
   if (offered === undefined) return undefined
-  return submitMapping(await importOf(request, election, 'voters', offered), form, (next) =>
+  return submitMapping(await loadImport(request, election, 'voters', offered), form, (next) =>
     offerList(election, next),
   )
 }
@@ -321,7 +321,7 @@ async function acceptList(
   const { offered } = progress
   if (offered === undefined) return undefined
 
-  const { ready: list, digest } = await importOf(request, election, 'voters', offered)
+  const { ready: list, digest } = await loadImport(request, election, 'voters', offered)
   if (list === undefined || form.text('seen') !== digest) return undefined
   if (findLackingScale(election, list) !== undefined) return undefined
   if (papers && allot(papers.series, list).faults.length > 0) return undefined
@@ -332,7 +332,8 @@ async function acceptList(
 
   await rememberColumns(request.folder, 'voters', list.layout)
   // The list replaces the codes and their roll, unless another registrar has signed that roll.
-  if (mayReplaceRoll(snapshot) && !isCosigned(snapshot)) return codesSigning(request, election, form, voters)
+  if (mayReplaceRoll(snapshot) && !isCosigned(snapshot))
+    return showCodesSigning(request, election, form, voters)
   await adoptIfFitting(election, voters, list.voters)
   await useList(folder, voters)
   await followVoters(election, voters.voters, request.now)

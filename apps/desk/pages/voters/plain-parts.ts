@@ -13,7 +13,7 @@ function fieldOf(part: string): string {
 }
 
 /** Draws the fields for an older desk's files, if the clerk has asked for them or must choose them again. */
-export function plainFields(
+export function drawPlainFields(
   { texts, query, work }: DeskPageRequest,
   election: DeskElection,
   errors: FieldErrors,
@@ -30,7 +30,7 @@ export function plainFields(
   return (isWanted || hasFailed) && details(texts.plainFiles, [fields, question], isWanted)
 }
 
-export async function plainParts(
+export async function collectPlainParts(
   request: DeskPageRequest,
   election: DeskElection,
   form: SubmittedForm,

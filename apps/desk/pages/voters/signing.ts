@@ -14,7 +14,7 @@ import { type PageContent, paragraph } from '../frame/components.ts'
 import { buttonLine, pageLink } from '../frame/patterns.ts'
 import type { SigningView } from '../frame/signing.ts'
 import type { DeskPageRequest, PageResponse } from '../page.ts'
-import { withEarlierPaper } from './earlier-paper.ts'
+import { signAfterPaperQuestion } from './earlier-paper.ts'
 
 type RollSigning<P extends ActPlan> = Omit<SigningView<P>, 'fields' | 'next'> &
   Partial<Pick<SigningView<P>, 'fields' | 'next'>> & {
@@ -25,7 +25,7 @@ type RollSigning<P extends ActPlan> = Omit<SigningView<P>, 'fields' | 'next'> &
   }
 
 /** Shows a roll's plan with its election. Takes no signature while a file of the election cannot be shown. */
-export async function rollSigningPage<P extends ActPlan>(
+export async function showRollSigning<P extends ActPlan>(
   request: DeskPageRequest,
   election: DeskElection,
   signing: RollSigning<P>,
@@ -63,16 +63,16 @@ export async function rollSigningPage<P extends ActPlan>(
     fields: { election: uuid, ...signing.fields },
   }
 
-  return withEarlierPaper(request, election, { ...signing, ...shared, next }, form)
+  return signAfterPaperQuestion(request, election, { ...signing, ...shared, next }, form)
 }
 
 /** Returns the problems, by their codes, for which a page has a text. */
-export function problemsOf(texts: Readonly<Record<string, string | false>>): readonly Problem[] {
+export function listProblems(texts: Readonly<Record<string, string | false>>): readonly Problem[] {
   return Object.entries(texts).flatMap(([code, text]) => (text ? [{ code, message: () => text }] : []))
 }
 
 /** Says how a page's last work has ended and how things stand, and leads on to the tasks. */
-export function outcomeHtml(
+export function drawOutcome(
   request: DeskPageRequest,
   { uuid }: DeskElection,
   text: string,

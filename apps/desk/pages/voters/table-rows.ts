@@ -60,7 +60,7 @@ function toRow(voter: VoterRow['voter'], doubts: readonly VoterWarning[], line?:
 }
 
 /** Returns the rows of the accepted list with their states, and then the people whom only the register knows. */
-export async function rowsWithStates(election: DeskElection, list?: VoterList): Promise<readonly VoterRow[]> {
+export async function loadRows(election: DeskElection, list?: VoterList): Promise<readonly VoterRow[]> {
   const rows = list ? listRows(list) : []
   const { people, absent = [] } = (await loadPaperElectorate(election)) ?? {}
   if (people === undefined) {

@@ -36,14 +36,14 @@ import { formatOf } from '../frame/format.ts'
 import { answerButtons, linkLine, pageLink } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, type FieldErrors, linkTo } from '../page.ts'
 import { drawUnlistedAdvice } from '../polling/look-up.ts'
-import { chooseButton, drawSearchField } from '../polling/search.ts'
+import { drawNameButton, drawSearchField } from '../polling/search.ts'
 import { callsLink } from '../return-codes/calls.ts'
 import { noRegisterHtml } from '../safekeeping/restore.ts'
 import { paperLinks } from '../series/parts.ts'
 import { drawNews } from './news.ts'
-import { outdatedListHtml } from './outdated-list.ts'
+import { drawOutdatedList } from './outdated-list.ts'
 import { drawPerson, takesCalls } from './person.ts'
-import { countMarks, listRows, marksOf, rowsWithStates, type VoterMark, type VoterRow } from './table-rows.ts'
+import { countMarks, listRows, loadRows, marksOf, type VoterMark, type VoterRow } from './table-rows.ts'
 
 const PATH = 'all-voters'
 
@@ -60,7 +60,12 @@ export const voterTablePage: DeskPage = {
 type Wanted = (name: 'search' | 'only' | 'page' | 'offered' | 'voter' | 'does') => string
 
 /** Links to the table. If `voters` is given, also counts their warnings, each with a link to these voters. */
-export function tableLinks(texts: Texts, uuid: string, voters?: VoterList, isOffered = false): PageContent {
+export function drawTableLinks(
+  texts: Texts,
+  uuid: string,
+  voters?: VoterList,
+  isOffered = false,
+): PageContent {
   const query = { election: uuid, ...(isOffered && { offered: 'yes' }) }
   const doubts = listFilters(texts, voters ? listRows(voters) : [])
   return [
@@ -82,7 +87,7 @@ async function drawVoters(
   const stored = offered ?? progress.voters
   const view = stored && (await hasList(folder, stored)) ? await viewList(folder, stored) : undefined
   const voters = view?.list.ok ? view.list.value : undefined
-  const rows = offered && voters ? listRows(voters) : await rowsWithStates(election, voters)
+  const rows = offered && voters ? listRows(voters) : await loadRows(election, voters)
 
   const frame = {
     title: t.open,
@@ -119,7 +124,7 @@ async function drawVoters(
     ...frame,
     errors,
     body: [
-      offered ? paragraph(t.offered) : outdatedListHtml(texts, election),
+      offered ? paragraph(t.offered) : drawOutdatedList(texts, election),
       restoring,
       drawForm(search),
       isFolded ? details(t.title, [table, remark(t.limits)]) : table,
@@ -218,7 +223,7 @@ function drawTable({ table: t, voters }: Texts, rows: readonly VoterRow[], isWei
     [t.line, ({ line }) => line],
     [
       voters.name,
-      ({ voter, person }) => (person && rows.length > 1 ? chooseButton(person) : userText(voter.name)),
+      ({ voter, person }) => (person && rows.length > 1 ? drawNameButton(person) : userText(voter.name)),
     ],
     [voters.id, ({ voter }) => voter.id && userText(voter.id)],
     isWeighted && [voters.votes, ({ voter }) => voter.typedWeight ?? voter.weight],

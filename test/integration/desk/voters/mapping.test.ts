@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { inheritedVoters } from '../../../../apps/desk/model/voters/copy-voters.ts'
 import { loadVoters, storeList } from '../../../../apps/desk/model/voters/list.ts'
-import { meaningsOf, rolesOf } from '../../../../apps/desk/pages/voters/mapping/meanings.ts'
+import { assignRoles, meaningsOf } from '../../../../apps/desk/pages/voters/mapping/meanings.ts'
 import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { DeskFolder } from '../../../../apps/desk/store/folder.ts'
 import { membershipOf } from '../../../../core/ledger/index.ts'
@@ -67,7 +67,7 @@ describe('the mapping of a list at the desk', () => {
   it('keeps any proposed order, and two roles of one column', () => {
     const roles = { name: [4, 2, 3, 1, 0], email: [0], line: [8, 7, 6, 5], 'mailing-city': [9, 5] }
     const meanings = Array.from({ length: 10 }, (_, column) => meaningsOf(roles, column))
-    assert.deepEqual(rolesOf(meanings, roles), roles)
+    assert.deepEqual(assignRoles(meanings, roles), roles)
   })
 
   it('confirms a list without warnings on one page, but asks about each column of numbers', () =>

@@ -6,7 +6,7 @@ import { openPaperFile } from '../../../../apps/cli/roll/strike.ts'
 import { confirmVoters } from '../../../../apps/cli/voters.ts'
 import { textsFor } from '../../../../apps/desk/languages.ts'
 import { viewList } from '../../../../apps/desk/model/voters/list.ts'
-import { previewScreen } from '../../../../apps/desk/pages/polling/paper-list.ts'
+import { showPreview } from '../../../../apps/desk/pages/polling/paper-list.ts'
 import type { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { findPerson } from '../../../../apps/enrolment/entries/entry.ts'
 import { VoterIndex } from '../../../../apps/enrolment/entries/people.ts'
@@ -308,7 +308,7 @@ describe('an election for which release 0.5 read 00042 instead of M00042', () =>
         const { findVoters } = await openPaperFile('', file, {}, prompter)
         assert.equal((await findVoters([], { added })).voters.length, 1)
         assert.match(warnings.join(), warning)
-        const { body } = await previewScreen(
+        const { body } = await showPreview(
           { texts: await textsFor('en') } as never,
           { uuid: '', folder: { path }, members: [], snapshot: { members: [] } } as never,
           { people: added.map((one) => ({ ...one, about: '' })), absent: [] } as never,

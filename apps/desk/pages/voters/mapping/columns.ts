@@ -25,11 +25,11 @@ import {
 } from '../../frame/components.ts'
 import { button, errorAt, field, select, selectField } from '../../frame/fields.ts'
 import type { FieldErrors } from '../../page.ts'
-import { clashIn, meaningOptions, meaningsOf, rolesOf } from './meanings.ts'
-import { isHeadingOpen, lineFields, linesFrom, linesToConfirm, warningTexts } from './warnings.ts'
+import { assignRoles, findClash, meaningOptions, meaningsOf } from './meanings.ts'
+import { drawLineFields, formatWarnings, isHeadingOpen, linesToConfirm, takeLines } from './warnings.ts'
 
 /** Cuts a long cell off. */
-export function shortened(text: string): string {
+export function shortenCell(text: string): string {
   const letters = [...text]
   return letters.length > CELL_LENGTH_MAX ? `${letters.slice(0, CELL_LENGTH_MAX).join('')}…` : text
 }
@@ -50,13 +50,13 @@ function listMeanings(
 }
 
 /** Says in a line for each column how the desk reads it. `wards` are headings that decide the papers. */
-export function meaningsHtml(texts: Texts, layout: VoterListLayout, wards: readonly string[]): Html {
+export function drawMeanings(texts: Texts, layout: VoterListLayout, wards: readonly string[]): Html {
   const names = new Map(meaningOptions(texts).map(({ value, text }) => [value, text]))
   const rows = listMeanings(layout).map((values, column): LabelledValue => {
     const meanings = values.map((value) => names.get(value)!)
     if (values.length === 0 && wards.includes(layout.headings[column]!)) meanings.push(names.get('papers')!)
     if (column === layout.columns.weight) meanings.push(texts.voters.votes)
-    const heading = shortened(layout.headings[column]!) || columnLetter(column)
+    const heading = shortenCell(layout.headings[column]!) || columnLetter(column)
     return [userText(heading), meanings.length > 0 ? listed(meanings) : quiet(texts.columns.noMeaning)]
   })
   return facts(rows)
@@ -67,7 +67,7 @@ function findSkippedLines(form: SubmittedForm): readonly number[] {
 }
 
 /** Draws the fields. The table also has the `named` lines. `form` has answers that are not saved yet. */
-export function columnFields(
+export function drawColumnFields(
   texts: Texts,
   layout: VoterListLayout,
   named: readonly number[],
@@ -87,7 +87,7 @@ export function columnFields(
   const isOpen = isHeadingOpen(layout)
 
   return [
-    panelOf(warningTexts(texts, layout)),
+    panelOf(formatWarnings(texts, layout)),
     selectField(
       {
         name: 'headingRow',
@@ -98,7 +98,7 @@ export function columnFields(
           { value: '0', text: t.noHeading },
           ...candidates.map((row) => ({
             value: `${row.number}`,
-            text: `${texts.voters.line({ number: row.number })} ${shortened(rowText(row))}`,
+            text: `${texts.voters.line({ number: row.number })} ${shortenCell(rowText(row))}`,
           })),
         ],
       },
@@ -121,7 +121,7 @@ export function columnFields(
         },
         errors,
       ),
-    lineFields(texts, layout, errors, form),
+    drawLineFields(texts, layout, errors, form),
     actions(button(texts.continue, 'columns'), button(t.addMeaning, 'add-meaning', 'plain')),
   ]
 }
@@ -130,7 +130,7 @@ function drawHead(texts: Texts, layout: VoterListLayout, form?: SubmittedForm): 
   const t = texts.columns
   const options = meaningOptions(texts)
   const cells = listMeanings(layout, form).map((values, column) => {
-    const name = `${columnLetter(column)} ${shortened(layout.headings[column]!)}`.trim()
+    const name = `${columnLetter(column)} ${shortenCell(layout.headings[column]!)}`.trim()
     const hasEmptyList = values.length === 0 || form?.text('does') === 'add-meaning'
     const lists = (hasEmptyList ? [...values, ''] : values).map((chosen, i) => {
       const id = `column-${column}-${i}`
@@ -144,7 +144,7 @@ function drawHead(texts: Texts, layout: VoterListLayout, form?: SubmittedForm): 
 
   const titles = layout.headings.map(
     (heading, column) =>
-      html`<th scope="col">${quiet(columnLetter(column))} ${userText(shortened(heading))}</th>`,
+      html`<th scope="col">${quiet(columnLetter(column))} ${userText(shortenCell(heading))}</th>`,
   )
   return html`<tr><td></td>${cells}</tr>
 <tr><th scope="col">${t.leaveOut}</th>${titles}</tr>`
@@ -172,8 +172,8 @@ function drawRows(
         disabled: isTitle,
       })
       const content = isTitle
-        ? drawWideCell(shortened(rowText(row)))
-        : headings.map((_, column) => html`<td>${userText(shortened(cells[column] ?? ''))}</td>`)
+        ? drawWideCell(shortenCell(rowText(row)))
+        : headings.map((_, column) => html`<td>${userText(shortenCell(cells[column] ?? ''))}</td>`)
       if (doubts.some(({ lines }) => lines?.includes(number)))
         return html`<tr><th scope="row">${t.doubtful.question({ line: number })}</th>${content}</tr>`
       return html`<tr><th scope="row"><label><input type="checkbox"${box}>
@@ -186,7 +186,7 @@ function drawRows(
 type Answer = { readonly options: VoterOptions; readonly isSeen: boolean } | { readonly errors: FieldErrors }
 
 /** Reads the submitted fields. `weight` has the column that stays proposed for the votes, if any. */
-export function columnsFrom(
+export function takeColumns(
   texts: Texts,
   form: SubmittedForm,
   layout: VoterListLayout,
@@ -217,7 +217,7 @@ export function columnsFrom(
     layout,
     skipped,
   )
-  const { options: answered, errors } = linesFrom(texts, form, layout, withSkipped)
+  const { options: answered, errors } = takeLines(texts, form, layout, withSkipped)
   // A line that is no voter may be the new heading.
   const options = { ...answered, skipRows: (answered.skipRows ?? []).filter(isBelowHeading) }
 
@@ -227,12 +227,12 @@ export function columnsFrom(
   if (!isSameHeading && !before.mapping && isDeepStrictEqual(meanings, listMeanings(layout)))
     return { options, isSeen: false }
 
-  const roles = rolesOf(meanings, layout.roles)
+  const roles = assignRoles(meanings, layout.roles)
   if (roles.name === undefined) return { errors: { columns: t.noName } }
-  const clash = clashIn(texts, meanings, listMeanings(layout))
+  const clash = findClash(texts, meanings, listMeanings(layout))
   if (clash !== undefined)
     return {
-      errors: { ...errors, columns: clash.say(columnsText(clash.columns, layout.headings.map(shortened))) },
+      errors: { ...errors, columns: clash.say(columnsText(clash.columns, layout.headings.map(shortenCell))) },
     }
   if (errors !== undefined && isSameHeading) return { errors }
 

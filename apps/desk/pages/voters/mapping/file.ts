@@ -16,7 +16,7 @@ const HIDDEN_ROWS = ['keep', 'skip'] as const
 const SEPARATOR_NAMES = { '\t': 'tab', ';': 'semicolon', ',': 'comma', '|': 'bar' } as const
 
 /** Returns the questions that have several answers for this file. Each is named after its option. */
-export function fileFields(
+export function listFileQuestions(
   { columns: t }: Texts,
   view: ListView,
   { sheets, spellings }: FileChoices,
@@ -67,7 +67,7 @@ function mayHaveOtherSeparator({ list, layout }: ListView): boolean {
 }
 
 /** Adds the submitted answers to the earlier ones. Drops all that was said about columns and lines. */
-export function fileOptionsFrom(form: SubmittedForm, before: VoterOptions): VoterOptions {
+export function takeFileOptions(form: SubmittedForm, before: VoterOptions): VoterOptions {
   return {
     ...fileOptionsOf(before),
     ...present({

@@ -54,7 +54,7 @@ export function meaningsOf(roles: RoleColumns<VoterRole>, column: number): reado
 }
 
 /** Returns the roles for each column's meanings. Columns with one meaning keep the order that they had `before`. */
-export function rolesOf(
+export function assignRoles(
   meanings: readonly (readonly string[])[],
   before: RoleColumns<VoterRole>,
 ): RoleColumns<VoterRole> {
@@ -88,7 +88,7 @@ interface Clash {
 }
 
 /** Finds columns whose meanings exclude each other. Columns that were joined `before` may stay so. */
-export function clashIn(
+export function findClash(
   texts: Texts,
   meanings: readonly (readonly string[])[],
   before: readonly (readonly string[])[],

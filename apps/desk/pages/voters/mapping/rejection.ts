@@ -8,7 +8,7 @@ import type { LineError, VoterListRejection } from '../../../../office/reading/v
 import type { ListView } from '../../../model/voters/list.ts'
 import { details, facts, largePanel, panelOf, paragraph } from '../../frame/components.ts'
 import { reasonHtml } from '../../frame/reason.ts'
-import { warningTexts } from './warnings.ts'
+import { formatWarnings } from './warnings.ts'
 
 const REASONS: Readonly<Record<string, keyof Texts['reasons']['list']>> = {
   'file-unreadable': 'unreadable',
@@ -54,7 +54,7 @@ function selectRefusedRows(view: ListView): VoterListLayout['rows'] {
   return view.layout?.rows.filter(({ number }) => lineErrorOf(view)?.lines.includes(number)) ?? []
 }
 
-export function listRejectionHtml(
+export function drawListRejection(
   texts: Texts,
   error: VoterListRejection,
   layout: VoterListLayout | undefined,
@@ -68,7 +68,7 @@ export function listRejectionHtml(
     const text = texts.voters.faults[kind]({ line: lines[0]!, lines: lines.join(', '), name })
     return largePanel([paragraph(text), details(texts.details, exact)])
   }
-  if (layout?.doubts.some(({ isBlocking }) => isBlocking)) return panelOf(warningTexts(texts, layout))
+  if (layout?.doubts.some(({ isBlocking }) => isBlocking)) return panelOf(formatWarnings(texts, layout))
 
   const reason = texts.reasons.list[REASONS[error.code] ?? 'other']
   const [, number] = /^line (\d+)\b/.exec(error.detail) ?? []

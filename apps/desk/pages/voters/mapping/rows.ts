@@ -18,10 +18,10 @@ import type { SubmittedForm } from '../../forms.ts'
 import { actions, type PageContent, paragraph } from '../../frame/components.ts'
 import { button, checkbox, fieldGroup } from '../../frame/fields.ts'
 import { paragraphs } from '../../frame/patterns.ts'
-import { shortened } from './columns.ts'
+import { shortenCell } from './columns.ts'
 
 /** Draws a box for each value. No box is ticked until the clerk has chosen. */
-export function rowsFields(texts: Texts, layout: VoterListLayout, form?: SubmittedForm): PageContent {
+export function drawRowFields(texts: Texts, layout: VoterListLayout, form?: SubmittedForm): PageContent {
   const t = texts.columns
   const { headings, selection, rows } = layout
   const keys = selection?.only.values?.map(valueKey)
@@ -30,14 +30,14 @@ export function rowsFields(texts: Texts, layout: VoterListLayout, form?: Submitt
 
   return [
     paragraph(t.rowsStory),
-    selection && paragraphs(rowsTexts(texts, layout)),
+    selection && paragraphs(describeRows(texts, layout)),
     findValueColumns(layout).map(({ column, choices }) =>
       fieldGroup(
-        userText(columnsText([column], headings.map(shortened))),
+        userText(columnsText([column], headings.map(shortenCell))),
         choices.map(({ value, places }, i) => {
           const name = `value-${column}-${i}`
           const isTaken = column === selection?.column && isSelected(value)
-          const shown = value === undefined ? t.filledCell : shortened(value) || t.emptyCell
+          const shown = value === undefined ? t.filledCell : shortenCell(value) || t.emptyCell
           const label = `${shown} (${places.length})`
           return checkbox(name, label, form ? form.text(name) !== '' : isTaken)
         }),
@@ -52,7 +52,7 @@ export function rowsFields(texts: Texts, layout: VoterListLayout, form?: Submitt
 }
 
 /** Returns the ticked values; undefined unless they are all of one column. */
-export function rowsFrom(form: SubmittedForm, layout: VoterListLayout): MappingOptions['only'] {
+export function takeRows(form: SubmittedForm, layout: VoterListLayout): MappingOptions['only'] {
   return toRowSelection(
     findValueColumns(layout).flatMap(({ column, choices }) =>
       choices.flatMap((choice, i) => (form.text(`value-${column}-${i}`) ? [{ column, ...choice }] : [])),
@@ -61,7 +61,7 @@ export function rowsFrom(form: SubmittedForm, layout: VoterListLayout): MappingO
 }
 
 /** Says which lines are taken, and names the open columns, apart from those with the headings `used`. */
-export function rowsTexts(
+export function describeRows(
   texts: Texts,
   layout: VoterListLayout,
   used: readonly string[] = [],

@@ -23,18 +23,18 @@ import { actions, details, type PageContent, paragraph } from '../../frame/compo
 import { button, choices, electionForm, field, hidden } from '../../frame/fields.ts'
 import { submitRow } from '../../frame/patterns.ts'
 import type { DeskPageRequest, DeskScreen, FieldErrors } from '../../page.ts'
-import { columnFields, columnsFrom } from './columns.ts'
-import { fileFields, fileOptionsFrom } from './file.ts'
+import { drawColumnFields, takeColumns } from './columns.ts'
+import { listFileQuestions, takeFileOptions } from './file.ts'
 import {
+  drawListRejection,
   drawNamesakes,
   findNamesakeColumn,
   lineErrorOf,
   linesToSkip,
-  listRejectionHtml,
 } from './rejection.ts'
-import { rowsFields, rowsFrom } from './rows.ts'
-import { decimalFields, mayHaveVotes, votesFields, votesFrom } from './votes.ts'
-import { lineFields, linesFrom, linesToConfirm } from './warnings.ts'
+import { drawRowFields, takeRows } from './rows.ts'
+import { drawDecimalFields, drawVotesFields, mayHaveVotes, takeVotes } from './votes.ts'
+import { drawLineFields, linesToConfirm, takeLines } from './warnings.ts'
 
 /** An uploaded list, as the desk reads it now. */
 export interface ListImport {
@@ -52,7 +52,7 @@ export interface ListImport {
 }
 
 /** Reads an uploaded list. `compare` matches the columns of a station's list with the register. */
-export async function importOf(
+export async function loadImport(
   request: DeskPageRequest,
   election: DeskElection,
   kind: ListKind,
@@ -96,7 +96,7 @@ function chooseFirstStep(kind: ListKind, { list }: ListView): ListImport['step']
 }
 
 /** Draws the fields for a list of people, which the clerk uploads or pastes. */
-export function listFields({ voters: t }: Texts, errors: FieldErrors): PageContent {
+export function drawListFields({ voters: t }: Texts, errors: FieldErrors): PageContent {
   const more = { accept: '.xlsx,.ods,.csv,.tsv,.txt,.json' }
   return [
     field({ name: 'list', label: t.file, hint: t.fileHint, type: 'file', more }, errors),
@@ -104,8 +104,8 @@ export function listFields({ voters: t }: Texts, errors: FieldErrors): PageConte
   ]
 }
 
-/** Stores the list of {@link listFields}; undefined if the form has none. */
-export async function uploadedList(
+/** Stores the list of {@link drawListFields}; undefined if the form has none. */
+export async function storeUploadedList(
   request: DeskPageRequest,
   election: Pick<DeskElection, 'folder' | 'progress'>,
   kind: ListKind,
@@ -123,7 +123,7 @@ function drawForm({ kind, election, digest }: ListImport, content: PageContent):
 }
 
 /** Draws the buttons that lead to the earlier screens. */
-export function waysBack(current: ListImport): Html {
+export function drawWaysBack(current: ListImport): Html {
   const { request, kind, step, view } = current
   const { columns: t, voters } = request.texts
   const canSelect =
@@ -140,7 +140,7 @@ export function waysBack(current: ListImport): Html {
 }
 
 /** Returns the screen for a list that is not `ready`. `form` has answers that are not saved. */
-export async function mappingScreen(
+export async function showMapping(
   current: ListImport,
   errors: FieldErrors = {},
   form?: SubmittedForm,
@@ -152,15 +152,15 @@ export async function mappingScreen(
   const frame = (title: string, ...body: PageContent[]): DeskScreen => ({
     title,
     errors,
-    body: [body, waysBack(current)],
+    body: [body, drawWaysBack(current)],
   })
   const ask = (title: string, ...fields: PageContent[]): DeskScreen => frame(title, drawForm(current, fields))
   const open = list.ok ? undefined : optionOf(list.error)
-  const refusal = !list.ok && listRejectionHtml(texts, list.error, layout)
+  const refusal = !list.ok && drawListRejection(texts, list.error, layout)
 
   if (layout === undefined || step === 'columns') {
     const { election, offered } = current
-    const questions = fileFields(
+    const questions = listFileQuestions(
       texts,
       view,
       await loadFileChoices(election.folder, offered),
@@ -177,7 +177,7 @@ export async function mappingScreen(
       return frame(
         t.title,
         story,
-        drawForm(current, columnFields(texts, layout, named, errors, form)),
+        drawForm(current, drawColumnFields(texts, layout, named, errors, form)),
         folded,
       )
     }
@@ -187,12 +187,16 @@ export async function mappingScreen(
     return ask(t.fileTitle, choices(asked), submitRow(texts.continue, 'read'))
   }
 
-  if (step === 'votes') return ask(t.votes.title, votesFields(texts, layout, errors, form))
-  if (step === 'rows') return ask(t.rowsTitle, rowsFields(texts, layout, form))
+  if (step === 'votes') return ask(t.votes.title, drawVotesFields(texts, layout, errors, form))
+  if (step === 'rows') return ask(t.rowsTitle, drawRowFields(texts, layout, form))
   // A sum may show only once the names and the votes have their columns.
   if (linesToConfirm(layout).length > 0)
-    return ask(t.doubtful.title, lineFields(texts, layout, errors, form), submitRow(texts.continue, 'lines'))
-  if (open === 'decimalSign') return ask(t.votes.title, decimalFields(texts, layout, errors))
+    return ask(
+      t.doubtful.title,
+      drawLineFields(texts, layout, errors, form),
+      submitRow(texts.continue, 'lines'),
+    )
+  if (open === 'decimalSign') return ask(t.votes.title, drawDecimalFields(texts, layout, errors))
 
   const lines = linesToSkip(view)
   const skip = lines.length === 1 ? t.skipLine({ line: lines[0]! }) : t.skipLines({ count: lines.length })
@@ -222,7 +226,7 @@ export async function submitMapping(
   const next = await applyAnswer(current, form)
   if (next === undefined) return undefined
   if (!('errors' in next)) return void (await save(next))
-  return current.ready ? undefined : mappingScreen(current, next.errors, form)
+  return current.ready ? undefined : showMapping(current, next.errors, form)
 }
 
 /** The list with a form's answer, or the form's errors. Undefined if the form does not belong to the list's step. */
@@ -244,7 +248,7 @@ async function applyAnswer(current: ListImport, form: SubmittedForm): Promise<An
   if (does === 'read') {
     const next = await proposeColumns(request.folder, election, kind, {
       file,
-      options: fileOptionsFrom(form, options),
+      options: takeFileOptions(form, options),
     })
     return layout === undefined && isDeepStrictEqual(next.options, options) ? unanswered : next
   }
@@ -257,7 +261,7 @@ async function applyAnswer(current: ListImport, form: SubmittedForm): Promise<An
     case 'columns columns':
       return applyColumns(current, layout, form)
     case 'votes votes': {
-      const answer = votesFrom(texts, form, layout)
+      const answer = takeVotes(texts, form, layout)
       if ('errors' in answer) return answer
       // The clerk may not have passed the columns, whose form states the heading and the lines.
       const { headingRow = 0, skippedRows } = layout.mapping
@@ -265,7 +269,7 @@ async function applyAnswer(current: ListImport, form: SubmittedForm): Promise<An
       return preview(withRoles(stated, { ...layout.roles, ...answer }))
     }
     case 'rows rows': {
-      const only = rowsFrom(form, layout)
+      const only = takeRows(form, layout)
       if (only === undefined) return { errors: { '': texts.columns.oneColumn } }
       // The other columns stay open until the clerk rules them out.
       const { allRows: _, ...others } = options
@@ -280,7 +284,7 @@ async function applyAnswer(current: ListImport, form: SubmittedForm): Promise<An
     case 'preview to-votes':
       return { ...offered, step: 'votes' }
     case 'preview lines': {
-      const { errors, options: answers } = linesFrom(texts, form, layout, options)
+      const { errors, options: answers } = takeLines(texts, form, layout, options)
       return errors ? { errors } : amend(answers)
     }
     case 'preview decimals': {
@@ -305,7 +309,7 @@ async function applyColumns(
 ): Promise<Answer> {
   // The votes in a station's list must never be the reason why it is refused.
   const weight = kind === 'voters' || view.list.ok ? (layout.roles.weight ?? []) : []
-  const answer = columnsFrom(texts, form, layout, offered.options, weight)
+  const answer = takeColumns(texts, form, layout, offered.options, weight)
   if ('errors' in answer) return answer
 
   const next = { file: offered.file, options: answer.options }

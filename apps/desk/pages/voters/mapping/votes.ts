@@ -9,7 +9,7 @@ import { block, type PageContent } from '../../frame/components.ts'
 import { choices, selectField } from '../../frame/fields.ts'
 import { submitRow, toOptions } from '../../frame/patterns.ts'
 import type { FieldErrors } from '../../page.ts'
-import { shortened } from './columns.ts'
+import { shortenCell } from './columns.ts'
 
 /** Number of cells that stand for a column. */
 const SAMPLES = 3
@@ -28,7 +28,7 @@ export function mayHaveVotes({ headings, rows, roles, columns, doubts }: VoterLi
 }
 
 /** Draws the question without an answer, because a fee or an age looks just like a number of votes. */
-export function votesFields(
+export function drawVotesFields(
   texts: Texts,
   { headings, rows, columns }: VoterListLayout,
   errors: FieldErrors,
@@ -40,8 +40,8 @@ export function votesFields(
       .slice(0, SAMPLES)
       .map((row) => row.cells[column])
       .filter(Boolean)
-    const name = `${columnLetter(column)} ${shortened(heading)}`.trim()
-    return { value: `${column}`, text: `${name}: ${shortened(cells.join(' · '))}` }
+    const name = `${columnLetter(column)} ${shortenCell(heading)}`.trim()
+    return { value: `${column}`, text: `${name}: ${shortenCell(cells.join(' · '))}` }
   })
   const answers = toOptions(['no', 'yes'], t)
   const chosen = form?.text('weight') ?? `${columns.weight ?? ''}`
@@ -71,7 +71,7 @@ export function votesFields(
 }
 
 /** Returns the column with the numbers of votes, or no column. */
-export function votesFrom(
+export function takeVotes(
   { columns: t }: Texts,
   form: SubmittedForm,
   { headings }: VoterListLayout,
@@ -84,7 +84,7 @@ export function votesFrom(
 }
 
 /** Asks for the decimal sign by an example from the list, such as 1.250. */
-export function decimalFields(
+export function drawDecimalFields(
   texts: Texts,
   { rows, columns }: VoterListLayout,
   errors: FieldErrors,

@@ -19,7 +19,7 @@ function formatWarning(texts: Texts, { message }: MappingWarning): string {
 }
 
 /** Returns the warnings as sentences, except those that the questions on lines and on votes settle. */
-export function warningTexts(texts: Texts, { doubts }: VoterListLayout): readonly string[] {
+export function formatWarnings(texts: Texts, { doubts }: VoterListLayout): readonly string[] {
   return doubts
     .filter(({ option, lines }) => option !== 'weightColumn' && lines === undefined)
     .map((doubt) => formatWarning(texts, doubt))
@@ -37,7 +37,7 @@ export function linesToConfirm({ doubts }: VoterListLayout): readonly number[] {
   return doubts.flatMap(({ lines = [] }) => lines).slice(0, TABLE_ROWS_MAX)
 }
 
-export function lineFields(
+export function drawLineFields(
   texts: Texts,
   layout: VoterListLayout,
   errors: FieldErrors,
@@ -66,7 +66,7 @@ export function lineFields(
 }
 
 /** Adds the submitted answers to the options. `errors` is set if a question has no answer. */
-export function linesFrom(
+export function takeLines(
   { columns: t }: Texts,
   form: SubmittedForm,
   layout: VoterListLayout,

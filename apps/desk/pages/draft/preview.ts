@@ -60,7 +60,11 @@ export async function loadDraftLocale(texts: Texts): Promise<DraftLocale> {
 }
 
 /** Draws what voters read before the questions. */
-export function titleHtml(name: string, description: string, { appearance, logo }: DeskAppearance): Html {
+export function drawBallotTitle(
+  name: string,
+  description: string,
+  { appearance, logo }: DeskAppearance,
+): Html {
   return stack([
     organiserHtml(appearance?.organiser, logo),
     heading(userText(name)),

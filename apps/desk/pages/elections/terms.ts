@@ -17,7 +17,7 @@ import { type Html, html, userText } from '../../../office/format/html.ts'
 import { mayBeElectorate } from '../../../office/plans/drafts/preview.ts'
 import { isShortElection } from '../../../office/plans/drafts/terms.ts'
 import type { DeskAppearance } from '../appearance/shown.ts'
-import { type DraftLocale, drawQuestionPreviews, titleHtml } from '../draft/preview.ts'
+import { type DraftLocale, drawBallotTitle, drawQuestionPreviews } from '../draft/preview.ts'
 import {
   facts,
   heading,
@@ -47,7 +47,7 @@ export function ballotHtml(words: DraftLocale, election: WithCompanion, look: De
 export function ballotsHtml(words: DraftLocale, ballots: readonly ShownBallot[], series?: PaperSeries): Html {
   const { texts } = words
   const drawTitle = ({ election, look }: ShownBallot, name = election.draft.name): Html =>
-    titleHtml(name, readDescription(election.draft.description).text, look)
+    drawBallotTitle(name, readDescription(election.draft.description).text, look)
   const drawQuestions = ({ election, look }: ShownBallot): PageContent =>
     !isRoster(election) &&
     drawQuestionPreviews(words, election.draft.questions, companionOf(election).rules, look)

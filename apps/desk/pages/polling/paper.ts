@@ -19,7 +19,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { isFailure } from '../../../office/error.ts'
-import { html, listed, userText } from '../../../office/format/html.ts'
+import { type Html, html, listed, userText } from '../../../office/format/html.ts'
 import { takesUnstrikes } from '../../../office/plans/voters/unstrike.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -482,24 +482,25 @@ async function searchVoters(
 
   const file = await paperFileOf(election.folder).read()
   const isTicked = await loadTicks(election)
-  const mark = html`<strong>${t.isTicked}</strong>`
-  const drawRow = (voter: RegisteredVoter): PageContent => {
-    if (voter.revoked === 'removed') return [drawName(voter), texts.spares.removed]
-    if (!isTicked(voter)) return drawVoterChoice(voter)
-    // If a voter is ticked off only in another registrar's file, let the clerk tick the voter off here too. The
-    // imported tick would vanish if the clerk removed that file.
-    const source = waitingIn(file).find((tick) => tickOf(tick) === tickOf(voter))?.source
-    return source === undefined
-      ? [drawName(voter), mark]
-      : [drawVoterChoice(voter), mark, drawSource(texts, sourcesIn(file), source)]
+  const findSource = (voter: RegisteredVoter): string | undefined =>
+    waitingIn(file).find((tick) => tickOf(tick) === tickOf(voter))?.source
+  // If a voter is ticked off only in another registrar's file, let the clerk tick the voter off here too. The
+  // imported tick would vanish if the clerk removed that file.
+  const canChoose = (voter: RegisteredVoter): boolean =>
+    voter.revoked !== 'removed' && (!isTicked(voter) || findSource(voter) !== undefined)
+  const drawRow = (voter: RegisteredVoter): Html => {
+    const name = canChoose(voter) ? drawVoterChoice(voter) : drawName(voter)
+    if (voter.revoked === 'removed') return html`${name} ${texts.spares.removed}`
+    if (!isTicked(voter)) return name
+    const source = findSource(voter)
+    return html`${name} <strong>${t.isTicked}</strong> ${source && drawSource(texts, sourcesIn(file), source)}`
   }
 
+  const rows = matches.length > 0 && drawMatches(texts, matches, drawRow, t.found({ count: matches.length }))
   const found = [
-    matches.length > 0 &&
-      electionForm('paper', election.uuid, [
-        hidden('unclear', form.text('unclear')),
-        drawMatches(texts, matches, drawRow, t.found({ count: matches.length })),
-      ]),
+    matches.some(canChoose)
+      ? electionForm('paper', election.uuid, [hidden('unclear', form.text('unclear')), rows])
+      : rows,
     // Without this note, the clerk might take a namesake for a person who is on the list, but in no register.
     unregistered.length > 0 && [
       paragraph(t.absentStory, { role: 'status' }),

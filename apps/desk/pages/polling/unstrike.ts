@@ -143,6 +143,7 @@ async function showSigning(
   const { texts } = request
   const t = texts.unstrike
   const unchecked = uncheckedAmong(voters, await loadPaperPeople(election))
+
   const page: SigningView<AnyPlan> = {
     ...signingAt(PATH, election, plan, fields),
     title: t.agreed,

@@ -36,7 +36,7 @@ import {
   toApiElection,
   votesOf,
 } from './queries/api-election.ts'
-import { electionWithoutVotes, readElection, withVotes } from './queries/certified-reads.ts'
+import { electionWithoutVotes, readElection, retryWhileAway, withVotes } from './queries/certified-reads.ts'
 import type { CertifiedElectionList } from './queries/elections.ts'
 import { lookUpElection } from './queries/look-up-election.ts'
 import { checkpointOrGenesisValidators, interleaveValidatorAddresses } from './rpc/validator-addresses.ts'
@@ -64,6 +64,33 @@ export interface ClientPlatform
 
 /** The key of `await using`. If the platform lacks it, bundlers use the second symbol. */
 const DISPOSE: typeof Symbol.asyncDispose = Symbol.asyncDispose ?? Symbol.for('Symbol.asyncDispose')
+
+/**
+ * The methods that begin again if their node restarts. Casts and loops have their own ways to wait. `handIn` sends
+ * its entry only after its last read.
+ */
+const READS = [
+  'election',
+  'elections',
+  'currentElections',
+  'booklet',
+  'logo',
+  'document',
+  'papers',
+  'exchanges',
+  'custody',
+  'lookUp',
+  'ballotOf',
+  'isOnRoll',
+  'check',
+  'find',
+  'result',
+  'decision',
+  'poll',
+  'prepareLogIn',
+  'prepareExchange',
+  'handIn',
+] as const
 
 /** Opens a light client on a platform. */
 export async function openLightClient(options: OpenOptions, platform: ClientPlatform): Promise<LightClient> {
@@ -138,7 +165,7 @@ export function voterOf(session: Session): Voter {
   const recordOf = async (election: Election): Promise<ElectionRecord> =>
     recordBehind(election) ?? (await readElection(reader(), election.uuid)).record
 
-  return {
+  const voter: Voter = {
     network,
     light: lightClientOf(session),
     elections: async () => listed(await (await loadLists()).listElections(reader())),
@@ -250,6 +277,14 @@ export function voterOf(session: Session): Voter {
     close,
     [DISPOSE]: close,
   }
+
+  for (const name of READS) {
+    const read = voter[name] as (...args: unknown[]) => Promise<unknown>
+    Object.assign(voter, {
+      [name]: async (...args: unknown[]) => retryWhileAway(reader(), () => read(...args)),
+    })
+  }
+  return voter
 }
 
 let voterPart: typeof import('./voting/voter-part.ts') | undefined

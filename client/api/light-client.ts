@@ -62,7 +62,7 @@ export interface OpenOptions extends Abortable {
    */
   readonly onBusy?: () => void
   /**
-   * Called each time that such a read, or the check of a ballot, pauses because a peer may be restarting. The
+   * Called each time that a read of `Voter` pauses because a peer may be restarting. The
    * client tries again for 30 seconds.
    */
   readonly onAway?: () => void

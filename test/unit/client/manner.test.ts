@@ -1,6 +1,7 @@
 /** Every method of `psephos/client` with each kind of id, and with an aborted signal. */
 import { strict as assert } from 'node:assert'
 import { getEventListeners } from 'node:events'
+import { mock } from 'node:test'
 import type { Abortable, Voter } from '../../../client/api.ts'
 import { PsephosError } from '../../../client/error.ts'
 import { LIGHT, takesSignal, VOTER } from '../../../client/library/arguments.ts'
@@ -26,12 +27,14 @@ const ORDER = { election: VOTERS_UUID, credential, answers: YES }
 async function aVoter(chain: TestChain, lies: PeerLies = {}, options: Abortable = {}) {
   const hub = createMemoryHub()
   const { address } = await aPeer(hub, 'peer', () => viewOf(chain), lies)
-  const line = { requests: [] as string[], isBusy: false }
+  const line = { requests: [] as string[], isBusy: false, lostRequests: 0, onRequest: () => {} }
   const transport = hub.transport('voter')
   const request = transport.request.bind(transport)
   transport.request = (...all: Parameters<Transport['request']>) => {
     line.requests.push(all[1])
+    line.onRequest()
     if (line.isBusy) throw new NetworkError('refused', 'too many requests', undefined, 'busy')
+    if (line.lostRequests-- > 0) throw new NetworkError('unreachable', 'closed')
     return request(...all)
   }
   const platform = {
@@ -188,6 +191,38 @@ describe('each method of the library', () => {
     await assert.rejects(voter.election(VOTERS_UUID), { code: 'closed' })
   })
 
+  it('goes on after a restart of its peer', async () => {
+    const { voter, line } = await aVoter(aVotersElection())
+    await voter.election(VOTERS_UUID)
+    for (const [name, [, call]] of Object.entries(METHODS)) {
+      // These have their own ways to wait, belong to the light client, or ask an enrolment server.
+      if (/cast|follow|sync|blocks|transactions|Desk|Token|Standing/.test(name)) continue
+      line.lostRequests = 3
+      assert.notEqual((await errorOf(call(voter, VOTERS_UUID, {})))?.code, 'no-peer', name)
+    }
+    await voter.close()
+  })
+
+  it('hands in no entry after an abort', async () => {
+    await using voter = (await aVoter(aVotersElection())).voter
+    const stop = new AbortController()
+    const entry = JSON.stringify({ election: VOTERS_UUID, tickets: [] })
+    const send = mock.method(globalThis, 'fetch', async () => new Response('{}'))
+    const { line, voter: aborted } = await aVoter(aVotersElection())
+    try {
+      const handing = errorOf(aborted.handIn({ entry, token: 't', desks: [desk], signal: stop.signal }))
+      line.onRequest = () => stop.abort()
+      assert.equal(await handing, stop.signal.reason)
+
+      // This later call does the same work, so the aborted one is over when it ends.
+      await voter.handIn({ entry, token: 't', desks: [desk] })
+      assert.equal(send.mock.callCount(), 1)
+    } finally {
+      send.mock.restore()
+      await aborted.close()
+    }
+  })
+
   it('stops asking a busy peer when its signal aborts', async () => {
     const { voter, line } = await aVoter(aVotersElection())
     const stop = new AbortController()
@@ -256,6 +291,16 @@ describe('an aborted cast', () => {
     board.isOpen = true
     const ballot = { election: VOTERS_UUID, tracker: error.tracker! }
     assert.equal((await voter.resume(ballot))?.tracker, ballot.tracker)
+    await voter.close()
+  })
+
+  it('returns a receipt that has arrived', async () => {
+    const { voter, board } = await aVoterWithBoard()
+    board.isOpen = true
+    const stop = new AbortController()
+    const onProgress = ({ step }: { step: string }) => step === 'final' && stop.abort()
+    const { receipt, tracker } = await voter.cast({ ...ORDER, signal: stop.signal, onProgress })
+    assert.deepEqual([stop.signal.aborted, voter.verify(receipt).tracker], [true, tracker])
     await voter.close()
   })
 

@@ -1,7 +1,7 @@
 /** Asks TypeScript for types and their comments. Its API may change, so package.json pins the version. */
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
-import { API, type Checker, type Symbol as Name, type Type } from 'typescript/unstable/sync'
+import { API, type Checker, type Symbol as Name, type Type } from 'typescript/sync'
 import { ROOT } from '../build/settings.ts'
 
 /** The product without its tests, which would take as long again to read. */
@@ -19,7 +19,7 @@ export interface TypeCompiler {
 export function withCompiler<T>(use: (compiler: TypeCompiler) => T): T {
   const api = new API({ cwd: ROOT })
   try {
-    const [project] = api.updateSnapshot({ openProjects: [PROJECT] }).getProjects()
+    const [project] = api.createSnapshot({ openProjects: [PROJECT] }).getProjects()
     const { program, checker } = project ?? assert.fail('tsconfig.json cannot be read')
     const exportsOf = (file: string): readonly Name[] => {
       const source = program.getSourceFile(join(ROOT, file)) ?? assert.fail(`there is no ${file}`)

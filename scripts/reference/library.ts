@@ -1,9 +1,9 @@
 /**
  * Generates `library.md`: the declarations behind each entry of `exports` in package.json, without bodies.
  */
-import type { Node } from 'typescript/unstable/ast'
-import * as is from 'typescript/unstable/ast/is'
-import { type Checker, type Symbol as Name, SymbolFlags } from 'typescript/unstable/sync'
+import type { Node } from 'typescript/ast'
+import * as is from 'typescript/ast/is'
+import { type Checker, type Symbol as Name, SymbolFlags } from 'typescript/sync'
 import manifest from '../../package.json' with { type: 'json' }
 import type { TypeCompiler } from './compiler.ts'
 import { code, fenced, linkTo, page, paragraph } from './markdown.ts'

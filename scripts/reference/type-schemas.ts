@@ -4,15 +4,9 @@
  * number in all its parts.
  */
 import assert from 'node:assert/strict'
-import type { TypeNode } from 'typescript/unstable/ast'
-import { isUnionTypeNode } from 'typescript/unstable/ast/is'
-import {
-  type Checker,
-  type Symbol as Name,
-  SymbolFlags,
-  type Type,
-  TypeFlags,
-} from 'typescript/unstable/sync'
+import type { TypeNode } from 'typescript/ast'
+import { isUnionTypeNode } from 'typescript/ast/is'
+import { type Checker, type Symbol as Name, SymbolFlags, type Type, TypeFlags } from 'typescript/sync'
 import { code, oneLine } from './markdown.ts'
 import type { JsonSchema } from './schema-tables.ts'
 

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { mkdir, readdir, readFile, symlink, writeFile } from 'node:fs/promises'
 import { join, relative } from 'node:path'
-import { API } from 'typescript/unstable/sync'
+import { API } from 'typescript/sync'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { requireBuild } from '../support/processes/processes.ts'
 import { ROOT } from '../support/source/source-files.ts'
@@ -25,7 +25,7 @@ describe('the package', () => {
       const editor = new API({ cwd: project })
       try {
         const [opened] = editor
-          .updateSnapshot({ openProjects: [join(project, 'tsconfig.json')] })
+          .createSnapshot({ openProjects: [join(project, 'tsconfig.json')] })
           .getProjects()
         const hints = opened?.program.getSuggestionDiagnostics(join(project, 'program.ts')) ?? []
         assert.deepEqual(

@@ -5,9 +5,9 @@
  */
 import { hash } from 'node:crypto'
 import { transformSync } from 'esbuild'
-import * as ts from 'typescript/unstable/ast'
-import { createVirtualFileSystem } from 'typescript/unstable/fs'
-import { API } from 'typescript/unstable/sync'
+import * as ts from 'typescript/ast'
+import { createFileSystem } from 'typescript/fs'
+import { API } from 'typescript/sync'
 
 /** The texts of files, by their paths in the checkout. */
 export type SourceTexts = Readonly<Record<string, string>>
@@ -48,10 +48,10 @@ export function mutantsOf(sources: SourceTexts): readonly Mutant[] {
   const files = Object.keys(sources)
   const settings = JSON.stringify({ files, compilerOptions: { noLib: true, noResolve: true, types: [] } })
   const texts = Object.entries({ ...sources, 'tsconfig.json': settings })
-  const fs = createVirtualFileSystem(Object.fromEntries(texts.map(([file, text]) => [`/${file}`, text])))
-  const api = new API({ fs })
+  const fileSystem = createFileSystem(texts.map(([file, text]) => [`/${file}`, text]))
+  const api = new API()
   try {
-    const { program } = api.updateSnapshot({ openProjects: ['/tsconfig.json'] }).getProjects()[0]!
+    const { program } = api.createSnapshot({ fileSystem, openProjects: ['/tsconfig.json'] }).getProjects()[0]!
     return files.flatMap((file) => mutantsIn(file, program.getSourceFile(`/${file}`)!))
   } finally {
     api.close()

@@ -65,7 +65,7 @@ import { recoverPage } from './safekeeping/recover.ts'
 import { registerPage } from './safekeeping/register.ts'
 import { restorePage } from './safekeeping/restore.ts'
 import { seriesReportPage } from './series/report.ts'
-import { papersResultPage } from './series/result.ts'
+
 import { sparesPage } from './spares/page.ts'
 import { trialLetterPage } from './trial/letter.ts'
 import { trialPage } from './trial/page.ts'
@@ -79,6 +79,7 @@ import { voterTablePage } from './voters/table.ts'
 export const MOVED_PAGES: ReadonlyMap<string, string> = new Map([
   ['voting', 'all-voters'],
   ['unreached', 'mail'],
+  ['papers-result', 'result'],
 ])
 
 export const PAGES: readonly DeskPage[] = [
@@ -130,7 +131,6 @@ export const PAGES: readonly DeskPage[] = [
   successorPage,
   resultPage,
   pollResultPage,
-  papersResultPage,
   seriesReportPage,
   archivingPage,
   destroyPage,

@@ -188,10 +188,10 @@ function drawBallotPapers(album: Album): Promise<void> {
     succeeded(await scene.as('registrar 2', 'roll', 'sign', scene.id, file, ...list))
     openPapers(scene)
     await voteOn(scene, letters, 0, 0)
-    await album.openAll(await scene.restart(), scene.id, ['election', 'draft', 'change', 'papers-result'])
+    await album.openAll(await scene.restart(), scene.id, ['election', 'draft', 'change', 'result'])
 
     countPapers(scene)
-    await album.openAll(await scene.restart(), scene.id, ['declare', 'papers-result', 'series-report'])
+    await album.openAll(await scene.restart(), scene.id, ['declare', 'result', 'series-report'])
   })
 }
 

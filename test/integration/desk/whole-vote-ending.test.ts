@@ -43,7 +43,7 @@ describe('the end of several ballot papers', () => {
   it('has one recount, and all lots on one form', () =>
     atADesk(async ({ browser, chain }) => {
       const { id: election, uuids } = aCountedTown(chain)
-      const recounted = shown(await browser.send('papers-result', { election }))
+      const recounted = shown(await browser.send('result', { election }))
       assert.match(recounted, /result is provisional.*Tie, not decided.*Eva Frost.*is right\. Record the lot/)
       assert.deepEqual(await duePages(browser, election), ['declare'])
       const form = {

@@ -91,8 +91,8 @@ export function replaceOfficer(
 export async function duePages(browser: DeskBrowser, uuid: string): Promise<readonly string[]> {
   const page = visibleHtml((await browser.open(`election?election=${uuid}`)).text)
   const due = /id="due".*?<\/ul>/s.exec(page)?.[0] ?? ''
-  return [...due.matchAll(/href="([\w-]+)\?|action="(?:papers-)?(result)"/g)].map(
-    ([, path, recount]) => (path ?? recount)!,
+  return [...due.matchAll(/href="([\w-]+)\?|action="(result|letters|destroy)"/g)].map(
+    ([, path, action]) => (path ?? action)!,
   )
 }
 

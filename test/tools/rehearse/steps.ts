@@ -127,8 +127,11 @@ export async function setUpMail(clerk: BrowserClerk, mails: MailOffice, pace: nu
 /** Prints all letters, and returns the voting codes in them. */
 export async function printLetters(clerk: BrowserClerk): Promise<readonly string[]> {
   await clerk.click('Next: Print the letters')
-  await clerk.click('Make the letters')
+
   const stacks = clerk.page.getByRole('link', { name: /^Print letters? \d/ })
+  const make = clerk.page.getByRole('button', { name: 'Make the letters' })
+  await stacks.or(make).first().waitFor()
+  if (await make.isVisible()) await clerk.click('Make the letters')
   await stacks.first().waitFor()
   const codes: string[] = []
   for (let i = 0; i < (await stacks.count()); i++) {

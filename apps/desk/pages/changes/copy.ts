@@ -207,17 +207,15 @@ export async function copyOffer(
   election: DeskElection,
   record: ElectionRecord,
 ): Promise<PageContent> {
-  const { texts, network } = request
+  const { texts } = request
   if ((await prepareCorrection(request, election, record)) === undefined) return false
 
-  const version = (await fetchDecisions(network!))?.version ?? 0
-  const mayLackTrustee = offersOf(version).letsCopiesChangeTrustees && statusOf(record) !== 'cancelled'
   return [
     await withdrawnHtml(texts, record),
     lettersOfCopyHtml(texts, election.snapshot, record),
     electionForm('copy', record.draft.uuid, [
       newId('copy'),
-      mayLackTrustee && checkbox('trustees', texts.successor.otherTrustees, false),
+      statusOf(record) !== 'cancelled' && (await trusteesField(request)),
       actions(
         button(
           statusOf(record) === 'failed' || isCancelledAfterCount(record)
@@ -267,4 +265,10 @@ export function lettersOfCopyHtml(
 ): Html | false {
   const { copyStory } = hasDigits(snapshot) ? texts.digits : texts.plans
   return !snapshot.files.logsIn && roll !== undefined && paragraph(copyStory)
+}
+
+/** Lets a copy have other trustees, because its original can have failed for lack of one. */
+export async function trusteesField({ texts, network }: DeskPageRequest): Promise<PageContent> {
+  const { letsCopiesChangeTrustees } = offersOf((await fetchDecisions(network!))?.version ?? 0)
+  return letsCopiesChangeTrustees && checkbox('trustees', texts.successor.otherTrustees, false)
 }

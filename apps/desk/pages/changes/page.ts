@@ -28,6 +28,7 @@ import { loadVote } from '../../model/vote.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { correctionsHtml, papersHtml } from '../elections/papers.ts'
 import { shortageChoices, waitHtml } from '../elections/standing.ts'
+import { taskLink } from '../elections/task-parts.ts'
 import {
   details,
   heading,
@@ -78,10 +79,9 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
   if (isRegistrar(snapshot) && selected.some(takesVoterChanges))
     offers.unshift(link(linkTo('spares', { election: uuid }), texts.spares.title))
   offers.unshift(...shortageChoices(texts, election, group).map(([address, name]) => link(address, name)))
-  if (isRegistrar(snapshot) && awaitsTotals(record))
-    offers.push(link(linkTo('totals', { election: uuid }), texts.elections.tasks.totals))
+  if (isRegistrar(snapshot) && awaitsTotals(record)) offers.push(taskLink(texts, 'totals', uuid))
   if (requestsOf(selected, now).some(({ kind }) => kind === 'release') && isRegistrar(snapshot))
-    offers.push(link(linkTo('release', { election: uuid }), texts.elections.tasks.release))
+    offers.push(taskLink(texts, 'release', uuid))
   const correction = correctionsHtml(request, election, (await loadVote(request, uuid))?.corrections)
   if (correction) offers.push(correction)
 

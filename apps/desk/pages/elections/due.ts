@@ -11,18 +11,16 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
 import { type Html, type HtmlPart, html, userText } from '../../../office/format/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
-import { offersOf } from '../../../office/plans/changes/older-acts.ts'
 import type { SignatureRequest } from '../../../office/reading/chain/requests.ts'
 import { publicText, votersTexts } from '../../languages.ts'
-import { fetchDecisions } from '../../model/ending.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { correctionStage, type PendingCorrection } from '../../model/tasks/correction.ts'
+import { correctionStage } from '../../model/tasks/correction.ts'
 import type { ClerkTask } from '../../model/tasks/index.ts'
 import { groupOf } from '../../model/tasks/requests.ts'
 import { hasOwnKey } from '../../model/tasks/task.ts'
 import type { CurrentElection, VoteTask } from '../../model/tasks/vote.ts'
 import { ElectionFolder } from '../../store/election.ts'
-import { editForm, editLinks } from '../changes/copy.ts'
+import { editForm, editLinks, trusteesField } from '../changes/copy.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import {
   actions,
@@ -34,12 +32,12 @@ import {
   type PageContent,
   paragraph,
 } from '../frame/components.ts'
-import { button, checkbox, electionForm, hidden, readyText } from '../frame/fields.ts'
+import { button, electionForm, hidden, readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import type { DeskPageRequest } from '../page.ts'
 import { linkTo } from '../page.ts'
 import { shortageChoices } from './standing.ts'
-import { addressOf, awaitedHtml, deadlineHtml, type NamedTimes } from './task-parts.ts'
+import { addressOf, awaitedHtml, deadlineHtml, deletionForm, type NamedTimes } from './task-parts.ts'
 
 export async function dueHtml(
   request: DeskPageRequest,
@@ -47,56 +45,82 @@ export async function dueHtml(
   tasks: readonly VoteTask[],
   named: NamedTimes = new Set(),
 ): Promise<Html> {
-  const { texts } = request
-  const t = texts.elections
-  const next = tasks.find((task) => task.state === 'todo' && task.request?.missing !== 0)
-  const stepOf = async (task: VoteTask, kind?: 'secondary'): Promise<PageContent> => {
-    const { election, correction } = task
-    const [name, address] = [taskName(texts, vote, task), addressOf(election, task)]
-    const subject = await subjectOf(request, election, task)
-    const stage = correction && paragraph(texts.correction.stages[correctionStage(correction, request.now)])
-    const isOwn = task.state === 'todo' || task.request?.missing === 0
-    const deadline = isOwn && deadlineHtml(texts, election.snapshot, task, named)
-    const title = lead(address ? link(address, subject ?? name) : (subject ?? name))
-    if (task.request?.missing === 0)
-      return [title, deadline, await followUpHtml(request, election, task.request, kind)]
-    const choices =
-      task.id === 'too-few' && vote.papers ? shortageChoices(texts, vote, vote.papers, tasks) : []
-    if (choices.length > 0)
-      return [
-        actions(choices.map(([to, text], i) => linkButton(to, text, i === 0 ? kind : 'secondary'))),
-        deadline,
-      ]
-    if (task.state === 'todo') {
-      const label = task === next ? html`${t.next}: ${name}` : name
-      if (task.id === 'provisional') {
-        // The check begins with the recount.
-        const path = election.papers ? 'papers-result' : 'result'
-        return [electionForm(path, election.uuid, actions(button(label, 'recount', kind))), deadline]
-      }
-      const onward =
-        correction && !address
-          ? editForm(correction.original.draft.uuid, [
-              await trusteesField(request, correction),
-              actions(button(label, undefined, kind)),
-            ])
-          : paragraph(linkButton(address!, label, kind))
-      return [subject && lead(subject), stage, onward, deadline]
-    }
-    const hasFile = task.id === 'paper' || (task.id === 'signatures' && address !== undefined)
-    const send = hasFile && paragraph(linkButton(address!, t.sendFile, kind))
-    return [
-      hasFile ? lead(subject ?? name) : title,
-      stage,
-      awaitedHtml(request, { ...election, name: vote.name }, task, named),
-      send,
-    ]
-  }
-  const rows = tasks.map(async (task, i) => [
-    await stepOf(task, i === 0 ? undefined : 'secondary'),
+  const rows = tasks.map(async (task) => [
+    await drawTask(request, { vote, tasks, named }, task),
     exitsHtml(request, task),
   ])
   return list(await Promise.all(rows), 'rows', { id: 'due' })
+}
+
+/** The due tasks of a vote, and the times that the page has named. */
+interface DueList {
+  readonly vote: CurrentElection
+  readonly tasks: readonly VoteTask[]
+  readonly named: NamedTimes
+}
+
+async function drawTask(
+  request: DeskPageRequest,
+  { vote, tasks, named }: DueList,
+  task: VoteTask,
+): Promise<PageContent> {
+  const { texts } = request
+  const t = texts.elections
+  const { id, state, election, correction } = task
+  const kind = task === tasks[0] ? undefined : 'secondary'
+  const name = taskName(texts, vote, task)
+  const address = addressOf(election, task)
+  const subject = await subjectOf(request, election, task)
+  const stage = correction && paragraph(texts.correction.stages[correctionStage(correction, request.now)])
+  const deadline =
+    (state === 'todo' || isFollowUp(task)) && deadlineHtml(texts, election.snapshot, task, named)
+  const title = lead(address ? link(address, subject ?? name) : (subject ?? name))
+  if (isFollowUp(task)) return [title, deadline, await followUpHtml(request, election, task.request!, kind)]
+
+  const choices = id === 'too-few' && vote.papers ? shortageChoices(texts, vote, vote.papers, tasks) : []
+  if (choices.length > 0)
+    return [
+      actions(choices.map(([to, text], i) => linkButton(to, text, i === 0 ? kind : 'secondary'))),
+      deadline,
+    ]
+
+  if (state === 'todo') {
+    const isNext = task === tasks.find((due) => due.state === 'todo' && !isFollowUp(due))
+    const start = await drawStart(request, task, isNext ? html`${t.next}: ${name}` : name, kind)
+    return [subject && lead(subject), stage, start, deadline]
+  }
+
+  const awaited = awaitedHtml(request, { ...election, name: vote.name }, task, named)
+  const hasFile = id === 'paper' || (id === 'signatures' && address !== undefined)
+  return hasFile
+    ? [lead(subject ?? name), stage, awaited, paragraph(linkButton(address!, t.sendFile, kind))]
+    : [title, stage, awaited]
+}
+
+/** Whether a task follows an act that has all its signatures. */
+export function isFollowUp({ request }: VoteTask): boolean {
+  return request?.missing === 0
+}
+
+/** Draws the button that begins a task. If the task's page would only ask for another click, the button acts itself. */
+async function drawStart(
+  request: DeskPageRequest,
+  task: VoteTask,
+  label: HtmlPart,
+  kind?: 'secondary',
+): Promise<PageContent> {
+  const { id, election, correction } = task
+  const address = addressOf(election, task)
+  const submit = actions(button(label, undefined, kind))
+  if (id === 'provisional') return electionForm('result', election.uuid, submit)
+  if (id === 'letters' && !election.progress.letters)
+    return electionForm('letters', election.uuid, actions(button(label, 'propose', kind)))
+  if (id === 'delete-codes') return deletionForm(request.texts, election, 'codes', submit)
+  if (!correction || address) return paragraph(linkButton(address!, label, kind))
+  return editForm(correction.original.draft.uuid, [
+    correction.hasLapsed && (await trusteesField(request)),
+    submit,
+  ])
 }
 
 /** Names a task, and its ballot paper if that has letters of its own. */
@@ -109,16 +133,6 @@ export function taskName(
   const isLate = id === 'paper' && state === 'todo' && hasCountBegun(election.snapshot.slowest!.record)
   const name = isLate ? texts.paper.lateTask : texts.elections.tasks[id]
   return reissued.includes(election) ? html`${name}: ${userText(election.name)}` : name
-}
-
-/** A copy can have lapsed because a trustee is gone. */
-async function trusteesField(
-  { texts, network }: DeskPageRequest,
-  { hasLapsed }: PendingCorrection,
-): Promise<PageContent> {
-  const mayChange =
-    hasLapsed && offersOf((await fetchDecisions(network!))?.version ?? 0).letsCopiesChangeTrustees
-  return mayChange && checkbox('trustees', texts.successor.otherTrustees, false)
 }
 
 /** Draws the ways to give up a correction. */

@@ -7,10 +7,8 @@ import { stack } from '../frame/components.ts'
 import { PLAN_FIELD } from '../frame/signing.ts'
 import { inZone } from '../frame/subject.ts'
 import type { DeskPage, DeskPageRequest } from '../page.ts'
-import { dueHtml } from './due.ts'
+import { dueHtml, isFollowUp } from './due.ts'
 import { addressOf } from './task-parts.ts'
-
-const isFollowUp = ({ request }: VoteTask): boolean => request?.missing === 0
 
 /** A field, a main button or an error of the page itself. The next task then stands below the page. */
 const OWN_WORK = /<label class="field"|<button type="submit"(?![^>]* class=)|class="(?:button|mistakes)"/

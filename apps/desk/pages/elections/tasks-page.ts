@@ -56,7 +56,7 @@ import { unknownElection } from './election-page.ts'
 import { papersHtml } from './papers.ts'
 import { drawPoll } from './poll.ts'
 import { findQuorum, standingHtml, standingTime } from './standing.ts'
-import { addressOf, awaitedHtml, deadlineHtml, type NamedTimes, staleHtml } from './task-parts.ts'
+import { addressOf, awaitedHtml, deadlineHtml, type NamedTimes, staleHtml, taskLink } from './task-parts.ts'
 
 /** The obstacles that no step of this clerk removes. The page names them, although it lists no blocked task. */
 const LASTING_OBSTACLES: readonly TaskObstacle[] = [
@@ -287,7 +287,6 @@ async function drawEnded(
     await copyHtml(request, election, record),
     madeChanges(record).length > 0 &&
       paragraph(link(linkTo('changes', { election: uuid }), texts.plans.title)),
-    snapshot.files.voters !== undefined &&
-      paragraph(link(linkTo('put-away', { election: uuid }), t.tasks['put-away'])),
+    snapshot.files.voters !== undefined && paragraph(taskLink(texts, 'put-away', uuid)),
   ])
 }

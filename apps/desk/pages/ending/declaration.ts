@@ -2,14 +2,13 @@
 import { fetchDeclarationPage as declarationFile } from '../../../office/output/report/declaration.ts'
 import { declaredAt, folderIdsOf } from '../../model/ending.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { recountElection, recountSeries } from '../../model/recount.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { jointRecords } from '../../model/tasks/task.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import { actions, lead, linkButton, NEW_TAB, paragraph } from '../frame/components.ts'
-import { printable, savedFile } from '../frame/downloads.ts'
+import { printable } from '../frame/downloads.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { beginRecount } from '../results/result.ts'
@@ -19,10 +18,9 @@ export const declarationPage: DeskPage = electionPage({ path: 'declaration', sho
 export const declarationFilePage: DeskPage = electionPage({
   path: 'declaration-file',
   show: async (request, election) => {
-    const { texts, network, query } = request
+    const { texts, network } = request
     if (declaredAt(jointRecords(election.snapshot)) === 0) return unknownElection(request)
-    const text = await declarationFile(declarationId(election), await network!.connection(), texts.tag)
-    return query.save === undefined ? printable(text) : savedFile('declaration.html', text)
+    return printable(await declarationFile(declarationId(election), await network!.connection(), texts.tag))
   },
 })
 
@@ -41,11 +39,7 @@ function show({ texts }: DeskPageRequest, { uuid, snapshot }: DeskElection): Pag
     title,
     body: [
       lead(t.isDeclared),
-      paragraph(t.print.story),
-      actions(
-        linkButton(file, t.print.open, 'primary', NEW_TAB),
-        linkButton(`${file}&save=yes`, t.print.save, 'secondary'),
-      ),
+      paragraph(linkButton(file, t.print.open, 'primary', NEW_TAB)),
       electionForm('declaration', uuid, actions(button(t.print.done, undefined, 'secondary'))),
     ],
   }
@@ -54,11 +48,11 @@ function show({ texts }: DeskPageRequest, { uuid, snapshot }: DeskElection): Pag
 /** Marks the declaration as printed, for all electorates of a poll, brings the report up to date, and leads to it. */
 async function submit(request: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
   const { folder } = request
-  const { uuid, kind, snapshot } = election
+  const { uuid, snapshot } = election
   const printed = { printedDeclaration: declaredAt(jointRecords(snapshot)), isPrintedByBallots: true }
   for (const id of folderIdsOf(election))
     await afterwardsFile(new ElectionFolder(folder, id)).change((after) => ({ ...after, ...printed }))
   if (findTask(snapshot, 'result')?.state !== 'todo') return { goTo: linkTo('election', { election: uuid }) }
-  await beginRecount(request, election, 'put-away', kind === 'papers' ? recountSeries : recountElection)
+  await beginRecount(request, election, 'put-away')
   return { goTo: linkTo('put-away', { election: uuid }) }
 }

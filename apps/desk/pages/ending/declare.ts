@@ -20,8 +20,6 @@ import { declaredAt, folderIdsOf, readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection, whyNoRecord } from '../../model/load-election.ts'
 import { castMailWarning } from '../../model/mail.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
-import { afterwardsFile } from '../../store/afterwards.ts'
-import { ElectionFolder } from '../../store/election.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, details, facts, lead, link, type PageContent, paragraph } from '../frame/components.ts'
@@ -29,6 +27,7 @@ import { errorHtml } from '../frame/errors.ts'
 import { button, electionForm, field, foldedFields, hidden } from '../frame/fields.ts'
 import { PLAN_FIELD, signingPage } from '../frame/signing.ts'
 import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
+import { loadRecountProblem } from '../results/archive-file.ts'
 import { decisionHtml } from '../results/tables.ts'
 import { drawAcceptance } from './difference.ts'
 import {
@@ -84,12 +83,14 @@ async function answerDeclaration(
   if (publicKey === undefined || !due.some(({ record }) => registrarSeatOf(record, publicKey) >= 0))
     return { title, body: paragraph(t.ofRegistrars) }
 
-  for (const { record } of due) {
-    const after = await afterwardsFile(new ElectionFolder(request.folder, record.draft.uuid)).read()
-    const { isNotSound, isNotSoundStory } = texts.afterwards.result
-    if (after.record?.problem !== undefined)
-      return { title, body: [lead(isNotSound), paragraph(isNotSoundStory)] }
-  }
+  const { isNotSound, isNotSoundStory } = texts.afterwards.result
+  if (
+    await loadRecountProblem(
+      request,
+      due.map(({ record }) => record),
+    )
+  )
+    return { title, body: [lead(isNotSound), paragraph(isNotSoundStory)] }
 
   const asked = pendingRequestsFor('declare', records, election)
   const isOwn = query.own !== undefined || form?.names.includes('drawn')

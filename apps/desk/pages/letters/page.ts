@@ -13,13 +13,15 @@ import { LETTERS_IN_FILE_MAX } from '../../../office/limits.ts'
 import { streamLetters } from '../../../office/output/letters/letters.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { loadPeople } from '../../model/paper/people.ts'
+import { hasNoPaper } from '../../model/paper/strike.ts'
 import { holdsCodes } from '../../model/safekeeping/editions.ts'
 import { areSeriesCodes, loadChangedRegister } from '../../model/spares.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { hasDigits, withoutReturnKey } from '../../model/tasks/return-codes.ts'
 import { FILE_GROUPS } from '../../store/file-groups.ts'
 import { electionPage, type FormOutcome, unknownElection } from '../elections/election-page.ts'
-import type { SubmittedForm } from '../forms.ts'
+import { taskLink } from '../elections/task-parts.ts'
+import { type SubmittedForm, withFields } from '../forms.ts'
 import {
   details,
   link,
@@ -43,7 +45,7 @@ import { drawSample } from './text.ts'
 export const lettersPage: DeskPage = electionPage({
   path: 'letters',
   show: drawLetters,
-  actions: { reprint, printed: markPrinted, undo: markPrinted },
+  actions: { propose: takeProposal, reprint, printed: markPrinted, undo: markPrinted },
   submit: saveSettings,
 })
 
@@ -137,7 +139,7 @@ async function drawLetters(
       task.state === 'done' &&
         !snapshot.files.lacksMailAddresses &&
         findTask(snapshot, 'mail')?.state === 'todo' &&
-        paragraph(link(linkTo('mail', { election: uuid }), texts.elections.tasks.mail)),
+        paragraph(taskLink(texts, 'mail', uuid)),
       details(
         t.change,
         [paragraph(t.zone({ zone: formatOf(texts).zone(election.timeZone) })), editing],
@@ -191,6 +193,17 @@ async function markPrinted(
   return files?.isPrinted && files.lacksMailAddresses
     ? { goTo: linkTo('election', { election: voteId }) }
     : undefined
+}
+
+/** Makes the first letters with the desk's proposal. If that lacks a place to vote, the clerk gets the form. */
+async function takeProposal(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form: SubmittedForm,
+): FormOutcome {
+  const { language, contact, page, paperPlace = '' } = await proposeSettings(request, election)
+  if (election.progress.letters || !page || !(paperPlace || hasNoPaper(election))) return undefined
+  return saveSettings(request, election, withFields(form, { language, contact, page, paperPlace }))
 }
 
 async function saveSettings(

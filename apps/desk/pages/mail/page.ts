@@ -13,7 +13,6 @@ import {
   details,
   facts,
   heading,
-  link,
   list,
   type PageContent,
   paragraph,
@@ -23,7 +22,7 @@ import {
   withDetail,
   withLink,
 } from '../frame/components.ts'
-import { electionForm, hidden, rowButton } from '../frame/fields.ts'
+import { button, electionForm, hiddenFields, rowButton } from '../frame/fields.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 import { drawOutdatedList } from '../voters/outdated-list.ts'
 import { namesHtml } from './outcomes.ts'
@@ -123,13 +122,13 @@ function drawUnreached(
     const { state, mailing } = failure
     const reason = state.reason === undefined ? undefined : html`: ${userText(state.reason)}`
     const about = html`${userText(id ?? '')} ${userText(address)}<br>${t.states[state.what]}${reason}`
-    const again = linkTo('mail-voter', { election: uuid, mailing, voter })
+    const again = { formaction: 'mail-voter', 'aria-label': t.otherAddressOf({ name }) }
     return [
       stack([
         html`<span>${withDetail(userText(name), about)}</span>`,
         electionForm('mail', uuid, [
-          hidden('voter', voter),
-          link(again, t.otherAddress, { 'aria-label': t.otherAddressOf({ name }) }),
+          hiddenFields({ voter, mailing }),
+          button(t.otherAddress, undefined, 'plain', again),
           rowButton(t.reached, t.reachedName({ name })),
         ]),
       ]),

@@ -1,6 +1,6 @@
 /**
  * The page that resends a mailing's e-mail to one voter. The text stays the same, but the clerk can enter a
- * new address.
+ * new address. It answers only forms, so that no address names a voter.
  */
 
 import { userText } from '../../../office/format/html.ts'
@@ -14,19 +14,21 @@ import { electionPage, unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, facts, paragraph } from '../frame/components.ts'
 import { button, electionFileForm, field, hidden } from '../frame/fields.ts'
-import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
+import {
+  type DeskPage,
+  type DeskPageRequest,
+  type DeskScreen,
+  type FieldErrors,
+  linkTo,
+  type PageResponse,
+} from '../page.ts'
 import { serverFirst } from './parts.ts'
 import { missingSecret, rememberSecret, secretFrom, secretPrompt } from './secret.ts'
-import { drawProgress, mailingUrl, startSending } from './sending.ts'
+import { mailingUrl, startSending } from './sending.ts'
 
 export const mailVoterPage: DeskPage = electionPage({
   path: 'mail-voter',
-  show: async (request, election) => {
-    const { mailing = '', voter = '' } = request.query
-    const resend = await findRecipient(request, election, mailing, voter)
-    if (resend === undefined) return unknownElection(request)
-    return drawProgress(request, resend.mails, resend.mailing) ?? drawForm(request, resend)
-  },
+  show: (_, { uuid }) => ({ goTo: linkTo('mail', { election: uuid }) }),
   submit,
 })
 
@@ -102,6 +104,7 @@ async function submit(
   const { mails, mailing, recipient } = resend
   const { voter } = recipient
   const pageUrl = mailingUrl(mails, mailing)
+  if (!form.names.includes('address')) return drawForm(request, resend)
   if (!isReady(mails, mailing) || work.at(pageUrl)?.state === 'running') return { goTo: pageUrl }
 
   const typed = form.text('address')

@@ -1,7 +1,7 @@
 /** The two downloads at an election's end: the report, and one archive with all public files. */
 
 import { isoTime } from '../../../../core/base/index.ts'
-import { closingOf } from '../../../../core/ledger/index.ts'
+import { closingOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
 import { userText } from '../../../office/format/html.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { ownRecord, recordsOf } from '../../model/members.ts'
@@ -90,16 +90,25 @@ async function collectOwnFiles(
 }
 
 /** Describes the files of the zip. If the recount has found a fault, names the fault instead. */
-async function writeReadMe({ texts, folder }: DeskPageRequest, election: DeskElection): Promise<string> {
-  const { result, putAway } = texts.afterwards
-  for (const { draft } of recordsOf(election)) {
-    const { record } = await afterwardsFile(new ElectionFolder(folder, draft.uuid)).read()
-    if (record?.problem !== undefined)
-      return [result.isNotSound, result.isNotSoundStory, record.problem].join('\n\n')
-  }
+async function writeReadMe(request: DeskPageRequest, election: DeskElection): Promise<string> {
+  const { result, putAway } = request.texts.afterwards
+  const problem = await loadRecountProblem(request, recordsOf(election))
+  if (problem !== undefined) return [result.isNotSound, result.isNotSoundStory, problem].join('\n\n')
 
-  const ended = formatOf(texts).time(closingOf(election.slowest!.record))
+  const ended = formatOf(request.texts).time(closingOf(election.slowest!.record))
   return putAway.readMe({ election: election.name, ended })
+}
+
+/** Returns the first fault that this desk's recounts of these elections have found. */
+export async function loadRecountProblem(
+  { folder }: DeskPageRequest,
+  records: readonly ElectionRecord[],
+): Promise<string | undefined> {
+  for (const { draft } of records) {
+    const { record } = await afterwardsFile(new ElectionFolder(folder, draft.uuid)).read()
+    if (record?.problem !== undefined) return record.problem
+  }
+  return undefined
 }
 
 async function* streamOf(content: PublicFile['content']): AsyncGenerator<Uint8Array> {

@@ -16,7 +16,7 @@ import { ownRecord, recordsOf } from '../../model/members.ts'
 import { findFoldersToClear, findGroupsLeft } from '../../model/safekeeping/deletion.ts'
 import { letters } from '../../model/tasks/before.ts'
 import { findTask } from '../../model/tasks/index.ts'
-import { hasDigits, withoutReturnKey } from '../../model/tasks/return-codes.ts'
+import { withoutReturnKey } from '../../model/tasks/return-codes.ts'
 import {
   afterwardsFile,
   type ClosingSteps,
@@ -28,6 +28,7 @@ import type { ElectionFolder } from '../../store/election.ts'
 import { FILE_GROUPS } from '../../store/file-groups.ts'
 import type { FileGroupId } from '../../store/files.ts'
 import { electionPage, type FormOutcome, unknownElection } from '../elections/election-page.ts'
+import { deletionForm } from '../elections/task-parts.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
   actions,
@@ -40,7 +41,7 @@ import {
   stack,
   withDetailBelow,
 } from '../frame/components.ts'
-import { button, electionForm, field, foldedFields, hidden } from '../frame/fields.ts'
+import { button, electionForm, field, foldedFields } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { isPastMeeting } from '../meeting/entries.ts'
 import {
@@ -51,8 +52,7 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
-import { drawSeriesRecount } from '../series/result.ts'
-import { drawDownloads } from './archive-file.ts'
+
 import { partiesHtml } from './parties.ts'
 import { drawRecount } from './result.ts'
 
@@ -164,11 +164,6 @@ async function drawKeeping(
   const { texts } = request
   const t = texts.afterwards.putAway
   const record = ownRecord(election)
-  if (election.papers || record === undefined)
-    return [paragraph(t.keepStory), await drawSeriesRecount(request, election)]
-  const recount = await drawRecount(request, election, record, after)
-  if (!isCurrent(after, record)) return recount
-
   const { archivedAt } = after
   const mark =
     archivedAt === undefined
@@ -178,10 +173,8 @@ async function drawKeeping(
           button(t.notArchived, 'undo', 'plain'),
         ]
   return [
-    after.record?.problem === undefined
-      ? [paragraph(t.keepStory), await drawDownloads(request, election)]
-      : recount,
-    electionForm('put-away', election.uuid, mark),
+    await drawRecount(request, election, paragraph(t.keepStory)),
+    record && isCurrent(after, record) && electionForm('put-away', election.uuid, mark),
   ]
 }
 
@@ -274,13 +267,7 @@ async function confirmDeletion(
   return {
     ...common,
     notices: [{ rank: 'know', when: !isOver(record) || now < Date.parse(day), content: paragraph(warning) }],
-    body: [
-      paragraph(group.loss),
-      id === 'codes' && hasDigits(election.snapshot) && paragraph(texts.digits.deletion),
-      id === 'codes' && paragraph(texts.safekeeping.backup.remains),
-      paragraph(texts.signing.final, { class: 'effect' }),
-      electionForm('destroy', uuid, [hidden('what', id), actions(button(group.destroy))]),
-    ],
+    body: deletionForm(texts, election, id, actions(button(group.destroy))),
   }
 }
 

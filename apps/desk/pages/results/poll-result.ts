@@ -16,11 +16,12 @@ import { otherQuestionsMessage } from '../../../office/reading/chain/other-quest
 import { votersTexts } from '../../languages.ts'
 import { presentSettings } from '../../model/desk.ts'
 import { electionZone } from '../../model/load-election.ts'
+import { zipWith } from '../../model/public-files.ts'
 import { loadFigures } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { loneWarnings } from '../elections/custody.ts'
 import { unknownElection } from '../elections/election-page.ts'
-import { link, linkButton, list, panelOf, paragraph } from '../frame/components.ts'
+import { linkButton, panelOf, paragraph } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { errorHtml } from '../frame/errors.ts'
 import { formatOf } from '../frame/format.ts'
@@ -79,18 +80,12 @@ async function drawSum(request: DeskPageRequest, poll: GroupResult): Promise<Pag
   if (poll.otherQuestions !== undefined)
     return { title: t.ofAll, body: panelOf([textOf(otherQuestionsMessage(poll.otherQuestions), texts.tag)]) }
 
-  const parts = records.map((record) =>
+  const electorates = records.map((record) =>
     loadFigures(new ElectionFolder(request.folder, record.draft.uuid), record),
   )
-  const sum = addFigures(await Promise.all(parts))
+  const sum = addFigures(await Promise.all(electorates))
   if (sum === undefined) return { title: t.ofAll, body: paragraph(t.notYet) }
   const figures = { ...sum, uuid: id, name: poll.name }
-
-  if (query.file === 'table')
-    return savedFile('result.xlsx', await resultTable(texts, figures, describeGaps(texts, poll)))
-  const files = writeRecountFiles(figures)
-  const file = files.find(({ name }) => name === query.file)
-  if (file !== undefined) return savedFile(file.name, file.content[0])
 
   const { page } = await presentSettings(request)
   const voterTexts = await votersTexts(request)
@@ -105,21 +100,29 @@ async function drawSum(request: DeskPageRequest, poll: GroupResult): Promise<Pag
     ...(await loneWarnings(request, voterTexts, poll.selected)),
   ]
 
+  const parts = [notice, ...warnings]
+  if (query.file !== undefined) {
+    const table = await resultTable(texts, figures, describeGaps(texts, poll))
+    const files = [
+      { id: 'table', name: 'result.xlsx', bytes: table.length, content: [table] },
+      ...writeRecountFiles(figures),
+    ]
+    return savedFile('result.zip', zipWith(parts.join('\n\n'), files), 'zip')
+  }
+
   return {
     title: t.ofAll,
     body: [
       panelOf(describeGaps(texts, poll)),
       await summaryHtml(texts, figures),
-      paragraph(linkButton(linkTo('poll-result', { poll: id, file: 'table' }), t.saveTable, 'secondary')),
-      files.length > 0 && [
-        paragraph(t.otherPrograms),
-        list(files.map(({ name }) => link(linkTo('poll-result', { poll: id, file: name }), name))),
-      ],
-      announcementHtml(request, voterTexts, {
-        parts: [notice, ...warnings],
-        page: 'poll-result',
-        query: { poll: id },
-      }),
+      paragraph(
+        linkButton(
+          linkTo('poll-result', { poll: id, file: 'all' }),
+          texts.afterwards.putAway.saveAll,
+          'secondary',
+        ),
+      ),
+      announcementHtml(request, voterTexts, { parts, page: 'poll-result', query: { poll: id } }),
     ],
   }
 }

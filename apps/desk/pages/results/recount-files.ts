@@ -7,13 +7,11 @@ import { formatBudgetFile, isBudget } from '../../../office/output/results/budge
 import type { PublicFile } from '../../model/public-files.ts'
 
 /** Writes each question's files, such as `question-1.blt`. */
-export function writeRecountFiles(
-  figures: ElectionFigures,
-): readonly (PublicFile & { readonly content: readonly [Uint8Array] })[] {
+export function writeRecountFiles(figures: ElectionFigures): readonly PublicFile[] {
   return decide(figures).questions.flatMap((question, i) =>
     Object.entries(createWriters(question, figures)).map(([ending, write]) => {
       const [name, bytes] = [`question-${i + 1}.${ending}`, utf8(write())]
-      return { id: name, name, bytes: bytes.length, content: [bytes] as const }
+      return { id: name, name, bytes: bytes.length, content: [bytes] }
     }),
   )
 }

@@ -3,39 +3,47 @@
  * the public record. Until there is a result, the page lists the trustees who still have to decrypt.
  */
 
-import { factorProofsOf } from '../../../../client/index.ts'
+import {
+  currentRecords,
+  type ElectionFigures,
+  factorProofsOf,
+  lacksPaperTotals,
+} from '../../../../client/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import {
   agreedTotals,
   closingOf,
   countLeftOutBallots,
   type ElectionRecord,
+  hasEndedWithoutResult,
   votersOnPaper,
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
-import { type Html, html } from '../../../office/format/html.ts'
+import { type Html, html, userText } from '../../../office/format/html.ts'
+import { overviewPaper } from '../../../office/output/report/overview.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import { presentSettings } from '../../model/desk.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
-import { ownRecord } from '../../model/members.ts'
-import { recountElection } from '../../model/recount.ts'
+import { ownRecord, recordsOf } from '../../model/members.ts'
+import { recountElection, recountSeries } from '../../model/recount.ts'
 import { areTotalsDue } from '../../model/tasks/after.ts'
 import { findTask, type TaskId, tasksOf } from '../../model/tasks/index.ts'
-import { afterwardsFile, type ClosingSteps, isCurrent, loadFigures } from '../../store/afterwards.ts'
+import { afterwardsFile, isCurrent, loadFigures, stateOf } from '../../store/afterwards.ts'
+import { ElectionFolder } from '../../store/election.ts'
 import { loneWarnings } from '../elections/custody.ts'
 import { electionPage } from '../elections/election-page.ts'
-import { addressOf, awaitedHtml } from '../elections/task-parts.ts'
+import { statusText } from '../elections/poll.ts'
+import { addressOf, awaitedHtml, taskLink } from '../elections/task-parts.ts'
+import { loadOverviewLocale } from '../ending/overview.ts'
 import {
   actions,
   details,
-  link,
   linkButton,
   type PageContent,
   panel,
   paragraph,
   section,
-  stack,
   subheading,
 } from '../frame/components.ts'
 import { button, electionForm, readyText } from '../frame/fields.ts'
@@ -43,57 +51,95 @@ import { formatOf } from '../frame/format.ts'
 import { textLanguageForm } from '../frame/language.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { callsOf } from '../return-codes/calls.ts'
-import { drawDownloads } from './archive-file.ts'
-import { noticeText, summaryHtml } from './tables.ts'
+import { drawDownloads, loadRecountProblem } from './archive-file.ts'
+import { noticeText, oneLine, resultHtml, resultsTableHtml, summaryHtml } from './tables.ts'
 
-export const resultPage: DeskPage = electionPage({ path: 'result', show, submit })
+export const resultPage: DeskPage = electionPage({
+  path: 'result',
+  show,
+  submit: (request, election) => beginRecount(request, election, 'result'),
+})
 
 async function show(request: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
-  const { texts } = request
-  const { uuid, snapshot, folder } = election
+  const { texts, query } = request
+  const { uuid, snapshot, papers } = election
   const t = texts.afterwards.result
   const record = ownRecord(election)
-  if (record === undefined) return { title: t.title, body: paragraph(whyNoRecord(request, election)) }
-  if (record.result === undefined) {
+  if (!papers && !record) return { title: t.title, body: paragraph(whyNoRecord(request, election)) }
+  if (record && !record.result) {
     const task = findTask(snapshot, 'result')
     const why = task?.obstacle === undefined ? t.notYet : texts.elections.obstacles[task.obstacle]
-    return {
-      title: t.title,
-      body: [paragraph(why), task && awaitedHtml(request, election, task)],
-    }
+    return { title: t.title, body: [paragraph(why), task && awaitedHtml(request, election, task)] }
   }
-  const { file } = request.query
-  if (file !== undefined) return { goTo: linkTo('kept', { election: uuid, file }) }
+  if (query.file !== undefined) return { goTo: linkTo('kept', { election: uuid, file: query.file }) }
 
-  const after = await afterwardsFile(folder).read()
+  const records = papers ? currentRecords(papers) : [record!]
+  const figures = await Promise.all(
+    records.map(
+      (paper) => paper.result && loadFigures(new ElectionFolder(request.folder, paper.draft.uuid), paper),
+    ),
+  )
+  const voterTexts = await votersTexts(request, election.progress.letters)
   const { page } = await presentSettings(request)
-  const own = await votersTexts(request, election.progress.letters)
-  const totals = findTask(snapshot, 'totals')
-  const agreed = agreedTotals(record)
-  const struck = votersOnPaper(record)
-  const figures = await loadFigures(folder, record)
-  const isPaperMissing = totals !== undefined && agreed === undefined
-  const whyMissing = areTotalsDue(record, snapshot) ? t.paperMissing : t.paperNotAgreed
-  const totalsLink = link(linkTo('totals', { election: uuid }), texts.elections.tasks.totals)
-  const notice = await noticeText(own, figures, formatOf(own).time(closingOf(record)), page[0])
-  const warnings = await loneWarnings(request, own, election.members)
+  const notices = records.map((paper, i) =>
+    figures[i]
+      ? noticeText(voterTexts, figures[i], formatOf(voterTexts).time(closingOf(paper)), page[0])
+      : oneLine(
+          `${paper.draft.name}: ${hasEndedWithoutResult(paper) ? statusText(voterTexts, paper) : voterTexts.afterwards.result.notYet}`,
+        ),
+  )
+  const parts = [
+    ...(await Promise.all(notices)),
+    ...(await loneWarnings(request, voterTexts, election.members)),
+  ]
+
   return {
     title: t.title,
     body: [
-      isPaperMissing && panel(html`${whyMissing} ${totalsLink}`),
-      agreed !== undefined &&
-        agreed.ballots !== struck &&
-        panel(textOf((all) => all.totals.otherNumber({ ballots: agreed.ballots, struck }), texts.tag)),
-      await summaryHtml(texts, figures),
-      await drawRecount(request, election, record, after),
-      announcementHtml(request, own, {
-        parts: [notice, ...warnings],
-        page: 'result',
-        query: { election: uuid },
-      }),
-      onwardHtml(texts, election),
+      record
+        ? [drawPaperGap(texts, election, record), await summaryHtml(texts, figures[0]!)]
+        : await drawPapers(texts, uuid, records, figures),
+      figures.some(Boolean) && [
+        await drawRecount(request, election, drawOnward(texts, election)),
+        announcementHtml(request, voterTexts, { parts, page: 'result', query: { election: uuid } }),
+      ],
     ],
   }
+}
+
+/** Warns if the paper totals are missing, or differ from the number of strikes. */
+function drawPaperGap(texts: Texts, { uuid, snapshot }: DeskElection, record: ElectionRecord): PageContent {
+  const t = texts.afterwards.result
+  const ballots = agreedTotals(record)?.ballots
+  const struck = votersOnPaper(record)
+  if (ballots !== undefined)
+    return (
+      ballots !== struck && panel(textOf((all) => all.totals.otherNumber({ ballots, struck }), texts.tag))
+    )
+
+  const why = areTotalsDue(record, snapshot) ? t.paperMissing : t.paperNotAgreed
+  return findTask(snapshot, 'totals') && panel(html`${why} ${taskLink(texts, 'totals', uuid)}`)
+}
+
+/** Draws the table of several ballot papers. A paper without a result has no figures. */
+async function drawPapers(
+  texts: Texts,
+  uuid: string,
+  records: readonly ElectionRecord[],
+  figures: readonly (ElectionFigures | undefined)[],
+): Promise<PageContent> {
+  const words = await loadOverviewLocale(texts, records[0]!)
+  const counted = figures.filter((paper) => paper !== undefined)
+  const parts = counted.map(async (paper) => details(userText(paper.name), await resultHtml(texts, paper)))
+  return [
+    counted.some(lacksPaperTotals) &&
+      panel(html`${texts.afterwards.result.paperMissing} ${taskLink(texts, 'totals', uuid)}`),
+    resultsTableHtml(
+      records.map((record, i) => overviewPaper(record, words, figures[i])),
+      words,
+    ),
+    parts.length > 0 && details(texts.ending.figures, await Promise.all(parts)),
+  ]
 }
 
 interface Announcement {
@@ -119,81 +165,88 @@ export function announcementHtml(
 }
 
 /** Draws the button of the next task after the count; nothing if none can start. */
-export function onwardHtml(texts: Texts, election: DeskElection): PageContent {
+function drawOnward(texts: Texts, election: DeskElection): PageContent {
   const later: readonly TaskId[] = ['lot', 'declare', 'declaration', 'put-away']
   const task = tasksOf(election.snapshot).find(({ id, state }) => later.includes(id) && state === 'todo')
   return task && actions(linkButton(addressOf(election, task)!, texts.elections.tasks[task.id]))
 }
 
-/** Offers to fetch and recount the public record, or says how the recount ended. */
+/** Offers to recount the public records, or says how the recount ended. A sound result also gets `onward`. */
 export async function drawRecount(
   request: DeskPageRequest,
   election: DeskElection,
-  record: ElectionRecord,
-  after: ClosingSteps,
-): Promise<Html> {
-  const { texts } = request
+  onward?: PageContent,
+): Promise<PageContent> {
+  const { texts, folder } = request
   const t = texts.afterwards.result
-  const kept = after.record
-  const number = formatOf(texts).number(record.ballots - countLeftOutBallots(record))
-  const recounting = (text: string, kind?: 'secondary'): Html =>
+  const records = recordsOf(election).filter(({ result }) => result)
+  const recounts = await Promise.all(
+    records.map(({ draft }) => afterwardsFile(new ElectionFolder(folder, draft.uuid)).read()),
+  )
+  const ballots = formatOf(texts).number(
+    records.reduce((sum, record) => sum + record.ballots - countLeftOutBallots(record), 0),
+  )
+  const drawButton = (text: string, kind?: 'secondary'): Html =>
     electionForm('result', election.uuid, actions(button(text, 'recount', kind)))
-  if (kept === undefined || !isCurrent(after, record))
-    return stack([
-      paragraph(kept === undefined ? t.recountStory : t.recountAgain),
-      recounting(t.recountNow({ ballots: number })),
-    ])
-  const links = await drawDownloads(request, election)
-  const verdict = (isUnproven(record) ? t.isUnproven : t.isSound)({
-    ballots: formatOf(texts).number(kept.ballots),
-  })
-  if (kept.problem === undefined)
-    return stack([
-      paragraph(verdict),
-      links,
-      kept.language !== texts.tag && recounting(t.inThisLanguage, 'secondary'),
-    ])
-  return stack([
-    section({ class: 'mistakes' }, [
-      subheading(t.isNotSound),
-      paragraph(t.isNotSoundStory),
-      details(texts.details, paragraph(kept.problem, { lang: 'en', class: 'exact' })),
-    ]),
-    links,
-    recounting(t.recountNow({ ballots: number }), 'secondary'),
-  ])
+
+  const problem = await loadRecountProblem(request, records)
+  if (problem !== undefined)
+    return [
+      section({ class: 'mistakes' }, [
+        subheading(t.isNotSound),
+        paragraph(t.isNotSoundStory),
+        details(texts.details, paragraph(problem, { lang: 'en', class: 'exact' })),
+      ]),
+      await drawDownloads(request, election),
+      drawButton(t.recountNow({ ballots }), 'secondary'),
+    ]
+
+  const {
+    calls = 0,
+    callsInJointReport = 0,
+    statesInJointReport,
+  } = await afterwardsFile(election.folder).read()
+  const lacksJointReport =
+    election.papers &&
+    (calls !== callsInJointReport ||
+      records.some((record) => statesInJointReport?.[record.draft.uuid] !== stateOf(record)))
+  if (lacksJointReport || !recounts.every((after, i) => isCurrent(after, records[i]!)))
+    return [
+      paragraph(recounts.some(({ record }) => record) ? t.recountAgain : t.recountStory),
+      drawButton(t.recountNow({ ballots })),
+    ]
+
+  return [
+    paragraph((records.some(isUnproven) ? t.isUnproven : t.isSound)({ ballots })),
+    onward,
+    await drawDownloads(request, election),
+    recounts.some(({ record }) => record!.language !== texts.tag) &&
+      drawButton(t.inThisLanguage, 'secondary'),
+  ]
 }
 
 /**
  * Whether rankings or grades lack factor proofs (docs/specification/counting.md), so that one trustee could
  * have falsified them. Votes that are simply added up are not affected.
  */
-export function isUnproven(record: ElectionRecord): boolean {
+function isUnproven(record: ElectionRecord): boolean {
   const proven = factorProofsOf(record)?.proofs.length ?? 0
   return proven < record.decryptions.length && record.draft.questions.some(isNumbers)
 }
 
-async function submit(request: DeskPageRequest, election: DeskElection): Promise<undefined> {
-  if (ownRecord(election)?.result) await beginRecount(request, election, 'result', recountElection)
-}
-
-/** Starts a recount, as the background work of the page at `path`. */
+/** Starts a recount, as the background work of the page at `path`. A meeting's report covers all its motions. */
 export async function beginRecount(
   { network, work, texts, folder: desk }: DeskPageRequest,
   election: DeskElection,
   path: string,
-  run: (...args: Parameters<typeof recountElection>) => Promise<unknown>,
 ): Promise<undefined> {
-  const { folder, joint } = election
+  const { uuid, folder, joint, kind } = election
+  if (kind === 'election' && !ownRecord(election)?.result) return
+
+  const run = kind === 'election' ? recountElection : recountSeries
   const poll = joint?.kind === 'poll' ? joint.id : undefined
-  const recount = {
-    desk,
-    folder,
-    language: texts.tag,
-    calls: await callsOf(election),
-    poll,
-  }
-  await work.begin(linkTo(path, { election: election.uuid }), (reporter) =>
-    network!.whileSending(reporter, (connection) => run(recount, connection, reporter)),
+  const recount = { desk, folder, language: texts.tag, calls: await callsOf(election), poll }
+  await work.begin(linkTo(path, { election: uuid }), (reporter) =>
+    network!.whileSending(reporter, async (connection) => run(recount, connection, reporter)),
   )
 }

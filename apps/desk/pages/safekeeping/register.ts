@@ -1,13 +1,14 @@
 /** The page on which a registrar saves the vote's registers for another desk, or for the commands. */
 
-import type { Html } from '../../../office/format/html.ts'
+import { type Html, html } from '../../../office/format/html.ts'
 import type { DeskElection } from '../../model/desk-election.ts'
 import { holdsCodes, loadEditions } from '../../model/safekeeping/editions.ts'
 import { plainZip } from '../../model/safekeeping/plain-files.ts'
 import { findMakersFiles, partNames } from '../../model/safekeeping/registers.ts'
 import { partsOf } from '../../model/voters/comparison.ts'
 import { electionPage } from '../elections/election-page.ts'
-import { heading, link, list, paragraph, withLink } from '../frame/components.ts'
+import { taskLink } from '../elections/task-parts.ts'
+import { heading, link, list, paragraph } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { handoverDownload, handoverForm } from '../frame/handover.ts'
 import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
@@ -41,15 +42,11 @@ async function drawRegister(
   const { uuid, slowest } = election
   const t = texts.safekeeping.register
   const title = texts.elections.tasks.register
-  const editions = await loadEditions(request, election)
-  const toRestore = linkTo('restore', { election: uuid })
-  if ((await Promise.all(editions.map(findMakersFiles))).every(({ size }) => size === 0))
+  const toRestore = taskLink(texts, 'restore', uuid)
+  if (!(await holdsRegister(request, election)))
     return {
       title,
-      body: [
-        paragraph(withLink(t.lacking, toRestore, texts.elections.tasks.restore)),
-        backupForm(request, election),
-      ],
+      body: [paragraph(html`${t.lacking} ${toRestore}`), backupForm(request, election)],
     }
 
   return {
@@ -62,7 +59,7 @@ async function drawRegister(
       ],
       heading(t.own),
       backupForm(request, election),
-      paragraph(link(toRestore, texts.elections.tasks.restore)),
+      paragraph(toRestore),
     ],
   }
 }
@@ -77,7 +74,7 @@ async function drawPlainFiles(request: DeskPageRequest, election: DeskElection):
     link(linkTo(path, { election: uuid, ...query }), text)
 
   const editions = await loadEditions(request, election)
-  const hasRegister = (await Promise.all(editions.map(findMakersFiles))).some(({ size }) => size > 0)
+  const hasRegister = await holdsRegister(request, election)
   const hasCodes = (await Promise.all(editions.map(holdsCodes))).includes(true)
   const parts = files.roll === undefined ? [] : partNames(election)
   const registers = [
@@ -100,4 +97,9 @@ async function drawPlainFiles(request: DeskPageRequest, election: DeskElection):
       ],
     ],
   }
+}
+
+async function holdsRegister(request: DeskPageRequest, election: DeskElection): Promise<boolean> {
+  const editions = await loadEditions(request, election)
+  return (await Promise.all(editions.map(findMakersFiles))).some(({ size }) => size > 0)
 }

@@ -3,7 +3,7 @@
 import { equalBytes } from '../../../../core/base/index.ts'
 import { publicKeyOf } from '../../../../core/crypto/index.ts'
 import { decodeOrDecryptKeyFile, normalisePassphrase } from '../../../../node/home/index.ts'
-import type { Html } from '../../../office/format/html.ts'
+import { type Html, html } from '../../../office/format/html.ts'
 import type { SigningKey } from '../../../office/signing/session.ts'
 import type { DeskElection } from '../../model/desk-election.ts'
 import { recoverTicks } from '../../model/paper/recovered.ts'
@@ -12,8 +12,9 @@ import { takeRegisters } from '../../model/safekeeping/registers.ts'
 import { restoreVote } from '../../model/safekeeping/restore.ts'
 import { isRemoved } from '../../store/keys.ts'
 import { electionPage } from '../elections/election-page.ts'
+import { taskLink } from '../elections/task-parts.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, paragraph, withLink } from '../frame/components.ts'
+import { actions, paragraph } from '../frame/components.ts'
 import { codeOf } from '../frame/errors.ts'
 import { button, checkbox, electionFileForm, field } from '../frame/fields.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
@@ -36,9 +37,7 @@ export const restorePage: DeskPage = electionPage({
 
 /** Says that this desk lacks the register, and leads here. */
 export function noRegisterHtml({ texts }: DeskPageRequest, { uuid }: DeskElection): Html {
-  return paragraph(
-    withLink(texts.noRegister, linkTo('restore', { election: uuid }), texts.elections.tasks.restore),
-  )
+  return paragraph(html`${texts.noRegister} ${taskLink(texts, 'restore', uuid)}`)
 }
 
 async function drawForm(

@@ -1,7 +1,7 @@
 /** The page that recounts all ballot papers or motions of a series, and offers their one report. */
 
 import type { DeskElection } from '../../model/load-election.ts'
-import { recountSeries, storedSeriesReport } from '../../model/recount.ts'
+import { storedSeriesReport } from '../../model/recount.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
 import { electionPage, type FormOutcome } from '../elections/election-page.ts'
 import { actions, linkButton, NEW_TAB, paragraph } from '../frame/components.ts'
@@ -39,5 +39,5 @@ async function show(request: DeskPageRequest, { uuid, folder }: DeskElection): P
 }
 
 function submit(request: DeskPageRequest, election: DeskElection): FormOutcome {
-  return beginRecount(request, election, PATH, recountSeries)
+  return beginRecount(request, election, PATH)
 }

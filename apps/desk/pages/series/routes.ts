@@ -27,9 +27,7 @@ const OF_ALL: readonly string[] = [
 /** Returns the answer that replaces the page `path`, if that page is not meant for this series or paper. */
 export function detourOf(election: DeskElection, path: string): PageResponse | undefined {
   const { uuid, papers, group, holderId, slowest } = election
-  if (papers !== undefined)
-    return path === 'result' ? { goTo: linkTo('papers-result', { election: uuid }) } : undefined
-  if (!OF_ALL.includes(path) || slowest === undefined) return undefined
+  if (papers !== undefined || !OF_ALL.includes(path) || slowest === undefined) return undefined
 
   const { record } = slowest
   if (group?.kind === 'papers' && !isCorrectedElectionCopy(record))

@@ -20,7 +20,6 @@ import type { TagAttributes } from '../frame/components.ts'
 import {
   actions,
   heading,
-  link,
   list,
   NEW_TAB,
   type PageContent,
@@ -28,7 +27,7 @@ import {
   remark,
   section,
 } from '../frame/components.ts'
-import { button, choices, electionForm, hidden } from '../frame/fields.ts'
+import { button, choices, electionForm, hidden, hiddenFields } from '../frame/fields.ts'
 import { pageLink, submitRow, toOptions } from '../frame/patterns.ts'
 import type { DeskPageRequest } from '../page.ts'
 import { lookUpVoter } from '../polling/look-up.ts'
@@ -135,7 +134,10 @@ async function drawMails(
   return mailingsOf(election)
     .filter((mailing) => record.progressOf(mailing).voters > 0 && (mailing === 'cast' || !revoked))
     .map((mailing) =>
-      link(pageLink('mail-voter', election.uuid, { mailing, voter }), html`${t.one}: ${t.mailings[mailing]}`),
+      electionForm('mail-voter', election.uuid, [
+        hiddenFields({ mailing, voter }),
+        button(html`${t.one}: ${t.mailings[mailing]}`, undefined, 'plain'),
+      ]),
     )
 }
 

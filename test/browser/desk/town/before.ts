@@ -79,7 +79,7 @@ export async function printLetters(
     return codesIn(tab).finally(() => tab.close())
   }
   await resume(pat, 'Print the letters')
-  await pat.click('Make the letters')
+
   const letters = { codes: await print('Print letters 1'), spares: await print('Open the spare letters') }
   await pat.click('I have printed them')
   assert.deepEqual([letters.codes.length, letters.spares.length], [voters, 5])

@@ -82,8 +82,9 @@ export interface DeskPage {
   readonly submit?: (request: DeskPageRequest, form: SubmittedForm) => Promise<PageResponse>
 }
 
-/** Returns the relative address of a page of the desk. */
-export function linkTo(path: string, query: Readonly<Record<string, string | number>> = {}): string {
-  const parameters = new URLSearchParams(Object.entries(query).map(([name, value]) => [name, String(value)]))
+/** Returns the relative address of a page of the desk. A string as `query` is the id of the page's election. */
+export function linkTo(path: string, query: string | Readonly<Record<string, string | number>> = {}): string {
+  const pairs = Object.entries(typeof query === 'string' ? { election: query } : query)
+  const parameters = new URLSearchParams(pairs.map(([name, value]) => [name, String(value)]))
   return parameters.size === 0 ? path : `${path}?${parameters}`
 }

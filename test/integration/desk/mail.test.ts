@@ -270,6 +270,11 @@ describe('e-mails at the desk', () => {
       const { length } = server.mails
       const { text, voter } = await findVoter(browser, election, 'ADA')
       assert.match(text, /Resend to one voter: Notice/)
+      assert.doesNotMatch(text, /mail-voter\?/, 'no address names the voter')
+      assert.match(
+        (await browser.send('mail-voter', { election, mailing: 'notice', voter })).text,
+        /name="address"/,
+      )
       const again = { election, mailing: 'notice', address: 'ada@athens.example' }
       for (const unknown of ['', '00', 'all']) await browser.send('mail-voter', { ...again, voter: unknown })
       assert.equal(server.mails.length, length)

@@ -9,7 +9,7 @@ const { facts, list, paragraph, stack } = components
 
 type Name = Exclude<
   keyof typeof components | keyof typeof fields,
-  Uppercase<string> | 'attributesOf' | 'hasMistake'
+  Uppercase<string> | 'attributesOf' | 'hasMistake' | 'errorAttributes'
 >
 
 /** Returns a page with an example of each component. Every text in it is `text`. */
@@ -60,6 +60,7 @@ export async function examplesPage(language: string, text: string): Promise<stri
     rowButton: f.postForm('keys', f.rowButton(text, `${text} 1`)),
     field: f.field({ name: 'name', label: text, hint: text, value: text, lines: 2 }, errors),
     errorAt: f.errorAt('other', { other: text }),
+    fieldset: f.fieldset({ name: 'boxes', legend: text, hint: text }, f.checkbox('box', text, false), {}),
     // The frame draws it from `errors`.
     errorSummary: undefined,
     choices: f.choices({ name: 'kind', legend: text, hint: text, value: 'a', options }, errors),

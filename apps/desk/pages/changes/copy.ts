@@ -47,7 +47,7 @@ const CLOSING = ['closesAt', 'earliestClosing', 'leastVoters', 'latestClosing', 
 
 export const copyPage: DeskPage = electionPage({
   path: 'copy',
-  show: (_, { uuid }) => ({ goTo: linkTo('election', { election: uuid }) }),
+  show: (_, { uuid }) => ({ goTo: linkTo('election', uuid) }),
   submit: async (request, election, form) => {
     const record = ownRecord(election)
     const copies = await loadOwnCopies(request, [record ? originalOf(record) : election.uuid])
@@ -147,10 +147,7 @@ export function editForm(uuid: string, submit: PageContent): Html {
 
 /** Links to an unpublished correction's draft, and to its deletion. */
 export function editLinks({ correction: t }: LocalTexts, uuid: string): Html {
-  return actions(
-    link(stepLink(uuid, 'ballot'), t.edit),
-    link(linkTo('delete-draft', { election: uuid }), t.discard),
-  )
+  return actions(link(stepLink(uuid, 'ballot'), t.edit), link(linkTo('delete-draft', uuid), t.discard))
 }
 
 /** Offers to correct one of the vote's papers, or else all. A registrar alone can only name the mistake. */
@@ -239,7 +236,7 @@ export async function copyHtml(
   const { plans: t, elections } = texts
   const { uuid, voteId, papers, snapshot } = election
   if (record.course?.successor !== undefined)
-    return paragraph(linkButton(linkTo('election', { election: voteId }), t.toCopy))
+    return paragraph(linkButton(linkTo('election', voteId), t.toCopy))
 
   const offer = !papers && (await copyOffer(request, election, record))
   if (!snapshot.files.hasDraft) return stack([offer, drawDraftLinks(texts, uuid, record)])

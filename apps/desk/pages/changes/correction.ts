@@ -25,7 +25,7 @@ import { loadAcceptedList } from '../../model/voters/list.ts'
 import { accessOf } from '../../store/draft.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { drawPlan, drawRejection } from '../draft/publish.ts'
-import { electionPage } from '../elections/election-page.ts'
+import { actPage } from '../elections/election-page.ts'
 import { rulesLink } from '../elections/terms.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
@@ -48,12 +48,7 @@ import { type DifferenceRow, differenceRows, differencesHtml } from './differenc
 
 const PATH = 'correction'
 
-export const correctionPage: DeskPage = electionPage({
-  path: PATH,
-  show: reviewCorrection,
-  submit: reviewCorrection,
-  readsAnew: true,
-})
+export const correctionPage: DeskPage = actPage(PATH, reviewCorrection)
 
 async function reviewCorrection(
   request: DeskPageRequest,
@@ -120,7 +115,7 @@ async function reviewCorrection(
     signatures: signatures && signatures.missing <= 1 ? { ...signatures, deadline: undefined } : signatures,
     button: texts.correction.sign,
     sign: (approved, session) => signCorrection(request, edit, approved, session, isCarried),
-    next: linkTo(PATH, { election: uuid }),
+    next: linkTo(PATH, uuid),
   }
   return signingPage(request, signing, form)
 }
@@ -134,10 +129,8 @@ async function leadOnward(request: DeskPageRequest, edit: DeskElection): Promise
     snapshot.files.roll !== undefined && (!acceptedRoll || slowest!.record.draft.registrars.length > 1)
   const hasCodes =
     !hasEndedWithoutResult(slowest?.record) && (hasFile || findTask(snapshot, 'codes')?.state === 'todo')
-  const goTo = linkTo(lacksFiles(snapshot) ? 'publish-files' : hasCodes ? 'codes' : 'election', {
-    election: uuid,
-  })
-  if (work.at(linkTo(PATH, { election: edit.uuid }))?.state !== 'failed') return { goTo }
+  const goTo = linkTo(lacksFiles(snapshot) ? 'publish-files' : hasCodes ? 'codes' : 'election', uuid)
+  if (work.at(linkTo(PATH, edit.uuid))?.state !== 'failed') return { goTo }
   return { title: texts.plans.acts.correct, body: paragraph(linkButton(goTo, texts.continue)) }
 }
 

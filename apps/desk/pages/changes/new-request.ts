@@ -20,7 +20,7 @@ import {
 import { announcing, announcingNothing } from '../../model/changes/reason.ts'
 import { readGroupAt } from '../../model/ending.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { electionPage } from '../elections/election-page.ts'
+import { actPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, details, link, list, type PageContent, paragraph } from '../frame/components.ts'
 import { button, choices, electionForm, field, hidden, hiddenFields } from '../frame/fields.ts'
@@ -38,13 +38,7 @@ import { lettersOfCopyHtml } from './copy.ts'
 import { zoneOf } from './parts.ts'
 import { changeSigningPage } from './signing.ts'
 
-export const newRequestPage: DeskPage = electionPage({
-  path: 'change',
-  show: answerChange,
-  submit: answerChange,
-  readsAnew: true,
-  waitsFor: ['changes'],
-})
+export const newRequestPage: DeskPage = actPage('change', answerChange, ['changes'])
 
 interface Asking {
   readonly request: DeskPageRequest
@@ -66,7 +60,7 @@ async function answerChange(
   const { texts, query, now } = request
   const { uuid, snapshot } = election
   const t = texts.plans
-  const back = [linkTo('changes', { election: uuid }), t.title] as const
+  const back = [linkTo('changes', uuid), t.title] as const
   const act = (form?.text('act') ?? query.act) as ChangeAct
   const group = await readGroupAt(request, election)
   const records = Object.hasOwn(ACTS, act) ? selectSubjects(act, group, snapshot) : []

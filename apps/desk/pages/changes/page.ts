@@ -11,7 +11,6 @@ import {
   latestCountStartOf,
   madeChanges,
 } from '../../../../core/ledger/index.ts'
-import { textOf } from '../../../office/diagnostics/message.ts'
 import { type Html, userText } from '../../../office/format/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
 import { reopeningProblems } from '../../../office/plans/changes/reopening.ts'
@@ -38,6 +37,7 @@ import {
   paragraph,
   withDetailBelow,
 } from '../frame/components.ts'
+import { drawMessage } from '../frame/errors.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 import { copyHtml } from './copy.ts'
 import { courseHtml, loadChangeLocale } from './parts.ts'
@@ -77,7 +77,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
     )
     .map((act) => link(linkTo('change', { election: uuid, act }), t.acts[act]))
   if (isRegistrar(snapshot) && selected.some(takesVoterChanges))
-    offers.unshift(link(linkTo('spares', { election: uuid }), texts.spares.title))
+    offers.unshift(link(linkTo('spares', uuid), texts.spares.title))
   offers.unshift(...shortageChoices(texts, election, group).map(([address, name]) => link(address, name)))
   if (isRegistrar(snapshot) && awaitsTotals(record)) offers.push(taskLink(texts, 'totals', uuid))
   if (requestsOf(selected, now).some(({ kind }) => kind === 'release') && isRegistrar(snapshot))
@@ -100,7 +100,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
     body: [
       awaitsCount(record) ? await waitHtml(request, election, record) : await courseHtml(request, record),
       records.some(lacksRequiredPaperTotals) &&
-        reopeningProblems(records, now).map(({ message }) => paragraph(textOf(message, texts.tag))),
+        reopeningProblems(records, now).map(({ message }) => drawMessage(texts, message)),
       requests.length > 0 && [heading(t.requests), requests],
       offers.length > 0 && [heading(t.offers), list(offers, 'rows')],
       hasEndedWithoutResult(record)

@@ -30,7 +30,7 @@ import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { findMissedRevocations } from '../../model/paper/carried.ts'
 import { fetchVotersHome } from '../../model/spares.ts'
 import type { ElectionSnapshot } from '../../model/tasks/task.ts'
-import { electionPage } from '../elections/election-page.ts'
+import { actPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { details, linkButton, list, paragraph, remark, sheet, subheading } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
@@ -47,13 +47,7 @@ const PAGE_OF_ACT = {
   succeed: 'successor',
 } as const
 
-export const requestPage: DeskPage = electionPage({
-  path: 'request',
-  show: answerRequest,
-  submit: answerRequest,
-  readsAnew: true,
-  waitsFor: ['changes'],
-})
+export const requestPage: DeskPage = actPage('request', answerRequest, ['changes'])
 
 /** Returns each signed request by its id, with its state in every election that has it. */
 export function requestsIn(
@@ -123,9 +117,9 @@ async function answerRequest(
   const group = await readGroupAt(request, election)
   const outcomes = requestsIn(currentRecords(group), now).get(id) ?? []
   const signings = selectOpen(does, outcomes, snapshot)
-  const common = { title: t[does], back: [linkTo('changes', { election: uuid }), t.title] as const }
+  const common = { title: t[does], back: [linkTo('changes', uuid), t.title] as const }
   // The list of requests says what has outdated this one.
-  if (signings.length === 0 && outcomes[0]?.outdatedBy) return { goTo: linkTo('changes', { election: uuid }) }
+  if (signings.length === 0 && outcomes[0]?.outdatedBy) return { goTo: linkTo('changes', uuid) }
   if (signings.length === 0) return { ...common, body: paragraph(t.gone) }
 
   const { record, request: asked } = signings[0]!
@@ -134,24 +128,21 @@ async function answerRequest(
   if (does === 'sign' && change.kind === 'remove') {
     // The page for spare codes would remove the voter from all ballot papers.
     const missed = await findMissedRevocations(request, (await loadElection(request, home))!)
-    if (missed.some((one) => isSameRegistrarAct(one.change, change)))
-      return { goTo: linkTo('release', { election: home }) }
+    if (missed.some((one) => isSameRegistrarAct(one.change, change))) return { goTo: linkTo('release', home) }
   }
   if (does === 'sign' && !isPlanChange(change))
     return {
       goTo:
         change.kind === 'unstrike'
           ? linkTo('unstrike', { election: home, request: id })
-          : linkTo(PAGE_OF_ACT[change.kind], {
-              election: change.kind === 'totals' ? record.draft.uuid : uuid,
-            }),
+          : linkTo(PAGE_OF_ACT[change.kind], change.kind === 'totals' ? record.draft.uuid : uuid),
     }
   // Only the page for spare codes can show which person a request is about.
   if (does === 'sign' && isVoterChange(change))
     return { goTo: linkTo('spares', { election: home, request: id }) }
   // Only the meeting's page checks that a motion's codes are still valid.
   if (does === 'sign' && change.kind === 'open' && group.kind === 'meeting')
-    return { goTo: linkTo('meeting', { election: currentRecords(group)[0]!.draft.uuid }) }
+    return { goTo: linkTo('meeting', currentRecords(group)[0]!.draft.uuid) }
 
   let plan: AnyPlan
   try {

@@ -44,10 +44,10 @@ export async function changeSigningPage(
     records.length > 1 ? `${draft.name}: ${words.format.number(voted)}` : words.format.number(voted),
   )
 
-  const pageUrl = linkTo(path === 'spares' ? path : 'changes', { election: election.uuid })
+  const pageUrl = linkTo(path === 'spares' ? path : 'changes', election.uuid)
   // The task list has the next step of a correction, and the ways on from a cancelled ballot paper.
   const isOfPaper = election.group?.kind === 'papers' && election.papers === undefined
-  const next = act === 'correct' || isOfPaper ? linkTo('election', { election: election.voteId }) : pageUrl
+  const next = act === 'correct' || isOfPaper ? linkTo('election', election.voteId) : pageUrl
   const button = isRetraction ? t.retract : t.sign
   const isOfVoting = act !== 'draft' && act !== 'void'
 

@@ -57,7 +57,7 @@ export function electionPage(page: ElectionPage): DeskPage {
 
   const show: DeskPage['show'] = async (request) => {
     const uuid = request.query.election ?? ''
-    const working = waitsFor.map((one) => workingScreen(request, linkTo(one, { election: uuid })))
+    const working = waitsFor.map((one) => workingScreen(request, linkTo(one, uuid)))
     const progress = working.find(Boolean)
     return progress
       ? { ...progress, subject: subjects.get(uuid) }
@@ -70,7 +70,7 @@ export function electionPage(page: ElectionPage): DeskPage {
     const action = Object.hasOwn(actions, does) ? actions[does] : page.submit
     if (readsAnew) request.network?.forgetAll()
     const answerPage: ElectionPage['show'] = async (local, election) =>
-      (await action?.(local, election, form)) ?? { goTo: linkTo(path, { election: uuid }) }
+      (await action?.(local, election, form)) ?? { goTo: linkTo(path, uuid) }
     return withElection(request, uuid, path, answerPage, true)
   }
 
@@ -101,11 +101,11 @@ async function withElection(
       answer.statesDeadline ||
       answer.notices?.some(({ when = true, deadline = 0 }) => when && deadline > request.now)
     return {
-      back: [linkTo('election', { election: election.voteId }), request.texts.draft.toTasks],
+      back: [linkTo('election', election.voteId), request.texts.draft.toTasks],
       ...answer,
       body: [
         !hasDeadline && pageDeadline(local.texts, election.snapshot, path),
-        workReport(local, linkTo(path, { election: uuid })),
+        workReport(local, linkTo(path, uuid)),
         answer.body,
       ],
     }
@@ -116,4 +116,13 @@ async function withElection(
 export function unknownElection({ texts }: DeskPageRequest): DeskScreen {
   const t = texts.elections
   return { title: t.unknown, body: paragraph(linkButton('elections', t.title)) }
+}
+
+/** Makes the page of an act. `answer` plans the act, and plans it again from fresh records when a form comes. */
+export function actPage(
+  path: string,
+  answer: (request: DeskPageRequest, election: DeskElection, form?: SubmittedForm) => Promise<PageResponse>,
+  waitsFor = [path],
+): DeskPage {
+  return electionPage({ path, show: answer, submit: answer, readsAnew: true, waitsFor })
 }

@@ -70,7 +70,7 @@ async function drawCopyForm(request: DeskPageRequest, from: string): Promise<Des
   const t = texts.editor.copy
   const frame = {
     title: t.title,
-    back: [linkTo('election', { election: from }), texts.draft.toTasks] as const,
+    back: [linkTo('election', from), texts.draft.toTasks] as const,
   }
   const source = await loadCopySource(request, from)
   if (source === undefined) return { ...frame, body: paragraph(t.refused) }
@@ -103,7 +103,7 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
     const printer = (await loadPrinters(request, content)).chosen || undefined
     await election.draft.change(() => ({ ...content, organiser, printer, uuid: election.uuid }))
   }
-  return { goTo: linkTo('draft', { election: election.uuid }) }
+  return { goTo: linkTo('draft', election.uuid) }
 }
 
 /** Copies the desk's name, logo and colour for a new draft, if the network can publish them. */

@@ -96,7 +96,7 @@ export const electionsPage: DeskPage = {
       ...due.map((uuid) =>
         withLink(
           texts.attendance.reminder({ election: titleOf(uuid) }),
-          linkTo('attendance', { election: uuid }),
+          linkTo('attendance', uuid),
           texts.attendance.title,
         ),
       ),
@@ -151,7 +151,7 @@ async function drawReminders(
     const label = html`${userText(name)} (${t.states[task.state === 'todo' ? 'todo' : 'awaited']}):`
     // Without a list of voters, a registrar can do nothing else.
     const address = task.id === 'voters' && !task.correction && addressOf(task.election, task)
-    return withLink(label, address || linkTo('election', { election: vote.voteId }), subject)
+    return withLink(label, address || linkTo('election', vote.voteId), subject)
   })
   return (await Promise.all(lines)).flat()
 }
@@ -233,7 +233,7 @@ async function drawDraftRow(
   if (corrects !== undefined) {
     const original = (await network!.election(corrects)).value?.record
     if ((original && isCorrectable(original, now)) || (await network!.election(uuid)).value) return undefined
-    return rowLink(linkTo('correction', { election: uuid }), userText(name), texts.elections.isDraft)
+    return rowLink(linkTo('correction', uuid), userText(name), texts.elections.isDraft)
   }
   return drawRow(uuid, name || texts.elections.unnamed, texts.elections.isDraft)
 }
@@ -243,9 +243,7 @@ function drawEntry(
   { id, name, first, electorates = [] }: ElectionListRow,
   authors: ReadonlyMap<string, string>,
 ): Html {
-  const links = list(
-    electorates.map((one) => link(linkTo('election', { election: one.uuid }), userText(one.name))),
-  )
+  const links = list(electorates.map((one) => link(linkTo('election', one.uuid), userText(one.name))))
   const more =
     electorates.length > 0 && details(texts.elections.groupsOf({ count: electorates.length }), links)
   const author = authors.get(first.uuid)
@@ -254,5 +252,5 @@ function drawEntry(
 }
 
 function drawRow(uuid: string, name: string, about: string, more?: PageContent): Html {
-  return stack([rowLink(linkTo('election', { election: uuid }), userText(name), about), more])
+  return stack([rowLink(linkTo('election', uuid), userText(name), about), more])
 }

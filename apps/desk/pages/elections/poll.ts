@@ -62,7 +62,7 @@ export async function drawPoll(request: DeskPageRequest, poll: ElectionGroup): P
       const state =
         (isRead && (await describeNextTask(local, uuid))) ||
         statusText(texts, (member.looseCopy ?? member.read).record)
-      return rowLink(linkTo('election', { election: uuid }), userText(member.name), state)
+      return rowLink(linkTo('election', uuid), userText(member.name), state)
     }
     return {
       title: name,
@@ -71,7 +71,7 @@ export async function drawPoll(request: DeskPageRequest, poll: ElectionGroup): P
         paragraph(texts.elections.pollStory({ count: members.length })),
         list(await Promise.all(members.map(drawRow)), 'tasks'),
         listed.some(({ hasSafeguards }) => hasSafeguards) &&
-          paragraph(linkButton(linkTo('changes', { election: firstId }), texts.plans.title, 'secondary')),
+          paragraph(linkButton(linkTo('changes', firstId), texts.plans.title, 'secondary')),
         members.some(({ read }) => hasResult(read.record)) &&
           paragraph(linkButton(linkTo('poll-result', { poll: id }), texts.afterwards.result.ofAll)),
         paragraph(drawCopyLink(texts, id)),

@@ -177,7 +177,7 @@ export function shortageChoices(
     choices.push([linkTo('change', { election: uuid, act: 'reopen' }), texts.plans.acts.reopen])
   if (held && !tasks.some(({ id }) => id === 'count-others'))
     choices.push([
-      linkTo('count-others', { election: uuid }),
+      linkTo('count-others', uuid),
       texts.shortage.countOthers({ names: namesOf(texts, held.short) }),
     ])
   return choices.map(([address, name]) => [address, html`<span>${lineHtml(name)}</span>`])

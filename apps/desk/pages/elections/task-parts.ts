@@ -11,7 +11,8 @@ import { type ClerkTask, type ElectionSnapshot, type TaskId, tasksOf } from '../
 import { hasDigits } from '../../model/tasks/return-codes.ts'
 import type { VoteTask } from '../../model/tasks/vote.ts'
 import { namesMaker } from '../../model/voters/maker.ts'
-import type { FileGroupId } from '../../store/file-groups.ts'
+import type { FileGroupId } from '../../store/files.ts'
+
 import { details, link, paragraph, remark, stack } from '../frame/components.ts'
 import { electionForm, hidden, readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
@@ -43,7 +44,7 @@ export function addressOf(
   { uuid, snapshot }: DeskElection,
   { id, state, request, correction }: ClerkTask & Pick<VoteTask, 'correction'>,
 ): string | undefined {
-  if (correction?.edit && state === 'todo') return linkTo('correction', { election: correction.edit })
+  if (correction?.edit && state === 'todo') return linkTo('correction', correction.edit)
   if (request && (id === 'requests' || id === 'correction') && state === 'todo')
     return linkTo('request', { election: uuid, request: request.id, does: 'sign' })
   if (request?.asked && id === 'finish-move')
@@ -53,12 +54,12 @@ export function addressOf(
     })
   if (id === 'finish-change')
     return linkTo('spares', { election: uuid, request: snapshot.files.lagging![0]! })
-  if (request && id === 'signatures') return snapshot.files.roll && linkTo('codes', { election: uuid })
+  if (request && id === 'signatures') return snapshot.files.roll && linkTo('codes', uuid)
 
   if (id === 'delete-codes')
     return state === 'todo' ? linkTo('destroy', { election: uuid, what: 'codes' }) : undefined
   const page = state === 'blocked' ? undefined : pageOf(id)
-  return page && linkTo(page, { election: uuid })
+  return page && linkTo(page, uuid)
 }
 
 /** The times that a page has named so far. It names each only once. */
@@ -152,7 +153,7 @@ export function staleHtml(
 
 /** Links to the page that has the name of a task. */
 export function taskLink(texts: Texts, id: TaskId, uuid: string): Html {
-  return link(linkTo(id, { election: uuid }), texts.elections.tasks[id])
+  return link(linkTo(id, uuid), texts.elections.tasks[id])
 }
 
 /** Says what is lost with a group of private files, above the button that deletes them. */

@@ -71,19 +71,19 @@ export const tasksPage: DeskPage = {
   path: 'election',
   show: async (request) => {
     const uuid = request.query.election ?? ''
-    const pageUrl = linkTo('election', { election: uuid })
+    const pageUrl = linkTo('election', uuid)
     const working = workingScreen(request, pageUrl)
     if (working !== undefined) return working
 
     const group = isUuid(uuid) ? (await request.network!.group(uuid)).value : undefined
     if (group?.kind === 'poll') return drawPoll(request, group)
     const roster = group?.kind === 'meeting' && group.members[0]?.read.record
-    if (roster) return { goTo: linkTo('election', { election: roster.draft.uuid }) }
+    if (roster) return { goTo: linkTo('election', roster.draft.uuid) }
 
     const election = await loadVote(request, uuid)
     if (election === undefined) return unknownElection(request)
     const id = election.poll ?? election.voteId
-    if (id !== uuid) return { goTo: linkTo('election', { election: id }) }
+    if (id !== uuid) return { goTo: linkTo('election', id) }
     const meeting = meetingDetour(election)
     // The members of a cancelled meeting must still be told, and the results of a past one declared.
     const isOwed = election.kind === 'meeting' && dueTasks(election.snapshot).length > 0
@@ -110,7 +110,7 @@ export const tasksPage: DeskPage = {
         ...file,
         done: [...file.done, GIVEN_UP],
       }))
-    return { goTo: linkTo('election', { election: election.uuid }) }
+    return { goTo: linkTo('election', election.uuid) }
   },
 }
 
@@ -129,7 +129,7 @@ async function drawElection(request: DeskPageRequest, election: CurrentElection)
   if (record && hasEndedWithoutResult(record)) {
     const end =
       isPastMeeting(record) && statusOf(record) !== 'cancelled'
-        ? paragraph(link(linkTo('meeting', { election: uuid }), texts.ending.toMeeting))
+        ? paragraph(link(linkTo('meeting', uuid), texts.ending.toMeeting))
         : await (corrections.length > 0 && !isCancelledAfterCount(record)
             ? courseHtml(request, record)
             : drawEnded(request, election, record))
@@ -177,8 +177,7 @@ function drawWays(
   tasks: readonly VoteTask[],
 ): Html {
   const record = slowest?.record
-  const wayTo = (path: string, text: string): Html =>
-    linkButton(linkTo(path, { election: uuid }), text, 'secondary')
+  const wayTo = (path: string, text: string): Html => linkButton(linkTo(path, uuid), text, 'secondary')
   const hasVoters = snapshot.files.voters !== undefined || record?.roll !== undefined
   const canChange = record !== undefined && (isChangeable(record, now) || madeChanges(record).length > 0)
   return actions(
@@ -211,8 +210,7 @@ async function drawDue(
     id: 'turn',
     'data-version': due.map(({ id, state }) => `${id} ${state}`).join(),
     'data-follows':
-      due.some((task) => task.correction && task.state === 'awaited') &&
-      linkTo('election', { election: vote.voteId }),
+      due.some((task) => task.correction && task.state === 'awaited') && linkTo('election', vote.voteId),
     'data-every': READING_FRESH_MS,
   }
   return block(
@@ -252,7 +250,7 @@ function drawOtherTasks({ texts }: DeskPageRequest, vote: CurrentElection, tasks
       rows.set(address, rowLink(address, name, task.state === 'done' ? t.states.done : ''))
   }
 
-  const evidence = link(linkTo('enrolment', { election: uuid }), texts.enrolment.bringTitle)
+  const evidence = link(linkTo('enrolment', uuid), texts.enrolment.bringTitle)
   const content = [
     rows.size > 0 && list([...rows.values()], 'tasks'),
     mayLogIn(snapshot) && paragraph(evidence),
@@ -285,8 +283,7 @@ async function drawEnded(
   return stack([
     statusOf(record) === 'abandoned' ? largePanel(why) : await courseHtml(request, record),
     await copyHtml(request, election, record),
-    madeChanges(record).length > 0 &&
-      paragraph(link(linkTo('changes', { election: uuid }), texts.plans.title)),
+    madeChanges(record).length > 0 && paragraph(link(linkTo('changes', uuid), texts.plans.title)),
     snapshot.files.voters !== undefined && paragraph(taskLink(texts, 'put-away', uuid)),
   ])
 }

@@ -145,5 +145,5 @@ export function termsWarningsHtml(texts: Texts, record: WithCompanion, isElector
 }
 
 export function rulesLink(texts: Texts, election: string): Html {
-  return paragraph(link(linkTo('rules', { election }), texts.publish.rules))
+  return paragraph(link(linkTo('rules', election), texts.publish.rules))
 }

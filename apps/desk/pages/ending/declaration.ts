@@ -34,7 +34,7 @@ function show({ texts }: DeskPageRequest, { uuid, snapshot }: DeskElection): Pag
   const title = texts.elections.tasks.declaration
   if (declaredAt(jointRecords(snapshot)) === 0)
     return { title, body: paragraph(texts.elections.obstacles['not-declared']) }
-  const file = linkTo('declaration-file', { election: uuid })
+  const file = linkTo('declaration-file', uuid)
   return {
     title,
     body: [
@@ -52,7 +52,7 @@ async function submit(request: DeskPageRequest, election: DeskElection): Promise
   const printed = { printedDeclaration: declaredAt(jointRecords(snapshot)), isPrintedByBallots: true }
   for (const id of folderIdsOf(election))
     await afterwardsFile(new ElectionFolder(folder, id)).change((after) => ({ ...after, ...printed }))
-  if (findTask(snapshot, 'result')?.state !== 'todo') return { goTo: linkTo('election', { election: uuid }) }
+  if (findTask(snapshot, 'result')?.state !== 'todo') return { goTo: linkTo('election', uuid) }
   await beginRecount(request, election, 'put-away')
-  return { goTo: linkTo('put-away', { election: uuid }) }
+  return { goTo: linkTo('put-away', uuid) }
 }

@@ -20,12 +20,12 @@ import { declaredAt, folderIdsOf, readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection, whyNoRecord } from '../../model/load-election.ts'
 import { castMailWarning } from '../../model/mail.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
-import { electionPage } from '../elections/election-page.ts'
+import { actPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, details, facts, lead, link, type PageContent, paragraph } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
 import { button, electionForm, field, foldedFields, hidden } from '../frame/fields.ts'
-import { PLAN_FIELD, signingPage } from '../frame/signing.ts'
+import { refuseStalePlan, signingPage } from '../frame/signing.ts'
 import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
 import { loadRecountProblem } from '../results/archive-file.ts'
 import { decisionHtml } from '../results/tables.ts'
@@ -42,12 +42,7 @@ import {
 import { contestsHtml } from './overview.ts'
 import { pendingRequestsFor, signedHtml, signingAt } from './parts.ts'
 
-export const declarePage: DeskPage = electionPage({
-  path: 'declare',
-  show: answerDeclaration,
-  submit: answerDeclaration,
-  readsAnew: true,
-})
+export const declarePage: DeskPage = actPage('declare', answerDeclaration)
 
 /** A plan with the results that it declares, and the fields from which the page plans it again. */
 interface Declaring {
@@ -76,7 +71,7 @@ async function answerDeclaration(
   const records = currentRecords(group)
   const { registrar: publicKey } = snapshot
   const due = requestsOf(records, now).filter(({ kind }) => kind === 'declare')
-  if (due.length === 0 && declaredAt(records) > 0) return { goTo: linkTo('declaration', { election: uuid }) }
+  if (due.length === 0 && declaredAt(records) > 0) return { goTo: linkTo('declaration', uuid) }
   const { obstacle } = tasksOf(snapshot).find(({ id }) => id.startsWith('declare')) ?? {}
   if (due.length === 0 || (group.kind === 'poll' && obstacle))
     return { title, body: paragraph(texts.elections.obstacles[obstacle ?? 'no-result']) }
@@ -137,8 +132,7 @@ async function askAcceptance(
   const fault = reasonError(acceptance)
   if (fault === undefined) return askLots(request, election, group, { ...drawn, acceptance }, form)
 
-  const stale = form?.text(PLAN_FIELD) ? { '': texts.signing.changed } : {}
-  const errors = isAnswer ? { acceptance: texts.plans[fault] } : stale
+  const errors = isAnswer ? { acceptance: texts.plans[fault] } : refuseStalePlan(request, form)
   const overview = await contestsHtml(request, group, contests)
   return drawAcceptance(request, { uuid: election.uuid, overview, canWait, errors }, uncertain, acceptance)
 }
@@ -188,7 +182,7 @@ async function askLots(
     )
 
   let drawn = answers
-  let errors: FieldErrors = form?.text(PLAN_FIELD) ? { '': texts.signing.changed } : {}
+  let errors: FieldErrors = refuseStalePlan(request, form)
   try {
     planWith(drawn)
   } catch (error) {

@@ -61,7 +61,7 @@ export function signingAt(
     plan,
     path,
     fields: { ...fields, election: uuid },
-    next: linkTo(path, { election: uuid }),
+    next: linkTo(path, uuid),
     signatures: signaturesUnder(plan.requests, snapshot.now),
     sign: async (approved, session) => requireInTime(plan, await signChange(approved, session)),
   }

@@ -12,7 +12,6 @@ import {
   latestCountStartOf,
   registrarSeatOf,
 } from '../../../../core/ledger/index.ts'
-import { textOf } from '../../../office/diagnostics/message.ts'
 import { mergeProblems } from '../../../office/diagnostics/problem.ts'
 import { html, userText } from '../../../office/format/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
@@ -50,7 +49,7 @@ import { leavesOutPapers } from '../../model/tasks/requests.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import type { KnownVoter } from '../../store/paper.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
-import { electionPage } from '../elections/election-page.ts'
+import { actPage } from '../elections/election-page.ts'
 import { namesOf } from '../elections/standing.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
@@ -65,27 +64,18 @@ import {
   paragraph,
   subheading,
 } from '../frame/components.ts'
+import { drawMessage } from '../frame/errors.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
-import { addConsequences, PLAN_FIELD, signingPage } from '../frame/signing.ts'
+import { addConsequences, refuseStalePlan, signingPage } from '../frame/signing.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { drawLapsed } from '../polling/retract.ts'
 import { drawCheckedName } from '../polling/search.ts'
 import { checksHtml } from './overview.ts'
 import { pendingRequestsFor, signedHtml, signingAt } from './parts.ts'
 
-export const releasePage: DeskPage = electionPage({
-  path: 'release',
-  show: answerRelease,
-  submit: answerRelease,
-  readsAnew: true,
-})
+export const releasePage: DeskPage = actPage('release', answerRelease)
 
-export const countOthersPage: DeskPage = electionPage({
-  path: 'count-others',
-  show: answerForOthers,
-  submit: answerForOthers,
-  readsAnew: true,
-})
+export const countOthersPage: DeskPage = actPage('count-others', answerForOthers)
 
 async function answerRelease(
   request: DeskPageRequest,
@@ -107,7 +97,7 @@ async function answerRelease(
     ![...due, ...uncounted].some((record) => registrarSeatOf(record, publicKey) >= 0)
   )
     return hasReleased(request, election)
-      ? { goTo: linkTo('election', { election: election.uuid }) }
+      ? { goTo: linkTo('election', election.uuid) }
       : { title, body: await standingHtml(request, election, all) }
 
   const asked = pendingRequestsFor('release', all, election)
@@ -118,7 +108,7 @@ async function answerRelease(
   if (prior !== undefined)
     return {
       goTo: leavesOutPapers(prior, group)
-        ? linkTo('count-others', { election: group.id })
+        ? linkTo('count-others', group.id)
         : linkTo('request', { election: group.id, request: prior.id, does: 'sign' }),
     }
 
@@ -146,7 +136,7 @@ async function answerForOthers(
 ): Promise<PageResponse> {
   const { texts, now } = request
   const { uuid, slowest, snapshot } = election
-  const next = linkTo('election', { election: uuid })
+  const next = linkTo('election', uuid)
   const group = election.papers && (await readGroupAt(request, election))
   const papers = findHeldUpPapers(group)
   const { registrar: publicKey } = snapshot
@@ -242,7 +232,7 @@ async function loadFacts(
 
 /** Whether this page has signed, and has nothing to report about that. */
 function hasReleased({ work }: DeskPageRequest, { uuid }: DeskElection): boolean {
-  const last = work.at(linkTo('release', { election: uuid }))
+  const last = work.at(linkTo('release', uuid))
   return last?.state === 'done' && last.warnings.length === 0
 }
 
@@ -271,23 +261,21 @@ async function showSigning(
     const homes = await Promise.all(records.map((one) => fetchVotersHome(request, one)))
     const body = [
       figures,
-      mergeProblems(plan.problems).map(({ code, message }) =>
-        paragraph(textOf(message, texts.tag), { 'data-code': code }),
-      ),
+      mergeProblems(plan.problems).map(({ code, message }) => drawMessage(texts, message, code)),
       uncarried.length > 0 && list(uncarried.map((voter) => drawCheckedName(texts, voter, false))),
       heading(t.canMend),
       [...groupBy(doubtful, (one) => homes[records.indexOf(one)]!)].map(([home, members]) => [
         new Set(homes).size > 1 && subheading(userText(members[0]!.draft.name)),
         mendsHtml(request, home, members),
       ]),
-      lacksCopy && paragraph(link(linkTo('election', { election: election.uuid }), texts.draft.toTasks)),
+      lacksCopy && paragraph(link(linkTo('election', election.uuid), texts.draft.toTasks)),
       doubtful.length > 0 && paragraph(t.despiteStory),
       electionForm('release', election.uuid, [
         hidden('despite', despite),
         actions(button(t.despite, undefined, 'secondary')),
       ]),
     ]
-    return { title, body, errors: form?.text(PLAN_FIELD) ? { '': texts.signing.changed } : {} }
+    return { title, body, errors: refuseStalePlan(request, form) }
   }
 
   const common = signingAt('release', election, plan, { despite })
@@ -315,7 +303,7 @@ function mendsHtml(
   election: string,
   records: readonly ElectionRecord[],
 ): PageContent {
-  const to = (page: string, text: string) => link(linkTo(page, { election }), text)
+  const to = (page: string, text: string) => link(linkTo(page, election), text)
   return list([
     to('paper', texts.elections.tasks.paper),
     records.some(takesUnstrikes) && to('unstrike', texts.unstrike.agreed),
@@ -330,7 +318,7 @@ async function strikesHtml(
   signsTicks: boolean,
 ): Promise<PageContent> {
   const { texts } = request
-  const toPaper = linkButton(linkTo('paper', { election: home.uuid }), texts.elections.tasks.paper)
+  const toPaper = linkButton(linkTo('paper', home.uuid), texts.elections.tasks.paper)
   if (!signsTicks && needsOwnSignature(home.snapshot.files.paper))
     return [paragraph(texts.elections.obstacles['not-struck']), paragraph(toPaper)]
   return (await fetchLapsed(request, home)).length > 0 ? drawLapsed(texts, home.uuid) : undefined
@@ -341,7 +329,7 @@ function totalsHtml(
   records: readonly ElectionRecord[],
 ): PageContent {
   const links = records.map(({ draft }) =>
-    link(linkTo('totals', { election: draft.uuid }), html`${t.tasks.totals}: ${userText(draft.name)}`),
+    link(linkTo('totals', draft.uuid), html`${t.tasks.totals}: ${userText(draft.name)}`),
   )
   return [paragraph(t.obstacles['no-totals']), list(links)]
 }
@@ -387,6 +375,6 @@ async function standingHtml(
   if (lines.length === 0 && !all.some(hasCountBegun)) return paragraph(texts.elections.obstacles[obstacle])
   return [
     (lines.length > 0 ? lines : [texts.ending.begun]).map((line) => paragraph(line)),
-    paragraph(linkButton(linkTo('election', { election: uuid }), texts.continue)),
+    paragraph(linkButton(linkTo('election', uuid), texts.continue)),
   ]
 }

@@ -12,7 +12,7 @@ import { awaitsAdministrator, planSuccession, vacanciesOf } from '../../../offic
 import { fetchDecisions, readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
-import { electionPage } from '../elections/election-page.ts'
+import { actPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, facts, lead, link, linkButton, paragraph } from '../frame/components.ts'
 import { button, choices, electionForm } from '../frame/fields.ts'
@@ -20,12 +20,7 @@ import { signingPage } from '../frame/signing.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { pendingRequestsFor, signedHtml, signingAt } from './parts.ts'
 
-export const successorPage: DeskPage = electionPage({
-  path: 'successor',
-  show: answerSuccession,
-  submit: answerSuccession,
-  readsAnew: true,
-})
+export const successorPage: DeskPage = actPage('successor', answerSuccession)
 
 const keyOf = ({ office, leaving, joining }: Omit<SuccessionAct, 'kind'>): string =>
   [office, toHex(leaving), toHex(joining)].join()
@@ -51,7 +46,7 @@ async function answerSuccession(
     ? orphaned
     : vacant.filter(({ records, orphans }) => orphans.length < records.length)
 
-  const toTasks = paragraph(linkButton(linkTo('election', { election: uuid }), texts.continue))
+  const toTasks = paragraph(linkButton(linkTo('election', uuid), texts.continue))
   if (vacancies.length === 0)
     return { title, body: [paragraph(vacant.length > 0 ? t.standIn : t.none), toTasks] }
   if (!publicKey || !(standsIn || all.some((one) => registrarSeatOf(one, publicKey) >= 0)))

@@ -57,3 +57,8 @@ export function errorDetails(texts: Texts, error: unknown): Html {
     }),
   )
 }
+
+/** Draws a message of the office in the desk's language. */
+export function drawMessage({ tag }: Texts, message: Parameters<typeof textOf>[0], code?: string): Html {
+  return paragraph(textOf(message, tag), { 'data-code': code })
+}

@@ -160,19 +160,38 @@ export interface RadioGroup {
 
 export function choices({ name, legend, hint, value, options }: RadioGroup, errors: FieldErrors = {}): Html {
   const rows = options.map((option) => {
-    const attributes = attributesOf({ name, value: option.value, checked: option.value === value })
     const label = option.hint === undefined ? option.text : withDetailBelow(option.text, option.hint)
-    return html`<label class="choice"><input type="radio"${attributes}>
-<span>${label}</span></label>`
+    return choice(label, { type: 'radio', name, value: option.value, checked: option.value === value })
   })
-  const content = [hint !== undefined && html`<span class="hint">${hint}</span>`, errorAt(name, errors), rows]
+  return fieldset({ name, legend, hint }, rows, errors)
+}
+
+export function checkbox(name: string, label: string, isChecked: boolean): Html {
+  return choice(label, { type: 'checkbox', name, value: 'yes', checked: isChecked })
+}
+
+function choice(label: HtmlPart, input: TagAttributes): Html {
+  return html`<label class="choice"><input${attributesOf(input)}> <span>${label}</span></label>`
+}
+
+/** Draws the boxes of one field below its legend, its hint and its error message. */
+export function fieldset(
+  {
+    name,
+    legend,
+    hint,
+  }: { readonly name: string; readonly legend: string; readonly hint: string | undefined },
+  boxes: PageContent,
+  errors: FieldErrors,
+): Html {
+  const content = [hint && html`<span class="hint">${hint}</span>`, errorAt(name, errors), boxes]
   return html`<fieldset id="${name}"><legend class="field">${legend}</legend>
 ${stack(content)}</fieldset>`
 }
 
-export function checkbox(name: string, label: string, isChecked: boolean): Html {
-  const attributes = attributesOf({ name, value: 'yes', checked: isChecked })
-  return html`<label class="choice"><input type="checkbox"${attributes}> <span>${label}</span></label>`
+/** Returns the attributes that tie a field to its error message, if it has one. */
+export function errorAttributes(name: string, errors: FieldErrors): TagAttributes {
+  return errors[name] === undefined ? {} : { 'aria-invalid': 'true', 'aria-describedby': `${name}-mistake` }
 }
 
 /** A drop-down list. The caller must draw a label that refers to the list's `id`. */
@@ -197,8 +216,7 @@ export function selectField(
   errors: FieldErrors = {},
 ): Html {
   const { name, label } = list
-  const wrong = { 'aria-invalid': 'true', 'aria-describedby': `${name}-mistake` }
-  const more = errors[name] === undefined ? {} : wrong
+  const more = errorAttributes(name, errors)
   return stack([labelFor(name, label), errorAt(name, errors), select({ ...list, id: name }, more)])
 }
 

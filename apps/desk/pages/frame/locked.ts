@@ -63,7 +63,7 @@ export async function submitUnlocked(
   const id = randomUUID()
   const election = form.text('election')
   waiting.set(request.keyring, { id, submit })
-  const next = election === '' ? 'elections' : linkTo('election', { election })
+  const next = election === '' ? 'elections' : linkTo('election', election)
   return drawUnlockForm(request, { next, form: id }, form.exact('passphrase') === '' ? {} : opened.errors)
 }
 

@@ -4,7 +4,6 @@
  */
 
 import { equalBytes, toHex } from '../../../../core/base/index.ts'
-import { textOf } from '../../../office/diagnostics/message.ts'
 import { mergeProblems } from '../../../office/diagnostics/problem.ts'
 import { type HtmlPart, userText } from '../../../office/format/html.ts'
 import { withConsequences } from '../../../office/plans/consequences/consequences.ts'
@@ -28,6 +27,7 @@ import {
   type PageResponse,
 } from '../page.ts'
 import { actions, facts, link, type PageContent, paragraph } from './components.ts'
+import { drawMessage } from './errors.ts'
 import { button, hiddenFields, postForm } from './fields.ts'
 import { formatOf } from './format.ts'
 import { unlocked, unlockField } from './unlock.ts'
@@ -111,10 +111,8 @@ export async function addConsequences<P extends ActPlan>({ network }: DeskPageRe
 /** Draws the problems and warnings of a plan. */
 export function drawProblems({ texts }: DeskPageRequest, plan: ActPlan): readonly PageContent[] {
   return [
-    ...mergeProblems(plan.problems).map(({ code, message }) =>
-      paragraph(textOf(message, texts.tag), { 'data-code': code }),
-    ),
-    ...(plan.warnings ?? []).map(({ message }) => paragraph(textOf(message, texts.tag))),
+    ...mergeProblems(plan.problems).map(({ code, message }) => drawMessage(texts, message, code)),
+    ...(plan.warnings ?? []).map(({ message }) => drawMessage(texts, message)),
   ]
 }
 
@@ -127,8 +125,7 @@ async function drawPlan<P extends ActPlan>(
   const { title, back, plan, summary, fields } = signing
   const doubts = drawProblems(request, plan)
   const canChange = fields.election && plan.problems.some(({ code }) => CHANGE_ADVISING.includes(code))
-  const safer =
-    canChange && paragraph(link(linkTo('changes', { election: fields.election! }), request.texts.plans.title))
+  const safer = canChange && paragraph(link(linkTo('changes', fields.election!), request.texts.plans.title))
 
   const form = postForm(signing.path, [
     hiddenFields({ ...fields, [PLAN_FIELD]: hashOfPlan(plan) }),
@@ -170,4 +167,9 @@ async function drawEffect<P extends ActPlan>(
     deadline !== undefined && [t.deadline, format.time(deadline)],
   ])
   return [rows, !canBeUndone && paragraph(count > 0 ? t.finalLater : t.finalNow, { class: 'effect' })]
+}
+
+/** Returns the error for a form that signs a plan, on a page that has no plan to sign any more. */
+export function refuseStalePlan({ texts }: DeskPageRequest, form?: SubmittedForm): FieldErrors {
+  return form?.text(PLAN_FIELD) ? { '': texts.signing.changed } : {}
 }

@@ -4,7 +4,7 @@ import { type Html, html } from '../../../office/format/html.ts'
 import type { SubmittedForm } from '../forms.ts'
 import type { FieldErrors } from '../page.ts'
 import { attributesOf } from './components.ts'
-import { errorAt, type FormField } from './fields.ts'
+import { errorAt, errorAttributes, type FormField } from './fields.ts'
 
 /** Draws the fields `NAME-date` and `NAME-time`. The value is a local time, such as `2027-05-02 08:00`. */
 export function timeFields(
@@ -15,14 +15,12 @@ export function timeFields(
   const parts = partsOf(value)
   const part = (kind: 'date' | 'time'): Html => {
     const id = `${name}-${kind}`
-    const isWrong = errors[id] !== undefined
     const attributes = attributesOf({
       type: kind,
       id,
       name: id,
       value: parts[kind],
-      'aria-invalid': isWrong && 'true',
-      'aria-describedby': isWrong && `${id}-mistake`,
+      ...errorAttributes(id, errors),
     })
     return html`<span><label for="${id}">${texts.draft[kind]}</label> <input${attributes}></span>`
   }

@@ -100,7 +100,7 @@ async function drawLetters(
       body: paragraph(task?.obstacle === undefined ? t.ofOthers : texts.elections.obstacles[task.obstacle]),
     }
   if (progress.codesFrom && areSeriesCodes(election, progress.codesFrom) && !(await holdsCodes(election)))
-    return { ...common, body: paragraph(link(linkTo('letters', { election: progress.codesFrom }), t.again)) }
+    return { ...common, body: paragraph(link(linkTo('letters', progress.codesFrom), t.again)) }
   if ((await FILE_GROUPS.codes.find(folder.path)).length === 0)
     return { ...common, body: paragraph(t.deleted) }
 
@@ -114,7 +114,7 @@ async function drawLetters(
   const ready = await lettersIfAny(request, election)
   const doubts = ready?.doubts.map((doubt) => paragraph(messageText(doubt, texts.tag))) ?? []
   const lacksKey = withoutReturnKey(snapshot).length > 0
-  const toKey = linkTo('return-key', { election: uuid })
+  const toKey = linkTo('return-key', uuid)
 
   return {
     ...common,
@@ -129,7 +129,7 @@ async function drawLetters(
     body: [
       paragraph(t.story),
       hasDigits(snapshot) && paragraph(texts.digits.letters.bothSides),
-      paragraph(linkButton(linkTo('letter-text', { election: uuid }), t.text.title, 'secondary')),
+      paragraph(linkButton(linkTo('letter-text', uuid), t.text.title, 'secondary')),
       (await loadChangedRegister(election)) && paragraph(texts.spares.leftOut),
       (ready?.roll.spareLetters ?? 0) > 0 && [
         paragraph(texts.spares.printStory),
@@ -145,7 +145,7 @@ async function drawLetters(
         [paragraph(t.zone({ zone: formatOf(texts).zone(election.timeZone) })), editing],
         sent !== undefined,
       ),
-      task.state === 'done' && paragraph(link(linkTo('all-voters', { election: uuid }), t.again)),
+      task.state === 'done' && paragraph(link(linkTo('all-voters', uuid), t.again)),
     ],
   }
 }
@@ -190,9 +190,7 @@ async function markPrinted(
   })
 
   const files = (await loadElection(request, uuid))?.snapshot.files
-  return files?.isPrinted && files.lacksMailAddresses
-    ? { goTo: linkTo('election', { election: voteId }) }
-    : undefined
+  return files?.isPrinted && files.lacksMailAddresses ? { goTo: linkTo('election', voteId) } : undefined
 }
 
 /** Makes the first letters with the desk's proposal. If that lacks a place to vote, the clerk gets the form. */

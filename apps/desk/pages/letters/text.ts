@@ -50,8 +50,7 @@ async function answerText(
   const { texts } = request
   const { uuid, progress, folder } = election
   const ready = await lettersIfAny(request, election)
-  if (ready === undefined || progress.letters === undefined)
-    return { goTo: linkTo('letters', { election: uuid }) }
+  if (ready === undefined || progress.letters === undefined) return { goTo: linkTo('letters', uuid) }
 
   const { isOneBallot, back } = ready.content
   const language = readLanguage(progress.letters.language, {
@@ -81,8 +80,8 @@ async function answerText(
     const { [key]: _, ...others } = before.letterTexts ?? {}
     return { ...before, letterTexts: text === usual ? others : { ...others, [key]: text } }
   })
-  if (form.text('does') === 'continue') return { goTo: linkTo('letters', { election: uuid }) }
-  return { goTo: `${linkTo(PATH, { election: uuid })}#sample` }
+  if (form.text('does') === 'continue') return { goTo: linkTo('letters', uuid) }
+  return { goTo: `${linkTo(PATH, uuid)}#sample` }
 }
 
 /** Returns the columns that a text can print. Those with the secret code are not among them. */
@@ -132,7 +131,7 @@ function drawEditor(
 ): DeskScreen {
   const t = texts.letters.text
   const sample = linkTo('letters-file', { election: uuid, sample: 1 })
-  const back = linkTo('letters', { election: uuid })
+  const back = linkTo('letters', uuid)
   const fields = Object.entries({
     ...Object.fromEntries(columnsOf(ready).map((column) => [column, t.column])),
     ...t.fields,

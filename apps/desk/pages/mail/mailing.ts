@@ -84,7 +84,7 @@ async function drawMailing(
   const t = texts.mail
   const common = {
     title: t.mailings[mailing],
-    back: [linkTo('mail', { election: election.uuid }), texts.elections.tasks.mail] as const,
+    back: [linkTo('mail', election.uuid), texts.elections.tasks.mail] as const,
     errors,
   }
   if (mails.obstacle === undefined && needsWarning(mails, mailing))
@@ -151,7 +151,7 @@ async function drawEditor(
 
   return stack([
     isUnchanged && textLanguageForm(request.texts, voterTexts, { page: 'mailing', id: 'text', query }),
-    isSilent && panel(withLink(t.noPage, linkTo('letters', { election: election.uuid }), t.toLetters)),
+    isSilent && panel(withLink(t.noPage, linkTo('letters', election.uuid), t.toLetters)),
     mailingForm(mails, mailing, [
       hidden('before', versionOf(settings.texts[mailing] ?? null)),
       field({ name: 'subject', label: t.subject, value: typed('subject') }, errors),

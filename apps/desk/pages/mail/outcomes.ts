@@ -76,7 +76,7 @@ export function drawOutcomes(request: DeskPageRequest, view: MailingView): Html 
         hidden('round', String(record.roundOf(mailing) + 1)),
         button(t.anew, 'anew', 'secondary'),
       ]),
-    paragraph(link(linkTo('all-voters', { election: mails.election.uuid }), t.one)),
+    paragraph(link(linkTo('all-voters', mails.election.uuid), t.one)),
     details(
       t.cameBack,
       [
@@ -116,7 +116,7 @@ export function drawLetterless(request: DeskPageRequest, mails: ElectionMail): H
   })
   if (voters.length === 0) return undefined
   return details(t.needLetters({ count: voters.length }), [
-    paragraph(withLink(t.needLettersStory, linkTo('letters', { election: election.uuid }), t.toLetters)),
+    paragraph(withLink(t.needLettersStory, linkTo('letters', election.uuid), t.toLetters)),
     namesHtml(request, voters),
   ])
 }
@@ -168,20 +168,17 @@ export async function takeOutcome(
 ): Promise<FieldErrors | undefined> {
   const t = texts.mail
   const book = mailLogOf(mails.election.folder)
-  const noteAll = async (
-    voters: readonly MailRecipient[],
-    what: 'handed' | 'waiting',
-  ): Promise<undefined> => {
-    for (const { voter } of voters) await book.note({ what, mailing, voter })
+  const noteAll = async (from: MailState['what'], what: 'handed' | 'waiting'): Promise<undefined> => {
+    for (const { voter } of votersWith(mails, mailing, from)) await book.note({ what, mailing, voter })
   }
 
   switch (form.text('does')) {
     case 'was-sent':
-      return noteAll(votersWith(mails, mailing, 'sending'), 'handed')
+      return noteAll('sending', 'handed')
     case 'send-again':
-      return noteAll(votersWith(mails, mailing, 'sending'), 'waiting')
+      return noteAll('sending', 'waiting')
     case 'retry':
-      return noteAll(votersWith(mails, mailing, 'refused'), 'waiting')
+      return noteAll('refused', 'waiting')
     case 'anew':
       await book.note({ what: 'anew', mailing, round: Number(form.text('round')) })
       return undefined

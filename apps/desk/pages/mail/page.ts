@@ -1,6 +1,5 @@
 /** The overview of an election's e-mails: the voters whom none reaches, and the state of each mailing. */
 
-import { textOf } from '../../../office/diagnostics/message.ts'
 import { type Html, html, userText } from '../../../office/format/html.ts'
 import type { Mailing } from '../../../office/output/mail/text.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -22,6 +21,7 @@ import {
   withDetail,
   withLink,
 } from '../frame/components.ts'
+import { drawMessage } from '../frame/errors.ts'
 import { button, electionForm, hiddenFields, rowButton } from '../frame/fields.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 import { drawOutdatedList } from '../voters/outdated-list.ts'
@@ -61,12 +61,12 @@ function drawOverview(request: DeskPageRequest, mails: ElectionMail): DeskScreen
       drawUnreached(request, mails),
       checksMaker(election)
         ? paragraph(t.cast.story)
-        : hasDigits(election.snapshot) && paragraph(textOf((all) => all.returnCodes.onlyLetters, texts.tag)),
+        : hasDigits(election.snapshot) && drawMessage(texts, (all) => all.returnCodes.onlyLetters),
       server.isTested &&
         paragraph(
           withLink(
             userText(t.through({ host: server.host, from: server.from })),
-            linkTo('mail-server', { election: election.uuid }),
+            linkTo('mail-server', election.uuid),
             t.changeServer,
           ),
         ),
@@ -105,7 +105,7 @@ async function markReached(
   const voter = form.text('voter')
   if (record.failures.has(voter)) await mailLogOf(election.folder).note({ what: 'reached', voter })
   const { unreached } = await mailLogOf(election.folder).read()
-  return unreached === 0 ? { goTo: linkTo('election', { election: election.uuid }) } : undefined
+  return unreached === 0 ? { goTo: linkTo('election', election.uuid) } : undefined
 }
 
 /** Lists the voters whose e-mail was refused or has bounced. */

@@ -16,7 +16,7 @@ export function mailingForm({ election }: ElectionMail, mailing: Mailing, conten
 
 /** Draws the link to the mail server's settings, which the clerk must enter first. */
 export function serverFirst(texts: Texts, { election }: ElectionMail): Html {
-  return paragraph(linkButton(linkTo('mail-server', { election: election.uuid }), texts.mail.setServer))
+  return paragraph(linkButton(linkTo('mail-server', election.uuid), texts.mail.setServer))
 }
 
 /** A mailing as its page shows it, with the form that was sent and its errors. */

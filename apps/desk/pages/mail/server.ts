@@ -14,7 +14,15 @@ import { extractAddress } from '../../../office/reading/voters/addresses/mail-ad
 import { versionOf } from '../../store/json-file.ts'
 import { type ServerSettings, serverFile } from '../../store/mail.ts'
 import { isOutdated, type SubmittedForm } from '../forms.ts'
-import { actions, block, details, linkButton, paragraph, stack } from '../frame/components.ts'
+import {
+  actions,
+  block,
+  details,
+  linkButton,
+  type PageContent,
+  paragraph,
+  stack,
+} from '../frame/components.ts'
 import {
   button,
   choices,
@@ -77,7 +85,7 @@ function drawSettings(
 ): DeskScreen {
   const { texts, work } = request
   const t = texts.mailServer
-  const back = linkTo('mail', { election })
+  const back = linkTo('mail', election)
   const pageUrl = pageUrlOf(election, to)
   const hasArrived = to !== '' && work.at(pageUrl)?.state === 'done' && settings.isTested === true
   const editing = serverForm(request, election, { settings, stored }, to, errors)
@@ -123,45 +131,30 @@ export function serverForm(
 
 const ADDRESS = { autocomplete: 'email', inputmode: 'email', spellcheck: 'false' }
 
-function drawFields(texts: Texts, settings: MailServer, errors: FieldErrors): Html {
+function drawFields(texts: Texts, settings: MailServer, errors: FieldErrors): PageContent {
   const t = texts.mailServer
-  const { host, port, encryption, user, from, name, replyTo, pace } = settings
+  const drawField = (
+    name: Exclude<keyof MailServer, 'encryption' | 'oauth'>,
+    kind?: Pick<FormField, 'type' | 'more'>,
+  ): Html =>
+    field({ name, label: t[name], hint: t[`${name}Hint`], value: `${settings[name]}`, ...kind }, errors)
   const number = { type: 'number', more: { class: 'short', min: 1 } } as const
-  const first: readonly FormField[] = [
-    { name: 'host', label: t.host, hint: t.hostHint, value: host, more: VERBATIM },
-    { name: 'port', label: t.port, hint: t.portHint, value: `${port}`, ...number },
-  ]
-  const rest: readonly FormField[] = [
-    { name: 'from', label: t.from, hint: t.fromHint, value: from, more: ADDRESS },
-    { name: 'name', label: t.name, hint: t.nameHint, value: name },
-    { name: 'replyTo', label: t.replyTo, hint: t.replyToHint, value: replyTo, more: ADDRESS },
-    { name: 'pace', label: t.pace, hint: t.paceHint, value: `${pace}`, ...number },
-    {
-      name: 'user',
-      label: t.user,
-      hint: t.userHint,
-      value: user,
-      more: { ...VERBATIM, autocomplete: 'username' },
-    },
+  const options = [
+    { value: 'starttls', text: 'STARTTLS' },
+    { value: 'tls', text: 'TLS' },
+    { value: 'none', text: t.unencrypted, hint: t.unencryptedHint },
   ]
 
-  return stack([
-    first.map((one) => field(one, errors)),
-    choices(
-      {
-        name: 'encryption',
-        legend: t.encryption,
-        value: encryption,
-        options: [
-          { value: 'starttls', text: 'STARTTLS' },
-          { value: 'tls', text: 'TLS' },
-          { value: 'none', text: t.unencrypted, hint: t.unencryptedHint },
-        ],
-      },
-      errors,
-    ),
-    rest.map((one) => field(one, errors)),
-  ])
+  return [
+    drawField('host', { more: VERBATIM }),
+    drawField('port', number),
+    choices({ name: 'encryption', legend: t.encryption, value: settings.encryption, options }, errors),
+    drawField('from', { more: ADDRESS }),
+    drawField('name'),
+    drawField('replyTo', { more: ADDRESS }),
+    drawField('pace', number),
+    drawField('user', { more: { ...VERBATIM, autocomplete: 'username' } }),
+  ]
 }
 
 /** Draws the ways to sign in. The style sheet shows only the fields of the chosen way. */

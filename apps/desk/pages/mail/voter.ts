@@ -28,7 +28,7 @@ import { mailingUrl, startSending } from './sending.ts'
 
 export const mailVoterPage: DeskPage = electionPage({
   path: 'mail-voter',
-  show: (_, { uuid }) => ({ goTo: linkTo('mail', { election: uuid }) }),
+  show: (_, { uuid }) => ({ goTo: linkTo('mail', uuid) }),
   submit,
 })
 

@@ -135,9 +135,7 @@ async function drawArchiving(
     ...common,
     body: [
       recordsOf(election).some(({ result }) => result) && [
-        paragraph(
-          link(`${linkTo('result', { election: election.uuid })}#notice`, texts.afterwards.result.announce),
-        ),
+        paragraph(link(`${linkTo('result', election.uuid)}#notice`, texts.afterwards.result.announce)),
         heading(t.keep),
         await drawKeeping(request, election, after),
       ],
@@ -251,7 +249,7 @@ async function confirmDeletion(
   const t = texts.afterwards.putAway
   const group = texts.afterwards.places[id]
   const record = slowest?.record
-  const back = [linkTo('put-away', { election: uuid }), texts.elections.tasks['put-away']] as const
+  const back = [linkTo('put-away', uuid), texts.elections.tasks['put-away']] as const
   const common = { title: group.name, ...(isOver(record) && { back }) }
 
   if (!mayDelete(election, id)) {
@@ -283,5 +281,5 @@ async function destroy(
   for (const folder of await findFoldersToClear(request, election))
     await destroyFileGroup(folder, id, request.now)
   const isArchiving = id !== 'codes' || findTask(election.snapshot, 'put-away')?.obstacle === undefined
-  return { goTo: linkTo(isArchiving ? 'put-away' : 'election', { election: election.uuid }) }
+  return { goTo: linkTo(isArchiving ? 'put-away' : 'election', election.uuid) }
 }

@@ -59,7 +59,7 @@ async function show(request: DeskPageRequest): Promise<PageResponse> {
   const t = texts.afterwards.result
   const id = query.poll ?? ''
   const { value: poll, problem } = isUuid(id) ? await network!.group(id) : {}
-  const back = [linkTo('election', { election: id }), poll?.name ?? texts.elections.title] as const
+  const back = [linkTo('election', id), poll?.name ?? texts.elections.title] as const
   if (poll === undefined && problem !== undefined)
     return { title: t.ofAll, back, body: errorHtml(texts, problem) }
   if (poll?.kind !== 'poll') return unknownElection(request)

@@ -7,11 +7,13 @@ import { formatBudgetFile, isBudget } from '../../../office/output/results/budge
 import type { PublicFile } from '../../model/public-files.ts'
 
 /** Writes each question's files, such as `question-1.blt`. */
-export function writeRecountFiles(figures: ElectionFigures): readonly PublicFile[] {
+export function writeRecountFiles(
+  figures: ElectionFigures,
+): readonly (PublicFile & { readonly content: readonly [Uint8Array] })[] {
   return decide(figures).questions.flatMap((question, i) =>
     Object.entries(createWriters(question, figures)).map(([ending, write]) => {
       const [name, bytes] = [`question-${i + 1}.${ending}`, utf8(write())]
-      return { id: name, name, bytes: bytes.length, content: [bytes] }
+      return { id: name, name, bytes: bytes.length, content: [bytes] as const }
     }),
   )
 }

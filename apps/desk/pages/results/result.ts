@@ -246,7 +246,7 @@ export async function beginRecount(
   const run = kind === 'election' ? recountElection : recountSeries
   const poll = joint?.kind === 'poll' ? joint.id : undefined
   const recount = { desk, folder, language: texts.tag, calls: await callsOf(election), poll }
-  await work.begin(linkTo(path, { election: uuid }), (reporter) =>
+  await work.begin(linkTo(path, uuid), (reporter) =>
     network!.whileSending(reporter, async (connection) => run(recount, connection, reporter)),
   )
 }

@@ -6,7 +6,6 @@ import {
   type ElectionFigures,
   inChoiceOrder,
   lacksPaperTotals,
-  type ResultTurnout,
   rowName,
   type VoteAmounts,
 } from '../../../../client/index.ts'
@@ -105,20 +104,6 @@ export function oneLine(text: string): string {
   return text.replace(/\p{Bidi_Control}/gu, '').replace(/[\n\v\f\r\x85\u2028\u2029]+/g, ' ')
 }
 
-/**
- * Returns two labelled rows for the workbook: the number of ballots, and the number of people who voted.
- */
-function peopleOf(
-  texts: Texts,
-  { ballots, voters }: ResultTurnout,
-): readonly (readonly [string, VoteAmounts])[] {
-  const t = texts.afterwards.result
-  return [
-    [t.ballots, ballots],
-    [t.voted, voters],
-  ]
-}
-
 /** Returns a warning if the result does not include the paper ballots. */
 function paperNotes(texts: Texts, figures: ElectionFigures): readonly string[] {
   return lacksPaperTotals(figures) ? [texts.afterwards.result.noticeWithoutPaper] : []
@@ -160,7 +145,8 @@ export async function resultTable(
     [t.question, t.answer, columns.electronic, columns.paper, columns.sum],
     [
       ...votes,
-      ...peopleOf(texts, turnout).map(([name, amounts]) => ['', name, ...cells(amounts)]),
+      ['', t.ballots, ...cells(turnout.ballots)],
+      ['', t.voted, ...cells(turnout.voters)],
       ['', t.voters, '', '', eligible],
       ['', t.turnout, '', '', share],
       ...sentences.map((sentence) => [sentence, '', '', '', '']),

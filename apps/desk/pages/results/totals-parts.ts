@@ -14,6 +14,7 @@ import { pilesIn } from '../../model/paper/typed-lines.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'
 import { details, heading, lead, list, type PageContent, paragraph, stack } from '../frame/components.ts'
+import { drawMessage } from '../frame/errors.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
 import type { DeskPageRequest } from '../page.ts'
@@ -97,7 +98,7 @@ export function totalsStatusHtml(
       .map(({ one, totals, fate, plan, isDisputed }) => [
         paperHeading(one),
         !isUniform && paragraph(verdicts[fate]),
-        isDisputed && paragraph(textOf((all) => all.totals.differ, texts.tag)),
+        isDisputed && drawMessage(texts, (all) => all.totals.differ),
         fate === 'agreed'
           ? details(texts.ending.figures, totalsHtml(texts, one.sheet, totals))
           : totalsHtml(texts, one.sheet, totals),

@@ -1,6 +1,8 @@
 /**
  * The page for the totals of the paper ballots, with all ballot papers on one form. All registrars must state
  * the same totals. A registrar sees the figures of the others only after typing its own.
+ *
+ * The handlers take turns, because an autosave and a button can send the form at the same time.
  */
 
 import { agreedTotals, statusOf } from '../../../../core/ledger/index.ts'
@@ -47,11 +49,6 @@ export const totalsPage: DeskPage = electionPage({
   submit: takeTyped,
   waitsFor: OUTCOMES,
 })
-
-/** An autosave and a button can send the form at the same time, and it changes a file for each paper. */
-function inFormTurn<T>({ path }: DeskPageRequest['folder'], work: () => Promise<T>): Promise<T> {
-  return inTurn(path, work)
-}
 
 async function showTotals(
   request: DeskPageRequest,
@@ -100,7 +97,7 @@ async function showTotals(
 /** Links to the counting sheet, and to the strikes of the ticked voters alone. */
 function drawOtherWays({ texts }: DeskPageRequest, { uuid, snapshot }: DeskElection): PageContent {
   const count = snapshot.files.paper?.waiting ?? 0
-  const strikes = link(linkTo('strike', { election: uuid }), texts.paper.goOn({ count }))
+  const strikes = link(linkTo('strike', uuid), texts.paper.goOn({ count }))
   return actions(
     link(linkTo('paper-forms', { election: uuid, sheet: 'yes' }), texts.paperTotals.printSheet),
     // The id keeps a second main button, for the task of striking off, from the page.
@@ -109,7 +106,7 @@ function drawOtherWays({ texts }: DeskPageRequest, { uuid, snapshot }: DeskElect
 }
 
 function restart({ folder }: DeskPageRequest, { snapshot }: DeskElection, form: SubmittedForm): FormOutcome {
-  return inFormTurn(folder, async () => {
+  return inTurn(folder.path, async () => {
     const counting = (await loadCountings(folder, snapshot)).find(
       ({ prefix }) => prefix === form.text('paper'),
     )
@@ -137,7 +134,7 @@ function fieldsOf({ sheet, typed, prefix }: TotalsProgress, form: SubmittedForm)
 
 /** Saves the form while a person types. The answer has no version if another window has saved since. */
 function autosave(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
-  return inFormTurn(request.folder, async () => {
+  return inTurn(request.folder.path, async () => {
     const open = await loadSeenPapers(request, election, form)
     if (open.length === 0 || form.text('version') !== formVersions(open).version) return autosaveResponse()
     const saved = open.map(async (paper) => {
@@ -150,7 +147,7 @@ function autosave(request: DeskPageRequest, election: DeskElection, form: Submit
 }
 
 async function takeTyped(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
-  const errors = await inFormTurn(request.folder, async () =>
+  const errors = await inTurn(request.folder.path, async () =>
     saveForm(request, await loadSeenPapers(request, election, form), form),
   )
   return Object.keys(errors).length === 0 ? undefined : showTotals(request, election, errors)
@@ -221,7 +218,7 @@ async function takeFiles(
 
 async function sign(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
   // A second click can come between two acts, when the plan has changed.
-  const pages = OUTCOMES.map((path) => linkTo(path, { election: election.uuid }))
+  const pages = OUTCOMES.map((path) => linkTo(path, election.uuid))
   const goTo = pages.find((page) => request.work.at(page)?.state === 'running')
   if (goTo !== undefined) return { goTo }
 

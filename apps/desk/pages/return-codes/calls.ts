@@ -32,7 +32,7 @@ export const callsPage: DeskPage = electionPage({
 /** Links to this page; undefined if the election has no return codes. */
 export function callsLink({ digits }: Texts, { uuid, snapshot }: DeskElection): Html | undefined {
   if (!hasDigits(snapshot)) return undefined
-  return paragraph(linkButton(linkTo(PATH, { election: uuid }), digits.calls.title, 'secondary'))
+  return paragraph(linkButton(linkTo(PATH, uuid), digits.calls.title, 'secondary'))
 }
 
 /**
@@ -47,7 +47,7 @@ export async function callsOf({ folder, snapshot }: DeskElection): Promise<numbe
 
 async function show({ texts }: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
   const { uuid, folder, snapshot } = election
-  if (!hasDigits(snapshot)) return { goTo: linkTo('election', { election: uuid }) }
+  if (!hasDigits(snapshot)) return { goTo: linkTo('election', uuid) }
 
   const t = texts.digits.calls
   const { calls = 0 } = await afterwardsFile(folder).read()
@@ -80,8 +80,7 @@ async function show({ texts }: DeskPageRequest, election: DeskElection): Promise
 function counterHtml(texts: Texts, uuid: string, records: readonly ElectionRecord[]): Html {
   const t = texts.digits.calls
   const hasSpares = records.some(hasLettersLeft)
-  const to = (path: string, text: string): Html =>
-    linkButton(linkTo(path, { election: uuid }), text, 'secondary')
+  const to = (path: string, text: string): Html => linkButton(linkTo(path, uuid), text, 'secondary')
   return stack([
     heading(t.counter),
     list([t.identity, hasSpares ? t.spare : t.noSpare, t.paper]),
@@ -96,6 +95,6 @@ function createCounter(step: 1 | -1): FormAction {
       ...after,
       calls: Math.max(0, (after.calls ?? 0) + step),
     }))
-    return { goTo: `${linkTo(PATH, { election: uuid })}#count` }
+    return { goTo: `${linkTo(PATH, uuid)}#count` }
   }
 }

@@ -35,11 +35,11 @@ async function show(
   const { texts, now } = request
   const { uuid } = election
   const t = texts.digits.key
-  const tasks = linkTo('election', { election: uuid })
+  const tasks = linkTo('election', uuid)
   const task = findTask(election.snapshot, PATH)
   if (task === undefined) return { goTo: tasks }
 
-  const pageUrl = linkTo(PATH, { election: uuid })
+  const pageUrl = linkTo(PATH, uuid)
   const title = texts.elections.tasks['return-key']
   if (task.state === 'todo') {
     const { client } = await request.network!.connection()
@@ -92,7 +92,7 @@ async function test({ network, work }: DeskPageRequest, election: DeskElection):
   const keyed = members.filter(
     ({ record }) => record.returnKey !== undefined && !hasEndedWithoutResult(record),
   )
-  await work.begin(linkTo(PATH, { election: uuid }), async (reporter) => {
+  await work.begin(linkTo(PATH, uuid), async (reporter) => {
     const { client } = await network!.connection()
     await testTrustees({ client, trust: network!.trust }, keyed, pagesOf(election), reporter)
   })

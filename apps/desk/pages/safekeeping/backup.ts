@@ -32,7 +32,7 @@ async function drawBackup(
 ): Promise<DeskScreen> {
   const { texts } = request
   const t = texts.safekeeping.backup
-  const onward = linkButton(linkTo('election', { election: uuid }), texts.continue, 'secondary')
+  const onward = linkButton(linkTo('election', uuid), texts.continue, 'secondary')
   return {
     title: texts.elections.tasks['save-codes'],
     errors,

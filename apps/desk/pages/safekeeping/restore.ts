@@ -48,7 +48,7 @@ async function drawForm(
   const { texts, work } = request
   const { uuid, snapshot } = election
   const t = texts.safekeeping.restore
-  const last = work.at(linkTo('restore', { election: uuid }))
+  const last = work.at(linkTo('restore', uuid))
   const isPartial = last?.state === 'done' && snapshot.files.safekeeping?.register === 'lost'
   const asksTrust = codeOf(last?.error) === 'register-unconfirmed'
 
@@ -147,12 +147,12 @@ export async function awaitRestore(
   election: string,
   restore: () => Promise<void>,
 ): Promise<RedirectResponse> {
-  const pageUrl = linkTo('restore', { election })
+  const pageUrl = linkTo('restore', election)
   let running: Promise<void> | undefined
   await work.begin(pageUrl, () => (running = restore()))
   const isDone = await running?.then(
     () => true,
     () => false,
   )
-  return { goTo: isDone ? linkTo('election', { election }) : pageUrl }
+  return { goTo: isDone ? linkTo('election', election) : pageUrl }
 }

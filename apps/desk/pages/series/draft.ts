@@ -11,8 +11,8 @@ import { valueKey } from '../../../office/reading/voters/values.ts'
 import type { WardColumn } from '../../model/voters/wards.ts'
 import { beginsPaper, type DraftContent, linesOf, NEW_HEAD, type PaperHead } from '../../store/draft.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { attributesOf, block, details, type PageContent, quiet, stack } from '../frame/components.ts'
-import { checkbox, errorAt, field, hidden } from '../frame/fields.ts'
+import { attributesOf, block, details, type PageContent, quiet } from '../frame/components.ts'
+import { checkbox, field, fieldset, hidden } from '../frame/fields.ts'
 import type { FieldErrors } from '../page.ts'
 
 export interface PaperFieldsView {
@@ -71,9 +71,7 @@ function wardFields(
     return details(userText(heading), [hidden(`heading-${number}-${c}`, heading), boxes], isOpen)
   })
 
-  const name = `column-${number}`
-  return html`<fieldset id="${name}"><legend class="field">${t.audience}</legend>
-${stack([html`<span class="hint">${t.tickHint}</span>`, errorAt(name, errors), columns])}</fieldset>`
+  return fieldset({ name: `column-${number}`, legend: t.audience, hint: t.tickHint }, columns, errors)
 }
 
 /** Adds the chosen values that the list lacks. Dropping them could give a ward's paper to all voters. */

@@ -50,7 +50,7 @@ export function paperLinks(
   about: (record: ElectionRecord) => HtmlPart,
 ): Html {
   const rows = currentRecords(papers).map((record) =>
-    rowLink(linkTo(path, { election: record.draft.uuid }), userText(record.draft.name), about(record)),
+    rowLink(linkTo(path, record.draft.uuid), userText(record.draft.name), about(record)),
   )
   return stack([heading(texts.papers.title), list(rows, 'tasks')])
 }

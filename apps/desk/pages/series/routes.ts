@@ -30,9 +30,8 @@ export function detourOf(election: DeskElection, path: string): PageResponse | u
   if (papers !== undefined || !OF_ALL.includes(path) || slowest === undefined) return undefined
 
   const { record } = slowest
-  if (group?.kind === 'papers' && !isCorrectedElectionCopy(record))
-    return { goTo: linkTo(path, { election: group.id }) }
+  if (group?.kind === 'papers' && !isCorrectedElectionCopy(record)) return { goTo: linkTo(path, group.id) }
   // A copy without a roll has no place yet, and its voters are prepared under its own id.
   const hasLostPlace = holderId !== uuid && (record.roll !== undefined || !isCorrectedElectionCopy(record))
-  return hasLostPlace ? { goTo: linkTo(path, { election: holderId }) } : undefined
+  return hasLostPlace ? { goTo: linkTo(path, holderId) } : undefined
 }

@@ -2,6 +2,7 @@
  * The page that lists and signs the changes of voters, and adds a voter. The page of all voters begins the other
  * changes. Names come only from this desk's register or its clerk's typing, and travel in POST requests.
  */
+
 import { toHex } from '../../../../core/base/index.ts'
 import { maxVoterRemovals } from '../../../../core/ledger/index.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
@@ -18,6 +19,7 @@ import { electionPage } from '../elections/election-page.ts'
 import { nextTaskOn, type OfferedTask } from '../elections/next-task.ts'
 import { formOf, type SubmittedForm, withFields } from '../forms.ts'
 import { actions, details, lead, linkButton, list, paragraph, withLink } from '../frame/components.ts'
+import { drawMessage } from '../frame/errors.ts'
 import { button, checkbox, electionForm, field, hidden } from '../frame/fields.ts'
 import {
   type DeskPage,
@@ -41,7 +43,7 @@ export const sparesPage: DeskPage = electionPage({
 async function show(request: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
   const [record] = recordsOf(election)
   const home = record && (await fetchVotersHome(request, record))
-  if (home && home !== election.uuid) return { goTo: linkTo('spares', { election: home }) }
+  if (home && home !== election.uuid) return { goTo: linkTo('spares', home) }
 
   // The parameter `request` leads straight to the signature. Only a new voter must be typed at each desk.
   const id = request.query.request
@@ -70,7 +72,7 @@ async function drawChanges(
   const { uuid } = election
   const { title, ...t } = texts.spares
   if (!recordsOf(election).some((record) => record.roll && maxVoterRemovals(record) > 0))
-    return { title, body: paragraph(textOf((all) => all.spares.fixed, texts.tag)) }
+    return { title, body: drawMessage(texts, (all) => all.spares.fixed) }
   const register = await loadSignersRegister(election)
   if (register === undefined) return { title, body: noRegisterHtml(request, election) }
 
@@ -101,15 +103,13 @@ async function drawChanges(
     statesDeadline: due !== false,
     notices: unseenProblems(register).map(({ code, message }) => ({
       rank: 'act',
-      content: paragraph(textOf(message, texts.tag), { 'data-code': code }),
+      content: drawMessage(texts, message, code),
     })),
     body: [
       due,
       latest!.map(lead),
-      rows.length > 0 &&
-        hasDigits(election.snapshot) &&
-        paragraph(textOf((all) => all.returnCodes.handOut, texts.tag)),
-      paragraph(linkButton(linkTo('all-voters', { election: uuid }), t.change, 'secondary')),
+      rows.length > 0 && hasDigits(election.snapshot) && drawMessage(texts, (all) => all.returnCodes.handOut),
+      paragraph(linkButton(linkTo('all-voters', uuid), t.change, 'secondary')),
       hasSpares &&
         details(
           t.add,

@@ -1,4 +1,5 @@
 /** Shows the clerk what a change of one voter does, and signs exactly the change that was shown. */
+
 import { toHex } from '../../../../core/base/index.ts'
 import { ImpossibleError } from '../../../office/diagnostics/impossible-error.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
@@ -18,6 +19,7 @@ import { paperFileOf } from '../../store/paper.ts'
 import { changeSigningPage } from '../changes/signing.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { details, lead, paragraph } from '../frame/components.ts'
+import { drawMessage } from '../frame/errors.ts'
 import { type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
 
 /**
@@ -69,7 +71,7 @@ export async function takeDecision(
       { ...decision, newReason },
       { publicKey: snapshot.registrar! },
     )
-    if (plan.requests.length === 0) return { goTo: linkTo('spares', { election: uuid }) }
+    if (plan.requests.length === 0) return { goTo: linkTo('spares', uuid) }
 
     const names = ['cause', 'voter', 'person', 'number', 'weight', ...(decision.papers ?? [])]
     const signing = {
@@ -79,11 +81,14 @@ export async function takeDecision(
       about: plan.summary.map((line) => lead(textOf(line, texts.tag))),
       note: [
         paragraph(plan.hasReturnCodes ? texts.spares.inPerson : texts.spares.check),
-        mayHidePaperBallot(plan) && paragraph(textOf((t) => t.ending.paperFirst, texts.tag)),
+        mayHidePaperBallot(plan) && drawMessage(texts, (t) => t.ending.paperFirst),
       ],
       more:
         plan.hasReturnCodes &&
-        details(texts.digits.calls.counter, paragraph(textOf((t) => t.returnCodes.handOut, texts.tag))),
+        details(
+          texts.digits.calls.counter,
+          drawMessage(texts, (t) => t.returnCodes.handOut),
+        ),
     }
     return await changeSigningPage(request, election, signing, form)
   } catch (error) {

@@ -28,7 +28,7 @@ import { choose, opened, resume } from './town/clicks.ts'
  * Maximum effort: the clicks and visible words of the first registrar, and the signatures of the second. The words
  * have a margin, because the review warns of dates on a weekend.
  */
-const MAX_EFFORT = { clicks: 47, words: 3400, signatures: 4 }
+const MAX_EFFORT = { clicks: 46, words: 3350, signatures: 4 }
 
 const GIVEN = ['Ada', 'Ben', 'Cy', 'Dev', 'Eva', 'Finn', 'Gita', 'Hugo', 'Iris', 'Jonas']
 const MEMBERS = ['Ashgrove', 'Birch', 'Cole', 'Dunn'].flatMap((family) =>

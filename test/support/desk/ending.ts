@@ -91,7 +91,7 @@ export function replaceOfficer(
 export async function duePages(browser: DeskBrowser, uuid: string): Promise<readonly string[]> {
   const page = visibleHtml((await browser.open(`election?election=${uuid}`)).text)
   const due = /id="due".*?<\/ul>/s.exec(page)?.[0] ?? ''
-  return [...due.matchAll(/href="([\w-]+)\?|action="(result|letters|destroy)"/g)].map(
+  return [...due.matchAll(/href="([\w-]+)\?|action="(result|letters)"/g)].map(
     ([, path, action]) => (path ?? action)!,
   )
 }

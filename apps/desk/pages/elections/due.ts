@@ -37,7 +37,7 @@ import { formatOf } from '../frame/format.ts'
 import type { DeskPageRequest } from '../page.ts'
 import { linkTo } from '../page.ts'
 import { shortageChoices } from './standing.ts'
-import { addressOf, awaitedHtml, deadlineHtml, deletionForm, type NamedTimes } from './task-parts.ts'
+import { addressOf, awaitedHtml, deadlineHtml, type NamedTimes } from './task-parts.ts'
 
 export async function dueHtml(
   request: DeskPageRequest,
@@ -115,7 +115,7 @@ async function drawStart(
   if (id === 'provisional') return electionForm('result', election.uuid, submit)
   if (id === 'letters' && !election.progress.letters)
     return electionForm('letters', election.uuid, actions(button(label, 'propose', kind)))
-  if (id === 'delete-codes') return deletionForm(request.texts, election, 'codes', submit)
+
   if (!correction || address) return paragraph(linkButton(address!, label, kind))
   return editForm(correction.original.draft.uuid, [
     correction.hasLapsed && (await trusteesField(request)),

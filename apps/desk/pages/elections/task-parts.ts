@@ -8,13 +8,11 @@ import type { DeskElection } from '../../model/load-election.ts'
 import type { CachedRead } from '../../model/network-cache.ts'
 import { deadlineOf } from '../../model/tasks/deadlines.ts'
 import { type ClerkTask, type ElectionSnapshot, type TaskId, tasksOf } from '../../model/tasks/index.ts'
-import { hasDigits } from '../../model/tasks/return-codes.ts'
 import type { VoteTask } from '../../model/tasks/vote.ts'
 import { namesMaker } from '../../model/voters/maker.ts'
-import type { FileGroupId } from '../../store/files.ts'
 
 import { details, link, paragraph, remark, stack } from '../frame/components.ts'
-import { electionForm, hidden, readyText } from '../frame/fields.ts'
+import { readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { type DeskPageRequest, linkTo } from '../page.ts'
 
@@ -154,23 +152,4 @@ export function staleHtml(
 /** Links to the page that has the name of a task. */
 export function taskLink(texts: Texts, id: TaskId, uuid: string): Html {
   return link(linkTo(id, uuid), texts.elections.tasks[id])
-}
-
-/** Says what is lost with a group of private files, above the button that deletes them. */
-export function deletionForm(
-  texts: Texts,
-  { uuid, snapshot }: DeskElection,
-  id: FileGroupId,
-  submit: Html,
-): Html {
-  return electionForm('destroy', uuid, [
-    hidden('what', id),
-    paragraph(texts.afterwards.places[id].loss),
-    id === 'codes' && [
-      hasDigits(snapshot) && paragraph(texts.digits.deletion),
-      paragraph(texts.safekeeping.backup.remains),
-    ],
-    paragraph(texts.signing.final, { class: 'effect' }),
-    submit,
-  ])
 }

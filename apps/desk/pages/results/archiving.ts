@@ -16,7 +16,7 @@ import { ownRecord, recordsOf } from '../../model/members.ts'
 import { findFoldersToClear, findGroupsLeft } from '../../model/safekeeping/deletion.ts'
 import { letters } from '../../model/tasks/before.ts'
 import { findTask } from '../../model/tasks/index.ts'
-import { withoutReturnKey } from '../../model/tasks/return-codes.ts'
+import { hasDigits, withoutReturnKey } from '../../model/tasks/return-codes.ts'
 import {
   afterwardsFile,
   type ClosingSteps,
@@ -28,7 +28,6 @@ import type { ElectionFolder } from '../../store/election.ts'
 import { FILE_GROUPS } from '../../store/file-groups.ts'
 import type { FileGroupId } from '../../store/files.ts'
 import { electionPage, type FormOutcome, unknownElection } from '../elections/election-page.ts'
-import { deletionForm } from '../elections/task-parts.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
   actions,
@@ -41,7 +40,7 @@ import {
   stack,
   withDetailBelow,
 } from '../frame/components.ts'
-import { button, electionForm, field, foldedFields } from '../frame/fields.ts'
+import { button, electionForm, field, foldedFields, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { isPastMeeting } from '../meeting/entries.ts'
 import {
@@ -265,7 +264,13 @@ async function confirmDeletion(
   return {
     ...common,
     notices: [{ rank: 'know', when: !isOver(record) || now < Date.parse(day), content: paragraph(warning) }],
-    body: deletionForm(texts, election, id, actions(button(group.destroy))),
+    body: [
+      paragraph(group.loss),
+      id === 'codes' && hasDigits(election.snapshot) && paragraph(texts.digits.deletion),
+      id === 'codes' && paragraph(texts.safekeeping.backup.remains),
+      paragraph(texts.signing.final, { class: 'effect' }),
+      electionForm('destroy', uuid, [hidden('what', id), actions(button(group.destroy))]),
+    ],
   }
 }
 

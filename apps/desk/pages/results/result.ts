@@ -81,13 +81,14 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
   )
   const voterTexts = await votersTexts(request, election.progress.letters)
   const { page } = await presentSettings(request)
-  const notices = records.map((paper, i) =>
-    figures[i]
-      ? noticeText(voterTexts, figures[i], formatOf(voterTexts).time(closingOf(paper)), page[0])
-      : oneLine(
-          `${paper.draft.name}: ${hasEndedWithoutResult(paper) ? statusText(voterTexts, paper) : voterTexts.afterwards.result.notYet}`,
-        ),
-  )
+  const notices = records.map((paper, i) => {
+    if (figures[i])
+      return noticeText(voterTexts, figures[i], formatOf(voterTexts).time(closingOf(paper)), page[0])
+    const why = hasEndedWithoutResult(paper)
+      ? statusText(voterTexts, paper)
+      : voterTexts.afterwards.result.notYet
+    return oneLine(`${paper.draft.name}: ${why}`)
+  })
   const parts = [
     ...(await Promise.all(notices)),
     ...(await loneWarnings(request, voterTexts, election.members)),
@@ -189,6 +190,7 @@ export async function drawRecount(
   const drawButton = (text: string, kind?: 'secondary'): Html =>
     electionForm('result', election.uuid, actions(button(text, 'recount', kind)))
 
+  const isOutdated = !recounts.every((after, i) => isCurrent(after, records[i]!))
   const problem = await loadRecountProblem(request, records)
   if (problem !== undefined)
     return [
@@ -198,6 +200,7 @@ export async function drawRecount(
         details(texts.details, paragraph(problem, { lang: 'en', class: 'exact' })),
       ]),
       await drawDownloads(request, election),
+      isOutdated && paragraph(t.recountAgain),
       drawButton(t.recountNow({ ballots }), 'secondary'),
     ]
 
@@ -210,7 +213,7 @@ export async function drawRecount(
     election.papers &&
     (calls !== callsInJointReport ||
       records.some((record) => statesInJointReport?.[record.draft.uuid] !== stateOf(record)))
-  if (lacksJointReport || !recounts.every((after, i) => isCurrent(after, records[i]!)))
+  if (lacksJointReport || isOutdated)
     return [
       paragraph(recounts.some(({ record }) => record) ? t.recountAgain : t.recountStory),
       drawButton(t.recountNow({ ballots })),

@@ -35,6 +35,7 @@ export async function release({ pat }: TownScene): Promise<void> {
 
 export async function deleteCodes({ pat }: TownScene): Promise<void> {
   await resume(pat, 'Delete the voting codes')
+  await pat.clickWithKey(/^Delete /)
 }
 
 /** Pat recounts and records both lots. Both registrars declare. */

@@ -52,7 +52,10 @@ describe('a ballot paper with too few ballots', () => {
         const voting = await textOf(await open('election'))
         assert.match(voting, /Voting now.*Mayor\s+6 of .*Library has 2 ballots and needs 3\./s)
         assert.doesNotMatch(voting, /nothing to do/)
-        assert.deepEqual([voting.match(/ at \d+:/g)?.length, voting.match(/and corrections/g)?.length], [1, 1])
+        assert.deepEqual(
+          [voting.match(/ at \d+:/g)?.length, voting.match(/and corrections/g)?.length],
+          [1, 1],
+        )
 
         extend(chain, [], vote.closesAt)
         assert.doesNotMatch(await textOf(await open('changes')), /paper totals|without a result/)

@@ -8,7 +8,7 @@ import { actions, link, linkButton, paragraph } from './components.ts'
 import { button } from './fields.ts'
 
 /** Returns the address of the page at `path` for an election. */
-export function pageLink(path: string, election: string, query?: Parameters<typeof linkTo>[1]): string {
+export function pageLink(path: string, election: string, query?: Record<string, string | number>): string {
   return linkTo(path, { election, ...query })
 }
 

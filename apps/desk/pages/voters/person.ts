@@ -28,7 +28,7 @@ import {
   section,
 } from '../frame/components.ts'
 import { button, choices, electionForm, hidden, hiddenFields } from '../frame/fields.ts'
-import { pageLink, submitRow, toOptions } from '../frame/patterns.ts'
+import { submitRow, toOptions } from '../frame/patterns.ts'
 import type { DeskPageRequest } from '../page.ts'
 import { lookUpVoter } from '../polling/look-up.ts'
 import { drawName, loadTicks } from '../polling/search.ts'

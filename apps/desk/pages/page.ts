@@ -82,9 +82,11 @@ export interface DeskPage {
   readonly submit?: (request: DeskPageRequest, form: SubmittedForm) => Promise<PageResponse>
 }
 
+type PageQuery = Readonly<Record<string, string | number>>
+
 /** Returns the relative address of a page of the desk. A string as `query` is the id of the page's election. */
-export function linkTo(path: string, query: string | Readonly<Record<string, string | number>> = {}): string {
-  const pairs = Object.entries(typeof query === 'string' ? { election: query } : query)
+export function linkTo(path: string, query: string | PageQuery = {}, more: PageQuery = {}): string {
+  const pairs = Object.entries({ ...(typeof query === 'string' ? { election: query } : query), ...more })
   const parameters = new URLSearchParams(pairs.map(([name, value]) => [name, String(value)]))
   return parameters.size === 0 ? path : `${path}?${parameters}`
 }

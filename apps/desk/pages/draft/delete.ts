@@ -9,8 +9,7 @@ import { FILE_GROUPS } from '../../store/file-groups.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { actions, countedLines, facts, linkButton, paragraph } from '../frame/components.ts'
 import { button, electionForm } from '../frame/fields.ts'
-import { pageLink } from '../frame/patterns.ts'
-import type { DeskPage, DeskPageRequest, DeskScreen } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 import { findPollDraft } from './source.ts'
 
 const QUESTIONS_SHOWN = 10
@@ -31,7 +30,7 @@ async function isDeletable(request: DeskPageRequest, election: DeskElection): Pr
   const { now, work, network, folder: desk } = request
   const { uuid, folder, progress, snapshot } = election
   if (isSent(election, await folder.draft.read(), now) || snapshot.files.roll !== undefined) return false
-  if (work.at(pageLink('publish', uuid))?.state === 'running') return false
+  if (work.at(linkTo('publish', uuid))?.state === 'running') return false
 
   // The folders of groups and of ballot papers are made for sending, and do not record the attempt.
   const wasSent =
@@ -64,7 +63,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
       ]),
       paragraph(t.story),
       electionForm('delete-draft', uuid, [
-        actions(button(t.confirm), linkButton(pageLink('election', uuid), t.keep, 'secondary')),
+        actions(button(t.confirm), linkButton(linkTo('election', uuid), t.keep, 'secondary')),
       ]),
     ],
   }

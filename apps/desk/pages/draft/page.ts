@@ -26,7 +26,7 @@ import { type SubmittedForm, withFields } from '../forms.ts'
 import { block, paragraph } from '../frame/components.ts'
 import { autosaveResponse } from '../frame/downloads.ts'
 import { errorText } from '../frame/errors.ts'
-import { buttonLine, goToPage, pageLink } from '../frame/patterns.ts'
+import { buttonLine, goToPage } from '../frame/patterns.ts'
 import {
   type DeskPage,
   type DeskPageRequest,
@@ -142,7 +142,7 @@ async function submit(
   const { draft: file } = election.folder
   const isQuiet = posted.text('does') === 'quietly'
   const { step = 'ballot', into } = formLocationOf(posted.text('step'), posted.text('into'))
-  const address = pageLink('draft', election.uuid, { step, ...(into && { into }) })
+  const address = linkTo('draft', election.uuid, { step, ...(into && { into }) })
   const before = await file.read()
   if (isSent(election, before, now)) return isQuiet ? autosaveResponse() : { goTo: address }
 

@@ -23,12 +23,19 @@ import { electionPage } from '../elections/election-page.ts'
 import { ballotsHtml, rulesLink, termsHtml } from '../elections/terms.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { details, link, list, type PageContent, paragraph } from '../frame/components.ts'
+import { drawMessage } from '../frame/errors.ts'
 import { electionForm, field } from '../frame/fields.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
-import { drawMessage, goToPage, linkLine, pageLink, submitRow } from '../frame/patterns.ts'
+import { goToPage, linkLine, submitRow } from '../frame/patterns.ts'
 import { reasonHtml } from '../frame/reason.ts'
 import { drawProblems, type SigningView, signingPage } from '../frame/signing.ts'
-import type { DeskPage, DeskPageRequest, PageResponse, RedirectResponse } from '../page.ts'
+import {
+  type DeskPage,
+  type DeskPageRequest,
+  linkTo,
+  type PageResponse,
+  type RedirectResponse,
+} from '../page.ts'
 import { allotmentHtml } from '../series/parts.ts'
 import { loadDraftLocale } from './preview.ts'
 import { drawSteps, stepLink } from './steps.ts'
@@ -179,9 +186,7 @@ async function drawMore(
   { uuid, folder, snapshot }: DeskElection,
   { namesakes }: PublicationPlan,
 ): Promise<PageContent> {
-  const links = namesakes.map((namesake) =>
-    link(pageLink('election', namesake.uuid), userText(namesake.name)),
-  )
+  const links = namesakes.map((namesake) => link(linkTo('election', namesake.uuid), userText(namesake.name)))
   const value = await loadProofreader(folder)
   const name = field({ name: 'proofreader', label: texts.draft.wasProofRead, value })
   const form = electionForm('publish', uuid, [name, submitRow(texts.save, undefined, 'secondary')])

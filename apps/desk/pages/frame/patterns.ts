@@ -1,29 +1,22 @@
 /** The combinations of components that many pages about an election repeat. */
 
-import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type TranslatableMessage, textOf } from '../../../office/diagnostics/message.ts'
 import type { Html, HtmlPart } from '../../../office/format/html.ts'
 import { linkTo, type RedirectResponse } from '../page.ts'
 import { actions, link, linkButton, paragraph } from './components.ts'
 import { button } from './fields.ts'
 
-/** Returns the address of the page at `path` for an election. */
-export function pageLink(path: string, election: string, query?: Record<string, string | number>): string {
-  return linkTo(path, { election, ...query })
-}
-
-export function goToPage(...page: Parameters<typeof pageLink>): RedirectResponse {
-  return { goTo: pageLink(...page) }
+export function goToPage(...page: Parameters<typeof linkTo>): RedirectResponse {
+  return { goTo: linkTo(...page) }
 }
 
 /** Draws a link to an election's page on a line of its own. */
 export function linkLine(path: string, election: string, text: HtmlPart): Html {
-  return paragraph(link(pageLink(path, election), text))
+  return paragraph(link(linkTo(path, election), text))
 }
 
 /** Like {@link linkLine}, but the link looks like a button. */
 export function buttonLine(path: string, election: string, text: HtmlPart, kind?: 'secondary'): Html {
-  return paragraph(linkButton(pageLink(path, election), text, kind))
+  return paragraph(linkButton(linkTo(path, election), text, kind))
 }
 
 /** Draws a form's only button. */
@@ -51,9 +44,4 @@ export function toOptions<V extends string>(
 
 export function paragraphs(lines: readonly HtmlPart[]): readonly Html[] {
   return lines.map((line) => paragraph(line))
-}
-
-/** Draws a message of the office in the desk's language. */
-export function drawMessage({ tag }: Texts, message: TranslatableMessage): Html {
-  return paragraph(textOf(message, tag))
 }

@@ -29,9 +29,9 @@ import { actions, block, facts, heading, lead, linkButton, paragraph, table } fr
 import { savedFile } from '../frame/downloads.ts'
 import { electionForm, field } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { pageLink, submitRow } from '../frame/patterns.ts'
+import { submitRow } from '../frame/patterns.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
-import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, type DeskScreen, type FieldErrors, linkTo } from '../page.ts'
 import { showPrintout } from './paper-forms.ts'
 
 export const attendancePage: DeskPage = electionPage({
@@ -146,8 +146,8 @@ async function drawMadeList(
       [t.until, formatOf(texts).day(until)],
     ]),
     actions(
-      linkButton(pageLink('attendance-file', uuid, { print: 1 }), t.print, 'secondary'),
-      linkButton(pageLink('attendance-file', uuid), result.saveTable, 'secondary'),
+      linkButton(linkTo('attendance-file', uuid, { print: 1 }), t.print, 'secondary'),
+      linkButton(linkTo('attendance-file', uuid), result.saveTable, 'secondary'),
     ),
     paragraph(t.copies),
     electionForm('attendance', uuid, [
@@ -182,7 +182,7 @@ async function makeList(request: DeskPageRequest, election: DeskElection, form: 
   const { client } = await network!.connection()
   const { voters, voting } = texts
   const words = { name: voters.name, number: voters.id, email: voters.email, way: t.wayColumn, ways: voting }
-  await work.begin(pageLink('attendance', uuid), (reporter) =>
+  await work.begin(linkTo('attendance', uuid), (reporter) =>
     makeAttendance(folder, { reason, until }, async () =>
       attendanceWorkbook(await fetchParticipation(client, election, reporter), words),
     ),

@@ -29,8 +29,8 @@ import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { panel, paragraph } from '../frame/components.ts'
 import { choices, electionForm, field, VERBATIM } from '../frame/fields.ts'
-import { goToPage, pageLink, submitRow, toOptions } from '../frame/patterns.ts'
-import type { DeskPage, DeskPageRequest, FieldErrors, PageResponse } from '../page.ts'
+import { goToPage, submitRow, toOptions } from '../frame/patterns.ts'
+import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
 
 export const paperCodesPage: DeskPage = electionPage({ path: 'paper-codes', show: showScanner, submit })
 
@@ -55,7 +55,7 @@ async function showScanner(
   { station = '', only = '' } = request.query,
 ): Promise<PageResponse> {
   const t = request.texts.paperCodes
-  const back = pageLink('paper', uuid)
+  const back = linkTo('paper', uuid)
   if (!isStrikeable(snapshot) || !takesCodes(snapshot)) return { goTo: back }
 
   const { waiting } = await paperFileOf(folder).read()
@@ -136,5 +136,5 @@ async function submit(
   // Show the clerk the weight of the scanned credential. The paper ballot must get this weight and not the
   // voter's own, because the voter might have shown the code of someone who has fewer votes.
   const weight = record.roll?.isWeighted ? { weight: votesText(value.weight, statedScale(record)) } : {}
-  return { goTo: `${pageLink('paper-codes', uuid, { station, only, taken: '1', ...weight })}#code` }
+  return { goTo: `${linkTo('paper-codes', uuid, { station, only, taken: '1', ...weight })}#code` }
 }

@@ -59,9 +59,16 @@ import {
 import { button, electionForm, hidden, rowButton } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { handoverForm } from '../frame/handover.ts'
-import { goToPage, linkLine, pageLink, submitRow } from '../frame/patterns.ts'
+import { goToPage, linkLine, submitRow } from '../frame/patterns.ts'
 import { leftText } from '../frame/time-left.ts'
-import type { DeskPage, DeskPageRequest, DeskScreen, PageResponse, ScreenNotice } from '../page.ts'
+import {
+  type DeskPage,
+  type DeskPageRequest,
+  type DeskScreen,
+  linkTo,
+  type PageResponse,
+  type ScreenNotice,
+} from '../page.ts'
 import { noRegisterHtml } from '../safekeeping/restore.ts'
 import { drawSource, drawSources, drawTakeOver, saveFile, takeOver } from './others.ts'
 import { hasNamelessCodes } from './paper-codes.ts'
@@ -220,7 +227,7 @@ function drawOtherWays(
 ): PageContent {
   const t = texts.paper
   const { uuid } = election
-  const addressOf = (view: View): string => pageLink('paper', uuid, { view })
+  const addressOf = (view: View): string => linkTo('paper', uuid, { view })
   // Each registrar may have signed for voters that the other lacks, so files must pass both ways.
   const swaps = sent > 0 && (step === 'awaits-me' || step === 'awaits-others')
   const urgent = [...views].filter(([view]) => swaps && view !== 'tick')
@@ -236,8 +243,8 @@ function drawOtherWays(
       actions(urgent.map(([view, title]) => linkButton(addressOf(view), title, 'secondary'))),
     list([
       ...others.map(([view, title]) => link(addressOf(view), title)),
-      canTakeBack && link(pageLink('retract-strike', uuid), texts.unstrike.title),
-      recordsOf(election).some(takesUnstrikes) && link(pageLink('unstrike', uuid), texts.unstrike.agreed),
+      canTakeBack && link(linkTo('retract-strike', uuid), texts.unstrike.title),
+      recordsOf(election).some(takesUnstrikes) && link(linkTo('unstrike', uuid), texts.unstrike.agreed),
     ]),
     step && VIEW_OF_STEP[step] && details(t.mistaken, electionForm('paper', uuid, dismissal)),
   ]
@@ -344,8 +351,8 @@ function drawWaiting(
       electionForm('paper', uuid, [hidden('voter', tickOf(voter)), untick]),
     ]
   })
-  const review = [pageLink('strike', uuid), t.goOn({ count: waiting.length })] as const
-  const count = linkButton(pageLink('totals', uuid), texts.elections.tasks.totals)
+  const review = [linkTo('strike', uuid), t.goOn({ count: waiting.length })] as const
+  const count = linkButton(linkTo('totals', uuid), texts.elections.tasks.totals)
 
   return section({ id: 'waiting', tabindex: '-1' }, [
     heading(t.waiting({ count: waiting.length })),
@@ -360,7 +367,7 @@ async function submit(request: DeskPageRequest, election: DeskElection, form: Su
   if (slowest === undefined || hasNoPaper(election) || !isRegistrar(snapshot)) return undefined
 
   const does = form.text('does')
-  const address = pageLink('paper', uuid)
+  const address = linkTo('paper', uuid)
   const isUntick = does.startsWith('untick')
   // The search for double votes waits until the clerk has said who voted on paper.
   if (hasCountBegun(slowest.record) && (!snapshot.files.paper?.step || isUntick)) {
@@ -449,7 +456,7 @@ async function tickVoter(
   // Focus the search field for the next voter.
   return isBarred(after)
     ? showPaper(request, election, barred, 'tick')
-    : { goTo: `${pageLink('paper', uuid)}#name` }
+    : { goTo: `${linkTo('paper', uuid)}#name` }
 }
 
 /** Returns the voter with exactly this name, if the search finds nobody else and the voter can be ticked off. */

@@ -14,9 +14,9 @@ import type { SubmittedForm } from '../forms.ts'
 import type { PageContent } from '../frame/components.ts'
 import { lead, linkButton, paragraph } from '../frame/components.ts'
 import { choices, electionForm } from '../frame/fields.ts'
-import { linkLine, pageLink, submitRow } from '../frame/patterns.ts'
+import { linkLine, submitRow } from '../frame/patterns.ts'
 import { type SigningView, signingPage } from '../frame/signing.ts'
-import type { DeskPage, DeskPageRequest, PageResponse } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { drawCheckedName } from './search.ts'
 
 const PATH = 'retract-strike'
@@ -38,7 +38,7 @@ export function canRetract(election: DeskElection): boolean {
 export function drawLapsed({ unstrike: t }: Texts, uuid: string): PageContent {
   return [
     paragraph(t.lapsed),
-    paragraph(linkButton(pageLink('strike', uuid, { again: 'yes' }), t.again)),
+    paragraph(linkButton(linkTo('strike', uuid, { again: 'yes' }), t.again)),
     paragraph(t.byOthers),
     linkLine(PATH, uuid, t.title),
   ]
@@ -52,7 +52,7 @@ async function showRetraction(
   const { texts } = request
   const { uuid } = election
   const t = texts.unstrike
-  const next = pageLink('paper', uuid)
+  const next = linkTo('paper', uuid)
   const frame = { title: t.title, back: [next, texts.paper.title] as const }
   const voters = canRetract(election) ? await fetchUnfinished(request, election) : []
   if (voters.length === 0) return { ...frame, body: paragraph(t.none) }

@@ -20,11 +20,12 @@ import { paperFileOf } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { facts, heading, list, paragraph } from '../frame/components.ts'
+import { drawMessage } from '../frame/errors.ts'
 import { hiddenFields, postForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { answerButtons, drawMessage, pageLink } from '../frame/patterns.ts'
+import { answerButtons } from '../frame/patterns.ts'
 import { type SigningView, signingPage } from '../frame/signing.ts'
-import type { DeskPage, DeskPageRequest, PageResponse } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { drawCheckedName } from './search.ts'
 
 export const strikePage: DeskPage = electionPage({
@@ -43,7 +44,7 @@ async function showStrikes(
   const t = texts.paper
   const isAgain = (form?.text('again') ?? request.query.again) === 'yes'
   const fields = { election: election.uuid, ...(isAgain && { again: 'yes' }) }
-  const next = pageLink('paper', election.uuid)
+  const next = linkTo('paper', election.uuid)
 
   const trust = form?.text('trust') ?? ''
   if (trust === 'no') await untickUnchecked(election)

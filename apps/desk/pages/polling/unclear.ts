@@ -6,8 +6,7 @@ import type { PaperFile } from '../../store/paper.ts'
 import type { PageContent } from '../frame/components.ts'
 import { heading, list } from '../frame/components.ts'
 import { electionForm, hidden, hiddenFields, rowButton } from '../frame/fields.ts'
-import { pageLink } from '../frame/patterns.ts'
-import type { DeskPageRequest, DeskScreen } from '../page.ts'
+import { type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 import type { SearchResult } from './search.ts'
 import { drawSearchForm } from './search.ts'
 
@@ -39,7 +38,7 @@ export function showUnclearSearch(
   const search = drawSearchForm(texts, 'paper', uuid, errors, hidden('unclear', unclear))
   return {
     title: texts.paper.stillUnclear,
-    back: [pageLink('paper', uuid), texts.paper.title],
+    back: [linkTo('paper', uuid), texts.paper.title],
     errors,
     body: [heading(userText(unclear)), found, search],
   }

@@ -22,9 +22,8 @@ import { pendingRequestsFor, signingAt } from '../ending/parts.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { facts, list, type PageContent, paragraph } from '../frame/components.ts'
 import { electionForm } from '../frame/fields.ts'
-import { pageLink } from '../frame/patterns.ts'
 import { type SigningView, signingPage } from '../frame/signing.ts'
-import type { DeskPage, DeskPageRequest, FieldErrors, PageResponse } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
 import { noRegisterHtml } from '../safekeeping/restore.ts'
 import { checkSearch, drawCheckedName, drawMatches, drawSearchForm, drawVoterChoice } from './search.ts'
 
@@ -161,7 +160,7 @@ async function showSigning(
     canBeUndone: true,
     button: texts.plans.sign,
     sign: (approved, session) => signUnstrike(election, voters, approved, session),
-    next: pageLink('election', election.uuid),
+    next: linkTo('election', election.uuid),
   }
   return signingPage(request, page, form)
 }

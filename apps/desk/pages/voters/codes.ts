@@ -23,8 +23,7 @@ import { details, type PageContent, paragraph } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { handoverDownload, handoverForm } from '../frame/handover.ts'
-import { pageLink } from '../frame/patterns.ts'
-import type { DeskPage, DeskPageRequest, FieldErrors, PageResponse } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
 import { backupForm } from '../safekeeping/backup.ts'
 import { drawOutcome, listProblems, showRollSigning } from './signing.ts'
 import { drawTableLinks } from './table.ts'
@@ -140,7 +139,7 @@ export async function showCodesSigning(
     button: hasCodesFor(election, voters) ? t.goOn : begin,
     path: offered ? 'voters' : 'codes',
     fields: offered ? { does: 'take', seen: form!.text('seen') } : {},
-    next: pageLink('codes', uuid),
+    next: linkTo('codes', uuid),
     sign: async (_: unknown, session: ApprovedSession) => {
       // Store the list first. If the roll cannot be replaced, the clerk needs it to check another registrar's roll.
       if (offered) await useList(folder, offered)

@@ -21,10 +21,17 @@ import { countedLines, details, facts, lead, list, paragraph } from '../frame/co
 import { codeOf } from '../frame/errors.ts'
 import { choices, electionFileForm, field } from '../frame/fields.ts'
 import { handoverParts } from '../frame/handover.ts'
-import { buttonLine, pageLink, submitRow, toOptions } from '../frame/patterns.ts'
+import { buttonLine, submitRow, toOptions } from '../frame/patterns.ts'
 import { PLAN_FIELD } from '../frame/signing.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
-import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
+import {
+  type DeskPage,
+  type DeskPageRequest,
+  type DeskScreen,
+  type FieldErrors,
+  linkTo,
+  type PageResponse,
+} from '../page.ts'
 import { drawTakeover } from './codes.ts'
 import { collectPlainParts, drawPlainFields } from './plain-parts.ts'
 import { drawOutcome, listProblems, showRollSigning } from './signing.ts'
@@ -75,7 +82,7 @@ async function show(
       signers: standing.signers,
       button: texts.enrolment.signTitle,
       path: 'compare',
-      back: [pageLink('compare', election.uuid, { file: 'other' }), texts.voters.other],
+      back: [linkTo('compare', election.uuid, { file: 'other' }), texts.voters.other],
       sign: (approved, session) => signCompared(request, election, compared, approved, session),
     },
     form,
@@ -105,7 +112,7 @@ async function askForFile(
     }
 
   const publisher = rolls.map((roll) => snapshot.nameOf(roll.publisher)).join(' / ')
-  const pageUrl = pageLink('compare', uuid)
+  const pageUrl = linkTo('compare', uuid)
   const trust = papers ? undefined : askForTrust(request, pageUrl)
   return {
     ...common,
@@ -172,7 +179,7 @@ async function submit(
   if ('errors' in files) return askForFile(request, election, files.errors)
 
   const unproven = form.text('trust') === 'yes' ? 'trust' : 'refuse'
-  await request.work.begin(pageLink('compare', election.uuid), (reporter) =>
+  await request.work.begin(linkTo('compare', election.uuid), (reporter) =>
     compareParts(request, election, { ...files, ...opened, unproven }, reporter),
   )
   return undefined

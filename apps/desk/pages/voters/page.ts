@@ -43,8 +43,15 @@ import {
 } from '../frame/components.ts'
 import { electionFileForm, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { buttonLine, pageLink, submitRow } from '../frame/patterns.ts'
-import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
+import { buttonLine, submitRow } from '../frame/patterns.ts'
+import {
+  type DeskPage,
+  type DeskPageRequest,
+  type DeskScreen,
+  type FieldErrors,
+  linkTo,
+  type PageResponse,
+} from '../page.ts'
 import { allotmentHtml } from '../series/parts.ts'
 import { showCodesSigning } from './codes.ts'
 import { drawMeanings, shortenCell } from './mapping/columns.ts'
@@ -105,7 +112,7 @@ async function showVoters(
   // voting opens, it can compare the new list with that roll's register.
   const areMade = isFixed(election) || (election.acceptedRoll && !mayFixRegister(election.slowest!.record))
   if (!areMade && (request.query.newer !== undefined || errors.list !== undefined))
-    return { title: t.replace, back: [pageLink('voters', uuid), texts.back], errors, body: upload }
+    return { title: t.replace, back: [linkTo('voters', uuid), texts.back], errors, body: upload }
 
   const list = await loadAcceptedList(folder, progress)
   return {
@@ -121,8 +128,8 @@ async function showVoters(
       areMade
         ? paragraph(t.isFixed)
         : actions(
-            linkButton(findDraftStep(election) ?? pageLink('election', uuid), texts.continue),
-            linkButton(pageLink('voters', uuid, { newer: 'yes' }), t.replace, 'secondary'),
+            linkButton(findDraftStep(election) ?? linkTo('election', uuid), texts.continue),
+            linkButton(linkTo('voters', uuid, { newer: 'yes' }), t.replace, 'secondary'),
           ),
     ],
   }
@@ -280,7 +287,7 @@ function drawSample({ voters: t }: Texts, { voters, isWeighted, layout: { column
  */
 function unlessFixed(action: FormAction): FormAction {
   return async (request, election, form) => {
-    const isBusy = request.work.at(pageLink('codes', election.uuid))?.state === 'running'
+    const isBusy = request.work.at(linkTo('codes', election.uuid))?.state === 'running'
     return isFixed(election) || isBusy ? undefined : action(request, election, form)
   }
 }
@@ -340,7 +347,7 @@ async function acceptList(
 
   // After a newer list, this page says whose codes are outdated.
   const firstNext = findTask(snapshot, 'compare')?.state === 'todo' ? 'compare' : 'election'
-  return { goTo: findDraftStep(election) ?? pageLink(progress.voters ? 'voters' : firstNext, uuid) }
+  return { goTo: findDraftStep(election) ?? linkTo(progress.voters ? 'voters' : firstNext, uuid) }
 }
 
 /** Returns the address of the step that follows the list, if the election is an unpublished draft. */

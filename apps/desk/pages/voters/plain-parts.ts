@@ -5,8 +5,7 @@ import { partNames } from '../../model/safekeeping/registers.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { details, type PageContent } from '../frame/components.ts'
 import { field } from '../frame/fields.ts'
-import { pageLink } from '../frame/patterns.ts'
-import type { DeskPageRequest, FieldErrors } from '../page.ts'
+import { type DeskPageRequest, type FieldErrors, linkTo } from '../page.ts'
 
 function fieldOf(part: string): string {
   return part === 'roll.json' ? 'roll' : 'register'
@@ -20,7 +19,7 @@ export function drawPlainFields(
   question?: Html,
 ): PageContent {
   const hasFailed = ['compare', 'restore'].some(
-    (path) => work.at(pageLink(path, election.uuid))?.state === 'failed',
+    (path) => work.at(linkTo(path, election.uuid))?.state === 'failed',
   )
   const isWanted = query.view === 'plain' || (question ?? errors.roll ?? errors.register) !== undefined
 

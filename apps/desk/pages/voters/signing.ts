@@ -11,9 +11,9 @@ import { singleMember } from '../../model/members.ts'
 import { electionSummary } from '../elections/summary.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { type PageContent, paragraph } from '../frame/components.ts'
-import { buttonLine, pageLink } from '../frame/patterns.ts'
+import { buttonLine } from '../frame/patterns.ts'
 import type { SigningView } from '../frame/signing.ts'
-import type { DeskPageRequest, PageResponse } from '../page.ts'
+import { type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { signAfterPaperQuestion } from './earlier-paper.ts'
 
 type RollSigning<P extends ActPlan> = Omit<SigningView<P>, 'fields' | 'next'> &
@@ -36,7 +36,7 @@ export async function showRollSigning<P extends ActPlan>(
     title,
     signers = [],
     records = members.map(({ record }) => record),
-    next = pageLink(signing.path, uuid),
+    next = linkTo(signing.path, uuid),
   } = signing
 
   const { files, registrar, exchanges = [] } = snapshot

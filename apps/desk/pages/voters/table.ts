@@ -33,7 +33,7 @@ import {
 } from '../frame/components.ts'
 import { button, electionForm, hidden, hiddenFields, selectField } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { answerButtons, linkLine, pageLink } from '../frame/patterns.ts'
+import { answerButtons, linkLine } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, type FieldErrors, linkTo } from '../page.ts'
 import { drawUnlistedAdvice } from '../polling/look-up.ts'
 import { drawNameButton, drawSearchField } from '../polling/search.ts'
@@ -91,7 +91,7 @@ async function drawVoters(
 
   const frame = {
     title: t.open,
-    ...(offered && { back: [pageLink('voters', uuid), texts.back] as const }),
+    ...(offered && { back: [linkTo('voters', uuid), texts.back] as const }),
   }
   const more = !offered && [drawLinks(texts, election), await drawNews(request, election)]
   const lacksRegister = acceptedRoll !== undefined && !offered && !rows.some(({ person }) => person)
@@ -197,7 +197,7 @@ function drawLinks(texts: Texts, election: DeskElection): PageContent {
   const mayList = hasOwnRegister && hasCountBegun(snapshot.slowest?.record)
 
   return [
-    canAdd && paragraph(link(`${pageLink('spares', uuid)}#person`, texts.spares.add)),
+    canAdd && paragraph(link(`${linkTo('spares', uuid)}#person`, texts.spares.add)),
     callsLink(texts, election),
     (mayList || files.attendance !== undefined) && linkLine('attendance', uuid, texts.attendance.title),
     mayList && papers && paperLinks(texts, papers, 'attendance', () => texts.attendance.title),

@@ -142,6 +142,8 @@ export const PROXY_HEAD_START_MS = 1000
 export const DIRECT_FALLBACK_MS = 5000
 /** How long a node or a site is only tried directly, before the proxy is tried too. */
 export const DIRECT_HEAD_START_MS = 700
+/** The same if the direct way has worked, or if the proxy has answered with an error. */
+export const DIRECT_PREFERRED_MS = 3000
 /** How long the proxy comes first after it has won. The server may only have been down for a moment. */
 export const PROXY_PREFERRED_MS = 60_000
 /** How long only one address of a validator is tried, before its next address is tried too. */

@@ -88,6 +88,15 @@ import { readSite } from './apps/office/network/site.ts'
 await readSite(process.argv[1], new AbortController().signal)
 for (const _ of [1, 2]) console.log((await fetchDirectFirst(process.argv[1], { method: 'POST' })).status)`
 
+/** Asks a node while its name gets no answer, the right one, and an error. Prints each status. */
+const MOVING = `
+import dns from 'node:dns'
+import { fetchDirectFirst } from './apps/office/network/proxy-fetch.ts'
+for (const lookup of [() => {}, dns.lookup, (_name, _options, done) => done(new Error('unknown name'))]) {
+  dns.lookup = lookup
+  console.log((await fetchDirectFirst(process.argv[1], { method: 'POST' })).status)
+}`
+
 describe('an office behind a proxy', () => {
   before(function () {
     const isMet = spawnSync('unshare', ['--map-root-user', '--mount', 'true']).status === 0
@@ -137,6 +146,7 @@ describe('an office behind a proxy', () => {
 
           const statuses = await evaluate(POSTING, `${issuer}/node`, { ...trusting, HTTPS_PROXY })
           assert.equal(statuses, '200 200')
+          assert.equal(await evaluate(MOVING, `${issuer}/node`, { ...trusting, HTTPS_PROXY }), '503 200 503')
         } finally {
           server.close().closeAllConnections()
         }

@@ -2,7 +2,7 @@
 import type { TLSSocket } from 'node:tls'
 import type * as Undici from 'undici'
 import { serverOf, type TlsServer } from './proxy.ts'
-import { connectDirectFirst, connectProxyFirst } from './tls.ts'
+import { connectDirectFirst, connectProxyFirst, preferDirectWay } from './tls.ts'
 
 type WebFetch = (address: string | URL, init?: RequestInit) => Promise<Response>
 
@@ -24,8 +24,20 @@ function createFetch(connect: (server: TlsServer) => Promise<TLSSocket>): WebFet
         )
       },
     })
-    return (await undici.fetch(address, { ...(init as object), dispatcher })) as unknown as Response
+    const response = (await undici.fetch(address, { ...(init as object), dispatcher })) as unknown as Response
+
+    if (mayBeProxyError(response) && preferDirectWay(serverOf(new URL(address)))) {
+      // The next request must not use the open connection through the proxy.
+      dispatcher?.close().catch(() => {})
+      dispatcher = undefined
+    }
+    return response
   }
+}
+
+/** Whether a proxy that inspects TLS may have answered in place of the server. A busy node says when to retry. */
+function mayBeProxyError({ status, headers }: Response): boolean {
+  return (status === 403 || status >= 500) && !headers.has('retry-after')
 }
 
 /** Fetches like `fetch`, with the machine's proxy and certificate authorities. */

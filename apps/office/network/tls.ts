@@ -12,6 +12,7 @@ import { FAMILY_ATTEMPT_MS, raceStaggered } from '../../../network/index.ts'
 import {
   DIRECT_FALLBACK_MS,
   DIRECT_HEAD_START_MS,
+  DIRECT_PREFERRED_MS,
   PROXY_HEAD_START_MS,
   PROXY_PREFERRED_MS,
   TLS_CONNECT_MS,
@@ -54,33 +55,43 @@ export function loadSecureContext(): SecureContext {
   return context
 }
 
-/** The servers that have answered directly, and when the proxy last led to each of the others. */
+/** The servers for which the direct way is preferred, and when the proxy last led to each of the others. */
 const lastWays = new Map<string, 'direct' | number>()
 
+const nameOf = ({ host, port }: TlsServer): string => `${host}:${port}`
+
 /**
- * Connects to a node or a site. The direct way comes first, and stays the only one once it has worked: a proxy
+ * Connects to a node or a site. The direct way comes first, and gets more time once it has worked: a proxy
  * that inspects TLS finishes every handshake, even if it cannot reach the server.
  */
 export async function connectDirectFirst(server: TlsServer): Promise<TLSSocket> {
-  const name = `${server.host}:${server.port}`
-  const last = lastWays.get(name)
-  if (last === 'direct') return connectOneWay(server, undefined, TLS_CONNECT_MS)
-  if (last !== undefined && performance.now() - last < PROXY_PREFERRED_MS) return connectProxyFirst(server)
+  const last = lastWays.get(nameOf(server))
+  if (typeof last === 'number' && performance.now() - last < PROXY_PREFERRED_MS)
+    return connectProxyFirst(server)
 
-  const { socket, isDirect } = await raceWays(server, true)
-  if (lastWays.get(name) !== 'direct') lastWays.set(name, isDirect ? 'direct' : performance.now())
+  const headStartMs = last === 'direct' ? DIRECT_PREFERRED_MS : DIRECT_HEAD_START_MS
+  const { socket, isDirect } = await raceWays(server, true, headStartMs)
+  lastWays.set(nameOf(server), isDirect ? 'direct' : performance.now())
   return socket
+}
+
+/** Prefers the direct way to a server from now on. Returns whether the proxy was preferred. */
+export function preferDirectWay(server: TlsServer): boolean {
+  const wasProxy = typeof lastWays.get(nameOf(server)) === 'number'
+  if (wasProxy) lastWays.set(nameOf(server), 'direct')
+  return wasProxy
 }
 
 /** Connects to a service on the internet, such as an identity provider. The proxy comes first, as in curl. */
 export async function connectProxyFirst(server: TlsServer): Promise<TLSSocket> {
-  return (await raceWays(server, false)).socket
+  return (await raceWays(server, false, PROXY_HEAD_START_MS)).socket
 }
 
 /** Connects to a server and checks its certificate. If both ways fail, throws the error of the proxy's way. */
 async function raceWays(
   server: TlsServer,
   isDirectFirst: boolean,
+  headStartMs: number,
 ): Promise<{ readonly socket: TLSSocket; readonly isDirect: boolean }> {
   const proxy = proxyFor(server)
   const ways = proxy === undefined ? [true] : [isDirectFirst, !isDirectFirst]
@@ -97,7 +108,6 @@ async function raceWays(
 
   // Loading the authorities must not use up the head start.
   loadSecureContext()
-  const headStartMs = isDirectFirst ? DIRECT_HEAD_START_MS : PROXY_HEAD_START_MS
   return raceStaggered(ways, headStartMs, new AbortController().signal, connect).catch(() => {
     throw failure
   })

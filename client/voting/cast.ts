@@ -129,9 +129,12 @@ export async function resumeBallot(
   if (signed === undefined) return undefined
 
   const patience = startCastDeadline(reader, timeoutMs)
-  const resent = async (): Promise<CastBallot> =>
-    (await receiptIfFinal(reader, signed.ballot).catch(unlessFault)) ??
-    deliverBallot(reader, signed, { patience, onProgress })
+  const resent = async (): Promise<CastBallot> => {
+    const cast = await receiptIfFinal(reader, signed.ballot).catch(unlessFault)
+    if (cast === undefined) return deliverBallot(reader, signed, { patience, onProgress })
+    onProgress({ step: 'final', height: cast.height })
+    return cast
+  }
   return whilePending(signed.ballot, resent(), keeping)
 }
 

@@ -15,7 +15,8 @@ import { genesisPeers } from '../../office/network/connection.ts'
 import { type AddressedValidators, addWebAddresses } from '../../office/network/validator-routes.ts'
 import type { DeskSettings } from '../store/folder.ts'
 
-export type StoredAddresses = Pick<DeskSettings, 'peers'> & Partial<Pick<DeskSettings, 'page' | 'followed'>>
+export type StoredAddresses = Pick<DeskSettings, 'peers'> &
+  Partial<Pick<DeskSettings, 'page' | 'followed' | 'validators'>>
 
 function addressesOf(validators: readonly Pick<GenesisValidator, 'addresses'>[]): readonly string[] {
   return [...genesisPeers({ validators }), ...listValidatorPageUrls(validators)]
@@ -36,8 +37,8 @@ export class PeerAddresses {
   isUnsaved = false
 
   /** If `peers` is empty, the desk asks the validators of the checkpoint or the genesis file. */
-  constructor(trust: TrustRoot, { peers, page = [], followed = [] }: StoredAddresses) {
-    this.#validators = checkpointOrGenesisValidators(trust)
+  constructor(trust: TrustRoot, { peers, page = [], followed = [], validators }: StoredAddresses) {
+    this.#validators = validators ?? checkpointOrGenesisValidators(trust)
     const known = peers.length === 0 ? genesisPeers({ validators: this.#validators }) : []
     const founders = addressesOf(trust.genesis.validators)
     this.#peers = [...peers, ...known]
@@ -106,6 +107,7 @@ export class PeerAddresses {
   /** Returns the settings with what the desk has learnt. A new page never takes the place of a former one. */
   stored(settings: DeskSettings): DeskSettings {
     const page = settings.page.filter((address) => !this.#formerPages.has(address))
-    return { ...settings, peers: this.#peers, page, followed: this.#followed }
+    const validators = this.#validators.map(({ addresses }) => ({ addresses }))
+    return { ...settings, peers: this.#peers, page, followed: this.#followed, validators }
   }
 }

@@ -35,6 +35,11 @@ const SETTINGS = z.looseObject({
   page: z.array(z.string()).readonly().default([]),
   /** The addresses that validators had published when the desk last looked, so that it can drop old ones. */
   followed: z.array(z.string()).readonly().optional(),
+  /** The addresses of each validator at that time. They tell which web address leads to which peer. */
+  validators: z
+    .array(z.object({ addresses: z.array(z.string()).readonly() }))
+    .readonly()
+    .optional(),
   /** If empty, the desk uses the browser's language. */
   language: z.string().default(''),
   /** How voters can contact the election office for help. */

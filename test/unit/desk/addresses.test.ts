@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { PeerAddresses } from '../../../apps/desk/model/addresses.ts'
+import type { DeskSettings } from '../../../apps/desk/store/folder.ts'
 import type { CertifiedGenesis, TrustRoot } from '../../../client/index.ts'
 
 const tcp = (name: string): string => `/dns/${name}.example/tcp/7000/p2p/${name}`
@@ -28,5 +29,11 @@ describe("the desk's addresses", () => {
     assert.equal(aDeskAfter([aValidator('a')]).proposed, undefined)
     const addresses = aDeskAfter([aValidator('a', 'new')])
     assert.deepEqual(addresses.addWebAddresses(addresses.proposed ?? []), [tcp('a'), web('new')])
+  })
+
+  it('keep a changed web address over a restart', () => {
+    const stored = aDeskAfter([aValidator('a', 'new')]).stored({ page: [] } as unknown as DeskSettings)
+    const trust = { genesis: { validators: [aValidator('a')] } } as unknown as TrustRoot
+    assert.deepEqual(new PeerAddresses(trust, stored).addWebAddresses(), [tcp('a'), web('new')])
   })
 })

@@ -36,6 +36,11 @@ export const BUCKET = {
    * way (`migrations.ts`)
    */
   migrated: 9,
+  /**
+   * nothing -> digest of the history (32 bytes, `history-digest.ts`). It needs no schema version, because it
+   * may be missing or outdated, and older releases ignore it
+   */
+  historyDigest: 10,
 } as const
 
 export type KeyBucket = (typeof BUCKET)[keyof typeof BUCKET]

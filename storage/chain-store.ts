@@ -24,6 +24,13 @@ import {
   SCHEMA_VERSION,
 } from './buckets.ts'
 import { createDamagedDatabaseError, StorageError } from './errors.ts'
+import {
+  buildHistoryDigestWrite,
+  hashEntry,
+  hashStoredState,
+  loadHistoryDigest,
+  mergeHistoryChanges,
+} from './history-digest.ts'
 import { loadSchemaVersion, type MigrationHooks, migrateDatabaseSchema, OLDEST_SCHEMA } from './migrations.ts'
 import type {
   BatchOperation,
@@ -31,6 +38,7 @@ import type {
   Database,
   DatabaseRange,
   FinalisedHeight,
+  StateChange,
   StateRange,
   TransactionLocation,
 } from './types.ts'
@@ -63,7 +71,7 @@ export async function openChainStore(
       { type: 'put', key: buildBucketKey(BUCKET.lastHeight), value: encodeUint64(0) },
       { type: 'put', key: buildBucketKey(BUCKET.proofsVerified), value: encodeUint64(0) },
     ])
-    return new DatabaseChainStore(database, 0, 0)
+    return new DatabaseChainStore(database, 0, 0, 0n)
   }
 
   const version = await loadSupportedSchemaVersion(database, upgrade)
@@ -83,7 +91,7 @@ export async function openChainStore(
     )
   }
 
-  const store = new DatabaseChainStore(database, height, verifiedTo)
+  const store = new DatabaseChainStore(database, height, verifiedTo, await loadHistoryDigest(database))
   // Check that there is a block at the recorded height, and none above it.
   if (height > 0) await store.loadBlock(height)
   if ((await database.get(buildBucketKey(BUCKET.block, encodeUint64(height + 1)))) !== undefined) {
@@ -102,12 +110,14 @@ class DatabaseChainStore implements ChainStore {
   readonly #database: Database
   #height: number
   #verifiedTo: number
+  #digest: bigint
   #isAppending = false
 
-  constructor(database: Database, height: number, verifiedTo: number) {
+  constructor(database: Database, height: number, verifiedTo: number, digest: bigint) {
     this.#database = database
     this.#height = height
     this.#verifiedTo = verifiedTo
+    this.#digest = digest
   }
 
   height(): number {
@@ -127,10 +137,24 @@ class DatabaseChainStore implements ChainStore {
 
     this.#isAppending = true
     try {
-      const operations = heights.flatMap(buildBlockAppendWrites)
+      const blockWrites = heights.flatMap(buildBlockAppendWrites)
+      const changes = heights.flatMap(({ changes }) => changes)
+      const { latest, replaced } = mergeHistoryChanges(changes)
+      let digest = this.#digest + BigInt(heights.length)
+      for (const write of [...blockWrites, ...latest.map(buildStateChangeWrite)])
+        if (write.type === 'put') digest += hashEntry(write.key, write.value)
+      if (replaced.length > 0) digest -= await hashStoredState(this.#database, replaced)
+
+      const operations: BatchOperation[] = [
+        { type: 'put', key: buildBucketKey(BUCKET.lastHeight), value: encodeUint64(lastHeight) },
+        ...blockWrites,
+        ...changes.map(buildStateChangeWrite),
+        buildHistoryDigestWrite(digest),
+      ]
       if (isVerifiedFurther) operations.push(buildProofsVerifiedWrite(verifiedTo))
       await this.#database.write(operations)
       this.#height = lastHeight
+      this.#digest = digest
       if (isVerifiedFurther) this.#verifiedTo = verifiedTo
     } finally {
       this.#isAppending = false
@@ -266,10 +290,7 @@ function buildBlockAndCertificateWrites(
 
 function buildBlockAppendWrites(finalised: FinalisedHeight): BatchOperation[] {
   const height = encodeUint64(finalised.height)
-  const operations: BatchOperation[] = [
-    { type: 'put', key: buildBucketKey(BUCKET.lastHeight), value: height },
-    ...buildBlockAndCertificateWrites(height, finalised),
-  ]
+  const operations = buildBlockAndCertificateWrites(height, finalised)
 
   const ids = [...finalised.transactionIds.entries(), ...(finalised.otherIds ?? [])]
   for (const key of buildTransactionIndexKeys(ids, height))
@@ -279,12 +300,10 @@ function buildBlockAppendWrites(finalised: FinalisedHeight): BatchOperation[] {
     assert(subject.length === ID_BYTES, 'a subject has 32 bytes')
     operations.push({ type: 'put', key: buildBucketKey(BUCKET.subject, subject, height), value: NO_VALUE })
   }
-
-  for (const change of finalised.changes) operations.push(buildStateChangeWrite(change))
   return operations
 }
 
-function buildStateChangeWrite({ key, value }: FinalisedHeight['changes'][number]): BatchOperation {
+function buildStateChangeWrite({ key, value }: StateChange): BatchOperation {
   const storedKey = buildBucketKey(BUCKET.state, key)
   return value === undefined ? { type: 'remove', key: storedKey } : { type: 'put', key: storedKey, value }
 }

@@ -1,122 +1,105 @@
 /**
- * Hashes the entries of a chain store that never change, so that a check can skip what an earlier one has
- * verified. It hashes keys and values, because LevelDB moves them from file to file.
+ * Computes the digest of a chain's *history*: its blocks, certificates and indexes, and the entries of the
+ * saved state that the caller marks. The chain store updates the digest with each height. If the entries on
+ * disk have that digest, they are the bytes that the node verified and wrote.
+ *
+ * The digest is the height plus the sum of the entries' SHA-256 hashes, modulo 2^256 (AdHash; Bellare and
+ * Micciancio, 1997). A sum needs no order, and can drop an overwritten entry. The height is a term, so that a
+ * digest which has missed some heights never fits. The digest detects accidents, not tampering.
+ *
+ * Only bytes from memory are added. The disk is read only for a value that is subtracted, so a damaged read
+ * spoils the digest and cannot make it fit a damaged database.
  */
-import { createHash, type Hash } from 'node:crypto'
-import { BUCKET, buildBucketKey, encodeUint64, type KeyBucket, keyRangeOfBucket } from './buckets.ts'
-import type { DatabaseMaintenance, DatabaseRange } from './types.ts'
+import { hash } from 'node:crypto'
+import { concat, toHex } from '../core/base/index.ts'
+import { BUCKET, buildBucketKey, keyRangeOfBucket } from './buckets.ts'
+import { StorageError } from './errors.ts'
+import type { BatchOperation, Database, DatabaseMaintenance, DatabaseRange, StateChange } from './types.ts'
 
-type Bounds = Pick<DatabaseRange, 'from' | 'to'>
+const DIGEST_BYTES = 32
+const DIGEST_KEY = buildBucketKey(BUCKET.historyDigest)
+const HISTORY_BUCKETS = [BUCKET.block, BUCKET.certificate, BUCKET.transaction, BUCKET.subject]
 
-/** Where a height stands in the keys of each index, counted from the key's end (`buckets.ts`). */
-const HEIGHT_FROM_END: readonly (readonly [KeyBucket, number])[] = [
-  [BUCKET.transaction, 12],
-  [BUCKET.subject, 8],
-]
-/** Small entries are collected up to this size, because each call of a hash function has a fixed cost. */
-const BUFFER_BYTES = 16_384
-
-/** The SHA-256 of a sequence of entries. Each key and value follows its length. */
-class EntryHash {
-  readonly #hash: Hash = createHash('sha256')
-  readonly #buffer = Buffer.allocUnsafe(BUFFER_BYTES)
-  #length = 0
-
-  add(key: Uint8Array, value: Uint8Array): void {
-    this.#appendLengthPrefixed(key)
-    this.#appendLengthPrefixed(value)
-  }
-
-  /** Returns the hash of the entries so far. More may follow. */
-  digest(): string {
-    this.#flush()
-    return this.#hash.copy().digest('hex')
-  }
-
-  #appendLengthPrefixed(bytes: Uint8Array): void {
-    if (this.#length + 4 + bytes.length > BUFFER_BYTES) this.#flush()
-    this.#length = this.#buffer.writeUInt32BE(bytes.length, this.#length)
-    if (this.#length + bytes.length > BUFFER_BYTES) {
-      this.#flush()
-      this.#hash.update(bytes)
-    } else {
-      this.#buffer.set(bytes, this.#length)
-      this.#length += bytes.length
-    }
-  }
-
-  #flush(): void {
-    this.#hash.update(this.#buffer.subarray(0, this.#length))
-    this.#length = 0
-  }
+/** Returns an entry's term in the digest. */
+export function hashEntry(key: Uint8Array, value: Uint8Array): bigint {
+  const bytes = value.length === 0 ? key : concat(key, hash('sha256', value, 'buffer'))
+  return BigInt(`0x${hash('sha256', bytes)}`)
 }
 
-/**
- * Returns for each of the ascending heights a digest of the blocks, certificates and index entries up to it.
- * Reads each entry once.
- */
-export async function digestBlocksUpToHeights(
-  database: DatabaseMaintenance,
-  heights: readonly number[],
-): Promise<readonly string[]> {
-  const digests = heights.map(() => '')
-  for (const bucket of [BUCKET.block, BUCKET.certificate]) {
-    const hash = new EntryHash()
-    let { from } = keyRangeOfBucket(bucket)
-    for (const [index, height] of heights.entries()) {
-      const to = buildBucketKey(bucket, encodeUint64(height + 1))
-      await database.scan({ from, to }, (key, value) => hash.add(key, value))
-      digests[index] += hash.digest()
-      from = to
-    }
+/** Returns the last change of each key of the history, and the keys whose stored values these may replace. */
+export function mergeHistoryChanges(changes: readonly StateChange[]): {
+  readonly latest: readonly StateChange[]
+  readonly replaced: readonly Uint8Array[]
+} {
+  const latest = new Map<string, StateChange>()
+  const replaced: Uint8Array[] = []
+  for (const change of changes) {
+    if (change.history === undefined) continue
+    const name = toHex(change.key)
+    if (change.history === 'replacing' && !latest.has(name)) replaced.push(change.key)
+    latest.set(name, change)
   }
+  return { latest: [...latest.values()], replaced }
+}
 
-  // The indexes are not sorted by height, so each height needs its own hash.
-  const indexHashes = heights.map((maxHeight) => ({ maxHeight, hash: new EntryHash() }))
-  for (const [bucket, fromEnd] of HEIGHT_FROM_END)
-    await database.scan(keyRangeOfBucket(bucket), (key, value) => {
-      const height = decodeHeightFromKey(key, key.length - fromEnd)
-      for (const { maxHeight, hash } of indexHashes) if (height <= maxHeight) hash.add(key, value)
+/** Returns the sum of the terms of these keys of the saved state. */
+export async function hashStoredState(database: Database, stateKeys: readonly Uint8Array[]): Promise<bigint> {
+  const terms = stateKeys.map(async (stateKey) => {
+    const key = buildBucketKey(BUCKET.state, stateKey)
+    const value = await readOrEmpty(database, key)
+    return value === undefined ? 0n : hashEntry(key, value)
+  })
+  return (await Promise.all(terms)).reduce((sum, term) => sum + term, 0n)
+}
+
+/** Loads the stored digest, which is 0 if it is missing or unreadable. */
+export async function loadHistoryDigest(database: Database): Promise<bigint> {
+  const stored = await readOrEmpty(database, DIGEST_KEY)
+  return stored?.length === DIGEST_BYTES ? BigInt(`0x${toHex(stored)}`) : 0n
+}
+
+export function buildHistoryDigestWrite(digest: bigint): BatchOperation {
+  return { type: 'put', key: DIGEST_KEY, value: new Uint8Array(Buffer.from(formatDigest(digest), 'hex')) }
+}
+
+/** The offset of a history that fits its stored digest. */
+export const ZERO_DIGEST_OFFSET: string = formatDigest(0n)
+
+/**
+ * Hashes the history on disk, and returns its *offset*: its digest minus the stored one, in hexadecimal.
+ * Appending heights does not change the offset. `stateRanges` have the history's keys of the saved state.
+ */
+export async function loadHistoryDigestOffset(
+  database: Database & DatabaseMaintenance,
+  height: number,
+  stateRanges: readonly Pick<DatabaseRange, 'from' | 'to'>[],
+): Promise<string> {
+  const ranges = [
+    ...HISTORY_BUCKETS.map(keyRangeOfBucket),
+    ...stateRanges.map(({ from, to }) => ({
+      from: buildBucketKey(BUCKET.state, from),
+      to: buildBucketKey(BUCKET.state, to),
+    })),
+  ]
+
+  let digest = BigInt(height)
+  for (const range of ranges)
+    await database.scan(range, (key, value) => {
+      digest += hashEntry(key, value)
     })
-
-  return indexHashes.map(({ hash }, index) => digests[index] + hash.digest())
+  return formatDigest(digest - (await loadHistoryDigest(database)))
 }
 
-/** Reads a big-endian height. Bytes outside the key count as zeros. */
-function decodeHeightFromKey(key: Uint8Array, offset: number): number {
-  let height = 0
-  for (let at = offset; at < offset + 8; at++) height = 256 * height + (key[at] ?? 0)
-  return height
+function formatDigest(digest: bigint): string {
+  return BigInt.asUintN(8 * DIGEST_BYTES, digest)
+    .toString(16)
+    .padStart(2 * DIGEST_BYTES, '0')
 }
 
-/**
- * Returns a digest for each group of the saved state's entries in these ranges. A group's keys are mostly
- * adjacent.
- */
-export async function digestStateByGroup(
-  database: DatabaseMaintenance,
-  ranges: readonly Bounds[],
-  groupOf: (key: Uint8Array) => number,
-): Promise<ReadonlyMap<number, string>> {
-  const digests = new Map<number, string>()
-  for (const { from, to } of ranges) {
-    let run: { readonly group: number; readonly hash: EntryHash } | undefined
-    const endRun = (): void => {
-      if (run !== undefined) digests.set(run.group, (digests.get(run.group) ?? '') + run.hash.digest())
-    }
-
-    await database.scan(
-      { from: buildBucketKey(BUCKET.state, from), to: buildBucketKey(BUCKET.state, to) },
-      (key, value) => {
-        const group = groupOf(key.subarray(1))
-        if (run?.group !== group) {
-          endRun()
-          run = { group, hash: new EntryHash() }
-        }
-        run.hash.add(key, value)
-      },
-    )
-    endRun()
-  }
-  return digests
+/** Reads a value. A damaged one counts as empty, because a wrong digest must not stop the node. */
+function readOrEmpty(database: Database, key: Uint8Array): Promise<Uint8Array | undefined> {
+  return database.get(key).catch((error: unknown) => {
+    if (error instanceof StorageError && error.code === 'damaged') return new Uint8Array(0)
+    throw error
+  })
 }

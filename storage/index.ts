@@ -8,7 +8,7 @@ export { type GuardPaths, openDoubleSignGuards } from './double-sign-guards.ts'
 export { StorageError, type StorageErrorCode } from './errors.ts'
 export { openAppendOnlyFileDatabase } from './file-database.ts'
 export { copyAside, moveAside, systemFiles } from './files.ts'
-export { digestBlocksUpToHeights, digestStateByGroup } from './history-digest.ts'
+export { loadHistoryDigestOffset, ZERO_DIGEST_OFFSET } from './history-digest.ts'
 export {
   compareSlots,
   createMemoryLastSigned,
@@ -44,6 +44,7 @@ export type {
   LastSigned,
   OpenFile,
   SigningSlot,
+  StateChange,
   WriteAheadLog,
 } from './types.ts'
 export { createMemoryWal, openWal, readWal, saveWal } from './wal.ts'

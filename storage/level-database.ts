@@ -35,12 +35,19 @@ export async function openLevelDatabase(path: string): Promise<Database & Databa
 /**
  * Rejects with `damaged` if a table could make LevelDB end the process (`level-tables.ts`), and with `locked`
  * if the database is open. It reads all tables except the `sound` ones, which would take too long at a node's
- * start.
+ * start. Also says whether one of them has a wrong checksum.
  */
-export async function requireWellFormedLevelTables(path: string, sound?: ReadonlySet<string>): Promise<void> {
+export async function requireWellFormedLevelTables(
+  path: string,
+  sound?: ReadonlySet<string>,
+): Promise<{ readonly hasWrongChecksum: boolean }> {
   await requireDatabaseUnlocked(path)
-  const [name] = await findDamagedTables(path, sound)
+  let hasWrongChecksum = false
+  const [name] = await findDamagedTables(path, sound, () => {
+    hasWrongChecksum = true
+  })
   if (name !== undefined) throw new StorageError('damaged', `${path}: the table ${name} is malformed`)
+  return { hasWrongChecksum }
 }
 
 /** Rejects with `locked` if an existing database is open. LevelDB takes its lock, but reads nothing. */

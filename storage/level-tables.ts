@@ -32,12 +32,13 @@ type BlockEntry = readonly [key: Buffer, value: Buffer]
 export async function findDamagedTables(
   path: string,
   sound?: ReadonlySet<string>,
+  onWrongChecksum?: () => void,
 ): Promise<readonly string[]> {
   const damaged: string[] = []
   for (const name of await listTables(path)) {
     if (sound?.has(name)) continue
     const table = await readTable(join(path, name))
-    if (table === undefined || isDamagedTable(table)) damaged.push(name)
+    if (table === undefined || isDamagedTable(table, onWrongChecksum)) damaged.push(name)
   }
   return damaged
 }
@@ -64,16 +65,19 @@ export function readTable(path: string): Promise<Buffer | undefined> {
 }
 
 /** Whether a table's structure is broken. */
-export function isDamagedTable(file: Buffer): boolean {
-  return findMalformedBlocks(file)?.length !== 0
+export function isDamagedTable(file: Buffer, onWrongChecksum?: () => void): boolean {
+  return findMalformedBlocks(file, onWrongChecksum)?.length !== 0
 }
 
 /**
  * Returns the blocks of a table whose structure is broken, or undefined if its footer is wrong. A file without
  * a footer has none: LevelDB refuses or deletes it. A scrub writes to these blocks, so no place is taken from a
- * damaged footer or index.
+ * damaged footer or index. In a well-formed table, it calls `onWrongChecksum` if any block has one.
  */
-export function findMalformedBlocks(file: Buffer): readonly BlockHandle[] | undefined {
+export function findMalformedBlocks(
+  file: Buffer,
+  onWrongChecksum?: () => void,
+): readonly BlockHandle[] | undefined {
   if (file.length < FOOTER_BYTES || file.readBigUInt64LE(file.length - 8) !== MAGIC) return []
 
   const footer = new Cursor(file.subarray(-FOOTER_BYTES))
@@ -87,8 +91,8 @@ export function findMalformedBlocks(file: Buffer): readonly BlockHandle[] | unde
     return undefined
 
   const malformed: BlockHandle[] = []
-  if (unlessMalformed(() => decodeBlockOfHandles(file, handles.filters)) === undefined)
-    malformed.push(handles.filters)
+  const filters = unlessMalformed(() => decodeBlockOfHandles(file, handles.filters))
+  if (filters === undefined) malformed.push(handles.filters)
   const index = unlessMalformed(() => {
     const entries = decodeBlockOfHandles(file, handles.index)
     requireAscendingKeys(entries.map(([key]) => key))
@@ -96,8 +100,12 @@ export function findMalformedBlocks(file: Buffer): readonly BlockHandle[] | unde
   })
   if (index === undefined) return [...malformed, handles.index]
 
+  const lookUpBlocks = [handles.index, handles.filters, ...(filters ?? []).map(([, handle]) => handle)]
+  if (onWrongChecksum && !lookUpBlocks.every((handle) => hasValidChecksum(file, handle))) onWrongChecksum()
+
   for (const [i, [upperLimit, handle]] of index.entries()) {
     if (hasValidChecksum(file, handle)) continue
+    onWrongChecksum?.()
 
     const isWellFormed = unlessMalformed(() => {
       // The index has a key between each two blocks, which may equal the last key of the first.

@@ -62,6 +62,17 @@ export interface DatabaseMaintenance {
   ): Promise<void>
 }
 
+/** A change to the saved state. A `value` of undefined removes the key. */
+export interface StateChange {
+  readonly key: Uint8Array
+  readonly value: Uint8Array | undefined
+  /**
+   * Present if the entry belongs to the history (`history-digest.ts`). `new` promises that the key has no value
+   * yet, which saves a read.
+   */
+  readonly history?: 'new' | 'replacing'
+}
+
 /**
  * All the data stored for one finalised height. It is written in one atomic, durable batch. The store treats
  * the block, the certificate and the state values as opaque bytes.
@@ -82,8 +93,7 @@ export interface FinalisedHeight {
    * `ChainStore.findHeightsBySubject`.
    */
   readonly subjects: readonly Uint8Array[]
-  /** Changes to the saved state. A `value` of undefined removes the key. */
-  readonly changes: readonly { readonly key: Uint8Array; readonly value: Uint8Array | undefined }[]
+  readonly changes: readonly StateChange[]
   /**
    * True if the node accepted the block because of its certificate, and has not yet verified the ballots'
    * proofs.

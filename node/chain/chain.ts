@@ -54,6 +54,7 @@ import type { Clock } from '../system/time/clock.ts'
 import type { BallotArchive } from './ballot-archive.ts'
 import { catchDamagedBlock, DamagedBlockError } from './damaged-block.ts'
 import { createCheckpointConflictError, createForkError } from './divergence.ts'
+import { markHistory } from './history.ts'
 import { MAX_EXECUTED_BLOCKS, MAX_VERIFIED_IDS } from './limits.ts'
 import { ListLoader, type ListLoaderDependencies } from './list-loader.ts'
 import { requireSupportedProtocol } from './protocol-upgrade.ts'
@@ -524,7 +525,7 @@ function toStorableBlock({ height, block, certificate }: CommittedBlock): Finali
     transactionIds: block.transactions.map(({ hash }) => hash),
     otherIds: listReplacingBallotBeleniosIds(block.transactions),
     subjects: subjectsOf(block.transactions.map(({ transaction }) => transaction)),
-    changes: block.execution.changes,
+    changes: block.execution.changes.map(markHistory),
     areProofsDeferred: block.areProofsDeferred,
   }
 }

@@ -13,7 +13,7 @@ import { replaceFileAtomically } from '../system/files/durable-writes.ts'
 import { KIB } from '../system/limits.ts'
 import { setupChoicesPath } from './service.ts'
 
-/** Maximum size of a note, which has a few times, two sentences and a list of indexes or heights. */
+/** Maximum size of a note, which has a few times, two sentences and a list of heights. */
 const MAX_NOTE_BYTES = 16 * KIB
 
 /** When a backup began that was read back whole, its last block, and its directory. */
@@ -25,25 +25,14 @@ export interface NotedBackup {
   readonly directoryIds?: readonly string[] | undefined
 }
 
-/**
- * The part of a chain that a backup has verified and that never changes (`../offline/verified-history.ts`).
- */
-export interface VerifiedHistory {
-  /** It has the blocks up to this height. */
-  readonly height: number
-  /** It has the lists of this many elections, except for those with these indexes. */
-  readonly elections: number
-  readonly except: readonly number[]
-  readonly sha256: string
-}
-
 /** All times are in milliseconds since 1970. */
 export interface HomeNotes {
   readonly backup: {
     readonly good?: NotedBackup | undefined
     /** A later backup that lacks a key which the good one has. */
     readonly keyless?: NotedBackup | undefined
-    readonly verified?: VerifiedHistory | undefined
+    /** How the verified history differs from the node's digest (`../offline/verified-history.ts`). */
+    readonly digestOffset?: string | undefined
     /** The last attempt, if it failed. `isDamage` means that the home itself is damaged. */
     readonly failed?: { readonly at: number; readonly isDamage: boolean; readonly reason: string } | undefined
   }
@@ -89,10 +78,7 @@ const SCHEMAS: { readonly [K in keyof HomeNotes]: z.ZodType<HomeNotes[K]> } = {
   backup: z.object({
     good: NOTED,
     keyless: NOTED,
-    verified: z
-      .object({ height: COUNT, elections: COUNT, except: z.array(COUNT), sha256: z.string() })
-      .optional()
-      .catch(undefined),
+    digestOffset: z.string().optional().catch(undefined),
     failed: z.object({ at: z.number(), isDamage: z.boolean(), reason: z.string() }).optional(),
   }),
   damage: z.object({

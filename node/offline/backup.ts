@@ -94,7 +94,7 @@ export async function backupHome(options: BackupOptions): Promise<Backup> {
     }
     await updateBackupNote(home, async (before) => ({
       ...(await buildNoteAfterBackup(before, made, noted)),
-      verified: made.history?.present,
+      digestOffset: made.history?.offset,
     }))
 
     const rotates = keep !== undefined && made.missingKeys.length === 0
@@ -152,11 +152,11 @@ async function createVerifiedHomeCopy(options: BackupOptions): Promise<Omit<Back
       })
     await copyChainDatabase(draft, options)
 
-    const { verified, good } = (await loadHomeNote(home.directory, 'backup')) ?? {}
+    const { digestOffset, good } = (await loadHomeNote(home.directory, 'backup')) ?? {}
     const older = good && (await loadBackupManifest(good.place).catch(() => undefined))
     const tables = older ? await syncAndListUnchangedTables(draft, older) : []
     const since = {
-      verified,
+      digestOffset,
       soundTables: new Set(tables.map(({ path }) => basename(path))),
       cache: await createStartCacheFile(dataPaths(home.directory).startCache, systemFiles).load(),
     }

@@ -44,7 +44,7 @@ import {
 import { matchesTransactionsRoot } from '../chain/chain.ts'
 import { NodeError } from '../system/error.ts'
 import { MAX_REPORTED_ERRORS } from './limits.ts'
-import { type ComparedHistory, isElectionInHashedHistory } from './verified-history.ts'
+import type { ComparedHistory } from './verified-history.ts'
 
 /** Is called after each checked block. */
 export type OnHeight = (height: number, total: number) => void
@@ -76,12 +76,12 @@ export function findDamageMessage(error: unknown): string | undefined {
 /** Runs one check and notes its fault. Returns the check's value, or undefined after a fault. */
 type TryCheck = <T>(check: () => Promise<T>) => Promise<T | undefined>
 
-/** Checks the chain, apart from a history that `compare` finds unchanged. Rejects only if the disk fails. */
+/** Checks the chain, apart from a history that `compare` finds verified. Rejects only if the disk fails. */
 export async function checkStoredChain(
   store: ChainStore,
   trust: TrustRoot,
   onHeight?: OnHeight,
-  compare?: (state: State) => Promise<ComparedHistory>,
+  compare?: () => Promise<ComparedHistory>,
   cache?: readonly StartCacheItem[],
 ): Promise<CheckedChain> {
   const faults = new Set<string>()
@@ -107,9 +107,9 @@ export async function checkStoredChain(
   // A damaged state is reported after the blocks, because a damaged block may be its cause.
   const loading = loadCheckedState(store, trust, cache)
   const loaded = await loading.catch(() => undefined)
-  const history = loaded && compare && (await tryCheck(() => compare(loaded)))
+  const history = loaded && compare && (await tryCheck(compare))
 
-  const from = Math.max(1, history?.unchanged?.height ?? 0)
+  const from = history?.isVerified ? Math.max(1, height) : 1
   /** The id of the previous block, or undefined if that block was not read. */
   let parent = from === 1 ? genesisState(trust.genesis, trust.networkId).head.id : undefined
   for (let current = from; current <= height; current++) {
@@ -127,19 +127,14 @@ export async function checkStoredChain(
   if (from === 1) await tryCheck(() => checkIndexKeys(store))
 
   const state = await tryCheck(() => loading)
-  if (state !== undefined) await checkEndedElectionLists(store, state, history?.unchanged, tryCheck)
+  if (state !== undefined && !history?.isVerified) await checkEndedElectionLists(store, state, tryCheck)
   return { height, faults: [...faults], count, sets, history, state: count === 0 ? state : undefined }
 }
 
 /** Checks the lists of ended elections one after the other, so that only one is in memory. */
-async function checkEndedElectionLists(
-  store: ChainStore,
-  state: State,
-  unchanged: ComparedHistory['unchanged'],
-  tryCheck: TryCheck,
-): Promise<void> {
-  for (const [index, { uuid }] of listElectionBriefs(state).entries()) {
-    if (isElectionInHashedHistory(unchanged, index) || !areElectionListsEvicted(state, uuid)) continue
+async function checkEndedElectionLists(store: ChainStore, state: State, tryCheck: TryCheck): Promise<void> {
+  for (const { uuid } of listElectionBriefs(state)) {
+    if (!areElectionListsEvicted(state, uuid)) continue
     await tryCheck(async () => {
       const lists = await loadElectionLists(state, uuid, (range) => store.stateEntries(range))
       if (!lists.ok) throw createDatabaseDamageError(`the stored state: ${lists.error.detail}`)

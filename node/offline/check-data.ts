@@ -1,7 +1,7 @@
 /** Finds out whether a home's database, WAL and last-signed record are sound, missing or damaged. */
 import { readdir } from 'node:fs/promises'
 import type { TrustRoot } from '../../client/index.ts'
-import type { StartCacheItem, State } from '../../core/ledger/index.ts'
+import type { StartCacheItem } from '../../core/ledger/index.ts'
 import {
   type ChainStore,
   type Database,
@@ -16,12 +16,11 @@ import {
 } from '../../storage/index.ts'
 import { openAndMigrateChainStore } from '../chain/migration.ts'
 import type { DataPaths } from '../home/home.ts'
-import type { VerifiedHistory } from '../home/notes.ts'
 import { deriveLastSignedFromWal, describeLastSignedSlot, type Signatory } from '../safety/signed-slots.ts'
 import { tryEnableNativeHasher } from '../system/process/native-hasher.ts'
 import { type CheckedChain, checkStoredChain, findDamageMessage, type OnHeight } from './check-chain.ts'
 import type { FileDamage } from './check-keys.ts'
-import { hashAndCompareChainHistory } from './verified-history.ts'
+import { type ComparedHistory, hashAndCompareChainHistory } from './verified-history.ts'
 
 export type DatabaseCondition =
   /** `height` is 0 if the database has no block yet. */
@@ -81,7 +80,7 @@ export async function checkDatabase(
   trust: TrustRoot,
   onHeight?: OnHeight,
   since?: {
-    readonly verified: VerifiedHistory | undefined
+    readonly digestOffset: string | undefined
     readonly cache?: readonly StartCacheItem[]
     readonly soundTables?: ReadonlySet<string>
   },
@@ -94,13 +93,21 @@ export async function checkDatabase(
   let database: Database | undefined
   const close = async (): Promise<void> => database?.close()
   try {
-    await requireWellFormedLevelTables(path, since?.soundTables)
+    const { hasWrongChecksum } = await requireWellFormedLevelTables(path, since?.soundTables)
     const opened = await openLevelDatabase(path)
     database = opened
 
     const store = await openAndMigrateChainStore(database, trust.networkId)
-    const compare = since && ((state: State) => hashAndCompareChainHistory(opened, state, since.verified))
-    return { ...(await checkStoredChain(store, trust, onHeight, compare, since?.cache)), store, close }
+    const compare = async (): Promise<ComparedHistory> => {
+      const history = await hashAndCompareChainHistory(opened, store.height(), since?.digestOffset)
+      // A table's damaged index or filter can hide an entry from look-ups, although the hash has read it.
+      return hasWrongChecksum ? { ...history, isVerified: false } : history
+    }
+    return {
+      ...(await checkStoredChain(store, trust, onHeight, since && compare, since?.cache)),
+      store,
+      close,
+    }
   } catch (error) {
     const isForeign = error instanceof StorageError && error.code === 'wrong-network'
     const what = isForeign ? 'it names another network than the genesis file' : findDamageMessage(error)

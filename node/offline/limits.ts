@@ -19,5 +19,3 @@ export const MAX_BACKUP_MS = 86_400_000
 export const MAX_REPORTED_ERRORS = 50
 /** How long `repair --confirm-block` waits for the node to act. */
 export const CONSENT_EFFECT_MS = 30_000
-/** Maximum number of running elections that a backup's note lists. Later elections are verified each time. */
-export const MAX_UNHASHED_ELECTIONS = 1024

@@ -1,76 +1,33 @@
 /**
- * Lets a backup verify only what is new. Blocks and the lists of ended elections never change, so it compares
- * them with their hash at the last backup. If the hash differs, everything is verified again: that finds the
- * damage, or shows that the chain was fetched anew.
+ * Lets a backup skip the history that the node has verified: blocks, certificates, indexes and the lists of
+ * elections. The backup hashes them, and compares the result with the node's digest
+ * (`storage/history-digest.ts`). If they differ, everything is verified.
+ *
+ * A sound history differs from the digest if an older release has stored blocks, if a mended block has another
+ * certificate, or if the digest is damaged. The difference stays the same while the node goes on, so the backup
+ * notes it in the home, and the next backup accepts it.
  */
-import { createHash } from 'node:crypto'
-import { assert } from '../../core/base/index.ts'
 import {
-  buildElectionListDbKeyRanges,
-  electionIndexOfDbKey,
-  listElectionBriefs,
-  listEvictedUuids,
-  type State,
-} from '../../core/ledger/index.ts'
-import { type DatabaseMaintenance, digestBlocksUpToHeights, digestStateByGroup } from '../../storage/index.ts'
-import type { VerifiedHistory } from '../home/notes.ts'
-import { MAX_UNHASHED_ELECTIONS } from './limits.ts'
-
-type HistoryExtent = Omit<VerifiedHistory, 'sha256'>
+  type Database,
+  type DatabaseMaintenance,
+  loadHistoryDigestOffset,
+  ZERO_DIGEST_OFFSET,
+} from '../../storage/index.ts'
+import { HISTORY_RANGES } from '../chain/history.ts'
 
 export interface ComparedHistory {
-  /** The earlier history, if the database still has exactly that. */
-  readonly unchanged: VerifiedHistory | undefined
-  /** The present history. It counts as verified only if the check finds no fault. */
-  readonly present: VerifiedHistory
+  /** Whether the history has exactly the bytes that the node or an earlier backup has verified. */
+  readonly isVerified: boolean
+  /** How the history differs from the node's digest. Note it only if the check finds no fault. */
+  readonly offset: string
 }
 
-/** Hashes the history of a database whose stored state is `state`, and compares it with an earlier one. */
+/** Hashes the history of a database, and compares it with the node's digest and the noted offset. */
 export async function hashAndCompareChainHistory(
-  database: DatabaseMaintenance,
-  state: State,
-  earlier: VerifiedHistory | undefined,
+  database: Database & DatabaseMaintenance,
+  height: number,
+  notedOffset: string | undefined,
 ): Promise<ComparedHistory> {
-  const present = computeImmutableHistoryExtent(state)
-  const isBehind = earlier !== undefined && earlier.height <= present.height
-  const [earlierBlocks, presentBlocks] = await digestBlocksUpToHeights(database, [
-    isBehind ? earlier.height : 0,
-    present.height,
-  ])
-  assert(earlierBlocks !== undefined && presentBlocks !== undefined, 'each height has a digest')
-  const lists = await digestStateByGroup(
-    database,
-    buildElectionListDbKeyRanges(0, present.elections),
-    electionIndexOfDbKey,
-  )
-
-  const hashHistory = (extent: HistoryExtent, blocksDigest: string): string => {
-    // The extent is hashed too, so that a damaged note cannot cover more than was verified.
-    const hash = createHash('sha256').update(
-      JSON.stringify([extent.height, extent.elections, extent.except, blocksDigest]),
-    )
-    for (const [index, digest] of [...lists].sort(([a], [b]) => a - b))
-      if (isElectionInHashedHistory(extent, index)) hash.update(digest)
-    return hash.digest('hex')
-  }
-
-  return {
-    unchanged: isBehind && hashHistory(earlier, earlierBlocks) === earlier.sha256 ? earlier : undefined,
-    present: { ...present, sha256: hashHistory(present, presentBlocks) },
-  }
-}
-
-/** Whether a history includes the roll and the board of the election with this index. */
-export function isElectionInHashedHistory(history: HistoryExtent | undefined, index: number): boolean {
-  return history !== undefined && index < history.elections && !history.except.includes(index)
-}
-
-function computeImmutableHistoryExtent(state: State): HistoryExtent {
-  const [briefs, ended] = [listElectionBriefs(state), new Set(listEvictedUuids(state))]
-  const changing = briefs.flatMap(({ uuid }, index) => (ended.has(uuid) ? [] : index))
-  return {
-    height: state.head.height,
-    elections: changing[MAX_UNHASHED_ELECTIONS] ?? briefs.length,
-    except: changing.slice(0, MAX_UNHASHED_ELECTIONS),
-  }
+  const offset = await loadHistoryDigestOffset(database, height, HISTORY_RANGES)
+  return { offset, isVerified: offset === ZERO_DIGEST_OFFSET || offset === notedOffset }
 }

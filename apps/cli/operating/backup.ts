@@ -80,8 +80,8 @@ async function makeBackup(options: BackupOptions, context: CommandContext): Prom
     missingKeys.length > 0
       ? shell`The copy lacks a key. To see how to get it back: psephos repair --home ${home}`
       : `The copy was read back whole: files, ${isLocked ? '' : 'keys, '}and every block with its signatures.`,
-    ...(history?.unchanged?.height
-      ? [`Blocks up to ${history.unchanged.height} have the hash that they had when a backup verified them.`]
+    ...(history?.isVerified && about.height > 0
+      ? [`Blocks up to ${about.height} have the hash that they had when they were verified.`]
       : []),
     ...(isLocked ? [LOCKED_KEYS] : []),
     ...(deleted.length > 0 ? [`Deleted ${count(deleted.length, 'older backup')}.`] : []),

@@ -89,7 +89,6 @@ describe('psephos db', () => {
         assert.deepEqual(await db('check', merged), { ok: true, height })
       }
 
-      // The second backup checks only what is new.
       for (const name of ['first', 'second']) {
         const [backup, restored] = [join(directory, name), join(directory, `${name}-restored`)]
         assert.equal((await runCommand(['backup', '--home', home, '--out', backup])).exitCode, 0)

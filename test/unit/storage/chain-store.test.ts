@@ -126,7 +126,7 @@ describe('the chain store', () => {
     batches.length = 0
     await store.append(aHeight(1, { transactionIds: [id(1)], changes: [change('a', 1)] }))
     assert.equal(batches.length, 1)
-    assert.equal(batches[0]?.length, 6)
+    assert.equal(batches[0]?.length, 7)
   })
 
   it('writes several heights in one batch', async () => {

@@ -1,34 +1,50 @@
-/** A check that follows an earlier one verifies only what is new, and still finds all damage. */
+/** A backup's check skips the history that the node has verified, and still finds all damage. */
 import { strict as assert } from 'node:assert'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { toHex } from '../../../../core/base/index.ts'
-import type { VerifiedHistory } from '../../../../node/home/notes.ts'
+import { HISTORY_RANGES } from '../../../../node/chain/history.ts'
 import { checkStoredChain } from '../../../../node/offline/check-chain.ts'
+import { checkDatabase } from '../../../../node/offline/check-data.ts'
 import { hashAndCompareChainHistory } from '../../../../node/offline/verified-history.ts'
-import { BUCKET, keyRangeOfBucket } from '../../../../storage/buckets.ts'
+import { BUCKET, buildBucketKey, keyRangeOfBucket } from '../../../../storage/buckets.ts'
 import { openChainStore, openLevelDatabase } from '../../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aGenesis, extend } from '../../../support/ledger/ledger-builders.ts'
 import { aTalliedElection, storeBlocks } from '../../../support/storage/stored-chain.ts'
+
+const DIGEST_KEY = buildBucketKey(BUCKET.historyDigest)
 
 async function aScene(directory: string) {
   const genesis = aGenesis({ validators: 1 })
   const { chain } = aTalliedElection(genesis)
   extend(chain, [])
   const database = await openLevelDatabase(directory)
-  const store = await openChainStore(database, chain.networkId)
-  const growTo = (height: number) =>
-    storeBlocks(store, genesis, chain.networkId, chain.blocks.slice(store.height(), height))
-  const check = async (earlier?: VerifiedHistory) => {
-    const heights: number[] = []
+  const openStore = () => openChainStore(database, chain.networkId)
+  const growTo = async (height: number) => {
+    const store = await openStore()
+    await storeBlocks(store, genesis, chain.networkId, chain.blocks.slice(store.height(), height))
+  }
+  /** Stores blocks as release 0.8 does, which leaves the digest as it is. */
+  const growWithoutDigest = async (height: number) => {
+    const value = await database.get(DIGEST_KEY)
+    await growTo(height)
+    await database.write([
+      value ? { type: 'put', key: DIGEST_KEY, value } : { type: 'remove', key: DIGEST_KEY },
+    ])
+  }
+  const check = async (notedOffset?: string) => {
+    const store = await openStore()
+    let blocks = 0
     const { count, history } = await checkStoredChain(
       store,
       chain,
-      (height) => heights.push(height),
-      (state) => hashAndCompareChainHistory(database, state, earlier),
+      () => blocks++,
+      () => hashAndCompareChainHistory(database, store.height(), notedOffset),
     )
-    return { heights, count, verified: history?.present }
+    return { found: { blocks, faults: count }, offset: history?.offset }
   }
-  return { database, growTo, check, last: chain.blocks.length }
+  return { directory, chain, database, growTo, growWithoutDigest, check, last: chain.blocks.length }
 }
 
 function withScene(use: (scene: Awaited<ReturnType<typeof aScene>>) => Promise<void>): Promise<void> {
@@ -39,53 +55,97 @@ function withScene(use: (scene: Awaited<ReturnType<typeof aScene>>) => Promise<v
 }
 
 describe('the verified history of a backup', () => {
-  it('spares the older blocks at each step of an election, also after a compaction', () =>
+  it('spares a first backup the older blocks at each step of an election, also after a compaction', () =>
     withScene(async ({ database, growTo, check, last }) => {
-      await growTo(1)
-      let { verified } = await check()
-      assert.deepEqual(verified?.except, [0])
-      for (let height = 2; height <= last; height++) {
+      for (let height = 1; height <= last; height++) {
         await growTo(height)
         await database.compact()
-        const checked = await check(verified)
-        assert.deepEqual([checked.heights, checked.count], [[height - 1, height], 0])
-        verified = checked.verified
-      }
-      assert.deepEqual(verified?.except, [])
-    }))
-
-  it('is verified again, without an alarm, if the note does not fit the chain', () =>
-    withScene(async ({ growTo, check, last }) => {
-      await growTo(last)
-      const verified = (await check()).verified!
-      for (const change of [{ height: last + 1 }, { height: last - 1 }, { elections: 2 }, { sha256: '' }]) {
-        const { heights, count } = await check({ ...verified, ...change })
-        assert.deepEqual([heights.length, count], [last, 0])
+        assert.deepEqual((await check()).found, { blocks: 1, faults: 0 })
       }
     }))
 
-  it('hides no flipped bit and no lost entry that a whole check finds', () =>
+  for (const [when, from] of [
+    ['its first blocks', 0],
+    ['some later blocks', 2],
+  ] as const)
+    it(`is verified once, without an alarm, if an older release has stored ${when}`, () =>
+      withScene(async ({ growTo, growWithoutDigest, check, last }) => {
+        await growTo(from)
+        await growWithoutDigest(4)
+        await growTo(5)
+        const { found, offset } = await check()
+        assert.deepEqual(found, { blocks: 5, faults: 0 })
+
+        await growTo(last)
+        assert.deepEqual((await check(offset)).found, { blocks: 1, faults: 0 })
+        assert.deepEqual((await check(`${offset}0`)).found, { blocks: last, faults: 0 })
+      }))
+
+  it('is verified again, without an alarm, if the digest is damaged', () =>
     withScene(async ({ database, growTo, check, last }) => {
       await growTo(last)
-      const { verified } = await check()
-      for (const bucket of [
-        BUCKET.block,
-        BUCKET.certificate,
-        BUCKET.transaction,
-        BUCKET.state,
-        BUCKET.subject,
-      ])
-        for await (const [key, value] of database.entries({ ...keyRangeOfBucket(bucket), limit: 8 })) {
-          const flipped = value.map((byte, at) => (at === value.length >> 1 ? byte ^ 1 : byte))
-          const damages = [
-            { type: 'remove', key },
-            { type: 'put', key, value: flipped },
-          ] as const
-          for (const damage of damages.slice(0, value.length > 0 ? 2 : 1)) {
-            await database.write([damage])
-            assert.ok((await check(verified)).count > 0, `${damage.type} ${toHex(key)}`)
-          }
-          await database.write([{ type: 'put', key, value }])
-        }
+      for (const length of [0, 31, 32]) {
+        await database.write([{ type: 'put', key: DIGEST_KEY, value: new Uint8Array(length).fill(1) }])
+        assert.deepEqual((await check()).found, { blocks: last, faults: 0 })
+      }
     }))
+
+  it("is verified again if a table's filter has a wrong checksum, because look-ups may miss an entry", () =>
+    withScene(async ({ directory, chain, database, growTo, last }) => {
+      await growTo(last)
+      await database.compact()
+      await database.close()
+      const isSkipped = async (): Promise<boolean | undefined> => {
+        const checked = await checkDatabase(directory, chain, undefined, { digestOffset: undefined })
+        await checked.close()
+        assert.equal(checked.count, 0)
+        return checked.history?.isVerified
+      }
+      assert.equal(await isSkipped(), true)
+
+      // The filter's checksum ends three lengths before the filter's name.
+      const path = join(directory, readdirSync(directory).find((name) => name.endsWith('.ldb'))!)
+      const table = readFileSync(path)
+      table[table.lastIndexOf('filter.leveldb') - 4]! ^= 1
+      writeFileSync(path, table)
+      assert.equal(await isSkipped(), false)
+    }))
+
+  for (const [whose, isUpgraded] of [
+    ["the node's digest", false],
+    ['a noted offset', true],
+  ] as const)
+    it(`hides no flipped bit and no lost entry behind ${whose}`, () =>
+      withScene(async ({ database, growTo, growWithoutDigest, check, last }) => {
+        if (isUpgraded) await growWithoutDigest(4)
+        await growTo(last)
+        const noted = isUpgraded ? (await check()).offset : undefined
+        const ranges = [
+          ...[BUCKET.block, BUCKET.certificate, BUCKET.transaction, BUCKET.subject].map(keyRangeOfBucket),
+          // The boards and the rolls.
+          ...HISTORY_RANGES.slice(0, 2).map(({ from, to }) => ({
+            from: buildBucketKey(BUCKET.state, from),
+            to: buildBucketKey(BUCKET.state, to),
+          })),
+        ]
+
+        for (const range of ranges) {
+          let entries = 0
+          for await (const [key, value] of database.entries({ ...range, limit: 4 })) {
+            entries++
+            const flipped = value.map((byte, at) => (at === value.length >> 1 ? byte ^ 1 : byte))
+            const damages = [
+              { type: 'remove', key },
+              { type: 'put', key, value: flipped },
+            ] as const
+            for (const damage of damages.slice(0, value.length > 0 ? 2 : 1)) {
+              await database.write([damage])
+              assert.ok((await check(noted)).found.faults > 0, `${damage.type} ${toHex(key)}`)
+            }
+            await database.write([{ type: 'put', key, value }])
+          }
+          assert.ok(entries > 0)
+        }
+        assert.deepEqual((await check(noted)).found, { blocks: 1, faults: 0 })
+      }))
 })

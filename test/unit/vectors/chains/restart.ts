@@ -1,6 +1,6 @@
 /** Loads the state of a replayed chain as a node does when it starts, and then each evicted election. */
 import { strict as assert } from 'node:assert'
-import { compareBytes, equalBytes, unwrap } from '../../../../core/base/index.ts'
+import { compareBytes, equalBytes, toHex, unwrap } from '../../../../core/base/index.ts'
 import {
   buildStartCache,
   decodeStartCache,
@@ -15,6 +15,7 @@ import {
   type StartCacheItem,
 } from '../../../../core/ledger/index.ts'
 import { encodeTurnoutDbKey } from '../../../../core/ledger/state/image.ts'
+import { markHistory } from '../../../../node/chain/history.ts'
 import { keepChanges, type TestChain } from '../../../support/ledger/ledger-builders.ts'
 import type { ReplayedBlock } from './recording.ts'
 
@@ -35,6 +36,11 @@ export async function assertRestarts(blocks: readonly ReplayedBlock[]): Promise<
         yield entry
   }
   for (const { before, after, changes } of branch) {
+    for (const { key, history } of changes.map(markHistory))
+      assert.ok(
+        history !== 'new' || !image.has(toHex(key)),
+        "the history's digest misses no overwritten entry",
+      )
     keepChanges(image, changes)
     const changed = findChangedElections(before, after).map(({ uuid }) => uuid)
     const hasTurnout = changes.some(({ key }) => key[0] === encodeTurnoutDbKey(0)[0])

@@ -26,6 +26,14 @@ const SETTINGS = {
 const lettersIn = (file: string): string => file.slice(file.indexOf('</header>'))
 
 describe('the letters of a town', () => {
+  it('show the numbers of namesakes, and of nobody else', () =>
+    withTownLetters('Name,Number\nAda,1\nBen,2\nAda,3\n', async ({ browser, uuid: election }) => {
+      await browser.send('letters', { election, ...SETTINGS })
+      const { text } = await browser.open(`letters-file?election=${election}&batch=1`)
+      const greetings = text.replace(/<\/?bdi>/g, '').match(/Dear [^,]+/g)
+      assert.deepEqual(greetings?.sort(), ['Dear Ada (1)', 'Dear Ada (3)', 'Dear Ben'])
+    }))
+
   it('have its letterhead with one copy of the logo, at the desk as by the command', () =>
     withTownLetters(LIST, async ({ browser, uuid: election, folder, peer, save }) => {
       const file = async (which = 'batch'): Promise<string> =>

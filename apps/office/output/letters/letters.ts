@@ -8,7 +8,7 @@
 
 import { dirname, join } from 'node:path'
 import { votesText } from '../../../../client/format/index.ts'
-import { refuse, toHex } from '../../../../core/base/index.ts'
+import { groupBy, refuse, toHex } from '../../../../core/base/index.ts'
 import {
   credentialSecret,
   type FlatRoll,
@@ -26,6 +26,7 @@ import { isPrinted } from '../../reading/voters/addresses/address.ts'
 import type { AddressColumns } from '../../reading/voters/addresses/address-roles.ts'
 import { checkAddresses, laysOutAddress } from '../../reading/voters/addresses/address-warnings.ts'
 import {
+  type CredentialHolder,
   credentialsIn,
   type PrivateCredential,
   readCredentials,
@@ -164,7 +165,15 @@ export async function readLetters(
     mayOverflow(content)
   )
     doubts.push((t) => t.longLetter)
-  return { content, voters, roll, votersPapers, doubts, assumedZone, digitsFor }
+  return { content, voters: markNamesakes(voters), roll, votersPapers, doubts, assumedZone, digitsFor }
+}
+
+/** Adds the numbers by which the office tells the letters of namesakes apart. */
+function markNamesakes(voters: readonly CredentialHolder[]): readonly PrivateCredential[] {
+  const byName = groupBy(voters, ({ name }) => name)
+  return voters.map((voter) =>
+    voter.id && byName.get(voter.name)?.length !== 1 ? { ...voter, namesakeId: voter.id } : voter,
+  )
 }
 
 /**

@@ -171,14 +171,15 @@ export const LETTERS_END = '</main>\n</body>\n</html>\n'
 function fieldHtml(
   field: LetterField,
   content: LetterContent,
-  { name, credential }: PrivateCredential,
+  { name, credential, namesakeId }: PrivateCredential,
 ): Html {
   switch (field) {
     case 'voter':
       return userText(name)
     case 'greeting': {
       const [before, after] = phrasesIn(content.language.tag).greeting({ voter: '{}' }).split('{}')
-      return content.isSpare ? userText(name) : html`${before}${userText(name)}${after}`
+      const number = namesakeId && html` (${userText(namesakeId)})`
+      return content.isSpare ? userText(name) : html`${before}${userText(name)}${number}${after}`
     }
     case 'credential':
       return html`<code class="credential" dir="ltr">${credential}</code>`

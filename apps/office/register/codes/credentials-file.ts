@@ -33,7 +33,10 @@ export interface CredentialHolder extends ListedPerson {
 
 /** A voter with a private credential. */
 export type PrivateCredential = Pick<CredentialHolder, 'name' | 'credential'> &
-  Partial<Pick<CredentialHolder, 'columns'>>
+  Partial<Pick<CredentialHolder, 'columns'>> & {
+    /** The voter's number, if another voter has the same name. */
+    readonly namesakeId?: string | undefined
+  }
 
 type CredentialsRefusal = CodedError<'credentials-invalid'>
 

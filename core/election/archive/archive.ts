@@ -6,17 +6,7 @@
  * The archive's timestamp is in the BELENIOS header, and every tar header must repeat it. No hash covers the
  * timestamp, so two archives that differ only in the timestamp are equally valid.
  */
-import {
-  assert,
-  type CodedError,
-  concatAll,
-  fromUtf8,
-  ok,
-  type Result,
-  refuse,
-  toHex,
-  utf8,
-} from '../../base/index.ts'
+import { assert, type CodedError, fromUtf8, ok, type Result, refuse, toHex, utf8 } from '../../base/index.ts'
 import { sha256Hex } from '../../crypto/index.ts'
 import { archiveHeaderJson, parseArchiveHeader } from './events.ts'
 import {
@@ -56,6 +46,7 @@ export interface ArchiveFile {
 }
 
 const HEADER_NAME = 'BELENIOS'
+const ENCODER = /* @__PURE__ */ new TextEncoder()
 const FILE_NAME = /^([0-9a-f]{64})\.(data|event)\.json$/
 
 /** Writes a `.bel` archive. `timestamp`: when the election began, in seconds since 1970. */
@@ -71,37 +62,47 @@ export function writeArchive(timestamp: number, entries: Iterable<ArchiveEntry>)
 }
 
 /**
- * Like {@link writeArchive}, but for boards larger than memory. Each yielded chunk is shorter than 2 *
- * `pieceBytes`. The caller must not pass an event twice.
+ * Like {@link writeArchive}, but for boards larger than memory. Each chunk but the last has `pieceBytes`. The
+ * caller must not pass an event twice.
  */
 export async function* archivePieces(
   timestamp: number,
   entries: AsyncIterable<HashedEntry | LongEntry>,
   pieceBytes: number,
 ): AsyncGenerator<Uint8Array, void> {
-  let waiting = [...encodeTarFile(createHeaderFile(timestamp), timestamp)]
+  let piece = new Uint8Array(pieceBytes)
   let length = 0
+  function* append(parts: Iterable<Uint8Array>): Iterable<Uint8Array> {
+    for (let part of parts) {
+      while (length + part.length >= pieceBytes) {
+        piece.set(part.subarray(0, pieceBytes - length), length)
+        part = part.subarray(pieceBytes - length)
+        yield piece
+        piece = new Uint8Array(pieceBytes)
+        length = 0
+      }
+      piece.set(part, length)
+      length += part.length
+    }
+  }
+
+  // A board has two small files for each ballot, so all files share these buffers.
+  const header = new Uint8Array(TAR_BLOCK_BYTES)
+  const content = new Uint8Array(pieceBytes)
+  const encodeFile = (name: string, json: string): readonly Uint8Array[] => {
+    const { read, written } = ENCODER.encodeInto(json, content)
+    const bytes = read === json.length ? content.subarray(0, written) : utf8(json)
+    return [header, bytes, frameTarFile(name, bytes.length, timestamp, header).end]
+  }
+
+  yield* append(encodeTarFile(createHeaderFile(timestamp), timestamp))
   for await (const entry of entries) {
     const name = nameOf({ kind: entry.kind === 'long' ? 'data' : entry.kind, hash: toHex(entry.hash) })
     const parts =
-      entry.kind === 'long'
-        ? encodeLongFile(name, entry, timestamp)
-        : encodeTarFile({ name, content: utf8(entry.json) }, timestamp)
-    // Split large files into chunks. A shuffle of many ballots takes megabytes, which is too large for one
-    // network message.
-    for (const part of parts)
-      for (let at = 0; at < part.length; at += pieceBytes) {
-        const piece = part.subarray(at, at + pieceBytes)
-        waiting.push(piece)
-        length += piece.length
-        if (length < pieceBytes) continue
-        yield concatAll(waiting)
-        waiting = []
-        length = 0
-      }
+      entry.kind === 'long' ? encodeLongFile(name, entry, timestamp) : encodeFile(name, entry.json)
+    for (const full of append(parts)) yield full
   }
-
-  if (waiting.length > 0) yield concatAll(waiting)
+  if (length > 0) yield piece.subarray(0, length)
 }
 
 function createHeaderFile(timestamp: number): TarFile {

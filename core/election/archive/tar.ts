@@ -53,15 +53,17 @@ export function encodeTarFile({ name, content }: TarFile, time: number): readonl
   return [header, content, end]
 }
 
+/** Returns the bytes before and after a file's content. Writes the header into `block`. */
 export function frameTarFile(
   name: string,
   length: number,
   time: number,
+  block: Uint8Array = new Uint8Array(BLOCK),
 ): { readonly header: Uint8Array; readonly end: Uint8Array } {
   assert(NAME.test(name), 'the name of a file in a tar is short printable ASCII')
   assert(length <= MAX_ARCHIVE_FILE_BYTES, 'a file of a tar is within its limit')
   return {
-    header: writeHeader(new Uint8Array(BLOCK), name, length, time),
+    header: writeHeader(block, name, length, time),
     end: NOTHING.subarray(0, countPadding(length)),
   }
 }

@@ -11,8 +11,10 @@
  * UTF-16 in the middle.
  */
 export function splitRawLines(bytes: Uint8Array): readonly string[] {
+  // Without the first byte-order mark, the second `replace` need not copy the text of a usual file.
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength)
     .toString('latin1')
+    .replace(/^\xef\xbb\xbf/, '')
     .replace(/\0+|\xef\xbb\xbf|\xff\xfe|\xfe\xff/g, '')
     .split(/\r\n?|\n/)
 }
@@ -35,7 +37,16 @@ export function findUnreadLine(
     return count
   }
 
-  for (const value of read) add(value, 1)
-  const at = lines.findIndex((line) => valuesIn(line).some((value) => add(value, -1) < 0))
+  let next = 0
+  const isMissed = (value: string): boolean => {
+    // In a sound file, the values come in the order of `read`, and need no table.
+    if (value === read[next]) {
+      next++
+      return false
+    }
+    while (next < read.length) add(read[next++]!, 1)
+    return add(value, -1) < 0
+  }
+  const at = lines.findIndex((line) => valuesIn(line).some(isMissed))
   return at === -1 ? undefined : at + 1
 }

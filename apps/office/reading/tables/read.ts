@@ -29,10 +29,12 @@ export type TableFileRejection = CodedError<'file-unreadable' | 'file-too-large'
 
 /**
  * Reads the cells of a file. If the format is not supported, the error says in which format to save the file.
+ * Pass the file's text as `decoded` if it is known already.
  */
 export function readList(
   bytes: Uint8Array,
   { encoding, separator }: ReadOptions = {},
+  decoded?: ReturnType<typeof readTextBytes>,
 ): Result<TableFile, TableFileRejection> {
   if (isZip(bytes)) {
     const sheets = readWorkbook(bytes)
@@ -43,7 +45,7 @@ export function readList(
   if (binary !== undefined)
     return refuse('file-unreadable', `this is ${binary}; open it, and save the list as .xlsx or "CSV UTF-8"`)
 
-  const text = readTextBytes(bytes, encoding)
+  const text = decoded ?? readTextBytes(bytes, encoding)
   if (!text.ok) return text
   const rows = readDelimited(text.value.text, separator)
   if (!rows.ok) return rows

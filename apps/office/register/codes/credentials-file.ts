@@ -45,7 +45,31 @@ type CredentialsRefusal = CodedError<'credentials-invalid'>
  * quotes the line, because it may contain a private credential.
  */
 export function readHolders(bytes: Uint8Array): Result<readonly CredentialHolder[], CredentialsRefusal> {
-  const list = readList(bytes)
+  // The columns are computed on demand, because a wide heading and many short rows could exhaust memory. All
+  // holders share this getter: with one of its own, a holder would take a kilobyte.
+  const rows = new Map<object, ShownRow>()
+  const columns: PropertyDescriptor = {
+    enumerable: true,
+    get(this: object) {
+      const row = rows.get(this)
+      return Object.fromEntries(row?.heading.map((column, i) => [column, row.cells[i] ?? '']) ?? [])
+    },
+  }
+  return convertHolders(bytes, (holder, row) => {
+    rows.set(holder, row)
+    return Object.defineProperty(holder, 'columns', columns) as CredentialHolder
+  })
+}
+
+type ShownRow = Readonly<Record<'heading' | 'cells', readonly string[]>>
+export type HolderConverter<T> = (holder: Omit<CredentialHolder, 'columns'>, row: ShownRow) => T
+
+/** Like {@link readHolders}, but keeps only what `convert` returns for each line. */
+export function convertHolders<T>(
+  bytes: Uint8Array,
+  convert: HolderConverter<T>,
+  list: ReturnType<typeof readList> = readList(bytes),
+): Result<readonly T[], CredentialsRefusal> {
   if (!list.ok) return refuse('credentials-invalid', list.error.detail)
 
   const { rows, heading, nameAt, credentialAt } = findLayout(list.value.sheets)
@@ -54,9 +78,8 @@ export function readHolders(bytes: Uint8Array): Result<readonly CredentialHolder
   const id = findColumn('id')
   const email = findColumn('email')
 
-  const shownCells = new Map<object, readonly string[]>()
-  const columns = createColumnsProperty(heading, shownCells)
-  const holders: CredentialHolder[] = []
+  let isWhole = true
+  const holders: T[] = []
   const read: ReadEntry[] = []
   const width = Math.max(heading.length, credentialAt + 1)
   // Seals and fingerprints cover name, number and address, so every release must read these alike.
@@ -69,6 +92,7 @@ export function readHolders(bytes: Uint8Array): Result<readonly CredentialHolder
     // such a look-alike from any of its cells to `read`.
     const [visible = ''] = credentialsOf(isCredential(credential) ? text : credential)
     read.push({ credential: visible, proof: proofsOf(text)[0] })
+    isWhole &&= isCredential(credential) || visible !== ''
 
     const name = cleanName(cells[nameAt] ?? '')
     const fault = voterNameError(name)
@@ -80,32 +104,13 @@ export function readHolders(bytes: Uint8Array): Result<readonly CredentialHolder
       ...(id >= 0 && cells[id] !== undefined && { id: cells[id] }),
       ...(email >= 0 && cells[email] !== undefined && { email: cells[email] }),
     }
-    shownCells.set(holder, shown)
-    holders.push(Object.defineProperty(holder, 'columns', columns) as CredentialHolder)
+    holders.push(convert(holder, { heading, cells: shown }))
   }
 
   // If a row has no credential, skip the check for missed rows. The caller reports that row with its line
   // number.
-  const isWhole = holders.every(({ credential }) => hasCredential(credential))
   const fault = isWhole ? unreadLineError(bytes, read) : undefined
   return fault === undefined ? ok(holders) : refuse('credentials-invalid', fault)
-}
-
-/**
- * Computes a holder's columns on demand, because a wide heading and many short rows could exhaust memory. All
- * holders share this getter: with one of its own, a holder would take a kilobyte.
- */
-function createColumnsProperty(
-  heading: readonly string[],
-  shownCells: ReadonlyMap<object, readonly string[]>,
-): PropertyDescriptor {
-  return {
-    enumerable: true,
-    get(this: object) {
-      const cells = shownCells.get(this)
-      return Object.fromEntries(heading.map((column, i) => [column, cells?.[i] ?? '']))
-    },
-  }
 }
 
 function hasCredential(cell: string): boolean {

@@ -55,9 +55,17 @@ export function canNote(key: string): Promise<boolean> {
  * register or saves it in another format.
  */
 export function fingerprintOf(register: readonly RegisterEntry[], { privateKey }: SigningKey): string {
-  const lines = register.map((person) => `${toHex(person.credentialOf())}\n${personKey(person)}\n`)
+  const lineAt = (i: number): string => `${toHex(register[i]!.credentialOf())}\n${personKey(register[i]!)}\n`
+  // The first bytes of the credentials nearly always decide the order, so the lines need not be in memory at once.
+  const starts = register.map((person) =>
+    person.credentialOf().reduce((sum, byte, i) => (i < 6 ? 256 * sum + byte : sum), 0),
+  )
+  const order = starts
+    .map((_, i) => i)
+    .sort((a, b) => starts[a]! - starts[b]! || (lineAt(a) < lineAt(b) ? -1 : 1))
+
   const hmac = createHmac('sha256', privateKey).update('psephos/register-fingerprint\n')
-  for (const line of lines.sort()) hmac.update(line)
+  for (const i of order) hmac.update(lineAt(i))
   return hmac.digest('hex')
 }
 

@@ -18,12 +18,14 @@ import { readTextBytes } from '../../encodings/decode-text.ts'
 import { OfficeError, ofFile } from '../../error.ts'
 import { readBytesAs, readInput } from '../../files/read-write.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../limits.ts'
+import { readList } from '../../reading/tables/read.ts'
 import type { ListedPerson } from '../../reading/voters/directory.ts'
 import {
   type CredentialHolder,
+  convertHolders,
+  type HolderConverter,
   type PrivateCredential,
   readCredentials,
-  readHolders,
 } from './credentials-file.ts'
 import { type EnrolmentEntry, isProven, readEnrolments } from './enrolments-file.ts'
 import { cellFingerprint, openSeal, SEAL_COLUMN, type SealedFor, sealedLine } from './seal.ts'
@@ -96,24 +98,25 @@ export async function readRegisterFile(uuid: string, file: string): Promise<Regi
     return { people, spares: [], proven, fingerprint: () => undefined }
   }
 
-  const holders = readHolders(bytes)
-  if (!holders.ok) throw invalid(holders.error.detail)
-  const lines = holders.value.map((holder) => {
+  let seal: string | undefined
+  let badLine: number | undefined
+  const convert: HolderConverter<RegisterEntry | undefined> = (holder, { heading, cells }) => {
     const entry = toRegisterEntry(uuid, holder)
-    // Do not put the cell into the error, because it may be a private credential.
-    if (entry === undefined) throw invalid(`line ${holder.line}: there is no valid credential`)
+    if (entry === undefined) badLine ??= holder.line
+    seal ||= cells[heading.lastIndexOf(SEAL_COLUMN)]
     return entry
-  })
-  return toRegisterFile(
-    lines,
-    holders.value.find(({ columns }) => columns[SEAL_COLUMN])?.columns[SEAL_COLUMN],
-  )
+  }
+  const lines = convertHolders(bytes, convert, readList(bytes, {}, text))
+  if (!lines.ok) throw invalid(lines.error.detail)
+  // Do not put the cell into the error, because it may be a private credential.
+  if (badLine !== undefined) throw invalid(`line ${badLine}: there is no valid credential`)
+  return toRegisterFile(lines.value as readonly RegisterEntry[], seal || undefined)
 }
 
 /** Returns undefined if the line has no valid credential. The entry holds nothing else of the file. */
 function toRegisterEntry(
   uuid: string,
-  { name, id, email, credential }: CredentialHolder,
+  { name, id, email, credential }: Omit<CredentialHolder, 'columns'>,
 ): RegisterEntry | undefined {
   const isSecret = fromHex(credential, CREDENTIAL_BYTES) === undefined
   if (isSecret && !isCredential(credential)) return undefined

@@ -26,15 +26,15 @@ export function proofsOf(text: string): readonly string[] {
  */
 export function unreadLineError(bytes: Uint8Array, read: readonly ReadEntry[]): string | undefined {
   const lines = splitRawLines(bytes)
-  const credentials = read.map(({ credential }) => credential.toLowerCase())
-  const known = new Set(credentials)
+  const credentials = read.map(({ credential }) => credential)
+  let known: ReadonlySet<string> | undefined
   const credentialIn = (line: string): readonly string[] => {
     // A voter number can look like a credential. So if a line has several values that look like credentials,
     // it is enough that the parser found one of them.
     const candidates = credentialsOf(line)
-    return candidates.length === 0
-      ? []
-      : [candidates.find((candidate) => known.has(candidate.toLowerCase())) ?? candidates[0]!]
+    if (candidates.length <= 1) return candidates
+    known ??= new Set(credentials.map((credential) => credential.toLowerCase()))
+    return [candidates.find((candidate) => known?.has(candidate.toLowerCase())) ?? candidates[0]!]
   }
 
   const proofs = read.flatMap(({ proof }) => proof ?? [])

@@ -16,6 +16,7 @@ import { nameKey, numberKey, unorderedKey } from '../../reading/voters/names.ts'
 import type { ListedVoter, VoterList } from '../../reading/voters/voter-list.ts'
 import { finderOf, labelOf } from '../codes/compare.ts'
 import { CREDENTIAL_BYTES } from '../codes/register.ts'
+import { createKeySearch } from './key-search.ts'
 
 /** A person in a register. `listed` is the same person's row in the list of voters, if it was found. */
 export interface RegisteredPerson extends ListedPerson {
@@ -329,71 +330,61 @@ interface Index<T> {
 /** A list is matched again after each answer about its columns. */
 const cachedIndexOf = memoize(buildIndex<RegisteredPerson>)
 
+/** Makes a candidate only when a row asks for it, because a station's list has few of the voters. */
 function buildIndex<T extends RegisteredPerson>({ people, absent }: PaperElectorate<T>): Index<T> {
-  const candidateOf = (person: ListedPerson, listed: ListedVoter | undefined, voter?: T): Candidate<T> => ({
-    person,
-    voter,
-    names: keysOf([person.name, listed?.name]),
-    unordered: [...new Set([person.name, listed?.name ?? person.name])].map(unorderedKey),
-    ids: keysOf([person.id, listed?.id]),
-    emails: keysOf([person.email, listed?.email]),
-    cells: keysOf([...(listed?.others ?? []), ...(listed?.earlier?.others ?? [])]),
-    earlier: listed?.earlier,
-  })
-  const candidates = [
-    ...people.map((voter) => candidateOf(voter, voter.listed, voter)),
-    ...absent.map((listed) => candidateOf(listed, listed)),
-  ]
+  const createCandidate = (at: number): Candidate<T> => {
+    const voter = people[at]
+    const person = voter ?? absent[at - people.length]!
+    const listed = voter ? voter.listed : absent[at - people.length]
+    return {
+      person,
+      voter,
+      names: keysOf([person.name, listed?.name]),
+      unordered: keysOf([person.name, listed?.name], unorderedKey),
+      ids: keysOf([person.id, listed?.id]),
+      emails: keysOf([person.email, listed?.email]),
+      cells: keysOf([...(listed?.others ?? []), ...(listed?.earlier?.others ?? [])]),
+      earlier: listed?.earlier,
+    }
+  }
+  const candidates: Candidate<T>[] = new Array(people.length + absent.length)
 
-  const lookupBy = (keys: (candidate: Candidate<T>) => readonly string[], keyOf = nameKey): Lookup<T> => {
-    // Most lists need only some of the lookups.
-    let groups: Map<string, Candidate<T> | Candidate<T>[]> | undefined
+  type Keys = (candidate: Candidate<T>) => readonly string[]
+  const searchBy = (keys: Keys) => createKeySearch(candidates.length, (at) => keys(createCandidate(at)))
+  const lookupBy = (keys: Keys, keyOf = nameKey, search = searchBy(keys)): Lookup<T> => {
+    // A key must always give the same array, because `either` caches by it.
+    const groups = new Map<string, readonly Candidate<T>[]>()
     return (text) => {
-      groups ??= groupByKeys(candidates, keys)
       const key = keyOf(text)
-      const entry = groups.get(key) ?? []
-      if (Array.isArray(entry)) return entry
-
-      // A key must always give the same array, because `either` caches by it.
-      const group = [entry]
-      groups.set(key, group)
+      let group = groups.get(key)
+      if (group === undefined) {
+        const possible = search(key).map((at) => (candidates[at] ??= createCandidate(at)))
+        group = possible.filter((candidate) => keys(candidate).includes(key)).slice()
+        groups.set(key, group)
+      }
       return group
     }
   }
 
-  const byWords = lookupBy(({ unordered }) => unordered.filter((key) => key !== ''), unorderedKey)
+  // Every list needs these lookups, so they share one search.
+  const search = searchBy((one) => [...one.names, ...one.unordered, ...one.ids, ...one.emails, ...one.cells])
+  const byWords = lookupBy(({ unordered }) => unordered, unorderedKey, search)
   return {
     byName: either(
-      lookupBy(({ names }) => names),
+      lookupBy(({ names }) => names, nameKey, search),
       byWords,
     ),
     byAny: either(
-      lookupBy(({ names, ids, emails }) => [...names, ...ids, ...emails]),
+      lookupBy(({ names, ids, emails }) => [...names, ...ids, ...emails], nameKey, search),
       byWords,
     ),
     byNamePart: lookupBy(({ unordered }) => unordered.join(' ').match(/(?<!\S)\p{L}\S+/gu) ?? []),
-    byCell: lookupBy(({ cells }) => cells),
+    byCell: lookupBy(({ cells }) => cells, nameKey, search),
     byNumber: lookupBy(({ names, ids, earlier }) => [
       ...[...names, ...ids].filter((key) => !/^\d+$|\p{L}/u.test(key)).map(numberKey),
       ...(earlier ? keysOf([earlier.name, earlier.id]) : []),
     ]),
   }
-}
-
-/** Groups people by each of their keys. A key of one person has no array, because most keys are such. */
-function groupByKeys<T>(
-  candidates: readonly Candidate<T>[],
-  keys: (candidate: Candidate<T>) => readonly string[],
-): Map<string, Candidate<T> | Candidate<T>[]> {
-  const groups = new Map<string, Candidate<T> | Candidate<T>[]>()
-  for (const candidate of candidates)
-    for (const key of keys(candidate)) {
-      const group = groups.get(key)
-      if (group === undefined) groups.set(key, candidate)
-      else if (!Array.isArray(group)) groups.set(key, group === candidate ? candidate : [group, candidate])
-      else if (group.at(-1) !== candidate) group.push(candidate)
-    }
-  return groups
 }
 
 /** Joins two lookups. Joins each pair of groups only once, because thousands of voters can share a name. */
@@ -408,13 +399,17 @@ function either<T>(first: Lookup<T>, second: Lookup<T>): Lookup<T> {
   }
 }
 
-const NO_KEYS: readonly string[] = []
-
-function keysOf(texts: readonly (string | undefined)[]): readonly string[] {
-  const keys = texts.map((text) => (text ? nameKey(text) : '')).filter((key) => key !== '')
-  // The result of `filter` has room for 17 keys, which adds up in an index.
-  return keys.length === 0 ? NO_KEYS : keys.slice()
+function keysOf(texts: readonly (string | undefined)[], keyOf = nameKey): readonly string[] {
+  let keys: readonly string[] = NO_KEYS
+  for (const text of texts) {
+    const key = text ? keyOf(text) : ''
+    // An array that grows by `push` has room for 17 keys, which adds up in an index.
+    if (key !== '') keys = keys.length === 0 ? [key] : keys.concat(key)
+  }
+  return keys
 }
+
+const NO_KEYS: readonly string[] = []
 
 const members = new WeakMap<readonly unknown[], ReadonlySet<unknown>>()
 

@@ -308,7 +308,7 @@ function toPaperVoter(
   const hasOtherId = line.id && voter.id && nameKey(line.id) !== nameKey(voter.id)
   if (isUnconfirmed && hasOtherId && options.voters === undefined) return REASONS.differs
 
-  const others = voter.others.map((line) => line.credentialOf())
+  const others = (voter.others ?? []).map((line) => line.credentialOf())
   return {
     name: line.name,
     credential: voter.credentialOf(),
@@ -342,7 +342,7 @@ function holdersAmong(
   return (credential) => {
     holders ??= new Map(
       people
-        .flatMap((person) => [person, ...person.others])
+        .flatMap((person) => [person, ...(person.others ?? [])])
         .map((line) => [toHex(line.credentialOf()), line]),
     )
     return holders.get(toHex(credential))
@@ -358,7 +358,7 @@ export function joinErrors(faults: readonly string[]): string {
 /** A voter in one or more registers. */
 interface RegisteredVoter extends RegisterEntry {
   /** The same person's lines in the registers that were read after this one. */
-  readonly others: RegisterEntry[]
+  readonly others?: readonly RegisterEntry[]
 }
 
 /**
@@ -370,22 +370,19 @@ async function loadRegisters(
   files: readonly string[],
   { added = [], readRegister = readRegisterFile }: PaperOptions,
 ): Promise<readonly RegisteredVoter[]> {
-  const people: RegisteredVoter[] = added.map((person) => ({ ...person, others: [] }))
-  const known = new Map<string, RegisteredVoter>()
+  const people: RegisteredVoter[] = [...added]
+  const known = new Map<string, number>()
   for (const [i, file] of files.entries()) {
-    const lines: RegisteredVoter[] = (await readRegister(uuid, file)).people.map((person) => ({
-      ...person,
-      others: [],
-    }))
-    for (const person of lines) {
-      const before = known.size === 0 ? undefined : known.get(keyOf(person))
-      if (before === undefined) people.push(person)
-      else before.others.push(person)
+    const from = people.length
+    for (const person of (await readRegister(uuid, file)).people) {
+      const at = known.size === 0 ? undefined : known.get(keyOf(person))
+      if (at === undefined) people.push(person)
+      else people[at] = { ...people[at]!, others: [...(people[at]!.others ?? []), person] }
     }
     if (i === files.length - 1) break
 
-    for (const person of lines)
-      if (hasMark(person) && !known.has(keyOf(person))) known.set(keyOf(person), person)
+    for (const [at, person] of people.entries())
+      if (at >= from && hasMark(person) && !known.has(keyOf(person))) known.set(keyOf(person), at)
   }
   return people
 }

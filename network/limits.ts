@@ -73,6 +73,8 @@ export const MAX_WATCH_MS = 50_000
 export const WATCH_MS: number = MAX_HOLD_MS - 500
 /** Maximum number of subjects of one `watch` request: a meeting, and some corrected copies of its motions. */
 export const MAX_WATCHED_SUBJECTS = 16
+/** Maximum number of credentials in a request of `voters`. The ledger proves as many at once. */
+export const MAX_ASKED_VOTERS = 64
 /** Maximum number of elections that one response to `watch` names. */
 export const MAX_WATCHED_CHANGES = 64
 /** Maximum bytes of the proofs that follow a response to `watch`. Thousands of these are sent at once. */

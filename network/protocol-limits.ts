@@ -122,6 +122,10 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
     responseBytes: MIB / 2,
     idleMs: 20_000,
   }),
+  voters: createAtomicResponseLimits(queries.VOTERS_REQUEST.maxBytes, MIB / 4, {
+    streams: 16,
+    streamsPerPeer: 4,
+  }),
   // These two hold their responses back, so many of them are open at once.
   cast: createAtomicResponseLimits(CAST_REQUEST.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES, {
     chunks: 2,

@@ -27,6 +27,7 @@ export type Protocol =
   | 'governance'
   | 'ballot'
   | 'voter'
+  | 'voters'
   | 'cast'
   | 'watch'
   | 'envelopes'

@@ -41,6 +41,7 @@ export {
 export { readResult as result } from '../queries/result.ts'
 export { readPollResult as pollResult } from '../queries/results.ts'
 export { readTransaction as transaction } from '../queries/transactions.ts'
+export { readVoters as voters } from '../queries/voters.ts'
 export { waitFor } from '../queries/wait.ts'
 export {
   fetchWithExchanges as election,

@@ -36,7 +36,7 @@ export async function readVoter(
 }
 
 /** Returns what a proof about a credential says. Throws if it proves that there is no such election. */
-export function certifiedVoterIn(uuid: string, proved: ProvedBallot): CertifiedVoter {
+export function certifiedVoterIn(uuid: string, proved: Omit<ProvedBallot, 'proof'>): CertifiedVoter {
   const read = requireElection(uuid, proved)
   const { counting, height, time } = read
   const about = { election: uuid, phase: read.election.phase, height, time }

@@ -279,8 +279,8 @@ function createPenalties(warn: ((warning: string) => void) | undefined, now: () 
 
 /** Fetches whole responses. It limits the requests to each peer, and asks older nodes in their own way. */
 function createFetcher(transport: Transport, now: () => number) {
-  /** The peers that did not know a protocol of this release. */
-  const olderPeers = new Set<PeerName>()
+  /** The peers that did not know a protocol. `voters` has its own entries, because it is newer than the others. */
+  const olderPeers = new Set<string>()
   const runInTurn = createSemaphore()
 
   const collect = (peer: PeerName, query: BufferedQuery): Promise<readonly Uint8Array[]> => {
@@ -300,14 +300,15 @@ function createFetcher(transport: Transport, now: () => number) {
     onArrival: () => void,
   ): Promise<Result<T, CodedError>> => {
     const { ofOlderNode, received, signal } = query
-    if (ofOlderNode !== undefined && olderPeers.has(peer)) return ofOlderNode(peer, signal)
+    const older = query.protocol === 'voters' ? `${peer} voters` : peer
+    if (ofOlderNode !== undefined && olderPeers.has(older)) return ofOlderNode(peer, signal)
 
     let chunks: readonly Uint8Array[]
     try {
       chunks = received?.peer === peer ? received.chunks : await collect(peer, query)
     } catch (error) {
       if (ofOlderNode === undefined || !(error instanceof NetworkError)) throw error
-      if (error.why === 'unsupported') olderPeers.add(peer)
+      if (error.why === 'unsupported') olderPeers.add(older)
       // A browser hides the status 404 of another site, so an older node can also look unreachable. A proxy
       // may refuse what it does not know, and a node refuses `voter` if the election is large.
       else if (error.why === 'busy' || !['unreachable', 'refused'].includes(error.code)) throw error

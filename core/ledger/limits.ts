@@ -488,6 +488,10 @@ export const MAX_ELECTION_PROOF_BYTES: number = MAX_RECORD_BYTES + MAX_CEREMONY_
  * small fields, five Merkle branches, and a path of at most 960 hashes.
  */
 export const MAX_SMALL_PROOF_BYTES = 65_536
+/** Maximum number of credentials in one proof. A node needs a few milliseconds for that many. */
+export const MAX_PROVED_VOTERS = 64
+/** Maximum bytes of that proof: the election's outline, and at most 1.5 KiB for each credential. */
+export const MAX_VOTERS_PROOF_BYTES: number = MAX_SMALL_PROOF_BYTES + 1536 * MAX_PROVED_VOTERS
 
 /** Bytes that a block reserves for its header. */
 export const BLOCK_OVERHEAD_BYTES = 256

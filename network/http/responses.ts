@@ -13,7 +13,7 @@ import { encodeLengthPrefix, prefixFramesWithLengths } from './frames.ts'
 export const WEB_PROTOCOLS: readonly Protocol[] = [
   ...(['submit', 'elections', 'election', 'summary', 'growth', 'validators', 'governance'] as const),
   ...(['ballot', 'envelopes', 'transactions', 'archive', 'left-out', 'acts', 'blocks', 'light'] as const),
-  ...(['voter', 'cast', 'watch'] as const),
+  ...(['voter', 'voters', 'cast', 'watch'] as const),
 ]
 
 /** The protocols of which only one chunk is costly, so that their responses need no further turns. */

@@ -99,6 +99,19 @@ export const ENVELOPES_REQUEST: MessageCodec<EnvelopesRequest> = defineMessageCo
 export const encodeEnvelopesRequest: ssz.SszEncode<EnvelopesRequest> = ENVELOPES_REQUEST.encode
 export const decodeEnvelopesRequest: ssz.SszDecode<EnvelopesRequest> = ENVELOPES_REQUEST.decode
 
+/** Request of `voters`: asks about many credentials at once. The response is a certified `VotersProof`. */
+export interface VotersRequest {
+  readonly uuid: string
+  readonly credentials: readonly Uint8Array[]
+}
+
+export const VOTERS_REQUEST: MessageCodec<VotersRequest> = defineMessageCodec(
+  'voters request',
+  ssz.container({ uuid: UUID_TEXT, credentials: ssz.listOf(ssz.BYTES32, limits.MAX_ASKED_VOTERS) }),
+)
+export const encodeVotersRequest: ssz.SszEncode<VotersRequest> = VOTERS_REQUEST.encode
+export const decodeVotersRequest: ssz.SszDecode<VotersRequest> = VOTERS_REQUEST.decode
+
 /**
  * Request of `growth`: asks for proof that the board has only been appended to since it held `ballots`
  * ballots.

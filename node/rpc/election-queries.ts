@@ -12,6 +12,7 @@ import {
   encodeHeader,
   encodeSummaryProof,
   encodeValidatorsProof,
+  encodeVotersProof,
   proveBallot,
   proveBoardGrowth,
   proveElection,
@@ -19,6 +20,7 @@ import {
   proveListing,
   proveSummary,
   proveValidators,
+  proveVoters,
   type State,
 } from '../../core/ledger/index.ts'
 import type { Protocol, Transport, VoterRequest } from '../../network/index.ts'
@@ -28,6 +30,7 @@ import {
   decodeGrowthRequest,
   decodeUuid,
   decodeVoterRequest,
+  decodeVotersRequest,
   encodeCertifiedResponse,
   NetworkError,
 } from '../../network/index.ts'
@@ -57,6 +60,15 @@ export function serveElectionQueries(transport: Pick<Transport, 'handle'>, sourc
     const question = requireWellFormed(decodeBallotRequest(request))
     const snapshot = await chain.loadStateWithElection(question.uuid, host)
     yield encodeWithCertifiedHead(snapshot, encodeBallotProof(proveBallot(snapshot.state(), question)))
+  })
+
+  transport.handle('voters', async function* (from, request, _signal, host = from) {
+    const { uuid, credentials } = requireWellFormed(decodeVotersRequest(request))
+    const snapshot = await chain.loadStateWithElection(uuid, host)
+    yield encodeWithCertifiedHead(
+      snapshot,
+      encodeVotersProof(proveVoters(snapshot.state(), uuid, credentials)),
+    )
   })
 
   transport.handle('growth', async function* (from, request, _signal, host = from) {

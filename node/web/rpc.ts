@@ -59,6 +59,7 @@ const LONG_PROTOCOLS: ReadonlySet<Protocol> = new Set<Protocol>([
 const QUEUE_BY_PROTOCOL: Readonly<Partial<Record<Protocol, QueueName>>> = {
   voter: 'voters',
   ballot: 'boards',
+  voters: 'boards',
   growth: 'boards',
   submit: 'ballots',
   cast: 'ballots',

@@ -9,7 +9,14 @@ import { MAX_BUCKET_IDS, MAX_TRIE_SIBLINGS } from '../trees/id-trie.ts'
 import type { RollEntryProof } from './absence.ts'
 import { OUTLINE } from './outline.ts'
 import type { GovernanceProof, ValidatorsProof } from './proofs.ts'
-import type { BallotProof, BoardGrowthProof, ElectionProof, SummaryProof } from './queries.ts'
+import type {
+  BallotProof,
+  BoardGrowthProof,
+  CredentialProof,
+  ElectionProof,
+  SummaryProof,
+  VotersProof,
+} from './queries.ts'
 
 const createHashListSchema = (limit: number): ssz.SszSchema<readonly Uint8Array[]> =>
   ssz.listOf(ssz.BYTES32, limit)
@@ -25,6 +32,18 @@ const NEIGHBOUR = ssz.optional(
 const OUTLINED: ssz.SszFields<SummaryProof> = {
   outline: ssz.optional(OUTLINE),
   absence: ssz.optional(ssz.container({ ...PATH, branch: createHashListSchema(STATE_DEPTH) })),
+}
+const CREDENTIAL: ssz.SszFields<CredentialProof> = {
+  counting: ssz.optional(
+    ssz.container({
+      entry: ssz.container(ENTRY),
+      place: ssz.UINT32,
+      rollBranch: createHashListSchema(limits.ROLL_DEPTH + 1),
+      ballotId: ssz.BYTES32,
+      countingBranch: createHashListSchema(limits.ROLL_DEPTH + 1),
+    }),
+  ),
+  notOnRoll: ssz.optional(ssz.container({ place: ssz.UINT32, before: NEIGHBOUR, behind: NEIGHBOUR })),
 }
 
 const elections: ssz.SszCodec<ElectionProof> = ssz.codecOf(
@@ -56,18 +75,13 @@ const ballots: ssz.SszCodec<BallotProof> = ssz.codecOf(
       }),
     ),
     notOnBoard: ssz.optional(ssz.container(PATH)),
-    counting: ssz.optional(
-      ssz.container({
-        entry: ssz.container(ENTRY),
-        place: ssz.UINT32,
-        rollBranch: createHashListSchema(limits.ROLL_DEPTH + 1),
-        ballotId: ssz.BYTES32,
-        countingBranch: createHashListSchema(limits.ROLL_DEPTH + 1),
-      }),
-    ),
-    notOnRoll: ssz.optional(ssz.container({ place: ssz.UINT32, before: NEIGHBOUR, behind: NEIGHBOUR })),
+    ...CREDENTIAL,
   }),
   limits.MAX_SMALL_PROOF_BYTES,
+)
+const voters: ssz.SszCodec<VotersProof> = ssz.codecOf(
+  ssz.container({ ...OUTLINED, voters: ssz.listOf(ssz.container(CREDENTIAL), limits.MAX_PROVED_VOTERS) }),
+  limits.MAX_VOTERS_PROOF_BYTES,
 )
 const growths: ssz.SszCodec<BoardGrowthProof> = ssz.codecOf(
   ssz.container({
@@ -102,6 +116,8 @@ export const encodeSummaryProof: ssz.SszEncode<SummaryProof> = summaries.encode
 export const decodeSummaryProof: ssz.SszDecode<SummaryProof> = summaries.decode
 export const encodeBallotProof: ssz.SszEncode<BallotProof> = ballots.encode
 export const decodeBallotProof: ssz.SszDecode<BallotProof> = ballots.decode
+export const encodeVotersProof: ssz.SszEncode<VotersProof> = voters.encode
+export const decodeVotersProof: ssz.SszDecode<VotersProof> = voters.decode
 export const encodeBoardGrowthProof: ssz.SszEncode<BoardGrowthProof> = growths.encode
 export const decodeBoardGrowthProof: ssz.SszDecode<BoardGrowthProof> = growths.decode
 export const encodeValidatorsProof: ssz.SszEncode<ValidatorsProof> = validators.encode

@@ -144,12 +144,16 @@ export interface BallotQuestion {
   readonly credential?: Uint8Array
 }
 
-/** Proves the presence or absence of the ballot and of the credential in a {@link BallotQuestion}. */
-export interface BallotProof extends SummaryProof {
-  readonly onBoard?: BoardProof
-  readonly notOnBoard?: AbsenceProof
+/** Proves a credential's entry on the roll with its ballot that counts, or its absence. */
+export interface CredentialProof {
   readonly counting?: CountingProof
   readonly notOnRoll?: NotOnRollProof
+}
+
+/** Proves the presence or absence of the ballot and of the credential in a {@link BallotQuestion}. */
+export interface BallotProof extends SummaryProof, CredentialProof {
+  readonly onBoard?: BoardProof
+  readonly notOnBoard?: AbsenceProof
 }
 
 /** The verified answer to a {@link BallotQuestion} about an election that exists. */
@@ -173,14 +177,17 @@ export function proveBallot(state: State, { uuid, ballotId, credential }: Ballot
   const election = cache.get(uuid) ?? proveElectionFields(state, uuid, BALLOT_FIELDS)
   cache.set(uuid, election)
   if (election.outline === undefined) return election
-  const counting = credential && proveCounting(state, uuid, credential)
   return present({
     ...election,
     onBoard: ballotId && proveOnBoard(state, uuid, ballotId),
     notOnBoard: ballotId && proveNotOnBoard(state, uuid, ballotId),
-    counting,
-    notOnRoll: counting ? undefined : credential && proveNotOnRoll(state, uuid, credential),
+    ...(credential && proveCredential(state, uuid, credential)),
   })
+}
+
+function proveCredential(state: State, uuid: string, credential: Uint8Array): CredentialProof {
+  const counting = proveCounting(state, uuid, credential)
+  return counting ? { counting } : present({ notOnRoll: proveNotOnRoll(state, uuid, credential) })
 }
 
 export function verifyBallot(
@@ -224,7 +231,7 @@ function verifyBallotOnBoardOrAbsent(
 function verifyCredentialOnRollOrAbsent(
   election: Outline<BallotField>,
   credential: Uint8Array,
-  { counting, notOnRoll }: BallotProof,
+  { counting, notOnRoll }: CredentialProof,
 ): ProofResult<CountingProof | undefined> {
   if (counting !== undefined && !equalBytes(counting.entry.credential, credential))
     return refuse('bad-proof', 'the answer is about another credential')
@@ -235,6 +242,40 @@ function verifyCredentialOnRollOrAbsent(
   if (verified === undefined)
     return refuse('bad-proof', 'neither a credential nor a proof that it is not there')
   return verified.ok ? ok(counting) : verified
+}
+
+// ---- many credentials -------------------------------------------------------------------------------------
+
+/** Has a proof for each credential of a query, in the same order. */
+export interface VotersProof extends SummaryProof {
+  readonly voters: readonly CredentialProof[]
+}
+
+export function proveVoters(state: State, uuid: string, credentials: readonly Uint8Array[]): VotersProof {
+  const election = proveBallot(state, { uuid })
+  const asked = election.outline === undefined ? [] : credentials
+  return { ...election, voters: asked.map((credential) => proveCredential(state, uuid, credential)) }
+}
+
+/** Like {@link verifyBallot} for each credential, but verifies the election's outline only once. */
+export function verifyVoters(
+  stateRoot: Uint8Array,
+  uuid: string,
+  credentials: readonly Uint8Array[],
+  proof: VotersProof,
+): ProofResult<readonly BallotStanding[] | undefined> {
+  const outline = verifyElectionFields(stateRoot, uuid, proof, BALLOT_FIELDS)
+  if (!outline.ok) return outline
+  const election = outline.value
+  if (election === undefined) return ok(undefined)
+
+  const standings: BallotStanding[] = []
+  for (const [i, credential] of credentials.entries()) {
+    const counting = verifyCredentialOnRollOrAbsent(election, credential, proof.voters[i] ?? {})
+    if (!counting.ok) return refuse('bad-proof', `roll: ${counting.error.detail}`)
+    standings.push(present({ election, counting: counting.value }))
+  }
+  return ok(standings)
 }
 
 // ---- a board that grew ------------------------------------------------------------------------------------

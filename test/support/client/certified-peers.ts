@@ -26,6 +26,7 @@ import {
   encodeSummaryProof,
   encodeTransaction,
   encodeValidatorsProof,
+  encodeVotersProof,
   genesisAt,
   isOnBoard,
   leftOutBallots,
@@ -62,6 +63,7 @@ import {
   decodeTransactionBatch,
   decodeUuid,
   decodeVoterRequest,
+  decodeVotersRequest,
   encodeCertifiedBlock,
   encodeCertifiedResponse,
   encodeHeights,
@@ -320,6 +322,12 @@ function serveVoters(
     const answer = ballotResponse(now, request)
     return lies.ballot?.(answer, request) ?? answer
   }
+  transport.handle('voters', async function* (_from, request) {
+    const { uuid, credentials } = unwrap(decodeVotersRequest(request))
+    const now = view()
+    const voters = credentials.map((credential) => ballot(now, { uuid, credential }))
+    yield sent({ ...voters[0]!, voters }, encodeVotersProof)
+  })
   transport.handle('voter', async function* (_from, request) {
     const { uuid, credential, wantsOffices } = unwrap(decodeVoterRequest(request))
     const now = view()

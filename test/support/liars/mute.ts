@@ -7,6 +7,7 @@ export const QUERY_PROTOCOLS = [
   'summary',
   'ballot',
   'voter',
+  'voters',
   'cast',
   'growth',
   'validators',

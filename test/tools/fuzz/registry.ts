@@ -90,6 +90,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'client/queries/transactions.ts readTransaction': 'decodeTransaction',
   'client/queries/certified-reads.ts readBallot': 'decodeBallotProof, verifyBallot',
   'client/queries/ballots.ts readVoter': 'readBallot',
+  'client/queries/voters.ts readVoters': 'decodeVotersProof, verifyBallot',
   'client/queries/ballots.ts readStatus': 'readBallot, readElection',
   'client/queries/ballots.ts readBallotPosition': 'readBallot',
   'client/queries/ballots.ts readBallotStatus': 'readTransaction, readBallot',

@@ -6,6 +6,7 @@ import { newCeremony } from '../../../core/ledger/dkg/ceremony.ts'
 import {
   electionCeremony,
   governance as governanceOf,
+  MAX_PROVED_VOTERS,
   recount,
   type State,
   stateRoot,
@@ -72,6 +73,31 @@ describe('a query of a client', () => {
     assert.ok(!wrong.ok && wrong.error.code === 'unknown-credential')
   })
 
+  it('about many voters is answered as for each of them, also by an older node', async () => {
+    const credentials = aRoll(MAX_PROVED_VOTERS).map(({ credential }) => credential)
+    for (const isOlder of [false, true]) {
+      const client = await aClient(chain, viewOf(chain), { isOlder })
+      const each = await Promise.all(credentials.map((credential) => client.voter(uuid, credential)))
+      assert.deepEqual(await client.voters(uuid, credentials), each)
+    }
+  })
+
+  it('about many voters fails if the peers hide the ballot of one, or leave one out', async () => {
+    const [voted, , idle] = aRoll(3).map(({ credential }) => credential)
+    const hiding: PeerLies['ballot'] = (answer) => ({
+      ...answer,
+      counting: { ...answer.counting!, ballotId: new Uint8Array(32) },
+    })
+    const skipping: PeerLies['ballot'] = ({ counting, ...rest }) =>
+      counting?.ballotId.some(Boolean) ? rest : { ...rest, counting: counting! }
+    for (const ballot of [hiding, skipping])
+      for (const isOlder of [false, true]) {
+        const client = await aClient(chain, viewOf(chain), { ballot, isOlder })
+        const answer = await asResult(client.voters(uuid, [idle!, voted!]))
+        assert.equal(!answer.ok && answer.error.code, 'untrusted-answer')
+      }
+  })
+
   it('about a voter who voted on paper says so, and no ballot counts', async () => {
     const open = aChain(aGenesis({ validators: 4 }))
     const id = anOpenElection(open)
@@ -113,6 +139,7 @@ describe('a query of a client', () => {
         await asResult(client.election(id)),
         await asResult(client.turnout(id)),
         await asResult(client.voter(id, aRoll(1)[0]!.credential)),
+        await asResult(client.voters(id, [aRoll(1)[0]!.credential])),
         await asResult(client.ballot(id, 'A'.repeat(43))),
         await asResult(client.result(id)),
         await asResult(client.extends({ ...earlier, uuid: id })),

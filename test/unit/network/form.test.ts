@@ -44,6 +44,7 @@ describe('a form', () => {
       envelopes: network.decodeEnvelopesRequest,
       light: network.decodeLightRequest,
       voter: network.decodeVoterRequest,
+      voters: network.decodeVotersRequest,
       cast: network.decodeCastRequest,
       watch: network.decodeWatchRequest,
     }

@@ -2,7 +2,11 @@
 import assert from 'node:assert/strict'
 import * as consensus from '../../../consensus/index.ts'
 import * as ledger from '../../../core/ledger/index.ts'
-import { MAX_ELECTION_PROOF_BYTES, MAX_SMALL_PROOF_BYTES } from '../../../core/ledger/limits.ts'
+import {
+  MAX_ELECTION_PROOF_BYTES,
+  MAX_PROVED_VOTERS,
+  MAX_SMALL_PROOF_BYTES,
+} from '../../../core/ledger/limits.ts'
 import * as network from '../../../network/index.ts'
 
 describe('the limits of the network', () => {
@@ -10,6 +14,7 @@ describe('the limits of the network', () => {
     assert.ok(network.MAX_RECORD_BYTES >= ledger.MAX_RECORD_BYTES)
     assert.ok(network.MAX_PROOF_BYTES >= MAX_ELECTION_PROOF_BYTES)
     assert.ok(network.MAX_SMALL_PROOF_BYTES >= MAX_SMALL_PROOF_BYTES)
+    assert.equal(network.MAX_ASKED_VOTERS, MAX_PROVED_VOTERS)
     assert.ok(network.MAX_TRANSACTION_BYTES >= ledger.MAX_TRANSACTION_BYTES)
     assert.ok(network.MAX_BLOCK_BYTES >= ledger.MAX_BLOCK_BYTES)
     const header = ledger.encodeHeader({

@@ -10,14 +10,12 @@ import {
   type ElectionRecord,
   firstCredential,
   listTicketsStruckByTransaction,
+  MAX_PROVED_VOTERS,
   type MadeUnstrike,
 } from '../../../../core/ledger/index.ts'
 import { type Reporter, throttleProgress } from '../../diagnostics/reporter.ts'
 import { interrupted, OfficeError } from '../../error.ts'
 import type { PaperVoter } from './paper-voters.ts'
-
-/** Maximum number of voters that are looked up at once, so that a single node is not overloaded. */
-const AT_ONCE = 8
 
 export interface StruckKeys {
   readonly credentials: ReadonlySet<string>
@@ -97,11 +95,13 @@ export async function lookUpVoters(
 ): Promise<readonly CertifiedVoter[]> {
   const standings: CertifiedVoter[] = []
   const reportProgress = reporter && throttleProgress(reporter)
-  for (let from = 0; from < credentials.length; from += AT_ONCE) {
+  for (let from = 0; from < credentials.length; from += MAX_PROVED_VOTERS) {
     if (reporter?.signal().aborted) interrupted(reporter.signal().reason)
     reportProgress?.(() => `${from} of ${credentials.length} voters looked up`)
-    const batch = credentials.slice(from, from + AT_ONCE).map((key) => currentCredential(record, key) ?? key)
-    standings.push(...(await Promise.all(batch.map((key) => client.voter(record.draft.uuid, key)))))
+    const batch = credentials
+      .slice(from, from + MAX_PROVED_VOTERS)
+      .map((key) => currentCredential(record, key) ?? key)
+    standings.push(...(await client.voters(record.draft.uuid, batch)))
   }
   return standings
 }

@@ -394,6 +394,15 @@ function answerDecoders(): readonly FuzzTarget[] {
     ),
     ofBytes(
       {
+        name: 'proof about many voters',
+        covers: 'core/ledger/proofs/queries-ssz.ts decodeVotersProof',
+        samples: [ledger.encodeVotersProof(ledger.proveVoters(state, uuid, [credential, nobody]))],
+      },
+      ledger.decodeVotersProof,
+      ledger.encodeVotersProof,
+    ),
+    ofBytes(
+      {
         name: 'proof of the growth of a board',
         covers: 'core/ledger/proofs/queries-ssz.ts decodeBoardGrowthProof',
         samples: uuids.map((of) => ledger.encodeBoardGrowthProof(ledger.proveBoardGrowth(state, of, 0))),

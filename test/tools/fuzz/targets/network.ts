@@ -279,6 +279,15 @@ export function responses(): readonly FuzzTarget[] {
     ),
     ofBytes(
       {
+        name: 'question about many voters',
+        covers: 'network/messages/queries.ts decodeVotersRequest',
+        samples: [network.encodeVotersRequest({ uuid, credentials: [nobody, nobody] })],
+      },
+      network.decodeVotersRequest,
+      network.encodeVotersRequest,
+    ),
+    ofBytes(
+      {
         name: 'request to cast a ballot',
         covers: 'network/messages/voting.ts decodeCastRequest',
         samples: [{}, { accelerator: hash(2) }].map((beside) =>

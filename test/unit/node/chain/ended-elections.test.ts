@@ -97,6 +97,7 @@ function requestsAbout(cast: ReturnType<typeof castOf>): readonly [network.Proto
   return [
     ['ballot', network.encodeBallotRequest(cast)],
     ['voter', network.encodeVoterRequest({ ...cast, wantsOffices: false })],
+    ['voters', network.encodeVotersRequest({ uuid: cast.uuid, credentials: [cast.credential] })],
     ['growth', network.encodeGrowthRequest({ uuid: cast.uuid, ballots: 1 })],
     ['archive', network.encodeUuid(cast.uuid)],
   ]

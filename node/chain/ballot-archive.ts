@@ -10,7 +10,14 @@ import { assert, equalBytes, LruMap, toHex } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import { type AnyBallot, anyBallotJson, ballotId } from '../../core/election/index.ts'
 import type { Block, Transaction } from '../../core/ledger/index.ts'
-import { decodeBlock, decodeTransaction, encodeTransaction, transactionId } from '../../core/ledger/index.ts'
+import {
+  decodeBlock,
+  decodeTransaction,
+  encodeTransaction,
+  MAX_BLOCK_BYTES,
+  sliceTransaction,
+  transactionId,
+} from '../../core/ledger/index.ts'
 import { type ChainStore, StorageError } from '../../storage/index.ts'
 import { NodeError } from '../system/error.ts'
 import { MAX_CACHED_BLOCKS } from './limits.ts'
@@ -42,11 +49,7 @@ const MAX_SKIPPED_BALLOTS = 4
 interface FoundTransaction {
   readonly encoded: Uint8Array
   readonly transaction: Transaction
-  readonly block: Block
-  readonly index: number
 }
-
-type BlockPosition = Pick<FoundTransaction, 'block' | 'index'>
 
 /** `checkedStore` reads the blocks of `store`, and rejects if one is damaged. */
 export function createBallotArchive(
@@ -103,18 +106,38 @@ export function createBallotArchive(
       throw new NodeError('storage-damaged', `piece ${toHex(id)} of a count is not in the database`)
     },
     createTextReader: () => {
-      let lastPosition: BlockPosition | undefined
-      return async (id) => {
-        const next = lastPosition && findBallotInNextTransactions(lastPosition, id)
-        if (next !== undefined) {
-          lastPosition = next
-          return next.text
-        }
+      // All blocks share one buffer. A block of its own would outlive V8's young generation, and then wait
+      // for a full collection.
+      const buffer = new Uint8Array(MAX_BLOCK_BYTES)
+      let block = buffer.subarray(0, 0)
+      let [blockHeight, nextIndex] = [0, 0]
 
-        const { ballot, block, index } = await findBallot(id)
-        lastPosition = { block, index }
-        return anyBallotJson(ballot)
+      const findText = (id: Uint8Array, from: number): string | undefined => {
+        for (let index = from; index <= from + MAX_SKIPPED_BALLOTS; index++) {
+          const decoded = decodeTransaction(sliceTransaction(block, index))
+          if (!decoded.ok || decoded.value.kind !== 'ballot') return undefined
+          const text = anyBallotJson(decoded.value.ballot)
+          nextIndex = index + 1
+          if (equalBytes(sha256(text), id)) return text
+        }
+        return undefined
       }
+      const loadText = async (id: Uint8Array): Promise<string> => {
+        for (const { height, index } of await store.findTransactionLocations(id)) {
+          // `findBallot` reports a block that cannot be read.
+          const stored =
+            height === blockHeight ? undefined : await store.loadBlock(height).catch(() => undefined)
+          if (stored !== undefined && stored.block.length <= buffer.length) {
+            block = buffer.subarray(0, stored.block.length)
+            block.set(stored.block)
+            blockHeight = height
+          }
+          const text = findText(id, index)
+          if (text !== undefined) return text
+        }
+        return anyBallotJson((await findBallot(id)).ballot)
+      }
+      return async (id) => findText(id, nextIndex) ?? loadText(id)
     },
   }
 }
@@ -126,28 +149,13 @@ function findTransactionIfIdMatches(
   id: Uint8Array,
 ): FoundTransaction | undefined {
   const encoded = block?.transactions[index]
-  if (block === undefined || encoded === undefined) return undefined
+  if (encoded === undefined) return undefined
 
   const decoded = decodeTransaction(encoded)
   if (!decoded.ok) return undefined
-  if (equalBytes(transactionId(decoded.value), id))
-    return { encoded, transaction: decoded.value, block, index }
+  if (equalBytes(transactionId(decoded.value), id)) return { encoded, transaction: decoded.value }
 
   if (decoded.value.kind !== 'ballot' || !equalBytes(ballotId(decoded.value.ballot), id)) return undefined
   const transaction = { kind: 'ballot', ballot: decoded.value.ballot } as const
-  return { encoded: encodeTransaction(transaction), transaction, block, index }
-}
-
-/** Returns the JSON and position of the ballot with this id, if it closely follows `index` in the block. */
-function findBallotInNextTransactions(
-  { block, index }: BlockPosition,
-  id: Uint8Array,
-): (BlockPosition & { readonly text: string }) | undefined {
-  for (let next = index + 1; next <= index + 1 + MAX_SKIPPED_BALLOTS; next++) {
-    const decoded = decodeTransaction(block.transactions[next] ?? new Uint8Array())
-    if (!decoded.ok || decoded.value.kind !== 'ballot') return undefined
-    const text = anyBallotJson(decoded.value.ballot)
-    if (equalBytes(sha256(text), id)) return { block, index: next, text }
-  }
-  return undefined
+  return { encoded: encodeTransaction(transaction), transaction }
 }

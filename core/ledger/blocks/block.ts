@@ -86,6 +86,15 @@ export function decodeHeaderOf(block: Uint8Array): Result<BlockHeader, CodedErro
   return decodeHeader(block.subarray(0, isVersionedBlock(block) ? VERSIONED_HEADER_BYTES : HEADER_BYTES))
 }
 
+/** Returns a view of one transaction of an encoded block; empty past the end. Does not check the block's form. */
+export function sliceTransaction(block: Uint8Array, index: number): Uint8Array {
+  const list = block.subarray((isVersionedBlock(block) ? VERSIONED_HEADER_BYTES : HEADER_BYTES) + 4)
+  const offsetAt = (at: number): number =>
+    list.subarray(at, at + 4).reduceRight((sum, byte) => 256 * sum + byte, 0)
+  const startOf = (i: number): number => (4 * i < offsetAt(0) ? offsetAt(4 * i) : list.length)
+  return list.subarray(startOf(index), startOf(index + 1))
+}
+
 export function checkHeader(state: State, header: BlockHeader): Result<void, BlockRejection> {
   const { head, networkId } = state
   if (!equalBytes(header.networkId, networkId)) return refuse('wrong-network', 'of another network')

@@ -38,6 +38,13 @@ for (const button of document.querySelectorAll<HTMLElement>('[data-prints]')) {
   button.addEventListener('click', () => print())
 }
 
+// A link to another tab can also press a button of this page, which the clerk then does not need.
+for (const link of document.querySelectorAll<HTMLElement>('[data-presses]')) {
+  const button = document.getElementById(link.dataset.presses ?? '')!
+  button.hidden = true
+  link.addEventListener('click', () => button.click())
+}
+
 // Focus the field that a button has added or moved.
 const target = document.getElementById(location.hash.slice(1))
 for (const fold of document.querySelectorAll('details')) fold.open ||= fold.contains(target)

@@ -28,7 +28,7 @@ import { choose, opened, resume } from './town/clicks.ts'
  * Maximum effort: the clicks and visible words of the first registrar, and the signatures of the second. The words
  * have a margin, because the review warns of dates on a weekend.
  */
-const MAX_EFFORT = { clicks: 46, words: 3350, signatures: 4 }
+const MAX_EFFORT = { clicks: 41, words: 3240, signatures: 4 }
 
 const GIVEN = ['Ada', 'Ben', 'Cy', 'Dev', 'Eva', 'Finn', 'Gita', 'Hugo', 'Iris', 'Jonas']
 const MEMBERS = ['Ashgrove', 'Birch', 'Cole', 'Dunn'].flatMap((family) =>
@@ -95,7 +95,6 @@ async function publish({ pat }: TownScene, list: string): Promise<string> {
   await importList(pat, list, MEMBERS.length)
 
   await pat.type(/^Question$/, 'Who shall sit on the board?')
-  await pat.unfold('Paste many answers')
   await pat.type('One answer on each line', BOARD.join('\n'))
   await pat.type('How many seats', '3')
   for (const [i, motion] of MOTIONS.entries()) {
@@ -113,7 +112,7 @@ async function publish({ pat }: TownScene, list: string): Promise<string> {
 }
 
 async function replaceCode({ pat, sam }: TownScene): Promise<void> {
-  await resume(pat, /^Voters$/)
+  await reloadUntil(pat, 'Name, number or address')
   await pat.type('Name, number or address', MEMBERS[0]!)
   await pat.click('Find')
   await pat.click('Continue')
@@ -144,8 +143,7 @@ async function countPaper({ pat, sam }: TownScene): Promise<void> {
   await typeTotals(sam)
   await sam.sign('Strike off, sign the totals and release the count')
 
-  await resume(pat, 'Release the count')
-  await pat.page.getByRole('heading', { level: 1, name: 'Release the count' }).waitFor()
+  await reloadUntil(pat, 'Compare these figures with your lists')
   await pat.sign('Release the count')
 }
 
@@ -158,7 +156,6 @@ async function typeTotals(clerk: BrowserClerk): Promise<void> {
 }
 
 async function declare({ pat, sam }: TownScene): Promise<void> {
-  await pat.click('Check and announce the provisional result')
   await pat.sees(/result of these ballots is right/)
   for (const clerk of [pat, sam]) {
     await (clerk === pat ? pat.click('Declare the result') : resume(sam, 'Declare the result'))
@@ -168,7 +165,6 @@ async function declare({ pat, sam }: TownScene): Promise<void> {
 
   await reloadUntil(pat, 'Open the declaration')
   await (await opened(pat, 'Open the declaration')).close()
-  await pat.click('I have printed it')
   const report = await (await opened(pat, 'Open the report')).locator('body').innerText()
   assert.match(report, /Ida Frost, Leo Marsh, Una Pike Elected/)
   assert.match(report, /21 of 40.*accounts.*is carried.*Yes\s+21\b.*rule 12.*is carried.*Yes\s+14\b/s)

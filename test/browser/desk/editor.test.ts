@@ -61,7 +61,6 @@ describe("the desk's editor", () => {
         await leave(page, () => page.getByRole('link', { name: 'Ballot', exact: true }).click())
         await page.getByText('More options').click()
         await choose(page, 'document-1-file', aFile('Notice.pdf', aDocument()))
-        await page.getByText('Paste many answers').click()
         await page
           .locator('#paste-1')
           .fill(NAMES.map((name) => `${name}\t${name} wants a **bridge**.`).join('\n'))

@@ -29,12 +29,13 @@ export interface AmendedForm {
   readonly errors: FieldErrors
 }
 
-/** Draws the box for the answers of a question (`1`) or a party list (`1-2`). A refused text stays in it. */
+/** Draws the folded box for the answers of a question (`1`) or a party list (`1-2`). A refused text stays in it. */
 export function drawPasteFields(
   { editor: { paste: t } }: Texts,
   number: string,
   meanings: readonly SecondColumn[],
   { form, errors }: Partial<AmendedForm>,
+  isOpen = false,
 ): Html {
   const name = `paste-${number}`
   const column = `second-${number}`
@@ -45,7 +46,7 @@ export function drawPasteFields(
     selectField({ name: column, label: t.second, chosen: form?.text(column) ?? '', options }),
     submitRow(t.add, name, 'secondary'),
   ]
-  return details(t.title, content, value !== '')
+  return details(t.title, content, isOpen || value !== '')
 }
 
 /** Moves the pasted answers into the fields after each question's last answer. */

@@ -144,6 +144,7 @@ function drawAnswers(
   const hasLists = 'lists' in draft.questions[i]!
   const answers = answersOf(draft.questions[i]!)
   const add = hasLists ? texts.editor.parties.addList : texts.draft.addAnswer
+  const isEmpty = answers.every((answer) => answer === '')
 
   return [
     answers.map((answer, k) =>
@@ -161,7 +162,13 @@ function drawAnswers(
     ),
     hasLists
       ? hidden(`parties-${number}`, 'yes')
-      : drawPasteFields(texts, `${number}`, hasRules ? ['answer', 'statement', 'cost'] : ['answer'], view),
+      : drawPasteFields(
+          texts,
+          `${number}`,
+          hasRules ? ['answer', 'statement', 'cost'] : ['answer'],
+          view,
+          isEmpty,
+        ),
   ]
 }
 

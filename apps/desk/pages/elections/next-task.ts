@@ -6,7 +6,7 @@ import { loadVote } from '../../model/vote.ts'
 import { stack } from '../frame/components.ts'
 import { PLAN_FIELD } from '../frame/signing.ts'
 import { inZone } from '../frame/subject.ts'
-import type { DeskPage, DeskPageRequest } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, linkTo } from '../page.ts'
 import { dueHtml, isFollowUp } from './due.ts'
 import { addressOf } from './task-parts.ts'
 
@@ -16,15 +16,24 @@ const OWN_WORK = /<label class="field"|<button type="submit"(?![^>]* class=)|cla
 /** A plan to sign, or a task that the page has placed itself. */
 const OWN_TASK = new RegExp(`name="${PLAN_FIELD}"|id="due"`)
 
-/** Adds the next task to a page, unless the clerk does that task there, or the page asks for a signature. */
+/**
+ * Adds the next task to a page, unless the clerk does that task there, or the page asks for a signature. With the
+ * parameter `onward`, the clerk only waits there for the release, and gets its preview as soon as it is due.
+ */
 export function withNextTask(page: DeskPage): DeskPage {
   const show: DeskPage['show'] = async (request) => {
     const screen = await page.show(request)
     if (!('body' in screen) || screen.isWaiting) return screen
 
+    // A page shows the warnings of its work only at its plain address.
+    const { onward, election = '' } = request.query
+    const plain = linkTo(page.path, election)
+    if (onward && request.work.at(plain)?.warnings.length) return { goTo: plain }
+
     const body = stack(screen.body)
     const next = !OWN_TASK.test(body.text) && (await nextTaskOn(request, page.path))
     if (!next) return screen
+    if (onward && next.task.id === 'release') return { goTo: addressOf(next.task.election, next.task)! }
     return { ...screen, body: OWN_WORK.test(body.text) ? [body, next.due] : [next.due, body] }
   }
   return { ...page, show }

@@ -46,11 +46,14 @@ import {
   withDetail,
 } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
+import { button, electionForm } from '../frame/fields.ts'
 import { about } from '../frame/subject.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
 import { isPastMeeting, meetingDetour } from '../meeting/entries.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
+import { drawSearchField } from '../polling/search.ts'
 import { drawOutdatedList } from '../voters/outdated-list.ts'
+import { takesCalls } from '../voters/person.ts'
 import { dueHtml, taskName } from './due.ts'
 import { unknownElection } from './election-page.ts'
 import { papersHtml } from './papers.ts'
@@ -170,21 +173,27 @@ function isResult({ id, state }: VoteTask): boolean {
   return (id === 'result' || id === 'provisional') && (state === 'todo' || state === 'done')
 }
 
-/** Draws the buttons for the voters, the changes and the result. */
+/** Draws the buttons for the voters, the changes and the result. While voters can call, it also draws their search. */
 function drawWays(
   { texts, now }: DeskPageRequest,
-  { uuid, slowest, snapshot }: CurrentElection,
+  election: CurrentElection,
   tasks: readonly VoteTask[],
-): Html {
+): PageContent {
+  const { uuid, slowest, snapshot } = election
   const record = slowest?.record
   const wayTo = (path: string, text: string): Html => linkButton(linkTo(path, uuid), text, 'secondary')
   const hasVoters = snapshot.files.voters !== undefined || record?.roll !== undefined
   const canChange = record !== undefined && (isChangeable(record, now) || madeChanges(record).length > 0)
-  return actions(
+  const search = block({ class: 'sides search' }, [
+    block({}, drawSearchField({ name: 'search', label: texts.table.search }, {})),
+    button(texts.voting.find, undefined, 'secondary'),
+  ])
+  const ways = actions(
     hasVoters && wayTo('all-voters', texts.table.open),
     canChange && wayTo('changes', texts.plans.title),
     tasks.some(isResult) && wayTo('result', texts.afterwards.result.title),
   )
+  return [isRegistrar(snapshot) && takesCalls(election) && electionForm('all-voters', uuid, search), ways]
 }
 
 /** Draws the due tasks. During a correction the desks take turns, so the page then follows the network. */

@@ -1,4 +1,5 @@
 /** The page from which the clerk prints the declaration, and the file itself. */
+
 import { fetchDeclarationPage as declarationFile } from '../../../office/output/report/declaration.ts'
 import { declaredAt, folderIdsOf } from '../../model/ending.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -7,9 +8,10 @@ import { jointRecords } from '../../model/tasks/task.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
-import { actions, lead, linkButton, NEW_TAB, paragraph } from '../frame/components.ts'
+import { lead, linkButton, NEW_TAB, paragraph } from '../frame/components.ts'
 import { printable } from '../frame/downloads.ts'
-import { button, electionForm } from '../frame/fields.ts'
+import { electionForm } from '../frame/fields.ts'
+import { submitRow } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { beginRecount } from '../results/result.ts'
 
@@ -39,8 +41,8 @@ function show({ texts }: DeskPageRequest, { uuid, snapshot }: DeskElection): Pag
     title,
     body: [
       lead(t.isDeclared),
-      paragraph(linkButton(file, t.print.open, 'primary', NEW_TAB)),
-      electionForm('declaration', uuid, actions(button(t.print.done, undefined, 'secondary'))),
+      paragraph(linkButton(file, t.print.open, 'primary', { ...NEW_TAB, 'data-presses': 'printed' })),
+      electionForm('declaration', uuid, submitRow(t.print.done, undefined, 'secondary', { id: 'printed' })),
     ],
   }
 }

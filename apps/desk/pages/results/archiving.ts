@@ -11,12 +11,14 @@ import {
   isBeforeCount,
 } from '../../../../core/ledger/index.ts'
 import type { Html } from '../../../office/format/html.ts'
+import { declaredAt } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { ownRecord, recordsOf } from '../../model/members.ts'
 import { findFoldersToClear, findGroupsLeft } from '../../model/safekeeping/deletion.ts'
 import { letters } from '../../model/tasks/before.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { hasDigits, withoutReturnKey } from '../../model/tasks/return-codes.ts'
+import { jointRecords } from '../../model/tasks/task.ts'
 import {
   afterwardsFile,
   type ClosingSteps,
@@ -35,6 +37,7 @@ import {
   heading,
   link,
   list,
+  NEW_TAB,
   type PageContent,
   paragraph,
   stack,
@@ -53,7 +56,7 @@ import {
 } from '../page.ts'
 
 import { partiesHtml } from './parties.ts'
-import { drawRecount } from './result.ts'
+import { beginRecount, drawRecount } from './result.ts'
 
 export const archivingPage: DeskPage = electionPage({
   path: 'put-away',
@@ -135,6 +138,8 @@ async function drawArchiving(
     body: [
       recordsOf(election).some(({ result }) => result) && [
         paragraph(link(`${linkTo('result', election.uuid)}#notice`, texts.afterwards.result.announce)),
+        declaredAt(jointRecords(election.snapshot)) > 0 &&
+          paragraph(link(linkTo('declaration-file', election.uuid), texts.ending.print.open, NEW_TAB)),
         heading(t.keep),
         await drawKeeping(request, election, after),
       ],
@@ -285,6 +290,11 @@ async function destroy(
 
   for (const folder of await findFoldersToClear(request, election))
     await destroyFileGroup(folder, id, request.now)
+  // The next step is the recount, which signs and deletes nothing, so it needs no click of its own.
+  if (id === 'codes' && findTask(election.snapshot, 'provisional')?.state === 'todo') {
+    await beginRecount(request, election, 'result')
+    return { goTo: linkTo('result', election.uuid) }
+  }
   const isArchiving = id !== 'codes' || findTask(election.snapshot, 'put-away')?.obstacle === undefined
   return { goTo: linkTo(isArchiving ? 'put-away' : 'election', election.uuid) }
 }

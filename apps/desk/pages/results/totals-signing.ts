@@ -106,7 +106,8 @@ export async function answerSigning(
     sign: (approved, session) => signPaperActs(request, election, approved, session),
     next: linkTo(next, fields),
   }
-  return signingPage(request, page, form)
+  const response = await signingPage(request, page, form)
+  return 'goTo' in response && next === 'paper' ? { goTo: linkTo(next, fields, { onward: 'yes' }) } : response
 }
 
 /** Plans the totals of these papers, and the acts that join them. Undefined if strikes must be signed first. */

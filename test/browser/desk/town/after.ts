@@ -40,7 +40,6 @@ export async function deleteCodes({ pat }: TownScene): Promise<void> {
 
 /** Pat recounts and records both lots. Both registrars declare. */
 export async function declare({ pat, sam }: TownScene): Promise<void> {
-  await pat.click('Check and announce the provisional result')
   await pat.sees(/result of these ballots is right/)
   await pat.click('Record the lot')
   const places = pat.page.getByLabel('Place 1 by lot')
@@ -62,7 +61,6 @@ export async function print({ pat, town, screens }: TownScene): Promise<void> {
   assert.equal((await verifyDeclaration(file, town.trust)).difference, undefined)
   assert.match(await sheet.locator('body').innerText(), /Pat Lane.*Sam Reed/s)
   screens.faults.push(...(await axeViolations(sheet)))
-  await pat.click('I have printed it')
   for (const tab of [sheet, await opened(pat, 'Open the report')]) {
     await screens.onPaper(tab)
     const text = await tab.locator('body').innerText()

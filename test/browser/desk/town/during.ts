@@ -6,7 +6,7 @@ import { idText } from '../../../../apps/office/format/text.ts'
 import { letterLink, splitReceipts } from '../../../../client/index.ts'
 import { MAX_WAIT_MS } from '../../../support/basics/max-wait.ts'
 import { atTasks, type BrowserClerk, PASSPHRASE } from '../../../support/browser/clerk.ts'
-import { saveHandover, strikeFromFile, strikeTicked } from '../../../tools/rehearse/steps.ts'
+import { reloadUntil, saveHandover, strikeFromFile, strikeTicked } from '../../../tools/rehearse/steps.ts'
 import { leaveAt, press, scan, type TownScene } from '../scene.ts'
 import { TELEPHONE } from '../screens.ts'
 import { resume } from './clicks.ts'
@@ -59,7 +59,7 @@ export async function voteByClient(
 /** Gives the first voter a spare letter. */
 export async function replaceCode({ pat, sam }: TownScene): Promise<void> {
   await pat.click('All tasks')
-  await resume(pat, /^Voters$/)
+  await reloadUntil(pat, 'Name, number or address')
   await pat.type('Name, number or address', VOTERS[0]!)
   await pat.click('Find')
   await pat.click('Continue')

@@ -1,4 +1,4 @@
-/** Draws the HTML pages that have no navigation and none of the desk's assets. */
+/** Draws whole HTML documents, without the desk's navigation and assets. */
 import type { Texts } from '../locales/compiled/desk.ts'
 import { type Html, html } from '../office/format/html.ts'
 import { languageOf } from './languages.ts'

@@ -32,7 +32,7 @@ export async function votersTexts(
 
 /** Returns a text that the clerk copies for the public. In a practice, its first line says so. */
 export function publicText({ network }: DeskPageRequest, { practice }: Texts, text: string): string {
-  return network?.trust.genesis.practice ? `${practice.notice}\n\n${text}` : text
+  return network?.isPractice ? `${practice.notice}\n\n${text}` : text
 }
 
 /** Returns the attributes `lang` and `dir` for the language of the given texts. */

@@ -31,6 +31,7 @@ import { linkButton, paragraph } from './pages/frame/components.ts'
 import { drawDocument, type PageLayout } from './pages/frame/document.ts'
 import { errorHtml, errorText } from './pages/frame/errors.ts'
 import { showUnlocked, submitUnlocked } from './pages/frame/locked.ts'
+import { goToPage, messageScreen } from './pages/frame/patterns.ts'
 import { PLAN_FIELD } from './pages/frame/signing.ts'
 import { workNotice } from './pages/frame/working.ts'
 import { MOVED_PAGES, PAGES } from './pages/index.ts'
@@ -41,7 +42,7 @@ import {
   type DeskPageRequest,
   type DeskScreen,
   type DownloadResponse,
-  linkTo,
+  hasErrors,
   type PageResponse,
 } from './pages/page.ts'
 import { PRACTICE_PAGES, practiceTexts } from './pages/practice/pages.ts'
@@ -402,8 +403,7 @@ function isAvailable(page: DeskPage, { network }: DeskPageRequest): boolean {
 async function showPage({ request, page, path, url }: Visit, answers: FormAnswers): Promise<PageResponse> {
   const { texts, query, now } = request
   if (MOVED_PAGES.has(path)) return { goTo: `${MOVED_PAGES.get(path)}${url.slice(path.length)}` }
-  if (page === undefined)
-    return { title: texts.noPage, body: paragraph(linkButton('elections', texts.elections.title)) }
+  if (page === undefined) return messageScreen(texts.noPage, linkButton('elections', texts.elections.title))
   if (!isAvailable(page, request)) return { goTo: 'network' }
   if (query.answer === undefined) return showUnlocked(request, url, page.show)
 
@@ -412,7 +412,7 @@ async function showPage({ request, page, path, url }: Visit, answers: FormAnswer
   if (answer !== undefined && page.onlyReads)
     return showUnlocked(request, url, (opened) => page.submit!(opened, answer.form))
   const { answer: _, ...rest } = query
-  return { goTo: linkTo(page.path, rest as Record<string, string>) }
+  return goToPage(page.path, rest as Record<string, string>)
 }
 
 /** Handles a form. Answers with a file or a redirection, and never with a screen (`answers.ts`). */
@@ -483,7 +483,7 @@ async function loadClerkTexts({ settings }: DeskFolder, http?: FastifyRequest): 
  */
 function statusOf({ errors = {}, isWaiting = false }: DeskScreen): number {
   if (isWaiting) return 202
-  return Object.keys(errors).length > 0 ? 422 : 200
+  return hasErrors(errors) ? 422 : 200
 }
 
 /** Returns the page for an unexpected error. */
@@ -504,7 +504,7 @@ async function loadLayout(
     path,
     place: here,
     now,
-    isPractice: network?.trust.genesis.practice === true,
+    isPractice: network?.isPractice === true,
     unlockedUntil: keyring.until,
     isRegisterOpen: keyring.fileKey('register') !== undefined,
     silentSince: network?.silentSince,

@@ -34,7 +34,7 @@ export class BackgroundWork {
    * Then waits briefly for the work to finish.
    */
   async begin(pageUrl: string, run: (reporter: Reporter) => Promise<unknown>, plan?: string): Promise<void> {
-    if (this.at(pageUrl)?.state === 'running') return
+    if (this.isRunningAt(pageUrl)) return
 
     const warnings: Warning[] = []
     const set = (standing: Omit<WorkState, 'since' | 'warnings'>): void => {
@@ -61,6 +61,10 @@ export class BackgroundWork {
    */
   at(pageUrl: string): WorkState | undefined {
     return this.#standings.get(pageUrl)
+  }
+
+  isRunningAt(pageUrl: string): boolean {
+    return this.at(pageUrl)?.state === 'running'
   }
 
   get isRunning(): boolean {

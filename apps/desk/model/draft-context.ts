@@ -62,7 +62,7 @@ export async function planContext(desk: Desk, file: unknown, directory: string):
     offices: await network.knownOffices(),
     files: await loadDraftFiles(file, directory),
     findRecord: async (uuid) => {
-      const record = (await network.election(uuid)).value?.record
+      const record = await network.record(uuid)
       // A correction is checked in full before its original is cancelled.
       return record && uuid === fieldsIn(file).corrects ? asIfCancelled(record, desk.now) : record
     },

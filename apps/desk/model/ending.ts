@@ -7,7 +7,7 @@ import { narrowGroup, readGroupForActs } from '../../office/plans/changes/subjec
 import { contestsOf, isDeclarable } from '../../office/plans/ending/declaration.ts'
 import type { ValidatorDecisions } from '../../office/plans/ending/succession.ts'
 import type { Desk } from './desk.ts'
-import type { PublishedElection } from './members.ts'
+import { type PublishedElection, uuidsOf } from './members.ts'
 import type { NetworkCache } from './network-cache.ts'
 
 /** Reads all elections that one request can name with this one. Throws if one cannot be read. */
@@ -15,12 +15,12 @@ export async function readGroupAt(
   { network }: Desk,
   { uuid }: { readonly uuid: string },
 ): Promise<ElectionGroup> {
-  return readGroupForActs((await network!.connection()).client, uuid)
+  return readGroupForActs(await network!.client(), uuid)
 }
 
 /** Returns the ids of the folders that one declaration ends. Each electorate of a poll has a folder of its own. */
 export function folderIdsOf({ joint, folder }: PublishedElection): readonly string[] {
-  return joint?.kind === 'poll' ? currentRecords(joint).map(({ draft }) => draft.uuid) : [folder.uuid]
+  return joint?.kind === 'poll' ? uuidsOf(currentRecords(joint)) : [folder.uuid]
 }
 
 /** Whether a provisional result has a tie that only a lot can decide. */

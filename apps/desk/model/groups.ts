@@ -50,9 +50,9 @@ export async function createGroupFolders(
   const { papers, poll, content, elections } = plan
   if (papers !== undefined) {
     const series = new ElectionFolder(desk, papers.id)
-    await series.progress.change((progress) => ({ ...progress, publisher }))
+    await series.progress.set({ publisher })
     await series.draft.change(() => ({ ...draft, uuid: papers.id }))
-    await groupsFile(folder).change((groups) => ({ ...groups, poll: papers.id }))
+    await groupsFile(folder).set({ poll: papers.id })
   }
 
   if (poll === undefined) return
@@ -60,11 +60,11 @@ export async function createGroupFolders(
   const proofreader = await loadProofreader(folder)
   for (const { uuid, name } of content.drafts) {
     const group = new ElectionFolder(desk, uuid)
-    await group.progress.change((progress) => ({ ...progress, publisher }))
+    await group.progress.set({ publisher })
     await group.draft.change(() => ({ ...common, uuid, name }))
     await saveProofreader(group, proofreader)
     await copyLetters([folder], group)
   }
 
-  await groupsFile(folder).change((groups) => ({ ...groups, poll: poll.id, elections: [...elections] }))
+  await groupsFile(folder).set({ poll: poll.id, elections: [...elections] })
 }

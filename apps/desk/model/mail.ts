@@ -4,7 +4,6 @@ import { splitTelephone } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { isUpcoming, takesBallots } from '../../../core/ledger/index.ts'
 import type { Problem } from '../../office/diagnostics/problem.ts'
-import { isFailure } from '../../office/error.ts'
 import { oneLine } from '../../office/format/text.ts'
 import { areBallotsFinal } from '../../office/output/mail/cast.ts'
 import { COMPLAINT_DAYS } from '../../office/output/mail/limits.ts'
@@ -14,6 +13,7 @@ import { MAILINGS, type Mailing, type RiskyMailing } from '../../office/output/m
 import { findContact } from '../store/letters.ts'
 import { type DeskMailSettings, mailFile, mailLogOf, type ServerSettings, serverFile } from '../store/mail.ts'
 import { type Desk, presentSettings } from './desk.ts'
+import { unlessFailed } from './failures.ts'
 import type { DeskElection } from './load-election.ts'
 import { recordsOf } from './members.ts'
 import { loadChangedRegister } from './spares.ts'
@@ -104,12 +104,10 @@ export async function castMailWarning(
 
 /** Whether any voter has an address. True if a file is damaged, because that must not stop a declaration. */
 async function hasAddresses(desk: Desk, election: DeskElection): Promise<boolean> {
-  try {
-    return (await loadMail(desk, election)).recipients.some(({ address }) => address !== undefined)
-  } catch (error) {
-    if (isFailure(error)) return true
-    throw error
-  }
+  return (
+    (await unlessFailed(loadMail(desk, election)))?.recipients.some(({ address }) => address !== undefined) ??
+    true
+  )
 }
 
 /** Leaves out voters whose code is revoked, because e-mails contain that code or refer to it. */

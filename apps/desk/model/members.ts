@@ -26,7 +26,7 @@ import { isPollWithoutCopies } from '../../office/plans/changes/subjects.ts'
 import { isPaperGroup, type PaperGroup } from '../../office/reading/chain/papers.ts'
 import type { ElectionFolder } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'
-import { JsonFile } from '../store/json-file.ts'
+import { fileSchema, JsonFile, STRINGS_BY_NAME } from '../store/json-file.ts'
 import type { CachedRead, NetworkCache } from './network-cache.ts'
 
 /** A roll that registrars sign. For ballot papers, it stands for one roll of each paper. */
@@ -158,19 +158,31 @@ export function ownRecord({ kind, slowest }: GroupSelection): ElectionRecord | u
 }
 
 export function recordsOf({ members }: GroupSelection): readonly ElectionRecord[] {
-  return members.map(({ record }) => record)
+  return recordsIn(members)
+}
+
+export function recordsIn(holders: readonly { readonly record: ElectionRecord }[] = []): ElectionRecord[] {
+  return holders.map(({ record }) => record)
+}
+
+/** Leaves out the elections that have ended without a result. */
+export function liveAmong(records: readonly ElectionRecord[]): ElectionRecord[] {
+  return records.filter((record) => !hasEndedWithoutResult(record))
+}
+
+export function uuidsOf(records: readonly ElectionRecord[]): string[] {
+  return records.map(({ draft }) => draft.uuid)
 }
 
 /** For the hash of each roll of all voters, the hashes of the papers' rolls by uuid. */
 type RollSets = Readonly<Record<string, Readonly<Record<string, string>>>>
 
-const ROLL_SETS = z.looseObject({
-  version: z.literal(1),
-  sets: z.record(z.string().regex(/^[0-9a-f]{64}$/), z.record(z.string(), z.string())).default({}),
+const ROLL_SETS = fileSchema({
+  sets: z.record(z.string().regex(/^[0-9a-f]{64}$/), STRINGS_BY_NAME).default({}),
 })
 
 function rollSetsFile({ path }: ElectionFolder): JsonFile<{ readonly sets: RollSets }> {
-  return new JsonFile<{ readonly sets: RollSets }>(fileIn(path, 'rolls.json'), ROLL_SETS, { version: 1 })
+  return new JsonFile<{ readonly sets: RollSets }>(fileIn(path, 'rolls.json'), ROLL_SETS)
 }
 
 /** Records which rolls belong together. Throws if the roll of all voters already belongs to other rolls. */
@@ -213,10 +225,10 @@ export function paperMembers(group: ElectionGroup, sets: RollSets): GroupSelecti
     2 * PROGRESS[statusOf(record)] + Number(ceremony.step === 'done')
   const [slowest] = papers.toSorted((a, b) => rank(a) - rank(b) || closingOf(b.record) - closingOf(a.record))
 
-  const records = papers.map(({ record }) => record)
+  const records = recordsIn(papers)
   // A corrected copy has a roll of its own.
   const firsts = group.members.map(({ corrected, read }) => (corrected[0] ?? read).record)
-  const sharing = firsts.filter((record) => !hasEndedWithoutResult(record))
+  const sharing = liveAmong(firsts)
   const ended = firsts.filter(({ roll }) => roll !== undefined)
   return {
     kind: 'papers',

@@ -25,7 +25,7 @@ import {
   unlessUnknown,
 } from '../../../client/index.ts'
 import { type CodedError, present, reasonOf, toHex } from '../../../core/base/index.ts'
-import type { ElectionSummary, Genesis } from '../../../core/ledger/index.ts'
+import type { ElectionRecord, ElectionSummary, Genesis } from '../../../core/ledger/index.ts'
 import type { Reporter } from '../../office/diagnostics/reporter.ts'
 import {
   type MoreOptions,
@@ -104,6 +104,10 @@ export class NetworkCache {
     return this.#trust
   }
 
+  get isPractice(): boolean {
+    return this.#trust.genesis.practice === true
+  }
+
   get peers(): readonly string[] {
     return this.addresses.addWebAddresses()
   }
@@ -173,6 +177,22 @@ export class NetworkCache {
 
   election(uuid: string): Promise<CachedRead<CertifiedElection>> {
     return this.#read(`election ${uuid}`, (client) => unlessUnknown(client.election(uuid)))
+  }
+
+  /** Returns an election's record; undefined if it is unknown, or the network has never answered. */
+  async record(uuid: string): Promise<ElectionRecord | undefined> {
+    return (await this.election(uuid)).value?.record
+  }
+
+  /** Returns the records of those elections that are known. */
+  async records(uuids: readonly string[]): Promise<ElectionRecord[]> {
+    return (await Promise.all(uuids.map((uuid) => this.record(uuid)))).filter(
+      (record) => record !== undefined,
+    )
+  }
+
+  async client(): Promise<Client> {
+    return (await this.connection()).client
   }
 
   /** Reads what an id names: a whole poll or series, or exactly that election as a group of one. */

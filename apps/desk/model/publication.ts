@@ -128,7 +128,7 @@ export async function sendDraft(
 ): Promise<void> {
   const publisher = toHex(session.key.publicKey)
   const setPublishing = (isPublishing: boolean): Promise<unknown> =>
-    folder.progress.change((progress) => ({ ...progress, isPublishing, publisher }))
+    folder.progress.set({ isPublishing, publisher })
 
   const { poll: earlier } = await groupsFile(folder).read()
   const series = plan.papers && new ElectionFolder(desk.folder, plan.papers.id)

@@ -39,7 +39,7 @@ export async function recountElection(
     await keepSuperseded(folder, 'declaration.html')
     await keepSuperseded(folder, 'report.html')
     // The clerk has yet to archive the corrected declaration.
-    await afterwardsFile(folder).change((after) => ({ ...after, archivedAt: undefined }))
+    await afterwardsFile(folder).set({ archivedAt: undefined })
   }
 
   const content = await savePublicRecord(
@@ -104,11 +104,7 @@ export async function recountSeries(
     await keepSuperseded(folder, 'series-report.html')
 
   await replaceFile(fileIn(folder.path, 'series-report.html'), page)
-  await afterwardsFile(folder).change((after) => ({
-    ...after,
-    callsInJointReport: calls,
-    statesInJointReport,
-  }))
+  await afterwardsFile(folder).set({ callsInJointReport: calls, statesInJointReport })
   if (problem !== undefined) throw auditFailure(problem)
 }
 

@@ -33,7 +33,7 @@ import { fileIn } from '../store/files.ts'
 import type { DeskFolder } from '../store/folder.ts'
 import { rollHash } from '../store/roll-hash.ts'
 import type { Desk } from './desk.ts'
-import { ownRecord, type PublishedElection, readPlace, recordsOf } from './members.ts'
+import { ownRecord, type PublishedElection, readPlace, recordsIn, recordsOf } from './members.ts'
 
 /** Returns the id of the folder that has the codes of a record of this election's vote. */
 export function codesHomeOf({ voteId }: Pick<PublishedElection, 'voteId'>, record: ElectionRecord): string {
@@ -148,7 +148,7 @@ const cache = createReadCache<VoterRegister>()
 
 /** Loads an election's register of voters. Undefined if no voter has changed, or this desk has no register. */
 export async function loadChangedRegister(election: PublishedElection): Promise<VoterRegister | undefined> {
-  const records = [...recordsOf(election), ...cancelledIn(election).map(({ record }) => record)]
+  const records = [...recordsOf(election), ...recordsIn(cancelledIn(election))]
   if (!records.flatMap(madeChanges).some(({ request }) => isVoterChange(request.change))) return undefined
   const all = await wholeRegister(election)
   if (all === undefined) {

@@ -5,7 +5,7 @@ import { ElectionFolder } from '../store/election.ts'
 import { fetchPendingCopies, loadOwnCopies } from './changes/copies.ts'
 import type { Desk } from './desk.ts'
 import { type DeskElection, loadElection } from './load-election.ts'
-import { readPlace, recordsOf, resolveElection } from './members.ts'
+import { readPlace, recordsOf, resolveElection, uuidsOf } from './members.ts'
 import { isUnfinished, type PendingCorrection } from './tasks/correction.ts'
 import { hasDigits } from './tasks/return-codes.ts'
 import type { CurrentElection } from './tasks/vote.ts'
@@ -30,7 +30,7 @@ async function loadCorrections(desk: Desk, election: DeskElection): Promise<read
   const records = election.kind === 'meeting' ? [] : recordsOf(election)
   if (records.length === 0) return []
 
-  const copies = await loadOwnCopies(desk, [election.uuid, ...records.map(({ draft }) => draft.uuid)])
+  const copies = await loadOwnCopies(desk, [election.uuid, ...uuidsOf(records)])
   const corrections = records.map(async (original, i) => {
     // The first paper stands for a series that is drafted anew as a whole.
     const ofOriginal = copies.filter(

@@ -13,6 +13,10 @@ export interface SubmittedForm {
   text(name: string): string
   /** Returns a field's text including surrounding white space, for passphrases. */
   exact(name: string): string
+  /** Whether a box is ticked, or a question is answered with yes. */
+  isYes(name: string): boolean
+  /** The action of the button that was pressed; empty if the button names none. */
+  readonly does: string
   /** The names of all fields, in the order of the form. */
   readonly names: readonly string[]
   /** Returns the file that was chosen in a field; undefined if there is none. */
@@ -56,17 +60,38 @@ export function formOf(data: FormData): SubmittedForm {
   }
 
   return {
-    names: [...new Set(data.keys())],
-    exact,
-    text: (name) => exact(name).trim(),
+    ...createReaders(data.keys(), exact),
     files,
     file: async (name) => (await files(name)).find(({ bytes }) => bytes.length > 0),
+  }
+}
+
+function createReaders(
+  names: Iterable<string>,
+  exact: SubmittedForm['exact'],
+): Omit<SubmittedForm, 'file' | 'files'> {
+  const text = (name: string): string => exact(name).trim()
+  return {
+    names: [...new Set(names)],
+    exact,
+    text,
+    isYes: (name) => text(name) === 'yes',
+    does: text('does'),
   }
 }
 
 /** Returns a form in which these fields are replaced or added. */
 export function withFields(form: SubmittedForm, fields: Readonly<Record<string, string>>): SubmittedForm {
   const exact = (name: string): string => (Object.hasOwn(fields, name) ? fields[name]! : form.exact(name))
-  const names = [...new Set([...form.names, ...Object.keys(fields)])]
-  return { ...form, names, exact, text: (name) => exact(name).trim() }
+  return { ...form, ...createReaders([...form.names, ...Object.keys(fields)], exact) }
+}
+
+/** Returns a form that has only these fields. */
+export function formWith(fields: Readonly<Record<string, string>>): SubmittedForm {
+  return withFields(formOf(new FormData()), fields)
+}
+
+/** Returns the texts of these fields, by their names. */
+export function pickFields(form: SubmittedForm, names: readonly string[]): Record<string, string> {
+  return Object.fromEntries(names.map((name) => [name, form.text(name)]))
 }

@@ -52,6 +52,10 @@ export interface DeskScreen {
 /** The errors in a form. Maps a field's name to its error message. The key `''` stands for the whole form. */
 export type FieldErrors = Readonly<Record<string, string>>
 
+export function hasErrors(errors: FieldErrors): boolean {
+  return Object.keys(errors).length > 0
+}
+
 /** A file that the browser shows or saves. */
 export interface DownloadResponse {
   readonly content: Uint8Array | string | AsyncIterable<Uint8Array>

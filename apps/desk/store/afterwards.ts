@@ -19,7 +19,7 @@ import { ElectionFolder } from './election.ts'
 import { FILE_GROUPS } from './file-groups.ts'
 import { type FileGroupId, fileIn } from './files.ts'
 import type { DeskFolder } from './folder.ts'
-import { JsonFile } from './json-file.ts'
+import { fileSchema, JsonFile, STRINGS_BY_NAME } from './json-file.ts'
 
 const RECOUNT = z.object({
   /** The state of the election when the desk fetched the record ({@link stateOf}). */
@@ -33,8 +33,7 @@ const RECOUNT = z.object({
 })
 
 /** The content of `afterwards.json`. Times are in milliseconds since 1970. */
-const AFTERWARDS = z.looseObject({
-  version: z.literal(1),
+const AFTERWARDS = fileSchema({
   /** The desk's last recount of the public record. */
   record: RECOUNT.optional(),
   /** How many voters have reported wrong or missing check numbers to this desk. */
@@ -42,7 +41,7 @@ const AFTERWARDS = z.looseObject({
   /** The number of calls that the joint report of several ballot papers states. */
   callsInJointReport: z.int().optional(),
   /** The state of each counted paper in that report, by its uuid. */
-  statesInJointReport: z.record(z.string(), z.string()).optional(),
+  statesInJointReport: STRINGS_BY_NAME.optional(),
   /** The time of the latest declaration that the clerk has printed. */
   printedDeclaration: z.int().optional(),
   /** Whether its quorum counted ballots. Missing if release 0.7 or an earlier one printed it. */
@@ -57,7 +56,7 @@ const AFTERWARDS = z.looseObject({
 export type ClosingSteps = z.infer<typeof AFTERWARDS>
 
 export function afterwardsFile({ path }: ElectionFolder): JsonFile<ClosingSteps> {
-  return new JsonFile(fileIn(path, 'afterwards.json'), AFTERWARDS, { version: 1 })
+  return new JsonFile(fileIn(path, 'afterwards.json'), AFTERWARDS)
 }
 
 /**

@@ -10,11 +10,10 @@ import { deletePrivate } from '../../office/register/codes/forget.ts'
 import { ElectionFolder, electionsIn } from './election.ts'
 import { fileIn } from './files.ts'
 import type { DeskFolder } from './folder.ts'
-import { JsonFile } from './json-file.ts'
+import { fileSchema, JsonFile } from './json-file.ts'
 
 /** The content of `attendance.json`. This file contains no names, and is kept when the list is deleted. */
-const SCHEMA = z.looseObject({
-  version: z.literal(1),
+const SCHEMA = fileSchema({
   /** The law or rule that requires the list. */
   reason: z.string().default(''),
   /** The day on which the list must be deleted, such as `2027-06-14`. Empty if no list has been made yet. */
@@ -28,7 +27,7 @@ type Attendance = Readonly<z.infer<typeof SCHEMA>>
 type Folder = Pick<ElectionFolder, 'path'>
 
 export function attendanceFile({ path }: Folder): JsonFile<Attendance> {
-  return new JsonFile(fileIn(path, 'attendance.json'), SCHEMA, { version: 1 })
+  return new JsonFile(fileIn(path, 'attendance.json'), SCHEMA)
 }
 
 /** Returns the path of `who-voted.xlsx`, whether or not the file exists. */
@@ -49,14 +48,14 @@ export async function makeAttendance(
   make: () => Promise<Uint8Array>,
 ): Promise<void> {
   // Store the day of deletion first, because a list without that day would never be deleted.
-  await attendanceFile(folder).change((before) => ({ ...before, ...about, deletedAt: undefined }))
+  await attendanceFile(folder).set({ ...about, deletedAt: undefined })
   const list = await make()
   await changeFile(attendancePath(folder), async () => list)
 }
 
 export async function deleteAttendance(folder: Folder, now: number): Promise<void> {
   await deletePrivate([...(await findClaims(attendancePath(folder))), attendancePath(folder)])
-  await attendanceFile(folder).change((before) => ({ ...before, deletedAt: now }))
+  await attendanceFile(folder).set({ deletedAt: now })
 }
 
 /** Whether a list is due for deletion. `until` is the day on which it must be deleted. */

@@ -7,17 +7,16 @@ import * as z from 'zod'
 import type { DraftContent } from './draft.ts'
 import type { ElectionFolder } from './election.ts'
 import { fileIn } from './files.ts'
-import { JsonFile, versionOf } from './json-file.ts'
+import { fileSchema, JsonFile, versionOf } from './json-file.ts'
 
-const CHECKS = z.looseObject({
-  version: z.literal(1),
+const CHECKS = fileSchema({
   /** The hash of the draft's name, questions and rules at the last trial; empty if there was none. */
   tried: z.string().default(''),
   proofreader: z.string().default(''),
 })
 
 function checksFile({ path }: ElectionFolder): JsonFile<z.infer<typeof CHECKS>> {
-  return new JsonFile(fileIn(path, 'checks.json'), CHECKS, { version: 1 })
+  return new JsonFile(fileIn(path, 'checks.json'), CHECKS)
 }
 
 /** Returns the version of a draft's texts. Dates are left out, so they can change without a new trial. */
@@ -32,7 +31,7 @@ export async function isTried(folder: ElectionFolder, draft: DraftContent): Prom
 
 /** Remembers that people have tried the draft. */
 export async function markTried(folder: ElectionFolder, draft: DraftContent): Promise<void> {
-  await checksFile(folder).change((checks) => ({ ...checks, tried: hashTexts(draft) }))
+  await checksFile(folder).set({ tried: hashTexts(draft) })
 }
 
 /** Returns the name of the draft's proof-reader; empty if there is none. */
@@ -41,5 +40,5 @@ export async function loadProofreader(folder: ElectionFolder): Promise<string> {
 }
 
 export async function saveProofreader(folder: ElectionFolder, proofreader: string): Promise<void> {
-  await checksFile(folder).change((checks) => ({ ...checks, proofreader }))
+  await checksFile(folder).set({ proofreader })
 }

@@ -13,6 +13,7 @@ import { type RuledQuestions, readRuled } from '../../office/reading/drafts/rule
 import * as schema from '../../office/reading/drafts/schema.ts'
 import { wholeIn } from '../../office/reading/drafts/shares.ts'
 import { DESCRIBED } from '../../office/reading/drafts/translations.ts'
+import { STRINGS, STRINGS_BY_NAME } from './json-file.ts'
 
 /** A question in which voters rank or grade the answers. */
 export interface CountedQuestion extends Typed<'mistakes' | 'tieOrder' | 'lot'> {
@@ -194,7 +195,7 @@ const PAPER_HEAD = z.object({
   isUnnamed: z.literal(true).optional(),
   /** The column of the list of voters that must have one of the `values`; empty if all voters get it. */
   column: z.string(),
-  values: z.array(z.string()).readonly(),
+  values: STRINGS.readonly(),
 })
 export type PaperHead = z.infer<typeof PAPER_HEAD>
 
@@ -220,7 +221,7 @@ const DRAFT = z.object({
   /** One for each question, if there are several ballot papers. */
   paperHeads: z.array(PAPER_HEAD).optional(),
   /** For a meeting whose list is being imported: the fields of its form. Such a draft has no questions. */
-  meeting: z.record(z.string(), z.string()).optional(),
+  meeting: STRINGS_BY_NAME.optional(),
   /** The groups of voters that vote separately. Absent if there is only one list of voters. */
   electorates: z.array(z.union([z.string(), z.looseObject({ name: z.string() })])).optional(),
   /** Absent if voters get voting codes, `false` if they log in. Otherwise an exchange also hides who votes. */

@@ -14,7 +14,7 @@ import type { VoterOptions } from '../../office/reading/voters/voter-list.ts'
 import { type DraftContent, draftContent, NO_DRAFT } from './draft.ts'
 import { fileIn } from './files.ts'
 import type { DeskFolder } from './folder.ts'
-import { JsonFile } from './json-file.ts'
+import { fileSchema, JsonFile, STRINGS_BY_NAME } from './json-file.ts'
 
 /** A list of voters in the election's folder, with the options for reading it. */
 export interface StoredList {
@@ -60,8 +60,7 @@ const STORED_LIST: z.ZodType<StoredList> = z.object({
 
 const LISTS_BY_ROLL = z.record(z.string().regex(/^[0-9a-f]{64}$/), STORED_LIST).optional()
 
-const PROGRESS = z.looseObject({
-  version: z.literal(1),
+const PROGRESS = fileSchema({
   /** Whether the draft might already have been sent to the network. If so, it must not be edited. */
   isPublishing: z.boolean().default(false),
   /** The key of the administrator that sent the draft, in hexadecimal. */
@@ -110,7 +109,7 @@ const PROGRESS = z.looseObject({
     })
     .optional(),
   /** The clerk's own texts for letters, by language and kind of letter, such as `de page`. */
-  letterTexts: z.record(z.string(), z.string()).optional(),
+  letterTexts: STRINGS_BY_NAME.optional(),
   /** Which batches of letters the clerk has printed. Batches are numbered from 1. */
   printed: z.array(z.int()).readonly().default([]),
 })
@@ -130,7 +129,7 @@ export class ElectionFolder {
     this.path = join(desk.path, 'elections', uuid)
     requireOwnFolder(this.path, uuid)
     this.draft = new JsonFile(fileIn(this.path, 'draft.json'), draftContent, { ...NO_DRAFT, uuid })
-    this.progress = new JsonFile(fileIn(this.path, 'journal.json'), PROGRESS, { version: 1 })
+    this.progress = new JsonFile(fileIn(this.path, 'journal.json'), PROGRESS)
   }
 
   /** Stores the election as `psephos election show --json` prints it, for letters without the network. */

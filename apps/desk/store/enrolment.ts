@@ -13,7 +13,7 @@ import { ROLL_BYTES_MAX, VOTERS_BYTES_MAX } from '../../office/limits.ts'
 import { isRollOf } from '../../office/register/codes/roll-forms.ts'
 import type { ElectionFolder } from './election.ts'
 import { fileIn } from './files.ts'
-import { JsonFile } from './json-file.ts'
+import { JsonFile, STRINGS } from './json-file.ts'
 
 /**
  * The states of the evidence.
@@ -60,9 +60,9 @@ export const COUNTED = z.object({
    */
   list: z.string().exactOptional(),
   /** The keys of the registrars whose files are missing, or were exported before enrolment ended. */
-  awaited: z.array(z.string()).readonly().exactOptional(),
+  awaited: STRINGS.readonly().exactOptional(),
   /** The keys of the registrars whose files do not say when they were exported. */
-  undated: z.array(z.string()).readonly().exactOptional(),
+  undated: STRINGS.readonly().exactOptional(),
   /** When the clerk imported each evidence file, keyed by the registrar's public key. */
   brought: z.record(z.string(), z.number()).exactOptional(),
   /** The evidence files in the folder `enrolment`, and whether the rolls were made from each. Earlier releases omit it. */
@@ -75,9 +75,9 @@ export const COUNTED = z.object({
    * The keys of the registrars whose evidence is ignored, because their enrolment servers exported
    * contradictory files after enrolment ended.
    */
-  leftOut: z.array(z.string()).readonly().exactOptional(),
+  leftOut: STRINGS.readonly().exactOptional(),
   /** The names of the registrars whose evidence files were counted. */
-  desks: z.array(z.string()).default([]),
+  desks: STRINGS.default([]),
   enrolled: z.int().default(0),
   eligible: z.int().default(0),
   rolls: z.array(z.object({ election: z.string(), voters: z.int() })).default([]),
@@ -86,10 +86,10 @@ export const COUNTED = z.object({
    * Descriptions of the differences between the enrolment servers' files, with the names of the people
    * affected.
    */
-  faults: z.array(z.string()).default([]),
+  faults: STRINGS.default([]),
   /** The `faults` for translation; `more` counts the people who are not named. Earlier releases omit it. */
   faultValues: z
-    .array(z.object({ code: z.string(), registrar: z.string(), people: z.array(z.string()), more: z.int() }))
+    .array(z.object({ code: z.string(), registrar: z.string(), people: STRINGS, more: z.int() }))
     .exactOptional(),
 })
 

@@ -23,21 +23,20 @@ import { changeFile } from '../../office/files/change-file.ts'
 import { makePrivateDirectory, readInput, replaceFile } from '../../office/files/read-write.ts'
 import { GENESIS_BYTES_MAX } from '../../office/limits.ts'
 import { readTrust } from '../../office/network/connection.ts'
-import { JsonFile } from './json-file.ts'
+import { fileSchema, JsonFile, STRINGS, STRINGS_BY_NAME } from './json-file.ts'
 import { readDeskFile } from './small-files.ts'
 
 /** The schema of `desk.json`. Parsing preserves fields that this release does not know. */
-const SETTINGS = z.looseObject({
-  version: z.literal(1),
+const SETTINGS = fileSchema({
   /** The addresses of the nodes to ask. If empty, the desk asks the validators in the genesis file. */
-  peers: z.array(z.string()).readonly().default([]),
+  peers: STRINGS.readonly().default([]),
   /** The URLs of the voters' page, to be printed in letters. */
-  page: z.array(z.string()).readonly().default([]),
+  page: STRINGS.readonly().default([]),
   /** The addresses that validators had published when the desk last looked, so that it can drop old ones. */
-  followed: z.array(z.string()).readonly().optional(),
+  followed: STRINGS.readonly().optional(),
   /** The addresses of each validator at that time. They tell which web address leads to which peer. */
   validators: z
-    .array(z.object({ addresses: z.array(z.string()).readonly() }))
+    .array(z.object({ addresses: STRINGS.readonly() }))
     .readonly()
     .optional(),
   /** If empty, the desk uses the browser's language. */
@@ -48,7 +47,7 @@ const SETTINGS = z.looseObject({
   telephone: z.string().optional(),
   timeZone: z.string().optional(),
   /** The SHA-256 hash of each key file whose backup the desk has verified, by office. */
-  backups: z.record(z.string(), z.string()).default({}),
+  backups: STRINGS_BY_NAME.default({}),
 })
 export type DeskSettings = z.infer<typeof SETTINGS>
 
@@ -59,7 +58,7 @@ export class DeskFolder {
 
   private constructor(path: string) {
     this.path = path
-    this.settings = new JsonFile(join(path, 'desk.json'), SETTINGS, { version: 1 })
+    this.settings = new JsonFile(join(path, 'desk.json'), SETTINGS)
   }
 
   /** Opens a desk's folder, or creates one. Refuses a folder that has files but no `desk.json`. */
@@ -106,7 +105,7 @@ export class DeskFolder {
    */
   async setNetwork(genesis: Uint8Array, settings: Partial<DeskSettings>, trust?: TrustRoot): Promise<void> {
     if (trust !== undefined) await this.saveCheckpoint(trust)
-    await this.settings.change((before) => ({ ...before, ...settings }))
+    await this.settings.set(settings)
     await replaceFile(this.genesisPath, genesis)
   }
 

@@ -1,14 +1,14 @@
 /** Stores the ids of the requests whose follow-up the clerk has marked as done. */
 
-import * as z from 'zod'
+import type * as z from 'zod'
 import { ElectionFolder } from './election.ts'
 import { fileIn } from './files.ts'
 import type { DeskFolder } from './folder.ts'
-import { JsonFile } from './json-file.ts'
+import { fileSchema, JsonFile, STRINGS } from './json-file.ts'
 
-const FOLLOW_UPS = z.looseObject({ version: z.literal(1), done: z.array(z.string()).default([]) })
+const FOLLOW_UPS = fileSchema({ done: STRINGS.default([]) })
 
 export function followUpsFile(desk: DeskFolder, uuid: string): JsonFile<z.infer<typeof FOLLOW_UPS>> {
   const { path } = new ElectionFolder(desk, uuid)
-  return new JsonFile(fileIn(path, 'follow-ups.json'), FOLLOW_UPS, { version: 1 })
+  return new JsonFile(fileIn(path, 'follow-ups.json'), FOLLOW_UPS)
 }

@@ -4,13 +4,12 @@ import * as z from 'zod'
 import { isSeriesId, pollIdIn } from '../../../core/ledger/index.ts'
 import type { ElectionFolder } from './election.ts'
 import { fileIn } from './files.ts'
-import { JsonFile } from './json-file.ts'
+import { fileSchema, JsonFile, STRINGS } from './json-file.ts'
 
-const GROUPS = z.looseObject({
-  version: z.literal(1),
+const GROUPS = fileSchema({
   /** The id of the poll; empty before it is published. */
   poll: z.string().default(''),
-  elections: z.array(z.string()).default([]),
+  elections: STRINGS.default([]),
 })
 
 /**
@@ -22,5 +21,5 @@ export function isGroupFolder({ uuid }: ElectionFolder): boolean {
 }
 
 export function groupsFile({ path }: ElectionFolder): JsonFile<z.infer<typeof GROUPS>> {
-  return new JsonFile(fileIn(path, 'groups.json'), GROUPS, { version: 1 })
+  return new JsonFile(fileIn(path, 'groups.json'), GROUPS)
 }

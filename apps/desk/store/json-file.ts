@@ -2,12 +2,15 @@
 
 import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
-import type * as z from 'zod'
+import * as z from 'zod'
 import { assert, unicodeJson, utf8 } from '../../../core/base/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { changeFile } from '../../office/files/change-file.ts'
 import { FORM_BYTES_MAX } from '../limits.ts'
 import { readDeskFile } from './small-files.ts'
+
+export const STRINGS: z.ZodArray<z.ZodString> = z.array(z.string())
+export const STRINGS_BY_NAME: z.ZodRecord<z.ZodString, z.ZodString> = z.record(z.string(), z.string())
 
 export class JsonFile<T extends object> {
   readonly path: string
@@ -16,7 +19,12 @@ export class JsonFile<T extends object> {
   readonly #bytesMax: number
 
   /** `first` is the default content, which `read` uses as long as the file does not exist. */
-  constructor(path: string, schema: z.ZodType<T>, first: object, bytesMax: number = FORM_BYTES_MAX) {
+  constructor(
+    path: string,
+    schema: z.ZodType<T>,
+    first: object = { version: 1 },
+    bytesMax: number = FORM_BYTES_MAX,
+  ) {
     this.path = path
     this.#schema = schema
     this.#first = first
@@ -49,6 +57,11 @@ export class JsonFile<T extends object> {
     return next
   }
 
+  /** Replaces some fields of the content, and returns all of it. */
+  set(fields: Partial<T>): Promise<T> {
+    return this.change((content) => ({ ...content, ...fields }))
+  }
+
   /**
    * Encodes content as JSON. Throws if `read` would reject the result, because no page of the desk can repair
    * an unreadable file.
@@ -71,4 +84,11 @@ export class JsonFile<T extends object> {
  */
 export function versionOf(content: unknown): string {
   return createHash('sha256').update(JSON.stringify(content)).digest('hex').slice(0, 16)
+}
+
+/** Describes a file of version 1. The desk keeps the fields that it does not know, for a newer release. */
+export function fileSchema<Shape extends z.ZodRawShape>(
+  shape: Shape,
+): z.ZodObject<{ version: z.ZodLiteral<1> } & Shape, z.core.$loose> {
+  return z.looseObject({ version: z.literal(1), ...shape })
 }

@@ -39,9 +39,9 @@ export async function saveLetterSettings(folder: ElectionFolder, settings: Lette
   const { paperPlace, ...others } = settings
   const hasDraft = await folder.hasDraft()
   if (hasDraft && (await folder.draft.read()).paperPlace !== paperPlace)
-    await folder.draft.change((draft) => ({ ...draft, paperPlace }))
+    await folder.draft.set({ paperPlace })
 
-  await folder.progress.change((progress) => ({ ...progress, letters: hasDraft ? others : settings }))
+  await folder.progress.set({ letters: hasDraft ? others : settings })
 }
 
 /** Returns the wording and the settings for a copy, which has its own date and place. */

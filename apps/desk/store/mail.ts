@@ -18,10 +18,9 @@ import { readRoll, rollOfPeople } from '../../office/register/codes/roll.ts'
 import type { ElectionFolder } from './election.ts'
 import { fileIn } from './files.ts'
 import type { DeskFolder } from './folder.ts'
-import { JsonFile } from './json-file.ts'
+import { fileSchema, JsonFile } from './json-file.ts'
 
-const SERVER = z.looseObject({
-  version: z.literal(1),
+const SERVER = fileSchema({
   host: z.string().default(''),
   port: z.int().default(587),
   encryption: z.enum(['starttls', 'tls', 'none']).default('starttls'),
@@ -37,12 +36,11 @@ const SERVER = z.looseObject({
 export type ServerSettings = MailServer & Pick<z.infer<typeof SERVER>, 'version' | 'isTested'>
 
 export function serverFile({ path }: DeskFolder): JsonFile<ServerSettings> {
-  return new JsonFile(join(path, 'mail-server.json'), SERVER, { version: 1 })
+  return new JsonFile(join(path, 'mail-server.json'), SERVER)
 }
 
 const TEXT = z.object({ subject: z.string(), text: z.string() })
-const SETTINGS = z.looseObject({
-  version: z.literal(1),
+const SETTINGS = fileSchema({
   texts: z.partialRecord(z.enum(MAILINGS), TEXT).default({}),
   /** The mailings whose warning the clerk has accepted. */
   agreed: z.array(z.enum(MAILINGS)).default([]),
@@ -50,7 +48,7 @@ const SETTINGS = z.looseObject({
 export type DeskMailSettings = z.infer<typeof SETTINGS>
 
 export function mailFile({ path }: ElectionFolder): JsonFile<DeskMailSettings> {
-  return new JsonFile(fileIn(path, 'mail.json'), SETTINGS, { version: 1 })
+  return new JsonFile(fileIn(path, 'mail.json'), SETTINGS)
 }
 
 export function mailLogOf({ path }: ElectionFolder): MailLog {

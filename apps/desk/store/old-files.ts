@@ -60,7 +60,7 @@ export async function putFilesAside(desk: DeskFolder, publicKey: Uint8Array): Pr
 export async function forgetBackup({ progress }: ElectionFolder): Promise<void> {
   // One election's damaged file must not keep the clerk from replacing a key.
   const { savedCodes } = (await progress.read().catch(() => undefined)) ?? {}
-  if (savedCodes !== undefined) await progress.change((before) => ({ ...before, savedCodes: undefined }))
+  if (savedCodes !== undefined) await progress.set({ savedCodes: undefined })
 }
 
 /** Finds the encrypted files. A set of codes counts as one, with its roll, unless a release has left it plain. */

@@ -4,7 +4,7 @@ import * as z from 'zod'
 import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
 import { type ElectionFolder, OFFERED_LIST } from './election.ts'
 import { fileIn } from './files.ts'
-import { JsonFile } from './json-file.ts'
+import { fileSchema, JsonFile, STRINGS } from './json-file.ts'
 
 const VOTER = z.object({
   name: z.string(),
@@ -25,28 +25,27 @@ const VOTER = z.object({
 })
 
 /** If there are several ballot papers, `papers` names those on which an electronic ballot counts. */
-const DOUBLE_VOTER = VOTER.extend({ papers: z.array(z.string()).optional() })
+const DOUBLE_VOTER = VOTER.extend({ papers: STRINGS.optional() })
 
-const PAPER_FILE = z.looseObject({
-  version: z.literal(1),
+const PAPER_FILE = fileSchema({
   /** The voters that are not struck off yet, with a line from this desk and from each imported file. */
   waiting: z.array(VOTER).readonly().default([]),
   /** The voters that this registrar has struck off. */
   sent: z.array(VOTER).readonly().default([]),
   /** The names from imported lists that could not be matched to exactly one voter. */
-  unclear: z.array(z.string()).readonly().default([]),
+  unclear: STRINGS.readonly().default([]),
   /** For each corrected ballot paper, the unclear names whose paper ballots count for it. */
-  unclearOn: z.record(z.string(), z.array(z.string())).optional(),
+  unclearOn: z.record(z.string(), STRINGS).optional(),
   /** An imported list of people who voted on paper, until the clerk accepts it. */
   offered: OFFERED_LIST.optional(),
   /** The voters who have voted twice. Undefined until the clerk looks for them after the closing. */
   twice: z.array(DOUBLE_VOTER).optional(),
   /** The uuids of the corrected copies that need no further ticks from before the correction. */
-  copies: z.array(z.string()).optional(),
+  copies: STRINGS.optional(),
   /** For each copy in which earlier paper ballots count, the number of voters that its original has named. */
   carried: z.record(z.string(), z.number()).optional(),
   /** The ids of the acts that took strikes back, once `sent` has been compared with them. */
-  unstrikes: z.array(z.string()).optional(),
+  unstrikes: STRINGS.optional(),
   /** The network's counters of strikes when the clerk said that the undecided ones are mistakes. */
   dismissed: z.string().optional(),
 })
@@ -58,4 +57,9 @@ export type PaperFile = Readonly<z.infer<typeof PAPER_FILE>>
 
 export function paperFileOf({ path }: Pick<ElectionFolder, 'path'>): JsonFile<PaperFile> {
   return new JsonFile(fileIn(path, 'paper.json'), PAPER_FILE, { version: 1 }, VOTERS_BYTES_MAX)
+}
+
+/** Returns the waiting voters, and then those whose strikes this desk has signed. */
+export function ticksIn({ waiting, sent }: PaperFile): readonly KnownVoter[] {
+  return [...waiting, ...sent]
 }

@@ -3,15 +3,14 @@
 import * as z from 'zod'
 import type { ElectionFolder } from './election.ts'
 import { fileIn } from './files.ts'
-import { JsonFile } from './json-file.ts'
+import { fileSchema, JsonFile, STRINGS, STRINGS_BY_NAME } from './json-file.ts'
 
 const NUMBERS = z.record(z.string(), z.int().min(0))
-const FIELDS = z.record(z.string(), z.string())
+const FIELDS = STRINGS_BY_NAME
 const DRAFTS = z.object({ first: FIELDS.optional(), second: FIELDS.optional() })
-const BROUGHT = z.object({ name: z.string(), spoiled: z.int(), account: z.array(z.string()) })
+const BROUGHT = z.object({ name: z.string(), spoiled: z.int(), account: STRINGS })
 
-const TYPED = z.looseObject({
-  version: z.literal(1),
+const TYPED = fileSchema({
   /** The numbers on which both people agree, by `Row.key`. */
   settled: NUMBERS.default({}),
   /** The numbers that the first person typed. Undefined while it is still the first person's turn. */
@@ -37,5 +36,5 @@ export type BroughtFile = Readonly<z.infer<typeof BROUGHT>>
 export type TypedTotals = Readonly<z.infer<typeof TYPED>>
 
 export function typedFile({ path }: ElectionFolder): JsonFile<TypedTotals> {
-  return new JsonFile(fileIn(path, 'totals.json'), TYPED, { version: 1 })
+  return new JsonFile(fileIn(path, 'totals.json'), TYPED)
 }

@@ -28,7 +28,7 @@ import { choose, opened, resume } from './town/clicks.ts'
  * Maximum effort: the clicks and visible words of the first registrar, and the signatures of the second. The words
  * have a margin, because the review warns of dates on a weekend.
  */
-const MAX_EFFORT = { clicks: 41, words: 3240, signatures: 4 }
+const MAX_EFFORT = { clicks: 41, words: 3220, signatures: 4 }
 
 const GIVEN = ['Ada', 'Ben', 'Cy', 'Dev', 'Eva', 'Finn', 'Gita', 'Hugo', 'Iris', 'Jonas']
 const MEMBERS = ['Ashgrove', 'Birch', 'Cole', 'Dunn'].flatMap((family) =>
@@ -112,7 +112,7 @@ async function publish({ pat }: TownScene, list: string): Promise<string> {
 }
 
 async function replaceCode({ pat, sam }: TownScene): Promise<void> {
-  await reloadUntil(pat, 'Name, number or address')
+  await reloadUntil(pat, 'Voting now')
   await pat.type('Name, number or address', MEMBERS[0]!)
   await pat.click('Find')
   await pat.click('Continue')

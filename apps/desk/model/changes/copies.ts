@@ -35,7 +35,7 @@ export async function loadOwnCopies(
     const corrects = await correctedBy(folder).catch(() => undefined)
     if (corrects === undefined || !ids.includes(corrects) || (await fetchPublishedPoll(folder, network!)))
       continue
-    copies.push({ uuid, corrects, record: (await network!.election(uuid)).value?.record })
+    copies.push({ uuid, corrects, record: await network!.record(uuid) })
   }
 
   const timeOf = ({ record }: OwnCopy): number => (record ? draftedAt(record) : 0)
@@ -50,9 +50,8 @@ export async function fetchPendingCopies(
   if (!hasEndedWithoutResult(original) || original.course?.successor !== undefined) return []
 
   const drafts = ((await network!.elections()).value ?? []).filter(isDraft)
-  const readings = await Promise.all(drafts.map(({ uuid }) => network!.election(uuid)))
-  return readings
-    .flatMap(({ value }) => value?.record ?? [])
+  const records = await network!.records(drafts.map(({ uuid }) => uuid))
+  return records
     .filter(
       (record) => !hasEndedWithoutResult(record) && companionOf(record).corrects === original.draft.uuid,
     )

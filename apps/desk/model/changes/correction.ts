@@ -2,11 +2,11 @@
  * Plans and signs all that one clerk can do for a correction: end the faulty ballot, publish the copy, and sign
  * its roll. Each step follows from the network's state, so an interrupted correction goes on where it stopped.
  */
+
 import {
   type ElectionRecord,
   eligibleOf,
   findNamedCodeMaker,
-  hasEndedWithoutResult,
   printerOf,
   registrarsOf,
 } from '../../../../core/ledger/index.ts'
@@ -29,6 +29,7 @@ import { type DeskOffice, keyPath } from '../../store/keys.ts'
 import type { Desk } from '../desk.ts'
 import { timeIn } from '../draft-editing.ts'
 import { type DeskElection, loadElection } from '../load-election.ts'
+import { liveAmong } from '../members.ts'
 import { settleEarlierPaper } from '../paper/strike.ts'
 import { sendDraft } from '../publication.ts'
 import { mayKeepLetters } from '../spares.ts'
@@ -118,10 +119,7 @@ async function planEnding(
 ): Promise<ChangePlan | 'awaited' | undefined> {
   const { administrator, registrar, isRemoved } = snapshot
   const original = originals[0]!
-  const live = [
-    ...originals.filter((record) => !hasEndedWithoutResult(record)),
-    ...(await fetchPendingCopies(desk, original)),
-  ]
+  const live = [...liveAmong(originals), ...(await fetchPendingCopies(desk, original))]
   if (live.length === 0) return undefined
 
   if (live.every(({ roll }) => roll === undefined))

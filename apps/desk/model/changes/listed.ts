@@ -29,7 +29,7 @@ export async function withLatestCopies(
     .filter(({ uuid }) => !known.has(uuid) && !seriesIdIn(uuid) && !pollIdIn(uuid))
     .sort((a, b) => Number(hasEnded(b)) - Number(hasEnded(a)))
   const read = async ({ uuid }: ElectionListEntry): Promise<void> => {
-    const record = (await network.election(uuid)).value?.record
+    const record = await network.record(uuid)
     if (record === undefined) return
     const { value: [first] = [] } = await network.combine((source) => readOriginals(source, record))
     const origin = first?.record ?? record

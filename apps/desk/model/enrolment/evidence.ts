@@ -34,7 +34,9 @@ import {
 } from '../../store/enrolment.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { inLongTurn } from '../../store/turns.ts'
+import { unlessFailed } from '../failures.ts'
 import type { DeskElection } from '../load-election.ts'
+import { liveAmong, recordsIn } from '../members.ts'
 import { enrolledIn } from '../tasks/enrolment.ts'
 import { hasOwnKey } from '../tasks/task.ts'
 import { loadVoters } from '../voters/list.ts'
@@ -217,7 +219,7 @@ async function removeFiles(
 
 /** Records the clerk's confirmation that no more evidence files will arrive. */
 export async function confirmCount(folder: ElectionFolder): Promise<void> {
-  await enrolmentFile(folder).change((counted) => ({ ...counted, standing: 'agreed' }))
+  await enrolmentFile(folder).set({ standing: 'agreed' })
 }
 
 async function listEvidence(folder: ElectionFolder): Promise<readonly string[]> {
@@ -347,10 +349,10 @@ async function countFiles(
   }
   const paths = all.map(({ path }) => path)
   // The count keeps the faults in the evidence, so warnings would only repeat them.
-  const made = await makeRolls(paths, options, { ...reporter, warn: () => {} }).catch((error: unknown) => {
-    if (isFailure(error, 'nobody-enrolled')) return undefined
-    throw error
-  })
+  const made = await unlessFailed(
+    makeRolls(paths, options, { ...reporter, warn: () => {} }),
+    'nobody-enrolled',
+  )
 
   return {
     ...empty,
@@ -401,9 +403,7 @@ export function expectedOf({ slowest, snapshot }: DeskElection, voters: StoredLi
     .filter((record) => record.roll === undefined && !hasEndedWithoutResult(record))
     .map(({ draft }) => draft.uuid)
   // Include reserve exchanges, because a reserve's accepted roll is used if the first exchange is abandoned.
-  const living = (snapshot.exchanges ?? [])
-    .map(({ record }) => record)
-    .filter((record) => !hasEndedWithoutResult(record))
+  const living = liveAmong(recordsIn(snapshot.exchanges))
 
   const accepted = new Map<string, string>()
   const signed: string[] = []

@@ -3,6 +3,7 @@
  * network accepts the groups' rolls at different times. After one roll is accepted, a cheating enrolment
  * server could export a file that moves a person from that group to another.
  */
+
 import { existsSync } from 'node:fs'
 import { toHex } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
@@ -17,6 +18,7 @@ import {
   registerPath,
 } from '../../store/enrolment.ts'
 import type { DeskElection } from '../load-election.ts'
+import { liveAmong, recordsIn } from '../members.ts'
 import { hasOwnKey } from '../tasks/task.ts'
 
 /** The result of comparing a roll with the rolls of other groups. */
@@ -33,7 +35,7 @@ export interface RollOverlap {
  * a person's weight.
  */
 export function otherGroups({ snapshot }: DeskElection, roll: MadeRoll): readonly ElectionRecord[] {
-  const records = (snapshot.exchanges ?? []).map(({ record }) => record)
+  const records = recordsIn(snapshot.exchanges)
   const exchange = records.find(({ draft }) => draft.uuid === roll.election)
   const stated = exchange && exchangeIn(exchange.draft.questions)
   if (stated === undefined || exchange?.roll !== undefined || hasEndedWithoutResult(exchange)) return []
@@ -62,7 +64,7 @@ export async function findOverlap(
 
   const elsewhere = new Set<string>()
   let isUnknown = false
-  for (const { draft, roll: accepted, rolls } of others.filter((record) => !hasEndedWithoutResult(record))) {
+  for (const { draft, roll: accepted, rolls } of liveAmong(others)) {
     const signed = accepted ? [accepted] : rolls.filter((pending) => hasOwnKey(snapshot, pending.signers))
     for (const { hash } of signed) {
       const path = storedRegisterPath(folder, hash)

@@ -1,6 +1,6 @@
 /** Compares a corrected copy with its original and with the other ballot papers, person by person. */
+
 import { type ElectionRecord, isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
-import { isFailure } from '../../../office/error.ts'
 import {
   type CarryComparison,
   checkCarried,
@@ -16,6 +16,7 @@ import { finderOf } from '../../../office/register/codes/compare.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
+import { unlessFailed } from '../failures.ts'
 import type { DeskElection } from '../load-election.ts'
 import { originalsIn, recordsOf } from '../members.ts'
 import { loadChangedRegister, registerFor } from '../spares.ts'
@@ -35,13 +36,11 @@ async function compareWithOriginal(
   const oldRegister = await registerFor(home, original)
   if (register === undefined || oldRegister === undefined) return undefined
 
-  const { client } = await network!.connection()
-  const carried = await fetchCarriedStrikes(client, copy, { register, oldRegister }).catch(
-    (error: unknown) => {
-      // A voter who showed a code from a telephone can be in no register.
-      if (isFailure(error, 'register-unfit')) return undefined
-      throw error
-    },
+  const client = await network!.client()
+  // A voter who showed a code from a telephone can be in no register.
+  const carried = await unlessFailed(
+    fetchCarriedStrikes(client, copy, { register, oldRegister }),
+    'register-unfit',
   )
   if (carried === undefined) return undefined
 
@@ -79,7 +78,7 @@ export function registersOf(desk: Desk, homes: readonly DeskElection[]): Registe
         recordsOf(candidate).some(({ draft }) => draft.uuid === record.draft.uuid),
       )
       if (home === undefined) return undefined
-      const { client } = await desk.network!.connection()
+      const client = await desk.network!.client()
       return checkCarried(client, record, async (copy) => {
         const { uuid } = copy.draft
         const file = await paperFileOf(
@@ -98,5 +97,5 @@ export async function findMissedRevocations(
 ): Promise<readonly MissedRevocation[]> {
   const register =
     home.papers && recordsOf(home).some(isCorrectedElectionCopy) && (await loadChangedRegister(home))
-  return register ? fetchMissedRevocations((await network!.connection()).client, register) : []
+  return register ? fetchMissedRevocations(await network!.client(), register) : []
 }

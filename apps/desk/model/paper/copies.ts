@@ -12,7 +12,7 @@ import { canStrikesLapse } from '../../../office/register/codes/older-elections.
 import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
-import { type GroupSelection, originalsIn, readPlace, recordsOf } from '../members.ts'
+import { type GroupSelection, originalsIn, readPlace, recordsOf, uuidsOf } from '../members.ts'
 import { ticked, waitingIn } from './ticks.ts'
 
 /** The paper voters from before a correction, on whom the clerk has not decided. */
@@ -34,7 +34,7 @@ export function namedIn(record: ElectionRecord): number {
 /** Returns the uuids of the corrected copies that take strikes, or have closed. */
 export function copiesAmong(records: readonly ElectionRecord[]): readonly string[] {
   const held = records.filter((record) => canStrikeVotersOff(record) || hasCountBegun(record))
-  return held.filter(isCorrectedElectionCopy).map(({ draft }) => draft.uuid)
+  return uuidsOf(held.filter(isCorrectedElectionCopy))
 }
 
 /** Records in new ticks that their ballots are for the current ballot papers. */

@@ -46,7 +46,7 @@ export async function planJoinedStrikes(
   const ticks = await planTicks(desk, election)
   if (ticks === undefined) return undefined
 
-  const plan = await withConsequences((await desk.network!.connection()).client, ticks)
+  const plan = await withConsequences(await desk.network!.client(), ticks)
   const { unclear } = await paperFileOf(election.folder).read()
   // The check that totals reveal no vote needs the weights of the voters who are struck off already.
   const hasWeights = plan.records.some(({ roll }) => roll?.isWeighted)

@@ -60,7 +60,7 @@ export async function fetchUnstruck(
   if (doubtful.length === 0 || !recordsOf(election).some((record) => record.paper ?? record.tickets))
     return doubtful
 
-  const { client } = await desk.network!.connection()
+  const client = await desk.network!.client()
   const boxes = (await loadBoxes(election)).filter(({ read }) => isChosen(read.record))
   const struck = await Promise.all(boxes.map(({ read }) => struckKeys(client, read.record.draft.uuid)))
   return doubtful.filter((voter) =>
@@ -98,7 +98,7 @@ export async function findDoubleVoters(
   reporter: Reporter,
 ): Promise<void> {
   const paper = paperFileOf(election.folder)
-  const { client } = await desk.network!.connection()
+  const client = await desk.network!.client()
   const late = await fetchLate(desk, election, await paper.read())
 
   const twice = new Map<KnownVoter, DoubleVoter>()
@@ -115,5 +115,5 @@ export async function findDoubleVoters(
     }
   }
 
-  await paper.change((before) => ({ ...before, twice: [...twice.values()] }))
+  await paper.set({ twice: [...twice.values()] })
 }

@@ -38,7 +38,7 @@ export async function recoverTicks(desk: Desk, voteId: string): Promise<void> {
 
 /** A line says nothing about a corrected paper that lacks the voter's strike, so the clerk decides on it. */
 async function fetchStruckVoters({ network }: Desk, election: DeskElection): Promise<readonly KnownVoter[]> {
-  const { client } = await network!.connection()
+  const client = await network!.client()
   const boxes = await loadBoxes(election)
   const keys = await Promise.all(boxes.map(({ read }) => struckKeys(client, read.record.draft.uuid)))
   return ((await loadPaperPeople(election)) ?? []).flatMap(({ name, about, credential, isTicket }) => {

@@ -19,6 +19,7 @@ import { afterwardsFile } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
+import { liveAmong } from '../members.ts'
 import { copiesAmong, findUncopiedVoters, namedIn } from './copies.ts'
 import { isOverdue, unsigned, waitingIn } from './ticks.ts'
 
@@ -131,7 +132,7 @@ export function unlapsedIn(records: readonly ElectionRecord[]): Requests['strike
  * Only the list of struck-off voters says which.
  */
 function lapsedAmong(records: readonly ElectionRecord[], sent: number, holding: number): number {
-  const live = records.filter((record) => !hasEndedWithoutResult(record))
+  const live = liveAmong(records)
   // A corrected ballot paper starts anew, so its counters say nothing about earlier signatures.
   const isComparable =
     records.length === 1 || (live.length === records.length && !records.some(isCorrectedElectionCopy))
@@ -150,7 +151,7 @@ export function countersOf(records: readonly ElectionRecord[]): string {
  * registrars, and it misses a ballot paper that has closed or is corrected later.
  */
 export function mayLackStrikes(records: readonly ElectionRecord[], sent: number): boolean {
-  const live = records.filter((record) => !hasEndedWithoutResult(record))
+  const live = liveAmong(records)
   return (
     live.some((record) => undecidedStrikes(record) > 0) ||
     live.some(mayHideLapses) ||

@@ -25,7 +25,7 @@ import type { SigningSession } from '../../../office/signing/session.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { type DeskElection, loadElection } from '../load-election.ts'
-import { type GroupSelection, originalsIn, recordsOf } from '../members.ts'
+import { type GroupSelection, originalsIn, recordsIn, recordsOf } from '../members.ts'
 import { fetchVotersHome } from '../spares.ts'
 import { loadBoxes } from './boxes.ts'
 import { findUncarriedTicks } from './carried.ts'
@@ -148,7 +148,7 @@ export async function signTicks(
   )
 
   // A signature lapses with the first one under its strike, and the record does not say which group has a voter.
-  const lapses = unlapsedIn(struck.map(({ record }) => record)).map(({ lapsesAt }) => lapsesAt)
+  const lapses = unlapsedIn(recordsIn(struck)).map(({ lapsesAt }) => lapsesAt)
   const lapse = lapses.length > 0 && { lapsesAt: Math.min(...lapses) }
   const done = plan.ticks
     .filter(({ credential }) => !leftOut.has(credential))

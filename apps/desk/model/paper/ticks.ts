@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import { present } from '../../../../core/base/index.ts'
-import type { KnownVoter, PaperFile } from '../../store/paper.ts'
+import { type KnownVoter, type PaperFile, ticksIn } from '../../store/paper.ts'
 
 /**
  * Returns the id of a tick, which is the mark that a voter has voted on paper. The id gets a prefix if the
@@ -22,7 +22,7 @@ export function tickOf({ credential, code }: KnownVoter): string {
  */
 export function tickedIn(file: PaperFile, uuids: readonly string[] = []): (voter: KnownVoter) => boolean {
   const isFull = ({ copies }: KnownVoter): boolean => uuids.every((id) => (copies?.[id] ?? 'yes') === 'yes')
-  const ticks = [...file.waiting, ...file.sent].filter(isFull)
+  const ticks = ticksIn(file).filter(isFull)
   const credentials = new Set(ticks.map(({ credential }) => credential))
   const named = new Set(ticks.filter(({ code }) => code === undefined).map(({ credential }) => credential))
   return ({ credential, isTicket }) => (isTicket ? named : credentials).has(credential)

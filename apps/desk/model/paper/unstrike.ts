@@ -108,7 +108,7 @@ export async function findTakenBack(
   if (file.sent.length === 0 || withUnstrikesSeen(file, records) === file) return []
 
   try {
-    const { client } = await network!.connection()
+    const client = await network!.client()
     const isUnseen = ({ id }: MadeUnstrike): boolean => !file.unstrikes?.includes(toHex(id))
     const voters = await fetchTakenBack(client, election, file.sent, isUnseen)
     if (settles) await paper.change((before) => withUnstrikesSeen(unsigned(before, voters), records))

@@ -37,7 +37,7 @@ export async function hasClerkVoted({ network, folder }: Desk, record: ElectionR
   const [clerk] = takesBallots(record) ? await loadCodeHolders(new ElectionFolder(folder, uuid)) : []
   if (clerk === undefined || network === undefined) return false
 
-  const { client } = await network.connection()
+  const client = await network.client()
   const standing = await asResult(
     client.voter(uuid, publicCredential(credentialSecret(uuid, clerk.credential))),
   )
@@ -46,7 +46,7 @@ export async function hasClerkVoted({ network, folder }: Desk, record: ElectionR
 
 /** Resolves when the ballots are final. Skips the voters who have voted or may not vote. */
 export async function neighboursVote({ network }: Desk, folder: ElectionFolder): Promise<void> {
-  assert(network?.trust.genesis.practice === true, 'the desk casts ballots only in a practice network')
+  assert(network?.isPractice === true, 'the desk casts ballots only in a practice network')
   const { uuid } = folder
   const connection = await network.connection()
   const { record } = await connection.client.election(uuid)

@@ -87,5 +87,5 @@ async function saveAddress(folder: DeskFolder, page: string): Promise<void> {
       ...progress,
       letters: progress.letters && { ...progress.letters, page },
     }))
-  await folder.settings.change((settings) => ({ ...settings, peers: [page], page: [page] }))
+  await folder.settings.set({ peers: [page], page: [page] })
 }

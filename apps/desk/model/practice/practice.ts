@@ -123,7 +123,7 @@ export class Practice {
 /** Waits for a block, because the node can certify nothing recent until it has made one. */
 async function awaitNewBlock(network: NetworkCache): Promise<void> {
   const begun = Date.now()
-  const { client } = await network.connection()
+  const client = await network.client()
   while (Date.now() < begun + FINALITY_TIMEOUT_S * 1000) {
     const read = await asResult(client.genesis())
     if (read.ok && read.value.time >= begun) return

@@ -42,7 +42,7 @@ const VOTERS: StoredList = {
 export async function holdSample(desk: DeskWithTexts, { progress, ...rest }: Reporter): Promise<void> {
   // The steps' own warnings are about choices that the clerk has not made.
   const reporter: Reporter = { ...rest, progress: () => {}, warn: () => {} }
-  const { client } = await desk.network!.connection()
+  const client = await desk.network!.client()
   for (const opensInS of SAMPLE_OPENS_IN_S) {
     const folder = await writeSample(desk)
     const { uuid } = folder
@@ -76,7 +76,7 @@ export async function holdSample(desk: DeskWithTexts, { progress, ...rest }: Rep
 
 async function writeSample({ folder: desk }: Desk): Promise<ElectionFolder> {
   const folder = new ElectionFolder(desk, createUuid(systemRandom))
-  await folder.progress.change((progress) => ({ ...progress, voters: VOTERS }))
+  await folder.progress.set({ voters: VOTERS })
   await replaceFile(join(folder.path, VOTERS.file), sampleVoters())
   return folder
 }
@@ -107,17 +107,14 @@ async function prepareLetters(
   { folder: desk, network, texts }: DeskWithTexts,
   folder: ElectionFolder,
 ): Promise<void> {
-  const { client } = await network!.connection()
+  const client = await network!.client()
   const read = await client.election(folder.uuid)
   const organiser = await fetchOrganiserField(client, read.record, { warn: () => {} })
   const election = { ...electionJson(read, await client.genesis()), ...organiser }
   await folder.keepShown(election)
 
   const [page = ''] = (await desk.settings.read()).page
-  await folder.progress.change((progress) => ({
-    ...progress,
-    letters: { language: texts.tag, page, contact: '' },
-  }))
+  await folder.progress.set({ letters: { language: texts.tag, page, contact: '' } })
 }
 
 /** Closes a practice election. Resolves when it has a result, or when its count waits for the clerk. */
@@ -139,7 +136,7 @@ async function signAs(
   reporter: Reporter,
   sign: (session: SigningSession) => Promise<unknown>,
 ): Promise<void> {
-  assert(network?.trust.genesis.practice === true, 'only the practice signs without a preview')
+  assert(network?.isPractice === true, 'only the practice signs without a preview')
   const key = { ...(await keyring.key(office))!, office, path: keyPath(folder, office) }
   await network.whileSending(reporter, async (connection) =>
     sign(await openSession(connection, key, { timeoutS: FINALITY_TIMEOUT_S, reporter })),

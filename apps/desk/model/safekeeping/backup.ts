@@ -25,7 +25,7 @@ import { forgetBackup, takeOverSecrets } from '../../store/old-files.ts'
 import { packOldKeys, restoreOldKeys } from '../../store/old-keys.ts'
 import { inCodesTurn, inLongTurn } from '../../store/turns.ts'
 import type { Desk } from '../desk.ts'
-import { type PublishedElection, recordsOf, resolveElection } from '../members.ts'
+import { type PublishedElection, recordsOf, resolveElection, uuidsOf } from '../members.ts'
 import { settleCodes } from '../voters/code-sets.ts'
 import { findMadeRoll, loadAdded, loadEditions, needsCodes } from './editions.ts'
 import { networkParts } from './network-parts.ts'
@@ -52,7 +52,7 @@ export async function makeBackup(
     if (acceptedRoll) await settleCodes(new ElectionFolder(desk.folder, folder.uuid), acceptedRoll)
 
   const editions = await loadEditions(desk, election)
-  const ids = editions.flatMap(({ voteId, lineage }) => [voteId, ...lineage.map(({ draft }) => draft.uuid)])
+  const ids = editions.flatMap(({ voteId, lineage }) => [voteId, ...uuidsOf(lineage)])
   const parts = { ...(await networkParts(desk)), ...(await packOldKeys(desk.folder)) }
   for (const id of new Set(ids)) {
     const { path } = new ElectionFolder(desk.folder, id)
@@ -78,7 +78,7 @@ function loadPart(folder: string, name: string): Promise<Uint8Array> {
 
 async function noteSaved(edition: PublishedElection): Promise<void> {
   const savedCodes = await codesVersion(edition)
-  if (savedCodes) await edition.folder.progress.change((progress) => ({ ...progress, savedCodes }))
+  if (savedCodes) await edition.folder.progress.set({ savedCodes })
 }
 
 function isBackedUp(name: string): boolean {

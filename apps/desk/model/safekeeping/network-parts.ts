@@ -1,4 +1,5 @@
 /** Carries the desk's network in a hand-over file, so that the file can restore an empty desk. */
+
 import * as z from 'zod'
 import { encodeCheckpointFile, parseAndVerifyCheckpoint, type TrustRoot } from '../../../../client/index.ts'
 import { unicodeJson, utf8 } from '../../../../core/base/index.ts'
@@ -7,13 +8,14 @@ import { orFail } from '../../../office/error.ts'
 import { readInput } from '../../../office/files/read-write.ts'
 import { GENESIS_BYTES_MAX } from '../../../office/limits.ts'
 import type { HandoverFiles } from '../../../office/signing/handover.ts'
+import { STRINGS } from '../../store/json-file.ts'
 import { type Desk, presentSettings } from '../desk.ts'
 
 const [GENESIS, CHECKPOINT, SETTINGS] = ['genesis.json', 'checkpoint.json', 'desk.json']
 const ADDRESSES = z.object({
-  peers: z.array(z.string()),
-  page: z.array(z.string()),
-  followed: z.array(z.string()).optional(),
+  peers: STRINGS,
+  page: STRINGS,
+  followed: STRINGS.optional(),
   contact: z.string(),
 })
 

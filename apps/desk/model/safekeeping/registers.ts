@@ -116,11 +116,10 @@ export async function storeParts(
     await saveMotions(folder, motions, roll.hash)
   }
 
-  await folder.progress.change((progress) => ({
-    ...progress,
+  await folder.progress.set({
     ...(ON_PAPER in parts && { votingOnPaper: true }),
     needsLetters: NEW_LETTERS in parts || undefined,
-  }))
+  })
 }
 
 export interface HandedBack {
@@ -188,8 +187,7 @@ async function takeEdition(
         }),
   )
 
-  if ((await wholeRegister(edition)) === undefined)
-    await folder.progress.change((progress) => ({ ...progress, isHandedBack: true }))
+  if ((await wholeRegister(edition)) === undefined) await folder.progress.set({ isHandedBack: true })
   for (const { roll, lines } of new Set([...checked.values(), whole])) {
     const people = lines.map((line) => ({ ...line, credential: toHex(line.credentialOf()) }))
     await storeRegister(folder, roll.hash, people)

@@ -23,7 +23,7 @@ export async function loadSafekeeping(
   registrar: Uint8Array | undefined,
   settles: boolean,
 ): Promise<SafekeepingStatus | undefined> {
-  if (registrar === undefined || desk.network!.trust.genesis.practice) return undefined
+  if (registrar === undefined || desk.network!.isPractice) return undefined
   const allEditions = await loadEditions(desk, election)
   const editions = allEditions.filter(({ acceptedRoll }) => acceptedRoll !== undefined)
   if (editions.length === 0) return undefined

@@ -3,7 +3,6 @@
 import {
   closingOf,
   type ElectionRecord,
-  hasEndedWithoutResult,
   isBeforeCount,
   isRoster,
   latestCountStartOf,
@@ -11,7 +10,7 @@ import {
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
 import { requestDeadline } from '../../../office/reading/chain/requests.ts'
-import { recordsOf } from '../members.ts'
+import { liveAmong, recordsOf } from '../members.ts'
 import { reopeningUntil } from './during.ts'
 import { enrolledIn } from './enrolment.ts'
 import type { ClerkTask, ElectionSnapshot } from './task.ts'
@@ -34,7 +33,7 @@ export function deadlineOf(
   if (state === 'done' || state === 'passed' || (state === 'blocked' && isOptional)) return undefined
 
   const { now, files, exchanges } = snapshot
-  const records = recordsOf(snapshot).filter((record) => !hasEndedWithoutResult(record))
+  const records = liveAmong(recordsOf(snapshot))
   const next = (
     kind: TaskDeadline['kind'],
     ...times: readonly (number | undefined)[]

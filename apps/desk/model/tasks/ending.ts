@@ -19,7 +19,7 @@ import { awaitsTotals, hasTooFewBallots } from '../../../office/plans/ending/rel
 import { findHeldUpPapers } from '../../../office/plans/ending/short-papers.ts'
 import { awaitsAdministrator, type VacantSeat } from '../../../office/plans/ending/succession.ts'
 import { declaredAt } from '../ending.ts'
-import { recordsOf } from '../members.ts'
+import { liveAmong, recordsOf } from '../members.ts'
 import { needsOwnSignature } from '../paper/status.ts'
 import {
   blocked,
@@ -60,7 +60,7 @@ export const release: TaskRule = (snapshot) => {
       : signing('release', requests, snapshot)
   }
 
-  const live = recordsOf(snapshot).filter((record) => !hasEndedWithoutResult(record))
+  const live = liveAmong(recordsOf(snapshot))
   if (!live.some((record) => provisionsOf(record).release || record.ending?.release)) return undefined
   if (live.every(({ ending }) => ending?.release)) return done('release')
   if (live.every(hasCountBegun)) return passed('release')

@@ -15,7 +15,7 @@ import {
   isDraft,
 } from '../../../../core/ledger/index.ts'
 import { requestsOf } from '../../../office/reading/chain/requests.ts'
-import { recordsOf } from '../members.ts'
+import { recordsIn, recordsOf } from '../members.ts'
 import { namesMaker } from '../voters/maker.ts'
 import { awaitedForResult } from './after.ts'
 import { hasDigits } from './return-codes.ts'
@@ -99,7 +99,7 @@ export function livingExchanges(snapshot: ElectionSnapshot): readonly ElectionWi
  * of the exchanges in use. If there are no exchanges, returns the record of the election itself.
  */
 export function enrolledIn(snapshot: ElectionSnapshot): readonly ElectionRecord[] {
-  const held = heldExchanges(snapshot).map(({ record }) => record)
+  const held = recordsIn(heldExchanges(snapshot))
   return held.length > 0 ? held : recordsOf(snapshot)
 }
 
@@ -121,7 +121,7 @@ function signRolls(
   snapshot: ElectionSnapshot,
   elections: readonly ElectionWithCeremony[],
 ): TaskStatus {
-  const open = elections.map(({ record }) => record).filter(({ roll }) => roll === undefined)
+  const open = recordsIn(elections).filter(({ roll }) => roll === undefined)
   const requests = requestsOf(open, snapshot.now).filter(({ kind }) => kind === 'roll')
   return open.some(hasEndedWithoutResult) ? todo(id) : signing(id, requests, snapshot)
 }

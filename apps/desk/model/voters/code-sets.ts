@@ -40,7 +40,7 @@ export function useList(folder: ElectionFolder, voters: StoredList): Promise<voi
     const { codeSets = {} } = await folder.progress.read()
     for (const set of Object.keys(codeSets))
       await useMailAddresses(await locateSet(folder, set), tableOf(await loadVoters(folder, voters)))
-    await folder.progress.change((before) => ({ ...before, voters, offered: undefined }))
+    await folder.progress.set({ voters, offered: undefined })
   })
 }
 
@@ -97,7 +97,7 @@ export function settleCodes(folder: ElectionFolder, acceptedHash: string): Promi
       await rm(directoryOf(folder, hash), { recursive: true, force: true })
     // Drop `comparedLists` too. The desk must use the list from which it made the codes, even if the clerk
     // has since compared the same roll with a different list.
-    await folder.progress.change((before) => ({ ...before, codeSets: undefined, comparedLists: undefined }))
+    await folder.progress.set({ codeSets: undefined, comparedLists: undefined })
   })
 }
 
@@ -144,7 +144,7 @@ async function switchTo(folder: ElectionFolder, hash: string): Promise<void> {
     await setAside(folder, listInUse ?? voters)
     await moveDurably(directoryOf(folder, hash), folder.credentials)
   }
-  await folder.progress.change((before) => ({ ...before, voters, offered: undefined }))
+  await folder.progress.set({ voters, offered: undefined })
 }
 
 async function setAside(folder: ElectionFolder, voters: StoredList): Promise<void> {

@@ -56,7 +56,7 @@ export function planCodes(
     const old = await findOldFiles(desk, election)
     if (old === undefined) return { count: voters.voters, keepsCodes: false }
 
-    const { client } = await desk.network!.connection()
+    const client = await desk.network!.client()
     const former = await loadOriginalRegister(client, ownRecord(election)!, old)
     const listed = (await loadVoters(election.folder, voters)).voters
     const list = correctList(listed, former, findings.under('corrected-list'))
@@ -155,8 +155,7 @@ async function generate(
   const originals = originalsIn(election, record)
     .map((original) => new ElectionFolder(desk.folder, codesHomeOf(election, original)))
     .reverse()
-  if (originals.length > 0)
-    await folder.progress.change((progress) => ({ ...progress, needsLetters: old?.oldCodes === undefined }))
+  if (originals.length > 0) await folder.progress.set({ needsLetters: old?.oldCodes === undefined })
   if (old === undefined)
     return generateCredentials(tableOf(await read()), { ...options, spares, returnCodes }, quiet)
 
@@ -164,12 +163,7 @@ async function generate(
   const { newLetters } = await copyCodes(client, list, { ...options, ...old }, quiet)
   await inheritAddresses(folder, out, list.voters, originals)
   if (old.oldCodes === undefined)
-    return folder.progress.change((progress) => ({
-      ...progress,
-      printed: [],
-      codesFrom: undefined,
-      isDelivered: undefined,
-    }))
+    return folder.progress.set({ printed: [], codesFrom: undefined, isDelivered: undefined })
 
   const names = newLetters.join(', ')
   warn(reporter, ({ spares: t }) => (names === '' ? t.oldLetters : t.newLetters({ names })))
@@ -181,12 +175,11 @@ async function generate(
     areSeriesCodes(election, codesFrom) ||
     before.isDelivered ||
     (await summariseMails(originals.at(-1)!)).hasReplacedLetters
-  return folder.progress.change((progress) => ({
-    ...progress,
+  return folder.progress.set({
     codesFrom,
     isDelivered: names === '' && isDelivered,
     printed: names === '' ? before.printed : [],
-  }))
+  })
 }
 
 /** Returns the election or series for which a folder's codes were first made. */

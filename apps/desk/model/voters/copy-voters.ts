@@ -43,10 +43,7 @@ export function copyVoters(
     if (inherited === undefined) return
     const { bytes, ...voters } = inherited.voters
     const file = await storeList(election, voters.file, bytes)
-    await election.progress.change((progress) => ({
-      ...progress,
-      voters: { ...voters, file },
-    }))
+    await election.progress.set({ voters: { ...voters, file } })
   })
 }
 

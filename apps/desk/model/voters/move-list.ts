@@ -17,6 +17,6 @@ export async function moveVoters(from: ElectionFolder, to: ElectionFolder): Prom
 export async function deleteLists(folder: ElectionFolder): Promise<void> {
   const paths = await FILE_GROUPS.lists.find(folder.path)
   if (paths.length === 0 || (await folder.roll()) !== undefined) return
-  await folder.progress.change((progress) => ({ ...progress, voters: undefined, offered: undefined }))
+  await folder.progress.set({ voters: undefined, offered: undefined })
   await deletePrivate(paths)
 }

@@ -10,7 +10,7 @@ export async function offerList(
   { folder, progress }: Pick<DeskElection, 'folder' | 'progress'>,
   offered: ElectionProgress['offered'],
 ): Promise<undefined> {
-  const { voters } = await folder.progress.change((before) => ({ ...before, offered }))
+  const { voters } = await folder.progress.set({ offered })
   const rejected = progress.offered?.file
   if (rejected !== undefined && rejected !== offered?.file && rejected !== voters?.file)
     await deletePrivate([join(folder.path, rejected)])

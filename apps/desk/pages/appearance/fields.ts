@@ -112,7 +112,7 @@ export function presentationFrom(
   return {
     answers: answersFrom(form, `${number}`, rows),
     ...(file !== '' && { document: { file, name: form.text(`document-${number}-name`) || 'PDF' } }),
-    ...(form.text(`random-${number}`) === 'yes' && { randomOrder: true }),
+    ...(form.isYes(`random-${number}`) && { randomOrder: true }),
   }
 }
 
@@ -133,7 +133,7 @@ export function answersFrom(
 }
 
 function pathIn(form: SubmittedForm, name: string): string {
-  return form.text('does') === `drop-${name}` ? '' : form.text(name)
+  return form.does === `drop-${name}` ? '' : form.text(name)
 }
 
 /** Stores the chosen files, and puts their paths into the form. A refused file replaces nothing. */
@@ -155,7 +155,7 @@ export async function storeUploads(
     if (path.ok) fields[stored] = path.value
     else errors[name] = path.error.detail
     if (path.ok && role === 'document') fields[`${stored}-name`] = parse(upload.name).name
-    fields.does = form.text('does') || `upload-${stored}`
+    fields.does = form.does || `upload-${stored}`
   }
 
   return { form: withFields(form, fields), errors }

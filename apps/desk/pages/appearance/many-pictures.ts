@@ -52,7 +52,7 @@ export function addPictures(
   folder: ElectionFolder,
   pictures: readonly LoosePicture[],
 ): Promise<void> {
-  return work.begin(linkTo('draft', { election: folder.uuid }), async (reporter) => {
+  return work.begin(linkTo('draft', folder.uuid), async (reporter) => {
     const errors: Record<string, string> = {}
     refusedPictures.set(folder.path, errors)
 

@@ -1,4 +1,5 @@
 /** The pages for the town's profile, and for the organiser's name, logo and colour in one draft. */
+
 import { accentsOf } from '../../../../client/drawing/index.ts'
 import { joinSentences } from '../../../../client/format/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
@@ -20,11 +21,13 @@ import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, paragraph, sheet } from '../frame/components.ts'
 import { button, checkbox, field, hidden, postForm } from '../frame/fields.ts'
+import { goToPage } from '../frame/patterns.ts'
 import {
   type DeskPage,
   type DeskPageRequest,
   type DeskScreen,
   type FieldErrors,
+  hasErrors,
   linkTo,
   type PageResponse,
 } from '../page.ts'
@@ -55,7 +58,7 @@ export const draftAppearancePage: DeskPage = electionPage({
   path: 'draft-look',
   show: async (request, election) => {
     const content = await election.folder.draft.read()
-    if (isSent(election, content, request.now)) return { goTo: linkTo('draft', { election: election.uuid }) }
+    if (isSent(election, content, request.now)) return goToPage('draft', election.uuid)
     const isForAll = (await organiserFile(request.folder).read()).organiser === undefined
     return drawAppearance(request, { organiser: content.organiser, draft: election.folder, isForAll })
   },
@@ -72,7 +75,7 @@ async function drawAppearance(
   const { texts } = request
   const t = texts.look
   const back: DeskScreen['back'] = draft
-    ? [linkTo('draft', { election: draft.uuid }), texts.draft.title]
+    ? [linkTo('draft', draft.uuid), texts.draft.title]
     : ['elections', texts.elections.title]
   const hasRules = await takesRules(request)
   if (draft && !hasRules) return { title: t.title, back, body: paragraph(texts.needsUpgrade) }
@@ -138,20 +141,19 @@ async function submit(
     draft,
     town,
     errors,
-    isForAll: draft === undefined || form.text('forAll') === 'yes',
+    isForAll: draft === undefined || form.isYes('forAll'),
   }
-  if (Object.keys(errors).length > 0 || (draft && !(await takesRules(request))))
-    return drawAppearance(request, view)
+  if (hasErrors(errors) || (draft && !(await takesRules(request)))) return drawAppearance(request, view)
 
-  if (town) await desk.settings.change((settings) => ({ ...settings, ...town }))
-  await draft?.draft.change((content) => ({ ...content, organiser }))
+  if (town) await desk.settings.set(town)
+  await draft?.draft.set({ organiser })
   if (view.isForAll) {
     const copy = await carryOrganiser(organiser, { from: path, to: desk.path })
     await organiserFile(desk).change(() => ({ organiser: copy }))
   }
 
-  if (form.text('does') !== 'save') return drawAppearance(request, view)
-  return { goTo: draft ? linkTo('draft', { election: draft.uuid }) : 'elections' }
+  if (form.does !== 'save') return drawAppearance(request, view)
+  return { goTo: draft ? linkTo('draft', draft.uuid) : 'elections' }
 }
 
 /** Reads the form; undefined if it is empty. */
@@ -160,11 +162,11 @@ function organiserFrom(form: SubmittedForm, logo: string): DraftOrganiser | unde
     .text('colour')
     .toLowerCase()
     .replace(/^[\da-f]{6}$/, '#$&')
-  const colour = (form.text('does') === 'darken' && darkerShade(typed)) || typed
+  const colour = (form.does === 'darken' && darkerShade(typed)) || typed
   const organiser = {
     name: form.text('name').replace(/\s+/g, ' '),
     ...(colour !== '' && { colour }),
-    ...(logo !== '' && form.text('does') !== 'drop-logo' && { logo }),
+    ...(logo !== '' && form.does !== 'drop-logo' && { logo }),
   }
   return Object.values(organiser).some(Boolean) ? organiser : undefined
 }

@@ -1,4 +1,5 @@
 /** Collects the appearance and the files that the desk shows with an election's questions. */
+
 import { setTimeout as wait } from 'node:timers/promises'
 import { LruMap } from '../../../../core/base/index.ts'
 import { type Booklet, findFile, type Picture } from '../../../../core/election/files/index.ts'
@@ -13,6 +14,7 @@ import type { DraftContent } from '../../store/draft.ts'
 import { loadFormFiles } from '../../store/draft-files.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import { savedFile } from '../frame/downloads.ts'
+import { goToPage } from '../frame/patterns.ts'
 import { type DeskPage, type DownloadResponse, linkTo } from '../page.ts'
 import { pictureIn } from './parts.ts'
 
@@ -27,7 +29,7 @@ export interface DeskAppearance {
 }
 
 export function draftDocumentLink(election: string, question: number): string {
-  return linkTo('vote/document', { election, question })
+  return linkTo('vote/document', election, { question })
 }
 
 /** Reads the appearance and the files of an unfinished draft. It has neither while they are wrong. */
@@ -58,8 +60,7 @@ export async function fetchAppearance(
   record: ElectionRecord,
 ): Promise<DeskAppearance> {
   const { appearance } = companionOf(record)
-  const documentAt = (question: number): string =>
-    linkTo('document', { election: record.draft.uuid, question })
+  const documentAt = (question: number): string => linkTo('document', record.draft.uuid, { question })
   if (filesOf(appearance).length === 0) return { appearance, documentAt }
 
   const key = JSON.stringify([record.draft.uuid, appearance])
@@ -77,7 +78,7 @@ export async function fetchAppearance(
 }
 
 async function fetchLook(network: NetworkCache, record: ElectionRecord): Promise<DeskAppearance> {
-  const { client } = await network.connection()
+  const client = await network.client()
   // The documents are checked, but are too large to keep.
   const { logo, booklet } = await fetchPublished(client, record)
   return { logo, booklet }
@@ -87,10 +88,10 @@ async function fetchLook(network: NetworkCache, record: ElectionRecord): Promise
 export const documentPage: DeskPage = {
   path: 'document',
   show: async ({ network, query: { election = '', question } }) => {
-    const { client } = await network!.connection()
+    const client = await network!.client()
     const { record } = await client.election(election)
     const content = await client.document(record, Number(question))
-    return content ? documentDownload(content, Number(question)) : { goTo: linkTo('draft', { election }) }
+    return content ? documentDownload(content, Number(question)) : goToPage('draft', election)
   },
 }
 

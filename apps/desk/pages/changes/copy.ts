@@ -35,9 +35,10 @@ import { type CopySource, findPollDraft, loadCopySource, recordToDraft } from '.
 import { stepLink } from '../draft/steps.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { newId, OFFICERS } from '../elections/new.ts'
-import { actions, link, linkButton, type PageContent, paragraph, stack } from '../frame/components.ts'
+import { actions, link, type PageContent, paragraph, stack } from '../frame/components.ts'
 import { button, checkbox, electionForm, hidden, postForm } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
+import { buttonLine, goToPage, submitRow } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, linkTo } from '../page.ts'
 import { loadChangeLocale } from './parts.ts'
 
@@ -47,7 +48,7 @@ const CLOSING = ['closesAt', 'earliestClosing', 'leastVoters', 'latestClosing', 
 
 export const copyPage: DeskPage = electionPage({
   path: 'copy',
-  show: (_, { uuid }) => ({ goTo: linkTo('election', uuid) }),
+  show: (_, { uuid }) => goToPage('election', uuid),
   submit: async (request, election, form) => {
     const record = ownRecord(election)
     const copies = await loadOwnCopies(request, [record ? originalOf(record) : election.uuid])
@@ -59,8 +60,7 @@ export const copyPage: DeskPage = electionPage({
       const copyInto = await (latest
         ? prepareCorrection(request, election, latest)
         : prepareRedraft(request, election))
-      if (copyInto === undefined)
-        return { goTo: linkTo('change', { election: election.uuid, act: 'correct' }) }
+      if (copyInto === undefined) return goToPage('change', election.uuid, { act: 'correct' })
 
       const content = withReachableOpening(await copyInto(copy), request.now)
       const paper = latest && membershipOf(latest)
@@ -69,7 +69,7 @@ export const copyPage: DeskPage = electionPage({
         copy,
         paper,
       )
-      const trustees = form.text('trustees') === 'yes' && NETWORKS_TRUSTEES
+      const trustees = form.isYes('trustees') && NETWORKS_TRUSTEES
       await copy.draft.change(() => ({ ...content, ...trustees, uuid: copy.uuid }))
     }
 
@@ -97,7 +97,7 @@ async function prepareRedraft(
 
   const officers = await loadOfficers(request, election.members[0]!.record)
   return async (folder) => {
-    await folder.progress.change((progress) => ({ ...progress, replaces: election.uuid }))
+    await folder.progress.set({ replaces: election.uuid })
     return { ...(await source.copyInto(folder)), ...officers }
   }
 }
@@ -113,7 +113,7 @@ async function prepareCorrection(
     return undefined
   if (whyUncorrectable(asIfCancelled(record, request.now)) !== undefined) return undefined
 
-  const { client } = await request.network!.connection()
+  const client = await request.network!.client()
   if (isPollWithoutCopies(await client.wholeGroup(uuid))) return undefined
 
   const officers = await loadOfficers(request, record)
@@ -169,10 +169,7 @@ export function correctButton(
   const named = { 'aria-label': paper && `${label}: ${name}` }
   const text = paper ? userText(name) : label
   if (isAdministratorOf(record, snapshot)) return editForm(uuid, button(text, undefined, 'plain', named))
-  return (
-    isRegistrar(snapshot) &&
-    paragraph(link(linkTo('change', { election: uuid, act: 'correct' }), text, named))
-  )
+  return isRegistrar(snapshot) && paragraph(link(linkTo('change', uuid, { act: 'correct' }), text, named))
 }
 
 /** Warns of the withdrawn candidates that a copy has again. */
@@ -213,14 +210,12 @@ export async function copyOffer(
     electionForm('copy', record.draft.uuid, [
       newId('copy'),
       statusOf(record) !== 'cancelled' && (await trusteesField(request)),
-      actions(
-        button(
-          statusOf(record) === 'failed' || isCancelledAfterCount(record)
-            ? texts.ending.again
-            : texts.plans.copy,
-          undefined,
-          election.papers && 'secondary',
-        ),
+      submitRow(
+        statusOf(record) === 'failed' || isCancelledAfterCount(record)
+          ? texts.ending.again
+          : texts.plans.copy,
+        undefined,
+        election.papers && 'secondary',
       ),
     ]),
   ]
@@ -235,8 +230,7 @@ export async function copyHtml(
   const { texts } = request
   const { plans: t, elections } = texts
   const { uuid, voteId, papers, snapshot } = election
-  if (record.course?.successor !== undefined)
-    return paragraph(linkButton(linkTo('election', voteId), t.toCopy))
+  if (record.course?.successor !== undefined) return buttonLine('election', voteId, t.toCopy)
 
   const offer = !papers && (await copyOffer(request, election, record))
   if (!snapshot.files.hasDraft) return stack([offer, drawDraftLinks(texts, uuid, record)])

@@ -1,4 +1,5 @@
 /** The page on which a clerk reviews an edit, and signs all steps of the correction that this desk can take. */
+
 import { type ElectionRecord, hasEndedWithoutResult, openingOf } from '../../../../core/ledger/index.ts'
 import { userText } from '../../../office/format/html.ts'
 import { byElectorate, type PublicationPlan } from '../../../office/plans/drafts/plan.ts'
@@ -39,6 +40,7 @@ import {
   remark,
 } from '../frame/components.ts'
 import type { LocalTexts } from '../frame/format.ts'
+import { goToPage, messageScreen } from '../frame/patterns.ts'
 import { type SigningView, signingPage } from '../frame/signing.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { allotmentHtml } from '../series/parts.ts'
@@ -73,7 +75,7 @@ async function reviewCorrection(
   const timely = isSent(edit, stored, now) ? stored : withReachableOpening(stored, now, form?.text('opening'))
   const { draft, plan: publication } = await planDraft(request, edit, timely)
   if (draftProblems(draft, now, (await fetchDraftContext(request)).genesis).length > 0)
-    return { goTo: linkTo('draft', { election: uuid, check: 'yes' }) }
+    return goToPage('draft', uuid, { check: 'yes' })
   if (!publication.ok) return refusal(drawRejection(texts, publication.error))
 
   const series = publication.value.papers?.series
@@ -115,7 +117,6 @@ async function reviewCorrection(
     signatures: signatures && signatures.missing <= 1 ? { ...signatures, deadline: undefined } : signatures,
     button: texts.correction.sign,
     sign: (approved, session) => signCorrection(request, edit, approved, session, isCarried),
-    next: linkTo(PATH, uuid),
   }
   return signingPage(request, signing, form)
 }
@@ -131,7 +132,7 @@ async function leadOnward(request: DeskPageRequest, edit: DeskElection): Promise
     !hasEndedWithoutResult(slowest?.record) && (hasFile || findTask(snapshot, 'codes')?.state === 'todo')
   const goTo = linkTo(lacksFiles(snapshot) ? 'publish-files' : hasCodes ? 'codes' : 'election', uuid)
   if (work.at(linkTo(PATH, edit.uuid))?.state !== 'failed') return { goTo }
-  return { title: texts.plans.acts.correct, body: paragraph(linkButton(goTo, texts.continue)) }
+  return messageScreen(texts.plans.acts.correct, linkButton(goTo, texts.continue))
 }
 
 /** Compares each paper with its original. A difference that all papers share has one row. */

@@ -21,10 +21,11 @@ import { announcing, announcingNothing } from '../../model/changes/reason.ts'
 import { readGroupAt } from '../../model/ending.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { actPage } from '../elections/election-page.ts'
-import type { SubmittedForm } from '../forms.ts'
-import { actions, details, link, list, type PageContent, paragraph } from '../frame/components.ts'
+import { pickFields, type SubmittedForm } from '../forms.ts'
+import { details, link, list, type PageContent, paragraph } from '../frame/components.ts'
 import { button, choices, electionForm, field, hidden, hiddenFields } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { submitRow } from '../frame/patterns.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import {
   type DeskPage,
@@ -67,9 +68,7 @@ async function answerChange(
   if (records.length === 0) return { title: t.title, back, body: paragraph(t.refused) }
 
   const frame = { title: t.acts[act], back }
-  const links = records.map(({ draft }) =>
-    link(linkTo('change', { election: draft.uuid, act }), userText(draft.name)),
-  )
+  const links = records.map(({ draft }) => link(linkTo('change', draft.uuid, { act }), userText(draft.name)))
   const papers = group.selected.length > 1 && list(links, 'tasks')
   if (papers && (act === 'correct' || act === 'void')) return { ...frame, body: papers }
 
@@ -85,7 +84,7 @@ async function answerChange(
       election.papers && ACTS[act] === 'cancel' && details(texts.correction.onePaper, papers),
     ]),
   })
-  if (form === undefined || form.text('does') === 'edit') return drawForm({})
+  if (form === undefined || form.does === 'edit') return drawForm({})
 
   const typed = form.text('reason')
   const plain = ACTS[act] === 'cancel' ? announcingNothing(typed) : typed
@@ -107,7 +106,7 @@ async function answerChange(
     throw error
   }
 
-  const fields = Object.fromEntries(TYPED.map((name) => [name, form.text(name)]))
+  const fields = pickFields(form, TYPED)
   const more = electionForm('change', uuid, [hiddenFields(fields), button(texts.back, 'edit', 'plain')])
   return changeSigningPage(request, election, { plan, path: 'change', fields, more }, form)
 }
@@ -130,7 +129,7 @@ function drawFields(asking: Asking, errors: FieldErrors, form?: SubmittedForm): 
       timeFields(texts, { name: 'end', label: t.newEnd, hint: rangeText(asking), value: end }, errors),
     act === 'withdraw' && choices({ name: 'candidate', legend: t.candidate, value, options }, errors),
     field({ name: 'reason', label: t.reason, hint: t.reasonHint, value: form?.text('reason') ?? '' }, errors),
-    actions(button(texts.continue, 'check')),
+    submitRow(texts.continue, 'check'),
   ]
 }
 

@@ -38,6 +38,7 @@ import {
   withDetailBelow,
 } from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
+import { messageScreen } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 import { copyHtml } from './copy.ts'
 import { courseHtml, loadChangeLocale } from './parts.ts'
@@ -50,7 +51,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
   const { uuid, snapshot } = election
   const t = texts.plans
   const { record } = election.slowest ?? {}
-  if (record === undefined) return { title: t.title, body: paragraph(whyNoRecord(request, election)) }
+  if (record === undefined) return messageScreen(t.title, whyNoRecord(request, election))
 
   const group = await readGroupAt(request, election)
   const records = affectedBy('close', group, now)
@@ -75,7 +76,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
       (act) =>
         ![needless, 'correct', 'reopen'].includes(act) && selectSubjects(act, group, snapshot).length > 0,
     )
-    .map((act) => link(linkTo('change', { election: uuid, act }), t.acts[act]))
+    .map((act) => link(linkTo('change', uuid, { act }), t.acts[act]))
   if (isRegistrar(snapshot) && selected.some(takesVoterChanges))
     offers.unshift(link(linkTo('spares', uuid), texts.spares.title))
   offers.unshift(...shortageChoices(texts, election, group).map(([address, name]) => link(address, name)))

@@ -1,4 +1,5 @@
 /** Prepares the texts about an election's changes. */
+
 import type { ChangeLocale } from '../../../../client/changes/index.ts'
 import { courseLines } from '../../../../client/changes/index.ts'
 import { companionOf, type ElectionRecord, type WithCompanion } from '../../../../core/ledger/index.ts'
@@ -6,10 +7,10 @@ import { loadTexts } from '../../../locales/compiled/changes.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/format/html.ts'
 import { canShowTimesIn, machineTimeZone } from '../../../office/format/local-time.ts'
-import { lineHtml } from '../../../office/output/report/custody.ts'
 import { isolated } from '../../../office/output/report/locale.ts'
-import { paragraph, stack } from '../frame/components.ts'
+import { stack } from '../frame/components.ts'
 import { previewFormatOf } from '../frame/format.ts'
+import { drawSentences } from '../frame/patterns.ts'
 import type { DeskPageRequest } from '../page.ts'
 
 /** Returns the zone in which the desk shows and reads an election's changed times. */
@@ -30,5 +31,5 @@ export async function loadChangeLocale(texts: Texts, election: WithCompanion): P
 /** Says whether an election is cancelled, has failed, has another closing, or why its count waits. */
 export async function courseHtml({ texts }: DeskPageRequest, record: ElectionRecord): Promise<Html> {
   const lines = courseLines(record, await loadChangeLocale(texts, record))
-  return stack(lines.map((line) => paragraph(lineHtml(line))))
+  return stack(drawSentences(lines))
 }

@@ -36,6 +36,7 @@ import { details, linkButton, list, paragraph, remark, sheet, subheading } from 
 import { errorHtml } from '../frame/errors.ts'
 import { readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { goToPage, messageScreen } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { changeSigningPage } from './signing.ts'
 
@@ -85,7 +86,7 @@ export function requestHtml(
   const awaited = awaitedBy(outcomes[0]!)
   const until = formatOf(texts).time(lapsesAt(outcomes[0]!))
   const waiting = { names: namesOf(awaited), needed: missing, isSome: missing < awaited.length, until }
-  const to = (does: string): string => linkTo('request', { election: uuid, request: id, does })
+  const to = (does: string): string => linkTo('request', uuid, { request: id, does })
 
   return sheet([
     subheading(lineHtml(changeText(asked.change, record.draft, words))),
@@ -113,14 +114,14 @@ async function answerRequest(
   const { uuid, snapshot } = election
   const t = texts.plans
   const id = form?.text('request') ?? query.request ?? ''
-  const does = (form?.text('does') ?? query.does) === 'sign' ? 'sign' : 'retract'
+  const does = (form?.does ?? query.does) === 'sign' ? 'sign' : 'retract'
   const group = await readGroupAt(request, election)
   const outcomes = requestsIn(currentRecords(group), now).get(id) ?? []
   const signings = selectOpen(does, outcomes, snapshot)
   const common = { title: t[does], back: [linkTo('changes', uuid), t.title] as const }
   // The list of requests says what has outdated this one.
-  if (signings.length === 0 && outcomes[0]?.outdatedBy) return { goTo: linkTo('changes', uuid) }
-  if (signings.length === 0) return { ...common, body: paragraph(t.gone) }
+  if (signings.length === 0 && outcomes[0]?.outdatedBy) return goToPage('changes', uuid)
+  if (signings.length === 0) return messageScreen(common, t.gone)
 
   const { record, request: asked } = signings[0]!
   const { change } = asked
@@ -128,21 +129,20 @@ async function answerRequest(
   if (does === 'sign' && change.kind === 'remove') {
     // The page for spare codes would remove the voter from all ballot papers.
     const missed = await findMissedRevocations(request, (await loadElection(request, home))!)
-    if (missed.some((one) => isSameRegistrarAct(one.change, change))) return { goTo: linkTo('release', home) }
+    if (missed.some((one) => isSameRegistrarAct(one.change, change))) return goToPage('release', home)
   }
   if (does === 'sign' && !isPlanChange(change))
     return {
       goTo:
         change.kind === 'unstrike'
-          ? linkTo('unstrike', { election: home, request: id })
+          ? linkTo('unstrike', home, { request: id })
           : linkTo(PAGE_OF_ACT[change.kind], change.kind === 'totals' ? record.draft.uuid : uuid),
     }
   // Only the page for spare codes can show which person a request is about.
-  if (does === 'sign' && isVoterChange(change))
-    return { goTo: linkTo('spares', { election: home, request: id }) }
+  if (does === 'sign' && isVoterChange(change)) return goToPage('spares', home, { request: id })
   // Only the meeting's page checks that a motion's codes are still valid.
   if (does === 'sign' && change.kind === 'open' && group.kind === 'meeting')
-    return { goTo: linkTo('meeting', currentRecords(group)[0]!.draft.uuid) }
+    return goToPage('meeting', currentRecords(group)[0]!.draft.uuid)
 
   let plan: AnyPlan
   try {

@@ -9,6 +9,7 @@ import { signaturesUnder } from '../../../office/reading/chain/signatures.ts'
 import { actOf } from '../../model/changes/acts.ts'
 import { readGroupAt } from '../../model/ending.ts'
 import type { DeskElection } from '../../model/load-election.ts'
+import { recordsIn } from '../../model/members.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { facts, lead, type PageContent, paragraph } from '../frame/components.ts'
 import { type SigningView, signingPage } from '../frame/signing.ts'
@@ -36,7 +37,7 @@ export async function changeSigningPage(
 
   const words = await loadChangeLocale(texts, first.record)
   const names = plan.requests.map(({ record, request }) => changeText(request.change, record.draft, words))
-  const records = plan.requests.map(({ record }) => record)
+  const records = recordsIn(plan.requests)
   const group = await readGroupAt(request, election)
   const live = affectedBy('close', group, now).filter((record) => isChangeable(record, now))
   // A sum would count a voter once for each ballot paper.

@@ -16,7 +16,7 @@ export const closePage: DeskPage = {
   }),
   submit: async (request, form) => {
     const { texts, work } = request
-    if (work.isRunning && form.text('does') !== 'anyway') {
+    if (work.isRunning && form.does !== 'anyway') {
       const t = texts.closing
       return {
         title: t.busy,

@@ -9,6 +9,7 @@ import { FILE_GROUPS } from '../../store/file-groups.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { actions, countedLines, facts, linkButton, paragraph } from '../frame/components.ts'
 import { button, electionForm } from '../frame/fields.ts'
+import { messageScreen } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 import { findPollDraft } from './source.ts'
 
@@ -30,7 +31,7 @@ async function isDeletable(request: DeskPageRequest, election: DeskElection): Pr
   const { now, work, network, folder: desk } = request
   const { uuid, folder, progress, snapshot } = election
   if (isSent(election, await folder.draft.read(), now) || snapshot.files.roll !== undefined) return false
-  if (work.at(linkTo('publish', uuid))?.state === 'running') return false
+  if (work.isRunningAt(linkTo('publish', uuid))) return false
 
   // The folders of groups and of ballot papers are made for sending, and do not record the attempt.
   const wasSent =
@@ -48,7 +49,7 @@ async function isDeletable(request: DeskPageRequest, election: DeskElection): Pr
 async function show(request: DeskPageRequest, election: DeskElection): Promise<DeskScreen> {
   const { texts } = request
   const t = texts.editor.delete
-  if (!(await isDeletable(request, election))) return { title: t.title, body: paragraph(t.refused) }
+  if (!(await isDeletable(request, election))) return messageScreen(t.title, t.refused)
 
   const { uuid, name, folder, progress } = election
   const questions = (await folder.draft.read()).questions.map(({ question }) => userText(question))

@@ -105,7 +105,7 @@ export function applyDraftForm(form: SubmittedForm, before: DraftContent, contex
       draft = { ...draft, ...read(form, draft, context) }
 
   if (context.hasRules) draft = withSuggested(draft, suggestedFor(before, context.voters), context.voters)
-  if (form.text('does') === DROP_TRANSLATIONS)
+  if (form.does === DROP_TRANSLATIONS)
     draft = {
       ...draft,
       translations: selectTranslations(new Set(translatableTexts(draft)), draft.translations),
@@ -174,7 +174,7 @@ function readBallot(
     .flatMap((paper) => paper.questions)
     .map((number) => takeQuestion(addAbstention(form, texts), number, texts.tag))
   const template = TEMPLATES.find((name) => name === form.text('template')) ?? 'one'
-  if (form.text('does') === 'add-question') questions.push(createQuestion(template, texts.draft, hasRules))
+  if (form.does === 'add-question') questions.push(createQuestion(template, texts.draft, hasRules))
 
   if (form.text('lists') !== 'papers') return { questions, paperHeads: undefined }
   const heads = papers.flatMap((paper) =>

@@ -17,7 +17,7 @@ function findPressedButton(
   form: SubmittedForm,
   prefix: string,
 ): { verb: string; item: number; step: number } {
-  const [, verb = '', item] = new RegExp(`^(up|down|remove)-${prefix}-(\\d+)$`).exec(form.text('does')) ?? []
+  const [, verb = '', item] = new RegExp(`^(up|down|remove)-${prefix}-(\\d+)$`).exec(form.does) ?? []
   return { verb, item: Number(item), step: verb === 'up' ? -1 : 1 }
 }
 
@@ -36,8 +36,8 @@ function swapItems<T>(items: readonly T[], at: number, step: number): readonly T
 export function orderAnswers(form: SubmittedForm, parent: string, language: string): readonly number[] {
   const prefix = `answer-${parent}`
   const rows = numbersIn(form, prefix)
-  if (form.text('does') === `add-${prefix}`) return [...rows, rows.length + 1]
-  if (form.text('does') === `sort-${parent}`) {
+  if (form.does === `add-${prefix}`) return [...rows, rows.length + 1]
+  if (form.does === `sort-${parent}`) {
     const { compare } = new Intl.Collator(language, { numeric: true })
     return rows.toSorted((a, b) => compare(form.text(`${prefix}-${a}`), form.text(`${prefix}-${b}`)))
   }
@@ -88,7 +88,7 @@ function listPapers(form: SubmittedForm): readonly PaperOrder[] {
  * focus, so that the Enter key moves it further.
  */
 export function chooseFocus(form: SubmittedForm, { questions }: DraftContent): string | undefined {
-  const does = form.text('does')
+  const does = form.does
   if (does === 'add-question') return `question-${questions.length}`
   if (/^(upload|drop)-(picture|document)/.test(does)) return `${does.replace(/^\w+-/, '')}-file`
 

@@ -32,6 +32,7 @@ import {
   type DeskPageRequest,
   type DeskScreen,
   type FieldErrors,
+  hasErrors,
   linkTo,
   type PageResponse,
 } from '../page.ts'
@@ -56,9 +57,7 @@ export const draftPage: DeskPage = electionPage({
     const { step, into, check, open } = request.query
     // A meeting has one form, and its review follows the list.
     if (draft.meeting)
-      return {
-        goTo: linkTo('new-meeting', { draft: draft.uuid, ...(step === 'ballot' && { review: 'yes' }) }),
-      }
+      return goToPage('new-meeting', { draft: draft.uuid, ...(step === 'ballot' && { review: 'yes' }) })
 
     const faulty = check === undefined ? undefined : await findFaultyStep(request, draft)
     const errors = (step === 'ballot' && refusedPictures.get(election.folder.path)) || {}
@@ -140,7 +139,7 @@ async function submit(
 ): Promise<PageResponse> {
   const { texts, now } = request
   const { draft: file } = election.folder
-  const isQuiet = posted.text('does') === 'quietly'
+  const isQuiet = posted.does === 'quietly'
   const { step = 'ballot', into } = formLocationOf(posted.text('step'), posted.text('into'))
   const address = linkTo('draft', election.uuid, { step, ...(into && { into }) })
   const before = await file.read()
@@ -179,7 +178,7 @@ async function submit(
     const current = await file.read()
     return showAgain(edit(current), { '': texts.changedElsewhere }, versionOf(current))
   }
-  if (Object.keys(errors).length > 0) return showAgain(saved, errors)
+  if (hasErrors(errors)) return showAgain(saved, errors)
 
   if (pictures.length > 0) await addPictures(request, election.folder, pictures)
   const focus = chooseFocus(form, saved)
@@ -198,7 +197,7 @@ async function leaveForm(
   draft: DraftContent,
 ): Promise<PageResponse | undefined> {
   const { uuid } = election
-  const [does, language = ''] = form.text('does').split('-')
+  const [does, language = ''] = form.does.split('-')
   if (does === 'look') return goToPage('draft-look', uuid)
 
   const offered = draft.electorates ? undefined : await storeUploadedList(request, election, 'voters', form)

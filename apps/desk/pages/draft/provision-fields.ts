@@ -131,7 +131,7 @@ function readMinimum(form: SubmittedForm, draft: DraftContent): Partial<DraftCon
   const text = form.text(hasEndings ? 'leastBallots' : 'leastVoters')
   const typed = text === '' ? undefined : storedNumber(text)
   const early = typeof typed === 'number' ? Math.max(typed, MIN_EARLY_VOTERS) : undefined
-  const endsEarly = form.text('has-earliest') === 'yes'
+  const endsEarly = form.isYes('has-earliest')
 
   if (!hasEndings) return { leastVoters: endsEarly ? typed : undefined }
   if (text === textIn(findStatedMinimum(draft)))
@@ -178,10 +178,9 @@ export function takeProvisions(
   draft: DraftContent,
   voters?: number,
 ): Partial<DraftContent> {
-  const ifTicked = <T>(name: string, value: T): T | undefined =>
-    form.text(name) === 'yes' ? value : undefined
+  const ifTicked = <T>(name: string, value: T): T | undefined => (form.isYes(name) ? value : undefined)
   const { latestClosing, earliestClosing, spares } = suggestedFor(draft, voters)
-  const paper = form.text('paper') === '' ? paperSetting(draft) : form.text('paper') === 'yes'
+  const paper = form.text('paper') === '' ? paperSetting(draft) : form.isYes('paper')
 
   return {
     latestClosing: ifTicked('has-latest', timeFrom(form, 'latest') || latestClosing),

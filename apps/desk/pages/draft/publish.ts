@@ -22,7 +22,7 @@ import { draftDocumentLink, plannedAppearance } from '../appearance/shown.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { ballotsHtml, rulesLink, termsHtml } from '../elections/terms.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { details, link, list, type PageContent, paragraph } from '../frame/components.ts'
+import { details, IN_ENGLISH, link, list, type PageContent, paragraph } from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
 import { electionForm, field } from '../frame/fields.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
@@ -38,7 +38,7 @@ import {
 } from '../page.ts'
 import { allotmentHtml } from '../series/parts.ts'
 import { loadDraftLocale } from './preview.ts'
-import { drawSteps, stepLink } from './steps.ts'
+import { drawSteps } from './steps.ts'
 
 export const publishPage: DeskPage = electionPage({ path: 'publish', show: showReview, submit: showReview })
 
@@ -67,7 +67,6 @@ async function showReview(
     return { title, body: [steps, drawMessage(texts, (words) => words.draft['eligible-missing'])] }
   if (!plan.ok) return { title, body: [steps, drawRejection(texts, plan.error)] }
 
-  const next = stepLink(uuid, 'review')
   const series = plan.value.papers?.series
   const voters = series && !progress.isPublishing ? await loadAcceptedList(folder, progress) : undefined
   const allotment = series && voters && allot(series, voters)
@@ -90,7 +89,6 @@ async function showReview(
     path: 'publish',
     fields: { election: uuid },
     sign: (approved, session) => sendDraft(request, folder, draft, approved, session),
-    next,
   }
 
   const response = await signingPage(request, signing, form)
@@ -113,7 +111,7 @@ export function drawRejection(
   { obstacle, detail }: Pick<ExchangePlanRejection, 'obstacle' | 'detail'>,
 ): PageContent {
   const reason = paragraph(texts.reasons.draft[obstacle ?? 'other'])
-  const exact = paragraph(detail, { lang: 'en', dir: 'ltr', class: 'exact' })
+  const exact = paragraph(detail, { ...IN_ENGLISH, class: 'exact' })
   return [paragraph(texts.publish.refused), reasonHtml(texts, reason, exact)]
 }
 

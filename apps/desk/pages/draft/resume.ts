@@ -11,6 +11,7 @@ import { organiserFile } from '../../store/profile.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { paragraph } from '../frame/components.ts'
+import { goToPage } from '../frame/patterns.ts'
 import { signingPage } from '../frame/signing.ts'
 import { workReport } from '../frame/working.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
@@ -29,7 +30,7 @@ async function showResumption(
 ): Promise<PageResponse> {
   const { texts } = request
   const fields = { election: election.uuid }
-  if (!lacksFiles(election.snapshot)) return { goTo: linkTo('election', fields) }
+  if (!lacksFiles(election.snapshot)) return goToPage('election', fields)
 
   const title = texts.look.resume
   const next = linkTo('publish-files', fields)

@@ -87,7 +87,7 @@ export function drawAbstainButton({ texts, question, number }: QuestionFormView)
 
 /** Adds the fields of the answer "Abstain" to a form, if the clerk has pressed that button. */
 export function addAbstention(form: SubmittedForm, { meeting: { abstain } }: Texts): SubmittedForm {
-  const [, number] = /^abstain-(\d+)$/.exec(form.text('does')) ?? []
+  const [, number] = /^abstain-(\d+)$/.exec(form.does) ?? []
   if (number === undefined) return form
 
   const rows = numbersIn(form, `answer-${number}`)
@@ -282,7 +282,7 @@ export function takeCountedTies(
 
 /** Reads the typed order for ties, without the answer that the clerk is removing from question `number`. */
 function readTieOrder(form: SubmittedForm, name: string, number: number): readonly string[] {
-  const [, removed = ''] = new RegExp(`^remove-(answer-${number}-\\d+)$`).exec(form.text('does')) ?? []
+  const [, removed = ''] = new RegExp(`^remove-(answer-${number}-\\d+)$`).exec(form.does) ?? []
   return linesOf(form.text(`${name}-order`)).filter((answer) => answer !== form.text(removed))
 }
 
@@ -299,7 +299,7 @@ function readRule(form: SubmittedForm, number: number, rows: readonly number[]):
     // While answers have the same text, such as none, only the index tells them apart.
     return answers.filter((answer) => answer === answers[k]).length > 1 ? k : (answers[k] ?? null)
   }
-  const ticked = rows.filter((row) => form.text(`cannotWin-${number}-${row}`) === 'yes')
+  const ticked = rows.filter((row) => form.isYes(`cannotWin-${number}-${row}`))
   const cannotWin = ticked.length === 0 ? undefined : ticked.map(answerAt)
   const seats = {
     seats: storedNumber(text('places')),

@@ -105,9 +105,7 @@ export function takeShare(form: SubmittedForm, name: string): string | undefined
   const amount = option.startsWith('typed') ? form.text(`${name}-amount`) : ''
   const base = form.text(`${name}-base`)
   const unit = QUORUM_WORDS.fixed[base === QUORUM_WORDS.share.weights ? 'weights' : 'people']
-  const plus = BASE_PARTS.filter((part) => form.text(`${name}-${part}`) === 'yes').map(
-    (part) => PART_WORDS[part],
-  )
+  const plus = BASE_PARTS.filter((part) => form.isYes(`${name}-${part}`)).map((part) => PART_WORDS[part])
   return [words, amount, option === 'typedNumber' ? unit : base, ...plus].filter(Boolean).join(' ')
 }
 

@@ -70,7 +70,7 @@ function findPublishedSource(network: NetworkCache, group: ElectionGroup): CopyS
   if (drafts.length < records.length || missing.length > 0) return undefined
 
   const copyInto = async ({ path }: ElectionFolder): Promise<DraftContent> => {
-    const { client } = await network.connection()
+    const client = await network.client()
     const whole: DraftContent[] = []
     for (const [i, record] of (kind === 'papers' ? records : records.slice(0, 1)).entries())
       whole.push(

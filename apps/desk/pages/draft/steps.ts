@@ -10,7 +10,7 @@ export type DraftStep = (typeof STEPS)[number]
 export type FormStep = Exclude<DraftStep, 'review'>
 
 export function stepLink(election: string, step: DraftStep): string {
-  return step === 'review' ? linkTo('publish', { election }) : linkTo('draft', { election, step })
+  return step === 'review' ? linkTo('publish', election) : linkTo('draft', election, { step })
 }
 
 /** Draws the links to all steps of a draft. */

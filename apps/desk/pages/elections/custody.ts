@@ -10,11 +10,12 @@ import { exchangeIn } from '../../../../core/election/internal.ts'
 import { loadTexts as countTexts } from '../../../locales/compiled/counting.ts'
 import { loadTexts as custodyTexts } from '../../../locales/compiled/custody.ts'
 import { type Html, userText, visible } from '../../../office/format/html.ts'
-import { custodyHtml, lineHtml } from '../../../office/output/report/custody.ts'
+import { custodyHtml } from '../../../office/output/report/custody.ts'
 import { isolated } from '../../../office/output/report/locale.ts'
 import { custodyLocale } from '../../../pages/index.ts'
-import { heading, paragraph, stack } from '../frame/components.ts'
+import { heading, stack } from '../frame/components.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
+import { drawSentences } from '../frame/patterns.ts'
 import type { DeskPageRequest } from '../page.ts'
 
 /**
@@ -57,7 +58,7 @@ async function countingHtml(
   return questions.flatMap((question) => {
     if (!isNumbers(question) || exchangeIn([question]) !== undefined) return []
     const lines = [methodText(question, words) ?? words.texts.noMethod, ...tieRules(question, words)]
-    const rules = lines.map((rule) => paragraph(lineHtml(rule)))
+    const rules = drawSentences(lines)
     return [stack([heading(userText(question.question)), rules])]
   })
 }

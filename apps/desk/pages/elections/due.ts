@@ -1,12 +1,7 @@
 /** Draws the tasks that need action now: what must happen, who must act, by when, and one button. */
+
 import { changeText, courseLines, withdrawalLines } from '../../../../client/changes/index.ts'
-import {
-  closingOf,
-  hasCountBegun,
-  hasEndedWithoutResult,
-  isBeforeClosing,
-  openingOf,
-} from '../../../../core/ledger/index.ts'
+import { closingOf, hasCountBegun, isBeforeClosing, openingOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
 import { type Html, type HtmlPart, html, userText } from '../../../office/format/html.ts'
@@ -14,6 +9,7 @@ import { lineHtml } from '../../../office/output/report/custody.ts'
 import type { SignatureRequest } from '../../../office/reading/chain/requests.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import type { DeskElection } from '../../model/load-election.ts'
+import { liveAmong, recordsIn } from '../../model/members.ts'
 import { correctionStage } from '../../model/tasks/correction.ts'
 import type { ClerkTask } from '../../model/tasks/index.ts'
 import { groupOf } from '../../model/tasks/requests.ts'
@@ -34,6 +30,7 @@ import {
 } from '../frame/components.ts'
 import { button, electionForm, hidden, readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { submitRow } from '../frame/patterns.ts'
 import type { DeskPageRequest } from '../page.ts'
 import { linkTo } from '../page.ts'
 import { shortageChoices } from './standing.ts'
@@ -111,10 +108,10 @@ async function drawStart(
 ): Promise<PageContent> {
   const { id, election, correction } = task
   const address = addressOf(election, task)
-  const submit = actions(button(label, undefined, kind))
+  const submit = submitRow(label, undefined, kind)
   if (id === 'provisional') return electionForm('result', election.uuid, submit)
   if (id === 'letters' && !election.progress.letters)
-    return electionForm('letters', election.uuid, actions(button(label, 'propose', kind)))
+    return electionForm('letters', election.uuid, submitRow(label, 'propose', kind))
 
   if (!correction || address) return paragraph(linkButton(address!, label, kind))
   return editForm(correction.original.draft.uuid, [
@@ -146,7 +143,7 @@ function exitsHtml(
   if (stage === 'cancel')
     return (
       hasOwnKey(snapshot, request!.signed) &&
-      paragraph(link(linkTo('request', { election: uuid, request: request!.id }), texts.plans.retract))
+      paragraph(link(linkTo('request', uuid, { request: request!.id }), texts.plans.retract))
     )
   if (correction.edit !== undefined) return editLinks(texts, correction.edit)
   return (
@@ -201,7 +198,7 @@ async function followUpHtml(
     text && details(t.askThem, readyText(texts, `message-${made.id}`, t.askThem, text)),
     electionForm('election', uuid, [
       hidden('done', groupOf(made, snapshot)),
-      actions(button(t.isDone, undefined, kind)),
+      submitRow(t.isDone, undefined, kind),
     ]),
   ]
 }
@@ -219,7 +216,7 @@ async function messageOf(
   const kind = asked?.change.kind
   // A corrected ballot paper has a folder of its own.
   const { needsLetters } = await new ElectionFolder(request.folder, record.draft.uuid).progress.read()
-  const live = members.map((one) => one.record).filter((one) => !hasEndedWithoutResult(one))
+  const live = liveAmong(recordsIn(members))
   const changed = kind === 'move' ? live.filter((one) => closingOf(one) === closingOf(record)) : [record]
   const isForAll = live.length === 0 || (kind === 'move' && changed.length === live.length)
   const lines = [

@@ -5,7 +5,8 @@
 
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { linkButton, paragraph } from '../frame/components.ts'
+import { linkButton } from '../frame/components.ts'
+import { goToPage, messageScreen } from '../frame/patterns.ts'
 import { about } from '../frame/subject.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
 import {
@@ -66,11 +67,11 @@ export function electionPage(page: ElectionPage): DeskPage {
 
   const submit: DeskPage['submit'] = async (request, form) => {
     const uuid = form.text('election')
-    const does = form.text('does')
+    const does = form.does
     const action = Object.hasOwn(actions, does) ? actions[does] : page.submit
     if (readsAnew) request.network?.forgetAll()
     const answerPage: ElectionPage['show'] = async (local, election) =>
-      (await action?.(local, election, form)) ?? { goTo: linkTo(path, uuid) }
+      (await action?.(local, election, form)) ?? goToPage(path, uuid)
     return withElection(request, uuid, path, answerPage, true)
   }
 
@@ -115,7 +116,7 @@ async function withElection(
 /** Returns the "not found" page for an unknown election, or for an unknown file or voter of an election. */
 export function unknownElection({ texts }: DeskPageRequest): DeskScreen {
   const t = texts.elections
-  return { title: t.unknown, body: paragraph(linkButton('elections', t.title)) }
+  return messageScreen(t.unknown, linkButton('elections', t.title))
 }
 
 /** Makes the page of an act. `answer` plans the act, and plans it again from fresh records when a form comes. */

@@ -16,8 +16,9 @@ import { organiserFile } from '../../store/profile.ts'
 import { loadPrinters } from '../draft/provision-fields.ts'
 import { loadCopySource } from '../draft/source.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, lead, list, paragraph, quiet } from '../frame/components.ts'
+import { lead, list, paragraph, quiet } from '../frame/components.ts'
 import { button, checkbox, hidden, postForm } from '../frame/fields.ts'
+import { goToPage, messageScreen, submitRow } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo, type PageResponse } from '../page.ts'
 
 /** The fields in which a corrected copy keeps the officers of its original. The form does not show them. */
@@ -73,7 +74,7 @@ async function drawCopyForm(request: DeskPageRequest, from: string): Promise<Des
     back: [linkTo('election', from), texts.draft.toTasks] as const,
   }
   const source = await loadCopySource(request, from)
-  if (source === undefined) return { ...frame, body: paragraph(t.refused) }
+  if (source === undefined) return messageScreen(frame, t.refused)
 
   const folder = new ElectionFolder(request.folder, from)
   const { voters } = await folder.progress.read()
@@ -88,7 +89,7 @@ async function drawCopyForm(request: DeskPageRequest, from: string): Promise<Des
       newId(),
       hidden('from', from),
       hasList && checkbox('voters', t.voters({ count: voters.voters }), false),
-      actions(button(t.make)),
+      submitRow(t.make),
     ]),
   }
 }
@@ -98,12 +99,12 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
   if (!(await election.hasDraft())) {
     const from = form.text('from')
     const content = from === '' ? await beginDraft(request, form) : await copyDraft(request, form, election)
-    if (content === undefined) return { goTo: linkTo('new', { from }) }
+    if (content === undefined) return goToPage('new', { from })
     const organiser = content.organiser ?? (await copyOrganiser(request, election))
     const printer = (await loadPrinters(request, content)).chosen || undefined
     await election.draft.change(() => ({ ...content, organiser, printer, uuid: election.uuid }))
   }
-  return { goTo: linkTo('draft', election.uuid) }
+  return goToPage('draft', election.uuid)
 }
 
 /** Copies the desk's name, logo and colour for a new draft, if the network can publish them. */
@@ -137,8 +138,7 @@ async function copyDraft(
   if (source === undefined) return undefined
 
   const draft = await source.copyInto(copy)
-  if (form.text('voters') === 'yes')
-    await copyVoters(new ElectionFolder(request.folder, form.text('from')), copy)
+  if (form.isYes('voters')) await copyVoters(new ElectionFolder(request.folder, form.text('from')), copy)
 
   // The form does not show the administrator's name, which can be that of another office.
   const unnamed = !source.isOwn && { administrator: undefined }

@@ -40,6 +40,7 @@ import {
   stack,
   withLink,
 } from '../frame/components.ts'
+import { paragraphs } from '../frame/patterns.ts'
 import { inZone, loadZones } from '../frame/subject.ts'
 import { type DeskPage, type DeskPageRequest, linkTo } from '../page.ts'
 import { subjectOf } from './due.ts'
@@ -110,7 +111,7 @@ export const electionsPage: DeskPage = {
           rank: 'act',
           when: reminders.length > 0,
           deadline: now,
-          content: reminders.map((one) => paragraph(one)),
+          content: paragraphs(reminders),
         },
       ],
       body: [
@@ -168,13 +169,10 @@ async function loadBusyVotes(
   const rank = (one: ElectionListEntry): number =>
     2 * Number(isOwn(one) && isBeforeCount(one)) + Number(isOwn(one) || isBeforeCount(one))
   const newest = elections.toSorted((a, b) => rank(a) - rank(b)).slice(-REQUESTS_READ_MAX)
-  const readings = await Promise.all(newest.map(({ uuid }) => desk.network!.election(uuid)))
-
-  const busy = readings
-    .flatMap(({ value }) => value?.record ?? [])
-    .filter(
-      (one) => isBeforeCount(one) || isCorrectable(one, desk.now) || requestsOf([one], desk.now).length > 0,
-    )
+  const records = await desk.network!.records(newest.map(({ uuid }) => uuid))
+  const busy = records.filter(
+    (one) => isBeforeCount(one) || isCorrectable(one, desk.now) || requestsOf([one], desk.now).length > 0,
+  )
 
   const loaded = new Map<string, CurrentElection | undefined>()
   const load = async (uuid: string): Promise<void> => {
@@ -231,7 +229,7 @@ async function drawDraftRow(
   const { name, corrects } = await election.draft.read()
   // A correction is a task of its vote. If it can no longer be published, the clerk must find it to delete it.
   if (corrects !== undefined) {
-    const original = (await network!.election(corrects)).value?.record
+    const original = await network!.record(corrects)
     if ((original && isCorrectable(original, now)) || (await network!.election(uuid)).value) return undefined
     return rowLink(linkTo('correction', uuid), userText(name), texts.elections.isDraft)
   }

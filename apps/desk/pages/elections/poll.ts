@@ -19,6 +19,7 @@ import { loadVote } from '../../model/vote.ts'
 import { drawCopyLink } from '../draft/links.ts'
 import { linkButton, list, paragraph, rowLink } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'
+import { buttonLine } from '../frame/patterns.ts'
 import { about, fetchZone } from '../frame/subject.ts'
 import { type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 
@@ -71,7 +72,7 @@ export async function drawPoll(request: DeskPageRequest, poll: ElectionGroup): P
         paragraph(texts.elections.pollStory({ count: members.length })),
         list(await Promise.all(members.map(drawRow)), 'tasks'),
         listed.some(({ hasSafeguards }) => hasSafeguards) &&
-          paragraph(linkButton(linkTo('changes', firstId), texts.plans.title, 'secondary')),
+          buttonLine('changes', firstId, texts.plans.title, 'secondary'),
         members.some(({ read }) => hasResult(read.record)) &&
           paragraph(linkButton(linkTo('poll-result', { poll: id }), texts.afterwards.result.ofAll)),
         paragraph(drawCopyLink(texts, id)),

@@ -6,13 +6,13 @@ import { isNumbers } from '../../../../core/election/index.ts'
 import { companionOf, provisionsOf, type WithCompanion } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/format/html.ts'
-import { lineHtml } from '../../../office/output/report/custody.ts'
 import { takesRules } from '../../model/draft-context.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { planDraft } from '../../model/publication.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { stepLink } from '../draft/steps.ts'
 import { heading, list, type PageContent, paragraph, stack } from '../frame/components.ts'
+import { drawSentences } from '../frame/patterns.ts'
 import { drawRisks } from '../network/risks.ts'
 import type { DeskPage, DeskPageRequest, PageResponse } from '../page.ts'
 import { custodySection } from './custody.ts'
@@ -70,7 +70,7 @@ async function provisionsHtml(texts: Texts, election: WithCompanion): Promise<Ht
   const origin = companionOf(election).series?.kind === 'papers' ? [] : originLines(election, words)
 
   return stack([
-    origin.map((line) => paragraph(lineHtml(line))),
+    drawSentences(origin),
     heading(t.title),
     list([
       t.cancel,

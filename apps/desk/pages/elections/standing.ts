@@ -39,6 +39,7 @@ import {
   type LabelledValue,
   type PageContent,
   paragraph,
+  strong,
 } from '../frame/components.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
 import { type DeskPageRequest, linkTo } from '../page.ts'
@@ -153,7 +154,7 @@ export async function waitHtml(
   // Every vote begins with too few ballots, so that is no warning yet.
   if (takesBallots(record) && !records.some((one) => lacksBallotsLate(one, now)))
     return paragraph(lineHtml(joinSentences(shortages)))
-  const sentences = html`<strong>${lineHtml(joinSentences(shortages))}</strong>`
+  const sentences = strong(lineHtml(joinSentences(shortages)))
   return paragraph(html`${sentences} ${lineHtml(joinSentences(takesBallots(record) ? [t.why] : lines))}`, {
     id: 'shortage',
   })
@@ -174,7 +175,7 @@ export function shortageChoices(
 
   const isMoveAsked = tasks.some(({ request }) => request?.waiting?.request.change.kind === 'move')
   if (!isMoveAsked && selectSubjects('reopen', group, snapshot).length > 0)
-    choices.push([linkTo('change', { election: uuid, act: 'reopen' }), texts.plans.acts.reopen])
+    choices.push([linkTo('change', uuid, { act: 'reopen' }), texts.plans.acts.reopen])
   if (held && !tasks.some(({ id }) => id === 'count-others'))
     choices.push([
       linkTo('count-others', uuid),

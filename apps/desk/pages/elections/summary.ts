@@ -3,7 +3,7 @@
 import { userText } from '../../../office/format/html.ts'
 import { nameOf } from '../../../office/network/party-names.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { originalsIn } from '../../model/members.ts'
+import { originalsIn, recordsIn } from '../../model/members.ts'
 import { hasOwnKey } from '../../model/tasks/task.ts'
 import { fetchAppearance } from '../appearance/shown.ts'
 import { differenceRows, differencesHtml } from '../changes/differences.ts'
@@ -21,7 +21,7 @@ export async function electionSummary(
   { uuid, papers, members, snapshot, lineage, group }: DeskElection,
   { hasSeenBallot }: { readonly hasSeenBallot: boolean },
 ): Promise<{ readonly summary: PageContent; readonly more: PageContent; readonly isShownWhole: boolean }> {
-  const records = members.map(({ record }) => record)
+  const records = recordsIn(members)
   const first = records[0]!
   const looks = await Promise.all(records.map((record) => fetchAppearance(network!, record)))
   const offices = await network!.knownOffices()

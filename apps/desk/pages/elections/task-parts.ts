@@ -44,18 +44,13 @@ export function addressOf(
 ): string | undefined {
   if (correction?.edit && state === 'todo') return linkTo('correction', correction.edit)
   if (request && (id === 'requests' || id === 'correction') && state === 'todo')
-    return linkTo('request', { election: uuid, request: request.id, does: 'sign' })
+    return linkTo('request', uuid, { request: request.id, does: 'sign' })
   if (request?.asked && id === 'finish-move')
-    return linkTo('change', {
-      election: uuid,
-      act: actOf({ record: request.record, request: request.asked })!,
-    })
-  if (id === 'finish-change')
-    return linkTo('spares', { election: uuid, request: snapshot.files.lagging![0]! })
+    return linkTo('change', uuid, { act: actOf({ record: request.record, request: request.asked })! })
+  if (id === 'finish-change') return linkTo('spares', uuid, { request: snapshot.files.lagging![0]! })
   if (request && id === 'signatures') return snapshot.files.roll && linkTo('codes', uuid)
 
-  if (id === 'delete-codes')
-    return state === 'todo' ? linkTo('destroy', { election: uuid, what: 'codes' }) : undefined
+  if (id === 'delete-codes') return state === 'todo' ? linkTo('destroy', uuid, { what: 'codes' }) : undefined
   const page = state === 'blocked' ? undefined : pageOf(id)
   return page && linkTo(page, uuid)
 }

@@ -47,6 +47,7 @@ import {
 } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
 import { button, electionForm } from '../frame/fields.ts'
+import { goToPage, linkLine } from '../frame/patterns.ts'
 import { about } from '../frame/subject.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
 import { isPastMeeting, meetingDetour } from '../meeting/entries.ts'
@@ -81,12 +82,12 @@ export const tasksPage: DeskPage = {
     const group = isUuid(uuid) ? (await request.network!.group(uuid)).value : undefined
     if (group?.kind === 'poll') return drawPoll(request, group)
     const roster = group?.kind === 'meeting' && group.members[0]?.read.record
-    if (roster) return { goTo: linkTo('election', roster.draft.uuid) }
+    if (roster) return goToPage('election', roster.draft.uuid)
 
     const election = await loadVote(request, uuid)
     if (election === undefined) return unknownElection(request)
     const id = election.poll ?? election.voteId
-    if (id !== uuid) return { goTo: linkTo('election', id) }
+    if (id !== uuid) return goToPage('election', id)
     const meeting = meetingDetour(election)
     // The members of a cancelled meeting must still be told, and the results of a past one declared.
     const isOwed = election.kind === 'meeting' && dueTasks(election.snapshot).length > 0
@@ -113,7 +114,7 @@ export const tasksPage: DeskPage = {
         ...file,
         done: [...file.done, GIVEN_UP],
       }))
-    return { goTo: linkTo('election', election.uuid) }
+    return goToPage('election', election.uuid)
   },
 }
 
@@ -132,7 +133,7 @@ async function drawElection(request: DeskPageRequest, election: CurrentElection)
   if (record && hasEndedWithoutResult(record)) {
     const end =
       isPastMeeting(record) && statusOf(record) !== 'cancelled'
-        ? paragraph(link(linkTo('meeting', uuid), texts.ending.toMeeting))
+        ? linkLine('meeting', uuid, texts.ending.toMeeting)
         : await (corrections.length > 0 && !isCancelledAfterCount(record)
             ? courseHtml(request, record)
             : drawEnded(request, election, record))
@@ -265,7 +266,7 @@ function drawOtherTasks({ texts }: DeskPageRequest, vote: CurrentElection, tasks
     mayLogIn(snapshot) && paragraph(evidence),
     slowest &&
       isRegistrar(snapshot) &&
-      paragraph(link(linkTo('register', { election: uuid, view: 'plain' }), texts.plainFiles)),
+      paragraph(link(linkTo('register', uuid, { view: 'plain' }), texts.plainFiles)),
     drawDraftLinks(texts, uuid, slowest?.record),
   ]
   return block({ id: 'others' }, details(t.others, content))
@@ -292,7 +293,7 @@ async function drawEnded(
   return stack([
     statusOf(record) === 'abandoned' ? largePanel(why) : await courseHtml(request, record),
     await copyHtml(request, election, record),
-    madeChanges(record).length > 0 && paragraph(link(linkTo('changes', uuid), texts.plans.title)),
+    madeChanges(record).length > 0 && linkLine('changes', uuid, texts.plans.title),
     snapshot.files.voters !== undefined && paragraph(taskLink(texts, 'put-away', uuid)),
   ])
 }

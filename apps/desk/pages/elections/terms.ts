@@ -22,7 +22,6 @@ import {
   facts,
   heading,
   type LabelledValue,
-  link,
   list,
   type PageContent,
   paragraph,
@@ -31,7 +30,7 @@ import {
   subheading,
 } from '../frame/components.ts'
 import { type LocalTexts, previewFormatOf } from '../frame/format.ts'
-import { linkTo } from '../page.ts'
+import { linkLine } from '../frame/patterns.ts'
 import { audienceHtml } from '../series/parts.ts'
 
 export interface ShownBallot {
@@ -145,5 +144,5 @@ export function termsWarningsHtml(texts: Texts, record: WithCompanion, isElector
 }
 
 export function rulesLink(texts: Texts, election: string): Html {
-  return paragraph(link(linkTo('rules', election), texts.publish.rules))
+  return linkLine('rules', election, texts.publish.rules)
 }

@@ -11,7 +11,7 @@ import { electionPage, unknownElection } from '../elections/election-page.ts'
 import { lead, linkButton, NEW_TAB, paragraph } from '../frame/components.ts'
 import { printable } from '../frame/downloads.ts'
 import { electionForm } from '../frame/fields.ts'
-import { submitRow } from '../frame/patterns.ts'
+import { goToPage, messageScreen, submitRow } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { beginRecount } from '../results/result.ts'
 
@@ -35,7 +35,7 @@ function show({ texts }: DeskPageRequest, { uuid, snapshot }: DeskElection): Pag
   const t = texts.ending
   const title = texts.elections.tasks.declaration
   if (declaredAt(jointRecords(snapshot)) === 0)
-    return { title, body: paragraph(texts.elections.obstacles['not-declared']) }
+    return messageScreen(title, texts.elections.obstacles['not-declared'])
   const file = linkTo('declaration-file', uuid)
   return {
     title,
@@ -52,9 +52,8 @@ async function submit(request: DeskPageRequest, election: DeskElection): Promise
   const { folder } = request
   const { uuid, snapshot } = election
   const printed = { printedDeclaration: declaredAt(jointRecords(snapshot)), isPrintedByBallots: true }
-  for (const id of folderIdsOf(election))
-    await afterwardsFile(new ElectionFolder(folder, id)).change((after) => ({ ...after, ...printed }))
-  if (findTask(snapshot, 'result')?.state !== 'todo') return { goTo: linkTo('election', uuid) }
+  for (const id of folderIdsOf(election)) await afterwardsFile(new ElectionFolder(folder, id)).set(printed)
+  if (findTask(snapshot, 'result')?.state !== 'todo') return goToPage('election', uuid)
   await beginRecount(request, election, 'put-away')
-  return { goTo: linkTo('put-away', uuid) }
+  return goToPage('put-away', uuid)
 }

@@ -19,12 +19,14 @@ import { requestsOf } from '../../../office/reading/chain/requests.ts'
 import { declaredAt, folderIdsOf, readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection, whyNoRecord } from '../../model/load-election.ts'
 import { castMailWarning } from '../../model/mail.ts'
+import { recordsIn } from '../../model/members.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
 import { actPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, details, facts, lead, link, type PageContent, paragraph } from '../frame/components.ts'
+import { details, facts, lead, link, type PageContent, paragraph } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
-import { button, electionForm, field, foldedFields, hidden } from '../frame/fields.ts'
+import { electionForm, field, foldedFields, hidden } from '../frame/fields.ts'
+import { goToPage, messageScreen, submitRow } from '../frame/patterns.ts'
 import { refuseStalePlan, signingPage } from '../frame/signing.ts'
 import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
 import { loadRecountProblem } from '../results/archive-file.ts'
@@ -65,31 +67,26 @@ async function answerDeclaration(
   const { uuid, slowest, snapshot } = election
   const t = texts.ending
   const title = titleOf(request, election)
-  if (slowest === undefined) return { title, body: paragraph(whyNoRecord(request, election)) }
+  if (slowest === undefined) return messageScreen(title, whyNoRecord(request, election))
 
   const group = await readGroupAt(request, election)
   const records = currentRecords(group)
   const { registrar: publicKey } = snapshot
   const due = requestsOf(records, now).filter(({ kind }) => kind === 'declare')
-  if (due.length === 0 && declaredAt(records) > 0) return { goTo: linkTo('declaration', uuid) }
+  if (due.length === 0 && declaredAt(records) > 0) return goToPage('declaration', uuid)
   const { obstacle } = tasksOf(snapshot).find(({ id }) => id.startsWith('declare')) ?? {}
   if (due.length === 0 || (group.kind === 'poll' && obstacle))
-    return { title, body: paragraph(texts.elections.obstacles[obstacle ?? 'no-result']) }
+    return messageScreen(title, texts.elections.obstacles[obstacle ?? 'no-result'])
   if (publicKey === undefined || !due.some(({ record }) => registrarSeatOf(record, publicKey) >= 0))
-    return { title, body: paragraph(t.ofRegistrars) }
+    return messageScreen(title, t.ofRegistrars)
 
   const { isNotSound, isNotSoundStory } = texts.afterwards.result
-  if (
-    await loadRecountProblem(
-      request,
-      due.map(({ record }) => record),
-    )
-  )
+  if (await loadRecountProblem(request, recordsIn(due)))
     return { title, body: [lead(isNotSound), paragraph(isNotSoundStory)] }
 
   const asked = pendingRequestsFor('declare', records, election)
   const isOwn = query.own !== undefined || form?.names.includes('drawn')
-  const otherWay = paragraph(link(linkTo('declare', { election: uuid, own: 'yes' }), t.other))
+  const otherWay = paragraph(link(linkTo('declare', uuid, { own: 'yes' }), t.other))
   if (isOwn || asked.open.length + asked.signed.length === 0)
     return askAcceptance(request, election, group, form)
   if (asked.open.length === 0) return { title, body: await signedHtml(request, election, asked) }
@@ -123,7 +120,7 @@ async function askAcceptance(
 
   const isAnswer = form?.names.includes('acceptance')
   const canWait = uncertain.length < contests.filter(isReady).length
-  if (isAnswer && canWait && form!.text('does') === 'later') {
+  if (isAnswer && canWait && form!.does === 'later') {
     const later = uncertain.map((one) => one.election)
     return askLots(request, election, group, { ...drawn, later }, form)
   }
@@ -216,10 +213,10 @@ async function askLots(
   const remark = electionForm('declare', uuid, [
     hidden('drawn', fields.drawn),
     field({ name: 'remark', label: t.remark, hint: texts.plans.reasonHint, value: typed }, wrong),
-    actions(button(texts.save, undefined, 'secondary')),
+    submitRow(texts.save, undefined, 'secondary'),
   ])
   const hasAnswers = drawn.left.length + drawn.later.length + Object.keys(drawn.lots).length > 0
-  const again = hasAnswers && paragraph(link(linkTo('declare', { election: uuid, own: 'yes' }), t.lot.again))
+  const again = hasAnswers && paragraph(link(linkTo('declare', uuid, { own: 'yes' }), t.lot.again))
 
   const page = await showSigning(
     request,

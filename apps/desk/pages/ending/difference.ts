@@ -25,10 +25,7 @@ export async function drawAcceptance(
   const links = contests
     .filter(isVoidable)
     .map((contest) =>
-      link(
-        linkTo('change', { election: contest.election, act: 'void' }),
-        isSingle ? t.void : nameOf(contest),
-      ),
+      link(linkTo('change', contest.election, { act: 'void' }), isSingle ? t.void : nameOf(contest)),
     )
   const voiding = links.length > 0 && (isSingle ? paragraph(links) : [heading(t.void), list(links)])
 

@@ -1,18 +1,21 @@
 /** The form in which a registrar records the lots of all ties, leaves ties open, or puts them off. */
+
 import * as z from 'zod'
 import { type OpenTie, withLot } from '../../../../client/verdict/index.ts'
 import { html, listed, userText } from '../../../office/format/html.ts'
 import type { DeclaredContest, DrawnLots } from '../../../office/plans/ending/declaration.ts'
+import { STRINGS } from '../../store/json-file.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, details, type PageContent, paragraph } from '../frame/components.ts'
 import { button, electionForm, fieldGroup, hidden, selectField } from '../frame/fields.ts'
+import { submitRow } from '../frame/patterns.ts'
 import type { DeskPageRequest, DeskScreen, FieldErrors } from '../page.ts'
 
 const NUMBER = z.int().min(0)
 const DRAWN = z.object({
   lots: z.record(z.string(), z.array(z.object({ question: NUMBER, order: z.array(NUMBER) }))),
-  left: z.array(z.string()),
-  later: z.array(z.string()).default([]),
+  left: STRINGS,
+  later: STRINGS.default([]),
   acceptance: z.string().optional(),
 })
 
@@ -95,8 +98,8 @@ export function withLotEntries(
     const chosen = new Set(places.flatMap((name) => answers.filter((one) => `${one}` === form.text(name))))
     const order = [...new Set([...chosen, ...answers])]
     if (chosen.size === places.length) lots[election] = withLot(lots[election] ?? [], { question, order })
-    else if (chosen.size === 0 && form.text('does') === 'leave') left.push(tie.key)
-    else if (chosen.size === 0 && form.text('does') === 'later') later.push(election)
+    else if (chosen.size === 0 && form.does === 'leave') left.push(tie.key)
+    else if (chosen.size === 0 && form.does === 'later') later.push(election)
     else wrong.push(places[0]!)
   }
   return { drawn: wrong.length > 0 ? before : { ...before, lots, left, later }, wrong }
@@ -135,7 +138,7 @@ export function drawLotForm({ texts }: DeskPageRequest, asked: LotForm, form?: S
     hidden('tie', keyOf(ties)),
     groups,
     actions(button(texts.continue, 'lot'), canWait && button(texts.ending.later, 'later', 'plain')),
-    details(t.none, [paragraph(t.noneStory), actions(button(t.leave, 'leave', 'secondary'))]),
+    details(t.none, [paragraph(t.noneStory), submitRow(t.leave, 'leave', 'secondary')]),
   ]
   const body = [overview, paragraph(t.story), electionForm('declare', uuid, fields)]
   return { title: texts.elections.tasks.lot, errors, body }

@@ -10,7 +10,7 @@ import { loadChangeLocale } from '../changes/parts.ts'
 import { requestHtml } from '../changes/request.ts'
 import { heading, type PageContent, paragraph } from '../frame/components.ts'
 import type { SigningView } from '../frame/signing.ts'
-import { type DeskPageRequest, linkTo } from '../page.ts'
+import type { DeskPageRequest } from '../page.ts'
 
 /** The waiting requests for one kind of act, each with all its parts. */
 export interface PendingRequests {
@@ -56,12 +56,11 @@ export function signingAt(
   { uuid, snapshot }: DeskElection,
   plan: AnyPlan,
   fields: Readonly<Record<string, string>> = {},
-): Pick<SigningView<AnyPlan>, 'plan' | 'path' | 'fields' | 'next' | 'signatures' | 'sign'> {
+): Pick<SigningView<AnyPlan>, 'plan' | 'path' | 'fields' | 'signatures' | 'sign'> {
   return {
     plan,
     path,
     fields: { ...fields, election: uuid },
-    next: linkTo(path, uuid),
     signatures: signaturesUnder(plan.requests, snapshot.now),
     sign: async (approved, session) => requireInTime(plan, await signChange(approved, session)),
   }

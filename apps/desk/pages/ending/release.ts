@@ -39,6 +39,7 @@ import { hashOfPlan } from '../../../office/signing/plan.ts'
 import { announcingNothing } from '../../model/changes/reason.ts'
 import { readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection, whyNoRecord } from '../../model/load-election.ts'
+import { recordsIn } from '../../model/members.ts'
 import { registersOf } from '../../model/paper/carried.ts'
 import { isPlain } from '../../model/paper/joined-acts.ts'
 import { fetchLapsed } from '../../model/paper/late.ts'
@@ -53,7 +54,6 @@ import { actPage } from '../elections/election-page.ts'
 import { namesOf } from '../elections/standing.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
-  actions,
   details,
   facts,
   heading,
@@ -65,7 +65,8 @@ import {
   subheading,
 } from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
-import { button, electionForm, hidden } from '../frame/fields.ts'
+import { electionForm, hidden } from '../frame/fields.ts'
+import { buttonLine, goToPage, linkLine, messageScreen, paragraphs, submitRow } from '../frame/patterns.ts'
 import { addConsequences, refuseStalePlan, signingPage } from '../frame/signing.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { drawLapsed } from '../polling/retract.ts'
@@ -85,7 +86,7 @@ async function answerRelease(
   const { texts, now } = request
   const { slowest, snapshot } = election
   const title = texts.elections.tasks.release
-  if (slowest === undefined) return { title, body: paragraph(whyNoRecord(request, election)) }
+  if (slowest === undefined) return messageScreen(title, whyNoRecord(request, election))
 
   const group = await readGroupAt(request, election)
   const all = currentRecords(group)
@@ -97,7 +98,7 @@ async function answerRelease(
     ![...due, ...uncounted].some((record) => registrarSeatOf(record, publicKey) >= 0)
   )
     return hasReleased(request, election)
-      ? { goTo: linkTo('election', election.uuid) }
+      ? goToPage('election', election.uuid)
       : { title, body: await standingHtml(request, election, all) }
 
   const asked = pendingRequestsFor('release', all, election)
@@ -109,7 +110,7 @@ async function answerRelease(
     return {
       goTo: leavesOutPapers(prior, group)
         ? linkTo('count-others', group.id)
-        : linkTo('request', { election: group.id, request: prior.id, does: 'sign' }),
+        : linkTo('request', group.id, { request: prior.id, does: 'sign' }),
     }
 
   const releaseFacts = await loadFacts(request, group)
@@ -222,7 +223,7 @@ async function loadFacts(
     homes.push(home)
   }
 
-  const { client } = await request.network!.connection()
+  const client = await request.network!.client()
   const releaseFacts = await loadReleaseFacts(client, group, registersOf(request, homes))
   const uncounted = all.map(expect).filter(awaitsTotals)
   return uncounted.length > 0 && releaseFacts.missed.length === 0
@@ -248,7 +249,7 @@ async function showSigning(
   const { texts } = request
   const t = texts.ending
   const title = texts.elections.tasks.release
-  const records = plan.requests.map(({ record }) => record)
+  const records = recordsIn(plan.requests)
   const figures = await checksHtml(request, all, records)
   const hasPaper = election.snapshot.files.allowsPaper !== false
   const despite = hashOfPlan(plan)
@@ -268,11 +269,11 @@ async function showSigning(
         new Set(homes).size > 1 && subheading(userText(members[0]!.draft.name)),
         mendsHtml(request, home, members),
       ]),
-      lacksCopy && paragraph(link(linkTo('election', election.uuid), texts.draft.toTasks)),
+      lacksCopy && linkLine('election', election.uuid, texts.draft.toTasks),
       doubtful.length > 0 && paragraph(t.despiteStory),
       electionForm('release', election.uuid, [
         hidden('despite', despite),
-        actions(button(t.despite, undefined, 'secondary')),
+        submitRow(t.despite, undefined, 'secondary'),
       ]),
     ]
     return { title, body, errors: refuseStalePlan(request, form) }
@@ -374,7 +375,7 @@ async function standingHtml(
     findTask(snapshot, 'release')?.obstacle ?? (hasEndedWithoutResult(record) ? 'abandoned' : 'not-closed')
   if (lines.length === 0 && !all.some(hasCountBegun)) return paragraph(texts.elections.obstacles[obstacle])
   return [
-    (lines.length > 0 ? lines : [texts.ending.begun]).map((line) => paragraph(line)),
-    paragraph(linkButton(linkTo('election', uuid), texts.continue)),
+    paragraphs(lines.length > 0 ? lines : [texts.ending.begun]),
+    buttonLine('election', uuid, texts.continue),
   ]
 }

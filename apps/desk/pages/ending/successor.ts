@@ -14,8 +14,9 @@ import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { actPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, facts, lead, link, linkButton, paragraph } from '../frame/components.ts'
-import { button, choices, electionForm } from '../frame/fields.ts'
+import { facts, lead, link, paragraph } from '../frame/components.ts'
+import { choices, electionForm } from '../frame/fields.ts'
+import { buttonLine, messageScreen, submitRow } from '../frame/patterns.ts'
 import { signingPage } from '../frame/signing.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { pendingRequestsFor, signedHtml, signingAt } from './parts.ts'
@@ -35,7 +36,7 @@ async function answerSuccession(
   const t = texts.successor
   const title = texts.elections.tasks.successor
   const decisions = await fetchDecisions(network!)
-  if (!slowest || !decisions) return { title, body: paragraph(whyNoRecord(request, election)) }
+  if (!slowest || !decisions) return messageScreen(title, whyNoRecord(request, election))
 
   const all = currentRecords(await readGroupAt(request, election))
   const vacant = vacanciesOf(all, decisions)
@@ -46,11 +47,11 @@ async function answerSuccession(
     ? orphaned
     : vacant.filter(({ records, orphans }) => orphans.length < records.length)
 
-  const toTasks = paragraph(linkButton(linkTo('election', uuid), texts.continue))
+  const toTasks = buttonLine('election', uuid, texts.continue)
   if (vacancies.length === 0)
     return { title, body: [paragraph(vacant.length > 0 ? t.standIn : t.none), toTasks] }
   if (!publicKey || !(standsIn || all.some((one) => registrarSeatOf(one, publicKey) >= 0)))
-    return { title, body: paragraph(texts.ending.ofRegistrars) }
+    return messageScreen(title, texts.ending.ofRegistrars)
 
   const offices = await network!.knownOffices()
   const offers = vacancies.flatMap(({ office, leaving, successors }) =>
@@ -59,7 +60,7 @@ async function answerSuccession(
       return { act, key: keyOf(act), from: nameOf(offices, office, leaving), to: name }
     }),
   )
-  if (offers.length === 0) return { title, body: paragraph(texts.elections.obstacles['no-successor']) }
+  if (offers.length === 0) return messageScreen(title, texts.elections.obstacles['no-successor'])
 
   const asked = pendingRequestsFor('succeed', standsIn ? [] : all, election)
   const act = asked.open[0]?.[0]?.request.change
@@ -67,8 +68,7 @@ async function answerSuccession(
   const wanted = form ? form.text('seat') : !isChoosing && act?.kind === 'succeed' && keyOf(act)
   const isPlain = !form && !isChoosing && offers.length === 1 && asked.signed.length === 0
   const offer = isPlain ? offers[0] : offers.find(({ key }) => key === wanted)
-  const otherWay =
-    offers.length > 1 && paragraph(link(linkTo('successor', { election: uuid, own: 'yes' }), t.other))
+  const otherWay = offers.length > 1 && paragraph(link(linkTo('successor', uuid, { own: 'yes' }), t.other))
   if (!offer && !form && !isChoosing && asked.signed.length > 0)
     return { title, body: [await signedHtml(request, election, asked), otherWay] }
 
@@ -80,10 +80,7 @@ async function answerSuccession(
       text: userText(one.to),
       hint: html`${changeText(one.act, slowest.record.draft, words)}: ${userText(one.from)}`,
     }))
-    const fields = [
-      choices({ name: 'seat', legend: t.who, options }, errors),
-      actions(button(texts.continue)),
-    ]
+    const fields = [choices({ name: 'seat', legend: t.who, options }, errors), submitRow(texts.continue)]
     return { title, errors, body: electionForm('successor', uuid, fields) }
   }
 

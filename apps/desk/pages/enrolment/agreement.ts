@@ -6,7 +6,7 @@
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, hasEndedWithoutResult, registrarsOf } from '../../../../core/ledger/index.ts'
 import { readInput } from '../../../office/files/read-write.ts'
-import { type Html, html, userText } from '../../../office/format/html.ts'
+import { type Html, userText } from '../../../office/format/html.ts'
 import { ENROLMENTS_BYTES_MAX } from '../../../office/limits.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { acceptedRolls, enrolledIn } from '../../model/tasks/enrolment.ts'
@@ -20,10 +20,11 @@ import {
 } from '../../store/enrolment.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
-import { actions, details, heading, link, list, paragraph, stack } from '../frame/components.ts'
+import { details, heading, link, list, paragraph, stack, strong, verbatim } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
-import { button, choices, electionForm } from '../frame/fields.ts'
+import { choices, electionForm } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
+import { submitRow } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo } from '../page.ts'
 
 /** Serves a stored evidence file for download, so that the clerk can pass it to another clerk. */
@@ -99,7 +100,7 @@ export async function drawOtherRoll(
   const t = texts.enrolment
   return stack([
     paragraph(t.otherAccepted),
-    paragraph(link(`${linkTo('enrolment', { election: election.uuid })}#bring`, t.bringTitle)),
+    paragraph(link(`${linkTo('enrolment', election.uuid)}#bring`, t.bringTitle)),
   ])
 }
 
@@ -114,9 +115,9 @@ export function drawEvidenceFiles(
   const rows = files.map(({ registrar, fingerprint, isUsed }) =>
     stack([
       userText(nameOf(registrar)),
-      html`<code dir="ltr">${fingerprint.replace(/.{4}(?!$)/g, '$& ')}</code>`,
-      !isUsed && html`<strong>${t.unused}</strong>`,
-      link(linkTo('evidence', { election: uuid, file: fingerprint }), t.saveFile),
+      verbatim(fingerprint.replace(/.{4}(?!$)/g, '$& ')),
+      !isUsed && strong(t.unused),
+      link(linkTo('evidence', uuid, { file: fingerprint }), t.saveFile),
     ]),
   )
   return stack(rows.length > 0 && [heading(t.filesTitle), paragraph(t.filesStory), list(rows)])
@@ -135,6 +136,6 @@ export function drawRemoval(
     .map((key) => ({ value: toHex(key), text: userText(snapshot.nameOf(key)) }))
     .filter(({ value }) => files?.some(({ registrar }) => registrar === value) ?? true)
   const question = { name: 'registrar', legend: t.removeWhose, hint: t.removeHint, value: '', options }
-  const fields = [choices(question, errors), actions(button(t.remove, 'remove', 'secondary'))]
+  const fields = [choices(question, errors), submitRow(t.remove, 'remove', 'secondary')]
   return details(t.remove, electionForm('enrolment', uuid, fields), errors.registrar !== undefined)
 }

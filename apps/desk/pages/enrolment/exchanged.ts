@@ -9,6 +9,7 @@ import type { Problem } from '../../../office/diagnostics/problem.ts'
 import { isShortExchange } from '../../../office/register/rolls/exchange/compare.ts'
 import { signExchanged } from '../../model/enrolment/signing.ts'
 import type { DeskElection } from '../../model/load-election.ts'
+import { recordsIn } from '../../model/members.ts'
 import { heldExchanges, livingExchanges } from '../../model/tasks/enrolment.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { planFrom } from '../../model/voters/rolls.ts'
@@ -37,7 +38,7 @@ async function show(
     return { title: t.exchangedTitle, body: drawOutcome(request, election, text) }
   }
 
-  const records = livingExchanges(snapshot).map(({ record }) => record)
+  const records = recordsIn(livingExchanges(snapshot))
   const sizes = records.map(({ draft, roll, voted }) => ({
     uuid: draft.uuid,
     weight: Number(exchangeIn(draft.questions)!.weight),
@@ -83,7 +84,7 @@ async function findLostExchanges(
   { folder, snapshot }: DeskElection,
 ): Promise<readonly Problem[]> {
   const rolls = (await loadCounted(folder))?.rolls ?? []
-  const records = (snapshot.exchanges ?? []).map(({ record }) => record)
+  const records = recordsIn(snapshot.exchanges)
   const lost = heldExchanges(snapshot).filter(({ record }) => hasEndedWithoutResult(record))
 
   return lost.flatMap(({ record }) => {

@@ -34,8 +34,8 @@ import {
   actions,
   details,
   heading,
+  IN_ENGLISH,
   lead,
-  linkButton,
   list,
   type PageContent,
   paragraph,
@@ -45,6 +45,7 @@ import {
 import { savedFile } from '../frame/downloads.ts'
 import { button, choices, electionFileForm, electionForm, field, readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { buttonLine, messageScreen, submitRow } from '../frame/patterns.ts'
 import { reasonHtml } from '../frame/reason.ts'
 import {
   type DeskPage,
@@ -90,7 +91,7 @@ async function drawEnrolment(
   const common = { title: texts.elections.tasks.enrolment, errors }
   if (slowest === undefined || progress.voters === undefined) {
     const obstacle = slowest === undefined ? 'not-published' : 'no-voters'
-    return { ...common, body: paragraph(texts.elections.obstacles[obstacle]) }
+    return messageScreen(common, texts.elections.obstacles[obstacle])
   }
 
   const counted = await loadCounted(folder)
@@ -126,7 +127,7 @@ async function drawEnrolment(
           heading(t.bringTitle, { id: 'bring' }),
           paragraph(t.story),
           field({ name: 'evidence', label: t.file, hint: t.fileHint, type: 'file' }, errors),
-          actions(button(t.bring, 'bring', isOver ? 'secondary' : undefined)),
+          submitRow(t.bring, 'bring', isOver ? 'secondary' : undefined),
         ]),
       counted && takesFiles(election) && drawRemoval(texts, election, counted, errors),
     ],
@@ -168,7 +169,7 @@ function drawTurnout(
     lead(t.counted({ enrolled, eligible })),
     remark(html`${asOf} ${isOpen ? t.until({ time: until }) : t.over({ time: until })}`),
     undated.length > 0 && paragraph(t.undated({ names: formatOf(texts).names(undated) })),
-    hasMissing && paragraph(linkButton(linkTo('missing', { election: uuid }), t.saveMissing, 'secondary')),
+    hasMissing && buttonLine('missing', uuid, t.saveMissing, 'secondary'),
     hasMissing &&
       isOpen &&
       details(
@@ -185,7 +186,7 @@ function drawTurnout(
 }
 
 function drawFaults(texts: Texts, { faults, faultValues }: CountedEvidence): Html {
-  const exact = list(faults, 'bullets', { lang: 'en', dir: 'ltr' })
+  const exact = list(faults, 'bullets', IN_ENGLISH)
   if (faultValues === undefined) return exact
 
   const sentences: Readonly<Record<string, string>> = texts.reasons.enrolment satisfies Record<
@@ -270,7 +271,7 @@ async function remove(request: DeskPageRequest, election: DeskElection, form: Su
   const key = form.text('registrar')
   if (key === '') return drawEnrolment(request, election, { registrar: request.texts.enrolment.noRegistrar })
 
-  await request.work.begin(linkTo('enrolment', { election: election.uuid }), (reporter) =>
+  await request.work.begin(linkTo('enrolment', election.uuid), (reporter) =>
     removeEvidence(election.folder, key, expected, reporter),
   )
   return undefined
@@ -282,7 +283,7 @@ async function bring(request: DeskPageRequest, election: DeskElection, form: Sub
   const file = await form.file('evidence')
   if (file === undefined) return drawEnrolment(request, election, { evidence: request.texts.noFile })
 
-  await request.work.begin(linkTo('enrolment', { election: election.uuid }), (reporter) =>
+  await request.work.begin(linkTo('enrolment', election.uuid), (reporter) =>
     importEvidence(election.folder, file.bytes, expected, reporter),
   )
   return undefined
@@ -295,11 +296,11 @@ async function sign(
 ): Promise<PageResponse> {
   const { texts, now } = request
   const { uuid, folder } = election
-  const pageUrl = linkTo('enrolment', { election: uuid })
+  const pageUrl = linkTo('enrolment', uuid)
   const expected = expectedNow(election)
   if (expected === undefined) return { goTo: pageUrl }
 
-  const allowsTwice = form.text('does') === 'twice'
+  const allowsTwice = form.does === 'twice'
   const seen = await loadCounted(folder)
   if (seen === undefined || !isSignable(seen, now)) return { goTo: pageUrl }
   const agreement = await compareRolls(election, seen)
@@ -307,7 +308,7 @@ async function sign(
 
   const approved = await summariseCount(folder, seen)
   const { isUnknown, twice } = await findOverlaps(election, seen)
-  const isComplete = form.text('complete') === 'yes'
+  const isComplete = form.isYes('complete')
   if (!isComplete && (isDoubtful(election, seen) || isUnknown))
     return drawEnrolment(request, election, { complete: texts.enrolment.incomplete })
 
@@ -328,7 +329,7 @@ async function sign(
       records: enrolledIn(election.snapshot),
       button: t.sign,
       path: 'enrolment',
-      fields: { does: form.text('does'), complete: form.text('complete') },
+      fields: { does: form.does, complete: form.text('complete') },
       sign: async ({ content }, session) => {
         const counted = isStale(seen, expected) ? await countAgain(folder, expected, session.reporter) : seen
         const isSame = isSignable(counted, now) && (await summariseCount(folder, counted)) === approved

@@ -63,6 +63,15 @@ export function quiet(text: HtmlPart): Html {
   return html`<span class="quiet">${text}</span>`
 }
 
+export function strong(text: HtmlPart): Html {
+  return html`<strong>${text}</strong>`
+}
+
+/** Writes a command or another text that is typed exactly, from left to right in every language. */
+export function verbatim(text: HtmlPart): Html {
+  return html`<code dir="ltr">${text}</code>`
+}
+
 /** Writes a text, followed by a detail in grey. */
 export function withDetail(text: HtmlPart, detail: HtmlPart): Html {
   return html`${text} ${quiet(detail)}`
@@ -114,6 +123,9 @@ export function details(summary: HtmlPart, content: PageContent, isOpen = false)
   const open = attributesOf({ open: isOpen })
   return html`<details${open}><summary>${summary}</summary>${stack(content)}</details>`
 }
+
+/** The attributes of a text that exists only in English. */
+export const IN_ENGLISH: TagAttributes = { lang: 'en', dir: 'ltr' }
 
 /** The attributes of a link that opens in a new tab. */
 export const NEW_TAB: TagAttributes = { target: '_blank', rel: 'noopener' }

@@ -3,9 +3,9 @@
 import { joinSentences, sortNotices } from '../../../../client/format/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, userText } from '../../../office/format/html.ts'
-import { languageOf } from '../../languages.ts'
+import { drawBarePage } from '../../bare-page.ts'
 import type { HeldOffice } from '../../store/keys.ts'
-import { type DeskScreen, linkTo, type ScreenNotice } from '../page.ts'
+import { type DeskScreen, hasErrors, linkTo, type ScreenNotice } from '../page.ts'
 import { attributesOf, block, link, list, panel, paragraph, stack, withLink } from './components.ts'
 import { button, errorSummary, postForm } from './fields.ts'
 import { formatOf } from './format.ts'
@@ -40,7 +40,7 @@ export interface PageLayout {
 export function drawDocument(screen: DeskScreen, layout: PageLayout): string {
   const { texts } = layout
   const { title, subject, body, back, errors = {}, isWaiting = false } = screen
-  const isWrong = Object.keys(errors).length > 0
+  const isWrong = hasErrors(errors)
   const hasNetwork = layout.network !== undefined
   const name = subject && (subject.name || texts.elections.unnamed)
   const isNamed = name === undefined || name === title
@@ -66,18 +66,11 @@ export function drawDocument(screen: DeskScreen, layout: PageLayout): string {
     below.map((notice) => notice && noticeHtml(notice)),
   ])
 
-  return html`<!DOCTYPE html>
-<html${languageOf(texts)}>
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta name="color-scheme" content="light dark">
-<title>${isWrong ? texts.errorTitle({ title: fullTitle }) : fullTitle} - ${texts.desk}</title>
+  const head = html`<meta name="color-scheme" content="light dark">
 <link rel="icon" href="icon.svg">
 <link rel="stylesheet" href="style.css">
-<script type="module" src="script.js"></script>
-</head>
-<body${attributesOf({ 'data-waits': isWaiting && 'yes' })}>
+<script type="module" src="script.js"></script>`
+  const content = html`<body${attributesOf({ 'data-waits': isWaiting && 'yes' })}>
 <header>
 ${hasNetwork ? drawNavigation(layout) : paragraph(texts.desk)}
 ${languageForm(texts, layout.place)}
@@ -89,9 +82,9 @@ ${main}
 <footer>
 ${lockForm(layout, subject?.timeZone)}
 ${postForm('close', button(texts.closing.close, undefined, 'secondary'))}</footer>
-</body>
-</html>
-`.text
+</body>`
+  const shownTitle = isWrong ? texts.errorTitle({ title: fullTitle }) : fullTitle
+  return drawBarePage(texts, `${shownTitle} - ${texts.desk}`, content, head)
 }
 
 function drawNavigation({ texts, network, path }: PageLayout): Html {

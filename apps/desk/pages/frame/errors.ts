@@ -4,7 +4,7 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { ImpossibleError } from '../../../office/diagnostics/impossible-error.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
 import { type Html, html } from '../../../office/format/html.ts'
-import { details, paragraph, stack } from './components.ts'
+import { details, IN_ENGLISH, paragraph, stack } from './components.ts'
 
 /**
  * Returns the error code of a psephos error or a file system error. Undefined for an error without a code,
@@ -50,8 +50,7 @@ export function errorDetails(texts: Texts, error: unknown): Html {
   return details(
     texts.details,
     paragraph(html`${codeOf(error) ?? 'internal'}: ${message}`, {
-      lang: 'en',
-      dir: 'ltr',
+      ...IN_ENGLISH,
       translate: 'no',
       class: 'exact',
     }),

@@ -84,6 +84,12 @@ export const COUNT = { type: 'number', more: { class: 'short' } } as const
 /** The attributes of a field for an id or an address, which the browser must not complete or correct. */
 export const VERBATIM: TagAttributes = { autocomplete: 'off', spellcheck: 'false', autocapitalize: 'none' }
 
+/** The kind of field for an id that an operator reads aloud. */
+export const DICTATED = { lines: 2, more: { ...VERBATIM, class: 'id' } } as const
+
+/** The kind of field for a passphrase that the browser must not fill in. */
+export const OTHER_PASSPHRASE = { type: 'password', more: { autocomplete: 'new-password' } } as const
+
 /** Draws a field below its label, its hint and its error message. */
 export function field(
   { name, label, hint, value, type = 'text', lines = 1, more = {} }: FormField,
@@ -110,6 +116,10 @@ export function field(
       ? html`<textarea${attributes} rows="${lines}" dir="auto">${typed(newLineBefore(value))}</textarea>`
       : html`<input type="${type}"${attributes}${content}${direction}>`,
   ])
+}
+
+export function fileField(name: string, label: string, errors: FieldErrors): Html {
+  return field({ name, label, type: 'file' }, errors)
 }
 
 export function labelFor(id: string, label: string): Html {

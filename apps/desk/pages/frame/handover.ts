@@ -15,11 +15,12 @@ import type { DeskElection } from '../../model/load-election.ts'
 import { heldKey } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
 import type { DeskPageRequest, DownloadResponse, FieldErrors } from '../page.ts'
-import { actions, paragraph } from './components.ts'
+import { paragraph } from './components.ts'
 import { savedFile } from './downloads.ts'
 import { errorText } from './errors.ts'
-import { button, electionForm } from './fields.ts'
+import { electionForm } from './fields.ts'
 import { formatOf } from './format.ts'
+import { submitRow } from './patterns.ts'
 import { unlocked, unlockField } from './unlock.ts'
 
 type OrErrors<T> = Promise<T | { readonly errors: FieldErrors }>
@@ -42,7 +43,7 @@ export async function handoverForm(
   return electionForm(path, uuid, [
     paragraph(texts.handover.send({ names })),
     await unlockField(request, 'registrar', errors),
-    actions(button(texts.handover.save({ names }), 'handover')),
+    submitRow(texts.handover.save({ names }), 'handover'),
   ])
 }
 

@@ -14,8 +14,7 @@ export const languagePage: DeskPage = {
   submit: async ({ folder }, form) => {
     const language = form.text('language')
     const place = form.text('place')
-    if (Object.hasOwn(LANGUAGES, language))
-      await folder.settings.change((settings) => ({ ...settings, language }))
+    if (Object.hasOwn(LANGUAGES, language)) await folder.settings.set({ language })
     // Redirect only to a page of the desk.
     return { goTo: /^[a-z-]+(?:\?[\w=&%.-]*)?$/.test(place) ? place : 'elections' }
   },

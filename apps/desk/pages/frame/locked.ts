@@ -1,4 +1,5 @@
 /** Asks for the passphrase when a page needs encrypted codes or registers, and then repeats the request. */
+
 import { randomUUID } from 'node:crypto'
 import { ifLocked } from '../../../office/files/encryption.ts'
 import type { Keyring } from '../../model/keyring.ts'
@@ -12,8 +13,9 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
-import { actions, linkButton, paragraph } from './components.ts'
-import { button, hiddenFields, postForm } from './fields.ts'
+import { linkButton, paragraph } from './components.ts'
+import { hiddenFields, postForm } from './fields.ts'
+import { submitRow } from './patterns.ts'
 import { unlocked, unlockField } from './unlock.ts'
 
 type Submit = (request: DeskPageRequest) => Promise<PageResponse>
@@ -77,7 +79,7 @@ async function drawUnlockForm(
   const form = postForm('unlock', [
     hiddenFields(fields),
     await unlockField(request, 'registrar', errors),
-    actions(button(texts.continue)),
+    submitRow(texts.continue),
   ])
   const hasKey = (await heldKey(folder, 'registrar')) !== undefined
   return {

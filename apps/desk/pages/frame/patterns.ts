@@ -1,8 +1,9 @@
 /** The combinations of components that many pages about an election repeat. */
 
 import type { Html, HtmlPart } from '../../../office/format/html.ts'
-import { linkTo, type RedirectResponse } from '../page.ts'
-import { actions, link, linkButton, paragraph } from './components.ts'
+import { lineHtml } from '../../../office/output/report/custody.ts'
+import { type DeskScreen, linkTo, type RedirectResponse } from '../page.ts'
+import { actions, link, linkButton, type PageContent, paragraph } from './components.ts'
 import { button } from './fields.ts'
 
 export function goToPage(...page: Parameters<typeof linkTo>): RedirectResponse {
@@ -44,4 +45,19 @@ export function toOptions<V extends string>(
 
 export function paragraphs(lines: readonly HtmlPart[]): readonly Html[] {
   return lines.map((line) => paragraph(line))
+}
+
+/** Returns a screen that has only one paragraph, such as the reason why the page has nothing to offer. */
+export function messageScreen(head: string | Omit<DeskScreen, 'body'>, text: HtmlPart): DeskScreen {
+  return { ...(typeof head === 'string' ? { title: head } : head), body: paragraph(text) }
+}
+
+/** Puts content above the body of a screen. */
+export function withContentAbove(screen: DeskScreen, content: PageContent): DeskScreen {
+  return { ...screen, body: [content, screen.body] }
+}
+
+/** Draws sentences that have names which `isolated` has marked. */
+export function drawSentences(lines: readonly string[]): readonly Html[] {
+  return paragraphs(lines.map(lineHtml))
 }

@@ -26,10 +26,11 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
-import { actions, facts, link, type PageContent, paragraph } from './components.ts'
+import { facts, type PageContent, paragraph } from './components.ts'
 import { drawMessage } from './errors.ts'
-import { button, hiddenFields, postForm } from './fields.ts'
+import { hiddenFields, postForm } from './fields.ts'
 import { formatOf } from './format.ts'
+import { linkLine, messageScreen, submitRow } from './patterns.ts'
 import { unlocked, unlockField } from './unlock.ts'
 
 /** The name of the field with the plan's hash. */
@@ -53,8 +54,8 @@ export interface SigningView<P extends ActPlan> extends Pick<DeskScreen, 'title'
   readonly path: string
   readonly fields: Readonly<Record<string, string>>
   readonly sign: (plan: ApprovedPlan<P>, session: ApprovedSession) => Promise<unknown>
-  /** The address of the page that shows the progress and the outcome. */
-  readonly next: string
+  /** The address of the page that shows the progress and the outcome. Default: that of `path`. */
+  readonly next?: string
 }
 
 /** Shows a plan. If `form` comes from the page of this very plan, signs it in the background instead. */
@@ -66,11 +67,11 @@ export async function signingPage<P extends ActPlan>(
   const { texts, folder, network, work } = request
   const plan = await addConsequences(request, view.plan)
   const signing = { ...view, plan }
-  const { next } = signing
+  const { next = linkTo(view.path, view.fields.election) } = view
 
   const ownKey = await heldKey(folder, plan.office)
   if (ownKey && isRemoved(await network!.knownOffices(), plan.office, ownKey))
-    return { title: signing.title, body: paragraph(texts.successor.removed) }
+    return messageScreen(signing.title, texts.successor.removed)
 
   const shown = form?.text(PLAN_FIELD)
   if (!form || !shown) return drawPlan(request, signing, {})
@@ -86,7 +87,7 @@ export async function signingPage<P extends ActPlan>(
   const opened = await unlocked(request, plan.office, form)
   if ('errors' in opened) return drawPlan(request, signing, opened.errors)
   if (isRepeated()) return { goTo: next }
-  if (work.at(next)?.state === 'running') return drawPlan(request, signing, { '': texts.signing.busy })
+  if (work.isRunningAt(next)) return drawPlan(request, signing, { '': texts.signing.busy })
 
   const key = { ...opened.key, office: plan.office, path: keyPath(folder, plan.office) }
   await work.begin(
@@ -105,7 +106,7 @@ export async function signingPage<P extends ActPlan>(
 /** Returns a plan with its consequences. Only a plan with acts needs the network. */
 export async function addConsequences<P extends ActPlan>({ network }: DeskPageRequest, plan: P): Promise<P> {
   if (network === undefined || !plan.acts?.length) return plan
-  return withConsequences((await network.connection()).client, plan)
+  return withConsequences(await network.client(), plan)
 }
 
 /** Draws the problems and warnings of a plan. */
@@ -125,13 +126,13 @@ async function drawPlan<P extends ActPlan>(
   const { title, back, plan, summary, fields } = signing
   const doubts = drawProblems(request, plan)
   const canChange = fields.election && plan.problems.some(({ code }) => CHANGE_ADVISING.includes(code))
-  const safer = canChange && paragraph(link(linkTo('changes', fields.election!), request.texts.plans.title))
+  const safer = canChange && linkLine('changes', fields.election!, request.texts.plans.title)
 
   const form = postForm(signing.path, [
     hiddenFields({ ...fields, [PLAN_FIELD]: hashOfPlan(plan) }),
     await drawEffect(request, signing),
     await unlockField(request, plan.office, errors),
-    actions(button(signing.button)),
+    submitRow(signing.button),
   ])
 
   return {

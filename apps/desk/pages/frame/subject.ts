@@ -21,7 +21,7 @@ export function inZone(request: DeskPageRequest, timeZone: string | undefined): 
 
 /** Like {@link electionZone}, but reads the record. */
 export async function fetchZone(request: DeskPageRequest, uuid: string): Promise<string> {
-  return electionZone(request, uuid, (await request.network!.election(uuid)).value?.record)
+  return electionZone(request, uuid, await request.network!.record(uuid))
 }
 
 /** Finds the zones for a list of elections. Reads only the newest records, because each takes a request. */

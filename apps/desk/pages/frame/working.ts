@@ -5,7 +5,7 @@ import { LockedError } from '../../../office/files/encryption.ts'
 import { type Html, html } from '../../../office/format/html.ts'
 import type { DeskPageRequest, DeskScreen, ScreenNotice } from '../page.ts'
 import { linkTo } from '../page.ts'
-import { attributesOf, heading, linkButton, paragraph, section } from './components.ts'
+import { attributesOf, heading, IN_ENGLISH, linkButton, paragraph, section } from './components.ts'
 import { errorHtml } from './errors.ts'
 import { formatOf } from './format.ts'
 
@@ -47,7 +47,7 @@ export function workNotice({ texts, work }: DeskPageRequest, pageUrl: string): S
   const lines = new Map<string, Html>()
   for (const warning of warnings) {
     const line = typeof warning === 'string' ? warning : textOf(warning, texts.tag)
-    lines.set(line, paragraph(line, typeof warning === 'string' ? { lang: 'en', dir: 'ltr' } : {}))
+    lines.set(line, paragraph(line, typeof warning === 'string' ? IN_ENGLISH : {}))
   }
   return { rank: 'know', when: state === 'done' && lines.size > 0, content: [...lines.values()] }
 }

@@ -1,4 +1,5 @@
 /** The page on which a clerk opens an invitation, and types the id that the operator reads aloud. */
+
 import { asResult, listValidatorPageUrls, type TrustRoot } from '../../../../client/index.ts'
 import { normaliseWebAddress } from '../../../../network/index.ts'
 import { parseGenesisOrThrow } from '../../../../node/home/index.ts'
@@ -13,10 +14,18 @@ import {
 } from '../../../office/plans/founding/invitation.ts'
 import type { DeskSettings } from '../../store/folder.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, paragraph } from '../frame/components.ts'
+import { paragraph } from '../frame/components.ts'
 import { errorDetails } from '../frame/errors.ts'
-import { button, field, fileForm, VERBATIM } from '../frame/fields.ts'
-import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
+import { DICTATED, field, fileForm } from '../frame/fields.ts'
+import { submitRow, withContentAbove } from '../frame/patterns.ts'
+import {
+  type DeskPage,
+  type DeskPageRequest,
+  type DeskScreen,
+  type FieldErrors,
+  hasErrors,
+  type PageResponse,
+} from '../page.ts'
 
 export const invitationPage: DeskPage = {
   path: 'invitation',
@@ -27,8 +36,7 @@ export const invitationPage: DeskPage = {
 
 function drawInvitation({ texts }: DeskPageRequest, errors: FieldErrors = {}, id = ''): DeskScreen {
   const t = texts.invitation
-  const more = { ...VERBATIM, class: 'id' }
-  const again = Object.keys(errors).length > 0 && { hint: t.fileAgain }
+  const again = hasErrors(errors) && { hint: t.fileAgain }
   return {
     title: t.title,
     back: ['network', texts.network.title],
@@ -37,8 +45,8 @@ function drawInvitation({ texts }: DeskPageRequest, errors: FieldErrors = {}, id
       paragraph(t.story),
       fileForm('invitation', [
         field({ name: 'invitation', label: t.file, type: 'file', ...again }, errors),
-        field({ name: 'id', label: texts.network.id, hint: t.idHint, lines: 2, value: id, more }, errors),
-        actions(button(texts.network.find)),
+        field({ name: 'id', label: texts.network.id, hint: t.idHint, value: id, ...DICTATED }, errors),
+        submitRow(texts.network.find),
       ]),
     ],
   }
@@ -67,7 +75,7 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
   const settings = await fetchSettings(dictated.trust, invitation.value)
   if ('error' in settings) {
     const screen = wrong({ '': t.silent })
-    return { ...screen, body: [errorDetails(texts, settings.error), screen.body] }
+    return withContentAbove(screen, errorDetails(texts, settings.error))
   }
 
   await folder.setNetwork(invitation.value.genesis, settings, dictated.trust)

@@ -2,6 +2,7 @@
  * The page on which an invited clerk makes keys, and sends their cards to the operator. It then shows whether
  * the validators have admitted the clerk.
  */
+
 import { type Card, decodeCard, MAX_CARD_BYTES } from '../../../../node/home/index.ts'
 import { readBytesAs } from '../../../office/files/read-write.ts'
 import { html } from '../../../office/format/html.ts'
@@ -10,12 +11,20 @@ import { hasVacancy } from '../../../office/reading/drafts/vacancy.ts'
 import { cardFileOf } from '../../../office/signing/keys.ts'
 import { type HeldOffice, heldOffices, keyPath, nameInNetwork, OFFICES } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, link, linkButton, type PageContent, paragraph } from '../frame/components.ts'
+import { link, linkButton, type PageContent, paragraph } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
-import { button, choices, postForm } from '../frame/fields.ts'
+import { choices, postForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { submitRow } from '../frame/patterns.ts'
 import { newKeyFields, takeNew } from '../keys/page.ts'
-import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
+import {
+  type DeskPage,
+  type DeskPageRequest,
+  type DeskScreen,
+  type FieldErrors,
+  hasErrors,
+  type PageResponse,
+} from '../page.ts'
 
 export const replyPage: DeskPage = { path: 'reply', show, submit }
 
@@ -58,7 +67,7 @@ function drawNewKeys({ texts }: DeskPageRequest, errors: FieldErrors = {}, form?
           errors,
         ),
         newKeyFields(texts, errors, form),
-        actions(button(texts.continue)),
+        submitRow(texts.continue),
       ]),
       paragraph(link('keys', texts.keys.bring)),
     ],
@@ -109,7 +118,7 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
 
   for (const office of OFFICES.filter((choice) => [choice, 'both'].includes(form.text('offices')))) {
     const errors = await takeNew(request, office, form)
-    if (Object.keys(errors).length > 0) return drawNewKeys(request, errors, form)
+    if (hasErrors(errors)) return drawNewKeys(request, errors, form)
   }
   return { goTo: 'reply' }
 }

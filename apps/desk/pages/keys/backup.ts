@@ -7,9 +7,10 @@ import { join } from 'node:path'
 import { MAX_KEY_FILE_BYTES } from '../../../../node/home/index.ts'
 import { heldOffices, verifyKeyBackup } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, link, linkButton, list, paragraph, withDetail } from '../frame/components.ts'
+import { link, linkButton, list, paragraph, withDetail } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
-import { button, field, fileForm } from '../frame/fields.ts'
+import { fileField, fileForm } from '../frame/fields.ts'
+import { submitRow } from '../frame/patterns.ts'
 import {
   type DeskPage,
   type DeskPageRequest,
@@ -57,10 +58,7 @@ async function drawKeyBackup(
       ),
       missing.length === 0
         ? paragraph(linkButton('elections', texts.continue))
-        : fileForm('backup', [
-            field({ name: 'copy', label: t.copyFile, type: 'file' }, errors),
-            actions(button(t.check)),
-          ]),
+        : fileForm('backup', [fileField('copy', t.copyFile, errors), submitRow(t.check)]),
     ],
   }
 }

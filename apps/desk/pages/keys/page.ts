@@ -26,7 +26,6 @@ import {
 } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
-  actions,
   heading,
   link,
   linkButton,
@@ -38,13 +37,15 @@ import {
 } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { codeOf } from '../frame/errors.ts'
-import { button, field, fileForm, hidden, postForm } from '../frame/fields.ts'
+import { field, fileField, fileForm, hidden, OTHER_PASSPHRASE, postForm } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
+import { submitRow } from '../frame/patterns.ts'
 import {
   type DeskPage,
   type DeskPageRequest,
   type DeskScreen,
   type FieldErrors,
+  hasErrors,
   linkTo,
   type PageResponse,
 } from '../page.ts'
@@ -92,11 +93,10 @@ async function showKeys(request: DeskPageRequest): Promise<DeskScreen> {
     held.length > 0 && paragraph(withLink(t.forgotten, 'replace-key', t.title)),
     (await findOldKeys(request)).length > 0 && paragraph(link(linkTo('replace-key', { found: 1 }), t.found)),
   ]
-  const isPractice = request.network?.trust.genesis.practice === true
 
   return {
     title: texts.keys.title,
-    body: [paragraph(texts.keys.story), await Promise.all(parts), !isPractice && links],
+    body: [paragraph(texts.keys.story), await Promise.all(parts), !request.network?.isPractice && links],
   }
 }
 
@@ -124,9 +124,6 @@ async function drawKeyStatus(
   ])
 }
 
-/** Tells the browser not to fill in a stored passphrase. */
-const NEW = { type: 'password', more: { autocomplete: 'new-password' } } as const
-
 /** Draws the fields that {@link takeNew} reads. */
 export function newKeyFields({ keys: t }: LocalTexts, errors: FieldErrors, form?: SubmittedForm): Html {
   return stack([
@@ -139,8 +136,11 @@ export function newKeyFields({ keys: t }: LocalTexts, errors: FieldErrors, form?
       },
       errors,
     ),
-    field({ name: 'passphrase', label: t.newPassphrase, hint: t.newPassphraseHint, ...NEW }, errors),
-    field({ name: 'again', label: t.again, ...NEW }, errors),
+    field(
+      { name: 'passphrase', label: t.newPassphrase, hint: t.newPassphraseHint, ...OTHER_PASSPHRASE },
+      errors,
+    ),
+    field({ name: 'again', label: t.again, ...OTHER_PASSPHRASE }, errors),
   ])
 }
 
@@ -161,7 +161,7 @@ function drawKeyForms(
       heading(t.bring),
       fileForm('key', [
         hidden('office', office),
-        field({ name: 'file', label: t.file, type: 'file' }, errors),
+        fileField('file', t.file, errors),
         field(
           {
             name: 'file-passphrase',
@@ -171,13 +171,13 @@ function drawKeyForms(
           },
           errors,
         ),
-        actions(button(t.take, 'take')),
+        submitRow(t.take, 'take'),
       ]),
       heading(t.new),
       postForm('key', [
         hidden('office', office),
         newKeyFields(texts, errors, form),
-        actions(button(t.create, 'create')),
+        submitRow(t.create, 'create'),
       ]),
     ],
   }
@@ -192,8 +192,8 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
     return { goTo: isRepeated ? 'backup' : linkTo('replace-key', { office }) }
   }
 
-  const errors = await (form.text('does') === 'take' ? takeFile : takeNew)(request, office, form)
-  return Object.keys(errors).length > 0 ? drawKeyForms(request, office, errors, form) : { goTo: 'backup' }
+  const errors = await (form.does === 'take' ? takeFile : takeNew)(request, office, form)
+  return hasErrors(errors) ? drawKeyForms(request, office, errors, form) : { goTo: 'backup' }
 }
 
 /** Creates a key, unless the form has mistakes. */
@@ -211,7 +211,7 @@ export async function takeNew(
     ...(form.exact('passphrase') !== form.exact('again') && { again: t.differ }),
   }
 
-  if (Object.keys(errors).length === 0) await createKey(folder, { office, name }, { passphrase })
+  if (!hasErrors(errors)) await createKey(folder, { office, name }, { passphrase })
   return errors
 }
 

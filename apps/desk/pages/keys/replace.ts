@@ -2,6 +2,7 @@
  * The page for a forgotten passphrase or a removed key. It puts the old key aside, so that the clerk can get a new
  * one, and takes the old key or its files back if the passphrase turns up.
  */
+
 import { equalBytes, toHex } from '../../../../core/base/index.ts'
 import { inTurn } from '../../../office/files/change-file.ts'
 import { html } from '../../../office/format/html.ts'
@@ -20,7 +21,6 @@ import { bringFilesBack, hasFilesAside } from '../../store/old-files.ts'
 import { listOldKeys, putKeyAside, useKeyAgain } from '../../store/old-keys.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
-  actions,
   details,
   heading,
   linkButton,
@@ -29,7 +29,8 @@ import {
   paragraph,
   withLink,
 } from '../frame/components.ts'
-import { button, checkbox, field, fieldGroup, hidden, postForm } from '../frame/fields.ts'
+import { checkbox, field, fieldGroup, hidden, OTHER_PASSPHRASE, postForm } from '../frame/fields.ts'
+import { goToPage, submitRow } from '../frame/patterns.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
 import {
   type DeskPage,
@@ -45,18 +46,12 @@ const PATH = 'replace-key'
 
 export const replaceKeyPage: DeskPage = {
   path: PATH,
-  show: async (request) => (isPractice(request) ? { goTo: 'keys' } : drawReplacement(request)),
+  show: async (request) => (request.network?.isPractice ? { goTo: 'keys' } : drawReplacement(request)),
   submit: async (request, form) => {
-    if (isPractice(request)) return { goTo: 'keys' }
+    if (request.network?.isPractice) return { goTo: 'keys' }
     if (request.work.isRunning) return drawReplacement(request, { '': request.texts.replaceKey.busy })
-    return inTurn(request.folder.path, () =>
-      (form.text('does') === 'reopen' ? reopen : putAside)(request, form),
-    )
+    return inTurn(request.folder.path, () => (form.does === 'reopen' ? reopen : putAside)(request, form))
   },
-}
-
-function isPractice({ network }: DeskPageRequest): boolean {
-  return network?.trust.genesis.practice === true
 }
 
 /** Leads here from any page that has refused a passphrase, and from all pages while a key is removed. */
@@ -101,7 +96,7 @@ async function drawReplacement(request: DeskPageRequest, errors: FieldErrors = {
     list([t.lostRights, isRegistrar && t.lostCodes, isRegistrar && t.lostRegisters]),
     heading(t.stepsTitle),
     list([t.stepKey, t.stepCard, t.stepSuccessor, isRegistrar && t.stepRegister], 'numbers'),
-    postForm(PATH, [fieldGroup(html`${t.which}`, ticks), actions(button(t.putAside, 'aside'))]),
+    postForm(PATH, [fieldGroup(html`${t.which}`, ticks), submitRow(t.putAside, 'aside')]),
   ]
 
   const old = await findOldKeys(request)
@@ -130,17 +125,14 @@ async function drawReopening(request: DeskPageRequest, errors: FieldErrors): Pro
 
   return postForm(PATH, [
     paragraph(t.foundStory),
-    field(
-      { name: 'old', label: t.oldPassphrase, type: 'password', more: { autocomplete: 'new-password' } },
-      errors,
-    ),
+    field({ name: 'old', label: t.oldPassphrase, ...OTHER_PASSPHRASE }, errors),
     needsNewKey &&
       (await unlockField(
         { ...request, texts: { ...texts, passphrase: t.newPassphrase } },
         'registrar',
         errors,
       )),
-    actions(button(t.reopen, 'reopen', 'secondary')),
+    submitRow(t.reopen, 'reopen', 'secondary'),
   ])
 }
 
@@ -159,13 +151,13 @@ export async function findOldKeys({
 
 async function putAside(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
   const { texts, folder, keyring } = request
-  if (!OFFICES.some((office) => form.text(office) === 'yes'))
+  if (!OFFICES.some((office) => form.isYes(office)))
     return drawReplacement(request, { '': texts.replaceKey.noneChosen })
 
   keyring.lock()
   // The form names its keys, so that a second click or an old window leaves a new key alone.
   for (const { office, publicKey } of await heldOffices(folder))
-    if (form.text(office) === 'yes' && form.text(`${office}-key`) === toHex(publicKey))
+    if (form.isYes(office) && form.text(`${office}-key`) === toHex(publicKey))
       await putKeyAside(folder, office)
   return { goTo: 'keys' }
 }
@@ -201,5 +193,5 @@ async function reopen(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
     if ('errors' in present) return drawReplacement(request, present.errors)
     await bringFilesBack(folder, key, present.key)
   }
-  return { goTo: linkTo(PATH, { done: 1 }) }
+  return goToPage(PATH, { done: 1 })
 }

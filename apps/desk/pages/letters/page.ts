@@ -36,6 +36,7 @@ import {
 import { printable } from '../frame/downloads.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { buttonLine, goToPage, linkLine, messageScreen } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, type FieldErrors, linkTo } from '../page.ts'
 import { drawOutdatedList } from '../voters/outdated-list.ts'
 import { ELECTION_FILE, lettersIfAny, loadLetters, textKey } from './ready.ts'
@@ -95,14 +96,13 @@ async function drawLetters(
   const task = findTask(snapshot, 'letters')
   const common = { title: texts.elections.tasks.letters, errors }
   if (task === undefined || task.obstacle !== undefined)
-    return {
-      ...common,
-      body: paragraph(task?.obstacle === undefined ? t.ofOthers : texts.elections.obstacles[task.obstacle]),
-    }
+    return messageScreen(
+      common,
+      task?.obstacle === undefined ? t.ofOthers : texts.elections.obstacles[task.obstacle],
+    )
   if (progress.codesFrom && areSeriesCodes(election, progress.codesFrom) && !(await holdsCodes(election)))
-    return { ...common, body: paragraph(link(linkTo('letters', progress.codesFrom), t.again)) }
-  if ((await FILE_GROUPS.codes.find(folder.path)).length === 0)
-    return { ...common, body: paragraph(t.deleted) }
+    return { ...common, body: linkLine('letters', progress.codesFrom, t.again) }
+  if ((await FILE_GROUPS.codes.find(folder.path)).length === 0) return messageScreen(common, t.deleted)
 
   const stored = await loadSettings(election)
   const isReady = progress.letters !== undefined && (await pathExists(join(folder.path, ELECTION_FILE)))
@@ -129,11 +129,11 @@ async function drawLetters(
     body: [
       paragraph(t.story),
       hasDigits(snapshot) && paragraph(texts.digits.letters.bothSides),
-      paragraph(linkButton(linkTo('letter-text', uuid), t.text.title, 'secondary')),
+      buttonLine('letter-text', uuid, t.text.title, 'secondary'),
       (await loadChangedRegister(election)) && paragraph(texts.spares.leftOut),
       (ready?.roll.spareLetters ?? 0) > 0 && [
         paragraph(texts.spares.printStory),
-        paragraph(link(linkTo('letters-file', { election: uuid, spares: 1 }), texts.spares.print, NEW_TAB)),
+        paragraph(link(linkTo('letters-file', uuid, { spares: 1 }), texts.spares.print, NEW_TAB)),
       ],
       drawBatches(request, election, ready?.voters.length ?? progress.voters?.voters ?? 0),
       task.state === 'done' &&
@@ -145,7 +145,7 @@ async function drawLetters(
         [paragraph(t.zone({ zone: formatOf(texts).zone(election.timeZone) })), editing],
         sent !== undefined,
       ),
-      task.state === 'done' && paragraph(link(linkTo('all-voters', uuid), t.again)),
+      task.state === 'done' && linkLine('all-voters', uuid, t.again),
     ],
   }
 }
@@ -161,7 +161,7 @@ function drawBatches({ texts }: DeskPageRequest, { uuid, progress }: DeskElectio
       const isPrinted = progress.printed.includes(batch)
       return stack([
         linkButton(
-          linkTo('letters-file', { election: uuid, batch }),
+          linkTo('letters-file', uuid, { batch }),
           t.batch({ from: before + 1, upTo, isSingle: before + 1 === upTo }),
           batch === next ? 'primary' : 'secondary',
           NEW_TAB,
@@ -186,11 +186,11 @@ async function markPrinted(
   const batch = Number(form.text('batch'))
   await folder.progress.change((progress) => {
     const others = progress.printed.filter((one) => one !== batch)
-    return { ...progress, printed: form.text('does') === 'undo' ? others : [...others, batch] }
+    return { ...progress, printed: form.does === 'undo' ? others : [...others, batch] }
   })
 
   const files = (await loadElection(request, uuid))?.snapshot.files
-  return files?.isPrinted && files.lacksMailAddresses ? { goTo: linkTo('election', voteId) } : undefined
+  return files?.isPrinted && files.lacksMailAddresses ? goToPage('election', voteId) : undefined
 }
 
 /** Makes the first letters with the desk's proposal. If that lacks a place to vote, the clerk gets the form. */
@@ -217,7 +217,7 @@ async function saveSettings(
   // A wording that exists before the first letters is that of an earlier election, and can name its dates.
   const { letters, letterTexts } = await folder.progress.read()
   const isCopied = isFirst && letters !== undefined && letterTexts?.[textKey(letters)] !== undefined
-  return isCopied ? { goTo: linkTo('letter-text', { election: uuid, copied: 1 }) } : undefined
+  return isCopied ? goToPage('letter-text', uuid, { copied: 1 }) : undefined
 }
 
 /** Opens one voter's letter. Without letters, leads to the page that says why. */
@@ -230,9 +230,5 @@ async function reprint(request: DeskPageRequest, election: DeskElection, form: S
   // The register and the letters have the same order, which tells namesakes apart.
   const isNamesake = ({ name }: { readonly name: string }): boolean => name === person.name
   const voter = ready.voters.filter(isNamesake)[people.filter(isNamesake).indexOf(person)]
-  return (
-    voter && {
-      goTo: linkTo('letters-file', { election: election.uuid, letter: ready.voters.indexOf(voter) }),
-    }
-  )
+  return voter && goToPage('letters-file', election.uuid, { letter: ready.voters.indexOf(voter) })
 }

@@ -4,8 +4,9 @@ import { join } from 'node:path'
 import { parsePageAddress } from '../../../../client/index.ts'
 import { closingOf, provisionsOf } from '../../../../core/ledger/index.ts'
 import { LANGUAGES } from '../../../locales/index.ts'
-import { isFailure, OfficeError } from '../../../office/error.ts'
+import { OfficeError } from '../../../office/error.ts'
 import type { LetterKind, ReadyLetters } from '../../../office/output/letters/letters.ts'
+import { unlessFailed } from '../../model/failures.ts'
 import { cachedLetters, listPapers } from '../../model/letters.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
@@ -60,12 +61,7 @@ export async function lettersIfAny(
   request: DeskPageRequest,
   election: DeskElection,
 ): Promise<ReadyLetters | undefined> {
-  try {
-    return await loadLetters(request, election)
-  } catch (error) {
-    if (isFailure(error)) return undefined
-    throw error
-  }
+  return unlessFailed(loadLetters(request, election))
 }
 
 export function letterKind({ page }: LetterSettings): LetterKind {

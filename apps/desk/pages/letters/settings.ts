@@ -22,9 +22,7 @@ import { findContact, findPaperPlace, saveLetterSettings } from '../../store/let
 import { contactOf } from '../../store/profile.ts'
 import { drawPaperLocation } from '../draft/provision-fields.ts'
 import { isOutdated, type SubmittedForm } from '../forms.ts'
-import { actions } from '../frame/components.ts'
 import {
-  button,
   checkbox,
   choices,
   electionForm,
@@ -33,6 +31,7 @@ import {
   foldedFields,
   hidden,
 } from '../frame/fields.ts'
+import { submitRow } from '../frame/patterns.ts'
 import type { DeskPageRequest, FieldErrors } from '../page.ts'
 
 /** Returns the stored settings, with the polling place. */
@@ -98,14 +97,10 @@ export function settingsForm(
     !hasNoPaper(election) && drawPaperLocation(texts, shownValue('paperPlace')),
     foldedFields(texts.draft.more, [
       drawField('sender'),
-      checkbox(
-        'preprinted',
-        t.preprinted,
-        form ? form.text('preprinted') === 'yes' : preset.isPreprinted === true,
-      ),
+      checkbox('preprinted', t.preprinted, form ? form.isYes('preprinted') : preset.isPreprinted === true),
       drawField('date', { type: 'date', more: { class: 'amount' } }),
     ]),
-    actions(button(t.make, 'settings')),
+    submitRow(t.make, 'settings'),
   ])
 }
 
@@ -124,7 +119,7 @@ export async function takeSettings(
     contact: form.text('contact'),
     sender: form.text('sender'),
     date: form.text('date'),
-    isPreprinted: form.text('preprinted') === 'yes',
+    isPreprinted: form.isYes('preprinted'),
     paperPlace: form.text('paperPlace') || undefined,
   }
 
@@ -140,7 +135,7 @@ export async function takeSettings(
 
   const genesis = (await network!.offices()).value
   if (slowest === undefined || genesis === undefined) return { '': texts.errors['no-peer'] }
-  const { client } = await network!.connection()
+  const client = await network!.client()
   const warnings: unknown[] = []
   const organiser = await fetchOrganiserField(client, members[0]!.record, {
     warn: (text) => warnings.push(text),

@@ -1,4 +1,5 @@
 /** The page on which the clerk edits the text of the letters, with a sample that has an invented code. */
+
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
 import { html } from '../../../office/format/html.ts'
@@ -26,6 +27,7 @@ import {
 } from '../frame/components.ts'
 import { printable } from '../frame/downloads.ts'
 import { button, electionForm, field, hidden } from '../frame/fields.ts'
+import { goToPage } from '../frame/patterns.ts'
 import {
   type DeskPage,
   type DeskPageRequest,
@@ -50,7 +52,7 @@ async function answerText(
   const { texts } = request
   const { uuid, progress, folder } = election
   const ready = await lettersIfAny(request, election)
-  if (ready === undefined || progress.letters === undefined) return { goTo: linkTo('letters', uuid) }
+  if (ready === undefined || progress.letters === undefined) return goToPage('letters', uuid)
 
   const { isOneBallot, back } = ready.content
   const language = readLanguage(progress.letters.language, {
@@ -70,7 +72,7 @@ async function answerText(
     return { ...drawEditor(texts, uuid, ready, { stored, text: stored }), notices: [notice] }
   }
   // The usual text is only shown, so that the clerk's own text stays until they save.
-  if (form.text('does') === 'reset') return drawEditor(texts, uuid, ready, { stored, text: usual })
+  if (form.does === 'reset') return drawEditor(texts, uuid, ready, { stored, text: usual })
 
   const text = form.text('text')
   const mistake = isOutdated(form, stored, text) ? texts.changedElsewhere : findMistake(texts, text, ready)
@@ -80,7 +82,7 @@ async function answerText(
     const { [key]: _, ...others } = before.letterTexts ?? {}
     return { ...before, letterTexts: text === usual ? others : { ...others, [key]: text } }
   })
-  if (form.text('does') === 'continue') return { goTo: linkTo('letters', uuid) }
+  if (form.does === 'continue') return goToPage('letters', uuid)
   return { goTo: `${linkTo(PATH, uuid)}#sample` }
 }
 
@@ -130,7 +132,7 @@ function drawEditor(
   errors: FieldErrors = {},
 ): DeskScreen {
   const t = texts.letters.text
-  const sample = linkTo('letters-file', { election: uuid, sample: 1 })
+  const sample = linkTo('letters-file', uuid, { sample: 1 })
   const back = linkTo('letters', uuid)
   const fields = Object.entries({
     ...Object.fromEntries(columnsOf(ready).map((column) => [column, t.column])),

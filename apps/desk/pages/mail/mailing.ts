@@ -36,6 +36,7 @@ import {
 } from '../frame/components.ts'
 import { button, field, hidden } from '../frame/fields.ts'
 import { textLanguageForm } from '../frame/language.ts'
+import { submitRow } from '../frame/patterns.ts'
 import { workReport } from '../frame/working.ts'
 import {
   type DeskPage,
@@ -129,7 +130,7 @@ async function drawNextStep(request: DeskPageRequest, view: MailingView): Promis
   if (obstacle !== undefined || first === undefined) return paragraph(obstacle)
   if (!server.isTested) return serverFirst(request.texts, mails)
 
-  const isWrong = form?.text('does') === 'text'
+  const isWrong = form?.does === 'text'
   return settings.texts[mailing] === undefined || isWrong
     ? drawEditor(request, view)
     : drawExample(request, view, first, waiting.length)
@@ -165,7 +166,7 @@ async function drawEditor(
         },
         errors,
       ),
-      actions(button(t.toSpecimen, 'text')),
+      submitRow(t.toSpecimen, 'text'),
     ]),
   ])
 }
@@ -215,7 +216,7 @@ async function drawExample(
     mailingForm(mails, mailing, [
       hidden('seen', await loadSeenVersion(request, mails, mailing)),
       secretPrompt(request, server, errors),
-      actions(button(sendText, 'send')),
+      submitRow(sendText, 'send'),
     ]),
   ])
 }
@@ -233,10 +234,10 @@ async function submit(
   const file = mailFile(mails.election.folder)
   const pageUrl = mailingUrl(mails, mailing)
   const goOn = { goTo: pageUrl }
-  const does = form.text('does')
+  const does = form.does
   // While e-mails are being sent, the page only offers "pause" and "try-now". Any other form comes from an
   // outdated page, so ignore it.
-  if (work.at(pageUrl)?.state === 'running' && does !== 'pause' && does !== 'try-now') return goOn
+  if (work.isRunningAt(pageUrl) && does !== 'pause' && does !== 'try-now') return goOn
 
   switch (does) {
     case 'agree':

@@ -15,7 +15,6 @@ import {
   details,
   facts,
   heading,
-  link,
   list,
   panel,
   paragraph,
@@ -26,6 +25,7 @@ import {
   withLink,
 } from '../frame/components.ts'
 import { button, field, hidden } from '../frame/fields.ts'
+import { linkLine, submitRow } from '../frame/patterns.ts'
 import { type DeskPageRequest, type FieldErrors, linkTo } from '../page.ts'
 import { type MailingView, mailingForm } from './parts.ts'
 
@@ -76,7 +76,7 @@ export function drawOutcomes(request: DeskPageRequest, view: MailingView): Html 
         hidden('round', String(record.roundOf(mailing) + 1)),
         button(t.anew, 'anew', 'secondary'),
       ]),
-    paragraph(link(linkTo('all-voters', mails.election.uuid), t.one)),
+    linkLine('all-voters', mails.election.uuid, t.one),
     details(
       t.cameBack,
       [
@@ -86,7 +86,7 @@ export function drawOutcomes(request: DeskPageRequest, view: MailingView): Html 
             { name: 'returned', label: t.cameBackText, lines: 8, value: form?.exact('returned') ?? '' },
             errors,
           ),
-          actions(button(t.mark, 'returned', 'secondary')),
+          submitRow(t.mark, 'returned', 'secondary'),
         ]),
       ],
       errors.returned !== undefined,
@@ -172,7 +172,7 @@ export async function takeOutcome(
     for (const { voter } of votersWith(mails, mailing, from)) await book.note({ what, mailing, voter })
   }
 
-  switch (form.text('does')) {
+  switch (form.does) {
     case 'was-sent':
       return noteAll('sending', 'handed')
     case 'send-again':

@@ -23,6 +23,7 @@ import {
 } from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
 import { button, electionForm, hiddenFields, rowButton } from '../frame/fields.ts'
+import { goToPage, messageScreen } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 import { drawOutdatedList } from '../voters/outdated-list.ts'
 import { namesHtml } from './outcomes.ts'
@@ -42,13 +43,13 @@ function drawOverview(request: DeskPageRequest, mails: ElectionMail): DeskScreen
   const t = texts.mail
   const title = texts.elections.tasks.mail
   const obstacle = obstacleText(request, mails)
-  if (obstacle !== undefined) return { title, body: paragraph(obstacle) }
+  if (obstacle !== undefined) return messageScreen(title, obstacle)
 
   const without = recipients.filter(({ address }) => address === undefined)
-  if (without.length === recipients.length) return { title, body: paragraph(t.noAddresses) }
+  if (without.length === recipients.length) return messageScreen(title, t.noAddresses)
   const describeState = (mailing: Mailing): string => {
     const { settled, voters } = record.progressOf(mailing)
-    if (work.at(mailingUrl(mails, mailing))?.state === 'running' || (voters > 0 && !record.isDone(mailing)))
+    if (work.isRunningAt(mailingUrl(mails, mailing)) || (voters > 0 && !record.isDone(mailing)))
       return t.handedOver({ settled, all: voters })
     if (record.isDone(mailing)) return t.done
     return notYetText(request, mails, mailing) ?? t.states.waiting
@@ -105,7 +106,7 @@ async function markReached(
   const voter = form.text('voter')
   if (record.failures.has(voter)) await mailLogOf(election.folder).note({ what: 'reached', voter })
   const { unreached } = await mailLogOf(election.folder).read()
-  return unreached === 0 ? { goTo: linkTo('election', election.uuid) } : undefined
+  return unreached === 0 ? goToPage('election', election.uuid) : undefined
 }
 
 /** Lists the voters whose e-mail was refused or has bounced. */

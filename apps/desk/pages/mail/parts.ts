@@ -5,9 +5,10 @@ import type { Html } from '../../../office/format/html.ts'
 import type { Mailing } from '../../../office/output/mail/text.ts'
 import type { ElectionMail } from '../../model/mail.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { linkButton, type PageContent, paragraph } from '../frame/components.ts'
+import type { PageContent } from '../frame/components.ts'
 import { electionFileForm, hidden } from '../frame/fields.ts'
-import { type FieldErrors, linkTo } from '../page.ts'
+import { buttonLine } from '../frame/patterns.ts'
+import type { FieldErrors } from '../page.ts'
 
 /** Draws a form for the page of a mailing. */
 export function mailingForm({ election }: ElectionMail, mailing: Mailing, content: PageContent): Html {
@@ -16,7 +17,7 @@ export function mailingForm({ election }: ElectionMail, mailing: Mailing, conten
 
 /** Draws the link to the mail server's settings, which the clerk must enter first. */
 export function serverFirst(texts: Texts, { election }: ElectionMail): Html {
-  return paragraph(linkButton(linkTo('mail-server', election.uuid), texts.mail.setServer))
+  return buttonLine('mail-server', election.uuid, texts.mail.setServer)
 }
 
 /** A mailing as its page shows it, with the form that was sent and its errors. */

@@ -26,6 +26,7 @@ import { mailLogOf } from '../../store/mail.ts'
 import { actions, block, linkButton, paragraph } from '../frame/components.ts'
 import { codeOf } from '../frame/errors.ts'
 import { button } from '../frame/fields.ts'
+import { submitRow } from '../frame/patterns.ts'
 import { type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 import { mailingForm } from './parts.ts'
 import { withSecret } from './secret.ts'
@@ -33,7 +34,7 @@ import { isWebPage, loadSentText } from './view.ts'
 
 /** Returns the URL of a mailing's page. The URL also identifies the background job that sends the mailing. */
 export function mailingUrl({ election }: ElectionMail, mailing: Mailing): string {
-  return linkTo('mailing', { election: election.uuid, mailing })
+  return linkTo('mailing', election.uuid, { mailing })
 }
 
 /** The controls of a running mailing. */
@@ -71,7 +72,7 @@ export async function startSending(
   const { folder, work } = request
   const { mailing, password, only } = order
   const pageUrl = mailingUrl(mails, mailing)
-  if (work.at(pageUrl)?.state === 'running') return
+  if (work.isRunningAt(pageUrl)) return
 
   const controls: Controls = { pause: new AbortController() }
   running.set(work, (running.get(work) ?? new Map<string, Controls>()).set(pageUrl, controls))
@@ -147,7 +148,7 @@ async function fetchRecipients(
   // The e-mail `cast` would be false for a voter without a ballot, so even a single one is checked.
   if (mailing !== 'cast' && (mailing !== 'absent' || only !== undefined)) return asked
 
-  const { client } = await network!.connection()
+  const client = await network!.client()
   const people = await fetchParticipation(client, election, reporter)
   if (mailing === 'cast') {
     const voted = selectCounted(asked, people, reporter)
@@ -202,7 +203,7 @@ export function drawProgress(
   mailing: Mailing,
 ): DeskScreen | undefined {
   const pageUrl = mailingUrl(mails, mailing)
-  if (work.at(pageUrl)?.state !== 'running') return undefined
+  if (!work.isRunningAt(pageUrl)) return undefined
 
   const t = texts.mail
   const { settled, voters } = mails.record.progressOf(mailing)
@@ -214,7 +215,7 @@ export function drawProgress(
       paragraph(t.sendingStory, { class: 'waiting' }),
       block({ id: 'progress', 'data-live': true }, [
         isBusy && paragraph(t.busy),
-        isBusy && mailingForm(mails, mailing, [actions(button(t.tryNow, 'try-now', 'secondary'))]),
+        isBusy && mailingForm(mails, mailing, [submitRow(t.tryNow, 'try-now', 'secondary')]),
         voters > 0 &&
           paragraph([
             html`<label for="bar">${t.handedOver({ settled, all: voters })}</label><br>`,

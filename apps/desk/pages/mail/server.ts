@@ -23,21 +23,15 @@ import {
   paragraph,
   stack,
 } from '../frame/components.ts'
-import {
-  button,
-  choices,
-  electionFileForm,
-  type FormField,
-  field,
-  hidden,
-  VERBATIM,
-} from '../frame/fields.ts'
+import { choices, electionFileForm, type FormField, field, hidden, VERBATIM } from '../frame/fields.ts'
+import { submitRow } from '../frame/patterns.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
 import {
   type DeskPage,
   type DeskPageRequest,
   type DeskScreen,
   type FieldErrors,
+  hasErrors,
   linkTo,
   type PageResponse,
 } from '../page.ts'
@@ -68,7 +62,7 @@ export const mailServerPage: DeskPage = {
   submit,
 }
 
-const pageUrlOf = (election: string, to: string): string => linkTo('mail-server', { election, to })
+const pageUrlOf = (election: string, to: string): string => linkTo('mail-server', election, { to })
 
 /** The settings to show in the form, and the stored settings. */
 interface Shown {
@@ -124,7 +118,7 @@ export function serverForm(
         { name: 'to', label: t.to, value: to || settings.replyTo || settings.from, more: ADDRESS },
         errors,
       ),
-      actions(button(t.test, 'test')),
+      submitRow(t.test, 'test'),
     ]),
   ])
 }
@@ -201,11 +195,10 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
   const stored = await file.read()
   const isLate = isOutdated(form, valuesOf(stored), valuesOf(server))
   const wrong = isLate ? { '': texts.changedElsewhere, ...errors } : errors
-  if (password === undefined || Object.keys(wrong).length > 0)
+  if (password === undefined || hasErrors(wrong))
     return drawSettings(request, election, to, { settings: server, stored }, wrong)
 
-  const change = (isTested: boolean): Promise<ServerSettings> =>
-    file.change((before) => ({ ...before, ...server, isTested }))
+  const change = (isTested: boolean): Promise<ServerSettings> => file.set({ ...server, isTested })
   await change(false)
   rememberSecret(folder, server, password)
 

@@ -90,7 +90,7 @@ export async function loadSentText(
   mailing: Mailing,
 ): Promise<MailText> {
   const { subject, text } = await loadMailText(request, mails, mailing)
-  if (!request.network?.trust.genesis.practice) return { subject, text }
+  if (!request.network?.isPractice) return { subject, text }
   const { title, notice } = (await votersTexts(request, mails.election.progress.letters)).practice
   return { subject: `[${title}] ${subject}`, text: `${notice}\n\n${text}` }
 }

@@ -12,23 +12,17 @@ import { type ElectionMail, isReady, loadMail, mailingOf } from '../../model/mai
 import { mailLogOf } from '../../store/mail.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, facts, paragraph } from '../frame/components.ts'
-import { button, electionFileForm, field, hidden } from '../frame/fields.ts'
-import {
-  type DeskPage,
-  type DeskPageRequest,
-  type DeskScreen,
-  type FieldErrors,
-  linkTo,
-  type PageResponse,
-} from '../page.ts'
+import { facts, paragraph } from '../frame/components.ts'
+import { electionFileForm, field, hidden } from '../frame/fields.ts'
+import { goToPage, submitRow } from '../frame/patterns.ts'
+import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
 import { serverFirst } from './parts.ts'
 import { missingSecret, rememberSecret, secretFrom, secretPrompt } from './secret.ts'
 import { mailingUrl, startSending } from './sending.ts'
 
 export const mailVoterPage: DeskPage = electionPage({
   path: 'mail-voter',
-  show: (_, { uuid }) => ({ goTo: linkTo('mail', uuid) }),
+  show: (_, { uuid }) => goToPage('mail', uuid),
   submit,
 })
 
@@ -86,7 +80,7 @@ function drawForm(
               field({ name: 'address', label: t.address, hint: t.addressHint, value: typed, more }, errors),
               secretPrompt(request, server, errors),
               paragraph(texts.signing.final, { class: 'effect' }),
-              actions(button(t.sendTo({ name }))),
+              submitRow(t.sendTo({ name })),
             ]),
     ],
   }
@@ -105,7 +99,7 @@ async function submit(
   const { voter } = recipient
   const pageUrl = mailingUrl(mails, mailing)
   if (!form.names.includes('address')) return drawForm(request, resend)
-  if (!isReady(mails, mailing) || work.at(pageUrl)?.state === 'running') return { goTo: pageUrl }
+  if (!isReady(mails, mailing) || work.isRunningAt(pageUrl)) return { goTo: pageUrl }
 
   const typed = form.text('address')
   const address = extractAddress(typed)

@@ -1,4 +1,5 @@
 /** Leads from the tasks of a meeting's elections to the meeting's page. */
+
 import {
   type ElectionRecord,
   hasEndedWithoutResult,
@@ -6,7 +7,8 @@ import {
   isRoster,
 } from '../../../../core/ledger/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { linkTo, type RedirectResponse } from '../page.ts'
+import { goToPage } from '../frame/patterns.ts'
+import type { RedirectResponse } from '../page.ts'
 
 /** Whether a record is the roster of a meeting that had its roll and is over. */
 export function isPastMeeting(record: ElectionRecord): boolean {
@@ -18,5 +20,5 @@ export function meetingDetour({ slowest, group }: DeskElection): RedirectRespons
   const roster = group?.members[0]?.read.record
   if (!roster || !slowest || !(isMeetingMotion(slowest.record) || isPastMeeting(slowest.record)))
     return undefined
-  return { goTo: linkTo('meeting', { election: roster.draft.uuid }) }
+  return goToPage('meeting', roster.draft.uuid)
 }

@@ -29,7 +29,6 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
 import { html, userText } from '../../../office/format/html.ts'
 import { namesOf } from '../../../office/network/party-names.ts'
-import { lineHtml } from '../../../office/output/report/custody.ts'
 import { proseHtml } from '../../../office/output/report/drawing.ts'
 import { hasTooFewBallots } from '../../../office/plans/ending/release.ts'
 import { type MotionAct, planMotion, requestsFor } from '../../../office/plans/meeting/acts.ts'
@@ -53,6 +52,7 @@ import {
 } from '../frame/components.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { drawSentences, submitRow } from '../frame/patterns.ts'
 import { PLAN_FIELD } from '../frame/signing.ts'
 import { type DeskPageRequest, linkTo } from '../page.ts'
 import { resultHtml } from '../results/tables.ts'
@@ -83,10 +83,10 @@ async function drawWait(texts: Texts, record: ElectionRecord): Promise<PageConte
   const words = await loadChangeLocale(texts, record)
   const election = record.draft.uuid
   const remedy = hasTooFewBallots(record)
-    ? linkButton(linkTo('change', { election, act: 'cancel' }), texts.meeting.cancel, 'secondary')
-    : linkButton(linkTo('release', { election }), texts.elections.tasks.release, 'secondary')
+    ? linkButton(linkTo('change', election, { act: 'cancel' }), texts.meeting.cancel, 'secondary')
+    : linkButton(linkTo('release', election), texts.elections.tasks.release, 'secondary')
   return [
-    [...waitLines(record, words), ...failureLines(record, words)].map((line) => paragraph(lineHtml(line))),
+    drawSentences([...waitLines(record, words), ...failureLines(record, words)]),
     statusOf(record) === 'closed' && paragraph(remedy),
   ]
 }
@@ -143,7 +143,7 @@ export function drawMotionButtons(floor: MotionFloor): PageContent {
   const t = texts.meeting
   const cancelling = (reason: string): PageContent => [
     paragraph(t.cancelStory),
-    drawActForm(floor, 'cancel', actions(button(t.cancel, 'cancel', 'secondary')), reason),
+    drawActForm(floor, 'cancel', submitRow(t.cancel, 'cancel', 'secondary'), reason),
   ]
 
   const {
@@ -183,7 +183,7 @@ function drawNextStep(floor: MotionFloor): PageContent {
     const { signed, unsigned } = requestsFor(record, kind, registrar, time)
     if (signed.length > 0 && unsigned.length === 0) return waiting
     const effect = kind === 'close' && paragraph(texts.signing.finalLater)
-    return drawActForm(floor, kind, [effect, actions(button(t[kind], kind))], unsigned[0]?.reason)
+    return drawActForm(floor, kind, [effect, submitRow(t[kind], kind)], unsigned[0]?.reason)
   }
 
   const standing = rollStatusOf(record, roll)

@@ -12,10 +12,11 @@ import { meetingKeys, readMeetingId } from '../../model/meeting.ts'
 import { type DeskOffice, keyPath } from '../../store/keys.ts'
 import { unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, facts } from '../frame/components.ts'
+import { facts } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
-import { button, hiddenFields, postForm } from '../frame/fields.ts'
+import { hiddenFields, postForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { submitRow } from '../frame/patterns.ts'
 import { addConsequences, drawProblems } from '../frame/signing.ts'
 import { about } from '../frame/subject.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
@@ -73,7 +74,7 @@ export function linkIn(
   path: string,
   more: Readonly<Record<string, string | number>> = {},
 ): string {
-  return linkTo(path, { election: roster.record.draft.uuid, ...more })
+  return linkTo(path, roster.record.draft.uuid, more)
 }
 
 interface MeetingAct<P extends ActPlan> {
@@ -130,7 +131,7 @@ async function previewConsequences<P extends ActPlan>(
 ): Promise<PageResponse | undefined> {
   let bare: P
   try {
-    bare = await makePlan(await followMeeting((await request.network!.connection()).client, known.id, known))
+    bare = await makePlan(await followMeeting(await request.network!.client(), known.id, known))
   } catch (error) {
     // The meeting's page reports such a failure, when the background work meets it.
     if (isFailure(error)) return undefined
@@ -146,9 +147,6 @@ async function previewConsequences<P extends ActPlan>(
     title,
     back: [linkIn(known, 'meeting'), request.texts.back],
     notices: [{ rank: 'act', when: true, deadline: request.now, content: drawProblems(request, plan) }],
-    body: postForm(path, [
-      hiddenFields({ ...fields, [SEEN_FIELD]: hashOfPlan(plan) }),
-      actions(button(title)),
-    ]),
+    body: postForm(path, [hiddenFields({ ...fields, [SEEN_FIELD]: hashOfPlan(plan) }), submitRow(title)]),
   }
 }

@@ -28,10 +28,18 @@ import { linesOf } from '../../store/draft.ts'
 import { toFieldErrors } from '../draft/field-errors.ts'
 import { drawShareFields, takeShare } from '../draft/share-fields.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, largePanel, paragraph } from '../frame/components.ts'
+import { largePanel, paragraph } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
-import { button, COUNT, electionForm, field, hidden } from '../frame/fields.ts'
-import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
+import { COUNT, electionForm, field, hidden } from '../frame/fields.ts'
+import { submitRow, withContentAbove } from '../frame/patterns.ts'
+import {
+  type DeskPage,
+  type DeskPageRequest,
+  type DeskScreen,
+  type FieldErrors,
+  hasErrors,
+  type PageResponse,
+} from '../page.ts'
 import { markedName } from '../practice/mark.ts'
 import { linkIn, meetingPage, signMeetingAct } from './meeting-page.ts'
 
@@ -105,7 +113,7 @@ async function drawWording(
         { kind: 'quorum', name: 'quorum', label: decision.quorum, written: quorum },
         errors,
       ),
-      actions(button(t.put)),
+      submitRow(t.put),
     ]),
   }
 }
@@ -154,13 +162,13 @@ async function submit(
   const { texts } = request
   const wording = wordingFrom(form, request)
   const errors = findMistakes(wording, texts, meeting)
-  if (Object.keys(errors).length > 0) return drawWording(request, meeting, wording, errors)
+  if (hasErrors(errors)) return drawWording(request, meeting, wording, errors)
 
   try {
     buildMotionDraft(meeting, wording)
   } catch (error) {
     const screen = await drawWording(request, meeting, wording)
-    return { ...screen, body: [largePanel(errorHtml(texts, error)), screen.body] }
+    return withContentAbove(screen, largePanel(errorHtml(texts, error)))
   }
 
   // The clerk has typed the wording, and has seen only which number it gets.

@@ -38,11 +38,12 @@ import { drawScaleField } from '../draft/share-fields.ts'
 import { newId } from '../elections/new.ts'
 import { rulesHtml } from '../elections/rules.ts'
 import { ballotHtml, termsHtml } from '../elections/terms.ts'
-import { formOf, type SubmittedForm, withFields } from '../forms.ts'
-import { actions, details, heading, largePanel, paragraph, remark } from '../frame/components.ts'
+import { formWith, pickFields, type SubmittedForm } from '../forms.ts'
+import { details, heading, largePanel, paragraph, remark } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
 import { button, COUNT, checkbox, field, fileForm, hidden, hiddenFields, postForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { goToPage, messageScreen, submitRow, withContentAbove } from '../frame/patterns.ts'
 import { PLAN_FIELD, type SigningView, signingPage } from '../frame/signing.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
@@ -51,6 +52,7 @@ import {
   type DeskPageRequest,
   type DeskScreen,
   type FieldErrors,
+  hasErrors,
   linkTo,
   type PageResponse,
 } from '../page.ts'
@@ -65,15 +67,13 @@ export const newMeetingPage: DeskPage = {
 
     const stored = isUuid(draft) && (await new ElectionFolder(request.folder, draft).draft.read()).meeting
     if (stored) {
-      const form = withFields(formOf(new FormData()), { ...stored, election: draft })
+      const form = formWith({ ...stored, election: draft })
       return request.query.review ? checkMeeting(request, form) : drawMeetingForm(request, form)
     }
 
     const fields = from === undefined ? {} : await fetchMeetingFields(request, from)
     const { title, refused } = request.texts.editor.copy
-    return fields
-      ? drawMeetingForm(request, withFields(formOf(new FormData()), fields))
-      : { title, body: paragraph(refused) }
+    return fields ? drawMeetingForm(request, formWith(fields)) : messageScreen(title, refused)
   },
   submit,
 }
@@ -92,8 +92,9 @@ const USUAL = { motions: USUAL_MOTIONS, leastVoters: MIN_EARLY_VOTERS, spares: 2
 const UNKEPT = ['passphrase', 'username', 'list', 'pasted', 'does', 'at', PLAN_FIELD]
 
 function typedIn(form: SubmittedForm): Record<string, string> {
-  return Object.fromEntries(
-    form.names.filter((name) => !UNKEPT.includes(name)).map((name) => [name, form.text(name)]),
+  return pickFields(
+    form,
+    form.names.filter((name) => !UNKEPT.includes(name)),
   )
 }
 
@@ -105,7 +106,7 @@ async function fetchMeetingFields(
   { network }: DeskPageRequest,
   roster: string,
 ): Promise<Record<string, string> | undefined> {
-  const record = isUuid(roster) ? (await network!.election(roster)).value?.record : undefined
+  const record = isUuid(roster) ? await network!.record(roster) : undefined
   const { series, rules, provisions = {} } = record ? companionOf(record) : {}
   if (series?.kind !== 'meeting') return undefined
 
@@ -128,9 +129,9 @@ async function drawMeetingForm(
   const { texts } = request
   const t = texts.meeting
   const frame = { title: t.new, back: ['elections', texts.elections.title] as const, errors }
-  if (!(await takesRules(request))) return { ...frame, body: paragraph(texts.needsUpgrade) }
+  if (!(await takesRules(request))) return messageScreen(frame, texts.needsUpgrade)
   if (!(await heldKey(request.folder, 'administrator')))
-    return { ...frame, body: paragraph(texts.elections.obstacles['not-administrator']) }
+    return messageScreen(frame, texts.elections.obstacles['not-administrator'])
 
   const labels = {
     motions: t.motions,
@@ -154,7 +155,7 @@ async function drawMeetingForm(
     (['motions', 'leastVoters'] as const).map((name) =>
       field({ name, ...labels[name], value: form.text(name) || `${USUAL[name]}`, ...COUNT }, errors),
     ),
-    checkbox('oneBallot', texts.provisions.options.oneBallot, form.text('oneBallot') === 'yes'),
+    checkbox('oneBallot', texts.provisions.options.oneBallot, form.isYes('oneBallot')),
     heading(texts.voters.title),
     voters
       ? [
@@ -164,7 +165,7 @@ async function drawMeetingForm(
       : [paragraph(texts.draft.importNow), drawListFields(texts, errors)],
     field({ ...spares, value: form.text('spares') }, errors),
     (voters === undefined || scale !== '') && drawScaleField(texts, scale, errors),
-    actions(button(texts.continue)),
+    submitRow(texts.continue),
   ]
 
   return { ...frame, body: [paragraph(t.story), fileForm('new-meeting', fields)] }
@@ -178,11 +179,7 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
 
   // A signature changes no field, and deletes the draft.
   if (offered || (form.text(PLAN_FIELD) === '' && (await folder.hasDraft())))
-    await folder.draft.change((draft) => ({
-      ...draft,
-      name: markedName(request, form.text('name')),
-      meeting: typedIn(form),
-    }))
+    await folder.draft.set({ name: markedName(request, form.text('name')), meeting: typedIn(form) })
 
   return checkMeeting(request, form)
 }
@@ -206,7 +203,7 @@ async function checkMeeting(request: DeskPageRequest, form: SubmittedForm): Prom
   const errors = Object.fromEntries(ofDraft.filter(([name]) => form.names.includes(name)))
 
   const look = await organiserFile(request.folder).read()
-  const file: Record<string, unknown> = { ...basics, ...look, oneBallot: form.text('oneBallot') === 'yes' }
+  const file: Record<string, unknown> = { ...basics, ...look, oneBallot: form.isYes('oneBallot') }
   const { spares = 0 } = suggestedFor({ ...NO_DRAFT, uuid: '', ...basics }, voters.length)
   const usual = { ...USUAL, spares: Math.max(USUAL.spares, Number(spares)) }
   for (const { name, min, max } of NUMBERS) {
@@ -215,16 +212,15 @@ async function checkMeeting(request: DeskPageRequest, form: SubmittedForm): Prom
     if (number > 0) file[name] = number
   }
 
-  if (Object.keys(errors).length > 0 || form.text('does') === 'back')
-    return drawMeetingForm(request, form, errors)
-  if (progress.offered) return { goTo: linkTo('voters', { election: folder.uuid }) }
+  if (hasErrors(errors) || form.does === 'back') return drawMeetingForm(request, form, errors)
+  if (progress.offered) return goToPage('voters', folder.uuid)
 
   file.weightScale = Number(findFinerScale(voters, BigInt(Number(file.weightScale))) ?? file.weightScale)
   try {
     return await review(request, file, form, voters.length)
   } catch (error) {
     const screen = await drawMeetingForm(request, form)
-    return { ...screen, body: [largePanel(errorHtml(texts, error)), screen.body] }
+    return withContentAbove(screen, largePanel(errorHtml(texts, error)))
   }
 }
 
@@ -242,11 +238,11 @@ async function review(
   const draft = plan.content.drafts[0]!
   const next = linkTo('new-meeting', { sent: draft.uuid })
 
-  if (request.work.at(next)?.state === 'running') return { goTo: next }
+  if (request.work.isRunningAt(next)) return { goTo: next }
   if ((await request.network!.election(draft.uuid)).value) {
     // The desk may have stopped just after publishing. Only a submitted form changes files.
     if (!request.query.review) await finishDraft(request, form, draft.uuid)
-    return { goTo: linkTo('publish-files', { election: draft.uuid }) }
+    return goToPage('publish-files', draft.uuid)
   }
 
   const record = { ...draft, draft, administrator: context.administrator }
@@ -294,5 +290,5 @@ function drawOutcome(request: DeskPageRequest, sent: string): PageResponse {
   const pageUrl = linkTo('new-meeting', { sent })
   if (request.work.at(pageUrl)?.state === 'failed')
     return { title: request.texts.meeting.new, body: workReport(request, pageUrl) }
-  return workingScreen(request, pageUrl) ?? { goTo: linkTo('election', { election: sent }) }
+  return workingScreen(request, pageUrl) ?? goToPage('election', sent)
 }

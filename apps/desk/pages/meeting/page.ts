@@ -26,6 +26,7 @@ import {
   rosterFolder,
   seatIn,
 } from '../../model/meeting.ts'
+import { recordsIn } from '../../model/members.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { saveMotions } from '../../store/motions.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -49,6 +50,7 @@ import {
 import { button, electionFileForm, electionForm, field } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { handoverDownload, handoverForm, handoverParts } from '../frame/handover.ts'
+import { submitRow } from '../frame/patterns.ts'
 import { PLAN_FIELD } from '../frame/signing.ts'
 import { workReport } from '../frame/working.ts'
 import {
@@ -83,7 +85,7 @@ async function drawMeeting(
   const motion = currentMotion(meeting.motions)
   const isOver = hasEndedWithoutResult(meeting.roster.record) && !meeting.motions.some(isOnFloor)
   if (isOver) seatIn(request, meeting).keyring.lock()
-  const isWorking = work.at(pageUrl)?.state === 'running'
+  const isWorking = work.isRunningAt(pageUrl)
 
   const { hall } = await loadResults(texts.tag)
   const stages = { ...hall.stages, ...t.stages }
@@ -137,7 +139,7 @@ async function drawPreparation(
   if (keys.registrar && (await loadMotions(request, meeting)) === undefined)
     return electionFileForm('meeting', uuid, [
       field({ name: 'motions', ...t.file, type: 'file' }, errors),
-      actions(button(texts.continue, 'bring')),
+      submitRow(texts.continue, 'bring'),
     ])
 
   const locked = offices.filter((office) => keys[office] === undefined)
@@ -147,7 +149,7 @@ async function drawPreparation(
   const hint = t.unlockHint({ duration: duration(UNLOCKED_MS) })
   return electionForm('meeting', uuid, [
     field({ name: 'passphrase', label, hint, type: 'password' }, errors),
-    actions(button(t.unlock, 'unlock')),
+    submitRow(t.unlock, 'unlock'),
   ])
 }
 
@@ -191,7 +193,7 @@ function drawMotionList(
   const t = texts.meeting
   const rows = motions.map(({ record: { draft }, stage }) => {
     const page = stage === 'decided' ? 'result' : 'changes'
-    return rowLink(linkTo(page, { election: draft.uuid }), userText(draft.name), stages[stage])
+    return rowLink(linkTo(page, draft.uuid), userText(draft.name), stages[stage])
   })
   return [
     heading(t.used({ count: motions.length, most: uuids.length })),
@@ -206,7 +208,7 @@ function endingLinks(
   isOver: boolean,
 ): PageContent {
   const { tasks } = texts.elections
-  const records = meeting.motions.map(({ record }) => record)
+  const records = recordsIn(meeting.motions)
   const isDue = requestsOf(records, now).some(({ kind }) => kind === 'declare')
   const kind = isOver ? 'primary' : 'secondary'
   if (isDue) return paragraph(linkButton(linkIn(meeting, 'declare'), tasks['declare-all'], kind))
@@ -262,7 +264,7 @@ async function submit(
   meeting: MeetingProceedings,
   form: SubmittedForm,
 ): Promise<PageResponse> {
-  const does = form.text('does')
+  const does = form.does
   // The file outlasts the voting codes from which this desk may have derived it.
   const motions = await loadMotions(request, meeting)
   if (motions !== undefined) await saveMotions(rosterFolder(request, meeting), motions.text)

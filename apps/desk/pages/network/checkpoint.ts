@@ -2,10 +2,12 @@
  * The form with which a clerk replaces the desk's checkpoint. It heals a desk that former validators have
  * deceived or stopped, because the desk by itself only extends its checkpoint.
  */
+
 import { fetchDictatedTrust } from '../../../office/plans/founding/checkpoint.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, details, type PageContent, paragraph } from '../frame/components.ts'
-import { button, field, postForm, VERBATIM } from '../frame/fields.ts'
+import { details, type PageContent, paragraph } from '../frame/components.ts'
+import { DICTATED, field, postForm } from '../frame/fields.ts'
+import { submitRow } from '../frame/patterns.ts'
 import type { DeskPageRequest, FieldErrors } from '../page.ts'
 
 export function checkpointForm(
@@ -14,21 +16,19 @@ export function checkpointForm(
   form?: SubmittedForm,
 ): PageContent {
   const t = texts.network
-  const more = { ...VERBATIM, class: 'id' }
   const id = {
     name: 'present',
     label: t.presentId,
     hint: t.presentIdHint,
-    lines: 2,
     value: form?.text('present') ?? '',
-    more,
+    ...DICTATED,
   }
 
   return details(
     t.renew,
     [
       paragraph(t.renewStory),
-      postForm('network', [field(id, errors), actions(button(t.find, undefined, 'secondary'))]),
+      postForm('network', [field(id, errors), submitRow(t.find, undefined, 'secondary')]),
     ],
     errors.present !== undefined,
   )

@@ -27,9 +27,17 @@ import {
   type TagAttributes,
 } from '../frame/components.ts'
 import { codeOf, errorDetails } from '../frame/errors.ts'
-import { button, field, fileForm, VERBATIM } from '../frame/fields.ts'
+import { field, fileForm, VERBATIM } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
+import { submitRow, withContentAbove } from '../frame/patterns.ts'
+import {
+  type DeskPage,
+  type DeskPageRequest,
+  type DeskScreen,
+  type FieldErrors,
+  hasErrors,
+  type PageResponse,
+} from '../page.ts'
 import { entranceForm } from '../practice/entrance.ts'
 import { checkpointForm, renewCheckpoint } from './checkpoint.ts'
 import { drawRisks } from './risks.ts'
@@ -61,7 +69,7 @@ async function drawChoice(
       errors.genesis !== undefined,
     ),
     typed('id', 2, { class: 'id' }),
-    actions(button(t.find, undefined, 'secondary')),
+    submitRow(t.find, undefined, 'secondary'),
   ])
 
   return {
@@ -159,13 +167,13 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
     ...(file === undefined && address === '' && { address: t.nothingChosen }),
     ...(typed === '' && { id: t.noId }),
   }
-  if (Object.keys(empty).length > 0) return wrong(empty)
+  if (hasErrors(empty)) return wrong(empty)
 
   const found = await fetchNetwork(file?.bytes, address)
   const siteErrors: Readonly<Record<string, string>> = t.siteErrors
   if ('error' in found) {
     const screen = await wrong({ address: siteErrors[codeOf(found.error) ?? ''] ?? texts.errors.unknown })
-    return { ...screen, body: [errorDetails(texts, found.error), screen.body] }
+    return withContentAbove(screen, errorDetails(texts, found.error))
   }
 
   const fieldName = file === undefined ? 'address' : 'genesis'

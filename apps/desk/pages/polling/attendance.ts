@@ -29,9 +29,16 @@ import { actions, block, facts, heading, lead, linkButton, paragraph, table } fr
 import { savedFile } from '../frame/downloads.ts'
 import { electionForm, field } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { submitRow } from '../frame/patterns.ts'
+import { messageScreen, submitRow } from '../frame/patterns.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
-import { type DeskPage, type DeskPageRequest, type DeskScreen, type FieldErrors, linkTo } from '../page.ts'
+import {
+  type DeskPage,
+  type DeskPageRequest,
+  type DeskScreen,
+  type FieldErrors,
+  hasErrors,
+  linkTo,
+} from '../page.ts'
 import { showPrintout } from './paper-forms.ts'
 
 export const attendancePage: DeskPage = electionPage({
@@ -103,7 +110,7 @@ async function showAttendance(
 
   const record = snapshot.slowest?.record
   if (record === undefined || !hasCountBegun(record))
-    return { ...common, body: paragraph(texts.elections.obstacles['not-closed']) }
+    return messageScreen(common, texts.elections.obstacles['not-closed'])
 
   const { deletedAt } = await attendanceFile(folder).read()
   const gone =
@@ -177,9 +184,9 @@ async function makeList(request: DeskPageRequest, election: DeskElection, form: 
     ...((!/^\d{4}-\d\d-\d\d$/.test(until) || !(Date.parse(until) > now)) && { until: t.noDay }),
     ...('errors' in opened && opened.errors),
   } as FieldErrors
-  if (Object.keys(errors).length > 0) return showAttendance(request, election, errors, form)
+  if (hasErrors(errors)) return showAttendance(request, election, errors, form)
 
-  const { client } = await network!.connection()
+  const client = await network!.client()
   const { voters, voting } = texts
   const words = { name: voters.name, number: voters.id, email: voters.email, way: t.wayColumn, ways: voting }
   await work.begin(linkTo('attendance', uuid), (reporter) =>

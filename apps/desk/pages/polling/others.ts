@@ -12,7 +12,7 @@ import { CREDENTIAL_BYTES } from '../../../office/register/codes/register.ts'
 import { COPIES_MARK, copiesIn } from '../../../office/register/turnout/paper-voters.ts'
 import { isHandover } from '../../../office/signing/handover.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { recordsOf } from '../../model/members.ts'
+import { recordsOf, uuidsOf } from '../../model/members.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
 import { checkLines, NAMES_SHOWN } from '../../model/paper/checked.ts'
 import { copiesAmong, refusedIn } from '../../model/paper/copies.ts'
@@ -25,7 +25,7 @@ import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { details, list, withDetailBelow } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
-import { button, electionFileForm, electionForm, field, hidden } from '../frame/fields.ts'
+import { button, electionFileForm, electionForm, fileField, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { handoverDownload, handoverParts } from '../frame/handover.ts'
 import { submitRow } from '../frame/patterns.ts'
@@ -73,7 +73,7 @@ export async function drawTakeOver(
 ): Promise<Html> {
   const t = request.texts.paper
   return electionFileForm('paper', uuid, [
-    field({ name: 'file', label: request.texts.registrarFile, type: 'file' }, errors),
+    fileField('file', request.texts.registrarFile, errors),
     await unlockField(request, 'registrar', errors),
     submitRow(t.takeOverButton, 'take-over'),
   ])
@@ -152,7 +152,7 @@ export async function takeOver(
 
   const source = identifyFile(file.name, voters)
   const refused = refusedIn(await paperFileOf(folder).read())
-  const uuids = election.lineage.map(({ draft }) => draft.uuid)
+  const uuids = uuidsOf(election.lineage)
   const copyAnswers = new Map(
     voters.map((voter) => [voter.credential, voter.copies && Object.entries(voter.copies)]),
   )

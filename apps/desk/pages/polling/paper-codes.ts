@@ -24,7 +24,7 @@ import { ownerOfCode } from '../../model/paper/checked.ts'
 import { loadPaperPeople } from '../../model/paper/people.ts'
 import { isStrikeable, takesCodes } from '../../model/paper/strike.ts'
 import { ticked } from '../../model/paper/ticks.ts'
-import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
+import { type KnownVoter, type PaperFile, paperFileOf, ticksIn } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { panel, paragraph } from '../frame/components.ts'
@@ -38,14 +38,14 @@ export const paperCodesPage: DeskPage = electionPage({ path: 'paper-codes', show
  * Whether the desk has accepted a scanned code whose owner is not among `people`. Ticking voters off by name
  * is then unsafe, because any name could belong to that code's owner.
  */
-export function hasNamelessCodes({ waiting, sent }: PaperFile, people: readonly KnownVoter[]): boolean {
-  return [...waiting, ...sent].some(
+export function hasNamelessCodes(file: PaperFile, people: readonly KnownVoter[]): boolean {
+  return ticksIn(file).some(
     ({ code, credential }) => code !== undefined && ownerOfCode(people, credential) === undefined,
   )
 }
 
-function hasNames({ waiting, sent, unclear }: PaperFile): boolean {
-  return unclear.length > 0 || [...waiting, ...sent].some(({ code }) => code === undefined)
+function hasNames(file: PaperFile): boolean {
+  return file.unclear.length > 0 || ticksIn(file).some(({ code }) => code === undefined)
 }
 
 async function showScanner(
@@ -122,11 +122,7 @@ async function submit(
 
   // Check and save in one step, because another window can tick off the same voter at the same moment.
   await paperFileOf(folder).change((file) => {
-    if (
-      [...file.waiting, ...file.sent].some(
-        (tick) => toHex(firstCredential(record, fromHex(tick.credential)!)) === first,
-      )
-    )
+    if (ticksIn(file).some((tick) => toHex(firstCredential(record, fromHex(tick.credential)!)) === first))
       fault = t.again
     else if (owner === undefined && (hasTickets || hasNames(file))) fault = t.afterNames
     return fault === undefined ? ticked(file, [voter]) : file

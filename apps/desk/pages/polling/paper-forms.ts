@@ -2,18 +2,18 @@
 
 import { withdrawalLines } from '../../../../client/changes/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
-import { companionOf, type ElectionRecord, hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
+import { companionOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { html, listed, userText } from '../../../office/format/html.ts'
-import { lineHtml } from '../../../office/output/report/custody.ts'
 import { labelParts, sheetOf } from '../../../office/reading/ballots/paper-figures.ts'
 import { languageOf, votersTexts } from '../../languages.ts'
-import { recordsOf } from '../../model/members.ts'
+import { liveAmong, recordsOf } from '../../model/members.ts'
 import { rowsLeft } from '../../model/paper/double-entry.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { drawQuestionPreviews, loadDraftLocale } from '../draft/preview.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { actions, heading, type PageContent, paragraph, stack, subheading } from '../frame/components.ts'
+import { drawSentences } from '../frame/patterns.ts'
 import type { DeskPage, DeskScreen } from '../page.ts'
 import { type LabelledNumbers, numbersTable } from '../results/totals-tables.ts'
 
@@ -25,7 +25,7 @@ export const paperFormsPage: DeskPage = electionPage({
   show: async (request, election) => {
     const isSheet = request.query.sheet === 'yes'
     const texts = isSheet ? request.texts : await votersTexts(request, election.progress.letters)
-    const records = recordsOf(election).filter((record) => !hasEndedWithoutResult(record))
+    const records = liveAmong(recordsOf(election))
     const forms = records.map(async (record) => {
       const form = isSheet ? drawSheet(texts, record) : await drawBallot(texts, record)
       const content = stack([heading(userText(record.draft.name)), form])
@@ -47,7 +47,7 @@ export function showPrintout(title: string, content: PageContent): DeskScreen {
 async function drawBallot(texts: Texts, record: ElectionRecord): Promise<PageContent> {
   const withdrawn = withdrawalLines(record, await loadChangeLocale(texts, record))
   return [
-    withdrawn.map((line) => paragraph(lineHtml(line))),
+    drawSentences(withdrawn),
     drawQuestionPreviews(await loadDraftLocale(texts), record.draft.questions, companionOf(record).rules),
   ]
 }

@@ -188,10 +188,9 @@ export async function submitList(
   form: SubmittedForm,
 ): Promise<DeskScreen | string | undefined> {
   const { texts } = request
-  const does = form.text('does')
+  const does = form.does
   const paper = paperFileOf(election.folder)
-  const offer = async (offered?: OfferedList): Promise<undefined> =>
-    void (await paper.change((before) => ({ ...before, offered })))
+  const offer = async (offered?: OfferedList): Promise<undefined> => void (await paper.set({ offered }))
 
   if (does === 'discard') return offer()
   if (does === 'bring') {

@@ -18,10 +18,10 @@ import {
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { isFailure } from '../../../office/error.ts'
 import { type Html, html, listed, userText } from '../../../office/format/html.ts'
 import { takesUnstrikes } from '../../../office/plans/voters/unstrike.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
+import { unlessFailed } from '../../model/failures.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { uncheckedAmong } from '../../model/paper/checked.ts'
@@ -55,11 +55,12 @@ import {
   paragraph,
   remark,
   section,
+  strong,
 } from '../frame/components.ts'
 import { button, electionForm, hidden, rowButton } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { handoverForm } from '../frame/handover.ts'
-import { goToPage, linkLine, submitRow } from '../frame/patterns.ts'
+import { goToPage, linkLine, messageScreen, submitRow } from '../frame/patterns.ts'
 import { leftText } from '../frame/time-left.ts'
 import {
   type DeskPage,
@@ -120,7 +121,7 @@ async function showPaper(
   const { errors = {} } = outcome
   const common = { title: texts.paper.title, errors }
   const obstacle = findObstacle(texts, election)
-  if (obstacle !== undefined) return { ...common, body: paragraph(obstacle) }
+  if (obstacle !== undefined) return messageScreen(common, obstacle)
 
   const file = await paperFileOf(election.folder).read()
   const status = await fetchStatus(request, election)
@@ -275,7 +276,7 @@ function warnOfRisk(
   const names = format.names(others.map(snapshot.nameOf))
 
   const content = [
-    paragraph(html`<strong>${texts.paper.atRisk({ count: atRisk })}</strong>`),
+    paragraph(strong(texts.paper.atRisk({ count: atRisk }))),
     paragraph(
       deadline === undefined
         ? texts.paper.turnUntimed({ isFirst, names })
@@ -366,7 +367,7 @@ async function submit(request: DeskPageRequest, election: DeskElection, form: Su
   const { uuid, folder, snapshot, slowest } = election
   if (slowest === undefined || hasNoPaper(election) || !isRegistrar(snapshot)) return undefined
 
-  const does = form.text('does')
+  const does = form.does
   const address = linkTo('paper', uuid)
   const isUntick = does.startsWith('untick')
   // The search for double votes waits until the clerk has said who voted on paper.
@@ -379,7 +380,7 @@ async function submit(request: DeskPageRequest, election: DeskElection, form: Su
     ))
   }
   // A tick cannot be removed while voters are being struck off.
-  if (isUntick && request.work.at(address)?.state === 'running') return undefined
+  if (isUntick && request.work.isRunningAt(address)) return undefined
 
   const electorate = (await loadPaperElectorate(election)) ?? { people: [], absent: [] }
   const change = async (edit: (file: PaperFile) => PaperFile): FormOutcome =>
@@ -426,7 +427,7 @@ async function tickVoter(
   const { texts } = request
   const { uuid, folder } = election
   const { people } = electorate
-  const does = form.text('does')
+  const does = form.does
   const unclear = form.text('unclear')
   const paper = paperFileOf(folder)
   // Once the desk has accepted a scanned code whose owner it does not know, the clerk can no longer tick
@@ -528,9 +529,7 @@ async function drawLateVoters(
   const { waiting, sent, twice } = file
   if (waiting.length + sent.length === 0) return paragraph(t.noneTicked)
 
-  const late = await fetchLate(request, election, file).catch((error: unknown) => {
-    if (!isFailure(error)) throw error
-  })
+  const late = await unlessFailed(fetchLate(request, election, file))
   if (!late) return panel(texts.errors['no-peer'])
 
   const count = late.length

@@ -9,25 +9,19 @@ import { recordsOf } from '../../model/members.ts'
 import { fetchUnfinished } from '../../model/paper/late.ts'
 import { planTickRetraction, signTickRetraction } from '../../model/paper/strike.ts'
 import { tickOf } from '../../model/paper/ticks.ts'
-import { electionPage } from '../elections/election-page.ts'
+import { actPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import type { PageContent } from '../frame/components.ts'
 import { lead, linkButton, paragraph } from '../frame/components.ts'
 import { choices, electionForm } from '../frame/fields.ts'
-import { linkLine, submitRow } from '../frame/patterns.ts'
+import { linkLine, messageScreen, submitRow } from '../frame/patterns.ts'
 import { type SigningView, signingPage } from '../frame/signing.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { drawCheckedName } from './search.ts'
 
 const PATH = 'retract-strike'
 
-export const retractStrikePage: DeskPage = electionPage({
-  path: PATH,
-  show: showRetraction,
-  submit: showRetraction,
-  readsAnew: true,
-  waitsFor: ['paper'],
-})
+export const retractStrikePage: DeskPage = actPage(PATH, showRetraction, ['paper'])
 
 /** Whether signatures under this election's strikes can lapse, and can be retracted. */
 export function canRetract(election: DeskElection): boolean {
@@ -55,7 +49,7 @@ async function showRetraction(
   const next = linkTo('paper', uuid)
   const frame = { title: t.title, back: [next, texts.paper.title] as const }
   const voters = canRetract(election) ? await fetchUnfinished(request, election) : []
-  if (voters.length === 0) return { ...frame, body: paragraph(t.none) }
+  if (voters.length === 0) return messageScreen(frame, t.none)
 
   const voter = voters.find((tick) => tickOf(tick) === form?.text('voter'))
   if (voter === undefined) {

@@ -17,11 +17,12 @@ import { tickOf } from '../../model/paper/ticks.ts'
 import { loadKnownVoters, signUnstrike, votersOfRequest } from '../../model/paper/unstrike.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import type { KnownVoter } from '../../store/paper.ts'
-import { electionPage } from '../elections/election-page.ts'
+import { actPage } from '../elections/election-page.ts'
 import { pendingRequestsFor, signingAt } from '../ending/parts.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { facts, list, type PageContent, paragraph } from '../frame/components.ts'
 import { electionForm } from '../frame/fields.ts'
+import { messageScreen } from '../frame/patterns.ts'
 import { type SigningView, signingPage } from '../frame/signing.ts'
 import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
 import { noRegisterHtml } from '../safekeeping/restore.ts'
@@ -29,13 +30,7 @@ import { checkSearch, drawCheckedName, drawMatches, drawSearchForm, drawVoterCho
 
 const PATH = 'unstrike'
 
-export const unstrikePage: DeskPage = electionPage({
-  path: PATH,
-  show: showUnstrike,
-  submit: showUnstrike,
-  readsAnew: true,
-  waitsFor: ['election'],
-})
+export const unstrikePage: DeskPage = actPage(PATH, showUnstrike, ['election'])
 
 async function showUnstrike(
   request: DeskPageRequest,
@@ -46,7 +41,7 @@ async function showUnstrike(
   const { uuid, snapshot } = election
   const t = texts.unstrike
   if (!isRegistrar(snapshot) || !recordsOf(election).some(takesUnstrikes))
-    return { title: t.agreed, body: paragraph(texts.plans.nothing) }
+    return messageScreen(t.agreed, texts.plans.nothing)
   const id = form?.text('request') ?? query.request
   if (id) return showCosigning(request, election, id, form)
 

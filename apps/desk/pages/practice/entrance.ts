@@ -1,10 +1,12 @@
 /** The page of the real desk that begins, continues or deletes the practice. */
+
 import type { Html } from '../../../office/format/html.ts'
 import { PRACTICE } from '../../model/practice/practice.ts'
 import { electionsIn } from '../../store/election.ts'
 import { actions, heading, paragraph } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
 import { button, postForm } from '../frame/fields.ts'
+import { submitRow } from '../frame/patterns.ts'
 import type { DeskPage, DeskPageRequest } from '../page.ts'
 import { beginSample, OVERVIEW } from './overview.ts'
 
@@ -31,7 +33,7 @@ export const entrancePage: DeskPage = {
   },
   submit: async (request, form) => {
     const { texts, practice } = request
-    const does = form.text('does')
+    const does = form.does
     if (does === 'afresh' || does === 'delete') await practice.remove()
     if (does === 'delete') return { goTo: 'network' }
 
@@ -46,5 +48,5 @@ export const entrancePage: DeskPage = {
 
 /** Says what the practice is, and draws the button that leads into it. */
 export async function entranceForm({ texts: { practice: t }, practice }: DeskPageRequest): Promise<Html> {
-  return postForm('try', [paragraph(t.story), actions(button((await practice.exists()) ? t.resume : t.try))])
+  return postForm('try', [paragraph(t.story), submitRow((await practice.exists()) ? t.resume : t.try)])
 }

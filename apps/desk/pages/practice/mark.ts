@@ -8,7 +8,7 @@ import type { DeskPageRequest } from '../page.ts'
 
 /** Appends "(Practice)" to a name, once. A real desk and an empty name get no mark. */
 export function markedName({ network, texts }: DeskPageRequest, name: string): string {
-  if (!network?.trust.genesis.practice || name === '') return name
+  if (!network?.isPractice || name === '') return name
   const mark = `(${texts.practice.title})`
   return nameKey(name).includes(nameKey(mark)) ? name : `${name} ${mark}`
 }

@@ -5,7 +5,7 @@
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html } from '../../../office/format/html.ts'
 import { drawBarePage, HTML_TYPE } from '../../bare-page.ts'
-import { actions, heading, linkButton, list, paragraph, sheet, stack } from '../frame/components.ts'
+import { actions, heading, linkButton, list, paragraph, sheet, stack, verbatim } from '../frame/components.ts'
 import { type DeskPage, linkTo } from '../page.ts'
 
 export const operatorPage: DeskPage = {
@@ -29,7 +29,7 @@ export const operatorPage: DeskPage = {
 }
 
 function drawRequest({ practice: { operator: t } }: Texts): Html {
-  const code = (text: string): Html => paragraph(html`<code dir="ltr">${text}</code>`)
+  const code = (text: string): Html => paragraph(verbatim(text))
   const steps = [
     paragraph(t.machine),
     [paragraph(t.install), code('apt install ./psephos_*_amd64.deb')],

@@ -1,16 +1,17 @@
 /** The first page of the practice. For each election, it leads from the clerk's own ballot to the result. */
+
 import { letterLink, summariseTurnout } from '../../../../client/index.ts'
 import {
   awaitsCount,
   type ElectionRecord,
   faultOfChange,
-  hasEndedWithoutResult,
   hasResult,
   isRoster,
   statusOf,
   takesBallots,
 } from '../../../../core/ledger/index.ts'
 import { type Html, userText } from '../../../office/format/html.ts'
+import { liveAmong } from '../../model/members.ts'
 import { NEIGHBOURS_MAX } from '../../model/practice/limits.ts'
 import { hasClerkVoted, loadCodeHolders, neighboursVote } from '../../model/practice/neighbours.ts'
 import { closeAndCount, holdSample } from '../../model/practice/sample.ts'
@@ -30,6 +31,7 @@ import {
   subheading,
 } from '../frame/components.ts'
 import { button, electionForm, postForm } from '../frame/fields.ts'
+import { buttonLine, submitRow } from '../frame/patterns.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 
@@ -40,7 +42,7 @@ export const overviewPage: DeskPage = {
   show: async (request) => workingScreen(request, OVERVIEW) ?? drawOverview(request),
   submit: async (request, form) => {
     const { work, folder } = request
-    const does = form.text('does')
+    const does = form.does
     const uuid = form.text('election')
     if (does === 'sample') await beginSample(request)
     if (does === 'neighbours')
@@ -58,11 +60,9 @@ export function beginSample(request: DeskPageRequest): Promise<void> {
 async function drawOverview(request: DeskPageRequest): Promise<DeskScreen> {
   const { texts, folder, network } = request
   const t = texts.practice
-  const readings = await Promise.all((await electionsIn(folder)).map((uuid) => network!.election(uuid)))
-  const records = readings
-    .flatMap(({ value }) => value?.record ?? [])
-    .filter((record) => !hasEndedWithoutResult(record))
-    .sort((a, b) => b.draft.opensAt - a.draft.opensAt)
+  const records = liveAmong(await network!.records(await electionsIn(folder))).sort(
+    (a, b) => b.draft.opensAt - a.draft.opensAt,
+  )
   const ownBallots = await Promise.all(records.map((record) => hasClerkVoted(request, record)))
   const version = [...records.map(statusOf), ...ownBallots].join()
 
@@ -84,7 +84,7 @@ async function drawOverview(request: DeskPageRequest): Promise<DeskScreen> {
         link('../try', t.afresh),
         link('../elections', t.leave),
       ]),
-      postForm(OVERVIEW, actions(button(t.another, 'sample', 'secondary'))),
+      postForm(OVERVIEW, submitRow(t.another, 'sample', 'secondary')),
     ],
   }
 }
@@ -110,10 +110,10 @@ export async function electionSection(
     !isRoster(record) &&
       paragraph(t.voted({ count: electronic + paper }), { id: `voted-${election}`, 'data-live': true }),
     hasVoted ? steps.toReversed() : steps,
-    awaitsCount(record) && paragraph(linkButton(linkTo('election', { election }), request.texts.continue)),
+    awaitsCount(record) && buttonLine('election', election, request.texts.continue),
     hasResult(record) && resultStep(request, record),
     list([
-      link(linkTo('election', { election }), t.tasks),
+      link(linkTo('election', election), t.tasks),
       link(`${page}results.html#${election}`, t.observe, NEW_TAB),
     ]),
   ])
@@ -139,8 +139,7 @@ async function votingStep(
       : [subheading(t.first), paragraph(t.voteStory({ name: clerk.name }))],
     actions(
       linkButton(letterLink(page, uuid, clerk.credential), label, kind, NEW_TAB),
-      letters &&
-        linkButton(linkTo('letters-file', { election: uuid, letter: 0 }), t.letter, 'secondary', NEW_TAB),
+      letters && linkButton(linkTo('letters-file', uuid, { letter: 0 }), t.letter, 'secondary', NEW_TAB),
       voted < Math.min(neighbours.length, NEIGHBOURS_MAX) &&
         electionForm(OVERVIEW, uuid, button(t.neighbours, 'neighbours', 'secondary')),
     ),
@@ -150,7 +149,7 @@ async function votingStep(
 /** Leads to the result, and once that is declared, to its declaration. */
 function resultStep({ texts }: DeskPageRequest, { draft, ending }: ElectionRecord): Html {
   const stepTo = (path: string, label: string, kind?: 'secondary'): Html =>
-    linkButton(linkTo(path, { election: draft.uuid }), label, kind)
+    linkButton(linkTo(path, draft.uuid), label, kind)
   const { result } = texts.practice
   const { declare, declaration } = texts.elections.tasks
   if (ending?.declaration)
@@ -167,6 +166,6 @@ function closingStep(
   return electionForm(OVERVIEW, record.draft.uuid, [
     subheading(isNext ? t.now : t.second),
     paragraph(t.closeStory),
-    actions(button(t.close, 'close', isNext ? undefined : 'secondary')),
+    submitRow(t.close, 'close', isNext ? undefined : 'secondary'),
   ])
 }

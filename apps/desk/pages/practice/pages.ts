@@ -1,8 +1,9 @@
 /** The pages and texts in which the practice differs from the real desk. */
+
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { sampleVoters } from '../../model/practice/town.ts'
-import { paragraph } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
+import { messageScreen } from '../frame/patterns.ts'
 import { PAGES } from '../index.ts'
 import type { DeskPage } from '../page.ts'
 import { overviewPage } from './overview.ts'
@@ -26,7 +27,7 @@ export const PRACTICE_PAGES: readonly DeskPage[] = [
   overviewPage,
   {
     path: 'keys',
-    show: async ({ texts }) => ({ title: texts.keys.title, body: paragraph(texts.practice.keys) }),
+    show: async ({ texts }) => messageScreen(texts.keys.title, texts.practice.keys),
   },
   {
     path: 'sample-voters',

@@ -46,7 +46,7 @@ export const publicFilePage: DeskPage = electionPage({
 /** Draws the two downloads. A record that is too large for the archive gets a link of its own. */
 export async function drawDownloads(request: DeskPageRequest, election: DeskElection): Promise<PageContent> {
   const { result, putAway } = request.texts.afterwards
-  const addressOf = (file: string, uuid = election.uuid): string => linkTo('kept', { election: uuid, file })
+  const addressOf = (file: string, uuid = election.uuid): string => linkTo('kept', uuid, { file })
   const files = await collectFiles(request, election)
   const isWhole = zippedFiles(files).length === files.length
   const records = recordsOf(election).filter((one) => one.result !== undefined)

@@ -32,7 +32,6 @@ import type { FileGroupId } from '../../store/files.ts'
 import { electionPage, type FormOutcome, unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
-  actions,
   details,
   heading,
   link,
@@ -45,6 +44,7 @@ import {
 } from '../frame/components.ts'
 import { button, electionForm, field, foldedFields, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { goToPage, messageScreen, submitRow } from '../frame/patterns.ts'
 import { isPastMeeting } from '../meeting/entries.ts'
 import {
   type DeskPage,
@@ -130,7 +130,7 @@ async function drawArchiving(
   const t = texts.afterwards.putAway
   const record = slowest?.record
   const common = { title: texts.elections.tasks['put-away'], errors }
-  if (!isOver(record)) return { ...common, body: paragraph(stillNeeded(request, election)) }
+  if (!isOver(record)) return messageScreen(common, stillNeeded(request, election))
 
   const after = await afterwardsFile(folder).read()
   return {
@@ -196,7 +196,7 @@ async function drawDeletions(
     const deletedAt = after.destroyed[id]
     if (left.includes(id))
       return withDetailBelow(
-        link(linkTo('destroy', { election: uuid, what: id }), name),
+        link(linkTo('destroy', uuid, { what: id }), name),
         t.from({ day: formatOf(texts).day(await loadDeletionDay(id, folder, record)) }),
       )
     return deletedAt === undefined
@@ -222,14 +222,14 @@ async function drawDeletions(
             },
             errors,
           ),
-          actions(button(texts.save, 'until', 'secondary')),
+          submitRow(texts.save, 'until', 'secondary'),
         ]),
       ),
   ])
 }
 
 async function remember({ folder }: DeskElection, changes: Partial<ClosingSteps>): Promise<undefined> {
-  await afterwardsFile(folder).change((after) => ({ ...after, ...changes }))
+  await afterwardsFile(folder).set(changes)
 }
 
 async function setContestDay(
@@ -258,10 +258,7 @@ async function confirmDeletion(
 
   if (!mayDelete(election, id)) {
     const isKeyNeeded = id === 'codes' && withoutReturnKey(election.snapshot).length > 0
-    return {
-      ...common,
-      body: paragraph(isKeyNeeded ? texts.digits.key.first : stillNeeded(request, election)),
-    }
+    return messageScreen(common, isKeyNeeded ? texts.digits.key.first : stillNeeded(request, election))
   }
 
   const day = await loadDeletionDay(id, folder, record!)
@@ -274,7 +271,7 @@ async function confirmDeletion(
       id === 'codes' && hasDigits(election.snapshot) && paragraph(texts.digits.deletion),
       id === 'codes' && paragraph(texts.safekeeping.backup.remains),
       paragraph(texts.signing.final, { class: 'effect' }),
-      electionForm('destroy', uuid, [hidden('what', id), actions(button(group.destroy))]),
+      electionForm('destroy', uuid, [hidden('what', id), submitRow(group.destroy)]),
     ],
   }
 }
@@ -293,8 +290,8 @@ async function destroy(
   // The next step is the recount, which signs and deletes nothing, so it needs no click of its own.
   if (id === 'codes' && findTask(election.snapshot, 'provisional')?.state === 'todo') {
     await beginRecount(request, election, 'result')
-    return { goTo: linkTo('result', election.uuid) }
+    return goToPage('result', election.uuid)
   }
   const isArchiving = id !== 'codes' || findTask(election.snapshot, 'put-away')?.obstacle === undefined
-  return { goTo: linkTo(isArchiving ? 'put-away' : 'election', election.uuid) }
+  return goToPage(isArchiving ? 'put-away' : 'election', election.uuid)
 }

@@ -2,11 +2,11 @@
 
 import { shell } from '../../../../core/base/index.ts'
 import { formatMonth, timeToMonthNumber } from '../../../../node/home/index.ts'
-import { type Html, html } from '../../../office/format/html.ts'
+import type { Html } from '../../../office/format/html.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
-import { paragraph, stack, subheading, table } from '../frame/components.ts'
+import { paragraph, stack, subheading, table, verbatim } from '../frame/components.ts'
 import type { DeskPageRequest } from '../page.ts'
 
 const PARTIES = ['registrars', 'printer', 'administrator', 'trustees', 'network', 'voters'] as const
@@ -24,8 +24,8 @@ export function partiesHtml({ texts }: DeskPageRequest, election: DeskElection):
     subheading(t.title),
     table({ caption: t.title, columns: [t.who, t.keeps, t.destroys], rows }),
     paragraph(t.askTrustees({ month })),
-    paragraph(html`<code dir="ltr">${command}</code>`),
+    paragraph(verbatim(command)),
     paragraph(t.needsMonthKeys),
-    paragraph(html`<code dir="ltr">psephos trustee month-keys --home DIR --out FILE</code>`),
+    paragraph(verbatim('psephos trustee month-keys --home DIR --out FILE')),
   ])
 }

@@ -25,6 +25,7 @@ import { linkButton, panelOf, paragraph } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { errorHtml } from '../frame/errors.ts'
 import { formatOf } from '../frame/format.ts'
+import { messageScreen } from '../frame/patterns.ts'
 import { about } from '../frame/subject.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { writeRecountFiles } from './recount-files.ts'
@@ -84,7 +85,7 @@ async function drawSum(request: DeskPageRequest, poll: GroupResult): Promise<Pag
     loadFigures(new ElectionFolder(request.folder, record.draft.uuid), record),
   )
   const sum = addFigures(await Promise.all(electorates))
-  if (sum === undefined) return { title: t.ofAll, body: paragraph(t.notYet) }
+  if (sum === undefined) return messageScreen(t.ofAll, t.notYet)
   const figures = { ...sum, uuid: id, name: poll.name }
 
   const { page } = await presentSettings(request)

@@ -46,9 +46,10 @@ import {
   section,
   subheading,
 } from '../frame/components.ts'
-import { button, electionForm, readyText } from '../frame/fields.ts'
+import { electionForm, readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { textLanguageForm } from '../frame/language.ts'
+import { goToPage, messageScreen, submitRow } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { callsOf } from '../return-codes/calls.ts'
 import { drawDownloads, loadRecountProblem } from './archive-file.ts'
@@ -65,13 +66,13 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
   const { uuid, snapshot, papers } = election
   const t = texts.afterwards.result
   const record = ownRecord(election)
-  if (!papers && !record) return { title: t.title, body: paragraph(whyNoRecord(request, election)) }
+  if (!papers && !record) return messageScreen(t.title, whyNoRecord(request, election))
   if (record && !record.result) {
     const task = findTask(snapshot, 'result')
     const why = task?.obstacle === undefined ? t.notYet : texts.elections.obstacles[task.obstacle]
     return { title: t.title, body: [paragraph(why), task && awaitedHtml(request, election, task)] }
   }
-  if (query.file !== undefined) return { goTo: linkTo('kept', { election: uuid, file: query.file }) }
+  if (query.file !== undefined) return goToPage('kept', uuid, { file: query.file })
 
   const records = papers ? currentRecords(papers) : [record!]
   const figures = await Promise.all(
@@ -188,7 +189,7 @@ export async function drawRecount(
     records.reduce((sum, record) => sum + record.ballots - countLeftOutBallots(record), 0),
   )
   const drawButton = (text: string, kind?: 'secondary'): Html =>
-    electionForm('result', election.uuid, actions(button(text, 'recount', kind)))
+    electionForm('result', election.uuid, submitRow(text, 'recount', kind))
 
   const isOutdated = !recounts.every((after, i) => isCurrent(after, records[i]!))
   const problem = await loadRecountProblem(request, records)

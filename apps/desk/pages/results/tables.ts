@@ -29,7 +29,7 @@ import { drawingHtml } from '../../../office/output/report/drawing.ts'
 import { isolated } from '../../../office/output/report/locale.ts'
 import { type OverviewLocale, overviewHtml } from '../../../office/output/report/overview.ts'
 import { resultSheet } from '../../../office/output/results/result-sheet.ts'
-import { details, heading, paragraph, stack } from '../frame/components.ts'
+import { details, heading, paragraph, stack, strong } from '../frame/components.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
 
 /** Loads the words of verdicts in the desk's language. */
@@ -57,7 +57,7 @@ export function resultsTableHtml(papers: readonly OverviewPaper[], words: Overvi
   const t = words.verdicts.verdict
   const verdict = { ...t, overview: { ...t.overview, leading: '', provisional: '' } }
   return stack([
-    paragraph(html`<strong>${t.provisional}</strong>`),
+    paragraph(strong(t.provisional)),
     overviewHtml(papers, { ...words, verdicts: { ...words.verdicts, verdict } }),
   ])
 }

@@ -6,7 +6,7 @@ import { statedMethod } from '../../../../core/election/internal.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
-import { type Html, html, listed, userText } from '../../../office/format/html.ts'
+import { type Html, listed, userText } from '../../../office/format/html.ts'
 import { PAPER_ERRORS_MAX } from '../../../office/limits.ts'
 import {
   ballotParts,
@@ -51,10 +51,21 @@ import {
   paragraph,
   remark,
   stack,
+  strong,
+  verbatim,
   withDetailBelow,
 } from '../frame/components.ts'
-import { button, electionForm, field, fieldGroup, foldedFields, hiddenFields } from '../frame/fields.ts'
-import type { DeskPageRequest, FieldErrors } from '../page.ts'
+import {
+  button,
+  electionForm,
+  field,
+  fieldGroup,
+  fileField,
+  foldedFields,
+  hiddenFields,
+} from '../frame/fields.ts'
+import { submitRow } from '../frame/patterns.ts'
+import { type DeskPageRequest, type FieldErrors, hasErrors } from '../page.ts'
 import { broughtHtml, paperHeading } from './totals-parts.ts'
 import { differencesTable, type LabelledNumbers, rowLabel } from './totals-tables.ts'
 
@@ -124,7 +135,7 @@ function sheetFields(
       .filter(({ index }) => index === i)
       .map((one) => linesField(texts, { ...one, key: prefix + one.key }, fields[one.key] ?? '', errors))
     const content = [...lines, ...rows.filter((row) => row.question === i).map(drawField)]
-    return content.length > 0 && fieldGroup(html`<strong>${userText(question)}</strong>`, content)
+    return content.length > 0 && fieldGroup(strong(userText(question)), content)
   })
   return [rows.filter(({ question }) => question === undefined).map(drawField), groups]
 }
@@ -140,10 +151,7 @@ function linesField(texts: Texts, { key, question }: RankedField, value: string,
   const labels = labelsOf(question)
   const boxes = boxesOf(example, labels)
 
-  const shown = (line: string, meaning: Html | string): LabelledValue => [
-    html`<code dir="ltr">${line}</code>`,
-    meaning,
-  ]
+  const shown = (line: string, meaning: Html | string): LabelledValue => [verbatim(line), meaning]
   const grades = (statedMethod(question)?.grades ?? []).map((grade, i) =>
     grade === labels[i] ? grade : `${labels[i]} = ${grade}`,
   )
@@ -180,10 +188,10 @@ function fileFields(
   const fields = papers.flatMap(({ sheet, typed, prefix, record }) =>
     (takesFiles(sheet, typed) ? rankedOf(sheet) : []).map((one) => {
       const label = (prefix && `${record.draft.name}: `) + one.question.question
-      return field({ name: prefix + fileKey(one), label, type: 'file' }, errors)
+      return fileField(prefix + fileKey(one), label, errors)
     }),
   )
-  const content = [paragraph(t.fileStory), fields, actions(button(t.readFile, 'save', 'secondary'))]
+  const content = [paragraph(t.fileStory), fields, submitRow(t.readFile, 'save', 'secondary')]
   return fields.length > 0 && foldedFields(t.fromFile, content)
 }
 
@@ -241,7 +249,7 @@ export function typingErrors(texts: Texts, counting: TotalsProgress, fields: Tot
     if (named.length > 0) errors[key] = [...named, needs].join(' ')
   }
 
-  if (Object.keys(errors).length > 0) return errors
+  if (hasErrors(errors)) return errors
   return findImpossible(texts, counting, totalsOf(sheet, takeOnce(sheet, typed, fields))!)
 }
 

@@ -13,7 +13,16 @@ import { rankedOf } from '../../model/paper/double-entry.ts'
 import { pilesIn } from '../../model/paper/typed-lines.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'
-import { details, heading, lead, list, type PageContent, paragraph, stack } from '../frame/components.ts'
+import {
+  details,
+  heading,
+  IN_ENGLISH,
+  lead,
+  list,
+  type PageContent,
+  paragraph,
+  stack,
+} from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
@@ -36,7 +45,7 @@ export function broughtHtml({ paperTotals: t }: LocalTexts, { sheet, typed }: To
         html`<strong>${userText(question.question)}</strong> ${t.fileRead({ file: file.name, count })}`,
       ),
       file.spoiled > 0 && paragraph(t.spoiled({ count: file.spoiled })),
-      list(file.account, 'bullets', { lang: 'en', dir: 'ltr' }),
+      list(file.account, 'bullets', IN_ENGLISH),
     ])
   })
   return stack(notes)

@@ -21,6 +21,7 @@ import {
   hashOfPlan,
 } from '../../../office/signing/plan.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
+import { recordsIn } from '../../model/members.ts'
 import type { TotalsProgress } from '../../model/paper/counting.ts'
 import { rankedOf, totalsOf } from '../../model/paper/double-entry.ts'
 import {
@@ -38,6 +39,7 @@ import { checksHtml } from '../ending/overview.ts'
 import { planPlainRelease } from '../ending/release.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { details, heading, link, list, type PageContent, paragraph } from '../frame/components.ts'
+import { goToPage } from '../frame/patterns.ts'
 import { type SigningView, signingPage } from '../frame/signing.ts'
 import { type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { drawCheckedName } from '../polling/search.ts'
@@ -64,7 +66,7 @@ export async function answerSigning(
   const mayRelease = (form?.text('release') ?? request.query.release) !== 'no'
   const fields = { election: election.uuid }
   const plan = await planPaperActs(request, election, papers, mayRelease)
-  if (plan === undefined) return { goTo: linkTo('strike', fields) }
+  if (plan === undefined) return goToPage('strike', fields)
 
   const { strikes, totals, release } = plan
   const signatures = release
@@ -107,7 +109,7 @@ export async function answerSigning(
     next: linkTo(next, fields),
   }
   const response = await signingPage(request, page, form)
-  return 'goTo' in response && next === 'paper' ? { goTo: linkTo(next, fields, { onward: 'yes' }) } : response
+  return 'goTo' in response && next === 'paper' ? goToPage(next, fields, { onward: 'yes' }) : response
 }
 
 /** Plans the totals of these papers, and the acts that join them. Undefined if strikes must be signed first. */
@@ -198,7 +200,7 @@ function drawTotals(
 
 async function drawRelease(request: DeskPageRequest, { requests }: AnyPlan): Promise<PageContent> {
   const { texts } = request
-  const records = requests.map(({ record }) => record)
+  const records = recordsIn(requests)
   return [
     heading(texts.elections.tasks.release),
     await checksHtml(request, records, records),

@@ -34,7 +34,14 @@ import { awaitedHtml } from '../elections/task-parts.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, link, type PageContent, paragraph } from '../frame/components.ts'
 import { autosaveResponse } from '../frame/downloads.ts'
-import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
+import {
+  type DeskPage,
+  type DeskPageRequest,
+  type FieldErrors,
+  hasErrors,
+  linkTo,
+  type PageResponse,
+} from '../page.ts'
 import { drawTypingForm, fileKey, typingErrors } from './totals-form.ts'
 import { restartForm, totalsStatusHtml } from './totals-parts.ts'
 import { answerSigning } from './totals-signing.ts'
@@ -99,7 +106,7 @@ function drawOtherWays({ texts }: DeskPageRequest, { uuid, snapshot }: DeskElect
   const count = snapshot.files.paper?.waiting ?? 0
   const strikes = link(linkTo('strike', uuid), texts.paper.goOn({ count }))
   return actions(
-    link(linkTo('paper-forms', { election: uuid, sheet: 'yes' }), texts.paperTotals.printSheet),
+    link(linkTo('paper-forms', uuid, { sheet: 'yes' }), texts.paperTotals.printSheet),
     // The id keeps a second main button, for the task of striking off, from the page.
     count > 0 && paragraph(strikes, { id: 'due' }),
   )
@@ -150,7 +157,7 @@ async function takeTyped(request: DeskPageRequest, election: DeskElection, form:
   const errors = await inTurn(request.folder.path, async () =>
     saveForm(request, await loadSeenPapers(request, election, form), form),
   )
-  return Object.keys(errors).length === 0 ? undefined : showTotals(request, election, errors)
+  return hasErrors(errors) ? showTotals(request, election, errors) : undefined
 }
 
 /** Saves the form. Then reads its files if it has any, or ends the person's turn. Returns the mistakes. */
@@ -167,7 +174,7 @@ async function saveForm(
     })),
   )
   const hasFiles = parts.some(({ files, refused }) => Object.keys({ ...files, ...refused }).length > 0)
-  const isDone = form.text('does') !== 'save' && !hasFiles
+  const isDone = form.does !== 'save' && !hasFiles
 
   // An empty paper is not counted yet, which differs from zeros. A form that changes nothing is a mistake.
   const empty = parts.filter(({ typed, fields }) => areBlank(fields) && !hasEntries(typed))
@@ -179,7 +186,7 @@ async function saveForm(
       errors[key && prefix + key] ??= prefix === '' ? text : `${record.draft.name}: ${text}`
   }
 
-  const endsTurn = isDone && Object.keys(errors).length === 0
+  const endsTurn = isDone && !hasErrors(errors)
   for (const part of parts) {
     const { sheet, fields, piles, files, isOnce } = part
     await part.file.change((now) => {
@@ -219,7 +226,7 @@ async function takeFiles(
 async function sign(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
   // A second click can come between two acts, when the plan has changed.
   const pages = OUTCOMES.map((path) => linkTo(path, election.uuid))
-  const goTo = pages.find((page) => request.work.at(page)?.state === 'running')
+  const goTo = pages.find((page) => request.work.isRunningAt(page))
   if (goTo !== undefined) return { goTo }
 
   const papers = await loadCountings(request.folder, election.snapshot)

@@ -5,6 +5,7 @@
  * A call never removes a ballot. A cheating page sees each vote, so its author could pose as a voter to have
  * an unwanted ballot removed. The count has no names and no times, because a complaint can reveal the vote.
  */
+
 import { closingOf, type ElectionRecord, isBeforeClosing } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/format/html.ts'
@@ -18,6 +19,7 @@ import { electionPage, type FormAction } from '../elections/election-page.ts'
 import { actions, heading, lead, linkButton, list, paragraph, stack } from '../frame/components.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { buttonLine, goToPage, submitRow } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { isSinglePaper } from '../series/parts.ts'
 
@@ -32,7 +34,7 @@ export const callsPage: DeskPage = electionPage({
 /** Links to this page; undefined if the election has no return codes. */
 export function callsLink({ digits }: Texts, { uuid, snapshot }: DeskElection): Html | undefined {
   if (!hasDigits(snapshot)) return undefined
-  return paragraph(linkButton(linkTo(PATH, uuid), digits.calls.title, 'secondary'))
+  return buttonLine(PATH, uuid, digits.calls.title, 'secondary')
 }
 
 /**
@@ -47,7 +49,7 @@ export async function callsOf({ folder, snapshot }: DeskElection): Promise<numbe
 
 async function show({ texts }: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
   const { uuid, folder, snapshot } = election
-  if (!hasDigits(snapshot)) return { goTo: linkTo('election', uuid) }
+  if (!hasDigits(snapshot)) return goToPage('election', uuid)
 
   const t = texts.digits.calls
   const { calls = 0 } = await afterwardsFile(folder).read()
@@ -63,7 +65,7 @@ async function show({ texts }: DeskPageRequest, election: DeskElection): Promise
       list([...t.say, ...(until ? [t.sayTryAgain, t.sayCome({ until })] : [t.sayOver])]),
       until &&
         canTest &&
-        electionForm('return-key', uuid, actions(button(texts.digits.key.test, 'test', 'secondary'))),
+        electionForm('return-key', uuid, submitRow(texts.digits.key.test, 'test', 'secondary')),
       heading(t.counting, { id: 'count' }),
       lead(t.counted({ count: formatOf(texts).number(calls) })),
       electionForm(

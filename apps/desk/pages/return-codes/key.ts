@@ -2,6 +2,7 @@
  * The page on which the printer sends the key of the return codes to the trustees. It is needed
  * unless the key was already due when the printer signed the roll.
  */
+
 import { hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
 import { planReturnKeys, signReturnKeys } from '../../../office/plans/rolls/return-key.ts'
 import { testTrustees } from '../../../office/plans/rolls/trustees-test.ts'
@@ -10,9 +11,10 @@ import { findTask } from '../../model/tasks/index.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, linkButton, paragraph } from '../frame/components.ts'
-import { button, electionForm } from '../frame/fields.ts'
+import { linkButton, paragraph } from '../frame/components.ts'
+import { electionForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { submitRow } from '../frame/patterns.ts'
 import { signingPage } from '../frame/signing.ts'
 import { letterKind } from '../letters/ready.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
@@ -42,7 +44,7 @@ async function show(
   const pageUrl = linkTo(PATH, uuid)
   const title = texts.elections.tasks['return-key']
   if (task.state === 'todo') {
-    const { client } = await request.network!.connection()
+    const client = await request.network!.client()
     return signingPage(
       request,
       {
@@ -53,7 +55,6 @@ async function show(
         path: PATH,
         fields: { election: uuid },
         sign: (plan, session) => signReturnKeys(plan, session, pagesOf(election)),
-        next: pageUrl,
       },
       form,
     )
@@ -70,7 +71,7 @@ async function show(
           paragraph(t.testedAt({ time: formatOf(texts).recentTime(last.since, now) })),
           last.warnings.length === 0 && paragraph(t.passed),
         ],
-        electionForm(PATH, uuid, actions(button(t.test, 'test', 'secondary'))),
+        electionForm(PATH, uuid, submitRow(t.test, 'test', 'secondary')),
       ],
       task.obstacle && paragraph(texts.elections.obstacles[task.obstacle]),
       awaitedHtml(request, election, task),
@@ -93,7 +94,7 @@ async function test({ network, work }: DeskPageRequest, election: DeskElection):
     ({ record }) => record.returnKey !== undefined && !hasEndedWithoutResult(record),
   )
   await work.begin(linkTo(PATH, uuid), async (reporter) => {
-    const { client } = await network!.connection()
+    const client = await network!.client()
     await testTrustees({ client, trust: network!.trust }, keyed, pagesOf(election), reporter)
   })
 }

@@ -7,6 +7,7 @@ import { electionPage } from '../elections/election-page.ts'
 import { actions, linkButton, type PageContent, paragraph } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { button, electionForm } from '../frame/fields.ts'
+import { submitRow } from '../frame/patterns.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, type FieldErrors, linkTo } from '../page.ts'
 
@@ -48,7 +49,7 @@ async function drawBackup(
 export function backupForm({ texts, network }: DeskPageRequest, { uuid }: DeskElection): PageContent {
   const t = texts.safekeeping.backup
   return (
-    !network!.trust.genesis.practice &&
-    electionForm('save-codes', uuid, [paragraph(t.story), actions(button(t.save, undefined, 'secondary'))])
+    !network!.isPractice &&
+    electionForm('save-codes', uuid, [paragraph(t.story), submitRow(t.save, undefined, 'secondary')])
   )
 }

@@ -29,9 +29,10 @@ import {
   storeKey,
 } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, paragraph } from '../frame/components.ts'
+import { paragraph } from '../frame/components.ts'
 import { codeOf, errorText } from '../frame/errors.ts'
-import { button, field, fileForm, VERBATIM } from '../frame/fields.ts'
+import { DICTATED, field, fileField, fileForm } from '../frame/fields.ts'
+import { submitRow } from '../frame/patterns.ts'
 import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, RedirectResponse } from '../page.ts'
 import { awaitRestore } from './restore.ts'
 
@@ -55,7 +56,6 @@ type Refused = { readonly errors: FieldErrors }
 
 function drawForm({ texts }: DeskPageRequest, errors: FieldErrors = {}, form?: SubmittedForm): DeskScreen {
   const { recover: t, restore } = texts.safekeeping
-  const id = { value: form?.text('id') ?? '', lines: 2, more: { ...VERBATIM, class: 'id' } }
   return {
     title: t.title,
     back: ['network', texts.back],
@@ -64,14 +64,17 @@ function drawForm({ texts }: DeskPageRequest, errors: FieldErrors = {}, form?: S
       paragraph(restore.story),
       paragraph(restore.newer),
       fileForm('recover', [
-        field({ name: 'file', label: restore.file, type: 'file' }, errors),
+        fileField('file', restore.file, errors),
         field(
           { name: 'keys', label: t.keys, hint: t.keysHint, type: 'file', more: { multiple: true } },
           errors,
         ),
         field({ name: 'passphrase', label: texts.passphrase, type: 'password' }, errors),
-        field({ name: 'id', label: texts.network.id, hint: t.idHint, ...id }, errors),
-        actions(button(restore.take)),
+        field(
+          { name: 'id', label: texts.network.id, hint: t.idHint, value: form?.text('id') ?? '', ...DICTATED },
+          errors,
+        ),
+        submitRow(restore.take),
       ]),
     ],
   }
@@ -92,7 +95,7 @@ async function recover(request: DeskPageRequest, form: SubmittedForm): Promise<R
 
   const network = new NetworkCache(carried.trust, carried.settings)
   try {
-    const offices = await (await network.connection()).client.genesis()
+    const offices = await (await network.client()).genesis()
     const holders = [...keys].map(([office, key]) => ({
       office,
       own: key,

@@ -71,7 +71,7 @@ async function drawPlainFiles(request: DeskPageRequest, election: DeskElection):
   const { files } = snapshot
   const t = texts.safekeeping.register
   const linkOf = (path: string, text: string, query = {}): Html =>
-    link(linkTo(path, { election: uuid, ...query }), text)
+    link(linkTo(path, uuid, { ...query }), text)
 
   const editions = await loadEditions(request, election)
   const hasRegister = await holdsRegister(request, election)

@@ -14,9 +14,10 @@ import { isRemoved } from '../../store/keys.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { taskLink } from '../elections/task-parts.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, paragraph } from '../frame/components.ts'
+import { paragraph } from '../frame/components.ts'
 import { codeOf } from '../frame/errors.ts'
-import { button, checkbox, electionFileForm, field } from '../frame/fields.ts'
+import { checkbox, electionFileForm, field, fileField, OTHER_PASSPHRASE } from '../frame/fields.ts'
+import { submitRow } from '../frame/patterns.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
 import {
   type DeskPage,
@@ -59,23 +60,22 @@ async function drawForm(
       paragraph(isPartial ? t.partial : t.story),
       paragraph(t.newer),
       electionFileForm('restore', uuid, [
-        field({ name: 'file', label: t.file, type: 'file' }, errors),
+        fileField('file', t.file, errors),
         drawPlainFields(request, election, errors),
         (errors['old-key'] ?? errors.old) !== undefined && [
-          field({ name: 'old-key', label: texts.keys.file, type: 'file' }, errors),
+          fileField('old-key', texts.keys.file, errors),
           field(
             {
               name: 'old',
               label: texts.replaceKey.oldPassphrase,
-              type: 'password',
-              more: { autocomplete: 'new-password' },
+              ...OTHER_PASSPHRASE,
             },
             errors,
           ),
         ],
         asksTrust && checkbox('trust', t.trust, false),
         await unlockField(request, 'registrar', errors),
-        actions(button(t.take)),
+        submitRow(t.take),
       ]),
     ],
   }
@@ -95,7 +95,7 @@ async function submit(
   const old = 'bytes' in upload ? await openOldKey(request, upload.bytes, opened.key, form) : {}
   if ('errors' in old) return drawForm(request, election, old.errors)
 
-  const isTrusted = form.text('trust') === 'yes'
+  const isTrusted = form.isYes('trust')
   return awaitRestore(request, uuid, async () => {
     if ('bytes' in upload)
       return restoreVote(request, election, upload.bytes, opened.key, { isTrusted, ...old })

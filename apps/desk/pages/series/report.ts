@@ -4,10 +4,11 @@ import type { DeskElection } from '../../model/load-election.ts'
 import { storedSeriesReport } from '../../model/recount.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
 import { electionPage, type FormOutcome } from '../elections/election-page.ts'
-import { actions, linkButton, NEW_TAB, paragraph } from '../frame/components.ts'
+import { linkButton, NEW_TAB, paragraph } from '../frame/components.ts'
 import { printable } from '../frame/downloads.ts'
-import { button, electionForm } from '../frame/fields.ts'
+import { electionForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { submitRow } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { beginRecount } from '../results/result.ts'
 
@@ -26,13 +27,11 @@ async function show(request: DeskPageRequest, { uuid, folder }: DeskElection): P
     title: t.wholeReport,
     body: [
       paragraph(isOutdated ? t.recountAgain : t.recountStory),
-      electionForm(PATH, uuid, actions(button(t.inThisLanguage, 'recount'))),
+      electionForm(PATH, uuid, submitRow(t.inThisLanguage, 'recount')),
       written &&
         !isOutdated && [
           paragraph(t.reportWritten({ time: formatOf(texts).time(written.time) })),
-          paragraph(
-            linkButton(linkTo(PATH, { election: uuid, open: 'yes' }), t.openReport, 'secondary', NEW_TAB),
-          ),
+          paragraph(linkButton(linkTo(PATH, uuid, { open: 'yes' }), t.openReport, 'secondary', NEW_TAB)),
         ],
     ],
   }

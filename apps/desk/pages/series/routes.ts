@@ -2,7 +2,8 @@
 
 import { isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { linkTo, type PageResponse } from '../page.ts'
+import { goToPage } from '../frame/patterns.ts'
+import type { PageResponse } from '../page.ts'
 
 /** The pages about voters, who are the same people on all papers. */
 const OF_ALL: readonly string[] = [
@@ -30,8 +31,8 @@ export function detourOf(election: DeskElection, path: string): PageResponse | u
   if (papers !== undefined || !OF_ALL.includes(path) || slowest === undefined) return undefined
 
   const { record } = slowest
-  if (group?.kind === 'papers' && !isCorrectedElectionCopy(record)) return { goTo: linkTo(path, group.id) }
+  if (group?.kind === 'papers' && !isCorrectedElectionCopy(record)) return goToPage(path, group.id)
   // A copy without a roll has no place yet, and its voters are prepared under its own id.
   const hasLostPlace = holderId !== uuid && (record.roll !== undefined || !isCorrectedElectionCopy(record))
-  return hasLostPlace ? { goTo: linkTo(path, holderId) } : undefined
+  return hasLostPlace ? goToPage(path, holderId) : undefined
 }

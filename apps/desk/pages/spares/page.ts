@@ -17,10 +17,11 @@ import { fetchVotersHome } from '../../model/spares.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { nextTaskOn, type OfferedTask } from '../elections/next-task.ts'
-import { formOf, type SubmittedForm, withFields } from '../forms.ts'
-import { actions, details, lead, linkButton, list, paragraph, withLink } from '../frame/components.ts'
+import { formWith, type SubmittedForm } from '../forms.ts'
+import { details, lead, list, paragraph, withLink } from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
-import { button, checkbox, electionForm, field, hidden } from '../frame/fields.ts'
+import { checkbox, electionForm, field, hidden } from '../frame/fields.ts'
+import { buttonLine, goToPage, submitRow } from '../frame/patterns.ts'
 import {
   type DeskPage,
   type DeskPageRequest,
@@ -43,7 +44,7 @@ export const sparesPage: DeskPage = electionPage({
 async function show(request: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
   const [record] = recordsOf(election)
   const home = record && (await fetchVotersHome(request, record))
-  if (home && home !== election.uuid) return { goTo: linkTo('spares', home) }
+  if (home && home !== election.uuid) return goToPage('spares', home)
 
   // The parameter `request` leads straight to the signature. Only a new voter must be typed at each desk.
   const id = request.query.request
@@ -53,7 +54,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
   if (!voter) return drawChanges(request, election, {}, undefined, await nextTaskOn(request, 'spares'))
 
   const fields = { voter: toHex(voter.credentialOf()), cause: row.kind === 'replace' ? 'lost' : row.kind }
-  const form = withFields(formOf(new FormData()), fields)
+  const form = formWith(fields)
   return takeDecision(request, election, form, (errors) => drawChanges(request, election, errors))
 }
 
@@ -83,7 +84,7 @@ async function drawChanges(
   const rows = register.changes.toReversed().map((row) => {
     if (isDue(row)) return undefined
     const text = textOf(entryText(row), texts.tag)
-    const signing = linkTo('spares', { election: uuid, request: row.requests[0]! })
+    const signing = linkTo('spares', uuid, { request: row.requests[0]! })
     return isJoinable(row) ? withLink(text, signing, t.review) : text
   })
   // The waiting changes and the latest made one stand first.
@@ -109,7 +110,7 @@ async function drawChanges(
       due,
       latest!.map(lead),
       rows.length > 0 && hasDigits(election.snapshot) && drawMessage(texts, (all) => all.returnCodes.handOut),
-      paragraph(linkButton(linkTo('all-voters', uuid), t.change, 'secondary')),
+      buttonLine('all-voters', uuid, t.change, 'secondary'),
       hasSpares &&
         details(
           t.add,
@@ -144,6 +145,6 @@ function additionForm(
       elections.map(({ record: { draft } }) =>
         checkbox(draft.uuid, draft.name, form?.text(draft.uuid) === 'yes'),
       ),
-    actions(button(texts.continue, 'check', 'secondary')),
+    submitRow(texts.continue, 'check', 'secondary'),
   ])
 }

@@ -15,12 +15,13 @@ import { loadPapersRegisters } from '../../model/paper/boxes.ts'
 import { findRegister } from '../../model/paper/people.ts'
 import { knownRegisters } from '../../model/spares.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
-import { paperFileOf } from '../../store/paper.ts'
+import { paperFileOf, ticksIn } from '../../store/paper.ts'
 import { changeSigningPage } from '../changes/signing.ts'
-import type { SubmittedForm } from '../forms.ts'
+import { pickFields, type SubmittedForm } from '../forms.ts'
 import { details, lead, paragraph } from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
-import { type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
+import { goToPage } from '../frame/patterns.ts'
+import type { DeskPageRequest, FieldErrors, PageResponse } from '../page.ts'
 
 /**
  * The fixed public reasons, and the change that each calls for. Free text could reveal a name for ever. Wrong
@@ -63,7 +64,7 @@ export async function takeDecision(
   }
 
   try {
-    const { client } = await request.network!.connection()
+    const client = await request.network!.client()
     const newReason = texts.spares.causes[cause]
     const plan = await planVoterChange(
       client,
@@ -71,13 +72,13 @@ export async function takeDecision(
       { ...decision, newReason },
       { publicKey: snapshot.registrar! },
     )
-    if (plan.requests.length === 0) return { goTo: linkTo('spares', uuid) }
+    if (plan.requests.length === 0) return goToPage('spares', uuid)
 
     const names = ['cause', 'voter', 'person', 'number', 'weight', ...(decision.papers ?? [])]
     const signing = {
       plan,
       path: 'spares',
-      fields: Object.fromEntries(names.map((name) => [name, form.text(name)])),
+      fields: pickFields(form, names),
       about: plan.summary.map((line) => lead(textOf(line, texts.tag))),
       note: [
         paragraph(plan.hasReturnCodes ? texts.spares.inPerson : texts.spares.check),
@@ -114,7 +115,7 @@ function takeAddition(
 
   const papers = elections
     .map(({ record }) => record.draft.uuid)
-    .filter((uuid) => election.papers === undefined || form.text(uuid) === 'yes')
+    .filter((uuid) => election.papers === undefined || form.isYes(uuid))
   if (papers.length === 0) return { errors: { '': t.noPaper } }
   return { kind: 'add', person: { name, id }, weight: BigInt(weight), papers }
 }
@@ -131,7 +132,7 @@ async function takeChoice(
   if (person === undefined) return { errors: { '': texts.voting.nobody } }
 
   const file = await paperFileOf(folder).read()
-  const isTicked = [...file.waiting, ...file.sent].some(({ credential }) => credential === chosen)
+  const isTicked = ticksIn(file).some(({ credential }) => credential === chosen)
   // If no new code could vote, a stolen one can still be revoked.
   const isRevoked = cause === 'stolen' && !elections.some(({ record }) => givesCodes(record))
   return isTicked

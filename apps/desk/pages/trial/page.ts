@@ -13,6 +13,7 @@ import { electionPage } from '../elections/election-page.ts'
 import { actions, heading, lead, linkButton, NEW_TAB, paragraph, remark, stack } from '../frame/components.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { textLanguageForm } from '../frame/language.ts'
+import { goToPage } from '../frame/patterns.ts'
 import { type DeskPage, linkTo } from '../page.ts'
 import { TRIAL_CODE } from './draft.ts'
 import { VOTERS_PAGE } from './voters-page.ts'
@@ -23,15 +24,15 @@ export const trialPage: DeskPage = electionPage({
     const { texts, now, address } = request
     const t = texts.trial
     const { uuid, folder, slowest, poll } = election
-    const tasks = linkTo('election', { election: uuid })
+    const tasks = linkTo('election', uuid)
     if (slowest !== undefined || poll !== undefined) return { goTo: tasks }
 
-    const change = linkTo('draft', { election: uuid })
+    const change = linkTo('draft', uuid)
     const draft = await folder.draft.read()
     if (draftProblems(draft, now).length > 0) return { goTo: `${change}&check=yes` }
 
     const letterTexts = await votersTexts(request, election.progress.letters)
-    const letter = linkTo('trial-letter', { election: uuid, language: letterTexts.tag })
+    const letter = linkTo('trial-letter', uuid, { language: letterTexts.tag })
     const voting = letterLink(`${address}${VOTERS_PAGE}`, uuid, TRIAL_CODE)
     const beginning =
       accessOf(draft) === 'letters'
@@ -63,6 +64,6 @@ export const trialPage: DeskPage = electionPage({
   },
   submit: async (_, election) => {
     await markTried(election.folder, await election.folder.draft.read())
-    return { goTo: linkTo('election', { election: election.uuid }) }
+    return goToPage('election', election.uuid)
   },
 })

@@ -12,6 +12,7 @@ import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import { isGroupFolder } from '../../store/groups.ts'
 import { documentDownload, loadDraftAppearance } from '../appearance/shown.ts'
 import { heading, linkButton, paragraph, section } from '../frame/components.ts'
+import { goToPage } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type DownloadResponse, linkTo } from '../page.ts'
 import { TRIAL_CODE, trialElection } from './draft.ts'
 
@@ -107,7 +108,7 @@ export const trialFilePages: readonly DeskPage[] = (['logo', 'booklet', 'documen
     const { organiser, booklet, questions } = appearance
     const references = { logo: organiser?.logo, booklet, document: questions?.[question]?.document?.file }
     const content = findFile(files, references[kind])
-    if (content === undefined) return { goTo: linkTo('draft', { election: election.uuid }) }
+    if (content === undefined) return goToPage('draft', election.uuid)
     return kind === 'document'
       ? documentDownload(content, question)
       : { content, type: 'application/octet-stream' }
@@ -117,7 +118,7 @@ export const trialFilePages: readonly DeskPage[] = (['logo', 'booklet', 'documen
 /** Draws the preview beside the form of a draft. */
 export function previewFrame(texts: Texts, uuid: string): Html {
   const t = texts.trial
-  const address = linkTo(VOTERS_PAGE, { election: uuid })
+  const address = linkTo(VOTERS_PAGE, uuid)
   return section({ class: 'preview', 'aria-labelledby': 'preview' }, [
     heading(t.preview, { id: 'preview' }),
     html`<iframe title="${t.preview}" src="${address}" data-previews></iframe>`,

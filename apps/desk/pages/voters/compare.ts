@@ -3,7 +3,6 @@
  * register, and signs the roll.
  */
 
-import { equalBytes } from '../../../../core/base/index.ts'
 import { registrarSeatOf } from '../../../../core/ledger/index.ts'
 import { type Html, userText } from '../../../office/format/html.ts'
 import { rollStatusOf } from '../../../office/plans/rolls/roll-transactions.ts'
@@ -12,6 +11,7 @@ import { hashOfPlan } from '../../../office/signing/plan.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { NEW_LETTERS } from '../../model/safekeeping/registers.ts'
 import { hasSignedOthersRoll, othersRolls } from '../../model/tasks/index.ts'
+import { hasOwnKey } from '../../model/tasks/task.ts'
 import { comparedIn, compareParts, comparingOf, signCompared } from '../../model/voters/comparison.ts'
 import { namesMaker } from '../../model/voters/maker.ts'
 import { planFrom } from '../../model/voters/rolls.ts'
@@ -19,7 +19,7 @@ import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { countedLines, details, facts, lead, list, paragraph } from '../frame/components.ts'
 import { codeOf } from '../frame/errors.ts'
-import { choices, electionFileForm, field } from '../frame/fields.ts'
+import { choices, electionFileForm, fileField } from '../frame/fields.ts'
 import { handoverParts } from '../frame/handover.ts'
 import { buttonLine, submitRow, toOptions } from '../frame/patterns.ts'
 import { PLAN_FIELD } from '../frame/signing.ts'
@@ -102,7 +102,7 @@ async function askForFile(
   const common = { title: texts.elections.tasks.compare, errors }
 
   if (rolls.length === 0 || comparing === undefined) {
-    const isSigned = rolls[0]?.signers.some((key) => equalBytes(key, snapshot.registrar!)) === true
+    const isSigned = hasOwnKey(snapshot, rolls[0]?.signers)
     return { ...common, body: drawOutcome(request, election, isSigned ? t.done : t.notNeeded) }
   }
   if (progress.voters === undefined)
@@ -121,7 +121,7 @@ async function askForFile(
       comparing === 'sign' && hasLapsed(election) && paragraph(t.lapsed),
       paragraph(comparing === 'sign' ? t.story({ publisher }) : t.keepStory),
       electionFileForm('compare', uuid, [
-        field({ name: 'file', label: texts.registrarFile, type: 'file' }, errors),
+        fileField('file', texts.registrarFile, errors),
         drawPlainFields(request, election, errors, trust),
         await unlockField(request, 'registrar', errors),
         submitRow(comparing === 'sign' ? t.open : t.keep),
@@ -178,7 +178,7 @@ async function submit(
   const files = await openParts(request, election, form)
   if ('errors' in files) return askForFile(request, election, files.errors)
 
-  const unproven = form.text('trust') === 'yes' ? 'trust' : 'refuse'
+  const unproven = form.isYes('trust') ? 'trust' : 'refuse'
   await request.work.begin(linkTo('compare', election.uuid), (reporter) =>
     compareParts(request, election, { ...files, ...opened, unproven }, reporter),
   )

@@ -287,7 +287,7 @@ function drawSample({ voters: t }: Texts, { voters, isWeighted, layout: { column
  */
 function unlessFixed(action: FormAction): FormAction {
   return async (request, election, form) => {
-    const isBusy = request.work.at(linkTo('codes', election.uuid))?.state === 'running'
+    const isBusy = request.work.isRunningAt(linkTo('codes', election.uuid))
     return isFixed(election) || isBusy ? undefined : action(request, election, form)
   }
 }

@@ -4,8 +4,8 @@ import type { DeskElection } from '../../model/desk-election.ts'
 import { partNames } from '../../model/safekeeping/registers.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { details, type PageContent } from '../frame/components.ts'
-import { field } from '../frame/fields.ts'
-import { type DeskPageRequest, type FieldErrors, linkTo } from '../page.ts'
+import { fileField } from '../frame/fields.ts'
+import { type DeskPageRequest, type FieldErrors, hasErrors, linkTo } from '../page.ts'
 
 function fieldOf(part: string): string {
   return part === 'roll.json' ? 'roll' : 'register'
@@ -23,9 +23,7 @@ export function drawPlainFields(
   )
   const isWanted = query.view === 'plain' || (question ?? errors.roll ?? errors.register) !== undefined
 
-  const fields = partNames(election).map((label) =>
-    field({ name: fieldOf(label), label, type: 'file' }, errors),
-  )
+  const fields = partNames(election).map((label) => fileField(fieldOf(label), label, errors))
   return (isWanted || hasFailed) && details(texts.plainFiles, [fields, question], isWanted)
 }
 
@@ -43,5 +41,5 @@ export async function collectPlainParts(
   }
 
   if (Object.keys(parts).length === 0) return { errors: { file: request.texts.noFile } }
-  return Object.keys(errors).length > 0 ? { errors } : { parts }
+  return hasErrors(errors) ? { errors } : { parts }
 }

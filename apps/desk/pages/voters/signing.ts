@@ -1,23 +1,23 @@
 /** The parts that all pages share on which a registrar signs a roll. */
 
-import { equalBytes } from '../../../../core/base/index.ts'
 import { type ElectionRecord, isDraft, registrarSeatOf } from '../../../../core/ledger/index.ts'
 import type { Problem } from '../../../office/diagnostics/problem.ts'
 import { requestDeadline } from '../../../office/reading/chain/requests.ts'
 import { signaturesOf } from '../../../office/reading/chain/signatures.ts'
 import type { ActPlan } from '../../../office/signing/plan.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { singleMember } from '../../model/members.ts'
+import { recordsIn, singleMember } from '../../model/members.ts'
+import { hasOwnKey } from '../../model/tasks/task.ts'
 import { electionSummary } from '../elections/summary.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { type PageContent, paragraph } from '../frame/components.ts'
 import { buttonLine } from '../frame/patterns.ts'
 import type { SigningView } from '../frame/signing.ts'
-import { type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
+import type { DeskPageRequest, PageResponse } from '../page.ts'
 import { signAfterPaperQuestion } from './earlier-paper.ts'
 
-type RollSigning<P extends ActPlan> = Omit<SigningView<P>, 'fields' | 'next'> &
-  Partial<Pick<SigningView<P>, 'fields' | 'next'>> & {
+type RollSigning<P extends ActPlan> = Omit<SigningView<P>, 'fields'> &
+  Partial<Pick<SigningView<P>, 'fields'>> & {
     /** The registrars who have signed the same rolls. */
     readonly signers?: readonly Uint8Array[]
     /** The elections or exchanges that take the rolls. Default: the election, or its ballot papers. */
@@ -32,16 +32,11 @@ export async function showRollSigning<P extends ActPlan>(
   form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { uuid, members, snapshot } = election
-  const {
-    title,
-    signers = [],
-    records = members.map(({ record }) => record),
-    next = linkTo(signing.path, uuid),
-  } = signing
+  const { title, signers = [], records = recordsIn(members) } = signing
 
-  const { files, registrar, exchanges = [] } = snapshot
+  const { files, exchanges = [] } = snapshot
   const rolls = [...members, ...exchanges].flatMap((member) => singleMember(member).rolls)
-  const hasSigned = rolls.some((roll) => roll.signers.some((key) => registrar && equalBytes(key, registrar)))
+  const hasSigned = rolls.some((roll) => hasOwnKey(snapshot, roll.signers))
   const { summary, more, isShownWhole } = await electionSummary(request, election, {
     hasSeenBallot: (files.hasDraft && election.progress.publisher !== undefined) || hasSigned,
   })
@@ -63,7 +58,7 @@ export async function showRollSigning<P extends ActPlan>(
     fields: { election: uuid, ...signing.fields },
   }
 
-  return signAfterPaperQuestion(request, election, { ...signing, ...shared, next }, form)
+  return signAfterPaperQuestion(request, election, { ...signing, ...shared }, form)
 }
 
 /** Returns the problems, by their codes, for which a page has a text. */

@@ -7,7 +7,7 @@
 import { present } from '../../../../core/base/index.ts'
 import { hasCountBegun } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, type HtmlPart, html, listed, userText } from '../../../office/format/html.ts'
+import { type Html, type HtmlPart, listed, userText } from '../../../office/format/html.ts'
 import { takesVoterChanges } from '../../../office/plans/voters/code-change.ts'
 import type { VoterList } from '../../../office/reading/voters/voter-list.ts'
 import { givesCodes } from '../../../office/register/codes/validity.ts'
@@ -29,6 +29,7 @@ import {
   quiet,
   remark,
   section,
+  strong,
   table,
 } from '../frame/components.ts'
 import { button, electionForm, hidden, hiddenFields, selectField } from '../frame/fields.ts'
@@ -232,10 +233,7 @@ function drawTable({ table: t, voters }: Texts, rows: readonly VoterRow[], isWei
       ({ voter: { email, others = [] } }) =>
         drawLines([email && userText(email), others.some(Boolean) && quiet(listed(others.filter(Boolean)))]),
     ],
-    [
-      t.marks.doubtful,
-      ({ doubts }) => drawLines(doubts.map((doubt) => html`<strong>${t.marks[doubt]}</strong>`)),
-    ],
+    [t.marks.doubtful, ({ doubts }) => drawLines(doubts.map((doubt) => strong(t.marks[doubt])))],
     [t.state, ({ states }) => drawLines(states.map((state) => t.marks[state]))],
   ]
   return section(

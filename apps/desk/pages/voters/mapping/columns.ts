@@ -131,7 +131,7 @@ function drawHead(texts: Texts, layout: VoterListLayout, form?: SubmittedForm): 
   const options = meaningOptions(texts)
   const cells = listMeanings(layout, form).map((values, column) => {
     const name = `${columnLetter(column)} ${shortenCell(layout.headings[column]!)}`.trim()
-    const hasEmptyList = values.length === 0 || form?.text('does') === 'add-meaning'
+    const hasEmptyList = values.length === 0 || form?.does === 'add-meaning'
     const lists = (hasEmptyList ? [...values, ''] : values).map((chosen, i) => {
       const id = `column-${column}-${i}`
       return select(

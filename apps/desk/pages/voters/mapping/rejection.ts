@@ -6,7 +6,7 @@ import type { VoterListLayout } from '../../../../office/reading/voters/layout.t
 import { nameKey } from '../../../../office/reading/voters/names.ts'
 import type { LineError, VoterListRejection } from '../../../../office/reading/voters/voter-list.ts'
 import type { ListView } from '../../../model/voters/list.ts'
-import { details, facts, largePanel, panelOf, paragraph } from '../../frame/components.ts'
+import { details, facts, IN_ENGLISH, largePanel, panelOf, paragraph } from '../../frame/components.ts'
 import { reasonHtml } from '../../frame/reason.ts'
 import { formatWarnings } from './warnings.ts'
 
@@ -61,7 +61,7 @@ export function drawListRejection(
 ): Html | undefined {
   // The office's text ends with advice for the command line, which a clerk cannot follow.
   const [statement] = error.detail.split(/[.;] (?=[^.;]* --[a-z])/)
-  const exact = paragraph(`${statement}.`, { lang: 'en', dir: 'ltr' })
+  const exact = paragraph(`${statement}.`, IN_ENGLISH)
 
   if ('fault' in error && error.fault !== undefined) {
     const { kind, lines, name } = error.fault

@@ -237,7 +237,7 @@ async function applyAnswer(current: ListImport, form: SubmittedForm): Promise<An
   const { texts } = request
   const { file, options } = offered
   const { layout } = view
-  const does = form.text('does')
+  const does = form.does
   const unanswered = { errors: { '': texts.columns.choose } }
   const preview = (answers: OfferedList['options']): Answer => ({ file, options: answers, step: 'preview' })
   const amend = (answers: OfferedList['options']): Answer => ({

@@ -34,7 +34,7 @@ import { settleEarlierPaper } from '../paper/strike.ts'
 import { sendDraft } from '../publication.ts'
 import { mayKeepLetters } from '../spares.ts'
 import { cancellationsOf } from '../tasks/correction.ts'
-import { findTask } from '../tasks/index.ts'
+import { isToDo } from '../tasks/index.ts'
 import { hasOwnKey, isOwnKey } from '../tasks/task.ts'
 import { planCodes, publishCodes, publishedRolls } from '../voters/codes.ts'
 import { hashList } from '../voters/list.ts'
@@ -178,7 +178,7 @@ async function signRoll(
 ): Promise<boolean> {
   const { content, originals } = approved
   const { voters } = copy.progress
-  if (voters === undefined || findTask(copy.snapshot, 'codes')?.state !== 'todo') return false
+  if (voters === undefined || !isToDo(copy.snapshot, 'codes')) return false
   if (publishedRolls(copy).length > 0 || (await hashList(copy.folder, voters)) !== content.list) return false
 
   const { problems, keepsCodes, count } = await planCodes(desk, copy, voters)

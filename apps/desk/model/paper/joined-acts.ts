@@ -24,13 +24,13 @@ import { paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../load-election.ts'
 import { recordsOf } from '../members.ts'
-import { findTask } from '../tasks/index.ts'
+import { isToDo } from '../tasks/index.ts'
 import { planTicks, type TicksPlan } from './strike.ts'
 
 /** Whether the count waits for totals that this registrar can sign now. Without a deadline, strikes can wait, too. */
 export function canJoinActs({ snapshot }: DeskElection): boolean {
   const isHeld = recordsOf(snapshot).some((record) => awaitsCount(record) && provisionsOf(record).reconcile)
-  return isHeld && findTask(snapshot, 'totals')?.state === 'todo'
+  return isHeld && isToDo(snapshot, 'totals')
 }
 
 /** Whether a plan with its consequences has nothing to warn of. */

@@ -120,3 +120,8 @@ export function dueTasks(
 export function findTask(snapshot: ElectionSnapshot, id: ClerkTask['id']): ClerkTask | undefined {
   return tasksOf(snapshot).find((task) => task.id === id)
 }
+
+/** Whether the clerk can do a task now. */
+export function isToDo(snapshot: ElectionSnapshot, id: ClerkTask['id']): boolean {
+  return findTask(snapshot, id)?.state === 'todo'
+}

@@ -22,7 +22,7 @@ import { noteRolls } from '../members.ts'
 import { holdsCodes } from '../safekeeping/editions.ts'
 import { ON_PAPER, packRegisters, storeParts, withOffered } from '../safekeeping/registers.ts'
 import { findOldFiles } from '../spares.ts'
-import { tasksOf } from '../tasks/index.ts'
+import { findTask } from '../tasks/index.ts'
 import { loadVoters } from './list.ts'
 import { findStoredRegister, noteComparedList, storeRegister } from './stored-register.ts'
 
@@ -43,7 +43,7 @@ export async function partsOf(desk: Desk, election: DeskElection): Promise<Hando
 /** Says whether this registrar can `sign` another one's roll, or only `keep` the register of the accepted roll. */
 export async function comparingOf(election: DeskElection): Promise<'sign' | 'keep' | undefined> {
   const { snapshot } = election
-  const task = tasksOf(snapshot).find(({ id }) => id === 'compare')
+  const task = findTask(snapshot, 'compare')
   if (task?.state === 'todo') return 'sign'
   if (task === undefined || !election.acceptedRoll || !mayFixRegister(election.slowest!.record))
     return undefined

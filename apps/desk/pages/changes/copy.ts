@@ -38,7 +38,7 @@ import { newId, OFFICERS } from '../elections/new.ts'
 import { actions, link, type PageContent, paragraph, stack } from '../frame/components.ts'
 import { button, checkbox, electionForm, hidden, postForm } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
-import { buttonLine, goToPage, submitRow } from '../frame/patterns.ts'
+import { buttonLine, goToPage, linkToPage, submitRow } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, linkTo } from '../page.ts'
 import { loadChangeLocale } from './parts.ts'
 
@@ -147,7 +147,7 @@ export function editForm(uuid: string, submit: PageContent): Html {
 
 /** Links to an unpublished correction's draft, and to its deletion. */
 export function editLinks({ correction: t }: LocalTexts, uuid: string): Html {
-  return actions(link(stepLink(uuid, 'ballot'), t.edit), link(linkTo('delete-draft', uuid), t.discard))
+  return actions(link(stepLink(uuid, 'ballot'), t.edit), linkToPage('delete-draft', uuid, t.discard))
 }
 
 /** Offers to correct one of the vote's papers, or else all. A registrar alone can only name the mistake. */

@@ -21,7 +21,7 @@ import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { recordsOf, resolveElection } from '../../model/members.ts'
 import { planDraft } from '../../model/publication.ts'
 import { lacksFiles } from '../../model/tasks/before.ts'
-import { findTask } from '../../model/tasks/index.ts'
+import { isToDo } from '../../model/tasks/index.ts'
 import { loadAcceptedList } from '../../model/voters/list.ts'
 import { accessOf } from '../../store/draft.ts'
 import { ElectionFolder } from '../../store/election.ts'
@@ -128,8 +128,7 @@ async function leadOnward(request: DeskPageRequest, edit: DeskElection): Promise
     (edit.poll && (await loadElection(request, edit.poll))) || edit
   const hasFile =
     snapshot.files.roll !== undefined && (!acceptedRoll || slowest!.record.draft.registrars.length > 1)
-  const hasCodes =
-    !hasEndedWithoutResult(slowest?.record) && (hasFile || findTask(snapshot, 'codes')?.state === 'todo')
+  const hasCodes = !hasEndedWithoutResult(slowest?.record) && (hasFile || isToDo(snapshot, 'codes'))
   const goTo = linkTo(lacksFiles(snapshot) ? 'publish-files' : hasCodes ? 'codes' : 'election', uuid)
   if (work.at(linkTo(PATH, edit.uuid))?.state !== 'failed') return { goTo }
   return messageScreen(texts.plans.acts.correct, linkButton(goTo, texts.continue))

@@ -38,7 +38,7 @@ import {
   withDetailBelow,
 } from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
-import { messageScreen } from '../frame/patterns.ts'
+import { linkToPage, messageScreen } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 import { copyHtml } from './copy.ts'
 import { courseHtml, loadChangeLocale } from './parts.ts'
@@ -78,7 +78,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
     )
     .map((act) => link(linkTo('change', uuid, { act }), t.acts[act]))
   if (isRegistrar(snapshot) && selected.some(takesVoterChanges))
-    offers.unshift(link(linkTo('spares', uuid), texts.spares.title))
+    offers.unshift(linkToPage('spares', uuid, texts.spares.title))
   offers.unshift(...shortageChoices(texts, election, group).map(([address, name]) => link(address, name)))
   if (isRegistrar(snapshot) && awaitsTotals(record)) offers.push(taskLink(texts, 'totals', uuid))
   if (requestsOf(selected, now).some(({ kind }) => kind === 'release') && isRegistrar(snapshot))

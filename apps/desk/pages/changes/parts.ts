@@ -10,7 +10,7 @@ import { canShowTimesIn, machineTimeZone } from '../../../office/format/local-ti
 import { isolated } from '../../../office/output/report/locale.ts'
 import { stack } from '../frame/components.ts'
 import { previewFormatOf } from '../frame/format.ts'
-import { drawSentences } from '../frame/patterns.ts'
+import { isolatedParagraphs } from '../frame/patterns.ts'
 import type { DeskPageRequest } from '../page.ts'
 
 /** Returns the zone in which the desk shows and reads an election's changed times. */
@@ -31,5 +31,5 @@ export async function loadChangeLocale(texts: Texts, election: WithCompanion): P
 /** Says whether an election is cancelled, has failed, has another closing, or why its count waits. */
 export async function courseHtml({ texts }: DeskPageRequest, record: ElectionRecord): Promise<Html> {
   const lines = courseLines(record, await loadChangeLocale(texts, record))
-  return stack(drawSentences(lines))
+  return stack(isolatedParagraphs(lines))
 }

@@ -21,7 +21,7 @@ import { organiserHtml, pictureIn, uploading } from '../appearance/parts.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, block, facts, type PageContent, paragraph, remark } from '../frame/components.ts'
 import { button, electionForm, field, foldedFields, hidden, selectField } from '../frame/fields.ts'
-import { submitRow } from '../frame/patterns.ts'
+import { drawSavingStatus, submitRow } from '../frame/patterns.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import { paperHeadFrom } from '../series/draft.ts'
 import { drawListFields } from '../voters/mapping/steps.ts'
@@ -87,7 +87,7 @@ export function drawDraftForm(texts: Texts, view: DraftView): Html {
     button(texts.save, 'save', undefined, { class: 'heard', tabindex: -1 }),
     into ? drawTranslationFields(texts, draft, into) : FORMS[step].draw(texts, view),
     actions(button(texts.continue, 'check'), button(texts.save, 'save', 'secondary')),
-    paragraph('', { role: 'status', id: 'saving', 'data-saved': texts.saved, 'data-unsaved': texts.unsaved }),
+    drawSavingStatus(texts),
   ]
 
   // The list of voters is sent with a button, because it leads away from the step's other fields.

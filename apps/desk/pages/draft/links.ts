@@ -4,6 +4,7 @@ import { type ElectionRecord, isRoster } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/format/html.ts'
 import { actions, link } from '../frame/components.ts'
+import { linkToPage } from '../frame/patterns.ts'
 import { linkTo } from '../page.ts'
 
 export function drawCopyLink(texts: Texts, id: string): Html {
@@ -15,6 +16,6 @@ export function drawDraftLinks(texts: Texts, uuid: string, record?: ElectionReco
   if (record && isRoster(record))
     return actions(link(linkTo('new-meeting', { from: uuid }), texts.editor.copy.title))
   if (record !== undefined) return actions(drawCopyLink(texts, uuid))
-  const deletion = link(linkTo('delete-draft', uuid), texts.editor.delete.title)
+  const deletion = linkToPage('delete-draft', uuid, texts.editor.delete.title)
   return actions(drawCopyLink(texts, uuid), deletion)
 }

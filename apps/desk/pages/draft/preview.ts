@@ -25,16 +25,17 @@ import { proseHtml } from '../../../office/output/report/drawing.ts'
 import { isolated } from '../../../office/output/report/locale.ts'
 import { organiserHtml, pictureHtml } from '../appearance/parts.ts'
 import type { DeskAppearance } from '../appearance/shown.ts'
-import type { PageContent } from '../frame/components.ts'
 import {
   block,
   heading,
   link,
   list,
+  type PageContent,
   paragraph,
   remark,
   section,
   stack,
+  strong,
   subheading,
 } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'
@@ -143,8 +144,7 @@ function drawAnswers(
 ): Html {
   const answers = question.answers.flat().map((name, k) => {
     const cost = costText(k, rule, words)
-    const line =
-      cost === undefined ? userText(name) : html`${userText(name)} <strong>${userText(cost)}</strong>`
+    const line = cost === undefined ? userText(name) : html`${userText(name)} ${strong(userText(cost))}`
     const { statement, picture } = profiles[k] ?? {}
     if (statement === undefined && picture === undefined) return line
     return block({ class: 'presented' }, [

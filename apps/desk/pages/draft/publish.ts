@@ -14,7 +14,7 @@ import { fetchDraftContext } from '../../model/draft-context.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { planDraft, sendDraft } from '../../model/publication.ts'
 import { lacksFiles } from '../../model/tasks/before.ts'
-import { tasksOf } from '../../model/tasks/index.ts'
+import { isToDo } from '../../model/tasks/index.ts'
 import { loadAcceptedList } from '../../model/voters/list.ts'
 import { loadProofreader, saveProofreader } from '../../store/checks.ts'
 import { accessOf, type DraftContent, profilesOf } from '../../store/draft.ts'
@@ -22,20 +22,14 @@ import { draftDocumentLink, plannedAppearance } from '../appearance/shown.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { ballotsHtml, rulesLink, termsHtml } from '../elections/terms.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { details, IN_ENGLISH, link, list, type PageContent, paragraph } from '../frame/components.ts'
+import { details, IN_ENGLISH, list, type PageContent, paragraph } from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
 import { electionForm, field } from '../frame/fields.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
-import { goToPage, linkLine, submitRow } from '../frame/patterns.ts'
+import { goToPage, linkLine, linkToPage, submitRow } from '../frame/patterns.ts'
 import { reasonHtml } from '../frame/reason.ts'
 import { drawProblems, type SigningView, signingPage } from '../frame/signing.ts'
-import {
-  type DeskPage,
-  type DeskPageRequest,
-  linkTo,
-  type PageResponse,
-  type RedirectResponse,
-} from '../page.ts'
+import type { DeskPage, DeskPageRequest, PageResponse, RedirectResponse } from '../page.ts'
 import { allotmentHtml } from '../series/parts.ts'
 import { loadDraftLocale } from './preview.ts'
 import { drawSteps } from './steps.ts'
@@ -89,11 +83,10 @@ async function showReview(
     path: 'publish',
     fields: { election: uuid },
     sign: (approved, session) => sendDraft(request, folder, draft, approved, session),
+    // The terms have all times, each with its meaning.
+    statesDeadline: true,
   }
-
-  const response = await signingPage(request, signing, form)
-  // The terms have all times, each with its meaning.
-  return 'body' in response ? { ...response, statesDeadline: true } : response
+  return signingPage(request, signing, form)
 }
 
 /** Warns if the imported list has fewer voters than the count or an early end needs ballots. */
@@ -117,8 +110,7 @@ export function drawRejection(
 
 /** Leads to the files that are still missing, or else to the codes if this desk can make them now. */
 function leadOnward({ uuid, progress, snapshot }: DeskElection): RedirectResponse {
-  const makesCodes =
-    progress.voters && tasksOf(snapshot).some(({ id, state }) => id === 'codes' && state === 'todo')
+  const makesCodes = progress.voters && isToDo(snapshot, 'codes')
   return goToPage(makesCodes && !lacksFiles(snapshot) ? 'codes' : 'publish-files', uuid)
 }
 
@@ -184,7 +176,7 @@ async function drawMore(
   { uuid, folder, snapshot }: DeskElection,
   { namesakes }: PublicationPlan,
 ): Promise<PageContent> {
-  const links = namesakes.map((namesake) => link(linkTo('election', namesake.uuid), userText(namesake.name)))
+  const links = namesakes.map((namesake) => linkToPage('election', namesake.uuid, userText(namesake.name)))
   const value = await loadProofreader(folder)
   const name = field({ name: 'proofreader', label: texts.draft.wasProofRead, value })
   const form = electionForm('publish', uuid, [name, submitRow(texts.save, undefined, 'secondary')])

@@ -41,7 +41,7 @@ async function showResumption(
 
   const plan = election.snapshot.administrator && (await planAgain(request, election))
   if (plan === undefined) return { title, body: summary }
-  const signing = { title, plan, summary, button: title, path: 'publish-files', fields, next }
+  const signing = { title, plan, summary, button: title, path: 'publish-files', fields }
   return signingPage(request, { ...signing, sign: signPublication }, form)
 }
 

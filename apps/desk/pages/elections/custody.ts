@@ -15,7 +15,7 @@ import { isolated } from '../../../office/output/report/locale.ts'
 import { custodyLocale } from '../../../pages/index.ts'
 import { heading, stack } from '../frame/components.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
-import { drawSentences } from '../frame/patterns.ts'
+import { isolatedParagraphs } from '../frame/patterns.ts'
 import type { DeskPageRequest } from '../page.ts'
 
 /**
@@ -58,7 +58,7 @@ async function countingHtml(
   return questions.flatMap((question) => {
     if (!isNumbers(question) || exchangeIn([question]) !== undefined) return []
     const lines = [methodText(question, words) ?? words.texts.noMethod, ...tieRules(question, words)]
-    const rules = drawSentences(lines)
+    const rules = isolatedParagraphs(lines)
     return [stack([heading(userText(question.question)), rules])]
   })
 }

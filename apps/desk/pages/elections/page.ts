@@ -40,7 +40,7 @@ import {
   stack,
   withLink,
 } from '../frame/components.ts'
-import { paragraphs } from '../frame/patterns.ts'
+import { linkToPage, paragraphs } from '../frame/patterns.ts'
 import { inZone, loadZones } from '../frame/subject.ts'
 import { type DeskPage, type DeskPageRequest, linkTo } from '../page.ts'
 import { subjectOf } from './due.ts'
@@ -241,7 +241,7 @@ function drawEntry(
   { id, name, first, electorates = [] }: ElectionListRow,
   authors: ReadonlyMap<string, string>,
 ): Html {
-  const links = list(electorates.map((one) => link(linkTo('election', one.uuid), userText(one.name))))
+  const links = list(electorates.map((one) => linkToPage('election', one.uuid, userText(one.name))))
   const more =
     electorates.length > 0 && details(texts.elections.groupsOf({ count: electorates.length }), links)
   const author = authors.get(first.uuid)

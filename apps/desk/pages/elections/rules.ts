@@ -12,7 +12,7 @@ import { planDraft } from '../../model/publication.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { stepLink } from '../draft/steps.ts'
 import { heading, list, type PageContent, paragraph, stack } from '../frame/components.ts'
-import { drawSentences } from '../frame/patterns.ts'
+import { isolatedParagraphs } from '../frame/patterns.ts'
 import { drawRisks } from '../network/risks.ts'
 import type { DeskPage, DeskPageRequest, PageResponse } from '../page.ts'
 import { custodySection } from './custody.ts'
@@ -70,7 +70,7 @@ async function provisionsHtml(texts: Texts, election: WithCompanion): Promise<Ht
   const origin = companionOf(election).series?.kind === 'papers' ? [] : originLines(election, words)
 
   return stack([
-    drawSentences(origin),
+    isolatedParagraphs(origin),
     heading(t.title),
     list([
       t.cancel,

@@ -59,7 +59,7 @@ export async function standingHtml(
   const state = stateText(record, await loadChangeLocale(texts, record))
   const date = !awaitsCount(record) && statusText(texts, record)
   return [
-    paragraph(html`<strong>${state}</strong> ${date || undefined}`, { id: 'state' }),
+    paragraph(html`${strong(state)} ${date || undefined}`, { id: 'state' }),
     turnoutHtml(texts, election),
     await waitHtml(request, election, record),
   ]
@@ -82,7 +82,7 @@ function turnoutHtml(texts: LocalTexts, election: DeskElection): PageContent {
     const isBegun = hasTurnout(record)
     const figure = isBegun ? formatTurnout(texts, turnout) : texts.papers.voters({ count: turnout.voters })
     const quorum = quorumText(texts, election, record)
-    const value = quorum === undefined ? figure : html`${figure}<br><strong>${quorum}</strong>`
+    const value = quorum === undefined ? figure : html`${figure}<br>${strong(quorum)}`
     if (election.papers) return [userText(record.draft.name), value]
     return [isBegun ? texts.voting.voted : texts.elections.mayVote, value]
   })

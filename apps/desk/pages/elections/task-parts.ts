@@ -10,10 +10,10 @@ import { deadlineOf } from '../../model/tasks/deadlines.ts'
 import { type ClerkTask, type ElectionSnapshot, type TaskId, tasksOf } from '../../model/tasks/index.ts'
 import type { VoteTask } from '../../model/tasks/vote.ts'
 import { namesMaker } from '../../model/voters/maker.ts'
-
-import { details, link, paragraph, remark, stack } from '../frame/components.ts'
+import { details, paragraph, remark, stack } from '../frame/components.ts'
 import { readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { linkToPage } from '../frame/patterns.ts'
 import { type DeskPageRequest, linkTo } from '../page.ts'
 
 /** The page of each task that has no page of its own name; undefined if the clerk can only wait. */
@@ -146,5 +146,5 @@ export function staleHtml(
 
 /** Links to the page that has the name of a task. */
 export function taskLink(texts: Texts, id: TaskId, uuid: string): Html {
-  return link(linkTo(id, uuid), texts.elections.tasks[id])
+  return linkToPage(id, uuid, texts.elections.tasks[id])
 }

@@ -47,7 +47,7 @@ import {
 } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
 import { button, electionForm } from '../frame/fields.ts'
-import { goToPage, linkLine } from '../frame/patterns.ts'
+import { goToPage, linkLine, linkToPage } from '../frame/patterns.ts'
 import { about } from '../frame/subject.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
 import { isPastMeeting, meetingDetour } from '../meeting/entries.ts'
@@ -260,7 +260,7 @@ function drawOtherTasks({ texts }: DeskPageRequest, vote: CurrentElection, tasks
       rows.set(address, rowLink(address, name, task.state === 'done' ? t.states.done : ''))
   }
 
-  const evidence = link(linkTo('enrolment', uuid), texts.enrolment.bringTitle)
+  const evidence = linkToPage('enrolment', uuid, texts.enrolment.bringTitle)
   const content = [
     rows.size > 0 && list([...rows.values()], 'tasks'),
     mayLogIn(snapshot) && paragraph(evidence),

@@ -27,6 +27,7 @@ import {
   paragraph,
   sheet,
   stack,
+  strong,
   subheading,
 } from '../frame/components.ts'
 import { type LocalTexts, previewFormatOf } from '../frame/format.ts'
@@ -66,7 +67,7 @@ export function ballotsHtml(words: DraftLocale, ballots: readonly ShownBallot[],
     ballots.map((ballot, i) =>
       stack([
         isHeadShared ? heading(userText(ballot.election.draft.name)) : drawTitle(ballot),
-        paragraph(html`${texts.papers.audience}: <strong>${audienceHtml(texts, series, i)}</strong>`),
+        paragraph(html`${texts.papers.audience}: ${strong(audienceHtml(texts, series, i))}`),
         drawQuestions(ballot),
         translationsHtml(
           texts,
@@ -88,7 +89,7 @@ function listTranslations({ election, look }: ShownBallot): readonly TranslatedT
 function translationsHtml(texts: Texts, rows: readonly TranslatedText[]): PageContent {
   return [...groupBy(rows, ([language]) => language)].map(([language, own]) => [
     subheading(texts.decision.translations({ language })),
-    list(own.map(([, original, text]) => html`${userText(original)}<br><strong>${userText(text)}</strong>`)),
+    list(own.map(([, original, text]) => html`${userText(original)}<br>${strong(userText(text))}`)),
   ])
 }
 

@@ -3,7 +3,7 @@
 import { fetchDeclarationPage as declarationFile } from '../../../office/output/report/declaration.ts'
 import { declaredAt, folderIdsOf } from '../../model/ending.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { findTask } from '../../model/tasks/index.ts'
+import { isToDo } from '../../model/tasks/index.ts'
 import { jointRecords } from '../../model/tasks/task.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
@@ -53,7 +53,7 @@ async function submit(request: DeskPageRequest, election: DeskElection): Promise
   const { uuid, snapshot } = election
   const printed = { printedDeclaration: declaredAt(jointRecords(snapshot)), isPrintedByBallots: true }
   for (const id of folderIdsOf(election)) await afterwardsFile(new ElectionFolder(folder, id)).set(printed)
-  if (findTask(snapshot, 'result')?.state !== 'todo') return goToPage('election', uuid)
+  if (!isToDo(snapshot, 'result')) return goToPage('election', uuid)
   await beginRecount(request, election, 'put-away')
   return goToPage('put-away', uuid)
 }

@@ -57,7 +57,6 @@ import {
   details,
   facts,
   heading,
-  link,
   linkButton,
   list,
   type PageContent,
@@ -66,7 +65,15 @@ import {
 } from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
 import { electionForm, hidden } from '../frame/fields.ts'
-import { buttonLine, goToPage, linkLine, messageScreen, paragraphs, submitRow } from '../frame/patterns.ts'
+import {
+  buttonLine,
+  goToPage,
+  linkLine,
+  linkToPage,
+  messageScreen,
+  paragraphs,
+  submitRow,
+} from '../frame/patterns.ts'
 import { addConsequences, refuseStalePlan, signingPage } from '../frame/signing.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { drawLapsed } from '../polling/retract.ts'
@@ -293,9 +300,9 @@ async function showSigning(
     ],
     more: hasPaper && details(t.mend, mendsHtml(request, election.uuid, [election.slowest!.record])),
     button: title,
+    statesDeadline: true,
   }
-  const response = await signingPage(request, page, form)
-  return 'body' in response ? { ...response, statesDeadline: true } : response
+  return signingPage(request, page, form)
 }
 
 /** Links to the pages that correct an election's strikes and totals. */
@@ -304,11 +311,11 @@ function mendsHtml(
   election: string,
   records: readonly ElectionRecord[],
 ): PageContent {
-  const to = (page: string, text: string) => link(linkTo(page, election), text)
   return list([
-    to('paper', texts.elections.tasks.paper),
-    records.some(takesUnstrikes) && to('unstrike', texts.unstrike.agreed),
-    records.some(({ ending }) => ending?.totals !== undefined) && to('totals', texts.elections.tasks.totals),
+    linkToPage('paper', election, texts.elections.tasks.paper),
+    records.some(takesUnstrikes) && linkToPage('unstrike', election, texts.unstrike.agreed),
+    records.some(({ ending }) => ending?.totals !== undefined) &&
+      linkToPage('totals', election, texts.elections.tasks.totals),
   ])
 }
 
@@ -330,7 +337,7 @@ function totalsHtml(
   records: readonly ElectionRecord[],
 ): PageContent {
   const links = records.map(({ draft }) =>
-    link(linkTo('totals', draft.uuid), html`${t.tasks.totals}: ${userText(draft.name)}`),
+    linkToPage('totals', draft.uuid, html`${t.tasks.totals}: ${userText(draft.name)}`),
   )
   return [paragraph(t.obstacles['no-totals']), list(links)]
 }

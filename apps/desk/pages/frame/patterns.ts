@@ -1,5 +1,6 @@
 /** The combinations of components that many pages about an election repeat. */
 
+import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html, HtmlPart } from '../../../office/format/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
 import { type DeskScreen, linkTo, type RedirectResponse } from '../page.ts'
@@ -10,9 +11,13 @@ export function goToPage(...page: Parameters<typeof linkTo>): RedirectResponse {
   return { goTo: linkTo(...page) }
 }
 
+export function linkToPage(path: string, election: string, text: HtmlPart): Html {
+  return link(linkTo(path, election), text)
+}
+
 /** Draws a link to an election's page on a line of its own. */
 export function linkLine(path: string, election: string, text: HtmlPart): Html {
-  return paragraph(link(linkTo(path, election), text))
+  return paragraph(linkToPage(path, election, text))
 }
 
 /** Like {@link linkLine}, but the link looks like a button. */
@@ -57,7 +62,12 @@ export function withContentAbove(screen: DeskScreen, content: PageContent): Desk
   return { ...screen, body: [content, screen.body] }
 }
 
-/** Draws sentences that have names which `isolated` has marked. */
-export function drawSentences(lines: readonly string[]): readonly Html[] {
+/** Draws a paragraph for each line, whose names `isolated` has marked. */
+export function isolatedParagraphs(lines: readonly string[]): readonly Html[] {
   return paragraphs(lines.map(lineHtml))
+}
+
+/** Draws the line in which the script says whether it has saved a form with `data-saves="saving"`. */
+export function drawSavingStatus({ saved, unsaved }: Texts): Html {
+  return paragraph('', { role: 'status', id: 'saving', 'data-saved': saved, 'data-unsaved': unsaved })
 }

@@ -39,7 +39,8 @@ export const PLAN_FIELD = 'plan'
 /** The warnings whose safer choice is a later closing or a cancellation. */
 const CHANGE_ADVISING: readonly string[] = ['ballots-cancelled', 'ballots-too-few', 'count-revealing']
 
-export interface SigningView<P extends ActPlan> extends Pick<DeskScreen, 'title' | 'back'> {
+export interface SigningView<P extends ActPlan>
+  extends Pick<DeskScreen, 'title' | 'back' | 'statesDeadline'> {
   readonly plan: P
   /** The plan's content, for the clerk. */
   readonly summary: PageContent
@@ -139,7 +140,7 @@ async function drawPlan<P extends ActPlan>(
     title,
     errors,
     ...(back && { back }),
-    statesDeadline: signing.signatures?.deadline !== undefined,
+    statesDeadline: signing.statesDeadline ?? signing.signatures?.deadline !== undefined,
     notices: [{ rank: 'act', when: doubts.length > 0, deadline: now, content: [doubts, safer] }],
     body: [summary, form, signing.more],
   }

@@ -16,7 +16,7 @@ import { loadPeople } from '../../model/paper/people.ts'
 import { hasNoPaper } from '../../model/paper/strike.ts'
 import { holdsCodes } from '../../model/safekeeping/editions.ts'
 import { areSeriesCodes, loadChangedRegister } from '../../model/spares.ts'
-import { findTask } from '../../model/tasks/index.ts'
+import { findTask, isToDo } from '../../model/tasks/index.ts'
 import { hasDigits, withoutReturnKey } from '../../model/tasks/return-codes.ts'
 import { FILE_GROUPS } from '../../store/file-groups.ts'
 import { electionPage, type FormOutcome, unknownElection } from '../elections/election-page.ts'
@@ -138,7 +138,7 @@ async function drawLetters(
       drawBatches(request, election, ready?.voters.length ?? progress.voters?.voters ?? 0),
       task.state === 'done' &&
         !snapshot.files.lacksMailAddresses &&
-        findTask(snapshot, 'mail')?.state === 'todo' &&
+        isToDo(snapshot, 'mail') &&
         paragraph(taskLink(texts, 'mail', uuid)),
       details(
         t.change,

@@ -49,10 +49,11 @@ import {
   remark,
   reminder,
   sheet,
+  strong,
 } from '../frame/components.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { drawSentences, submitRow } from '../frame/patterns.ts'
+import { isolatedParagraphs, submitRow } from '../frame/patterns.ts'
 import { PLAN_FIELD } from '../frame/signing.ts'
 import { type DeskPageRequest, linkTo } from '../page.ts'
 import { resultHtml } from '../results/tables.ts'
@@ -86,7 +87,7 @@ async function drawWait(texts: Texts, record: ElectionRecord): Promise<PageConte
     ? linkButton(linkTo('change', election, { act: 'cancel' }), texts.meeting.cancel, 'secondary')
     : linkButton(linkTo('release', election), texts.elections.tasks.release, 'secondary')
   return [
-    drawSentences([...waitLines(record, words), ...failureLines(record, words)]),
+    isolatedParagraphs([...waitLines(record, words), ...failureLines(record, words)]),
     statusOf(record) === 'closed' && paragraph(remedy),
   ]
 }
@@ -123,7 +124,7 @@ export async function drawMotionRequests(
     if (kind !== 'open' && kind !== 'close' && kind !== 'cancel') return undefined
     const keys = supportersOf(pending).map((signer) => registrarsOf(record)[signer]!)
     const names = formatOf(texts).names(namesOf(offices, 'registrar', keys))
-    return paragraph(html`<strong>${texts.meeting.asks[kind]({ names })}</strong> (${userText(reason)})`)
+    return paragraph(html`${strong(texts.meeting.asks[kind]({ names }))} (${userText(reason)})`)
   })
 }
 

@@ -23,7 +23,7 @@ import { heldExchanges } from '../../model/tasks/enrolment.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { details, list, withDetailBelow } from '../frame/components.ts'
+import { details, list, strong, withDetailBelow } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { button, electionFileForm, electionForm, fileField, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
@@ -93,7 +93,7 @@ export function drawSources({ texts }: DeskPageRequest, uuid: string, file: Pape
     const names = file.waiting.filter((line) => line.source === source).map(({ name }) => name)
     const first = listed(names.length > NAMES_SHOWN ? [...names.slice(0, NAMES_SHOWN), '…'] : names)
     return [
-      html`<strong>${drawSource(texts, sources, source)}</strong><br>`,
+      html`${strong(drawSource(texts, sources, source))}<br>`,
       withDetailBelow(t.waiting({ count: names.length }), first),
       electionForm('paper', uuid, [hidden('source', source), untick]),
     ]

@@ -13,7 +13,7 @@ import { loadChangeLocale } from '../changes/parts.ts'
 import { drawQuestionPreviews, loadDraftLocale } from '../draft/preview.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { actions, heading, type PageContent, paragraph, stack, subheading } from '../frame/components.ts'
-import { drawSentences } from '../frame/patterns.ts'
+import { isolatedParagraphs } from '../frame/patterns.ts'
 import type { DeskPage, DeskScreen } from '../page.ts'
 import { type LabelledNumbers, numbersTable } from '../results/totals-tables.ts'
 
@@ -47,7 +47,7 @@ export function showPrintout(title: string, content: PageContent): DeskScreen {
 async function drawBallot(texts: Texts, record: ElectionRecord): Promise<PageContent> {
   const withdrawn = withdrawalLines(record, await loadChangeLocale(texts, record))
   return [
-    drawSentences(withdrawn),
+    isolatedParagraphs(withdrawn),
     drawQuestionPreviews(await loadDraftLocale(texts), record.draft.questions, companionOf(record).rules),
   ]
 }

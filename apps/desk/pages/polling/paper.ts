@@ -60,7 +60,7 @@ import {
 import { button, electionForm, hidden, rowButton } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { handoverForm } from '../frame/handover.ts'
-import { goToPage, linkLine, messageScreen, submitRow } from '../frame/patterns.ts'
+import { goToPage, linkLine, linkToPage, messageScreen, submitRow } from '../frame/patterns.ts'
 import { leftText } from '../frame/time-left.ts'
 import {
   type DeskPage,
@@ -244,8 +244,8 @@ function drawOtherWays(
       actions(urgent.map(([view, title]) => linkButton(addressOf(view), title, 'secondary'))),
     list([
       ...others.map(([view, title]) => link(addressOf(view), title)),
-      canTakeBack && link(linkTo('retract-strike', uuid), texts.unstrike.title),
-      recordsOf(election).some(takesUnstrikes) && link(linkTo('unstrike', uuid), texts.unstrike.agreed),
+      canTakeBack && linkToPage('retract-strike', uuid, texts.unstrike.title),
+      recordsOf(election).some(takesUnstrikes) && linkToPage('unstrike', uuid, texts.unstrike.agreed),
     ]),
     step && VIEW_OF_STEP[step] && details(t.mistaken, electionForm('paper', uuid, dismissal)),
   ]
@@ -501,7 +501,7 @@ async function searchVoters(
     if (voter.revoked === 'removed') return html`${name} ${texts.spares.removed}`
     if (!isTicked(voter)) return name
     const source = findSource(voter)
-    return html`${name} <strong>${t.isTicked}</strong> ${source && drawSource(texts, sourcesIn(file), source)}`
+    return html`${name} ${strong(t.isTicked)} ${source && drawSource(texts, sourcesIn(file), source)}`
   }
 
   const rows = matches.length > 0 && drawMatches(texts, matches, drawRow, t.found({ count: matches.length }))

@@ -9,8 +9,7 @@ import { copiesAmong } from '../../model/paper/copies.ts'
 import { looksLikeCode } from '../../model/paper/search.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
-import type { PageContent } from '../frame/components.ts'
-import { list, paragraph, quiet, withDetail } from '../frame/components.ts'
+import { list, type PageContent, paragraph, quiet, strong, withDetail } from '../frame/components.ts'
 import type { FormField } from '../frame/fields.ts'
 import { button, electionForm, field } from '../frame/fields.ts'
 import { submitRow } from '../frame/patterns.ts'
@@ -83,7 +82,7 @@ export function drawName({ name, about }: Pick<KnownVoter, 'name' | 'about'>): H
 /** Draws a voter's name, with a mark if this desk could not check the name. */
 export function drawCheckedName(texts: Texts, { name, about, code }: KnownVoter, isUnchecked: boolean): Html {
   const label = code === undefined ? undefined : `${texts.paper.station} `
-  const mark = isUnchecked ? html` <strong>${texts.paper.unchecked}</strong>` : undefined
+  const mark = isUnchecked ? html` ${strong(texts.paper.unchecked)}` : undefined
   return html`${userText(name)} ${quiet([label, userText(about)])}${mark}`
 }
 

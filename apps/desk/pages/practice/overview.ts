@@ -31,7 +31,7 @@ import {
   subheading,
 } from '../frame/components.ts'
 import { button, electionForm, postForm } from '../frame/fields.ts'
-import { buttonLine, submitRow } from '../frame/patterns.ts'
+import { buttonLine, linkToPage, submitRow } from '../frame/patterns.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 
@@ -113,7 +113,7 @@ export async function electionSection(
     awaitsCount(record) && buttonLine('election', election, request.texts.continue),
     hasResult(record) && resultStep(request, record),
     list([
-      link(linkTo('election', election), t.tasks),
+      linkToPage('election', election, t.tasks),
       link(`${page}results.html#${election}`, t.observe, NEW_TAB),
     ]),
   ])

@@ -16,7 +16,7 @@ import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { ownRecord, recordsOf } from '../../model/members.ts'
 import { findFoldersToClear, findGroupsLeft } from '../../model/safekeeping/deletion.ts'
 import { letters } from '../../model/tasks/before.ts'
-import { findTask } from '../../model/tasks/index.ts'
+import { findTask, isToDo } from '../../model/tasks/index.ts'
 import { hasDigits, withoutReturnKey } from '../../model/tasks/return-codes.ts'
 import { jointRecords } from '../../model/tasks/task.ts'
 import {
@@ -288,7 +288,7 @@ async function destroy(
   for (const folder of await findFoldersToClear(request, election))
     await destroyFileGroup(folder, id, request.now)
   // The next step is the recount, which signs and deletes nothing, so it needs no click of its own.
-  if (id === 'codes' && findTask(election.snapshot, 'provisional')?.state === 'todo') {
+  if (id === 'codes' && isToDo(election.snapshot, 'provisional')) {
     await beginRecount(request, election, 'result')
     return goToPage('result', election.uuid)
   }

@@ -64,7 +64,7 @@ import {
   foldedFields,
   hiddenFields,
 } from '../frame/fields.ts'
-import { submitRow } from '../frame/patterns.ts'
+import { drawSavingStatus, submitRow } from '../frame/patterns.ts'
 import { type DeskPageRequest, type FieldErrors, hasErrors } from '../page.ts'
 import { broughtHtml, paperHeading } from './totals-parts.ts'
 import { differencesTable, type LabelledNumbers, rowLabel } from './totals-tables.ts'
@@ -83,7 +83,6 @@ export function drawTypingForm(
   const isLong = withLines.length > 0 || papers.length > 1
   const isCorrecting = !isOnce && withLines.some(({ typed }) => typed.compared !== undefined)
 
-  const status = { role: 'status', id: 'saving', 'data-saved': texts.saved, 'data-unsaved': texts.unsaved }
   const form = [
     hiddenFields({ ...formVersions(papers) }),
     papers.map((paper) => [paperHeading(paper), sheetFields(texts, paper, errors)]),
@@ -91,7 +90,7 @@ export function drawTypingForm(
       button(isOnce ? t.check : t[`${person}Done`], 'type'),
       isLong && button(texts.save, 'save', 'secondary'),
     ),
-    isLong && paragraph('', status),
+    isLong && drawSavingStatus(texts),
     fileFields(texts, papers, errors),
   ]
 

@@ -22,6 +22,7 @@ import {
   type PageContent,
   paragraph,
   stack,
+  strong,
 } from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
@@ -41,9 +42,7 @@ export function broughtHtml({ paperTotals: t }: LocalTexts, { sheet, typed }: To
     if (file === undefined) return undefined
     const count = countPiledBallots(pilesIn(question, typed.piles?.[key] ?? ''))
     return stack([
-      paragraph(
-        html`<strong>${userText(question.question)}</strong> ${t.fileRead({ file: file.name, count })}`,
-      ),
+      paragraph(html`${strong(userText(question.question))} ${t.fileRead({ file: file.name, count })}`),
       file.spoiled > 0 && paragraph(t.spoiled({ count: file.spoiled })),
       list(file.account, 'bullets', IN_ENGLISH),
     ])

@@ -14,7 +14,7 @@ import {
   type TotalsRow,
 } from '../../../office/reading/ballots/paper-figures.ts'
 import { putBlankLast } from '../../model/paper/double-entry.ts'
-import { paragraph, stack } from '../frame/components.ts'
+import { paragraph, stack, strong } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'
 
 /** A row's label and its numbers. */
@@ -68,7 +68,7 @@ export function totalsHtml(texts: Texts, sheet: CountingSheet, totals: PaperTota
       ])
 
   return stack([
-    cellsOf(undefined).map(([label, value]) => paragraph(html`${label}: <strong>${value}</strong>`)),
+    cellsOf(undefined).map(([label, value]) => paragraph(html`${label}: ${strong(value)}`)),
     sheet.questions.map(({ question }, i) => {
       const rows = cellsOf(i)
       return rows.length > 0 && numbersTable([userText(question), texts.voting.paper], rows)

@@ -34,6 +34,7 @@ import { awaitedHtml } from '../elections/task-parts.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, link, type PageContent, paragraph } from '../frame/components.ts'
 import { autosaveResponse } from '../frame/downloads.ts'
+import { linkToPage } from '../frame/patterns.ts'
 import {
   type DeskPage,
   type DeskPageRequest,
@@ -104,7 +105,7 @@ async function showTotals(
 /** Links to the counting sheet, and to the strikes of the ticked voters alone. */
 function drawOtherWays({ texts }: DeskPageRequest, { uuid, snapshot }: DeskElection): PageContent {
   const count = snapshot.files.paper?.waiting ?? 0
-  const strikes = link(linkTo('strike', uuid), texts.paper.goOn({ count }))
+  const strikes = linkToPage('strike', uuid, texts.paper.goOn({ count }))
   return actions(
     link(linkTo('paper-forms', uuid, { sheet: 'yes' }), texts.paperTotals.printSheet),
     // The id keeps a second main button, for the task of striking off, from the page.

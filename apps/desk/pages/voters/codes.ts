@@ -9,7 +9,7 @@ import type { ApprovedSession } from '../../../office/signing/plan.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { ownRecord } from '../../model/members.ts'
 import { partNames } from '../../model/safekeeping/registers.ts'
-import { findTask, hasCodesElsewhere, mayMakeCodes, othersRolls } from '../../model/tasks/index.ts'
+import { findTask, hasCodesElsewhere, isToDo, mayMakeCodes, othersRolls } from '../../model/tasks/index.ts'
 import { useList } from '../../model/voters/code-sets.ts'
 import { hasCodesFor, planCodes, publishCodes, publishedRolls } from '../../model/voters/codes.ts'
 import { partsOf, readPart } from '../../model/voters/comparison.ts'
@@ -33,7 +33,7 @@ export const codesPage: DeskPage = electionPage({
   show,
   actions: { handover },
   submit: async (request, election, form) =>
-    findTask(election.snapshot, 'codes')?.state === 'todo' || mayMakeCodes(election.snapshot)
+    isToDo(election.snapshot, 'codes') || mayMakeCodes(election.snapshot)
       ? showCodesSigning(request, election, form)
       : undefined,
   // Bypass the cache, because the same registrar may have made the codes at another desk a moment ago.

@@ -19,7 +19,7 @@ import { votesWithoutExchange } from '../../../office/register/rolls/exchange/we
 import { allot, audienceColumns } from '../../../office/register/rolls/series/allot.ts'
 import { followVoters } from '../../model/draft-editing.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { findTask, isCosigned, mayReplaceRoll } from '../../model/tasks/index.ts'
+import { isCosigned, isToDo, mayReplaceRoll } from '../../model/tasks/index.ts'
 import { useList } from '../../model/voters/code-sets.ts'
 import { differencesOf, hasList, loadAcceptedList } from '../../model/voters/list.ts'
 import { rememberColumns } from '../../model/voters/mapping.ts'
@@ -346,7 +346,7 @@ async function acceptList(
   await followVoters(election, voters.voters, request.now)
 
   // After a newer list, this page says whose codes are outdated.
-  const firstNext = findTask(snapshot, 'compare')?.state === 'todo' ? 'compare' : 'election'
+  const firstNext = isToDo(snapshot, 'compare') ? 'compare' : 'election'
   return { goTo: findDraftStep(election) ?? linkTo(progress.voters ? 'voters' : firstNext, uuid) }
 }
 

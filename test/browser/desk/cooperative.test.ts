@@ -113,7 +113,7 @@ async function publish({ pat }: TownScene, list: string): Promise<string> {
 
 async function replaceCode({ pat, sam }: TownScene): Promise<void> {
   await reloadUntil(pat, 'Voting now')
-  await pat.type('Name, number or address', MEMBERS[0]!)
+  await pat.type('Name of the voter', MEMBERS[0]!)
   await pat.click('Find')
   await pat.click('Continue')
   await pat.sign('Sign this change')

@@ -186,7 +186,7 @@ function drawWays(
   const hasVoters = snapshot.files.voters !== undefined || record?.roll !== undefined
   const canChange = record !== undefined && (isChangeable(record, now) || madeChanges(record).length > 0)
   const search = block({ class: 'sides search' }, [
-    block({}, drawSearchField({ name: 'search', label: texts.table.search }, {})),
+    block({}, drawSearchField({ name: 'search', label: texts.voting.name }, {})),
     button(texts.voting.find, undefined, 'secondary'),
   ])
   const ways = actions(

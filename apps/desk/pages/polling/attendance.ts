@@ -105,6 +105,7 @@ async function showAttendance(
           content: paragraph(t.isDue),
         },
       ],
+      statesDeadline: true,
       body: await drawMadeList(request, election, until),
     }
 
@@ -158,7 +159,7 @@ async function drawMadeList(
     ),
     paragraph(t.copies),
     electionForm('attendance', uuid, [
-      paragraph(texts.signing.final),
+      paragraph(texts.signing.final, { class: 'effect' }),
       submitRow(places.attendance.destroy, 'destroy', isDue(until, now) ? undefined : 'secondary'),
     ]),
   ]

@@ -73,9 +73,5 @@ export function drawOutcome(
   text: string,
   todo?: PageContent,
 ): PageContent {
-  return [
-    paragraph(text),
-    todo,
-    buttonLine('election', uuid, request.texts.continue, todo ? 'secondary' : undefined),
-  ]
+  return [paragraph(text), todo, buttonLine('election', uuid, request.texts.continue, 'secondary')]
 }

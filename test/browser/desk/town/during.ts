@@ -59,8 +59,8 @@ export async function voteByClient(
 /** Gives the first voter a spare letter. */
 export async function replaceCode({ pat, sam }: TownScene): Promise<void> {
   await pat.click('All tasks')
-  await reloadUntil(pat, 'Name, number or address')
-  await pat.type('Name, number or address', VOTERS[0]!)
+  await reloadUntil(pat, 'Name of the voter')
+  await pat.type('Name of the voter', VOTERS[0]!)
   await pat.click('Find')
   await pat.click('Continue')
   await pat.sign('Sign this change')

@@ -128,10 +128,12 @@ describe('several ballot papers at the desk', () => {
         words(await browser.open(`result?election=${election}`)),
         /Mayor.*Yes 0.*North&gt;.*Yes 1.*South.*Yes 0/,
       )
-      for (const what of ['codes', 'register', 'lists']) await browser.send('destroy', { election, what })
+      const recounted = await browser.send('destroy', { election, what: 'codes' })
+      assert.match(words(recounted), /The result of these ballots is right/)
+      for (const what of ['register', 'lists']) await browser.send('destroy', { election, what })
       assert.deepEqual(
         (await readdir(folder, { recursive: true })).filter((name) => /\.(?!json)/.test(name)),
-        [],
+        ['series-report.html'],
       )
       assert.match(words(await browser.send('series-report', { election })), /The report was written/)
       const archive = unzipSync((await browser.open(`kept?election=${election}&file=all`)).bytes)

@@ -6,9 +6,9 @@ import { NO_HEAD } from '../../../apps/desk/store/draft.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { DRAFT } from '../../support/desk/desk-drafts.ts'
 
-const visitTo = (genesis: object): DeskPageRequest =>
-  ({ texts: TEXTS, network: { trust: { genesis } } }) as DeskPageRequest
-const PRACTICE = visitTo({ practice: true })
+const visitTo = (isPractice: boolean): DeskPageRequest =>
+  ({ texts: TEXTS, network: { isPractice } }) as DeskPageRequest
+const PRACTICE = visitTo(true)
 
 describe('the mark of the practice', () => {
   it('is added once to the names of an election and its ballot papers', () => {
@@ -23,6 +23,6 @@ describe('the mark of the practice', () => {
   })
 
   it('is not added in a real network', () => {
-    assert.equal(markedName(visitTo({}), DRAFT.name), DRAFT.name)
+    assert.equal(markedName(visitTo(false), DRAFT.name), DRAFT.name)
   })
 })

@@ -288,7 +288,7 @@ async function destroy(
   for (const folder of await findFoldersToClear(request, election))
     await destroyFileGroup(folder, id, request.now)
   // The next step is the recount, which signs and deletes nothing, so it needs no click of its own.
-  if (id === 'codes' && isToDo(election.snapshot, 'provisional')) {
+  if (id === 'codes' && !election.reading.problem && isToDo(election.snapshot, 'provisional')) {
     await beginRecount(request, election, 'result')
     return goToPage('result', election.uuid)
   }

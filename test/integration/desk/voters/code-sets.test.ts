@@ -170,7 +170,7 @@ describe('the codes of the accepted roll: a registrar that has a copy with weigh
         sendAs(chain, CHEAT, twin!)
         signRollAs(chain, uuid, twin!.rollHash, CHEAT, 'registrar 1')
         await browser.send('codes', { election: uuid, passphrase: PASSPHRASE })
-        assert.match((await browser.open(`election?election=${uuid}`)).text, /href="[^"]*letters\?/)
+        assert.match((await browser.open(`election?election=${uuid}`)).text, /Next: Print the letters/)
         const directory = plainCodes(folder, uuid)
         const roll = join(directory, 'roll.json')
         assert.deepEqual(rollEntries(await readRoll(roll)), entries)

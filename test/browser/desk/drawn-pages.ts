@@ -163,7 +163,9 @@ function drawOneElection(album: Album): Promise<void> {
       for (const search of ['a', 'Ben']) await album.post(voting, 'all-voters', { election, search })
       await album.open(voting, `register?election=${election}&view=plain`)
       const found = await album.post(voting, 'paper', { election, does: 'find', name: 'a' })
-      await album.post(voting, 'paper', { election, voter: /name="voter" value="(\w+)"/.exec(found)![1]! })
+      const voter = /name="voter" value="(\w+)"/.exec(found)![1]!
+      await album.post(voting, 'mail-voter', { election, voter, mailing: 'notice' })
+      await album.post(voting, 'paper', { election, voter })
       await album.openAll(voting, election)
       await album.post(voting, 'mail-server', { election })
 

@@ -11,6 +11,7 @@ import {
   takesBallots,
 } from '../../../../core/ledger/index.ts'
 import { type Html, userText } from '../../../office/format/html.ts'
+import { loadElection } from '../../model/load-election.ts'
 import { liveAmong } from '../../model/members.ts'
 import { NEIGHBOURS_MAX } from '../../model/practice/limits.ts'
 import { hasClerkVoted, loadCodeHolders, neighboursVote } from '../../model/practice/neighbours.ts'
@@ -34,6 +35,7 @@ import { button, electionForm, postForm } from '../frame/fields.ts'
 import { buttonLine, linkToPage, submitRow } from '../frame/patterns.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
+import { beginRecount } from '../results/result.ts'
 
 export const OVERVIEW = 'overview'
 
@@ -47,7 +49,13 @@ export const overviewPage: DeskPage = {
     if (does === 'sample') await beginSample(request)
     if (does === 'neighbours')
       await work.begin(OVERVIEW, () => neighboursVote(request, new ElectionFolder(folder, uuid)))
-    if (does === 'close') await work.begin(OVERVIEW, (reporter) => closeAndCount(request, uuid, reporter))
+    if (does === 'close')
+      await work.begin(OVERVIEW, async (reporter) => {
+        await closeAndCount(request, uuid, reporter)
+        // The page of the result leads on to the declaration only after a recount.
+        const election = await loadElection(request, uuid)
+        if (election) await beginRecount(request, election, 'result')
+      })
     return { goTo: OVERVIEW }
   },
 }

@@ -51,7 +51,7 @@ export async function readVoters(
     chunksMax: 1,
     bytesMax: RESPONSE_BYTES_MAX,
     check: ([chunk], peer) => checkProof(reader, chunk, peer, check),
-    ofOlderNode: async (peer, signal) => {
+    ofOlderNode: async (peer, signal, onProgress) => {
       const ask = (question: BallotQuestion) =>
         queryPeer(reader, peer, 'ballot', encodeBallotRequest(question), ballotCheck(question), signal)
       const value: ProvedBallot[] = []
@@ -61,6 +61,7 @@ export async function readVoters(
           if (!response.ok) return response
           value.push(response.value)
         }
+        onProgress()
       }
       const { head } = value.reduce((a, b) => (b.head.header.height < a.head.header.height ? b : a))
       return ok({ head, value })

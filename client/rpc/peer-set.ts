@@ -301,7 +301,7 @@ function createFetcher(transport: Transport, now: () => number) {
   ): Promise<Result<T, CodedError>> => {
     const { ofOlderNode, received, signal } = query
     const older = query.protocol === 'voters' ? `${peer} voters` : peer
-    if (ofOlderNode !== undefined && olderPeers.has(older)) return ofOlderNode(peer, signal)
+    if (ofOlderNode !== undefined && olderPeers.has(older)) return ofOlderNode(peer, signal, onArrival)
 
     let chunks: readonly Uint8Array[]
     try {
@@ -312,7 +312,7 @@ function createFetcher(transport: Transport, now: () => number) {
       // A browser hides the status 404 of another site, so an older node can also look unreachable. A proxy
       // may refuse what it does not know, and a node refuses `voter` if the election is large.
       else if (error.why === 'busy' || !['unreachable', 'refused'].includes(error.code)) throw error
-      return ofOlderNode(peer, signal)
+      return ofOlderNode(peer, signal, onArrival)
     }
 
     onArrival()

@@ -11,6 +11,7 @@ import {
   buildBlock,
   electionCeremony,
   electionRecord,
+  MAX_PROVED_VOTERS,
   type Transaction,
   transactionId,
 } from '../../../core/ledger/index.ts'
@@ -19,10 +20,14 @@ import { SILENT, sleep } from '../../../node/index.ts'
 import { createManualClock, type ManualClock } from '../../support/basics/manual-clock.ts'
 import { aHub, aPeer, startPeer, viewOf } from '../../support/client/certified-peers.ts'
 import {
+  aBallot,
   aChain,
   aDraft,
   aGenesis,
   anOpenElection,
+  aRoll,
+  beleniosOf,
+  cast,
   extend,
   GENESIS_TIME,
   inputsOf,
@@ -300,4 +305,31 @@ describe('the freshest head: a quick peer with an old head', () => {
     }
     assert.ok(isFinal)
   })
+
+  for (const count of [1, MAX_PROVED_VOTERS])
+    it(`does not hide a ballot from a look-up of ${count} because the honest peer is an older node`, async () => {
+      const chain = aChain()
+      const uuid = anOpenElection(chain)
+      const old = viewOf(chain)
+      const { hub, transport } = await aHub()
+      const liar = await aPeer(hub, 'liar', () => old)
+      const honest = await aPeer(hub, 'honest', () => viewOf(chain), { isOlder: true })
+      const clock = createManualClock(0)
+      const request = transport.request.bind(transport)
+      transport.request = async function* (peer, protocol, bytes, signal) {
+        if (peer === 'honest') await sleep(clock, 200)
+        yield* request(peer, protocol, bytes, signal)
+      }
+      const reader = createReader(
+        { trust: chain, peers: [liar.address, honest.address] },
+        { transport, now: clock.monotonic, setTimer: clock.setTimer, timeOfDay: () => chain.state.head.time },
+      )
+      // A client waits for every late peer until two peers have confirmed its clock.
+      await timed(clock, readElection(reader, uuid))
+      extend(chain, [cast(aBallot(beleniosOf(chain, uuid), 0, [[1, 0]]))])
+
+      const credentials = aRoll(count).map(({ credential }) => credential)
+      const { value } = await timed(clock, wrapReader(reader).voters(uuid, credentials))
+      assert.ok(value[0]?.isOnRoll && value[0].tracker !== undefined)
+    })
 })

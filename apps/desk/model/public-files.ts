@@ -59,10 +59,13 @@ export async function listPublicFiles(
   return files.filter((file) => file !== undefined)
 }
 
-/** Returns the joint report of several ballot papers; nothing before their recount. */
-export async function seriesReportFile({ path }: ElectionFolder): Promise<readonly PublicFile[]> {
-  const report = await findOnDisk('report', 'report.html', fileIn(path, 'series-report.html'))
-  return report ? [report] : []
+/** Returns the joint declaration and report of several ballot papers; nothing before their recount. */
+export async function listSeriesFiles({ path }: ElectionFolder): Promise<readonly PublicFile[]> {
+  const files = await Promise.all([
+    findOnDisk('declaration', 'declaration.html', fileIn(path, 'declaration.html')),
+    findOnDisk('report', 'report.html', fileIn(path, 'series-report.html')),
+  ])
+  return files.filter((file) => file !== undefined)
 }
 
 /**

@@ -104,6 +104,10 @@ export async function recountSeries(
     await keepSuperseded(folder, 'series-report.html')
 
   await replaceFile(fileIn(folder.path, 'series-report.html'), page)
+  if (counted.some((record) => statusOf(record) === 'declared')) {
+    const declaration = await fetchDeclarationPage(folder.uuid, connection, language)
+    await replaceFile(fileIn(folder.path, 'declaration.html'), declaration)
+  }
   await afterwardsFile(folder).set({ callsInJointReport: calls, statesInJointReport })
   if (problem !== undefined) throw auditFailure(problem)
 }

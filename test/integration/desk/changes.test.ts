@@ -187,14 +187,23 @@ describe('changes of plans at the desk', () => {
     }))
 
   it('offer a later and an earlier end apart, each with its own times', () =>
-    withPublished({ ...LATER, 'has-earliest': 'yes', leastBallots: '3' }, async ({ browser }, election) => {
-      const { text } = await browser.open(`changes?election=${election}`)
-      assert.deepEqual(text.match(/(?<=act=)\w+/g), ['move', 'shorten', 'draft'])
-      for (const wrong of [{ act: 'shorten' }, { 'end-date': dayIn(29) }]) {
-        const refused = await browser.send('change', { election, ...MOVE, reason: 'A storm', ...wrong })
-        assert.match(refused.text, /end-date-mistake/)
-      }
-    }))
+    withPublished(
+      { ...LATER, 'has-earliest': 'yes', leastBallots: '3' },
+      async ({ browser, chain }, election) => {
+        const withoutBallots = (await browser.open(`changes?election=${election}`)).text
+        assert.deepEqual(withoutBallots.match(/(?<=act=)\w+/g), ['move', 'draft'])
+        assert.match(withoutBallots, /End the voting now.*Ballots needed before you can close the vote: 3/s)
+
+        await ask(browser, { election, ...MOVE, 'end-time': '12:00' })
+        cosign(chain, election)
+        const { text } = await browser.open(`changes?election=${election}`)
+        assert.deepEqual(text.match(/(?<=act=)\w+/g), ['move', 'shorten', 'draft'])
+        for (const wrong of [{ act: 'shorten' }, { 'end-date': dayIn(29) }]) {
+          const refused = await browser.send('change', { election, ...MOVE, reason: 'A storm', ...wrong })
+          assert.match(refused.text, /end-date-mistake/)
+        }
+      },
+    ))
 
   it('reach all groups of a poll', () =>
     withPublished(

@@ -1,5 +1,7 @@
 /** Several ballot papers end as one vote: one table, release, recount, form for lots and declaration. */
+
 import { strict as assert } from 'node:assert'
+import { unzipSync } from 'fflate'
 import { verifyDeclaration } from '../../../apps/office/output/report/declaration.ts'
 import { aClosedTown, aCountedTown, declareTown } from '../../support/client/town-night.ts'
 import { atADesk, type DeskReply } from '../../support/desk/desk.ts'
@@ -90,5 +92,7 @@ describe('the end of several ballot papers', () => {
       assert.match(report, /4 of 4\. The vote at a glance.*Katherine Voss Elected A lot decided/)
       for (const shared of [/If plans change/g, /Declaration of the result\./g, /It is final/g])
         assert.equal(report.match(shared)?.length, 1, shared.source)
+      const archive = unzipSync((await browser.open(`kept?election=${election}&file=all`)).bytes)
+      assert.equal(Buffer.from(archive['declaration.html']!).toString(), file.text)
     }))
 })

@@ -26,6 +26,8 @@ import type { AnyRequested } from '../../../office/reading/chain/request-status.
 import type { ElectionSnapshot } from '../tasks/task.ts'
 import { beginsCorrection } from './reason.ts'
 
+const MINUTE_MS = 60_000
+
 /** The changes as clerks know them, in the order of the menu. `correct` begins like `draft` or `cancel`. */
 export const ACTS = {
   reopen: 'move',
@@ -92,7 +94,8 @@ export function selectSubjects(
     if (awaitsCount(record) !== (act === 'reopen' || act === 'count')) return false
     if (kind === 'close') return faultOfChange(record, { kind }, now) === undefined
     const { from, to } = closingRange(act, [record], now)
-    if (act === 'reopen' && faultOfChange(record, { kind, from: closingOf(record), to }, now)) return false
+    const latest = { kind, from: closingOf(record), to: act === 'shorten' ? to - 1 : to }
+    if (act !== 'move' && faultOfChange(record, latest, now)) return false
     return (
       provisionsOf(record).closing !== undefined && from < to && !live.some(({ ending }) => ending?.totals)
     )
@@ -124,7 +127,9 @@ export function closingRange(
   now: number,
 ): { from: number; to: number } {
   const ranges = records.flatMap((record) => provisionsOf(record).closing ?? [])
-  const from = Math.max(now, ...ranges.map(({ earliest }) => earliest))
+  // A clerk types whole minutes.
+  const nextMinute = (Math.floor(now / MINUTE_MS) + 1) * MINUTE_MS
+  const from = Math.max(nextMinute, ...ranges.map(({ earliest }) => earliest))
   const to = Math.min(...ranges.map(({ latest }) => latest))
   const closings = records.map(closingOf)
   if (act === 'shorten') return { from, to: Math.min(to, Math.max(...closings)) }

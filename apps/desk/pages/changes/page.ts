@@ -7,9 +7,12 @@ import {
   awaitsCount,
   type ElectionRecord,
   hasEndedWithoutResult,
+  isBeforeClosing,
+  isRoster,
   lacksRequiredPaperTotals,
   latestCountStartOf,
   madeChanges,
+  provisionsOf,
 } from '../../../../core/ledger/index.ts'
 import { type Html, userText } from '../../../office/format/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
@@ -85,6 +88,15 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
     offers.push(taskLink(texts, 'release', uuid))
   const correction = correctionsHtml(request, election, (await loadVote(request, uuid))?.corrections)
   if (correction) offers.push(correction)
+
+  const { earliest = Infinity, leastVoters = 0 } = provisionsOf(record).closing ?? {}
+  if (
+    !isRoster(record) &&
+    isBeforeClosing(record) &&
+    earliest < record.draft.closesAt &&
+    record.voted < leastVoters
+  )
+    offers.push(withDetailBelow(t.acts.close, texts.meeting.tooFew({ count: leastVoters })))
 
   const offices = await request.network!.knownOffices()
   const history = records

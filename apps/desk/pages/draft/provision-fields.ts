@@ -70,13 +70,12 @@ export function drawProvisions(texts: Texts, view: ProvisionsView): PageContent 
 
   const rare = [
     drawReopening(texts, draft),
-    option('earliest', draft.earliestClosing, time('earliest')),
     SWITCH_NAMES.map((name) => option(name, draft[name], name === 'oneBallot' && remark(t.oneBallotHint))),
     drawMinimum(texts, view),
     printer,
     view.hasEndings === true && option('maker', draft.maker, remark(t.makerHint)),
   ]
-  const hasRare = (['reopenWithin', 'earliestClosing', ...SWITCH_NAMES] as const).some((name) => draft[name])
+  const hasRare = (['reopenWithin', ...SWITCH_NAMES] as const).some((name) => draft[name])
   const hasDigits = isYes(draft.returnCodes)
   const story = [paragraph(digits.story), paragraph(digits.limits), list(digits.remains)]
 
@@ -86,6 +85,7 @@ export function drawProvisions(texts: Texts, view: ProvisionsView): PageContent 
     paragraph(t.story),
     option('spares', draft.spares, field(spares, errors)),
     option('latest', draft.latestClosing, time('latest')),
+    option('earliest', draft.earliestClosing, time('earliest')),
     foldedFields(texts.draft.more, rare, hasRare),
     foldedFields(digits.title, [story, tick('returnCodes', digits.tick, hasDigits)], hasDigits),
   ]

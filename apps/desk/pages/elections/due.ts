@@ -66,7 +66,7 @@ async function drawTask(
   const { id, state, election, correction } = task
   const kind = task === tasks[0] ? undefined : 'secondary'
   const name = taskName(texts, vote, task)
-  const address = addressOf(election, task)
+  const address = id === 'spare-letter' ? linkTo('letters', election.uuid) : addressOf(election, task)
   const subject = await subjectOf(request, election, task)
   const stage = correction && paragraph(texts.correction.stages[correctionStage(correction, request.now)])
   const deadline =

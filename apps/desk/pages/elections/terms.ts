@@ -105,7 +105,7 @@ export function termsHtml(
   const closesAt = closingOf(election)
   const { closing, spares, withdrawals, oneBallot, returnCodes } = provisionsOf(election)
   const { paper, release, reconcile, leastBallots } = provisionsOf(election)
-  const { earliest = draft.closesAt, latest = draft.closesAt, reopenMs = 0 } = closing ?? {}
+  const { earliest = draft.closesAt, latest = draft.closesAt, reopenMs = 0, leastVoters = 0 } = closing ?? {}
   const options = [
     withdrawals && provisions.options.withdrawals,
     oneBallot && provisions.options.oneBallot,
@@ -118,7 +118,11 @@ export function termsHtml(
       [texts.draft.opens, userText(time(draft.opensAt))],
       [texts.draft.closes, html`${userText(time(closesAt))}<br>${duration(closesAt - draft.opensAt)}`],
       latest > draft.closesAt && [t.latest, userText(time(latest))],
-      earliest < draft.closesAt && !isRoster(election) && [t.earliest, userText(time(earliest))],
+      earliest < draft.closesAt &&
+        !isRoster(election) && [
+          t.earliest,
+          html`${userText(time(earliest))}<br>${texts.meeting.tooFew({ count: leastVoters })}`,
+        ],
       reopenMs > 0 && [t.reopen, duration(reopenMs)],
       spares !== undefined && [t.spares, spares],
       paper !== undefined && !isRoster(election) && [t.paper, texts.draft.yesNo[paper ? 0 : 1]],

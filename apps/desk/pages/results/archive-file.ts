@@ -7,8 +7,8 @@ import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { ownRecord, recordsOf } from '../../model/members.ts'
 import {
   listPublicFiles,
+  listSeriesFiles,
   type PublicFile,
-  seriesReportFile,
   zippedFiles,
   zipWith,
 } from '../../model/public-files.ts'
@@ -62,14 +62,14 @@ export async function drawDownloads(request: DeskPageRequest, election: DeskElec
   ]
 }
 
-/** Collects the public files. Several ballot papers have their joint report, and a numbered folder each. */
+/** Collects the public files. Several ballot papers have their joint files, and a numbered folder each. */
 async function collectFiles(
   request: DeskPageRequest,
   election: DeskElection,
 ): Promise<readonly PublicFile[]> {
   if (election.papers === undefined) return collectOwnFiles(request, election)
 
-  const files = [...(await seriesReportFile(election.folder))]
+  const files = [...(await listSeriesFiles(election.folder))]
   for (const [i, { draft }] of recordsOf(election).entries()) {
     const paper = await loadElection(request, draft.uuid)
     const paperFiles = paper ? await collectOwnFiles(request, paper) : []

@@ -13,7 +13,7 @@ import { closingOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
 import { otherQuestionsMessage } from '../../../office/reading/chain/other-questions.ts'
-import { votersTexts } from '../../languages.ts'
+import { publicText, votersTexts } from '../../languages.ts'
 import { presentSettings } from '../../model/desk.ts'
 import { electionZone } from '../../model/load-election.ts'
 import { zipWith } from '../../model/public-files.ts'
@@ -108,7 +108,7 @@ async function drawSum(request: DeskPageRequest, poll: GroupResult): Promise<Pag
       { id: 'table', name: 'result.xlsx', bytes: table.length, content: [table] },
       ...writeRecountFiles(figures),
     ]
-    return savedFile('result.zip', zipWith(parts.join('\n\n'), files), 'zip')
+    return savedFile('result.zip', zipWith(publicText(request, voterTexts, parts.join('\n\n')), files), 'zip')
   }
 
   return {
@@ -116,13 +116,7 @@ async function drawSum(request: DeskPageRequest, poll: GroupResult): Promise<Pag
     body: [
       panelOf(describeGaps(texts, poll)),
       await summaryHtml(texts, figures),
-      paragraph(
-        linkButton(
-          linkTo('poll-result', { poll: id, file: 'all' }),
-          texts.afterwards.putAway.saveAll,
-          'secondary',
-        ),
-      ),
+      paragraph(linkButton(linkTo('poll-result', { poll: id, file: 'all' }), t.saveTable, 'secondary')),
       announcementHtml(request, voterTexts, { parts, page: 'poll-result', query: { poll: id } }),
     ],
   }

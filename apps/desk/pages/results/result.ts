@@ -28,7 +28,7 @@ import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { ownRecord, recordsOf } from '../../model/members.ts'
 import { recountElection, recountSeries } from '../../model/recount.ts'
 import { areTotalsDue } from '../../model/tasks/after.ts'
-import { findTask, type TaskId, tasksOf } from '../../model/tasks/index.ts'
+import { findTask, isToDo, type TaskId, tasksOf } from '../../model/tasks/index.ts'
 import { afterwardsFile, isCurrent, loadFigures, stateOf } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { loneWarnings } from '../elections/custody.ts'
@@ -214,6 +214,8 @@ export async function drawRecount(
     election.papers &&
     (calls !== callsInJointReport ||
       records.some((record) => statesInJointReport?.[record.draft.uuid] !== stateOf(record)))
+  // Printing the declaration also recounts.
+  if (isOutdated && onward && isToDo(election.snapshot, 'declaration')) return onward
   if (lacksJointReport || isOutdated)
     return [
       paragraph(recounts.some(({ record }) => record) ? t.recountAgain : t.recountStory),

@@ -1,7 +1,7 @@
 /**
  * The desk's HTTP server. It listens only on 127.0.0.1, and admits only the browser that opened the URL
  * printed at start-up (`session.ts`). Its pages work without scripts. Their content security policy forbids
- * inline scripts and content from other origins.
+ * inline scripts and content from other origins. Each address is the `path` of a page in `pages/index.ts`.
  */
 
 import { homedir } from 'node:os'

@@ -8,7 +8,7 @@ import {
   checkRegisters,
   planStrikes,
   requireAllStruck,
-  signStrikes,
+  sendStrikePlan,
 } from '../../office/plans/voters/strike.ts'
 import { requireAgreement } from '../change/signing.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
@@ -67,7 +67,7 @@ export function runCarry(uuid: string, options: Options, context: CommandContext
     )
 
     await noteCarried(session, uuid, voters)
-    const struck = await signStrikes(approved, session)
+    const struck = await sendStrikePlan(approved, session)
     requireAllStruck(struck)
     context.end({ ...common, done: true, ...reportElection(struck[0]!, context) })
   })

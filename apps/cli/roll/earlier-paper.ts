@@ -9,7 +9,7 @@ import { noteCarried } from '../../office/plans/ending/carried-notes.ts'
 import { earlierPaperVoters } from '../../office/plans/ending/release.ts'
 import type { CheckedRoll, RollInput } from '../../office/plans/rolls/roll-signing.ts'
 import { fetchCarriedStrikes } from '../../office/plans/voters/carried-strikes.ts'
-import { planStrikes, requireAllStruck, signStrikes } from '../../office/plans/voters/strike.ts'
+import { planStrikes, requireAllStruck, sendStrikePlan } from '../../office/plans/voters/strike.ts'
 import { registerIn } from '../../office/register/codes/credentials-file.ts'
 import { type ActPlan, type ApprovedPlan, coveredBy } from '../../office/signing/plan.ts'
 import type { SigningSession } from '../../office/signing/session.ts'
@@ -64,7 +64,7 @@ export async function settleEarlierPaper(
 
     const plan = await planStrikes(session, [{ read }], carried.voters, context)
     // The registrar has approved these names with the roll.
-    const struck = await signStrikes(coveredBy(roll, plan), session)
+    const struck = await sendStrikePlan(coveredBy(roll, plan), session)
     requireAllStruck(struck)
     reportElection(struck[0]!, context)
   }

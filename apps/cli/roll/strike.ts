@@ -20,7 +20,7 @@ import {
   requireAllStruck,
   type StrikeOutcome,
   type StrikePlan,
-  signStrikes,
+  sendStrikePlan,
 } from '../../office/plans/voters/strike.ts'
 import { planUnstrike } from '../../office/plans/voters/unstrike.ts'
 import { statedScale } from '../../office/reading/voters/scale.ts'
@@ -93,7 +93,7 @@ export async function runStrike(
       return context.end({ ok: true, done: false, voters: voters.length })
     }
 
-    const struck = await signStrikes(approved, session)
+    const struck = await sendStrikePlan(approved, session)
     requireAllStruck(struck)
     const hasPapers = boxes.some(({ credentials }) => credentials !== undefined)
     const counts = hasPapers ? reportPapers(struck, context) : reportElection(struck[0]!, context)
@@ -135,7 +135,7 @@ async function retractStrikes(
     'A voter who is struck off already stays so.',
   ]
 
-  const struck = await signStrikes(
+  const struck = await sendStrikePlan(
     await requireAgreement(session, plan, lines, context, 'Take your signature back?'),
     session,
   )

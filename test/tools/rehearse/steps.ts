@@ -160,16 +160,16 @@ export function codesIn(letters: Page): Promise<readonly string[]> {
 /** Strikes off all voters who are ticked, who are so many. */
 export async function strikeTicked(clerk: BrowserClerk, paper: number): Promise<void> {
   await clerk.click(`Review ${paper} voter`)
-  await signStrikes(clerk, paper)
+  await sendStrikePlan(clerk, paper)
 }
 
 /** Opens the first registrar's file on the page "Voters on paper", and strikes off its voters. */
 export async function strikeFromFile(clerk: BrowserClerk, file: string, paper: number): Promise<void> {
   await openHandover(clerk, file, /^Import$/)
-  await signStrikes(clerk, paper)
+  await sendStrikePlan(clerk, paper)
 }
 
-async function signStrikes(clerk: BrowserClerk, paper: number): Promise<void> {
+async function sendStrikePlan(clerk: BrowserClerk, paper: number): Promise<void> {
   await clerk.sign(`Strike off ${paper} voter`)
   await clerk.sees(`You have signed for ${paper} voter`)
 }

@@ -13,7 +13,7 @@ import { planTotals, signTotals } from '../../../apps/office/plans/paper/paper-c
 import { planRolls, signRolls } from '../../../apps/office/plans/rolls/roll-signing.ts'
 import { fetchCarriedStrikes } from '../../../apps/office/plans/voters/carried-strikes.ts'
 import { planVoterChange } from '../../../apps/office/plans/voters/code-change.ts'
-import { planStrikes, requireAllStruck, signStrikes } from '../../../apps/office/plans/voters/strike.ts'
+import { planStrikes, requireAllStruck, sendStrikePlan } from '../../../apps/office/plans/voters/strike.ts'
 import { planUnstrike } from '../../../apps/office/plans/voters/unstrike.ts'
 import { readVoterList } from '../../../apps/office/reading/voters/voter-list.ts'
 import { singleRegister } from '../../../apps/office/register/codes/changes/added.ts'
@@ -187,7 +187,7 @@ export class TownClerks {
     const sign = async (session: SigningSession): Promise<void> => {
       const boxes = [{ read: await session.client.election(ward.uuid) }]
       const plan = await planStrikes(session, boxes, linesOf(ward, people))
-      requireAllStruck(await signStrikes(await this.#approve(plan, session), session))
+      requireAllStruck(await sendStrikePlan(await this.#approve(plan, session), session))
     }
     const listLosingWards = (): readonly TownWard[] => (this.#hasBallots(ward, people) ? [ward] : [])
     const isSigned = await this.#each(`strike off ${namesOf(ward, people)}`, sign, { listLosingWards })
@@ -324,7 +324,7 @@ export class TownClerks {
       const { voters } = await fetchCarriedStrikes(session.client, read.record, files)
       if (voters.length === 0) return
       const plan = await planStrikes(session, [{ read }], voters)
-      await signStrikes(await this.#approve(plan, session), session)
+      await sendStrikePlan(await this.#approve(plan, session), session)
     })
     if (isSigned) for (const person of original.struck) copy.struck.add(person)
   }

@@ -25,7 +25,7 @@ import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../load-election.ts'
 import { recordsOf } from '../members.ts'
 import { isToDo } from '../tasks/index.ts'
-import { planTicks, type TicksPlan } from './strike.ts'
+import { planStrikesOfTicks, type TicksPlan } from './strike.ts'
 
 /** Whether the count waits for totals that this registrar can sign now. Without a deadline, strikes can wait, too. */
 export function canJoinActs({ snapshot }: DeskElection): boolean {
@@ -43,7 +43,7 @@ export async function planJoinedStrikes(
   desk: Desk,
   election: DeskElection,
 ): Promise<TicksPlan | 'apart' | undefined> {
-  const ticks = await planTicks(desk, election)
+  const ticks = await planStrikesOfTicks(desk, election)
   if (ticks === undefined) return undefined
 
   const plan = await withConsequences(await desk.network!.client(), ticks)

@@ -11,7 +11,7 @@ import { loadBoxes } from './boxes.ts'
 import { copiesAmong, namedIn, refusedIn } from './copies.ts'
 import { isAmongIn } from './late.ts'
 import { loadPaperPeople } from './people.ts'
-import { struckOff, tickedIn } from './ticks.ts'
+import { tickedIn, withStrikesSent } from './ticks.ts'
 import { withUnstrikesSeen } from './unstrike.ts'
 
 /** Ticks off the voters whose strikes are made. Does nothing while a ballot paper's register is missing. */
@@ -32,7 +32,7 @@ export async function recoverTicks(desk: Desk, voteId: string): Promise<void> {
       .map(({ copies, ...voter }) =>
         election.papers ? { ...voter, copies: { ...refused, ...copies } } : voter,
       )
-    return withUnstrikesSeen(struckOff(file, lost), records)
+    return withUnstrikesSeen(withStrikesSent(file, lost), records)
   })
 }
 

@@ -1,13 +1,8 @@
 /** Strikes off the voters who are ticked off at this desk. An interrupted run can be repeated. */
 
-import { readOriginals, reconciliationOf } from '../../../../client/index.ts'
+import { reconciliationOf } from '../../../../client/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
-import {
-  canStrikeVotersOff,
-  type ElectionRecord,
-  isCorrectedElectionCopy,
-  provisionsOf,
-} from '../../../../core/ledger/index.ts'
+import { canStrikeVotersOff, type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../../office/error.ts'
 import {
   isDraftOfCopy,
@@ -16,26 +11,24 @@ import {
   requireAllStruck,
   type StrikeOutcome,
   type StrikePlan,
-  signStrikes,
+  sendStrikePlan,
 } from '../../../office/plans/voters/strike.ts'
 import { takesPaperCodes } from '../../../office/register/turnout/paper-codes.ts'
 import type { PaperVoter } from '../../../office/register/turnout/paper-voters.ts'
-import { type ApprovedPlan, type ApprovedSession, coveredBy } from '../../../office/signing/plan.ts'
+import type { ApprovedPlan } from '../../../office/signing/plan.ts'
 import type { SigningSession } from '../../../office/signing/session.ts'
-import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
+import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
-import { type DeskElection, loadElection } from '../load-election.ts'
-import { type GroupSelection, originalsIn, recordsIn, recordsOf } from '../members.ts'
-import { fetchVotersHome } from '../spares.ts'
+import type { DeskElection } from '../load-election.ts'
+import { type GroupSelection, recordsIn, recordsOf } from '../members.ts'
 import { loadBoxes } from './boxes.ts'
-import { findUncarriedTicks } from './carried.ts'
 import { uncheckedAmong } from './checked.ts'
-import { copiesAmong, findUncopiedVoters, namedIn, undecidedIn, withClerkDecision } from './copies.ts'
-import { fetchUnfinished, fetchUnstruck } from './late.ts'
+import { undecidedIn } from './copies.ts'
+import { fetchUnfinished } from './late.ts'
 import { loadPaperPeople } from './people.ts'
 import { unlapsedIn } from './status.ts'
-import { struckOff, ticked, tickOf, unsigned, waitingIn } from './ticks.ts'
-import { findTakenBack, withUnstrikesSeen } from './unstrike.ts'
+import { unsigned, waitingIn, withStrikesSent } from './ticks.ts'
+import { withUnstrikesSeen } from './unstrike.ts'
 
 export interface TicksPlan extends StrikePlan {
   readonly ticks: readonly KnownVoter[]
@@ -72,7 +65,7 @@ export function isStrikeable(snapshot: DeskElection['snapshot']): boolean {
  * Plans the strikes. Returns undefined if no voter can be struck off now. With `isAgain`, the plan also has
  * the strikes that this registrar has signed and that still lack other signatures.
  */
-export async function planTicks(
+export async function planStrikesOfTicks(
   desk: Desk,
   election: DeskElection,
   isAgain = false,
@@ -125,7 +118,7 @@ export async function signTickRetraction(
   plan: ApprovedPlan<StrikePlan>,
   session: SigningSession,
 ): Promise<void> {
-  const outcomes = await signStrikes(plan, session)
+  const outcomes = await sendStrikePlan(plan, session)
   const isMade = ({ record, lists }: StrikeOutcome, i: number): boolean =>
     lists === 0 && struckIn(record) > struckIn(plan.records[i]!)
   if (outcomes.some(isMade)) throw new OfficeError('change-made', 'it is too late: the voter is struck off')
@@ -137,12 +130,12 @@ function struckIn(record: ElectionRecord): number {
 }
 
 /** Signs the strikes. A voter who is on no roll stays ticked off. */
-export async function signTicks(
+export async function signStrikesOfTicks(
   election: DeskElection,
   plan: ApprovedPlan<TicksPlan>,
   session: SigningSession,
 ): Promise<void> {
-  const struck = await signStrikes(plan, session)
+  const struck = await sendStrikePlan(plan, session)
   const leftOut = new Set(
     struck.flatMap((outcome) => outcome.leftOut).map(({ voter }) => toHex(voter.credential)),
   )
@@ -155,7 +148,7 @@ export async function signTicks(
     .map((tick) => ({ ...tick, ...lapse }))
 
   await paperFileOf(election.folder).change((before) =>
-    withUnstrikesSeen(struckOff(before, done), plan.records),
+    withUnstrikesSeen(withStrikesSent(before, done), plan.records),
   )
   requireAllStruck(struck)
 }
@@ -169,105 +162,7 @@ export async function untickUnchecked(election: DeskElection): Promise<void> {
   })
 }
 
-function labelOf({ name, about }: KnownVoter): string {
+/** Returns a voter's name, with what tells namesakes apart. */
+export function labelOf({ name, about }: KnownVoter): string {
   return about === '' ? name : `${name} (${about})`
-}
-
-/** Decides on the paper voters from before a correction. If their ballots still count, ticks them off again. */
-export async function carryOver(
-  desk: Desk,
-  election: DeskElection,
-  stillCount: boolean,
-  copy: string,
-): Promise<void> {
-  const copies = recordsOf(election).filter((record) =>
-    copiesAmong([record]).some((id) => !copy || id === copy),
-  )
-  const lineages = copies.map((record) => [record, ...originalsIn(election, record)] as const)
-  // An original can still have ticks whose strikes were taken back.
-  for (const { draft } of lineages.flat().filter(({ unstrikes }) => unstrikes))
-    await findTakenBack(desk, (await loadElection(desk, draft.uuid))!, true)
-  const { ticks: earlier, ...uncopied } = await findUncopiedVoters(desk, election.uuid, copies)
-
-  // A corrected election has other credentials. A label that fits several people identifies none.
-  const people = new Map<string, KnownVoter | undefined>()
-  for (const voter of (await loadPaperPeople(election)) ?? [])
-    people.set(labelOf(voter), people.has(labelOf(voter)) ? undefined : voter)
-  const matched = earlier.flatMap((voter) => people.get(labelOf(voter)) ?? [])
-  const unclear = earlier.map(labelOf).filter((label) => people.get(label) === undefined)
-  const agreed: KnownVoter[] = []
-  for (const record of stillCount ? copies.filter(({ draft }) => draft.uuid in uncopied.named) : [])
-    agreed.push(...((await findUncarriedTicks(desk, election, record)) ?? []))
-
-  await paperFileOf(election.folder).change((before) => {
-    const decided = { ...before, copies: [...(before.copies ?? []), ...Object.keys(uncopied.named)] }
-    const file = withCarried(decided, uncopied.named, stillCount)
-    if (election.papers) return ticked(withClerkDecision(file, lineages, stillCount), agreed)
-    if (!stillCount) return file
-    const names = new Set([...file.unclear, ...uncopied.unclear, ...unclear])
-    return { ...ticked(file, [...matched, ...agreed]), unclear: [...names] }
-  })
-}
-
-/** Notes whether earlier paper ballots count in some copies. `named` has the number of their voters. */
-function withCarried(
-  file: PaperFile,
-  named: Readonly<Record<string, number>>,
-  stillCount: boolean,
-): PaperFile {
-  const others = Object.entries(file.carried ?? {}).filter(([uuid]) => !(uuid in named))
-  return { ...file, carried: { ...Object.fromEntries(others), ...(stillCount && named) } }
-}
-
-/**
- * Records the answer that came with the signature under a copy's roll, and signs the strikes that the
- * registrars had agreed on in the original. If the copy takes no strikes yet, they become a task later.
- */
-export async function settleEarlierPaper(
-  desk: Desk,
-  uuid: string,
-  stillCount: boolean,
-  session: ApprovedSession,
-): Promise<void> {
-  desk.network!.forgetAll()
-  const { record: copy } = await session.client.election(uuid)
-  const home = (await loadElection(desk, await fetchVotersHome(desk, copy)))!
-  // The copy has no place among the ballot papers before its roll is accepted.
-  const originals = (await readOriginals(session.client, copy)).map(({ record }) => record).reverse()
-
-  const paper = paperFileOf(home.folder)
-  await paper.change((before) => {
-    const others = (before.copies ?? []).filter((id) => id !== uuid)
-    const file = withCarried(
-      { ...before, copies: stillCount ? others : [...others, uuid] },
-      { [uuid]: namedIn(originals[0]!) },
-      stillCount,
-    )
-    return home.papers && !stillCount ? withClerkDecision(file, [[copy, ...originals]], false) : file
-  })
-
-  if (!stillCount || !canStrikeVotersOff(copy)) return
-  await carryOver(desk, home, true, uuid)
-  const agreed = new Set((await findUncarriedTicks(desk, home, copy))?.map(tickOf))
-  const carried = waitingIn(await paper.read()).filter((tick) => agreed.has(tickOf(tick)))
-  // A tick is for all ballot papers, but the clerk has approved no new strike outside the copy.
-  const unapproved = new Set(
-    await fetchUnstruck(
-      desk,
-      home,
-      carried,
-      (record) => canStrikeVotersOff(record) && !isCorrectedElectionCopy(record),
-    ),
-  )
-  const ticks = carried.filter((tick) => !unapproved.has(tick))
-  if (ticks.length === 0) return
-
-  const boxes = await loadBoxes(home)
-  const strikes = await planStrikes(
-    session,
-    boxes,
-    ticks.map((tick) => paperVoterOf(tick)),
-  )
-  const plan = { ...strikes, ticks, unchecked: new Set<KnownVoter>(), needsTrust: false }
-  await signTicks(home, coveredBy(session.approved, plan), session)
 }

@@ -123,7 +123,7 @@ export function withoutSource(file: PaperFile, source: string): PaperFile {
 }
 
 /** Moves these voters from `waiting` to `sent`. A line that is already there gets the new `lapsesAt`. */
-export function struckOff(file: PaperFile, voters: readonly KnownVoter[]): PaperFile {
+export function withStrikesSent(file: PaperFile, voters: readonly KnownVoter[]): PaperFile {
   const lapses = new Map(voters.map((voter) => [tickOf(voter), voter.lapsesAt]))
   const sent = joinLines([...file.sent, ...voters], tickOf).map((line) => ({
     ...line,

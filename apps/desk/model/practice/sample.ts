@@ -13,7 +13,7 @@ import { machineTimeZone } from '../../../office/format/local-time.ts'
 import { fetchOrganiserField } from '../../../office/output/letters/organiser.ts'
 import { electionJson } from '../../../office/output/text/election-text.ts'
 import { planRequests } from '../../../office/plans/changes/requests.ts'
-import { signRequests } from '../../../office/plans/changes/send.ts'
+import { sendRequests } from '../../../office/plans/changes/send.ts'
 import { planPublication } from '../../../office/plans/drafts/plan.ts'
 import { signPublication } from '../../../office/plans/drafts/publish.ts'
 import { approve, hashOfPlan } from '../../../office/signing/plan.ts'
@@ -124,7 +124,7 @@ export function closeAndCount(desk: DeskWithTexts, uuid: string, reporter: Repor
     const { record } = await client.election(uuid)
     if (takesBallots(record)) {
       const requests = planRequests([{ record, change: { kind: 'close' } }], desk.texts.practice.title, key)
-      await signRequests(session, requests)
+      await sendRequests(session, requests)
     }
     await client.waitFor(uuid, (latest) => hasResult(latest) || awaitsCount(latest), timeoutS * 1000)
   })

@@ -15,7 +15,12 @@ import { takesPaperRankings } from '../../../office/reading/ballots/paper-figure
 import { requestDeadline } from '../../../office/reading/chain/requests.ts'
 import { signaturesOf } from '../../../office/reading/chain/signatures.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { planTicks, signTicks, type TicksPlan, untickUnchecked } from '../../model/paper/strike.ts'
+import {
+  planStrikesOfTicks,
+  signStrikesOfTicks,
+  type TicksPlan,
+  untickUnchecked,
+} from '../../model/paper/strike.ts'
 import { paperFileOf } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -30,12 +35,12 @@ import { drawCheckedName } from './search.ts'
 
 export const strikePage: DeskPage = electionPage({
   path: 'strike',
-  show: showStrikes,
-  submit: showStrikes,
+  show: showOrSignStrikes,
+  submit: showOrSignStrikes,
   waitsFor: ['paper'],
 })
 
-async function showStrikes(
+async function showOrSignStrikes(
   request: DeskPageRequest,
   election: DeskElection,
   form?: SubmittedForm,
@@ -48,7 +53,7 @@ async function showStrikes(
 
   const trust = form?.text('trust') ?? ''
   if (trust === 'no') await untickUnchecked(election)
-  const plan = await planTicks(request, election, isAgain)
+  const plan = await planStrikesOfTicks(request, election, isAgain)
   if (plan === undefined) return { goTo: next }
 
   const { ticks, unchecked, records } = plan
@@ -86,7 +91,7 @@ async function showStrikes(
     button: t.strike({ count: ticks.length }),
     path: 'strike',
     fields: { ...fields, ...(trust === 'yes' && { trust }) },
-    sign: (approved, session) => signTicks(election, approved, session),
+    sign: (approved, session) => signStrikesOfTicks(election, approved, session),
     next,
   }
   return signingPage(request, view, form)

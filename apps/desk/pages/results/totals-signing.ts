@@ -33,7 +33,7 @@ import {
   expectTotals,
   planJoinedStrikes,
 } from '../../model/paper/joined-acts.ts'
-import { signTicks, type TicksPlan } from '../../model/paper/strike.ts'
+import { signStrikesOfTicks, type TicksPlan } from '../../model/paper/strike.ts'
 import { jointRecords } from '../../model/tasks/task.ts'
 import { checksHtml } from '../ending/overview.ts'
 import { planPlainRelease } from '../ending/release.ts'
@@ -150,7 +150,7 @@ async function signPaperActs(
   plan: ApprovedPlan<PaperPlan>,
   session: ApprovedSession,
 ): Promise<void> {
-  if (plan.strikes) await signTicks(election, coveredBy(plan, plan.strikes), session)
+  if (plan.strikes) await signStrikesOfTicks(election, coveredBy(plan, plan.strikes), session)
   await signJointTotals(coveredBy(plan, plan.totals), session)
   if (plan.release === undefined) return
 

@@ -55,7 +55,7 @@ import {
   requirePossible,
   requireWithdrawable,
 } from './requests.ts'
-import { signRequests } from './send.ts'
+import { sendRequests } from './send.ts'
 import { type ChangeIntent, wishesOf } from './subjects.ts'
 import { requireVoidable } from './voiding.ts'
 import { withdrawDrafts } from './withdraw-drafts.ts'
@@ -313,7 +313,7 @@ export async function signChange<A extends WholeAct>(
   session: SigningSession,
 ): Promise<readonly ChangeStatus<A>[]> {
   if (group?.kind === 'papers') requireSameHolders(group, await session.client.group(group.id))
-  if (act !== 'draft-withdrawal') return signRequests(session, requests, act === 'retraction')
+  if (act !== 'draft-withdrawal') return sendRequests(session, requests, act === 'retraction')
 
   const records = requests.map(({ record }) => record)
   await withdrawDrafts(session, records, requests[0]!.request.reason)

@@ -13,7 +13,7 @@ import type { ActPlan, ApprovedPlan } from '../../signing/plan.ts'
 import type { SigningSession } from '../../signing/session.ts'
 import { isRetractable } from './older-acts.ts'
 import { electionName, type RequestSigner, rejectionError } from './requests.ts'
-import { signedAtOnce } from './send.ts'
+import { signImmediateAct } from './send.ts'
 
 /** `content` has the hash of the signed roll in each election. */
 export interface RollRetractionPlan extends ActPlan<readonly Uint8Array[]> {
@@ -71,7 +71,7 @@ export async function signRollRetraction(
   for (const uuid of plan.elections) {
     const read = await client.election(uuid)
     const step = read.record.safeguards!.signatureSteps[registrarSeatOf(read.record, key.publicKey)]!
-    const retraction = signedAtOnce(session, read, { kind: 'roll', step }, true)
+    const retraction = signImmediateAct(session, read, { kind: 'roll', step }, true)
 
     const isGone = (record: ElectionRecord): boolean => signedRollOf(record, key) === undefined
     const { record } = await sendAndWait(session, uuid, [retraction], isGone, timeoutS)

@@ -68,7 +68,7 @@ function signRequest(
  * Signs an act that takes effect without waiting in the record: a strike, or the retraction from a roll.
  * `time` is that of a recent block.
  */
-export function signedAtOnce(
+export function signImmediateAct(
   author: Author,
   { record, time }: { readonly record: ElectionRecord; readonly time: number },
   act: Strike | Extract<Act, { kind: 'roll' }>,
@@ -84,7 +84,7 @@ export function signedAtOnce(
  * Signs requests, or takes the signatures back. Waits until that is final, or each request is made or has become
  * impossible. `signings` must have all parts of each request.
  */
-export async function signRequests<A extends AnyRequested['request']['change']>(
+export async function sendRequests<A extends AnyRequested['request']['change']>(
   session: SigningSession,
   signings: readonly RequestedChange<A>[],
   isRetraction = false,

@@ -29,7 +29,7 @@ import type { RollFile } from '../../register/codes/roll.ts'
 import type { ActPlan, ApprovedPlan } from '../../signing/plan.ts'
 import type { SigningSession } from '../../signing/session.ts'
 import { checkedReason, newRequest, registrarIndex } from '../changes/requests.ts'
-import { signRequests } from '../changes/send.ts'
+import { sendRequests } from '../changes/send.ts'
 import { withdrawDrafts } from '../changes/withdraw-drafts.ts'
 import { sendDrafts } from '../drafts/send-drafts.ts'
 import { despiteCopies, publishRoll, rollStatusOf, signRoll } from '../rolls/roll-transactions.ts'
@@ -248,7 +248,7 @@ async function requestOnMotion(
   const asked = known
     ? [outcomeOf({ record, request: known }, time)]
     : newRequest([{ record, change: { kind } }], checkedReason(reason), expiresAt)
-  return (await signRequests(session, asked))[0]!
+  return (await sendRequests(session, asked))[0]!
 }
 
 function requireSitting({ roster: { record } }: MeetingProceedings): void {

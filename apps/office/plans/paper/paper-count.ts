@@ -26,7 +26,7 @@ import type { SigningSession } from '../../signing/session.ts'
 import { isJoint, publishOlderTotals } from '../changes/older-acts.ts'
 import { reopeningProblems } from '../changes/reopening.ts'
 import { planRequests } from '../changes/requests.ts'
-import { signRequests, timeAfter } from '../changes/send.ts'
+import { sendRequests, timeAfter } from '../changes/send.ts'
 import { byElectorate } from '../drafts/plan.ts'
 import { findUnusualShares } from './unusual-shares.ts'
 
@@ -169,5 +169,5 @@ async function publishTotals(plan: TotalsPlan, session: SigningSession): Promise
 
   const next = findNextSignature(record, session.key.publicKey, plan.content.totals, timeAfter(time))
   if (next !== undefined && 'fault' in next) throw new OfficeError('totals-invalid', next.fault)
-  return next ? (await signRequests(session, [next.asked], next.isRetraction))[0]!.record : record
+  return next ? (await sendRequests(session, [next.asked], next.isRetraction))[0]!.record : record
 }

@@ -3,10 +3,10 @@
  * run the command again with a longer list or after an interruption.
  *
  * The file follows a strike in order. A *box* is one election or ballot paper, with its register.
- * 1. `checkRegisters` makes sure that the registers, in which the voters are found, are the signed ones.
+ * 1. A command calls `checkRegisters`, so that it finds the voters in the signed registers. A desk has its own.
  * 2. `planStrikes` chooses the boxes, and finds each voter's key in them.
  * 3. The front end shows the plan with its consequences (`../consequences/`), and the registrar approves it.
- * 4. `signStrikes` packs the keys into lists, signs each list with `signedAtOnce`, and sends it.
+ * 4. `sendStrikePlan` packs the keys into lists, signs each list with `signImmediateAct`, and sends it.
  *
  * If the roll comes from an exchange, registers contain only tickets, and nobody knows which credential
  * belongs to which voter. The trustees then open each struck-off ticket: they decrypt the credential that was
@@ -33,9 +33,9 @@ import {
   isCorrectedElectionCopy,
   isDraft,
   isRoster,
-  type Strike as List,
   provisionsOf,
   registrarSeatOf,
+  type Strike,
   statusOf,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
@@ -61,19 +61,19 @@ import { type CopyDecisions, joinErrors, type PaperVoter } from '../../register/
 import type { ActPlan, ApprovedPlan, PlannedAct } from '../../signing/plan.ts'
 import type { SigningKey, SigningSession } from '../../signing/session.ts'
 import { requireRetractable } from '../changes/retract.ts'
-import { signedAtOnce } from '../changes/send.ts'
+import { signImmediateAct } from '../changes/send.ts'
 
 /** Maximum number of lists to send before waiting until they are final. That many take up a few blocks. */
 const LISTS_AT_ONCE = 16
 
 /** A voter's public key in one election. */
-interface Strike {
+interface StruckKey {
   readonly voter: PaperVoter
   readonly key: Uint8Array
 }
 
 /** The strikes of one election. */
-type Strikes = Readonly<Record<'credentials' | 'tickets', readonly Strike[]>>
+type Strikes = Readonly<Record<'credentials' | 'tickets', readonly StruckKey[]>>
 
 /** `content` and `records` are in the order of `elections`. */
 export interface StrikePlan extends ActPlan<readonly Strikes[]> {
@@ -240,8 +240,8 @@ async function lookUpKeys(
   const isExchanged = canBeExchanged(heldExchanges(exchanges), election.record.roll?.voters ?? 0)
 
   const reportProgress = throttleProgress(reporter)
-  const credentials: Strike[] = []
-  const tickets: Strike[] = []
+  const credentials: StruckKey[] = []
+  const tickets: StruckKey[] = []
   for (const [i, voter] of voters.entries()) {
     const { name, others = [], isCode } = voter
     const first = credentialIn(box, voter.credential)
@@ -308,12 +308,12 @@ export interface StrikeOutcome {
   readonly leftOut: readonly LeftOut[]
 }
 
-interface LeftOut extends Strike {
+interface LeftOut extends StruckKey {
   readonly code: 'unknown-credential' | 'unknown-ticket'
 }
 
 /** Signs or retracts the strikes of each election, and waits until they are final. */
-export async function signStrikes(
+export async function sendStrikePlan(
   plan: ApprovedPlan<StrikePlan>,
   session: SigningSession,
 ): Promise<readonly StrikeOutcome[]> {
@@ -338,7 +338,7 @@ async function strikeOff(
 
   const countLists = ({ paper, tickets }: ElectionRecord): number =>
     (paper?.lists[seat] ?? 0) + (tickets?.lists[seat] ?? 0)
-  const listDistinctKeys = (strikes: readonly Strike[]): readonly Uint8Array[] => [
+  const listDistinctKeys = (strikes: readonly StruckKey[]): readonly Uint8Array[] => [
     ...new Map(strikes.map(({ key }) => [toHex(key), key])).values(),
   ]
   const removed = credentials.filter(({ key }) => currentCredential(before, key) === undefined)
@@ -361,9 +361,9 @@ async function strikeOff(
     return { taken: [], unknown: [] }
   }
 
-  const sign = (list: List): Transaction => {
+  const sign = (list: Strike): Transaction => {
     const step = read.record.requests?.strikeSteps[seat] ?? 0
-    return signedAtOnce(session, read, { ...list, step }, isRetraction)
+    return signImmediateAct(session, read, { ...list, step }, isRetraction)
   }
 
   for (const [i, list] of lists.entries()) {
@@ -393,8 +393,8 @@ const UNKNOWN_VOTER_CODES: readonly string[] = ['unknown-credential', 'unknown-t
 async function sendKnownVoters(
   session: SigningSession,
   uuid: string,
-  list: List,
-  sign: (list: List) => Transaction,
+  list: Strike,
+  sign: (list: Strike) => Transaction,
 ): Promise<{ readonly taken: readonly Transaction[]; readonly unknown: readonly Uint8Array[] }> {
   try {
     return { taken: await sendList(session, sign(list)), unknown: [] }

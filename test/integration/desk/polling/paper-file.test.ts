@@ -5,11 +5,11 @@ import { namedIn } from '../../../../apps/desk/model/paper/copies.ts'
 import { isAmong } from '../../../../apps/desk/model/paper/late.ts'
 import {
   sourcesIn,
-  struckOff,
   ticked,
   unticked,
   waitingIn,
   withoutSource,
+  withStrikesSent,
 } from '../../../../apps/desk/model/paper/ticks.ts'
 import type { KnownVoter, PaperFile } from '../../../../apps/desk/store/paper.ts'
 import { isoTime, unwrap, utf8 } from '../../../../core/base/index.ts'
@@ -51,7 +51,7 @@ describe("taking back another registrar's file", () => {
     assert.deepEqual(sourcesIn(both), ['false', 'honest'])
     assert.equal(waitingIn(both).length, 2)
     assert.deepEqual(waitingIn(withoutSource(both, 'false')), [aLine(1, 'honest')])
-    assert.deepEqual(struckOff(both, waitingIn(both)).waiting, [])
+    assert.deepEqual(withStrikesSent(both, waitingIn(both)).waiting, [])
     assert.deepEqual(unticked(both, ['1']).waiting, [aLine(2, 'false')])
   })
 

@@ -1,0 +1,118 @@
+/** Carries the paper voters of a corrected election over to its copy. */
+
+import { readOriginals } from '../../../../client/index.ts'
+import { canStrikeVotersOff, isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
+import { planStrikes } from '../../../office/plans/voters/strike.ts'
+import { type ApprovedSession, coveredBy } from '../../../office/signing/plan.ts'
+import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
+import type { Desk } from '../desk.ts'
+import { type DeskElection, loadElection } from '../load-election.ts'
+import { originalsIn, recordsOf } from '../members.ts'
+import { fetchVotersHome } from '../spares.ts'
+import { loadBoxes } from './boxes.ts'
+import { findUncarriedTicks } from './carried.ts'
+import { copiesAmong, findUncopiedVoters, namedIn, withClerkDecision } from './copies.ts'
+import { fetchUnstruck } from './late.ts'
+import { loadPaperPeople } from './people.ts'
+import { labelOf, paperVoterOf, signStrikesOfTicks } from './strike.ts'
+import { ticked, tickOf, waitingIn } from './ticks.ts'
+import { findTakenBack } from './unstrike.ts'
+
+/** Decides on the paper voters from before a correction. If their ballots still count, ticks them off again. */
+export async function carryOver(
+  desk: Desk,
+  election: DeskElection,
+  stillCount: boolean,
+  copy: string,
+): Promise<void> {
+  const copies = recordsOf(election).filter((record) =>
+    copiesAmong([record]).some((id) => !copy || id === copy),
+  )
+  const lineages = copies.map((record) => [record, ...originalsIn(election, record)] as const)
+  // An original can still have ticks whose strikes were taken back.
+  for (const { draft } of lineages.flat().filter(({ unstrikes }) => unstrikes))
+    await findTakenBack(desk, (await loadElection(desk, draft.uuid))!, true)
+  const { ticks: earlier, ...uncopied } = await findUncopiedVoters(desk, election.uuid, copies)
+
+  // A corrected election has other credentials. A label that fits several people identifies none.
+  const people = new Map<string, KnownVoter | undefined>()
+  for (const voter of (await loadPaperPeople(election)) ?? [])
+    people.set(labelOf(voter), people.has(labelOf(voter)) ? undefined : voter)
+  const matched = earlier.flatMap((voter) => people.get(labelOf(voter)) ?? [])
+  const unclear = earlier.map(labelOf).filter((label) => people.get(label) === undefined)
+  const agreed: KnownVoter[] = []
+  for (const record of stillCount ? copies.filter(({ draft }) => draft.uuid in uncopied.named) : [])
+    agreed.push(...((await findUncarriedTicks(desk, election, record)) ?? []))
+
+  await paperFileOf(election.folder).change((before) => {
+    const decided = { ...before, copies: [...(before.copies ?? []), ...Object.keys(uncopied.named)] }
+    const file = withCarried(decided, uncopied.named, stillCount)
+    if (election.papers) return ticked(withClerkDecision(file, lineages, stillCount), agreed)
+    if (!stillCount) return file
+    const names = new Set([...file.unclear, ...uncopied.unclear, ...unclear])
+    return { ...ticked(file, [...matched, ...agreed]), unclear: [...names] }
+  })
+}
+
+/** Notes whether earlier paper ballots count in some copies. `named` has the number of their voters. */
+function withCarried(
+  file: PaperFile,
+  named: Readonly<Record<string, number>>,
+  stillCount: boolean,
+): PaperFile {
+  const others = Object.entries(file.carried ?? {}).filter(([uuid]) => !(uuid in named))
+  return { ...file, carried: { ...Object.fromEntries(others), ...(stillCount && named) } }
+}
+
+/**
+ * Records the answer that came with the signature under a copy's roll, and signs the strikes that the
+ * registrars had agreed on in the original. If the copy takes no strikes yet, they become a task later.
+ */
+export async function settleEarlierPaper(
+  desk: Desk,
+  uuid: string,
+  stillCount: boolean,
+  session: ApprovedSession,
+): Promise<void> {
+  desk.network!.forgetAll()
+  const { record: copy } = await session.client.election(uuid)
+  const home = (await loadElection(desk, await fetchVotersHome(desk, copy)))!
+  // The copy has no place among the ballot papers before its roll is accepted.
+  const originals = (await readOriginals(session.client, copy)).map(({ record }) => record).reverse()
+
+  const paper = paperFileOf(home.folder)
+  await paper.change((before) => {
+    const others = (before.copies ?? []).filter((id) => id !== uuid)
+    const file = withCarried(
+      { ...before, copies: stillCount ? others : [...others, uuid] },
+      { [uuid]: namedIn(originals[0]!) },
+      stillCount,
+    )
+    return home.papers && !stillCount ? withClerkDecision(file, [[copy, ...originals]], false) : file
+  })
+
+  if (!stillCount || !canStrikeVotersOff(copy)) return
+  await carryOver(desk, home, true, uuid)
+  const agreed = new Set((await findUncarriedTicks(desk, home, copy))?.map(tickOf))
+  const carried = waitingIn(await paper.read()).filter((tick) => agreed.has(tickOf(tick)))
+  // A tick is for all ballot papers, but the clerk has approved no new strike outside the copy.
+  const unapproved = new Set(
+    await fetchUnstruck(
+      desk,
+      home,
+      carried,
+      (record) => canStrikeVotersOff(record) && !isCorrectedElectionCopy(record),
+    ),
+  )
+  const ticks = carried.filter((tick) => !unapproved.has(tick))
+  if (ticks.length === 0) return
+
+  const boxes = await loadBoxes(home)
+  const strikes = await planStrikes(
+    session,
+    boxes,
+    ticks.map((tick) => paperVoterOf(tick)),
+  )
+  const plan = { ...strikes, ticks, unchecked: new Set<KnownVoter>(), needsTrust: false }
+  await signStrikesOfTicks(home, coveredBy(session.approved, plan), session)
+}

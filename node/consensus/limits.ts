@@ -28,10 +28,10 @@ export const CLOCK_LOOK_MS = 500
  */
 export const BUSY_SHARE = 0.08
 /**
- * How long each block may keep the machine busy beyond that share: most of the fixed cost of a block.
- * So a node with little other work proposes at once, and then uses up to twice its share.
+ * How long each block may keep the machine busy beyond that share: the fixed cost of a block.
+ * So a node with little other work proposes at once, and then uses up to three times its share.
  */
-export const BLOCK_ALLOWANCE_MS = 8
+export const BLOCK_ALLOWANCE_MS = 14
 /**
  * Milliseconds added to the longest interval between blocks, for each transaction in the last block.
  * Processing one transaction takes about this long when four nodes share two CPU cores.

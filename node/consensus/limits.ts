@@ -28,8 +28,8 @@ export const CLOCK_LOOK_MS = 500
  */
 export const BUSY_SHARE = 0.08
 /**
- * How long each block may keep the machine busy beyond that share: the fixed cost of a block.
- * So a node with little other work proposes at once, and then uses up to three times its share.
+ * How long each block may keep the machine busy beyond that share: about the fixed cost of a block.
+ * So a node with little other work proposes at once, and then uses up to a fifth of its machine.
  */
 export const BLOCK_ALLOWANCE_MS = 14
 /**

@@ -123,7 +123,7 @@ The licences of the bundled packages and of Node.js follow.
 function changelog(): string {
   return `psephos (${manifestIn('.').version}) stable; urgency=medium
 
-  * See /usr/share/doc/psephos/docs/guides/upgrading.md.
+  * See /usr/lib/psephos/CHANGELOG.md.
 
  -- ${MAINTAINER}  ${new Date(TIME_S * 1000).toUTCString().replace('GMT', '+0000')}
 `

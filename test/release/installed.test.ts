@@ -30,6 +30,7 @@ const OWN_LIST = 'name,number\nAda Okafor,17\nBen Larsen,23\nCleo Marin,31\n'
 /** The files and folders at the top of the installed package. */
 const CONTENT = [
   'ARCHITECTURE.md',
+  'CHANGELOG.md',
   'CONTRIBUTING.md',
   'LICENSE',
   'README.md',

@@ -206,5 +206,4 @@ error upgrade-needed. Install the release and start the node again; its home nee
 goes on as long as three of the four nodes do. With fewer, it waits for the third; it never splits. To move
 the height, propose the same version with --at, and have it approved.
 
-Elections keep the rules under which they were drafted. docs/guides/upgrading.md says what each version
-brings.`
+Elections keep the rules under which they were drafted. CHANGELOG.md says what each version brings.`

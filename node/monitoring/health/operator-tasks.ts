@@ -471,7 +471,7 @@ function listOutdatedProtocolTasks({ node, network, atHome }: Facts): Tasks {
 
   const why = hasRisks
     ? 'has known risks, which psephos status lists'
-    : `lacks the protections of version ${knownTo}, which docs/guides/upgrading.md lists`
+    : `lacks the protections of version ${knownTo}, which CHANGELOG.md lists`
   const advise = (advice: string, command = ['list']): Tasks => [
     {
       urgency: 'soon',

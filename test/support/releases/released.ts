@@ -1,7 +1,7 @@
 /**
  * Builds the releases with which this one must be compatible, from the repository's history and with the
  * dependencies in their own lock files. A build is kept in `.cache`, which git ignores, and reused.
- * `docs/guides/upgrading.md` lists the releases.
+ * `CHANGELOG.md` lists the releases.
  */
 import { strict as assert } from 'node:assert'
 import { execFileSync } from 'node:child_process'

@@ -21,7 +21,7 @@ const FOLDERS: readonly string[] = [
   'docs',
   'scripts',
 ]
-const AT_THE_TOP = ['README.md', 'ARCHITECTURE.md', 'CONTRIBUTING.md', 'SECURITY.md'] as const
+const AT_THE_TOP = ['README.md', 'ARCHITECTURE.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'SECURITY.md'] as const
 const DOCUMENTS: readonly MarkdownFile[] = [...AT_THE_TOP, ...FOLDERS.flatMap(filesBelow)]
   .filter((path) => path.endsWith('.md') && exists(path))
   .map((path) => ({ path, text: readFileSync(join(ROOT, path), 'utf8') }))

@@ -114,7 +114,8 @@ async function readPassphrase(file: string, sources: Sources): Promise<string> {
   return normalisePassphrase(text)
 }
 
-async function readSecretText(file: string, bytesMax: number, { stdin }: Sources): Promise<string> {
+/** Reads a text from a file, or from standard input (`-`). */
+export async function readSecretText(file: string, bytesMax: number, { stdin }: Sources): Promise<string> {
   const bytes = await (file === '-' ? readAtMost(stdin, bytesMax) : readInput(file, bytesMax))
   if (bytes === undefined)
     throw new OfficeError('file-too-large', 'standard input is too long for a secret of one line')

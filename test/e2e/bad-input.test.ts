@@ -9,6 +9,7 @@ import { choiceElectionOf, encodeTransaction } from '../../core/ledger/index.ts'
 import { decodeOutcomes, encodeTransactionBatch } from '../../network/index.ts'
 import { systemRandom } from '../../node/index.ts'
 import { openLevelDatabase } from '../../storage/index.ts'
+import { answersFile } from '../support/basics/answers-file.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { expectFailure, HERE, psephos, psephosJson } from '../support/processes/processes.ts'
 import { aroundSuite } from '../support/processes/suite.ts'
@@ -53,7 +54,16 @@ describe('bad input', () => {
     return path
   }
   const vote = (credential: string, answers: string): readonly string[] => {
-    return ['vote', election.uuid, '--credential', credential, '--answers', answers, '--home', home]
+    return [
+      'vote',
+      election.uuid,
+      '--credential',
+      credential,
+      '--answers',
+      answersFile(answers),
+      '--home',
+      home,
+    ]
   }
 
   it('a vote with an unknown credential, or with none', async () => {
@@ -81,13 +91,13 @@ describe('bad input', () => {
       '--credential',
       letter,
       '--answers',
-      '[[1,0]]',
+      answersFile('[[1,0]]'),
       '--home',
       home,
     ]
     await expectFailure(unknown, 'unknown-election', /NoSuchElection1/)
     const uuid = await draft(town, { ...DRAFT, opensAt: '+30m' })
-    const early = ['vote', uuid, '--credential', letter, '--answers', '[[1,0]]', '--home', home]
+    const early = ['vote', uuid, '--credential', letter, '--answers', answersFile('[[1,0]]'), '--home', home]
     await expectFailure(early, 'not-open', /opens at 20/)
   })
 

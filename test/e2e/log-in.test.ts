@@ -7,6 +7,7 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Entry } from '../../client/index.ts'
+import { answersFile } from '../support/basics/answers-file.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import type { LoggedVoter } from '../support/enrolment/forbidden-in-logs.ts'
@@ -129,7 +130,7 @@ async function checkRoll({ home, path }: LogInOffice, uuid: string, files: reado
 async function voteAll({ home }: LogInOffice, uuid: string, files: readonly string[]): Promise<void> {
   const runs = await Promise.all(
     files.map((file, i) => {
-      const answers = ['--answers', i < files.length / 2 ? '[[1,0]]' : '[[0,1]]']
+      const answers = ['--answers', answersFile(i < files.length / 2 ? '[[1,0]]' : '[[0,1]]')]
       return psephos(['vote', uuid, '--credential', file, ...answers, '--keep', `${file}.kept`, ...home])
     }),
   )

@@ -4,6 +4,7 @@
  */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
+import { answersFile } from '../support/basics/answers-file.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { decide } from '../support/processes/decide.ts'
 import { reservePorts } from '../support/processes/ports.ts'
@@ -33,7 +34,7 @@ describe('institutions that join and leave', () => {
       try {
         const { uuid, letters } = await anElectionOpenAtOnce(town, 3, skipTo)
         const vote = async (voter: number): Promise<void> => {
-          const answers = ['--credential', letters[voter] ?? '', '--answers', '[[1,0]]']
+          const answers = ['--credential', letters[voter] ?? '', '--answers', answersFile('[[1,0]]')]
           await psephosJson(['vote', uuid, ...answers, '--genesis', town.genesis])
         }
         await vote(0)

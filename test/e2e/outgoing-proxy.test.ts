@@ -10,6 +10,7 @@ import { createInterface } from 'node:readline'
 import { promisify } from 'node:util'
 import { idText } from '../../apps/office/format/text.ts'
 import { toHex } from '../../core/base/index.ts'
+import { answersFile } from '../support/basics/answers-file.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { aBrowser, PASSPHRASE } from '../support/desk/desk.ts'
@@ -217,7 +218,7 @@ describe('an office behind a proxy', () => {
             const letter = join(directory, credential)
             writeFileSync(letter, credential)
             const files = ['--credential', letter, '--genesis', town.genesis, '--keep', `${letter}-kept`]
-            return ['vote', election, '--answers', '[[1,0]]', ...files, '--json']
+            return ['vote', election, '--answers', answersFile('[[1,0]]'), ...files, '--json']
           }
           const vote = inOffice(...voting(code))
           const wrongPassword = HTTPS_PROXY.replace('right', 'wrong')

@@ -5,6 +5,7 @@ import { appendFileSync, closeSync, constants, openSync, writeSync } from 'node:
 import { join } from 'node:path'
 import type { Diagnostics } from '../../node/index.ts'
 import type { OperatorTask } from '../../node/monitoring/health/operator-tasks.ts'
+import { answersFile } from '../support/basics/answers-file.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { reservePorts } from '../support/processes/ports.ts'
@@ -83,7 +84,15 @@ describe('a validator', () => {
       try {
         await untilStatus(home, 'a block', ({ height }) => height > 0)
         const { uuid, letters } = await anElectionOpenAtOnce(town, 2, skipTo)
-        const vote = ['vote', uuid, '--answers', '[[1,0]]', '--genesis', town.genesis, '--credential']
+        const vote = [
+          'vote',
+          uuid,
+          '--answers',
+          answersFile('[[1,0]]'),
+          '--genesis',
+          town.genesis,
+          '--credential',
+        ]
         assert.equal((await statusOf(home)).faults?.clockJump, undefined)
 
         node.setClock(8 * HOUR_MS)

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { NEWEST_VERSION } from '../../core/ledger/index.ts'
 import { saveHomeNote } from '../../node/home/notes.ts'
 import type { OperatorTaskCode } from '../../node/monitoring/health/operator-tasks.ts'
+import { answersFile } from '../support/basics/answers-file.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { reservePorts } from '../support/processes/ports.ts'
 import {
@@ -88,7 +89,7 @@ const CASES: Readonly<Record<Exclude<OperatorTaskCode, 'limit' | 'retired'>, Cas
     'lone',
     async ({ lone, skipTo }) => {
       const { uuid, letters } = await anElectionOpenAtOnce(lone, 2, skipTo)
-      const vote = ['vote', uuid, '--credential', letters[0]!, '--answers', '[[1,0]]']
+      const vote = ['vote', uuid, '--credential', letters[0]!, '--answers', answersFile('[[1,0]]')]
       await psephosJson([...vote, '--genesis', lone.genesis])
       await skipToClosing(lone, uuid, skipTo)
     },

@@ -12,8 +12,8 @@ export function defineVoting(program: Command): void {
     .argument('<uuid>')
     .requiredOption('--credential <file>', 'a file with the private credential, or - for standard input')
     .option(
-      '--answers <json>',
-      'a list of numbers for each question, or @FILE with these lists; ' +
+      '--answers <file>',
+      'a file with your answers as JSON, or - for standard input; ' +
         'without it, the command shows the questions and asks',
     )
     .option('--receipt <file>', 'the file for the receipt (default at a terminal: receipt.json)')
@@ -47,7 +47,8 @@ At a terminal, the receipt is saved in the current directory, as receipt.json or
 as receipt-2.json. Only your account can read it. It does not show your choices, but with it anybody can find
 out whether you vote again. A script gets a receipt only with --receipt.
 
-Programs use --answers, with a list for each question and a number for each answer in it:
+Programs use --answers. Its file holds a JSON list, such as [[0,1,0],[2,1,0]], with a list for each question
+and a number for each answer in it:
 
   [0,1,0]      a choice: 1 for each chosen answer. If a blank vote is allowed,
                the first number stands for it
@@ -55,8 +56,6 @@ Programs use --answers, with a list for each question and a number for each answ
   [2,1,0]      a ranking: the place of each answer, here the second one first;
                0 for answers without a place
   [1,1,3]      grades, 1 for the best one; or points
-
-Other users of the machine can see a command's arguments; @FILE hides the answers from them.
 
 Challenges expose a device that lies about what it encrypts, because it cannot know beforehand which ballot
 you will open. An opened ballot does not count, and the file shows what you chose in it. Check the file on
@@ -77,9 +76,7 @@ your papers or motions with their ids. At a terminal, it leads you through the o
 one receipt file. --answers and --challenge need the id of one.`)
     .examples(
       'psephos vote UUID --credential voter.txt --home ./town/node-1',
-      "psephos vote UUID --credential voter.txt --answers '[[1,0]]' " +
-        '--receipt receipt.json --home ./town/node-1',
-      "psephos vote UUID --credential voter.txt --answers '[[0,1,0],[2,1,0]]' --home ./town/node-1",
+      'psephos vote UUID --credential voter.txt --answers answers.json --receipt receipt.json --home ./town/node-1',
       'psephos receipt verify receipt.json --genesis ./town/genesis.json',
     )
     .runs(async () => (await import('./vote.ts')).runVote)
@@ -134,8 +131,7 @@ With --genesis, the command checks the proof in the file that the election and i
 network as well (--home or --peer), it compares them with what is certified now, and finds out if the ballot
 was cast all the same. If you give several files of one device, it also compares them with each other.`)
     .examples(
-      "psephos vote UUID --credential voter.txt --answers '[[1,0]]' " +
-        '--challenge challenge.json --home ./town/node-1',
+      'psephos vote UUID --credential voter.txt --challenge challenge.json --home ./town/node-1',
       'psephos challenge check challenge.json --commitment TEXT --home ./town/node-2',
     )
     .runs(async () => (await import('./challenge-check.ts')).runChallengeCheck)

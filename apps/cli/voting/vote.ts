@@ -35,7 +35,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/system/index.ts'
 import { isFailure, OfficeError, orFail, usageError } from '../../office/error.ts'
-import { readText, requireFree, writeNewFile } from '../../office/files/read-write.ts'
+import { requireFree, writeNewFile } from '../../office/files/read-write.ts'
 import { oneLine } from '../../office/format/text.ts'
 import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
 import { quorumPreview } from '../../office/plans/drafts/preview.ts'
@@ -45,7 +45,7 @@ import type { CommandContext, PromptOptions } from '../context.ts'
 import { readCredential } from '../credential.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
 import { FINALITY_TIMEOUT_S } from '../limits.ts'
-import { requireOneStdin } from '../passphrase.ts'
+import { readSecretText, requireOneStdin } from '../passphrase.ts'
 import { peerName } from '../peer-names.ts'
 import { askYesOrNo } from '../prompter.ts'
 import { createBallotFiles } from './ballot-files.ts'
@@ -71,7 +71,7 @@ export interface VoteOptions extends ConnectionOptions, PromptOptions, ReplacesO
    * argument, because other users of the machine can see arguments.
    */
   readonly credential: string
-  /** The answers as JSON, or `@FILE`. Without this option, the command asks at the terminal. */
+  /** A file with the answers as JSON, or `-` for standard input. Without this option, the command asks at the terminal. */
   readonly answers?: string
   readonly receipt?: string
   /** Takes the receipt, if it goes into one file with others. */
@@ -88,12 +88,12 @@ export interface VoteOptions extends ConnectionOptions, PromptOptions, ReplacesO
 const ANSWERS_BYTES_MAX = 16_384
 
 export async function runVote(uuid: string, options: VoteOptions, context: CommandContext): Promise<void> {
-  requireOneStdin(options.credential, options.passphraseFile)
+  requireOneStdin(options.credential, options.answers, options.passphraseFile)
   const { terminal } = context
-  const given = options.answers === undefined ? undefined : await readAnswers(options.answers)
+  const given = options.answers === undefined ? undefined : await readAnswers(options.answers, context)
   if (given === undefined && (terminal === undefined || options.credential === '-'))
     throw usageError(
-      "give the answers with --answers, for example '[[1,0]]'; " +
+      'give a file of answers with --answers; ' +
         'without it the command asks at a terminal, and needs the credential in a file',
     )
   const replaces = replacesIn(options)
@@ -249,8 +249,14 @@ function rethrowAsUnsent(error: unknown): never {
   throw new OfficeError('no-peer', `${error.message}. No ballot was sent`, error)
 }
 
-async function readAnswers(text: string): Promise<readonly (readonly number[])[]> {
-  return parseAnswers(text.startsWith('@') ? await readText(text.slice(1), ANSWERS_BYTES_MAX) : text)
+/** Reads the answers from a file, whose name may follow an `@`, or from standard input. */
+async function readAnswers(file: string, context: CommandContext): Promise<readonly (readonly number[])[]> {
+  if (/^\s*\[/.test(file))
+    throw usageError(
+      "--answers takes a file, because the process list and the shell's history show arguments. No ballot " +
+        'was cast. Leave the option out to be asked, or give a file, or - for standard input',
+    )
+  return parseAnswers(await readSecretText(file.replace(/^@/, ''), ANSWERS_BYTES_MAX, context))
 }
 
 /**
@@ -475,8 +481,8 @@ export function parseAnswers(text: string): readonly (readonly number[])[] {
   const wrong = (): OfficeError =>
     new OfficeError(
       'answers-invalid',
-      '--answers must be a JSON list with a list of numbers for each question, ' +
-        "such as '[[1,0],[0,0,1]]'; psephos vote --help says what they mean",
+      'the file of --answers must hold a JSON list with a list of numbers for each question, ' +
+        'such as [[1,0],[0,0,1]]; psephos vote --help says what they mean',
     )
   const value = jsonOf(text)
   if (!Array.isArray(value) || !value.every(isAnswer)) throw wrong()

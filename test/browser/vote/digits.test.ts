@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { DIGITS_WAIT_MS } from '../../../apps/pages/vote/return-codes/digits.ts'
 import { asResult } from '../../../client/index.ts'
+import { answersFile } from '../../support/basics/answers-file.ts'
 import { startChromium } from '../../support/browser/chromium.ts'
 import { assertVotersScreen, atHeading } from '../../support/browser/screen.ts'
 import { psephos, psephosJson, until } from '../../support/processes/processes.ts'
@@ -392,14 +393,14 @@ describe('check numbers', () => {
     const vote = ['vote', votes[0]!.id, '--credential', code, '--keep', kept, '--genesis', town.genesis]
     const peers = ['--peer', town.pages[0]!, liar.address, town.pages[2]!]
     vote.push('--receipt', join(town.directory, 'receipt-without-numbers.json'))
-    const failed = await psephos([...vote, '--answers', '[[1,0],[0,1,0]]', ...peers])
+    const failed = await psephos([...vote, '--answers', answersFile('[[1,0],[0,1,0]]'), ...peers])
     assert.match(
       failed.stderr.replace(/\s+/g, ' '),
       /ballot is final, but no check numbers came.*Call the office/,
     )
     const [file = ''] = readdirSync(kept)
     assert.doesNotMatch(readFileSync(join(kept, file), 'latin1'), /[\w+/]{40}/)
-    const again = [...vote, '--answers', '[[0,1],[0,0,0]]', ...peers, town.pages[3]!]
+    const again = [...vote, '--answers', answersFile('[[0,1],[0,0,0]]'), ...peers, town.pages[3]!]
     const { returnCodes } = await psephosJson<{ returnCodes: { digits: string[] }[] }>(again)
     assert.deepEqual(
       returnCodes.map(({ digits }) => digits),

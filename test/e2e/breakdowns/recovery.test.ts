@@ -6,6 +6,7 @@ import { strict as assert } from 'node:assert'
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { DECRYPTED_PATH } from '../../../node/safety/trustee-decryptions.ts'
+import { answersFile } from '../../support/basics/answers-file.ts'
 import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { decide } from '../../support/processes/decide.ts'
@@ -74,7 +75,14 @@ function edit(home: string, from: RegExp, to: string): void {
 
 async function vote(town: RunningTown, { uuid, letters }: OpenTownElection, voter: number): Promise<string> {
   const receipt = join(town.directory, `${voter}.receipt`)
-  const ballot = ['--credential', letters[voter] ?? '', '--answers', '[[1,0]]', '--receipt', receipt]
+  const ballot = [
+    '--credential',
+    letters[voter] ?? '',
+    '--answers',
+    answersFile('[[1,0]]'),
+    '--receipt',
+    receipt,
+  ]
   await psephosJson(['vote', uuid, ...ballot, '--home', town.homes[0] ?? ''])
   return receipt
 }

@@ -1,4 +1,5 @@
 import { parse } from 'yaml'
+import { answersFile } from '../../support/basics/answers-file.ts'
 import { journey } from '../../support/journeys/journey.ts'
 import { AGREE, choosing } from '../../support/journeys/person.ts'
 import { DRAFT } from '../../support/journeys/town.ts'
@@ -44,6 +45,9 @@ describe('a corrected election', () => {
     const vote = clerk.looksUp('elections', 'psephos vote')
     await colleague.runs(vote, ...choosing('Yes'))
     await colleague.sees('Your ballot is final')
-    await colleague.isRefused(`${vote.replace('1-Ada', '2-Ben')} --answers '[[1,0]]'`, 'unknown-credential')
+    await colleague.isRefused(
+      `${vote.replace('1-Ada', '2-Ben')} --answers ${answersFile('[[1,0]]')}`,
+      'unknown-credential',
+    )
   })
 })

@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { stringify } from 'yaml'
+import { answersFile } from '../../support/basics/answers-file.ts'
 import { journey } from '../../support/journeys/journey.ts'
 import { AGREE, choosing } from '../../support/journeys/person.ts'
 import { DRAFT, DRAFTED } from '../../support/journeys/town.ts'
@@ -42,7 +43,7 @@ describe('the guide to exchanges', () => {
       )
       await colleague.sees('Your ballot is final')
       await colleague.runs(
-        "psephos vote UUID --credential Ben.txt --genesis genesis.json --answers '[[0,1]]'",
+        `psephos vote UUID --credential Ben.txt --genesis genesis.json --answers ${answersFile('[[0,1]]')}`,
       )
 
       clerk.computer.write('paper.csv', 'name\nAda\n')

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { answersFile } from '../../support/basics/answers-file.ts'
 import type { Colleague } from '../../support/journeys/colleague.ts'
 import { journey } from '../../support/journeys/journey.ts'
 import { AGREE, type Clerk, type TerminalUser } from '../../support/journeys/person.ts'
@@ -120,7 +121,9 @@ function ranking(choice: number): readonly number[] {
 async function vote({ clerk, colleague }: Office, choices: Readonly<Record<string, number>>): Promise<void> {
   const command = clerk.looksUp('elections', 'psephos vote')
   for (const [voter, choice] of Object.entries(choices))
-    await colleague.runs(`${command.replace('1-Ada', voter)} --answers '[[${ranking(choice)}]]'`)
+    await colleague.runs(
+      `${command.replace('1-Ada', voter)} --answers ${answersFile(`[[${ranking(choice)}]]`)}`,
+    )
 }
 
 async function strike(

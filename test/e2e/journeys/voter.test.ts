@@ -23,11 +23,11 @@ describe('the guide to voting with commands', () => {
     await colleague.runs(ada.looksUp(GUIDE, 'psephos export').replace('today', 'yesterday'))
 
     ada.uses({ 'letter.txt': 'credential.txt' })
-    await ada.follows(GUIDE, '--challenge', ['type cast or challenge:', 'challenge'])
+    await ada.follows(GUIDE, '--challenge', ...choosing('Bo'), ['type cast or challenge:', 'challenge'])
     ada.uses({ COMMITMENT: await ada.sees(/commitment is (\S+)/) })
     await ada.follows(GUIDE, 'challenge check')
     await ada.sees(/the device told the truth.*Chair.*Bo/)
-    await ada.follows(GUIDE, '--receipt')
+    await ada.follows(GUIDE, '--receipt', ...choosing('Bo'))
     ada.uses({ TRACKER: await ada.sees(/Its tracker: (\S+)/) })
     await ada.follows(GUIDE, 'receipt verify')
     await ada.sees('The receipt is genuine')

@@ -3,6 +3,7 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { verifyReceipt } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
+import { answersFile } from '../../support/basics/answers-file.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { ADA, publicIn } from '../../support/client/voters-with-codes.ts'
 import { aChain, extend } from '../../support/ledger/ledger-builders.ts'
@@ -17,7 +18,14 @@ describe('psephos vote, repeated for the check numbers', () => {
     extend(chain, [], opensAt)
     return withChainCommands(chain, async ({ run, path, write }) => {
       // These peers give no envelopes, so each run keeps the ballot's opening.
-      const given = ['--credential', write('code', ADA), '--answers', '[[1,0]]', '--keep', path('kept')]
+      const given = [
+        '--credential',
+        write('code', ADA),
+        '--answers',
+        answersFile('[[1,0]]'),
+        '--keep',
+        path('kept'),
+      ]
       const vote = async (...more: readonly string[]): Promise<string> => {
         const { stdout, stderr } = await run('vote', draft.uuid, ...given, '--timeout', '1', ...more)
         return (stdout + stderr).replace(/\s+/g, ' ')

@@ -15,6 +15,7 @@ import {
   NEWEST_VERSION,
   type Transaction,
 } from '../../../core/ledger/index.ts'
+import { answersFile } from '../../support/basics/answers-file.ts'
 import { aCopy } from '../../support/client/certified-peers.ts'
 import { type ChainCommands, withChainCommands } from '../../support/client/chain-commands.ts'
 import {
@@ -373,7 +374,7 @@ describe('an exchange', () => {
     const { chain, ones, uuid } = anOpenExchange()
     await withChainCommands(chain, async ({ run, runAt, write }) => {
       const code = write('code.txt', createCredential(seededRandom('code')))
-      const vote = await run('vote', ones.uuid, '--credential', code, '--answers', '[[1]]')
+      const vote = await run('vote', ones.uuid, '--credential', code, '--answers', answersFile('[[1]]'))
       assert.equal(vote.exitCode, 1)
       const refused = new RegExp(`nobody votes in ${ones.uuid}: .* for election ${uuid}`)
       assert.match(vote.stderr, refused)

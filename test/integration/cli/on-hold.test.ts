@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import type { ElectionSeries } from '../../../core/election/rules/index.ts'
 import { memberUuid, seriesId } from '../../../core/ledger/index.ts'
+import { answersFile } from '../../support/basics/answers-file.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { ADA, COPY, openWithCodes, withCodes } from '../../support/client/voters-with-codes.ts'
 import { atSecond, RANGE } from '../../support/ledger/changes.ts'
@@ -43,7 +44,14 @@ describe('commands during a hold of protocol version 4', () => {
     const uuid = openWithCodes(chain, { provisions })
     extend(chain, [], atSecond(100))
     await withChainCommands(chain, async ({ run, write }) => {
-      const { stderr } = await run('vote', uuid, '--credential', write('code', ADA), '--answers', '[[1,0]]')
+      const { stderr } = await run(
+        'vote',
+        uuid,
+        '--credential',
+        write('code', ADA),
+        '--answers',
+        answersFile('[[1,0]]'),
+      )
       assert.match(stderr, /on hold/)
       assert.doesNotMatch(stderr, /You can cast/)
     })

@@ -13,6 +13,7 @@ import {
   verifyTransaction,
 } from '../../../core/ledger/index.ts'
 import { saveKey } from '../../../node/home/keys/keys.ts'
+import { answersFile } from '../../support/basics/answers-file.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { peersOfCommands } from '../../support/client/web-peers.ts'
@@ -94,7 +95,7 @@ const REGISTER = `name,credential\nAda,${ADA}\nBen,${BEN}\n`
 async function vote({ run, file }: Town): Promise<string> {
   const receipt = join(file('ada.txt', `${CREDENTIALS[0]}\n`), '../receipt.json')
   const credential = file('ada.txt', `${CREDENTIALS[0]}\n`)
-  const args = ['--credential', credential, '--answers', '[[1,0]]', '--receipt', receipt]
+  const args = ['--credential', credential, '--answers', answersFile('[[1,0]]'), '--receipt', receipt]
   const voted = await run(['vote', VOTERS_UUID, ...args])
   assert.equal(voted.exitCode, 0, voted.stderr)
   return receipt
@@ -146,7 +147,7 @@ describe('psephos roll strike', () => {
         '--credential',
         receipt.replace('receipt.json', 'ada.txt'),
         '--answers',
-        '[[0,1]]',
+        answersFile('[[0,1]]'),
       ])
       assert.match(again.stderr, /^error: struck-off: .*tell the registrars/m)
     }))

@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { genesisFile } from '../../../core/ledger/index.ts'
 import { createLibp2pTransport } from '../../../network/index.ts'
+import { answersFile } from '../../support/basics/answers-file.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { startPeer, type TestPeer, viewOf } from '../../support/client/certified-peers.ts'
 import { extend } from '../../support/ledger/ledger-builders.ts'
@@ -37,7 +38,14 @@ function tripsOfBallot(distance: TripCounter): Promise<number> {
     const path = (name: string): string => join(directory, name)
     writeFileSync(path('genesis.json'), genesisFile(chain.genesis))
     writeFileSync(path('credential.txt'), `${CREDENTIALS[0]}\n`)
-    const ballot = ['--credential', path('credential.txt'), '--answers', '[[1,0]]', '--keep', path('kept')]
+    const ballot = [
+      '--credential',
+      path('credential.txt'),
+      '--answers',
+      answersFile('[[1,0]]'),
+      '--keep',
+      path('kept'),
+    ]
     const network = ['--genesis', path('genesis.json'), '--peer', ...addresses]
     try {
       const run = await runCommand(['vote', VOTERS_UUID, ...ballot, ...network])

@@ -3,6 +3,7 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { joinReceipts, RECEIPTS_MAX, splitReceipts } from '../../../client/index.ts'
 import { genesisFile, memberUuid } from '../../../core/ledger/index.ts'
+import { answersFile } from '../../support/basics/answers-file.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import {
   ADA,
@@ -33,7 +34,7 @@ describe("the voters' commands when plans change", () => {
         '--credential',
         write('link', `#${uuid}/${ADA}`),
         '--answers',
-        '[[1,0]]',
+        answersFile('[[1,0]]'),
         '--keep',
         path('kept'),
       ]
@@ -57,7 +58,7 @@ describe("the voters' commands when plans change", () => {
     return withChainCommands(chain, async ({ run, runAt, write, path }) => {
       const options = ['--credential', write('link', `#${id}/${BEN}`), '--keep', path('kept')]
       assertRun(
-        await run('vote', id, ...options, '--answers', '[[1,0]]'),
+        await run('vote', id, ...options, '--answers', answersFile('[[1,0]]')),
         2,
         new RegExp(`${mayor}, ${south}`),
       )
@@ -65,7 +66,7 @@ describe("the voters' commands when plans change", () => {
       const person = { ask: async () => typed.shift() ?? assert.fail('one question too many') }
       assertRun(await runAt(person, 'vote', id, ...options), 0, /2 of 2: South.*Still open for you: 1/)
       assert.deepEqual([recordOf(chain, mayor).voted, recordOf(chain, south).voted], [0, 1])
-      assertRun(await run('vote', mayor, ...options, '--answers', '[[1,0]]'), 0, /is final/)
+      assertRun(await run('vote', mayor, ...options, '--answers', answersFile('[[1,0]]')), 0, /is final/)
     })
   })
 

@@ -3,6 +3,7 @@ import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { genesisFile } from '../../../core/ledger/index.ts'
+import { answersFile } from '../../support/basics/answers-file.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { aWebPeer } from '../../support/client/web-peers.ts'
@@ -41,7 +42,7 @@ function onTheWeb(use: (web: Web) => Promise<void>): Promise<void> {
 describe('a command at a web address', () => {
   it('casts a ballot, and finds it again by its name alone', () =>
     onTheWeb(async ({ run, address, path }) => {
-      const order = ['--credential', path('credential'), '--answers', '[[1,0]]', '--json']
+      const order = ['--credential', path('credential'), '--answers', answersFile('[[1,0]]'), '--json']
       const voted = await run(['vote', VOTERS_UUID, ...order], address)
       assert.match(voted.stderr, new RegExp(`taken by ${address} \\(1 so far\\)`))
       const { ballot, tracker } = JSON.parse(voted.stdout) as Record<string, string>

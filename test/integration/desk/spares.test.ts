@@ -5,6 +5,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { namedIn } from '../../../apps/desk/model/paper/copies.ts'
 import { utf8 } from '../../../core/base/index.ts'
+import { answersFile } from '../../support/basics/answers-file.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { type DeskBrowser, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
@@ -57,7 +58,7 @@ describe('spare codes at the desk', () => {
           '--credential',
           await save('code', code),
           '--answers',
-          '[[1,0]]',
+          answersFile('[[1,0]]'),
         )
         assert.match(again.stderr, /revoked|removed/)
       },

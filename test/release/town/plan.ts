@@ -3,6 +3,8 @@
  * `prepare.ts` leads it to hour 4, when elections of each kind are open. `carry-on.ts` leads them to their
  * results.
  */
+
+import { answersFile } from '../../support/basics/answers-file.ts'
 import { atHour } from '../../support/basics/shifted-clock.ts'
 
 /** Fixed, because the files of the town name them. They are below the ports that other tests reserve. */
@@ -84,7 +86,7 @@ export type TownIds = Readonly<
 
 /** Returns the command with which a voter votes, whose credential is in a file. */
 export const voting = (uuid: string, credential: string, answers: string): string =>
-  `vote ${uuid} --credential ./${credential} --answers ${answers} --keep ./kept ${HOME}`
+  `vote ${uuid} --credential ./${credential} --answers ${answersFile(answers)} --keep ./kept ${HOME}`
 
 /** Returns the file with the credential of a voter, from 0, that the registrar made for an election. */
 export const letterOf = (election: string, voter: 0 | 1): string =>

@@ -12,6 +12,7 @@ import type { Entry } from '../../../client/index.ts'
 import { finishEnrolling } from '../../browser/enrolment/copies.ts'
 import { logIn as fillIn } from '../../browser/enrolment/stage.ts'
 import { aBrowser } from '../../browser/vote/stage.ts'
+import { answersFile } from '../../support/basics/answers-file.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { startChromium } from '../../support/browser/chromium.ts'
 import { atHeading } from '../../support/browser/screen.ts'
@@ -235,7 +236,7 @@ async function byCommand(
     credential: readFileSync(file, 'utf8').trim(),
     logged: loggedAs(name, JSON.parse(readFileSync(`${file}.enrolment.json`, 'utf8'))),
     vote: async (answer) => {
-      const answers = ['--answers', answer === 'Yes' ? '[[1,0]]' : '[[0,1]]']
+      const answers = ['--answers', answersFile(answer === 'Yes' ? '[[1,0]]' : '[[0,1]]')]
       await psephosJson(['vote', uuid, '--credential', file, ...answers, '--keep', `${file}.kept`, ...home])
     },
   }

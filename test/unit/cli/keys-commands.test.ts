@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert'
 import { chmodSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { loadHomeWithKeys } from '../../../node/index.ts'
+import { answersFile } from '../../support/basics/answers-file.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aPerson, runCommand } from '../../support/processes/command-line.ts'
 
@@ -116,7 +117,16 @@ describe('commands that open keys', () => {
     const run = await runCommand(['keys', 'protect', '--home', 'x', ...twice])
     assert.equal(run.exitCode, 2)
     assert.match(run.stderr, /^error: usage: only one secret can come from standard input/)
-    const vote = ['vote', 'UUID', '--credential', '-', '--answers', '[[1]]', '--passphrase-file', '-']
+    const vote = [
+      'vote',
+      'UUID',
+      '--credential',
+      '-',
+      '--answers',
+      answersFile('[[1]]'),
+      '--passphrase-file',
+      '-',
+    ]
     assert.equal((await runCommand(vote)).exitCode, 2)
   })
 })

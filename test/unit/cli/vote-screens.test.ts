@@ -6,6 +6,7 @@ import { runCommandLine } from '../../../apps/cli/run.ts'
 import { trustLines } from '../../../apps/cli/voting/introduction.ts'
 import type { Custody } from '../../../client/index.ts'
 import { toBase64 } from '../../../core/base/index.ts'
+import { answersFile } from '../../support/basics/answers-file.ts'
 import { type ChainCommands, withChainCommands } from '../../support/client/chain-commands.ts'
 import { closeElection, recordOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
 import { aVotersElection, CREDENTIALS, VOTERS_UUID } from '../../support/ledger/voters-election.ts'
@@ -71,7 +72,7 @@ function lastCommand({ text }: Screen): readonly string[] {
   return (/\n {2}psephos (.*)$/.exec(text)?.[1] ?? assert.fail(text)).split(' ')
 }
 
-const YES = ['--answers', '[[1,0]]']
+const YES = ['--answers', answersFile('[[1,0]]')]
 
 describe('psephos vote at a terminal', () => {
   it('fits one screen, shows one tracker, and ends with a check that works', () =>

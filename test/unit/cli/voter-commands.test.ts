@@ -21,6 +21,7 @@ import {
 } from '../../../core/election/index.ts'
 import { genesisFile, type Transaction } from '../../../core/ledger/index.ts'
 import { createLibp2pTransport, type SubmitOutcome } from '../../../network/index.ts'
+import { answersFile } from '../../support/basics/answers-file.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
@@ -89,7 +90,14 @@ function inTown(
     writeFileSync(genesis, genesisFile(chain.genesis))
     writeFileSync(path('credential.txt'), `${CREDENTIALS[0]}\n`)
     const network = ['--genesis', genesis, '--peer', ...peers.map(({ address }) => address)]
-    const ballot = ['--credential', path('credential.txt'), '--answers', '[[1,0]]', '--keep', path('kept')]
+    const ballot = [
+      '--credential',
+      path('credential.txt'),
+      '--answers',
+      answersFile('[[1,0]]'),
+      '--keep',
+      path('kept'),
+    ]
     const vote: Town['vote'] = (...options) =>
       runCommand(['vote', VOTERS_UUID, ...ballot, ...options, ...network])
     try {
@@ -125,6 +133,23 @@ function aChallengeFile(town: Town, name: string, encrypted = [[1, 0]]): string 
 }
 
 describe('psephos vote', () => {
+  it('takes answers from standard input or a file, and refuses them as an argument', () =>
+    inTown(async ({ chain, network, path }) => {
+      const vote = (answers: string, stdin?: string): Promise<CommandRun> => {
+        const files = ['--credential', path('credential.txt'), '--keep', path('kept')]
+        return runCommand(['vote', VOTERS_UUID, ...files, '--answers', answers, ...network], stdin)
+      }
+
+      const refused = await vote('[[1,0]]')
+      assert.deepEqual([refused.exitCode, chain.ballots.size], [2, 0])
+      assert.doesNotMatch(refused.stderr, /1,0/)
+
+      writeFileSync(path('answers.json'), '[[0,1]]\n')
+      assert.equal((await vote('-', '[[1,0]]\n')).exitCode, 0)
+      assert.equal((await vote(path('answers.json'))).exitCode, 0)
+      assert.equal(chain.ballots.size, 2)
+    }))
+
   it('says how far the ballot has come, writes the receipt, and shows a QR code that names the ballot', () => {
     const chain = aVotersElection()
     let submissions = 0
@@ -169,7 +194,14 @@ describe('psephos vote', () => {
     }
     return inTown(
       async ({ path, network, chain, vote }) => {
-        const args = ['vote', VOTERS_UUID, '--credential', path('credential.txt'), '--answers', '[[1,0]]']
+        const args = [
+          'vote',
+          VOTERS_UUID,
+          '--credential',
+          path('credential.txt'),
+          '--answers',
+          answersFile('[[1,0]]'),
+        ]
         const keep = ['--keep', path('kept')]
         const run = await runCommand([...args, ...keep, ...network], '', undefined, stop.signal)
         assert.equal(run.exitCode, 1)
@@ -202,7 +234,14 @@ describe('psephos vote', () => {
       const server = createServer((_request, response) => response.writeHead(503).end())
       await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
       const peer = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
-      const ballot = ['--credential', path('credential.txt'), '--answers', '[[1,0]]', '--keep', path('kept')]
+      const ballot = [
+        '--credential',
+        path('credential.txt'),
+        '--answers',
+        answersFile('[[1,0]]'),
+        '--keep',
+        path('kept'),
+      ]
       const network = ['--genesis', genesis, '--peer', peer]
       const from = performance.now()
       const run = await runCommand(['vote', VOTERS_UUID, ...ballot, '--timeout', '1', ...network])
@@ -277,7 +316,14 @@ describe('psephos vote', () => {
   it('T39 asks a person after it has shown the commitment, and casts the ballot that it committed to', () =>
     inTown(async ({ path, network, chain }) => {
       const person = aPerson('hm', 'cast')
-      const args = ['vote', VOTERS_UUID, '--credential', path('credential.txt'), '--answers', '[[1,0]]']
+      const args = [
+        'vote',
+        VOTERS_UUID,
+        '--credential',
+        path('credential.txt'),
+        '--answers',
+        answersFile('[[1,0]]'),
+      ]
       const files = ['--challenge', path('c.json'), '--keep', path('kept')]
       const run = await runCommand([...args, ...files, ...network], '', person)
       assert.equal(run.exitCode, 0, run.stderr)
@@ -314,7 +360,12 @@ describe('psephos vote', () => {
           /Who shall build it\? {2}Engineers: Grace\n.*colour\? {2}1\. Green, 2\. Red\n/s,
         )
         assert.equal(chain.ballots.size, 1)
-        const answers = ['--answers', '[[1,0,0],[1,1,1,0,0],[1,1,2]]', '--challenge', path('c.json')]
+        const answers = [
+          '--answers',
+          answersFile('[[1,0,0],[1,1,1,0,0],[1,1,2]]'),
+          '--challenge',
+          path('c.json'),
+        ]
         const opened = await runCommand([...args, ...answers])
         assert.equal(opened.exitCode, 0, opened.stderr)
         const check = await runCommand(['challenge', 'check', path('c.json'), ...network])

@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs'
 import { toHex } from '../../../../core/base/index.ts'
 import { publicCredentialsJson } from '../../../../core/election/index.ts'
 import { type ElectionDraft, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
+import { answersFile } from '../../../support/basics/answers-file.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
 import {
   aChain,
@@ -128,7 +129,7 @@ describe('the names of parties: a draft with names that are not its own', () => 
         '--credential',
         letter,
         '--answers',
-        '[[1,0]]',
+        answersFile('[[1,0]]'),
         '--keep',
         path('kept'),
       )

@@ -114,14 +114,19 @@ class LevelDatabase implements Database, DatabaseMaintenance {
 
   async *entries(range: DatabaseRange): AsyncIterable<readonly [Uint8Array, Uint8Array]> {
     assertDatabaseRange(range)
+    const { from, to, reverse = false, limit = Number.POSITIVE_INFINITY } = range
+    if (limit === 0) return
+
     try {
-      const iterator = this.#level.iterator({
-        gte: range.from,
-        lt: range.to,
-        reverse: range.reverse ?? false,
-        limit: range.limit ?? -1,
-      })
-      for await (const [key, value] of iterator) yield [toPlainBytes(key), toPlainBytes(value)]
+      const iterator = this.#level.iterator({ gte: from, lt: to, reverse })
+      let left = limit
+      for await (const [key, value] of iterator) {
+        yield [toPlainBytes(key), toPlainBytes(value)]
+        // LevelDB skips a damaged block, and the library reports that only at the end of the range. Its own
+        // option `limit` can stop before then. `to` is outside the range, so this jumps to the end.
+        // Seek only after an entry: in an empty database, that jump ends the process.
+        if (--left === 0) iterator.seek(to)
+      }
     } catch (error) {
       this.#fail(error)
     }

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { readdir, rm, truncate, writeFile } from 'node:fs/promises'
+import { readdir, readFile, rm, truncate, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type Database, openLevelDatabase } from '../../../storage/index.ts'
+import { openScrubbedLevelDatabase } from '../../../storage/level-scrub.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { WITH_LOADER } from '../../support/source/loader.ts'
 
@@ -50,6 +51,30 @@ describe('LevelDB', () => {
       await filled(path)
       await writeFile(join(path, 'CURRENT'), 'x\n')
       await assert.rejects(openLevelDatabase(path), { name: 'StorageError', code: 'damaged' })
+    }))
+
+  it('reports a damaged block in a range with any limit, instead of skipping its entries', () =>
+    inTemporaryDirectory(async (path) => {
+      const keyOf = (i: number): Uint8Array => Uint8Array.of(1, i >> 8, i & 255)
+      const written = await openLevelDatabase(path)
+      await written.write(
+        Array.from({ length: 6000 }, (_, i) => ({ type: 'put', key: keyOf(i), value: VALUE })),
+      )
+      await written.compact()
+      await written.close()
+      const table = join(path, (await readdir(path)).find((name) => name.endsWith('.ldb'))!)
+      await writeFile(table, (await readFile(table)).fill(0, 4096, 4608))
+      await writeFile(join(path, 'OPEN'), '')
+
+      const database = await openScrubbedLevelDatabase(path, { onDamagedTable() {}, onScrubFailure() {} })
+      const read = async (limit: number): Promise<number> => {
+        let count = 0
+        for await (const _ of database.entries({ from: keyOf(0), to: keyOf(6000), limit })) count++
+        return count
+      }
+      assert.equal(await read(1), 1)
+      for (const limit of [1001, 2001, 4096]) await assert.rejects(read(limit), { code: 'damaged' })
+      await database.close()
     }))
 
   it('says what failed when its place cannot be used', () =>

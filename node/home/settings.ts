@@ -7,7 +7,6 @@
  * and the manual all use these descriptions.
  */
 import { isIP } from 'node:net'
-import { availableParallelism } from 'node:os'
 import { isMap, isNode, isScalar, type Node, stringify } from 'yaml'
 import * as z from 'zod'
 import { present, shell, unicodeText } from '../../core/base/index.ts'
@@ -15,6 +14,7 @@ import { parseListenMultiaddr, requirePeerIdInAddress, type SocketAddress } from
 import { NodeError } from '../system/error.ts'
 import { expandListenAddress, parseListenAddress } from '../system/listen-address.ts'
 import { LOG_FORMATS, LOG_LEVELS, type LogFormat, type LogLevel } from '../system/log/levels.ts'
+import { readUsableCores } from '../system/process/usable-cores.ts'
 import {
   MAX_LISTEN_ADDRESSES,
   MAX_NAME_LENGTH,
@@ -84,7 +84,7 @@ export const NODE_SETTINGS = z.strictObject({
     .min(1)
     .max(MAX_VERIFIER_THREADS)
     .optional()
-    .describe("Threads that verify ballots. Without it, all of the machine's cores but one."),
+    .describe('Threads that verify ballots. Without it, all cores but one, within any CPU quota.'),
   httpListen: z
     .string()
     .refine((text) => parseListenAddress(text) !== undefined, 'expected HOST:PORT, like 127.0.0.1:9700')
@@ -119,7 +119,8 @@ export const NODE_SETTINGS = z.strictObject({
 export function applyDefaultSettings(
   settings: NodeSettings,
 ): NodeSettings & Required<Pick<NodeSettings, 'logFormat' | 'verifierThreads'>> {
-  return { logFormat: 'auto', verifierThreads: Math.max(1, availableParallelism() - 1), ...settings }
+  const verifierThreads = Math.min(Math.max(1, Math.floor(readUsableCores()) - 1), MAX_VERIFIER_THREADS)
+  return { logFormat: 'auto', verifierThreads, ...settings }
 }
 
 export const SETTING_NAMES: readonly (keyof NodeSettings)[] = Object.keys(

@@ -3,7 +3,7 @@
  * loop. The node has no other source of time. In tests and simulators, time stands still until the test
  * advances it.
  */
-import { availableParallelism } from 'node:os'
+import { readUsableCores } from '../process/usable-cores.ts'
 
 export interface Timer {
   cancel(): void
@@ -24,7 +24,7 @@ export interface Clock {
   monotonic(): number
   /**
    * Milliseconds for which this process has kept the machine busy: its processor time, divided by the number
-   * of cores. A node whose clock lacks it counts as overloaded.
+   * of usable cores. A node whose clock lacks it counts as overloaded.
    */
   busy?(): number
   /** Calls back once, after `afterMs` milliseconds. */
@@ -53,7 +53,7 @@ export function sleep(
 
 /** Maximum number of cores that count. A node cannot fill more, because one thread executes its blocks. */
 const MAX_CORES = 4
-const CORES = Math.min(availableParallelism(), MAX_CORES)
+let cores: number | undefined
 
 export const systemClock: Clock = {
   now: () => Date.now(),
@@ -61,7 +61,8 @@ export const systemClock: Clock = {
   monotonic: () => Math.floor(performance.now()),
   busy: () => {
     const { user, system } = process.cpuUsage()
-    return (user + system) / 1000 / CORES
+    cores ??= Math.min(readUsableCores(), MAX_CORES)
+    return (user + system) / 1000 / cores
   },
   setTimer: (afterMs, callback) => {
     const timer = setTimeout(callback, afterMs)

@@ -34,7 +34,7 @@ export function notOpenText(record: ElectionRecord): string | undefined {
   if (isUpcoming(record)) return `${election} opens at ${isoTime(openingOf(record))}`
   if (takesBallots(record)) return undefined
 
-  const closed = `${election} closed at ${isoTime(closingOf(record))}`
+  const closed = `it is too late to vote: ${election} closed at ${isoTime(closingOf(record))}`
   if (course?.heldUntil === undefined) return closed
   const wait = ending === undefined ? `is on hold until ${isoTime(course.heldUntil)}` : 'has not begun'
   const canReopen = (provisionsOf(record).closing?.latest ?? 0) > closingOf(record)
@@ -137,7 +137,7 @@ export async function fetchProvedRejection(
   if (hasCountBegun(election))
     return new PsephosError(
       'not-open',
-      `election ${uuid} takes no more ballots: it is in phase ${election.phase}`,
+      `this ballot came too late, and does not count: election ${uuid} had closed when it arrived`,
     )
   if (counting === undefined)
     return new PsephosError('unknown-credential', `this credential is not on the roll of election ${uuid}`)

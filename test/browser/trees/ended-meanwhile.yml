@@ -1,6 +1,6 @@
 - main:
   - heading "Your ballot was not cast" [level=1]
-  - paragraph: The vote ended before your ballot arrived.
+  - paragraph: Your ballot came too late. The vote ended before it arrived.
   - paragraph: Call the office and ask whether you can still vote on paper.
   - button "Go to the first page"
   - group: Details for the office that helps you

@@ -128,7 +128,7 @@ describe('psephos vote at a terminal', () => {
   it('tells a late voter the closing on the local clock, and a script in UTC', () =>
     asVoter(async ({ votes, run, chain }) => {
       closeElection(chain, VOTERS_UUID)
-      assert.match((await votes([])).text, /closed at\s\d{4}-\d\d-\d\d\s\d\d:\d\d\sUTC/)
+      assert.match((await votes([])).text, /too late to vote.*closed at\s+\d{4}-\d\d-\d\d\s\d\d:\d\d\sUTC/)
       const { stderr } = await run('vote', VOTERS_UUID, '--credential', 'code', '--keep', 'kept', ...YES)
       assert.match(stderr, /closed at \S+Z$/m)
     }))

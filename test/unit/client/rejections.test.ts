@@ -59,6 +59,7 @@ async function aScene(...answers: readonly (readonly string[])[]) {
   }
   return {
     chain,
+    client,
     clock,
     taken,
     vote,
@@ -78,9 +79,15 @@ describe('refusals: a peer that lies about a ballot', () => {
       assert.equal(await (await aScene([lie])).vote(), 'not-final-in-time')
   })
 
-  it('cannot hide that the election has closed', async () => {
-    const { vote, chain } = await aScene(['accepted'], ['not-open'])
-    assert.equal(await vote(() => closeElection(chain, uuid)), 'not-open')
+  it('cannot hide that a ballot came too late, which the voter is told in these words', async () => {
+    const { client, chain } = await aScene(['accepted'], ['not-open'])
+    const prepared = await client.prepare(uuid, CREDENTIALS[0]!, [[1, 0]])
+    closeElection(chain, uuid)
+    await assert.rejects(prepared.cast(), { code: 'not-open', message: /^this ballot came too late/ })
+    await assert.rejects(client.prepare(uuid, CREDENTIALS[1]!, [[1, 0]]), {
+      code: 'not-open',
+      message: /^it is too late to vote: .* closed at /,
+    })
   })
 
   it('is not assumed if a refusal is proved or most peers give it, although one peer is dead', async () => {

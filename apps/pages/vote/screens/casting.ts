@@ -85,7 +85,10 @@ export function drawRefusal(
   const { cancelled, cancelledHelp, refusedClosed, refusedPaper } = session.texts()
   if (election?.cancelled !== undefined)
     return [lead(cancelled), paragraph(cancelledHelp), drawReason(session, election.cancelled.reason)]
-  return (election && session.notices?.waiting(election)) ?? [lead(refusedClosed), paragraph(refusedPaper)]
+  const waiting = election && session.notices?.waiting(election)
+  if (waiting && election.awaitsOpening) return waiting
+  // The notice's first line only says that the vote has ended.
+  return [lead(refusedClosed), ...(waiting?.slice(1) ?? [paragraph(refusedPaper)])]
 }
 
 /** Returns the screen that is shown after a reload, while the page looks for a sent ballot. */

@@ -26,7 +26,9 @@ export interface YamlDocument {
 export function parseYaml(typed: string, fields: YamlFields = {}): YamlDocument {
   const text = normaliseYamlWhitespace(typed)
   const lines = new LineCounter()
-  const document = parseDocument(text, { version: '1.2', prettyErrors: false, lineCounter: lines })
+  // The library compares each key with all earlier ones, which takes a minute for 60,000 keys.
+  const options = { version: '1.2', prettyErrors: false, lineCounter: lines, uniqueKeys: false } as const
+  const document = parseDocument(text, options)
   const lineAt = (offset: number): number => lines.linePos(offset).line
 
   const [error] = document.errors
@@ -34,6 +36,12 @@ export function parseYaml(typed: string, fields: YamlFields = {}): YamlDocument 
     const line = lineAt(error.pos[0])
     const reason = EXPLAINED[error.code]?.(text.split('\n')[line - 1]?.trim() ?? '') ?? error.message
     return { document, lineAt, slips: [], fault: { line, reason } }
+  }
+
+  const repeated = findRepeatedKey(document)
+  if (repeated !== undefined) {
+    const reason = `"${repeated.source?.slice(0, 60)}" is given twice; keep only one`
+    return { document, lineAt, slips: [], fault: { line: lineAt(repeated.range![0]), reason } }
   }
 
   const slips = findSlips(document, text, fields).map(({ offset, ...slip }) => ({
@@ -44,14 +52,30 @@ export function parseYaml(typed: string, fields: YamlFields = {}): YamlDocument 
   return { document, lineAt, slips }
 }
 
+function findRepeatedKey(document: Document): Scalar | undefined {
+  let repeated: Scalar | undefined
+  visit(document, {
+    Map(_, { items }) {
+      const seen = new Set<unknown>()
+      const keys = items.map(({ key }) => key).filter(isScalar)
+      repeated = keys.find(({ value }) => seen.size === seen.add(value).size)
+      return repeated === undefined ? undefined : visit.BREAK
+    },
+  })
+  return repeated
+}
+
 function dropEmptyFields(document: Document, { verbatim }: YamlFields): void {
   // "Null" is also a surname, and the German word for zero.
   const isWord = ({ source }: Scalar): boolean => source === 'Null' || source === 'NULL'
   visit(document, {
-    Pair(_, { key, value }) {
-      if (String(key) === verbatim) return visit.SKIP
-      return isScalar(value) && value.value === null && !isWord(value) ? visit.REMOVE : undefined
+    Map(_, map) {
+      map.items = map.items.filter(
+        ({ key, value }) =>
+          String(key) === verbatim || !isScalar(value) || value.value !== null || isWord(value),
+      )
     },
+    Pair: (_, { key }) => (String(key) === verbatim ? visit.SKIP : undefined),
     Scalar(_, node) {
       if (node.value === null && isWord(node)) node.value = node.source
     },

@@ -18,6 +18,12 @@ describe('a file with fields', () => {
     })
   })
 
+  it('may have many of them, which would take many minutes if each were compared with all others', () => {
+    const lines = Array.from({ length: 100_000 }, (_, i) => `k${i}: 1`)
+    const refused = read([...lines, 'k7: 2'].join('\n'))
+    assert.match(refused.ok ? 'accepted' : refused.error.detail, /^line 100001: "k7" is given twice/)
+  })
+
   it('keeps texts that look like numbers', () => {
     assert.deepEqual(unwrap(read('answers: [2027, 007, true, 1e3]')), {
       answers: ['2027', '007', 'true', '1e3'],
@@ -38,7 +44,8 @@ describe('a file with fields', () => {
 
   it('is refused with the line of the mistake', () => {
     for (const [text, message] of [
-      ['{"name": "a",\n "name": "b"}', /^line 2: .*unique/],
+      ['{"name": "a",\n "name": "b"}', /^line 2: "name" is given twice/],
+      ['a: 1\nb:\n  - c: 1\n    d: 2\n    "c": 3', /^line 5: "c" is given twice/],
       ['{"name": "a",\n "x" "b"}', /^line 2/],
       ['The town pool', /no fields/],
       ['a: &x [1]\nb: *x', /alias/i],

@@ -27,6 +27,8 @@ const RULES: readonly (readonly [RegExp, SmtpFailure])[] = [
   // A quota alone can be that of the recipient's mailbox.
   [/\b(?:sending|relay|(?:daily|hourly) message) (?:limit|quota)\b/i, BUSY],
   [/^4/, DEFERRED],
+  // Microsoft 365 takes no more e-mails from a sender whose own mailbox is full, or who keeps causing errors.
+  [/^5\.2\.(?:2\b.*STOREDRV\.Submission|25[1-5]\b)/i, ACCOUNT],
   // The sender's address is wrong, banned, or not the account's own.
   [/^5\.(?:1\.[78]|7\.60)\b|SendAsDenied|Sender address rejected/i, ACCOUNT],
   // Some servers report a missing mailbox as a matter of policy.

@@ -22,6 +22,7 @@ import {
 import { formatCountedBudget } from '../../office/reading/budgets/write.ts'
 import { loadMapping, saveMapping } from '../../office/reading/tables/mapping-file.ts'
 import { drawMappingTable } from '../../office/reading/tables/mapping-table.ts'
+import type { RepeatedOptions } from '../advice.ts'
 import type { CommandContext } from '../context.ts'
 import type { Prompter } from '../prompter.ts'
 
@@ -38,7 +39,7 @@ const SHARED_OPTIONS: readonly string[] = ['tieOrder', 'withdraw', 'encoding', '
 
 export async function runCount(
   files: readonly string[],
-  { paper, ...typed }: Options & { readonly paper?: boolean },
+  { paper, usesHomeVariable: _, ...typed }: Options & RepeatedOptions & { readonly paper?: boolean },
   context: CommandContext,
 ): Promise<void> {
   // Commander sets `paper` to true unless --no-paper is given.

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { existsSync, mkdtempSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { completeCommands, repeatOptions } from '../../../apps/cli/advice.ts'
@@ -34,6 +34,14 @@ describe('PSEPHOS_HOME', () => {
       ['roll', 'check', at('roll.json')],
     ])
       assert.deepEqual(await withHome('missing', ...args), await runCommand(args))
+  })
+
+  it('does not hinder the count of a budget', async () => {
+    const parts =
+      'META key;value budget;100 vote_type;approval rule;greedy PROJECTS project_id;cost 1;80 VOTES'
+    writeFileSync(at('budget.pb'), `${parts} voter_id;vote 1;1`.replaceAll(' ', '\n'))
+    const run = await withHome('node-1', 'count', at('budget.pb'), '--yes')
+    assert.equal(run.exitCode, 0, run.stderr)
   })
 
   it('is named if it leads to no home', async () => {

@@ -43,6 +43,33 @@ describe('a list with a column for each answer', () => {
     assert.match(reading('id,Ann,Bob / 1,5,0 / 2,3,4 / Mean,4,2', SCORE), /counted as ballots: line 4/)
   })
 
+  it('takes no column for an answer whose numbers are on another scale', () => {
+    const days = 'Ballot,Cast on,Ann,Bob / B1,46329,5,3 / B2,46329,4,4 / B3,46330,0,2'
+    refuses(days, /"Cast on".* can be an answer or something else.*--leave-out/, SCORE)
+    reads(days, 'Ann|Bob: 53 44 02', { ...SCORE, leaveOut: ['Cast on'] })
+    refuses('Ann,Bob,Ikä,Alku,Loppu / 5,3,34,46329,46329 / 4,4,71,46329,46330', /Ikä.*Alku.*Loppu/, SCORE)
+    reads('Ann,Bob,Cy / 90,5,5 / 8,2,90 / 85,10,5', 'Ann|Bob|Cy: 9055 8290 85105', SCORE)
+  })
+
+  it('takes no column for an answer that only says where rankings break off', () => {
+    const rows = '1,2,3, / 2,1,3, / 1,,,2 / 3,2,1, / ,,,1 / 1,3,2,'
+    for (const heading of ['overvote_rank', 'ylivalinta'])
+      refuses(`Ann,Bob,Cy,${heading} / ${rows}`, new RegExp(`${heading}.* an answer or something else`))
+    refuses('Ann,Bob,Cy,overvote_rank / 1,2,, / 2,,1, / 1,,,2', /overvote_rank/)
+    reads(`Ann,Bob,Cy,Di / ${rows} / 2,,,1`, 'Ann|Bob|Cy|Di: 1230 2130 1002 3210 0001 1320 2001')
+  })
+
+  it('counts only one of several contests, whatever sign joins their names to the answers', () => {
+    for (const sign of ['!!', ': ', ' - ', '|']) {
+      const headings = ['Chair.Ann', 'Chair.Bob', 'Clerk.Cy', 'Clerk.Di'].map((one) => one.replace('.', sign))
+      const points = `${headings} / 5,2,5,0 / 2,4,5,1`
+      refuses(points, /several questions. For "Chair", give --leave-out .*Cy.*Di.*For "Clerk"/, SCORE)
+      reads(points, `${headings[0]}|${headings[1]}: 52 24`, { ...SCORE, leaveOut: headings.slice(2) })
+      refuses(`${headings} / 1,2,2,1 / 2,1,1,2`, /several questions/)
+      reads(`${headings} / 1,2,3,4 / 2,1,4,3`, `${headings.join('|')}: 1234 2143`)
+    }
+  })
+
   it('asks whether the headings 1, 2, 3 above numbers are places or answers', () => {
     for (const headings of ['1,2,3', '1.,2.,3.', 'Q1[1],Q1[2],Q1[3]', 'Q[#1],Q[#2],Q[#3]']) {
       const text = `Ballot,${headings} / 1,3,1,2 / 2,3,1,2 / 3,2,3,1`

@@ -28,7 +28,7 @@ import { isStrictRanking, KINDS } from '../kinds.ts'
 import { type BallotColumn, type BallotTable, columnText, requireColumn } from '../layout.ts'
 import { LISTED_MAX, neededKind, numberAnswers, quote, type RankingOptions, rejectFile } from '../rankings.ts'
 import { isCounts } from './copies.ts'
-import { canBeRanks, guessRoles, hasNames, numbersRows } from './roles.ts'
+import { canBeRanks, guessRoles, hasNames, measureRankedShare, numbersRows, splitContest } from './roles.ts'
 
 export interface ChosenColumns {
   readonly used: readonly BallotColumn[]
@@ -202,6 +202,9 @@ function inferAnswers(
     if (2 * rankings.length < rows.length) rejectFile(`${TURNED}. ${suggestAnswers(used)}`)
   }
 
+  // The beginnings of the headings can also be parties, and then each row is one ranking of all columns.
+  if (neededKind(options) !== 'places' || measureRankedShare(rows, used, table) <= 0.5) refuseContests(used)
+
   // The reader of the cells refuses a column that it cannot read, and names the cell.
   if (unclear.every(({ texts }) => texts.every((text) => number(text) !== undefined)))
     refuseStrays(unclear, 'can be an answer or something else', suggestAnswers(used))
@@ -304,12 +307,23 @@ function findQuestionColumns(columns: readonly BallotColumn[]): readonly BallotC
   return new Set(asked.map(questionOf)).size < asked.length ? asked : []
 }
 
-function refuseQuestions(columns: readonly BallotColumn[]): void {
-  const choices = [...new Set(columns.map(questionOf))].map((question) => {
-    const others = columns.filter((column) => questionOf(column) !== question)
+function refuseQuestions(columns: readonly BallotColumn[], readQuestion = questionOf, otherwise = ''): void {
+  const choices = [...new Set(columns.map(readQuestion))].map((question) => {
+    const others = columns.filter((column) => readQuestion(column) !== question)
     return `For ${quote(question ?? '')}, give ${columnsOption('--leave-out', ...others)}`
   })
-  if (choices.length > 1) rejectFile(`it has several questions. ${choices.join('. ')}`)
+  if (choices.length > 1) rejectFile(`it has several questions. ${choices.join('. ')}${otherwise}`)
+}
+
+/** Refuses headings that fall into groups by their beginnings. One member is enough if a program joined them. */
+function refuseContests(columns: readonly BallotColumn[]): void {
+  const contestOf = ({ heading }: BallotColumn): string | undefined => splitContest(heading)?.contest
+  const contests = columns.map(contestOf)
+  const isGroup = ({ heading }: BallotColumn, i: number): boolean =>
+    contests[i] !== undefined &&
+    (contests.indexOf(contests[i]) < i || /^\S\S/.test(splitContest(heading)!.sign))
+  if (new Set(columns.filter(isGroup).map(contestOf)).size > 1)
+    refuseQuestions(columns, contestOf, `. ${suggestAnswers(columns)}`)
 }
 
 /** Sorts columns with headings such as "2nd choice". No other column may look like one more place. */

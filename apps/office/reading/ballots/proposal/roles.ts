@@ -44,7 +44,12 @@ export function guessRoles(table: BallotTable, options: RankingOptions): readonl
   const votes = numeric.filter((column) => !describesRows(column, table, options))
   const areRankings = isRanked && measureRankedShare(table.rows, votes, table) > 0.5
 
+  const misfits = isRanked
+    ? votes.filter((column) => endsRankings(column, votes, table))
+    : findOffScale(votes, table)
+
   return columns.map((column) => {
+    if (misfits.includes(column)) return 'unclear'
     const isSuspect = classifyColumn(column, table) !== undefined || isBeyond(column, table, options)
     if (votes.includes(column) && areRankings && !isSuspect) return 'answer'
 
@@ -56,6 +61,58 @@ export function guessRoles(table: BallotTable, options: RankingOptions): readonl
     const isOdd = isRanked ? fit === 'spoils' : numbersRows(column) || isSum(column, votes, table)
     return isSuspect || isOdd ? 'unclear' : 'answer'
   })
+}
+
+/** Maximum points on a small scale, and how many times higher the numbers of another scale are at least. */
+const SMALL_POINTS_MAX = 10
+const SCALE_FACTOR = 3
+
+/** Returns the columns whose numbers all lie far above a scale that several others share, as dates do. */
+function findOffScale(votes: readonly BallotColumn[], { number }: BallotTable): readonly BallotColumn[] {
+  const ranges = votes
+    .map((column) => {
+      const numbers = column.texts.map((text) => number(text)!).sort((a, b) => a - b)
+      return { column, low: numbers[0] ?? 0, high: numbers.at(-1) ?? 0 }
+    })
+    .filter(({ high }) => high > 0)
+    .sort((a, b) => a.high - b.high)
+
+  for (const { high } of ranges.slice(ranges.length > 2 ? 1 : 0)) {
+    const above = ranges.filter((range) => range.high > high)
+    // A single column shows little of the scale.
+    const least = ranges.length > 2 ? SMALL_POINTS_MAX : USUAL_POINTS_MAX
+    if (above.every(({ low }) => low > Math.max(least, SCALE_FACTOR * high)))
+      return above.map(({ column }) => column)
+  }
+  return []
+}
+
+/** Minimum number of other answers from which it is no coincidence that a column is never above one. */
+const OTHER_ANSWERS_MIN = 3
+
+/**
+ * Whether a column only says where some rankings break off, as scanners note the place of an overvote. No
+ * ballot puts it above an answer, or beside all answers. An answer with few votes can look the same, so most
+ * ballots must rank all the others, or the heading must be a label.
+ */
+function endsRankings(column: BallotColumn, votes: readonly BallotColumn[], table: BallotTable): boolean {
+  const others = votes.filter((vote) => vote !== column)
+  let [ended, complete] = [0, 0]
+  for (const [row, cell] of column.cells.entries()) {
+    const place = table.number(cell)!
+    const places = others.map(({ cells }) => table.number(cells[row]!)!).filter(Boolean)
+    if (place === 0) complete += Number(places.length === others.length)
+    else if (places.length === others.length || places.some((other) => other > place)) return false
+    else ended++
+  }
+  const isRemark = classifyHeading(splitContest(column.heading)?.answer ?? column.heading) === 'remark'
+  return ended > 0 && others.length >= OTHER_ANSWERS_MIN && (isRemark || 2 * complete > column.cells.length)
+}
+
+/** Splits a heading that can name a contest and its answer, such as "Chair: Ann" or "Chair!!Ann". */
+export function splitContest(heading: string): Record<'contest' | 'sign' | 'answer', string> | undefined {
+  const [, contest, sign, answer] = /^([^!:|/>]+?)( \p{Pd} |[!:|/>]+)(.+)$/u.exec(heading) ?? []
+  return answer === undefined ? undefined : { contest: contest!.trim(), sign: sign!, answer }
 }
 
 /** Whether headings such as "1, 2" or "Priority 1, Priority 2" can be places above the numbers of answers. */
@@ -85,7 +142,8 @@ export function measureFit(column: BallotColumn, votes: readonly BallotColumn[],
   return 'open'
 }
 
-function measureRankedShare(
+/** Returns the share of the rows that are rankings in these columns. */
+export function measureRankedShare(
   rows: BallotTable['rows'],
   columns: readonly BallotColumn[],
   { number }: BallotTable,

@@ -114,7 +114,16 @@ export function isValidPartyName(name: string): boolean {
 }
 
 export function requireValidPartyName(name: string): void {
-  if (!isValidPartyName(name)) throw new NodeError('settings-invalid', NAME_RULE)
+  if (isValidPartyName(name)) return
+  const unseen = /\p{Cf}/u.exec(name)
+  if (unseen === null) throw new NodeError('settings-invalid', NAME_RULE)
+
+  const code = unseen[0].codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')
+  throw new NodeError(
+    'settings-invalid',
+    `the name has the invisible character U+${code} after "${name.slice(0, unseen.index)}", which the ` +
+      'network does not accept in names; leave it out, or type a space instead',
+  )
 }
 
 export function signCard<F extends ValidatorFields | OfficeFields>(

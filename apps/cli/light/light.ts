@@ -24,7 +24,7 @@ import {
 import { durationText, isoTime, shell, toHex } from '../../../core/base/index.ts'
 import { longestRestMs } from '../../../core/ledger/index.ts'
 import { type BlockDetails, buildBlockJson } from '../../../node/web/index.ts'
-import { openLevelDatabase } from '../../../storage/index.ts'
+import { openLevelDatabase, StorageError } from '../../../storage/index.ts'
 import { interrupted, isFailure, OfficeError, ofFile, orFail } from '../../office/error.ts'
 import { makePrivateDirectory, readText, writeNewFile } from '../../office/files/read-write.ts'
 import { clockTime } from '../../office/format/local-time.ts'
@@ -255,7 +255,11 @@ async function withStore(
     )
 
   await makePrivateDirectory(directory)
-  const database = await openLevelDatabase(directory)
+  const database = await openLevelDatabase(directory).catch((error: unknown) => {
+    if (error instanceof StorageError && error.code === 'locked')
+      error.message = `another light client is using the store ${directory}; stop it, or name another --store`
+    throw error
+  })
   try {
     await use(orFail(await openLightStore(trust, database, context.warn)))
   } finally {

@@ -111,9 +111,11 @@ function collectColumns(
   const isInNames = kindOf(heading?.cells[columns.name[0]!] ?? '') === kind
   const { street = [], line = [] } = layout.roles
   const isOfHouses = kind === 'id' && [columns.houseNumber, ...street, ...line].includes(columns.id)
+  // Beside a column of addresses, an @ in a name is only a part of that name.
+  const canBeAddresses = kind === 'email' && columns.email === undefined
   return [
     isOfHouses ? [] : voters.map((voter) => voter[kind] ?? ''),
-    voters.map(({ name }) => (isInNames || (kind === 'email' && name.includes('@')) ? name : '')),
+    voters.map(({ name }) => (isInNames || (canBeAddresses && name.includes('@')) ? name : '')),
     ...otherColumns.flatMap((heading, i) =>
       likelyKindOf(heading) === kind && columns.others.get(heading) !== columns.houseNumber
         ? [voters.map(({ others }) => others?.[i] ?? '')]

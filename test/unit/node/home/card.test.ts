@@ -98,3 +98,12 @@ describe('a card', () => {
 function unwrapCode(card: ReturnType<typeof decodeCard>): string | undefined {
   return card.ok ? undefined : card.error.code
 }
+
+describe("a party's name", () => {
+  it('is refused with the code and the place of an invisible character', () => {
+    assert.throws(() => anOffice('registrar', 'علوم\u200cپزشکی'), {
+      code: 'settings-invalid',
+      message: /U\+200C after "علوم"/,
+    })
+  })
+})

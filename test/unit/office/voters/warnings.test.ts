@@ -34,6 +34,7 @@ describe('the warnings about a list of voters', () => {
     assert.match(warnings, /same e-mail address: "l@club.example" \(lines 2, 3\)\./)
     assert.match(warnings, /sent to "pia@club" \(line 4\)\./)
     assert.match(warningsOf('a@club.example\nb @club.example'), /sent to "b @club.example"/)
+    assert.equal(warningsOf('Name,Email\nInes Falk (@ines),ines@club.example\nJon,jon@club.example'), '')
   })
 
   it('count the lines that they do not name', () => {

@@ -161,7 +161,6 @@ export async function startNode(
 ): Promise<RunningNode> {
   let failure: { readonly error: unknown } | undefined
   let isStarted = false
-  const hasForked = (): boolean => failure?.error instanceof NodeError && failure.error.code === 'fork'
   const fail = (error: unknown): void => {
     if (failure !== undefined) return
     failure = { error }
@@ -172,7 +171,7 @@ export async function startNode(
   }
 
   try {
-    const node = await assembleAndStartNode(options, ports, fail, hasForked)
+    const node = await assembleAndStartNode(options, ports, fail, () => failure?.error)
     if (failure !== undefined) {
       await node.stop()
       throw failure.error
@@ -193,7 +192,7 @@ async function assembleAndStartNode(
   options: NodeOptions,
   ports: NodePorts,
   onFailure: (error: unknown) => void,
-  hasForked: () => boolean,
+  failure: () => unknown,
 ): Promise<RunningNode> {
   const parts = await createNodeComponents(options, ports, onFailure)
   const { clock, chain, mempool, logger } = parts
@@ -219,7 +218,9 @@ async function assembleAndStartNode(
     queues: () => listQueueFillLevels(parts),
     stop: () => {
       stopWatching()
-      stopping ??= stopNodeComponents(parts, ports.guards !== undefined && hasForked())
+      const error = failure()
+      const showsFork = ports.guards !== undefined && error instanceof NodeError && error.code === 'fork'
+      stopping ??= stopNodeComponents(parts, error !== undefined, showsFork)
       return stopping
     },
   }
@@ -489,7 +490,9 @@ async function startNodeComponents(parts: Parts): Promise<void> {
  * A validator that has found a fork signs no more votes, but answers its peers for a moment. They must see its
  * chain, or their trustees would count again when their patience ends (`safety/rules.ts`).
  */
-async function stopNodeComponents(parts: Parts, showsFork: boolean): Promise<void> {
+async function stopNodeComponents(parts: Parts, hasFailed: boolean, showsFork: boolean): Promise<void> {
+  await parts.consensus.stop()
+  if (!hasFailed) parts.rest.sendFarewell()
   parts.tolerance.links.stop()
   parts.rest.stop()
   parts.blocks.stop()
@@ -499,7 +502,6 @@ async function stopNodeComponents(parts: Parts, showsFork: boolean): Promise<voi
   await parts.safety.stop()
   await parts.recheck.stop()
   parts.ownTransactions.stop()
-  await parts.consensus.stop()
   if (showsFork) await sleep(parts.clock, FORK_NOTICE_MS)
   await parts.transport.stop()
   await parts.sealer.stop()

@@ -10,11 +10,13 @@
  * - The *longest interval* grows with the size of the last blocks, and so is the same on all validators. After
  *   it, each of them begins the height and starts the timer of its round.
  * - A node's *own interval* follows from the processor time that its last blocks cost, and is never longer.
- *   The proposer begins after it, and the others begin with its proposal [R3].
+ *   The proposer begins after it, and the others begin with its proposal [R3]. If the proposer is absent, they
+ *   all begin after their own intervals, and skip its round [R24].
  *
  * So a fast machine never starts a timer that a slow proposer could miss. A fast quorum could still leave a
  * slow validator behind, so a proposer begins early only while all validators keep up.
  */
+import { type State as HeightState, proposerOf } from '../../consensus/index.ts'
 import { memoize } from '../../core/base/index.ts'
 import {
   type ElectionRecord,
@@ -33,18 +35,15 @@ import {
   BATCH_LEAD_MS,
   BLOCK_ALLOWANCE_MS,
   BLOCK_INTERVAL_BALLOT_MS,
-  BLOCK_INTERVAL_CLOSING_MS,
-  BLOCK_INTERVAL_CROWD_MS,
   BLOCK_INTERVAL_MAX_MS,
   BLOCK_INTERVAL_TRANSACTION_MS,
   BUSY_SHARE,
   CALM_BALLOTS,
-  CLOSING_HURRY_MS,
   COMMIT_PAUSE_MS,
   FULL_BLOCK_SHARE,
-  LAG_LOOK_MS,
   RECENT_BALLOTS_MS,
 } from './limits.ts'
+import type { Presence } from './presence.ts'
 
 export interface BlockPacerDependencies {
   readonly clock: Clock
@@ -56,13 +55,12 @@ export interface BlockPacerDependencies {
    * call `beginHeightWhenDue` when that changes.
    */
   readonly idleMs: () => number | undefined
-  /** Whether all validators that take part have voted at this height. */
-  readonly haveAllReached: (height: number) => boolean
+  readonly presence: Pick<Presence, 'findAbsent' | 'haveAllReached'>
   readonly onWork: (height: number) => void
 }
 
 /** Returns the next time at which an election opens or closes, or 0 if an election needs a block at once. */
-const electionsDueAt = memoize((state: State): number => {
+export const electionsDueAt: (state: State) => number = memoize((state: State): number => {
   if (hasOutdatedCountWaitReason(state)) return 0
   const active = listActiveElections(state).map(({ record }) => record)
   return Math.min(sumLiveElectionAgendas(state).turnAt, findNextOpeningOrClosing(active))
@@ -81,7 +79,8 @@ export class BlockPacer {
   readonly #parameters: () => Pick<Parameters, 'blockIntervalMs' | 'heartbeatMs'>
   readonly #dependencies: BlockPacerDependencies
   #awaitedHeight = 0
-  #isProposer = false
+  /** The proposer of the awaited height's first round, and whether that is this node. */
+  #proposer = { index: 0, isSelf: false }
   #workDueAt = 0
   #timer: Timer | undefined
   #longestIntervalMs: number
@@ -145,10 +144,10 @@ export class BlockPacer {
     return this.#ownIntervalMs > this.#parameters().blockIntervalMs + BATCH_LEAD_MS
   }
 
-  /** `isProposer` says whether this node proposes in the height's first round. */
-  setAwaitedHeight(height: number, isProposer = false): void {
+  setAwaitedHeight({ height, n, self }: Pick<HeightState, 'height' | 'n' | 'self'>): void {
+    const index = proposerOf(height, 0, n)
     this.#awaitedHeight = height
-    this.#isProposer = isProposer
+    this.#proposer = { index, isSelf: index === self }
     this.beginHeightWhenDue()
   }
 
@@ -159,7 +158,7 @@ export class BlockPacer {
 
   /** Begins the awaited height if it is due, or else sets a timer. Call it again when new work arrives. */
   beginHeightWhenDue(): void {
-    const { clock, chain, workDueAt, haveAllReached, onWork } = this.#dependencies
+    const { clock, chain, workDueAt, presence, onWork } = this.#dependencies
     const heartbeatMs = this.#dependencies.idleMs()
     this.#timer?.cancel()
     this.#timer = undefined
@@ -178,12 +177,11 @@ export class BlockPacer {
     // Always pause briefly after a commit, so that a slow validator can import the blocks that it has missed.
     const pauseMs = Math.min(COMMIT_PAUSE_MS, this.#longestIntervalMs) - sinceCommitMs
     const sinceBeginMs = clock.monotonic() - (this.#lastBegunAt ?? chain.lastCommittedAt())
-    const computeWaitMs = (intervalMs: number): number =>
-      Math.max(pauseMs, this.#capIntervalNearDeadline(intervalMs, blockTime) - sinceBeginMs, idleMs)
+    const computeWaitMs = (intervalMs: number): number => Math.max(pauseMs, intervalMs - sinceBeginMs, idleMs)
 
     let waitMs = computeWaitMs(this.#longestIntervalMs)
-    if (this.#isProposer) {
-      const lagMs = haveAllReached(chain.height() - 1) ? 0 : LAG_LOOK_MS
+    if (this.#proposer.isSelf || presence.findAbsent().includes(this.#proposer.index)) {
+      const lagMs = presence.haveAllReached(chain.height() - 1) ? 0 : COMMIT_PAUSE_MS
       waitMs = Math.min(waitMs, Math.max(lagMs, computeWaitMs(this.#ownIntervalMs)))
     }
 
@@ -205,7 +203,8 @@ export class BlockPacer {
   computeHarmlessBallotDelayMs(): number {
     const { clock, chain } = this.#dependencies
     const blockTime = Math.max(clock.now(), chain.state().head.time)
-    const isTurnNear = electionsDueAt(chain.state()) - blockTime <= CLOSING_HURRY_MS + this.#ownIntervalMs
+    const isTurnNear =
+      electionsDueAt(chain.state()) - blockTime <= BLOCK_INTERVAL_MAX_MS + this.#ownIntervalMs
     if (isTurnNear || !this.isBusy || this.#lastBegunAt === undefined) return 0
 
     // Once a height has begun, its block is built, and the ballot can only reach the one after it.
@@ -213,13 +212,6 @@ export class BlockPacer {
     // Other proposers may be faster than this node.
     const intervalMs = Math.min(this.#ownIntervalMs, this.#shortestIntervalMs)
     return Math.max(0, begunAt + intervalMs - BATCH_LEAD_MS - clock.monotonic())
-  }
-
-  #capIntervalNearDeadline(intervalMs: number, blockTime: number): number {
-    const leftMs = electionsDueAt(this.#dependencies.chain.state()) - blockTime
-    const isTurnNear = leftMs > 0 && leftMs <= CLOSING_HURRY_MS
-    const hurriedMs = Math.max(BLOCK_INTERVAL_CLOSING_MS, this.#parameters().blockIntervalMs)
-    return isTurnNear ? Math.min(intervalMs, hurriedMs) : intervalMs
   }
 
   stop(): void {
@@ -245,10 +237,7 @@ export function computeBlockIntervalMs(
   ballots = 0,
 ): number {
   const longestMs = Math.max(blockIntervalMs, Math.min(BLOCK_INTERVAL_MAX_MS, heartbeatMs))
-  const crowdMs = Math.min(
-    Math.max(0, ballots - CALM_BALLOTS) * BLOCK_INTERVAL_BALLOT_MS,
-    BLOCK_INTERVAL_CROWD_MS,
-  )
+  const crowdMs = Math.max(0, ballots - CALM_BALLOTS) * BLOCK_INTERVAL_BALLOT_MS
   return Math.min(longestMs, blockIntervalMs + transactions * BLOCK_INTERVAL_TRANSACTION_MS + crowdMs)
 }
 

@@ -30,6 +30,7 @@ import {
   type Rule,
   report,
   type State,
+  shouldSkipRound,
   step,
   wasPrepared,
 } from '../../consensus/index.ts'
@@ -48,6 +49,7 @@ import type { Timer } from '../system/time/clock.ts'
 import type { BlockTimes } from './block-times.ts'
 import { MAX_BLOCKS_PER_HEIGHT } from './limits.ts'
 import { type PendingEffect, PendingEffects } from './pending-effects.ts'
+import type { Presence } from './presence.ts'
 import type { Proposer } from './proposer.ts'
 import { restorePreparesInInput, stripPreparesFromInput } from './short-round-change.ts'
 import { VoteSigner, type VoteSignerDependencies, type VoteSignerOptions } from './vote-signer.ts'
@@ -65,6 +67,7 @@ export interface HeightRunDependencies extends VoteSignerDependencies {
   readonly sync: Pick<BlockSync, 'requestMissingBlock' | 'pollPeersUntilHeight'>
   readonly times: BlockTimes
   readonly proposer: Proposer
+  readonly presence: Pick<Presence, 'findAbsent'>
   /** Queues work behind all earlier inputs of the consensus core. If the work fails, the node stops. */
   readonly enqueue: (work: () => Promise<void>) => void
   /** Called when a validator has signed two conflicting statements. */
@@ -75,6 +78,8 @@ export class HeightRun {
   readonly height: number
   /** When this height began on this node, by the monotonic clock. Undefined until it has begun. */
   begunAt: number | undefined
+  /** Whether this validator has sent a message at this height. */
+  hasSigned = false
   readonly #dependencies: HeightRunDependencies
   readonly #pendingEffects: PendingEffects
   readonly #blocks = new LruMap<WholeBlock>(MAX_BLOCKS_PER_HEIGHT)
@@ -283,7 +288,6 @@ export class HeightRun {
   }
 
   async #carryOutEffect(request: PendingEffect): Promise<AuthenticMessage | undefined> {
-    const { enqueue } = this.#dependencies
     switch (request.type) {
       case 'sign': {
         assert(this.#signer !== undefined, 'only a validator is asked to sign')
@@ -292,16 +296,15 @@ export class HeightRun {
         const isFinal = this.#dependencies.chain.height() >= this.height
         const message = isFinal ? undefined : await this.#signer.signAndPublish(request.draft)
         if (message === undefined) this.#pendingEffects.drop(request)
+        else this.hasSigned = true
         return message
       }
       case 'finalise':
         await this.#finalise(request.certificate)
         return undefined
       case 'setTimer':
-        this.#roundTimer?.cancel()
-        this.#roundTimer = this.#dependencies.clock.setTimer(request.afterMs, () =>
-          enqueue(async () => void (await this.processInput({ type: 'timeout', round: request.round }))),
-        )
+        this.#setRoundTimer(request.round, request.afterMs)
+        this.skipAbsentProposer()
         return undefined
       case 'checkBlock':
         this.#runInBackground(() => this.#checkBlock(request.blockId))
@@ -312,13 +315,28 @@ export class HeightRun {
     }
   }
 
+  /** [R24] Lets the round time out now if it only waits for an absent proposer. */
+  skipAbsentProposer(): void {
+    const isTimed = this.#isActive && this.#signer !== undefined
+    if (isTimed && shouldSkipRound(this.#state, this.#dependencies.presence.findAbsent()))
+      this.#setRoundTimer(this.#state.round, 0)
+  }
+
+  #setRoundTimer(round: number, afterMs: number): void {
+    const { clock, enqueue } = this.#dependencies
+    this.#roundTimer?.cancel()
+    this.#roundTimer = clock.setTimer(afterMs, () =>
+      enqueue(async () => void (await this.processInput({ type: 'timeout', round }))),
+    )
+  }
+
   #runInBackground(work: () => Promise<void>): void {
     // Rethrow a failure inside the queue of inputs, because a failure there stops the node.
     work().catch((error: unknown) => this.#dependencies.enqueue(() => Promise.reject(error)))
   }
 
   async #buildBlock(round: number): Promise<void> {
-    const block = await this.#dependencies.proposer.buildBlock()
+    const block = await this.#dependencies.proposer.buildBlock(round)
     this.#dependencies.enqueue(async () => {
       await this.processInput({ type: 'blockBuilt', round, blockId: block.id }, block)
     })

@@ -18,12 +18,7 @@ import { signingSlotOf } from '../chain/validators/consensus-message.ts'
 import type { ValidatorSets } from '../chain/validators/validator-sets.ts'
 import { decodeWalRecord } from '../chain/validators/wal-record.ts'
 import type { Clock } from '../system/time/clock.ts'
-import {
-  LAGGING_VALIDATOR_MS,
-  LATE_VOTE_INTERVAL_MS,
-  MAX_HEIGHTS_AHEAD,
-  RECALLED_CERTIFICATES,
-} from './limits.ts'
+import { LATE_VOTE_INTERVAL_MS, MAX_HEIGHTS_AHEAD, RECALLED_CERTIFICATES } from './limits.ts'
 
 /** The last message received from a validator. `at` is its arrival time on the monotonic clock. */
 export interface LastHeard {
@@ -61,12 +56,6 @@ export class LatestVotes {
    */
   lastHeardByValidator(): ReadonlyMap<string, LastHeard> {
     return this.#heard
-  }
-
-  /** Whether each validator that was heard lately has voted at this height, or at a later one. */
-  haveAllReached(height: number): boolean {
-    const since = this.#clock.monotonic() - LAGGING_VALIDATOR_MS
-    return [...this.#heard.values()].every((heard) => heard.height >= height || heard.at < since)
   }
 
   /** Records a statement whose signature was verified. */

@@ -16,6 +16,11 @@ export const MAX_BLOCK_DELAY_MS = 2000
  */
 export const BLOCK_DELAY_GROWTH = 4
 /**
+ * How long before a closing the block of its last ballots is dated [T5]. Each block is at least 1 ms after its
+ * parent, so this leaves room for as many blocks.
+ */
+export const LAST_BALLOTS_LEAD_MS = 100
+/**
  * How often a validator rereads its clock while it waits because a block's timestamp is too far ahead.
  * Rereading is needed because the clock may be corrected during the wait.
  * If all clocks are set back, the chain's time stands still until they have caught up. If half are set ahead
@@ -45,19 +50,10 @@ export const BLOCK_INTERVAL_TRANSACTION_MS = 1
 export const BLOCK_INTERVAL_BALLOT_MS = 100
 export const RECENT_BALLOTS_MS = 3000
 export const CALM_BALLOTS = 6
-/** Maximum sum of these further milliseconds. */
-export const BLOCK_INTERVAL_CROWD_MS = 900
 /** Maximum interval between blocks under load, so that a ballot becomes final in under two seconds. */
 export const BLOCK_INTERVAL_MAX_MS = 1000
-/** How often a proposer looks whether a slow validator has caught up. */
-export const LAG_LOOK_MS = 20
 /** How long before a height a node verifies and gossips the ballots that it has held. */
 export const BATCH_LEAD_MS = 200
-/**
- * Maximum interval in the last `CLOSING_HURRY_MS` before a closing or an opening. Late ballots need a block.
- */
-export const BLOCK_INTERVAL_CLOSING_MS = 300
-export const CLOSING_HURRY_MS = 2000
 /**
  * A block counts as full once it reaches this fraction of the maximum block size. The remaining space would
  * hold fewer than ten ordinary ballots.
@@ -65,7 +61,8 @@ export const CLOSING_HURRY_MS = 2000
 export const FULL_BLOCK_SHARE = 0.98
 /**
  * Minimum pause between a commit and the next height, so that a slow validator can import missed blocks. The
- * pause is short, because it delays each ballot that has just missed a block.
+ * pause is short, because it delays each ballot that has just missed a block. A proposer that waits for a slow
+ * validator looks again after the same pause.
  */
 export const COMMIT_PAUSE_MS = 10
 /**
@@ -73,11 +70,6 @@ export const COMMIT_PAUSE_MS = 10
  * fit. The other validators need the rest of the round to execute the block and to vote.
  */
 export const BUILD_ROUND_FRACTION = 8
-/**
- * Consensus on a block may take the round timeout divided by this number. If the last block took longer, the
- * next blocks are smaller, so that no round times out.
- */
-export const CONSENSUS_ROUND_FRACTION = 2
 /**
  * The proposer never lowers its limit on transactions in a block below this number. Blocks with fewer
  * transactions are not used to measure the build time.
@@ -94,8 +86,6 @@ export const MAX_HEIGHTS_AHEAD = 3
  * a height that is already final. It only serves to show that the validator is alive and keeps up.
  */
 export const LATE_VOTE_INTERVAL_MS = 1000
-/** How long a silent validator counts as slow rather than as down. Proposers wait for a slow one. */
-export const LAGGING_VALIDATOR_MS = 30_000
 /** Maximum number of one validator's messages for future heights: 4 kinds × 2 rounds × 3 heights. */
 export const MAX_INBOX_PER_VALIDATOR = 24
 /**

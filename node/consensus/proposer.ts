@@ -1,57 +1,64 @@
 /**
- * Builds the next block from the mempool, and timestamps it with our clock. The proposer limits the block's
- * size, because every validator must execute the block before the round times out. Without a limit, blocks
- * would grow under overload until rounds timed out, which would waste the work done in those rounds. The
- * limit depends on how long this node took to build recent blocks, and how long the validators took to agree
- * on the last block.
+ * Builds the next block from the mempool, and dates it by our clock.
+ *
+ * Every validator must execute the block before the round times out, so the proposer takes only as many
+ * transactions as it can execute in a small part of a round. Only processor time counts. A slow disk or network
+ * delays a small block as much as a large one, and so its blocks must grow.
+ *
+ * Ballots that this node took before a closing get a block that is dated before that closing [T5].
  */
-import { timeoutMs } from '../../consensus/index.ts'
-import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS, type Parameters } from '../../core/ledger/index.ts'
-import type { CommittedBlock, CommonDependencies, ExecutedBlock } from '../chain/chain.ts'
+import {
+  closingOf,
+  type Decoded,
+  electionRecord,
+  MAX_BLOCK_BYTES,
+  MAX_BLOCK_TRANSACTIONS,
+  type Parameters,
+  takesBallots,
+} from '../../core/ledger/index.ts'
+import type { CommonDependencies, ExecutedBlock } from '../chain/chain.ts'
 import { nextBlockTime } from '../mempool/admission.ts'
 import type { Mempool } from '../mempool/mempool.ts'
-import { BUILD_ROUND_FRACTION, CONSENSUS_ROUND_FRACTION, MIN_PROPOSED_TRANSACTIONS } from './limits.ts'
+import { electionsDueAt } from './block-pacing.ts'
+import { maxProposalAgeMs } from './block-times.ts'
+import { BUILD_ROUND_FRACTION, LAST_BALLOTS_LEAD_MS, MIN_PROPOSED_TRANSACTIONS } from './limits.ts'
 
 export interface ProposerDependencies extends Pick<CommonDependencies, 'clock' | 'chain'> {
   readonly mempool: Mempool
   readonly ownTransactions: { gossipPendingBatch(): void }
 }
 
-type RoundTimes = Pick<Parameters, 'roundTimeoutMs' | 'roundTimeoutStepMs' | 'roundTimeoutCapMs'>
-
 export class Proposer {
-  readonly #parameters: () => RoundTimes
+  readonly #parameters: () => Pick<Parameters, 'roundTimeoutMs'>
   readonly #dependencies: ProposerDependencies
   /**
    * Average milliseconds that building a block takes per transaction. Each new measurement is averaged with
    * the previous value.
    */
   #transactionMs = 0
-  /**
-   * An estimate of how many transactions a block can hold before the validators take too long to agree on it.
-   */
-  #agreeableTransactions = Number.POSITIVE_INFINITY
 
   /** `parameters` returns the parameters of the next block. */
-  constructor(parameters: () => RoundTimes, dependencies: ProposerDependencies) {
+  constructor(parameters: () => Pick<Parameters, 'roundTimeoutMs'>, dependencies: ProposerDependencies) {
     this.#parameters = parameters
     this.#dependencies = dependencies
   }
 
   /**
-   * Builds the next block. If the ledger rejects a transaction permanently, removes that transaction from the
-   * mempool.
+   * Builds the next block for a round. If the ledger rejects a transaction permanently, removes that
+   * transaction from the mempool.
    */
-  async buildBlock(): Promise<ExecutedBlock> {
+  async buildBlock(round: number): Promise<ExecutedBlock> {
     const { chain, mempool, clock, ownTransactions } = this.#dependencies
     // Gossip this node's unsent transactions now, so that peers get them before the proposal that names them.
     ownTransactions.gossipPendingBatch()
 
-    const time = nextBlockTime(chain.state(), clock.now())
     const candidates = mempool.selectBlockTransactions(this.#computeMaxTransactions(), MAX_BLOCK_BYTES)
+    const last = this.#findLastBallots(candidates, round)
+    const backdated = last && (await chain.buildBlock(last.ballots, last.time)).block
+    if (backdated !== undefined && backdated.transactions.length > 0) return backdated
 
     const startedAt = clock.monotonic()
-    const { block, rejected } = await chain.buildBlock(candidates, time)
+    const { block, rejected } = await chain.buildBlock(candidates, nextBlockTime(chain.state(), clock.now()))
     if (candidates.length >= MIN_PROPOSED_TRANSACTIONS)
       this.#transactionMs = (this.#transactionMs + (clock.monotonic() - startedAt) / candidates.length) / 2
 
@@ -60,31 +67,37 @@ export class Proposer {
   }
 
   /**
-   * Uses a committed block to estimate how many transactions the validators can agree on in time. `begunAt`
-   * is when the block's height began on this node, or undefined if the node did not take part.
+   * [T5] Finds the waiting ballots of elections that have just closed by our clock, but by no block yet, and a
+   * block time at which they count. The mempool takes no ballot after a closing, so these came in time.
    */
-  afterCommit({ block, round }: Pick<CommittedBlock, 'block' | 'round'>, begunAt: number | undefined): void {
-    const { length } = block.transactions
-    const isSmall = length < MIN_PROPOSED_TRANSACTIONS
-    if (begunAt === undefined || (isSmall && round > 0)) return
+  #findLastBallots(
+    candidates: readonly Decoded[],
+    round: number,
+  ): { readonly ballots: readonly Decoded[]; readonly time: number } | undefined {
+    const { chain, clock } = this.#dependencies
+    const [state, now] = [chain.state(), clock.now()]
+    if (electionsDueAt(state) > now) return undefined
 
-    const times = this.#parameters()
-    let tookMs = this.#dependencies.clock.monotonic() - begunAt
-    // Subtract the time of the rounds that timed out. That time says nothing about this block's size, because
-    // the proposers of those rounds may have been offline.
-    for (let lost = 0; lost < round; lost++) tookMs -= timeoutMs(times, lost)
+    // A block that is too old for round 0 is still worth proposing, because the next round can take it.
+    const earliest = Math.max(now - maxProposalAgeMs(Math.max(1, round)), state.head.time + 1)
+    let firstClosing = Number.POSITIVE_INFINITY
+    const ballots = candidates.filter(({ transaction }) => {
+      const record =
+        transaction.kind === 'ballot' ? electionRecord(state, transaction.ballot.uuid) : undefined
+      if (record === undefined || !takesBallots(record)) return false
 
-    const agreeable = (length * times.roundTimeoutMs) / CONSENSUS_ROUND_FRACTION / Math.max(1, tookMs)
-    // A small block must not lower the limit, because most of its time is fixed overhead. But it may raise
-    // the limit. Otherwise the limit could stay at its minimum forever, because at the minimum a single
-    // rejected transaction is enough to make a block count as small.
-    this.#agreeableTransactions = isSmall ? Math.max(agreeable, this.#agreeableTransactions) : agreeable
+      const closing = closingOf(record)
+      if (closing <= earliest || closing > now) return false
+      firstClosing = Math.min(firstClosing, closing)
+      return true
+    })
+    if (ballots.length === 0) return undefined
+    return { ballots, time: nextBlockTime(state, firstClosing - LAST_BALLOTS_LEAD_MS) }
   }
 
   #computeMaxTransactions(): number {
     const budgetMs = this.#parameters().roundTimeoutMs / BUILD_ROUND_FRACTION
-    const buildable = this.#transactionMs === 0 ? Number.POSITIVE_INFINITY : budgetMs / this.#transactionMs
-    const max = Math.floor(Math.min(buildable, this.#agreeableTransactions))
-    return Math.min(MAX_BLOCK_TRANSACTIONS, Math.max(MIN_PROPOSED_TRANSACTIONS, max))
+    const buildable = Math.floor(budgetMs / this.#transactionMs)
+    return Math.min(MAX_BLOCK_TRANSACTIONS, Math.max(MIN_PROPOSED_TRANSACTIONS, buildable))
   }
 }

@@ -32,11 +32,13 @@ import type { QueueFill } from '../system/meter.ts'
 import { hasDuplicateTransaction, hasOnlyTransactionIds, isNamedBlockAttached } from './attached-block.ts'
 import { BlockAssembly } from './block-assembly.ts'
 import { EvidenceSubmitter } from './evidence.ts'
+import type { RestScheduler } from './idle/rest-scheduler.ts'
 import { KnownStatements } from './known-statements.ts'
 import { type LastHeard, LatestVotes } from './latest-votes.ts'
 import { MAX_HEIGHTS_AHEAD, MAX_SEEN_MESSAGES, REPEAT_INTERVAL_MS } from './limits.ts'
 import { PeerRateLimits } from './peer-rate-limits.ts'
 import { PreparedFetches } from './prepared-fetches.ts'
+import { Presence } from './presence.ts'
 import { Proposer } from './proposer.ts'
 import { ConsensusRunner, type ConsensusRunnerDependencies } from './runner.ts'
 import { SeatAcceptance } from './seat-acceptance.ts'
@@ -44,8 +46,9 @@ import { isShortRoundChange, usesShortRoundChanges } from './short-round-change.
 import { SignerRateLimits } from './signer-rate-limits.ts'
 
 export interface ConsensusReactorDependencies
-  extends Omit<ConsensusRunnerDependencies, 'proposer' | 'onEvidence' | 'haveAllReached'> {
+  extends Omit<ConsensusRunnerDependencies, 'proposer' | 'onEvidence' | 'presence' | 'rest'> {
   readonly mempool: Mempool
+  readonly rest: RestScheduler
   readonly sync: BlockSync
   readonly transport: Transport
   readonly ownTransactions: { gossipPendingBatch(): void }
@@ -118,7 +121,7 @@ export class ConsensusReactor {
       ...dependencies,
       proposer: new Proposer(() => validatorSets.currentAmendedGenesis().parameters, dependencies),
       onEvidence: (evidence) => this.#onEvidence(evidence),
-      haveAllReached: (height) => this.#latestVotes.haveAllReached(height),
+      presence: new Presence(validatorSets, { ...dependencies, votes: this.#latestVotes }),
     })
   }
 

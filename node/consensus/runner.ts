@@ -5,7 +5,7 @@
  */
 
 import type { AuthenticMessage, HeightReport } from '../../consensus/index.ts'
-import { MAX_HEIGHT, preparesFor, proposerOf, type Signed } from '../../consensus/index.ts'
+import { MAX_HEIGHT, preparesFor, type Signed } from '../../consensus/index.ts'
 import { assert, Mutex } from '../../core/base/index.ts'
 import type { Decoded, WholeBlock } from '../../core/ledger/index.ts'
 import type { CommittedBlock } from '../chain/chain.ts'
@@ -15,18 +15,19 @@ import type { ConsensusOptions } from '../chain/validators/validator-sets.ts'
 import { hasDoNotVoteWalRecord } from '../chain/validators/wal-record.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import type { QueueFill } from '../system/meter.ts'
-import { BlockPacer, type BlockPacerDependencies } from './block-pacing.ts'
+import { BlockPacer } from './block-pacing.ts'
 import { BlockTimes } from './block-times.ts'
 import { FutureMessages } from './future-messages.ts'
 import { HeightRun, type HeightRunDependencies } from './height-run.ts'
 import type { RestScheduler } from './idle/rest-scheduler.ts'
 import { MAX_INBOX_PER_VALIDATOR, MAX_MAILBOX } from './limits.ts'
+import type { Presence } from './presence.ts'
 import { usesShortRoundChanges } from './short-round-change.ts'
 
 export interface ConsensusRunnerDependencies extends Omit<HeightRunDependencies, 'times' | 'enqueue'> {
   readonly mempool: Pick<Mempool, 'nextBlockNeededAt' | 'onAdded'>
-  readonly rest: Pick<RestScheduler, 'isResting' | 'heartbeatMs' | 'onWake'>
-  readonly haveAllReached: BlockPacerDependencies['haveAllReached']
+  readonly rest: Pick<RestScheduler, 'isResting' | 'heartbeatMs' | 'onWake' | 'onFarewell' | 'sendSignOfLife'>
+  readonly presence: Presence
   /** Called with a fatal error. The function must stop the node. */
   readonly onFailure: (error: unknown) => void
 }
@@ -56,17 +57,21 @@ export class ConsensusRunner {
     this.#dependencies = dependencies
     this.#blockTimes = new BlockTimes(dependencies)
 
-    const { clock, chain, mempool, rest, haveAllReached } = dependencies
+    const { clock, chain, mempool, rest, presence } = dependencies
     this.#pacer = new BlockPacer(() => options.validatorSets.currentAmendedGenesis().parameters, {
       clock,
       chain,
       workDueAt: () => mempool.nextBlockNeededAt(),
       idleMs: () => (rest.isResting ? undefined : rest.heartbeatMs),
-      haveAllReached,
+      presence,
       onWork: (height) => this.#signalBlockIsDue(height),
     })
 
     rest.onWake(() => this.#pacer.beginHeightWhenDue())
+    rest.onFarewell(() => {
+      this.#pacer.beginHeightWhenDue()
+      void this.#enqueue(async () => this.#run?.skipAbsentProposer())
+    })
     mempool.onAdded((entry) => {
       const { workDueAt } = this.#pacer
       if (workDueAt > 0 && mempool.nextBlockNeededAt([entry]) < workDueAt) this.#pacer.beginHeightWhenDue()
@@ -88,7 +93,8 @@ export class ConsensusRunner {
   afterCommit(committed: CommittedBlock): void {
     const run = this.#run?.height === committed.height ? this.#run : undefined
     this.#pacer.afterCommit(committed, run?.begunAt)
-    this.#dependencies.proposer.afterCommit(committed, run?.begunAt)
+    this.#dependencies.presence.afterCommit()
+    if (run?.hasSigned !== true) this.#dependencies.rest.sendSignOfLife()
     void this.#enqueue(() => this.#enterNextHeight())
   }
 
@@ -266,8 +272,7 @@ export class ConsensusRunner {
     if (run === undefined || run.isOver) return
     await run.startVoting()
 
-    const { height, n, self } = run.state
-    this.#pacer.setAwaitedHeight(height, self === proposerOf(height, 0, n))
+    this.#pacer.setAwaitedHeight(run.state)
     for (const { message, block } of this.#futureMessages.takeForHeight(run.height)) {
       await run.processInput({ type: 'message', message }, block)
     }

@@ -1,9 +1,10 @@
 /**
- * Signs and checks pulses. A pulse shows that a validator is alive while there is nothing to vote on, and may
- * ask for blocks. It is not a vote, so it needs no WAL.
+ * Signs and checks pulses. A pulse shows that a validator is alive although it has not voted, and may ask for
+ * blocks. A *farewell* is the last pulse of a validator that stops. A pulse is not a vote, so it needs no WAL.
  *
- * A pulse counts only at its height, and only if it is newer than its author's last one. So a peer cannot
- * make a dead validator look alive by sending a known pulse again. The receiver's wall clock plays no part.
+ * A pulse counts only near its height, and only if it is newer than its author's last one. So a peer cannot
+ * make a dead validator look alive, or a running one look stopped, by sending a known pulse again. The receiver's
+ * wall clock plays no part.
  */
 import { concatAll, RateLimiter, toHex, utf8 } from '../../../core/base/index.ts'
 import { SIGNATURE_BYTES, verifySignature } from '../../../core/crypto/index.ts'
@@ -19,11 +20,20 @@ import type { CommonDependencies } from '../../chain/chain.ts'
 import type { Publish } from '../../chain/validators/consensus-message.ts'
 import type { ConsensusOptions, OwnSeat } from '../../chain/validators/validator-sets.ts'
 import { MAX_PEER_RATE_LIMITERS } from '../../system/limits.ts'
-import { MIN_PULSE_GAP_MS, PEER_PULSES_PER_SECOND } from './limits.ts'
+import { MAX_PULSE_LAG_BLOCKS, MIN_PULSE_GAP_MS, PEER_PULSES_PER_SECOND } from './limits.ts'
 
 export interface PulsesDependencies extends Pick<CommonDependencies, 'clock' | 'chain'> {
   readonly publish: Publish
   readonly sync: Pick<BlockSync, 'notePeerHeight'>
+}
+
+/** The `awakeUntil` of a farewell. A running validator has always asked for some block. */
+export const FAREWELL = 0
+
+/** A validator's last pulse. `at` is its arrival on the monotonic clock. */
+export interface LastPulse extends Pick<Pulse, 'height' | 'sequence'> {
+  readonly isFarewell: boolean
+  readonly at: number
 }
 
 const DOMAIN = utf8('psephos/pulse/1'.padEnd(32, '\0'))
@@ -42,13 +52,17 @@ export class Pulses {
   readonly #options: ConsensusOptions
   readonly #dependencies: PulsesDependencies
   readonly #rateLimiter = new RateLimiter(RATE_LIMIT)
-  /** Each validator's last pulse and its arrival on the monotonic clock, by public key in hexadecimal. */
-  readonly #lastPulses = new Map<string, Pick<Pulse, 'height' | 'sequence'> & { readonly at: number }>()
+  /** By public key in hexadecimal. */
+  readonly #lastPulses = new Map<string, LastPulse>()
   #sequence = 0
 
   constructor(options: ConsensusOptions, dependencies: PulsesDependencies) {
     this.#options = options
     this.#dependencies = dependencies
+  }
+
+  lastOf(publicKey: string): LastPulse | undefined {
+    return this.#lastPulses.get(publicKey)
   }
 
   send({ index, signer }: OwnSeat, awakeUntil: number): void {
@@ -74,19 +88,25 @@ export class Pulses {
     const pulse = decoded.value
     const { height, sequence } = pulse
     this.#dependencies.sync.notePeerHeight(from, height)
-    if (height !== chain.height()) return 'ignore'
+    if (height < chain.height() - MAX_PULSE_LAG_BLOCKS || !validatorSets.isSettledAt(height + 1))
+      return 'ignore'
 
     const key = validatorSets.at(height + 1).keys[pulse.validator]
     if (key === undefined) return 'reject'
     const author = toHex(key)
 
-    const at = clock.monotonic()
-    const last = this.#lastPulses.get(author)
-    const isNews = last?.height !== height || (sequence > last.sequence && at - last.at >= MIN_PULSE_GAP_MS)
-    if (!(isNews || isUrgent(pulse)) || !this.#rateLimiter.consume(from, 1, at)) return 'ignore'
+    const next = { height, sequence, isFarewell: pulse.awakeUntil === FAREWELL, at: clock.monotonic() }
+    const isWanted = isNewPulse(next, this.#lastPulses.get(author)) || isUrgent(pulse)
+    if (!isWanted || !this.#rateLimiter.consume(from, 1, next.at)) return 'ignore'
 
     if (!verifySignature(encodePulseForSigning(networkId, pulse), pulse.signature, key)) return 'reject'
-    this.#lastPulses.set(author, { height, sequence, at })
+    this.#lastPulses.set(author, next)
     return { ...pulse, author }
   }
+}
+
+function isNewPulse(next: LastPulse, last: LastPulse | undefined): boolean {
+  if (last === undefined || next.height !== last.height) return next.height > (last?.height ?? -1)
+  const isDue = next.at - last.at >= MIN_PULSE_GAP_MS || (next.isFarewell && !last.isFarewell)
+  return next.sequence > last.sequence && isDue
 }

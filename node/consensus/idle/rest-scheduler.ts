@@ -23,7 +23,7 @@ import { isVotingBarredByWal } from '../../chain/validators/wal-record.ts'
 import type { Mempool } from '../../mempool/mempool.ts'
 import type { Timer } from '../../system/time/clock.ts'
 import { CLOCK_STEP_MS, MIN_AWAKE_BLOCKS, PULSE_INTERVAL_MS, REST_LOOK_MS } from './limits.ts'
-import { Pulses, type PulsesDependencies } from './pulses.ts'
+import { FAREWELL, type LastPulse, Pulses, type PulsesDependencies } from './pulses.ts'
 
 export interface RestSchedulerDependencies extends PulsesDependencies {
   readonly mempool: Pick<Mempool, 'nextBlockNeededAt' | 'onAdded'>
@@ -37,6 +37,7 @@ export class RestScheduler {
   /** When each validator's last pulse arrived during a rest, by public key in hexadecimal. */
   readonly #heard = new Map<string, number>()
   #onWake = (): void => {}
+  #onFarewell = (): void => {}
   /** The end of the rest that the ledger allows after the last block. */
   #restEndsAt: number | undefined
   /** How much longer than usual the ledger lets an empty block wait after the last block. */
@@ -80,6 +81,26 @@ export class RestScheduler {
   /** Returns when a validator's last pulse arrived during a rest. At other times, only votes show life. */
   lastPulseTimeOf(publicKey: string): number | undefined {
     return this.#heard.get(publicKey)
+  }
+
+  lastPulseOf(publicKey: string): LastPulse | undefined {
+    return this.#pulses.lastOf(publicKey)
+  }
+
+  onFarewell(listener: () => void): void {
+    this.#onFarewell = listener
+  }
+
+  /** Shows that this validator has reached the last block, although it has not voted for it [R24]. */
+  sendSignOfLife(): void {
+    const self = this.#findOwnSeatIfMayVote()
+    if (self !== undefined) this.#pulses.send(self, this.#dependencies.chain.height())
+  }
+
+  /** Tells the other validators not to wait for this one [R24]. Call it after the last vote. */
+  sendFarewell(): void {
+    const self = this.#findOwnSeatIfMayVote()
+    if (self !== undefined) this.#pulses.send(self, FAREWELL)
   }
 
   onWake(listener: () => void): void {
@@ -126,18 +147,18 @@ export class RestScheduler {
 
   receivePulse(from: PeerName, payload: Uint8Array): ValidationResult {
     const { chain, clock } = this.#dependencies
-    if (restTimesOf(chain.state()) === undefined) return 'ignore'
-
     const grantedHeight = ({ awakeUntil }: Pulse): number =>
       Math.min(awakeUntil, this.#heightAfterQuietPeriod())
     const isCall = (pulse: Pulse): boolean =>
-      grantedHeight(pulse) > Math.max(this.#awakeUntil, chain.height())
+      pulse.height === chain.height() && grantedHeight(pulse) > Math.max(this.#awakeUntil, chain.height())
     const pulse = this.#pulses.decodeAndVerify(from, payload, isCall)
     if (typeof pulse === 'string') return pulse
 
-    if (this.isResting) this.#heard.set(pulse.author, clock.monotonic())
+    if (pulse.awakeUntil === FAREWELL) this.#onFarewell()
+    else if (this.isResting) this.#heard.set(pulse.author, clock.monotonic())
     if (isCall(pulse)) this.#stayAwakeUntil(grantedHeight(pulse))
-    return 'accept'
+    // A node that forwards a pulse claims to have its block.
+    return pulse.height <= chain.height() ? 'accept' : 'ignore'
   }
 
   /**

@@ -14,16 +14,16 @@ export const RESTS: readonly PlantedBug[] = [
     edits: [
       {
         file: 'node/consensus/runner.ts',
-        find: '    const { height, n, self } = run.state',
+        find: '    this.#pacer.setAwaitedHeight(run.state)',
         replace: `    const { rest, proposer } = this.#dependencies
-    if (rest.isResting) proposer.held = await proposer.buildBlock()
-    const { height, n, self } = run.state`,
+    if (rest.isResting) proposer.held = await proposer.buildBlock(0)
+    this.#pacer.setAwaitedHeight(run.state)`,
       },
       {
         file: 'node/consensus/proposer.ts',
-        find: '  async buildBlock(): Promise<ExecutedBlock> {',
+        find: '  async buildBlock(round: number): Promise<ExecutedBlock> {',
         replace: `  held: ExecutedBlock | undefined
-  async buildBlock(): Promise<ExecutedBlock> {
+  async buildBlock(round: number): Promise<ExecutedBlock> {
     if (this.held?.header.height === this.#dependencies.chain.height()) return this.held`,
       },
       {

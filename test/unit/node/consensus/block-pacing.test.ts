@@ -8,9 +8,7 @@ import {
 } from '../../../../node/consensus/block-pacing.ts'
 import {
   BATCH_LEAD_MS,
-  BLOCK_INTERVAL_CLOSING_MS,
   BLOCK_INTERVAL_MAX_MS,
-  CLOSING_HURRY_MS,
   COMMIT_PAUSE_MS,
   FULL_BLOCK_SHARE,
   RECENT_BALLOTS_MS,
@@ -35,11 +33,16 @@ async function aPace(): Promise<Paced> {
     chain: on.chain,
     workDueAt: () => (waiting.isThere ? 0 : Number.POSITIVE_INFINITY),
     idleMs: () => on.genesis.parameters.heartbeatMs,
-    haveAllReached: () => true,
+    presence: { findAbsent: () => [], haveAllReached: () => true },
     onWork: (height) => works.push([height, on.clock.monotonic() - on.chain.lastCommittedAt()]),
   })
   on.chain.onCommit((committed) => pace.afterCommit(committed))
   return { on, pace, works, waiting }
+}
+
+/** A height at which this node is not the proposer. */
+function aHeight(height: number): Parameters<BlockPacer['setAwaitedHeight']>[0] {
+  return { height, n: 4, self: (height + 1) % 4 }
 }
 
 function aBlockOf(transactions: number, bytes: number): ExecutedBlock {
@@ -49,7 +52,7 @@ function aBlockOf(transactions: number, bytes: number): ExecutedBlock {
 describe('the pace of blocks', () => {
   it('is the heartbeat when there is nothing to do', async () => {
     const { on, pace, works } = await aPace()
-    pace.setAwaitedHeight(1)
+    pace.setAwaitedHeight(aHeight(1))
     await on.clock.advance(999)
     assert.deepEqual(works, [])
     await on.clock.advance(1)
@@ -60,7 +63,7 @@ describe('the pace of blocks', () => {
 
   it('is the block interval when something waits, and at once when that is over', async () => {
     const { on, pace, works, waiting } = await aPace()
-    pace.setAwaitedHeight(1)
+    pace.setAwaitedHeight(aHeight(1))
     await on.clock.advance(50)
     waiting.isThere = true
     pace.beginHeightWhenDue()
@@ -70,7 +73,7 @@ describe('the pace of blocks', () => {
     assert.deepEqual(works, [[1, 100]])
     await on.extend([])
     await on.clock.advance(300)
-    pace.setAwaitedHeight(2)
+    pace.setAwaitedHeight(aHeight(2))
     assert.deepEqual(works.at(-1), [2, 300])
   })
 
@@ -86,7 +89,7 @@ describe('the pace of blocks', () => {
       await on.clock.advance(tookMs)
       await on.extend([])
       pace.afterCommit({ block: aBlockOf(200, 100_000) }, begunAt)
-      pace.setAwaitedHeight(2)
+      pace.setAwaitedHeight(aHeight(2))
       await on.clock.advance(waitMs - 1)
       assert.deepEqual(works, [])
       await on.clock.advance(1)
@@ -104,7 +107,7 @@ describe('the pace of blocks', () => {
       waiting.isThere = true
       await on.extend([])
       pace.afterCommit({ block: aBlockOf(2000, bytes) })
-      pace.setAwaitedHeight(2)
+      pace.setAwaitedHeight(aHeight(2))
       await on.clock.advance(waitMs)
       assert.deepEqual(works, [[2, waitMs]])
     }
@@ -113,7 +116,7 @@ describe('the pace of blocks', () => {
   for (const jumpMs of [-600_000, 600_000])
     it(`does not change when the wall clock jumps by ${jumpMs / 60_000} minutes`, async () => {
       const { on, pace, works, waiting } = await aPace()
-      pace.setAwaitedHeight(1)
+      pace.setAwaitedHeight(aHeight(1))
       on.clock.jump(jumpMs)
       waiting.isThere = true
       pace.beginHeightWhenDue()
@@ -130,7 +133,7 @@ describe('the pace of blocks', () => {
     await on.extend([first])
     assert.equal(findNextOpeningOrClosing(elections(on.chain.state())), draft.opensAt)
     await on.extend([...keys, ...chunks, ...signatures], draft.opensAt - 400)
-    pace.setAwaitedHeight(on.chain.height() + 1)
+    pace.setAwaitedHeight(aHeight(on.chain.height() + 1))
     await on.clock.advance(400)
     assert.deepEqual(works.at(-1), [on.chain.height() + 1, 400])
     await on.extend([])
@@ -141,10 +144,10 @@ describe('the pace of blocks', () => {
     assert.equal(findNextOpeningOrClosing([{ ...counting!, phase: 'tallied' }]), Number.POSITIVE_INFINITY)
   })
 
-  it('hurries after a large block, and holds no ballot back, if an election is about to close', async () => {
-    for (const [leftMs, waitMs] of [
-      [CLOSING_HURRY_MS, BLOCK_INTERVAL_CLOSING_MS],
-      [2 * CLOSING_HURRY_MS, BLOCK_INTERVAL_MAX_MS],
+  it('holds no ballot back if an election is about to close', async () => {
+    for (const [leftMs, heldMs] of [
+      [2000, 0],
+      [4000, BLOCK_INTERVAL_MAX_MS - BATCH_LEAD_MS],
     ] as const) {
       const { on, pace, works, waiting } = await aPace()
       const draft = aDraft({ opensAt: on.clock.now() + 3400, closesAt: on.clock.now() + 9000 })
@@ -155,13 +158,10 @@ describe('the pace of blocks', () => {
       waiting.isThere = true
       const transactions = Array(2000).fill({ transaction: { kind: 'ballot' } })
       pace.afterCommit({ block: { ...aBlockOf(0, 1), transactions } }, on.clock.monotonic())
-      pace.setAwaitedHeight(4)
-      assert.equal(
-        pace.computeHarmlessBallotDelayMs(),
-        leftMs > CLOSING_HURRY_MS ? waitMs - BATCH_LEAD_MS : 0,
-      )
-      await on.clock.advance(waitMs)
-      assert.deepEqual(works, [[4, waitMs]])
+      pace.setAwaitedHeight(aHeight(4))
+      assert.equal(pace.computeHarmlessBallotDelayMs(), heldMs)
+      await on.clock.advance(BLOCK_INTERVAL_MAX_MS)
+      assert.deepEqual(works, [[4, BLOCK_INTERVAL_MAX_MS]])
     }
   })
 
@@ -181,7 +181,7 @@ describe('the pace of blocks', () => {
     await on.extend([first])
     await on.extend([...keys, ...chunks])
     const interval = 100 + keys.length + chunks.length
-    pace.setAwaitedHeight(3)
+    pace.setAwaitedHeight(aHeight(3))
     await on.clock.advance(interval - 1)
     assert.deepEqual(works, [])
     await on.clock.advance(1)
@@ -204,7 +204,7 @@ describe('the pace of blocks', () => {
       await on.extend([])
       pace.afterCommit({ block })
       const before = works.length
-      pace.setAwaitedHeight(on.chain.height() + 1)
+      pace.setAwaitedHeight(aHeight(on.chain.height() + 1))
       while (works.length === before) await on.clock.advance(1)
       return works[before]![1]
     }
@@ -217,7 +217,7 @@ describe('the pace of blocks', () => {
 
   it('does not begin a height that is not the next one', async () => {
     const { on, pace, works } = await aPace()
-    pace.setAwaitedHeight(2)
+    pace.setAwaitedHeight(aHeight(2))
     await on.clock.advance(5000)
     assert.deepEqual(works, [])
   })

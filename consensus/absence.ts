@@ -1,0 +1,41 @@
+/**
+ * Decides which validators are absent, so that no round waits for their proposals [R24]. A skipped round is an
+ * early timeout, and so a wrong answer costs time but never safety.
+ */
+import { proposerOf, quorum } from './quorum.ts'
+import type { State } from './state.ts'
+import type { Timing } from './types.ts'
+import { votesOf } from './vote-counting.ts'
+
+/** The signs of life of one validator. Only its own signatures count, so no peer can speak for it. */
+export interface SignOfLife {
+  /** Milliseconds since its last signed message arrived. */
+  readonly silentMs: number
+  /** Whether its last signed message says that it stops. */
+  readonly hasLeft: boolean
+}
+
+/**
+ * Returns the indices of the absent validators. `quietMs` is how long a running validator may have had nothing to
+ * sign. If no quorum seems to be left, this node is probably cut off, and so no validator counts as absent.
+ */
+export function findAbsentValidators(
+  validators: readonly SignOfLife[],
+  quietMs: number,
+  { roundTimeoutMs }: Timing,
+): readonly number[] {
+  const absent = validators.flatMap(({ silentMs, hasLeft }, index) =>
+    hasLeft || silentMs > quietMs + roundTimeoutMs ? [index] : [],
+  )
+  return validators.length - absent.length >= quorum(validators.length) ? absent : []
+}
+
+/**
+ * Whether our round times out at once, because it only waits for an absent proposer. Rounds from n on are never
+ * skipped, so validators that disagree about absence still meet in one of them.
+ */
+export function shouldSkipRound(state: State, absent: readonly number[]): boolean {
+  const { height, round, n, isBegun, isSupported } = state
+  const isWaiting = isBegun && isSupported && votesOf(state, round).proposal === undefined
+  return isWaiting && round < n && absent.includes(proposerOf(height, round, n))
+}

@@ -1,0 +1,24 @@
+import { strict as assert } from 'node:assert'
+import { findAbsentValidators } from '../../../consensus/index.ts'
+
+const TIMING = { roundTimeoutMs: 3000, roundTimeoutStepMs: 1000, roundTimeoutCapMs: 30_000 }
+const HERE = { silentMs: 0, hasLeft: false }
+const LEFT = { silentMs: 0, hasLeft: true }
+
+describe('[R24] a validator is absent', () => {
+  it('after a round timeout of silence beyond the time in which it had nothing to sign', () => {
+    const absentAfter = (silentMs: number): readonly number[] =>
+      findAbsentValidators([HERE, HERE, { silentMs, hasLeft: false }, HERE], 500, TIMING)
+    assert.deepEqual(absentAfter(3500), [])
+    assert.deepEqual(absentAfter(3501), [2])
+  })
+
+  it('at once after its farewell', () => {
+    assert.deepEqual(findAbsentValidators([HERE, LEFT, LEFT, HERE, HERE, HERE, HERE], 0, TIMING), [1, 2])
+  })
+
+  it('only while the others are a quorum', () => {
+    assert.deepEqual(findAbsentValidators([HERE, LEFT, LEFT, HERE], 0, TIMING), [])
+    assert.deepEqual(findAbsentValidators([HERE, LEFT], 0, TIMING), [])
+  })
+})

@@ -22,7 +22,7 @@ import {
 } from '../../network/index.ts'
 import {
   type BlockImportOptions,
-  commitNextBlockOrEmptyRun,
+  commitNextBlocks,
   commitProvenBlock,
   type ProvenBlock,
   verifyCertifiedBlock,
@@ -142,7 +142,7 @@ export class BlockFetcher {
 
         const blocks = this.#listImportableBlocks()
         if (blocks[0] !== undefined) {
-          await commitNextBlockOrEmptyRun(blocks, this.#dependencies)
+          await commitNextBlocks(blocks, this.#dependencies)
           this.#noteWhetherBehind(blocks[0].height)
           onChange()
           logProgress()

@@ -2,13 +2,7 @@
 
 import { type Certificate, decodeCertificate, verifyCertificate } from '../../consensus/index.ts'
 import { assert, type CodedError, equalBytes, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
-import type {
-  BlockHeader,
-  BlockRejection,
-  ReferringBlock,
-  State,
-  WholeBlock,
-} from '../../core/ledger/index.ts'
+import type { BlockHeader, BlockRejection, ReferringBlock, WholeBlock } from '../../core/ledger/index.ts'
 import {
   beleniosElection,
   blockId,
@@ -17,7 +11,9 @@ import {
   decodeLazilyWithId,
   decodeReferring,
   decodeWholeBlock,
+  evictEndedElectionLists,
   executeWholeBlock,
+  neededBallots,
   validatorsRoot,
 } from '../../core/ledger/index.ts'
 import type { CertifiedBlock } from '../../network/index.ts'
@@ -30,6 +26,7 @@ import {
   type ProofsBy,
 } from './chain.ts'
 import { createCheckpointConflictError, createDivergenceError, createForkError } from './divergence.ts'
+import { MAX_BALLOTS_PER_IMPORT } from './limits.ts'
 import { supportsNextBlockProtocol } from './protocol-upgrade.ts'
 import type { ValidatorSets } from './validators/validator-sets.ts'
 
@@ -54,8 +51,7 @@ export interface ProvenBlock {
   readonly id: string
   readonly bytes: Uint8Array
   readonly certificate: Certificate
-  /** Whether the block has no transactions. */
-  readonly isEmpty: boolean
+  readonly transactionCount: number
 }
 
 /**
@@ -77,8 +73,8 @@ export function verifyCertifiedBlock(
     return refuse('malformed', 'the transactions do not match the header')
 
   const { height, blockId: id } = certificate.value
-  const isEmpty = block.value.transactions.length === 0
-  return ok({ height, id, bytes: certified.block, certificate: certificate.value, isEmpty })
+  const transactionCount = block.value.transactions.length
+  return ok({ height, id, bytes: certified.block, certificate: certificate.value, transactionCount })
 }
 
 /** Checks that a quorum of this network's validators signed a header, and returns the decoded certificate. */
@@ -131,11 +127,11 @@ export async function commitProvenBlock(
 }
 
 /**
- * Commits at least the first of these consecutive blocks, which directly follow this node's last block. Empty
- * blocks share one write, because a write takes longer than executing an empty block. Rejects like
+ * Commits at least the first of these consecutive blocks, which directly follow this node's last block. Small
+ * blocks share one write. Otherwise a node with a slow disk could never catch up with frequent blocks. Rejects like
  * {@link commitProvenBlock}.
  */
-export async function commitNextBlockOrEmptyRun(
+export async function commitNextBlocks(
   blocks: readonly ProvenBlock[],
   dependencies: { readonly chain: Chain; readonly logger: Logger },
 ): Promise<void> {
@@ -143,33 +139,39 @@ export async function commitNextBlockOrEmptyRun(
   const [first] = blocks
   assert(first !== undefined, 'there is a block to commit')
 
-  const emptyBlocks = executeLeadingEmptyBlocks(chain.state(), blocks)
-  if (emptyBlocks.length > 0) await chain.commitAll(emptyBlocks)
+  const small = executeLeadingSmallBlocks(chain, blocks)
+  if (small.length > 0) await chain.commitAll(small)
   else await commitProvenBlock(first, 'certificate', dependencies)
 }
 
-const NO_INPUTS = { isVerified: () => false, ballots: new Map() }
+/** The certificate vouches for the proofs of ballots, until `ballot-recheck.ts` has verified them. */
+const CERTIFIED_INPUTS = { isVerified: () => true, ballots: new Map() }
 
 /**
- * Executes blocks until one has transactions or cannot be executed. Also stops after a block that changes
- * more than the head, because such a block can take long.
+ * Executes blocks as long as they have nothing but a few ballots that replace no stored one. Also stops after a
+ * block that moves an election on, because such a block can take long, or free the election's lists.
  */
-function executeLeadingEmptyBlocks(parent: State, blocks: readonly ProvenBlock[]): readonly FinalBlock[] {
+function executeLeadingSmallBlocks(chain: Chain, blocks: readonly ProvenBlock[]): readonly FinalBlock[] {
   const executed: FinalBlock[] = []
-  let state = parent
-  for (const { bytes, certificate, isEmpty } of blocks) {
-    if (!isEmpty || !supportsNextBlockProtocol(state)) break
-    const whole = decodeWholeBlock(bytes)
+  let [state, ballots] = [chain.state(), 0]
+  for (const { bytes, certificate, transactionCount } of blocks) {
+    ballots += transactionCount
+    if (ballots > MAX_BALLOTS_PER_IMPORT || !supportsNextBlockProtocol(state)) break
+    const whole = decodeWholeBlock(bytes, (uuid) => beleniosElection(state, uuid), decodeLazilyWithId)
     if (!whole.ok) break
-    const execution = executeWholeBlock(state, whole.value, NO_INPUTS)
+
+    const bodies = whole.value.transactions.map(({ transaction }) => transaction)
+    if (bodies.some(({ kind }) => kind !== 'ballot') || neededBallots(state, bodies).length > 0) break
+    const execution = executeWholeBlock(state, whole.value, CERTIFIED_INPUTS)
     if (!execution.ok) break
 
-    executed.push({
-      block: { ...whole.value, execution: execution.value, areProofsDeferred: false },
-      certificate,
-    })
-    if (execution.value.changes.length > 1) break
-    state = execution.value.state
+    const areProofsDeferred = whole.value.transactions.some(({ id }) => !chain.isTransactionVerified(id))
+    executed.push({ block: { ...whole.value, execution: execution.value, areProofsDeferred }, certificate })
+
+    const { state: next, changes } = execution.value
+    if (bodies.length === 0 ? changes.length > 1 : evictEndedElectionLists(state, next).evicted.length > 0)
+      break
+    state = next
   }
   return executed
 }

@@ -58,6 +58,9 @@ export const REVIEW_RETRY_MS = 5000
 /** Maximum number of pieces of one work that a node or trustee offers at a time: enough for two blocks. */
 export const PIECES_AT_ONCE = 8
 
+/** Maximum number of ballots in the fetched blocks that share one write. They execute without a pause. */
+export const MAX_BALLOTS_PER_IMPORT = 256
+
 /** Maximum memory for the cached lists of ended elections, besides the largest vote (`list-cache.ts`). */
 export const MAX_CACHED_LIST_BYTES: number = 24 * 1024 * 1024
 /** How long unused lists stay in the cache. */

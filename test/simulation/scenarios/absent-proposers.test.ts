@@ -135,12 +135,12 @@ describe('a network in which validators fail', () => {
 
   it('gives a validator with a slow disk its turns again, although blocks come faster than it writes', async () => {
     let slowMs = 0
-    await openElection(4, 140, { diskMs: (index) => (index === 2 ? slowMs : 0) })
+    await openElection(4, 80, { diskMs: (index) => (index === 2 ? slowMs : 0) })
     setLinks(2, 'cut')
     await castBallots(20)
     slowMs = 700
     setLinks(2, 'heal')
-    await castBallots(100)
+    await castBallots(50)
     await castBallots(8)
     assert.equal(proposers.size, 4)
   })

@@ -3,7 +3,7 @@ import { encodeCertificate } from '../../../../consensus/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { encodeBlock } from '../../../../core/ledger/index.ts'
 import {
-  commitNextBlockOrEmptyRun,
+  commitNextBlocks,
   type ProvenBlock,
   verifyCertifiedBlock,
 } from '../../../../node/chain/block-import.ts'
@@ -11,7 +11,7 @@ import { ValidatorSets } from '../../../../node/chain/validators/validator-sets.
 import { SILENT } from '../../../../node/system/log/logger.ts'
 import { aCertificate } from '../../../support/ledger/certificates.ts'
 import { aForgedBlock } from '../../../support/ledger/forged-blocks.ts'
-import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
+import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../../support/node/node-chain.ts'
 
 const proven = (
   { chain, networkId }: NodeChain,
@@ -30,12 +30,33 @@ async function aScene() {
   return { source, node, blocks, parts: { chain: node.chain, logger: SILENT } }
 }
 
+describe('fetched blocks with ballots', () => {
+  it('share one write until a ballot replaces another, and leave their proofs for later', async () => {
+    const [source, node] = [await aNodeChain(), await aNodeChain()]
+    const { uuid } = await openElectionOn(source, 3)
+    const opened = source.chain.height()
+    for (const [i, voter] of [0, 1, 2, 0].entries())
+      await source.extend([ballotOn(source, uuid, voter, `${i}`).transaction])
+    const blocks: ProvenBlock[] = []
+    for (let height = 1; height <= source.chain.height(); height++)
+      blocks.push(proven(source, (await source.store.loadBlock(height))!))
+
+    const written = new Set<number>()
+    node.chain.onCommit(({ height }) => height > opened && written.add(node.store.height() - opened))
+    while (node.chain.height() < blocks.length)
+      await commitNextBlocks(blocks.slice(node.chain.height()), { chain: node.chain, logger: SILENT })
+    assert.deepEqual([...written], [3, 4])
+    assert.equal(node.chain.proofsVerifiedTo(), opened)
+    assert.deepEqual(node.chain.state().head, source.chain.state().head)
+  })
+})
+
 describe('fetched empty blocks', () => {
   it('are all stored before the first becomes the head', async () => {
     const { node, blocks, parts } = await aScene()
     const seen: number[][] = []
     node.chain.onCommit(({ height }) => seen.push([height, node.chain.height(), node.store.height()]))
-    await commitNextBlockOrEmptyRun(blocks, parts)
+    await commitNextBlocks(blocks, parts)
     assert.deepEqual(seen, [
       [1, 1, 3],
       [2, 2, 3],
@@ -48,10 +69,7 @@ describe('fetched empty blocks', () => {
     const { node, blocks, parts } = await aScene()
     const heights: number[] = []
     node.chain.onCommit(({ height }) => heights.push(height))
-    await Promise.all([
-      commitNextBlockOrEmptyRun(blocks.slice(0, 2), parts),
-      commitNextBlockOrEmptyRun(blocks, parts),
-    ])
+    await Promise.all([commitNextBlocks(blocks.slice(0, 2), parts), commitNextBlocks(blocks, parts)])
     assert.deepEqual(heights, [1, 2, 3])
   })
 
@@ -59,7 +77,7 @@ describe('fetched empty blocks', () => {
     const { node, blocks, parts } = await aScene()
     const { block } = await node.chain.buildBlock([], node.clock.now() + 7)
     const other = node.chain.commit(block, aCertificate(node.networkId, block, [0, 1]))
-    await assert.rejects(commitNextBlockOrEmptyRun(blocks, parts), { code: 'fork' })
+    await assert.rejects(commitNextBlocks(blocks, parts), { code: 'fork' })
     await other
   })
 
@@ -67,7 +85,7 @@ describe('fetched empty blocks', () => {
     const { node, blocks, parts } = await aScene()
     const { block } = await node.chain.buildBlock([], node.clock.now() + 7)
     await node.chain.commit(block, aCertificate(node.networkId, block, [0, 1]))
-    await assert.rejects(commitNextBlockOrEmptyRun(blocks.slice(1), parts), {
+    await assert.rejects(commitNextBlocks(blocks.slice(1), parts), {
       code: 'fork',
       message: /of height 1 /,
     })
@@ -79,8 +97,8 @@ describe('fetched empty blocks', () => {
     const wrong = { header: { ...header, stateRoot: new Uint8Array(32) }, transactions: [] }
     const certificate = encodeCertificate(aCertificate(source.networkId, wrong, [0, 1]))
     const last = proven(source, { block: encodeBlock(wrong), certificate })
-    await commitNextBlockOrEmptyRun([...blocks, last], parts)
+    await commitNextBlocks([...blocks, last], parts)
     assert.equal(node.chain.height(), 3)
-    await assert.rejects(commitNextBlockOrEmptyRun([last], parts), { code: 'divergence' })
+    await assert.rejects(commitNextBlocks([last], parts), { code: 'divergence' })
   })
 })

@@ -89,7 +89,7 @@ export async function prepareHome(
 const COMMIT_STEP = 3
 
 /** For clients, which warn of peers that do not answer. */
-const DESK = {
+export const DESK = {
   signal: () => new AbortController().signal,
   warn: (line: string) => void process.stderr.write(`warning: ${line}\n`),
 }

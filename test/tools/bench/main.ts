@@ -93,6 +93,11 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     options: { validators: 10, seconds: 15 },
     load: () => import('./validators.ts'),
   },
+  'one-down': {
+    what: 'the wait for a receipt while validators are killed, frozen or restarted, beside the whole network',
+    options: { rate: 20, seconds: 15, rounds: 3 },
+    load: () => import('./one-down.ts'),
+  },
   far: {
     what: 'a lone ballot at 20 and 150 ms, beside three round trips, and after forgotten connections',
     options: { ballots: 13, rounds: 2 },

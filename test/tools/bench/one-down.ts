@@ -1,0 +1,204 @@
+/**
+ * Measures what a failed validator costs the voters, with real daemons. Each case first measures the whole network,
+ * and then the same daemons with the fault. The figure is the p95 from when a ballot was due until a certified block
+ * with it was read. In both halves, the ballots go to the validators that will not fail.
+ *
+ * Proxies in this process make the round trip of `far`. A library that is loaded into one daemon slows its `fsync`,
+ * so that case needs GCC.
+ */
+import { execFileSync } from 'node:child_process'
+import { once } from 'node:events'
+import { writeFileSync } from 'node:fs'
+import { connect, createServer, type Server, type Socket } from 'node:net'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type RunningDaemons, startDaemons } from '../../../apps/cli/daemons.ts'
+import type { WindowFigures } from '../../../apps/cli/load/recorder.ts'
+import { findFreePorts } from '../../../apps/cli/ports.ts'
+import { withClient } from '../../../apps/office/network/connection.ts'
+import { cast, DESK, PSEPHOS, prepareHome } from './daemons.ts'
+import { type MadeNetwork, withNetwork } from './made-network.ts'
+import { type BenchOptions, type BenchReporter, median, progress } from './report.ts'
+
+/** Seconds of ballots before the whole network is measured, and between a fault and its measurement. */
+const WARM_UP_S = 10
+const SLOW_DISK = { syncMs: 250, rate: 80 }
+
+/** A running network. Its last validators are the ones that fail. */
+interface Stage {
+  signalFailing(signal: NodeJS.Signals): void
+  restartFailing(pauseMs: number): Promise<void>
+  slowDownDisk(): void
+}
+
+interface Case {
+  readonly validators: number
+  readonly failing: number
+  readonly roundTripMs?: number
+  readonly hasSlowDisk?: true
+  /** Whether the measurement begins with the fault, and not `WARM_UP_S` later. */
+  readonly isMeasuredAtOnce?: true
+  readonly fault: (stage: Stage, seconds: number) => unknown
+}
+
+const kill = (stage: Stage): void => stage.signalFailing('SIGKILL')
+const freeze = (stage: Stage): void => stage.signalFailing('SIGSTOP')
+
+const CASES: Readonly<Record<string, Case>> = {
+  killed: { validators: 4, failing: 1, fault: kill },
+  frozen: { validators: 4, failing: 1, fault: freeze },
+  restarted: {
+    validators: 4,
+    failing: 1,
+    isMeasuredAtOnce: true,
+    fault: (stage, seconds) => sleep(1000).then(() => stage.restartFailing(250 * seconds)),
+  },
+  'two-of-seven': { validators: 7, failing: 2, fault: kill },
+  'three-of-ten': { validators: 10, failing: 3, fault: kill },
+  far: { validators: 4, failing: 1, roundTripMs: 150, fault: kill },
+  'slow-disk': {
+    validators: 4,
+    failing: 1,
+    hasSlowDisk: true,
+    fault: (stage) => {
+      freeze(stage)
+      stage.slowDownDisk()
+    },
+  },
+}
+
+/** Prints `one-down.*`. */
+export async function run(report: BenchReporter, options: BenchOptions): Promise<void> {
+  for (const [name, chosen] of Object.entries(CASES)) {
+    const rate = chosen.hasSlowDisk ? SLOW_DISK.rate : options.rate
+    const rounds: (readonly WindowFigures[])[] = []
+    while (rounds.length < options.rounds) {
+      const halves = await measure(chosen, rate, options.seconds)
+      progress(`${name}: p95 ${halves.map(({ fromDue }) => fromDue.p95?.toFixed(0)).join(' ms, then ')} ms`)
+      rounds.push(halves)
+    }
+
+    const compare = (figure: string, unit: string, read: (window: WindowFigures) => number): void => {
+      const [whole = 0, faulty = 0] = [0, 1].map((half) => median(rounds.map((round) => read(round[half]!))))
+      report(`one-down.${name}.${figure}`, faulty, unit, { against: ['the whole network', whole] })
+    }
+    compare('p95', 'ms', ({ fromDue }) => fromDue.p95 ?? Number.NaN)
+    if (chosen.hasSlowDisk) compare('rate', 'a second', ({ finalisedPerSecond }) => finalisedPerSecond)
+  }
+}
+
+/** Returns the figures of the whole network, and those with the fault. */
+async function measure(chosen: Case, rate: number, seconds: number): Promise<readonly WindowFigures[]> {
+  const { validators, failing, roundTripMs, isMeasuredAtOnce, fault } = chosen
+  const ports = await findFreePorts(2 * validators)
+  const [listening, dialled] = [ports.slice(0, validators), roundTripMs ? ports.slice(validators) : ports]
+  const proxies = roundTripMs
+    ? listening.map((port, i) => startProxy(dialled[i]!, port, roundTripMs / 2))
+    : []
+  const placeOf = (node: number) => ({
+    address: `/ip4/127.0.0.1/tcp/${dialled[node - 1]}`,
+    settings: { listen: [`/ip4/127.0.0.1/tcp/${listening[node - 1]}`] },
+  })
+
+  const half = rate * (WARM_UP_S + seconds)
+  const castTwice = (network: MadeNetwork, stage: Stage): Promise<readonly WindowFigures[]> => {
+    const nodes = network.nodes.slice(0, -failing)
+    const addresses = nodes.map(({ address }) => address)
+    return withClient(network.trust, addresses, DESK, async (connection) => {
+      const castHalf = async (from: number, warmUp: number): Promise<WindowFigures> => {
+        const load = { ballots: network.spare.slice(from), rate, warmUp, seconds, settle: 60 }
+        const { window, fates } = await cast({ ...connection, network: { nodes } }, load)
+        if (fates.finalised < fates.offered)
+          throw new Error(`${fates.offered - fates.finalised} ballots are lost`)
+        return window
+      }
+      const whole = await castHalf(0, WARM_UP_S)
+      const [, faulty] = await Promise.all([
+        fault(stage, seconds),
+        castHalf(half, isMeasuredAtOnce ? 0 : WARM_UP_S),
+      ])
+      return [whole, faulty]
+    })
+  }
+
+  try {
+    return await withNetwork({ validators, placeOf, spare: 2 * half }, (network) =>
+      withStage(network, chosen, (stage) => castTwice(network, stage)),
+    )
+  } finally {
+    await Promise.all(proxies.map((proxy) => once(proxy.close(), 'close')))
+  }
+}
+
+async function withStage<T>(
+  network: MadeNetwork,
+  { failing, hasSlowDisk }: Case,
+  use: (stage: Stage) => Promise<T>,
+): Promise<T> {
+  const { nodes, directory } = network
+  for (const node of nodes) await prepareHome(network, node)
+  const switchFile = join(directory, 'slow')
+  const slow = hasSlowDisk ? ['env', `LD_PRELOAD=${buildSlowSync(directory, switchFile)}`] : []
+
+  const started: RunningDaemons[] = []
+  const start = async (
+    from: number,
+    to?: number,
+    prefix: readonly string[] = [],
+  ): Promise<RunningDaemons> => {
+    const daemons = await startDaemons({ nodes: nodes.slice(from, to) }, [...prefix, ...PSEPHOS], () => {})
+    started.push(daemons)
+    return daemons
+  }
+
+  let isFrozen = false
+  const [victims] = await Promise.all([
+    start(-failing),
+    start(0, -failing - 1),
+    start(-failing - 1, -failing, slow),
+  ])
+  const signalFailing = (signal: NodeJS.Signals): void => {
+    isFrozen = signal === 'SIGSTOP'
+    for (const pid of victims.pids) process.kill(pid, signal)
+  }
+  const restartFailing = async (pauseMs: number): Promise<void> => {
+    await victims.stop()
+    await sleep(pauseMs)
+    await start(-failing)
+  }
+
+  try {
+    return await use({ signalFailing, restartFailing, slowDownDisk: () => writeFileSync(switchFile, '') })
+  } finally {
+    if (isFrozen) signalFailing('SIGKILL')
+    await Promise.all(started.map((daemons) => daemons.stop()))
+  }
+}
+
+/** Compiles a library that delays each sync while `switchFile` exists, and returns its path. */
+function buildSlowSync(directory: string, switchFile: string): string {
+  const library = join(directory, 'slow-sync.so')
+  const functions = ['fsync', 'fdatasync'].map(
+    (name) => `int ${name}(int fd) {
+      if (access(${JSON.stringify(switchFile)}, F_OK) == 0) usleep(${1000 * SLOW_DISK.syncMs});
+      return syscall(SYS_${name}, fd);
+    }`,
+  )
+  const input = ['#include <sys/syscall.h>', '#include <unistd.h>', ...functions].join('\n')
+  execFileSync('gcc', ['-shared', '-fPIC', '-x', 'c', '-o', library, '-'], { input })
+  return library
+}
+
+/** Passes the connections of one port on to another, and delays their bytes in each direction. */
+function startProxy(port: number, target: number, delayMs: number): Server {
+  const forward = (from: Socket, to: Socket): void => {
+    from.on('data', (bytes) => setTimeout(() => to.write(bytes), delayMs))
+    from.on('close', () => setTimeout(() => to.destroy(), delayMs))
+    from.on('error', () => {})
+  }
+  return createServer({ noDelay: true }, (socket) => {
+    const onward = connect({ host: '127.0.0.1', port: target, noDelay: true })
+    forward(socket, onward)
+    forward(onward, socket)
+  }).listen(port, '127.0.0.1')
+}

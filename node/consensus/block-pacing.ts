@@ -171,13 +171,17 @@ export class BlockPacer {
     // Compare the elections' opening and closing times with the timestamp that the next block would get, not
     // with our clock. The chain's time may be ahead of our clock.
     const blockTime = Math.max(clock.now(), chain.state().head.time + 1)
-    const dueMs = Math.min(electionsDueAt(chain.state()), this.#workDueAt) - blockTime
+    const turnAt = electionsDueAt(chain.state())
+    const dueMs = Math.min(turnAt, this.#workDueAt) - blockTime
     const idleMs = Math.min(heartbeatMs - sinceCommitMs, dueMs)
 
     // Always pause briefly after a commit, so that a slow validator can import the blocks that it has missed.
     const pauseMs = Math.min(COMMIT_PAUSE_MS, this.#longestIntervalMs) - sinceCommitMs
     const sinceBeginMs = clock.monotonic() - (this.#lastBegunAt ?? chain.lastCommittedAt())
-    const computeWaitMs = (intervalMs: number): number => Math.max(pauseMs, intervalMs - sinceBeginMs, idleMs)
+    // After a closing, the last ballots have little time left for their blocks [T5].
+    const maxIntervalMs = turnAt > 0 && turnAt <= blockTime ? this.#parameters().blockIntervalMs : Infinity
+    const computeWaitMs = (intervalMs: number): number =>
+      Math.max(pauseMs, Math.min(intervalMs, maxIntervalMs) - sinceBeginMs, idleMs)
 
     let waitMs = computeWaitMs(this.#longestIntervalMs)
     if (this.#proposer.isSelf || presence.findAbsent().includes(this.#proposer.index)) {

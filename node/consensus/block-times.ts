@@ -24,9 +24,11 @@ import {
 } from '../../core/ledger/index.ts'
 import type { Chain } from '../chain/chain.ts'
 import { type Clock, sleep } from '../system/time/clock.ts'
+import { electionsDueAt } from './block-pacing.ts'
 import {
   BLOCK_DELAY_GROWTH,
   CLOCK_LOOK_MS,
+  LAST_BALLOTS_LEAD_MS,
   MAX_BLOCK_DELAY_MS,
   MAX_BLOCKS_PER_HEIGHT,
   MAX_CLOCK_LEAD_MS,
@@ -83,12 +85,15 @@ export class BlockTimes {
    */
   isProposalHarmfullyOld(block: DatedBlock, round: number): boolean {
     const ageMs = this.#clock.now() - block.header.time
-    if (this.#ages.get(block.id) === undefined) this.#ages.set(block.id, ageMs)
+    const state = this.#chain.state()
+    // The age of a block with last ballots [T5] says nothing about our clock.
+    const leadMs = electionsDueAt(state) - block.header.time
+    const mayBeBackdated = leadMs > 0 && leadMs <= LAST_BALLOTS_LEAD_MS
+    if (!mayBeBackdated && this.#ages.get(block.id) === undefined) this.#ages.set(block.id, ageMs)
 
     const excessMs = ageMs - maxProposalAgeMs(round) - this.#usualAgeMs
     if (excessMs <= 0) return false
 
-    const state = this.#chain.state()
     const isDatedIntoRest = block.transactions.length > 0 && restsUntil(state) !== undefined
     return (
       isDatedIntoRest || hasElectionDeadlineBetween(state, block.header.time, block.header.time + excessMs)

@@ -18,7 +18,7 @@ import { signingSlotOf } from '../chain/validators/consensus-message.ts'
 import type { ValidatorSets } from '../chain/validators/validator-sets.ts'
 import { decodeWalRecord } from '../chain/validators/wal-record.ts'
 import type { Clock } from '../system/time/clock.ts'
-import { LATE_VOTE_INTERVAL_MS, MAX_HEIGHTS_AHEAD, RECALLED_CERTIFICATES } from './limits.ts'
+import { LATE_VOTE_INTERVAL_MS, MAX_LIFE_LAG_BLOCKS, RECALLED_CERTIFICATES } from './limits.ts'
 
 /** The last message received from a validator. `at` is its arrival time on the monotonic clock. */
 export interface LastHeard {
@@ -112,7 +112,7 @@ export class LatestVotes {
    */
   isNewSignOfLife(signed: Signed, head: number): boolean {
     const { height, round } = signed.statement
-    if (height + MAX_HEIGHTS_AHEAD <= head) return false
+    if (height + MAX_LIFE_LAG_BLOCKS <= head) return false
 
     const heard = this.#heard.get(this.#validatorSets.signerKeyOf(signed) ?? '')
     if (heard === undefined || height > heard.height) return true

@@ -54,8 +54,11 @@ export class Proposer {
 
     const candidates = mempool.selectBlockTransactions(this.#computeMaxTransactions(), MAX_BLOCK_BYTES)
     const last = this.#findLastBallots(candidates, round)
-    const backdated = last && (await chain.buildBlock(last.ballots, last.time)).block
-    if (backdated !== undefined && backdated.transactions.length > 0) return backdated
+    if (last !== undefined) {
+      // A transaction that fails at the earlier time may be valid now, so none is dropped here.
+      const { block } = await chain.buildBlock(candidates, last.time)
+      if (block.transactions.some(({ id }) => last.ids.has(id))) return block
+    }
 
     const startedAt = clock.monotonic()
     const { block, rejected } = await chain.buildBlock(candidates, nextBlockTime(chain.state(), clock.now()))
@@ -68,12 +71,12 @@ export class Proposer {
 
   /**
    * [T5] Finds the waiting ballots of elections that have just closed by our clock, but by no block yet, and a
-   * block time at which they count. The mempool takes no ballot after a closing, so these came in time.
+   * block time at which they count. The mempool takes no ballot after a closing that it knows.
    */
   #findLastBallots(
     candidates: readonly Decoded[],
     round: number,
-  ): { readonly ballots: readonly Decoded[]; readonly time: number } | undefined {
+  ): { readonly ids: ReadonlySet<string>; readonly time: number } | undefined {
     const { chain, clock } = this.#dependencies
     const [state, now] = [chain.state(), clock.now()]
     if (electionsDueAt(state) > now) return undefined
@@ -92,7 +95,10 @@ export class Proposer {
       return true
     })
     if (ballots.length === 0) return undefined
-    return { ballots, time: nextBlockTime(state, firstClosing - LAST_BALLOTS_LEAD_MS) }
+    return {
+      ids: new Set(ballots.map(({ id }) => id)),
+      time: nextBlockTime(state, firstClosing - LAST_BALLOTS_LEAD_MS),
+    }
   }
 
   #computeMaxTransactions(): number {

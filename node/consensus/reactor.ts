@@ -168,7 +168,7 @@ export class ConsensusReactor {
     const decoded = decodeMessage(envelope.value.message)
     if (!decoded.ok) return 'reject'
     const isHeightFinal = decoded.value.signed.statement.height <= chain.height()
-    if (isHeightFinal) return this.#receiveForPastHeight(decoded.value)
+    if (isHeightFinal) return this.#receiveForPastHeight(decoded.value, envelope.value.block !== undefined)
     return this.#receiveForOpenHeight(decoded.value, {
       from,
       payload,
@@ -241,7 +241,7 @@ export class ConsensusReactor {
    * Handles a message for a height that is already final. It is only worth verifying if it may be evidence,
    * if another process may be using our key, or if it may be the only sign that a slow validator is alive.
    */
-  #receiveForPastHeight(unverified: Message): ValidationResult {
+  #receiveForPastHeight(unverified: Message, hasBlock: boolean): ValidationResult {
     const { chain, meter } = this.#dependencies
     const { validatorSets, networkId } = this.#options
     const { signed } = unverified
@@ -249,10 +249,9 @@ export class ConsensusReactor {
     meter.countLateVote(kind)
 
     const contradicted = this.#knownStatements.findContradicted(signed)
+    const isSignOfLife = this.#latestVotes.isNewSignOfLife(signed, chain.height())
     const isUseful =
-      contradicted !== undefined ||
-      this.#twinDetector.isSuspectedTwinStatement(signed) ||
-      this.#latestVotes.isNewSignOfLife(signed, chain.height())
+      contradicted !== undefined || this.#twinDetector.isSuspectedTwinStatement(signed) || isSignOfLife
     if (!isUseful) return 'ignore'
 
     const message = authenticate(unverified, validatorSets.at(height), networkId, this.#knownStatements.has)
@@ -261,7 +260,9 @@ export class ConsensusReactor {
     this.#latestVotes.noteMessage(message.value)
     if (contradicted !== undefined) this.#onEvidence({ first: contradicted, second: signed })
     this.#latestVotes.noteSignOfLife(signed)
-    return 'ignore'
+    // Validators without a link to a slow one must hear it, too [R24]. A block or attachments are not passed on.
+    const isVote = kind === 'prepare' || kind === 'commit'
+    return isSignOfLife && isVote && !hasBlock ? 'accept' : 'ignore'
   }
 
   /** Completes the short form of a round change with our own prepares and block, or has them fetched. */

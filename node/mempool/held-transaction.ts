@@ -18,6 +18,8 @@ export interface HeldTransaction {
   copy?: MempoolEntry | undefined
   /** The chain's height when the transaction passed the ledger's cheap checks. */
   readonly height: number
+  /** When it arrived, by the wall clock. */
+  readonly time: number
   /** The outcome of the cheap checks. */
   readonly admission: MempoolOutcome
   /**

@@ -373,6 +373,7 @@ export class Mempool {
     const held: HeldTransaction = {
       entry,
       height: this.#chain.height(),
+      time: this.#dependencies.clock.now(),
       admission,
       minimumGroup,
       isVerifying: true,
@@ -414,7 +415,7 @@ export class Mempool {
     if (fault !== undefined && isAlwaysInvalidCode(fault.code)) this.#refused.set(entry.id, fault)
 
     const hasNewBlock = this.#chain.height() !== held.height
-    const admission = fault ?? (hasNewBlock ? this.#store.checkAdmission(entry) : held.admission)
+    const admission = fault ?? (hasNewBlock ? this.#store.recheckAdmission(held) : held.admission)
     const outcome =
       admission.code === 'accepted' ? this.#store.checkRoomAfterVerification(entry, admission) : admission
     if (outcome === EARLY) this.#store.deferToNextMinute(entry)

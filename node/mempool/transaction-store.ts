@@ -115,6 +115,11 @@ export class MempoolStore {
     return checkMempoolAdmission(decoded, this.#chain.state(), this.#clock.now())
   }
 
+  /** Checks a transaction again after a block. It keeps its time of arrival, so that a ballot stays punctual. */
+  recheckAdmission({ entry, time }: HeldTransaction): MempoolOutcome {
+    return checkMempoolAdmission(entry, this.#chain.state(), time)
+  }
+
   /**
    * Whether a ballot must stay out of the next block, because it waits for the next minute or its voter has
    * an older waiting ballot.
@@ -201,7 +206,9 @@ export class MempoolStore {
    */
   #recheckVoterBallots(voter: MempoolSlot): void {
     for (const entry of [...this.space.slots.waitingIn(voter)]) {
-      const admission = this.checkAdmission(entry)
+      const held = this.#held.get(entry.id)
+      assert(held !== undefined, 'a waiting ballot is held')
+      const admission = this.recheckAdmission(held)
       this.#early.delete(entry.id)
       if (admission === EARLY && this.#canDeferToNextMinute(entry)) this.deferToNextMinute(entry)
       else if (admission === EARLY || admission.code !== 'accepted') this.#remove(entry.id)

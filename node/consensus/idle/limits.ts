@@ -10,8 +10,6 @@ export const PULSE_INTERVAL_MS = 20_000
 export const EXCUSED_SILENCE_MS: number = 2 * PULSE_INTERVAL_MS
 /** Minimum time between two forwarded pulses of one validator, unless the second asks for more blocks. */
 export const MIN_PULSE_GAP_MS: number = REST_LOOK_MS / 2
-/** Maximum number of blocks by which the author of a pulse may be behind. A slow disk imports many at once. */
-export const MAX_PULSE_LAG_BLOCKS = 64
 /**
  * Minimum number of blocks after a call or a transaction. Batches of tickets form a block after their cause.
  */

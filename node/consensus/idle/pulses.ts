@@ -20,7 +20,8 @@ import type { CommonDependencies } from '../../chain/chain.ts'
 import type { Publish } from '../../chain/validators/consensus-message.ts'
 import type { ConsensusOptions, OwnSeat } from '../../chain/validators/validator-sets.ts'
 import { MAX_PEER_RATE_LIMITERS } from '../../system/limits.ts'
-import { MAX_PULSE_LAG_BLOCKS, MIN_PULSE_GAP_MS, PEER_PULSES_PER_SECOND } from './limits.ts'
+import { MAX_LIFE_LAG_BLOCKS } from '../limits.ts'
+import { MIN_PULSE_GAP_MS, PEER_PULSES_PER_SECOND } from './limits.ts'
 
 export interface PulsesDependencies extends Pick<CommonDependencies, 'clock' | 'chain'> {
   readonly publish: Publish
@@ -88,7 +89,7 @@ export class Pulses {
     const pulse = decoded.value
     const { height, sequence } = pulse
     this.#dependencies.sync.notePeerHeight(from, height)
-    if (height < chain.height() - MAX_PULSE_LAG_BLOCKS || !validatorSets.isSettledAt(height + 1))
+    if (height < chain.height() - MAX_LIFE_LAG_BLOCKS || !validatorSets.isSettledAt(height + 1))
       return 'ignore'
 
     const key = validatorSets.at(height + 1).keys[pulse.validator]
@@ -96,7 +97,7 @@ export class Pulses {
     const author = toHex(key)
 
     const next = { height, sequence, isFarewell: pulse.awakeUntil === FAREWELL, at: clock.monotonic() }
-    const isWanted = isNewPulse(next, this.#lastPulses.get(author)) || isUrgent(pulse)
+    const isWanted = isNewPulse(next, this.#lastPulses.get(author), chain.height()) || isUrgent(pulse)
     if (!isWanted || !this.#rateLimiter.consume(from, 1, next.at)) return 'ignore'
 
     if (!verifySignature(encodePulseForSigning(networkId, pulse), pulse.signature, key)) return 'reject'
@@ -105,8 +106,9 @@ export class Pulses {
   }
 }
 
-function isNewPulse(next: LastPulse, last: LastPulse | undefined): boolean {
+/** A validator that is stuck below `head` repeats its pulse, but must not count as alive for that. */
+function isNewPulse(next: LastPulse, last: LastPulse | undefined, head: number): boolean {
   if (last === undefined || next.height !== last.height) return next.height > (last?.height ?? -1)
-  const isDue = next.at - last.at >= MIN_PULSE_GAP_MS || (next.isFarewell && !last.isFarewell)
-  return next.sequence > last.sequence && isDue
+  const isDue = next.height >= head && next.at - last.at >= MIN_PULSE_GAP_MS
+  return next.sequence > last.sequence && (isDue || (next.isFarewell && !last.isFarewell))
 }

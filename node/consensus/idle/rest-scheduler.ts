@@ -93,8 +93,10 @@ export class RestScheduler {
 
   /** Shows that this validator has reached the last block, although it has not voted for it [R24]. */
   sendSignOfLife(): void {
+    const { chain, wal } = this.#dependencies
     const self = this.#findOwnSeatIfMayVote()
-    if (self !== undefined) this.#pulses.send(self, this.#dependencies.chain.height())
+    if (self !== undefined && !isVotingBarredByWal(wal, chain.height()))
+      this.#pulses.send(self, chain.height())
   }
 
   /** Tells the other validators not to wait for this one [R24]. Call it after the last vote. */

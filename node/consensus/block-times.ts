@@ -23,6 +23,7 @@ import {
   type WholeBlock,
 } from '../../core/ledger/index.ts'
 import type { Chain } from '../chain/chain.ts'
+import { nextBlockTime } from '../mempool/admission.ts'
 import { type Clock, sleep } from '../system/time/clock.ts'
 import { electionsDueAt } from './block-pacing.ts'
 import {
@@ -87,8 +88,9 @@ export class BlockTimes {
     const ageMs = this.#clock.now() - block.header.time
     const state = this.#chain.state()
     // The age of a block with last ballots [T5] says nothing about our clock.
-    const leadMs = electionsDueAt(state) - block.header.time
-    const mayBeBackdated = leadMs > 0 && leadMs <= LAST_BALLOTS_LEAD_MS
+    const dueAt = electionsDueAt(state)
+    const { time } = block.header
+    const mayBeBackdated = time < dueAt && time === nextBlockTime(state, dueAt - LAST_BALLOTS_LEAD_MS)
     if (!mayBeBackdated && this.#ages.get(block.id) === undefined) this.#ages.set(block.id, ageMs)
 
     const excessMs = ageMs - maxProposalAgeMs(round) - this.#usualAgeMs

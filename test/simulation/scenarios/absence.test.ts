@@ -71,6 +71,8 @@ describe('absent validators', () => {
         .situations.map(({ code, text }) => `${code}: ${text}`)
     await network.run(2000)
     assert.deepEqual(situations(), [])
+    // A clean stop would cost no timeout.
+    for (const index of [0, 1, 2]) network.hub.cut(nameOf(index), nameOf(3))
     await network.stop(3)
     await network.run(12_000)
     assert.match(situations().join('\n'), /^silent-validators: validator 4 has not been heard for \d+ s\./m)
@@ -80,6 +82,7 @@ describe('absent validators', () => {
       assert.deepEqual([late, rounds], [['validator 4'], 2])
       assert.match(why, /2 rounds, waiting for validator 4$/)
     }
+    for (const index of [0, 1, 2]) network.hub.heal(nameOf(index), nameOf(3))
     await network.start(3)
     await network.run(3000)
     assert.doesNotMatch(situations().join(), /silent/)

@@ -6,7 +6,7 @@ import { sign } from '../../../core/crypto/index.ts'
 import { ballotId } from '../../../core/election/index.ts'
 import { blockId, encodeBlock, encodeTransaction } from '../../../core/ledger/index.ts'
 import { encodeEnvelope, encodeTransactionBatch, type Transport } from '../../../network/index.ts'
-import { MAX_HEIGHTS_AHEAD } from '../../../node/consensus/limits.ts'
+import { MAX_LIFE_LAG_BLOCKS } from '../../../node/consensus/limits.ts'
 import { REPUBLISH_AFTER_MS } from '../../../node/gossip/limits.ts'
 import { aForgedBlock, aProposal } from '../../support/ledger/forged-blocks.ts'
 import { aMotion } from '../../support/ledger/governance-builders.ts'
@@ -93,11 +93,11 @@ describe('gossip at a node', () => {
   it('hears a validator whose votes always come too late, and takes no old vote for a sign of life', async () => {
     const network = aNodeNetwork(4)
     for (const index of [0, 1, 2]) await network.start(index)
-    await network.runUntil(() => network.height(0) >= 2 * MAX_HEIGHTS_AHEAD, 60_000, 'some heights')
+    await network.runUntil(() => network.height(0) > MAX_LIFE_LAG_BLOCKS, 600_000, 'some heights')
     const stranger = await aStranger(network)
     const heard = () => network.running.get(0)!.node.diagnostics().validators[3]?.lastHeard?.height
     const head = network.height(0)
-    await stranger.publish('consensus', aPrepare(network, 3, 'validator 4', 0, head - MAX_HEIGHTS_AHEAD))
+    await stranger.publish('consensus', aPrepare(network, 3, 'validator 4', 0, head - MAX_LIFE_LAG_BLOCKS))
     await network.run(10)
     assert.equal(heard(), undefined)
     await stranger.publish('consensus', aPrepare(network, 3, 'validator 4', 0, head))

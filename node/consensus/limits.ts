@@ -87,7 +87,7 @@ export const MAX_HEIGHTS_AHEAD = 3
  */
 export const LATE_VOTE_INTERVAL_MS = 1000
 /** Maximum number of blocks by which a vote or pulse may be late, and still show that its author is alive. */
-export const MAX_LIFE_LAG_BLOCKS = 64
+export const MAX_LIFE_LAG_BLOCKS = 32
 /** Maximum number of one validator's messages for future heights: 4 kinds × 2 rounds × 3 heights. */
 export const MAX_INBOX_PER_VALIDATOR = 24
 /**

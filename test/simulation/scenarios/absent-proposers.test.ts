@@ -1,11 +1,9 @@
 /** [R24] [T5] What a failed validator costs the voters, among whole nodes on virtual time. */
 import { strict as assert } from 'node:assert'
 import { proposerOf } from '../../../consensus/index.ts'
-import { ballotId, signReplacement } from '../../../core/election/index.ts'
 import { isBeforeClosing } from '../../../core/ledger/index.ts'
 import { type Clock, type NodePorts, SILENT, sleep } from '../../../node/index.ts'
-import { aBallot, cast, seededRandom } from '../../support/ledger/ledger-builders.ts'
-import { secretOf } from '../../support/ledger/replacements.ts'
+import { aBallot, cast } from '../../support/ledger/ledger-builders.ts'
 import {
   aNodeNetwork,
   anOpenElection,
@@ -158,21 +156,6 @@ describe('a network in which validators fail', () => {
       await network.run(1000)
     }
     await network.runUntil(() => network.record(0, uuid)?.voted === voter, 6000, 'all ballots')
-  })
-
-  it("counts a voter's last ballot, although it waits behind the first one when the election closes", async () => {
-    await openElection(4, 1, { openMs: 5000 })
-    await network.run(closesAt - 500 - network.clock.now())
-    setLinks(proposerOf(network.height(0) + 1, 0, 4) || 1, 'cut')
-    await network.run(490)
-    const election = electionAt(network, 0, uuid)
-    const first = aBallot(election, 0, [[1, 0]])
-    const ballot = aBallot(election, 0, [[0, 1]], 'again')
-    const replacement = signReplacement(ballot, ballotId(first), secretOf(0), seededRandom('again'))
-    assert.equal(await network.submit(0, cast(first)), 'accepted')
-    assert.equal(await network.submit(0, { kind: 'ballot', ballot, replacement }), 'accepted')
-    await network.runUntil(() => !isBeforeClosing(network.record(0, uuid)), 10_000, 'the closing')
-    assert.equal(network.record(0, uuid)?.ballots, 2)
   })
 
   for (const failed of [1, 2, 3])

@@ -103,7 +103,16 @@ export * from './records/compare-audit.ts'
 export * from './records/condense.ts'
 export { type ActLocale, actSentence } from './records/phrases.ts'
 export { signatureIn } from './records/registrars.ts'
-export { leastToDecrypt, revealsVotes } from './records/secrecy.ts'
+export {
+  DISCLOSURE_ACCEPTED,
+  guardsSecrecy,
+  isDisclosureReason,
+  isHeldForWeights,
+  leastToDecrypt,
+  mayHoldForWeights,
+  revealsVotes,
+  type WeightFacts,
+} from './records/secrecy.ts'
 export { madeStrikes, namedByEnough } from './records/strikes.ts'
 export * from './records/trustees.ts'
 export type * from './records/types.ts'

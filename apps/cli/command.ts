@@ -103,6 +103,16 @@ export class Command extends Base {
     return this.#peers().requiredOption('--key <file>', key).passphrase('of the key, if it is encrypted')
   }
 
+  /** Adds `--accept-disclosure`, and the option `--reason` unless the command has it. */
+  disclosure(): this {
+    if (!this.options.some(({ long }) => long === '--reason'))
+      this.option('--reason <text>', 'the public reason for --accept-disclosure')
+    return this.option(
+      '--accept-disclosure',
+      'sign although the figures can show how somebody voted; the first registrar also needs --reason',
+    )
+  }
+
   /** Adds the option `--checkpoint`. */
   checkpoint(): this {
     return this.option(

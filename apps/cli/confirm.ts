@@ -3,8 +3,15 @@
 import { assert } from '../../core/base/index.ts'
 import { problemLine } from '../office/diagnostics/problem.ts'
 import { OfficeError } from '../office/error.ts'
+import { oneLine } from '../office/format/text.ts'
 import { isAboutCustody } from '../office/plans/drafts/custody.ts'
-import { type ActPlan, type ApprovedPlan, approve, hashOfPlan } from '../office/signing/plan.ts'
+import {
+  type ActPlan,
+  type ApprovedPlan,
+  approve,
+  hashOfPlan,
+  requireSecrecy,
+} from '../office/signing/plan.ts'
 import type { CommandContext } from './context.ts'
 import { inPipe } from './layout/layout.ts'
 import type { Prompter } from './prompter.ts'
@@ -35,10 +42,14 @@ export async function confirmPlan<P extends ActPlan>(
   kind: 'agrees' | 'confirms' = 'confirms',
 ): Promise<ApprovedPlan<P> | undefined> {
   assert(plan.acts === undefined, 'a plan is shown with its consequences')
+  requireSecrecy(plan)
   const shownHash = hashOfPlan(plan)
   warnOfProblems(prompter, plan)
 
-  const text = lines.join('\n')
+  const accepted = plan.disclosure?.reason
+  const text = [...lines, ...(accepted ? [`Your signature publishes: "${oneLine(accepted)}"`] : [])].join(
+    '\n',
+  )
   const dangers = plan.problems.filter(isAboutCustody).map((problem) => `warning: ${problemLine(problem)}`)
   // The text of an act that needs `--yes` has instructions, so it is always shown.
   const isWanted = await (kind === 'agrees'

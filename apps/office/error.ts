@@ -9,6 +9,8 @@ export type OfficeErrorCode =
   | 'usage'
   /** The plan has a problem that `accept` lacks. */
   | 'not-accepted'
+  /** The act would show how somebody voted, and the plan was made without `acceptDisclosure`. */
+  | 'reveals-votes'
   /** The chain has changed since the plan was made. Plan again. */
   | 'plan-changed'
   /** The peers or a file are too busy, or `close` has ended the work. Try again. */

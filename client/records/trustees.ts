@@ -30,7 +30,7 @@ import { type CertifiedOffices, keyHolder } from '../custody/holders.ts'
 import { holderText } from '../custody/index.ts'
 import type { ElectionWithCeremony } from '../types.ts'
 import { missingForTickets, type TicketStep, ticketSteps } from './awaited-trustees.ts'
-import { leastToDecrypt, revealsVotes } from './secrecy.ts'
+import { leastToDecrypt, mayHoldForWeights, revealsVotes } from './secrecy.ts'
 
 export { awaitedExchanges, missingForTickets, ticketSteps } from './awaited-trustees.ts'
 
@@ -273,11 +273,14 @@ function decryptingText(election: ElectionWithCeremony): string {
   }
 
   const least = leastToDecrypt(record)
-  if (!revealsVotes(record.voted, least)) return decryptionsText(election)
-  return (
-    `${decryptionsText(election)}; it has ${record.voted} of the ${least} ballots that keep votes secret, so a ` +
-    `trustee decrypts only after its operator runs ${shell`psephos trustee allow ${record.draft.uuid} --home DIR`}`
-  )
+  const waits = decryptionsText(election)
+  const allow = shell`psephos trustee allow ${record.draft.uuid} --home DIR`
+  const needs = `a trustee decrypts only after its operator runs ${allow}`
+  if (revealsVotes(record.voted, least))
+    return `${waits}; it has ${record.voted} of the ${least} ballots that keep votes secret, so ${needs}`
+  return mayHoldForWeights(record)
+    ? `${waits}; if the weights would show a vote, and the registrars have not accepted that, ${needs}`
+    : waits
 }
 
 function decryptionsText(election: ElectionWithCeremony): string {

@@ -220,4 +220,10 @@ export {
   sealFingerprint,
   verifySeal,
 } from './voters/seal.ts'
-export { coarserWeights, gcd, isTooReadable, readableVotes, weightGroups } from './voters/weight-secrecy.ts'
+export {
+  coarserWeights,
+  isTooReadable,
+  readableVotes,
+  weightGroups,
+  weightsEndangerVotes,
+} from './voters/weight-secrecy.ts'

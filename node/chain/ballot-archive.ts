@@ -14,8 +14,10 @@ import {
   decodeBlock,
   decodeTransaction,
   encodeTransaction,
+  isEncodedBallot,
   MAX_BLOCK_BYTES,
   sliceTransaction,
+  subjectOf,
   transactionId,
 } from '../../core/ledger/index.ts'
 import { type ChainStore, StorageError } from '../../storage/index.ts'
@@ -30,6 +32,8 @@ export interface BallotArchive {
   loadBallot(id: Uint8Array): Promise<AnyBallot>
   /** Reads a transaction. For a ballot's id it leaves out any replacement, so that the answer has that id. */
   loadTransaction(id: Uint8Array): Promise<Uint8Array | undefined>
+  /** Reads the reason of the last signature under a release of this election; undefined if there is none. */
+  loadReleaseReason(uuid: string): Promise<string | undefined>
 }
 
 /** A ballot archive that can also read the ballots of a whole bulletin board quickly. */
@@ -53,7 +57,7 @@ interface FoundTransaction {
 
 /** `checkedStore` reads the blocks of `store`, and rejects if one is damaged. */
 export function createBallotArchive(
-  store: Pick<ChainStore, 'loadBlock' | 'findTransactionLocations'>,
+  store: Pick<ChainStore, 'loadBlock' | 'findTransactionLocations' | 'findHeightsBySubject'>,
   checkedStore: Pick<ChainStore, 'loadBlock'> = store,
 ): BoardArchive {
   const cachedBlocks = new LruMap<Block>(MAX_CACHED_BLOCKS)
@@ -97,7 +101,22 @@ export function createBallotArchive(
     return { ...found, ballot: found.transaction.ballot }
   }
 
+  const loadReleaseReason = async (uuid: string): Promise<string | undefined> => {
+    const heights = await store.findHeightsBySubject(subjectOf(uuid), 0, Number.MAX_SAFE_INTEGER)
+    for (const height of heights.toReversed()) {
+      const { transactions = [] } = (await loadAndCacheBlock(height, checkedStore)) ?? {}
+      for (const bytes of transactions.toReversed()) {
+        const decoded = isEncodedBallot(bytes) ? undefined : decodeTransaction(bytes)
+        if (!decoded?.ok || decoded.value.kind !== 'request' || decoded.value.isRetraction) continue
+        const { parts, reason } = decoded.value.request
+        if (parts.some((part) => part.uuid === uuid && part.act.kind === 'release')) return reason
+      }
+    }
+    return undefined
+  }
+
   return {
+    loadReleaseReason,
     loadTransaction: async (id) => (await findTransaction(id))?.encoded,
     loadBallot: async (id) => (await findBallot(id)).ballot,
     loadPiece: async (id) => {

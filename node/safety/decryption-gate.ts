@@ -284,6 +284,7 @@ export class DecryptionGate {
       decrypted: known && (known.hash === hash ? 'this' : 'another'),
       isBeforeMark: heldBy !== undefined,
       hasFewVoters: revealsVotes(voters, minVoters),
+      isHeldForWeights: known === undefined && this.checks.isHeldForWeights(request.election),
     } as const
     const fields = known
       ? { decrypted: known.hash, decryptedAt: known.at, refused: hash }
@@ -291,7 +292,7 @@ export class DecryptionGate {
     return this.#ask(
       record,
       `${request.election} ${hash}`,
-      { ...request, cause: heldBy?.cause },
+      { ...request, cause: heldBy?.cause, isRevealing: facts.isHeldForWeights || undefined },
       facts,
       fields,
     )
@@ -425,6 +426,7 @@ const WAITING_TEXTS = {
   'missing-validator':
     'trustee: waits a while for a missing validator, unless the operator allows it to decrypt',
   'few-voters': 'trustee: few voters have voted; waits until the operator allows it to decrypt the tally',
+  weights: 'trustee: the weights would show a vote; waits until the operator allows it to decrypt the tally',
   successors:
     'trustee: a registrar of the election has a successor; waits until the operator has checked that, and ' +
     'allows it to strike off voters who voted on paper',

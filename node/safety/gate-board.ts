@@ -1,5 +1,5 @@
 /** Defines what the decryption gate reads of the chain. `trustee/board.ts` extends it. */
-import type { ElectionWithCeremony, TallyCheck, TallyCheckOptions } from '../../client/index.ts'
+import type { ElectionWithCeremony, TallyCheck, TallyCheckOptions, WeightFacts } from '../../client/index.ts'
 import type { ElectionRecord, TicketBatch } from '../../core/ledger/index.ts'
 
 /**
@@ -32,4 +32,6 @@ export interface GateBoard {
    * ballots, and that each shuffle is a valid shuffle of the previous one's output.
    */
   checkTally(election: ElectionWithCeremony, options: TallyCheckOptions): Promise<TallyCheck>
+  /** Reads the weights of a tally's ballots. Without it, each tally with weights waits for the operator. */
+  loadWeightFacts?(record: ElectionRecord): Promise<WeightFacts>
 }

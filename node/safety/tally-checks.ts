@@ -3,8 +3,8 @@
  * each election.
  */
 
-import type { ElectionWithCeremony } from '../../client/index.ts'
-import { reasonOf, refuse, toHex } from '../../core/base/index.ts'
+import { type ElectionWithCeremony, isHeldForWeights, mayHoldForWeights } from '../../client/index.ts'
+import { ok, reasonOf, refuse, toHex } from '../../core/base/index.ts'
 import type { FlatRows } from '../../core/ledger/index.ts'
 import { JobLanes } from '../system/job-lanes.ts'
 import type { Logger } from '../system/log/logger.ts'
@@ -15,7 +15,7 @@ import { hashTallyCheckInputs } from './view-hashes.ts'
 
 interface Dependencies {
   readonly clock: Clock
-  readonly board: Pick<GateBoard, 'checkTally'>
+  readonly board: Pick<GateBoard, 'checkTally' | 'loadWeightFacts'>
   readonly logger: Logger
   /** Called when a check has found a tally to be correct, with the election's administrator. */
   readonly onChange: (administrator: string) => void
@@ -32,6 +32,8 @@ interface Check {
   readonly view: string
   readonly abort: AbortController
   rows?: FlatRows
+  /** Set together with `rows`. */
+  isHeldForWeights?: boolean
   retryAt?: number
 }
 
@@ -85,6 +87,17 @@ export class TallyChecks {
     return undefined
   }
 
+  /** Whether the weights of a verified tally would show a vote, and the registrars have not accepted that. */
+  isHeldForWeights(uuid: string): boolean {
+    return this.#checks.get(uuid)?.isHeldForWeights ?? true
+  }
+
+  async #checkWeights({ record }: ElectionWithCeremony): Promise<boolean> {
+    if (!mayHoldForWeights(record)) return false
+    const facts = await this.#dependencies.board.loadWeightFacts?.(record)
+    return facts === undefined || isHeldForWeights(record, facts)
+  }
+
   async #runCheck(election: ElectionWithCeremony, check: Check): Promise<void> {
     const { signal } = check.abort
     if (signal.aborted) return
@@ -101,11 +114,15 @@ export class TallyChecks {
 
     const checked = await board
       .checkTally(election, { signal, onProgress })
+      .then(async (tally) =>
+        tally.ok ? ok({ rows: tally.value, isHeld: await this.#checkWeights(election) }) : tally,
+      )
       .catch((error: unknown) => refuse('later', reasonOf(error)))
     if (signal.aborted) return
 
     if (checked.ok) {
-      check.rows = checked.value
+      check.rows = checked.value.rows
+      check.isHeldForWeights = checked.value.isHeld
       return onChange(toHex(election.record.administrator))
     }
 

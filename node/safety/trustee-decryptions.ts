@@ -100,14 +100,18 @@ export interface WaitingDecryption extends Omit<RecordedDecryption, 'at'> {
    * the minimum. `restored`: this home was marked after the election could close.
    * `earlier-release`: an older release of psephos began the key ceremony. `successors`: see that field.
    * `no-copy`: a live copy of the only validator lacks the blocks. `missing-validator`: see `missing`.
+   * `weights`: see `isRevealing`.
    */
   readonly reason:
     | 'few-voters'
+    | 'weights'
     | 'restored'
     | 'earlier-release'
     | 'successors'
     | 'no-copy'
     | 'missing-validator'
+  /** Set if the weights would show a vote. A permission lifts that rule too, whatever `reason` is. */
+  readonly isRevealing?: true | undefined
   /**
    * The validators for which the trustee waits after an unclean stop, and when it gives up, in ms since 1970.
    */

@@ -4,7 +4,7 @@
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
-import { ok, refuse } from '../../core/base/index.ts'
+import { assert, ok, refuse } from '../../core/base/index.ts'
 import { exchangeUuid } from '../../core/election/internal.ts'
 import {
   decodeTransaction,
@@ -12,11 +12,13 @@ import {
   type ElectionStatus,
   electionCeremony,
   electionRecord,
+  findElectionAndRequireLists,
   flatRows,
   hasEnded,
   hasLeftOffice,
   isLastCounting,
   listActiveElections,
+  listWeightsThatCount,
   liveElections,
   rowsToShuffle,
   statusOf,
@@ -124,6 +126,12 @@ export function createLocalTrusteeBoard({
         ? reviewer?.findVerifiedCiphertexts(record)
         : flatRows(rowsToShuffle(state, uuid) ?? [])
       return rows === undefined ? refuse('later', 'not all shuffles are verified yet') : ok(rows)
+    },
+    loadWeightFacts: async ({ draft: { uuid }, ending }) => {
+      const election = findElectionAndRequireLists(chain.state(), uuid)
+      assert(election !== undefined, 'an election that is being decrypted exists')
+      const weights = listWeightsThatCount(election)
+      return { weights, releaseReason: ending?.release && (await ballots.loadReleaseReason(uuid)) }
     },
     transaction: async (id) => {
       const bytes = await catchDamagedBlock(ballots.loadTransaction(id))

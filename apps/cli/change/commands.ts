@@ -37,6 +37,7 @@ export function defineChange(program: Command): void {
   )
     .option('--to <time>', 'the new closing, such as "2027-05-02 22:00" in the draft\'s time zone')
     .option('--now', 'close at once; if the election is closed already, release its count')
+    .disclosure()
     .examples(
       'psephos change closing UUID --to "2027-05-02 22:00" --reason Outage --key registrar.key --home DIR',
     )
@@ -73,6 +74,7 @@ export function defineChange(program: Command): void {
     "sign another registrar's request: a change, paper totals, a release, a declaration or a successor",
   )
     .argument('<request>', 'the id that psephos change list shows')
+    .disclosure()
     .examples('psephos change sign UUID REQUEST --key registrar.key --home DIR')
     .runs(async () => (await import('./requests.ts')).runSign)
   addSigningCommand('retract', 'take your signature back, as long as the request is not made')

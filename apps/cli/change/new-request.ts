@@ -4,6 +4,7 @@ import { shell } from '../../../core/base/index.ts'
 import { provisionsOf } from '../../../core/ledger/index.ts'
 import { usageError } from '../../office/error.ts'
 import { notesOf } from '../../office/output/text/request-preview.ts'
+import type { DisclosureOptions } from '../../office/plans/changes/disclosure.ts'
 import { type NamedChange, planNamedChange } from '../../office/plans/requests/by-name.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
@@ -11,9 +12,7 @@ import { releaseCounts } from '../election/ending.ts'
 import { atTerminal } from '../layout/layout.ts'
 import { confirmAndSign, leftOutJson } from './signing.ts'
 
-interface AskOptions extends OfficeKeyOptions {
-  readonly reason?: string
-}
+type AskOptions = OfficeKeyOptions & DisclosureOptions
 
 export function runCancel(id: string, options: AskOptions, context: CommandContext): Promise<void> {
   return requestChange(id, options, context, { kind: 'cancel' })
@@ -51,9 +50,9 @@ function requestChange(
 ): Promise<void> {
   return withOffice('registrar', options, context, async (session) => {
     const plan = await planNamedChange(session, id, change, options.reason)
-    if ('records' in plan) return releaseCounts(session, id, plan, context)
+    if ('records' in plan) return releaseCounts(session, id, plan, context, options)
 
-    const reported = await confirmAndSign(session, plan, notesOf(plan, id), context)
+    const reported = await confirmAndSign(session, plan, notesOf(plan, id), context, options)
     if (reported.made && change.kind === 'close') {
       const { key, network } = context.given
       const next = plan.requests.some(({ record }) => provisionsOf(record).release)

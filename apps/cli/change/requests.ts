@@ -10,6 +10,7 @@ import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { outcomeJson, outcomeLines, requestLines } from '../../office/output/text/changes.ts'
 import { notesOf, retractionLines } from '../../office/output/text/request-preview.ts'
 import { requestJson, requestText } from '../../office/output/text/requests.ts'
+import type { DisclosureOptions } from '../../office/plans/changes/disclosure.ts'
 import { isRetractable } from '../../office/plans/changes/older-acts.ts'
 import { requireInTime, settledOutcomes, signChange } from '../../office/plans/changes/plan.ts'
 import { electionName } from '../../office/plans/changes/requests.ts'
@@ -99,12 +100,12 @@ function listText(
 export function runSign(
   id: string,
   requestId: string,
-  options: OfficeKeyOptions,
+  options: OfficeKeyOptions & DisclosureOptions,
   context: CommandContext,
 ): Promise<void> {
   return withOffice('registrar', options, context, async (session) => {
     const plan = await planNamedSignature(session, id, requestId)
-    context.end(await confirmAndSign(session, plan, notesOf(plan, id), context))
+    context.end(await confirmAndSign(session, plan, notesOf(plan, id), context, options))
   })
 }
 

@@ -1,11 +1,12 @@
 /** The steps that all commands for requests share: show the requests, ask, sign, and report. */
 
-import type { CertifiedGenesis } from '../../../client/index.ts'
+import { type CertifiedGenesis, isDisclosureReason } from '../../../client/index.ts'
 import { shell } from '../../../core/base/index.ts'
 import type { WholeAct } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { outcomeJson, outcomeLines } from '../../office/output/text/changes.ts'
 import { byElection, leftOutLines, previewLines } from '../../office/output/text/request-preview.ts'
+import { acceptDisclosure, type DisclosureOptions } from '../../office/plans/changes/disclosure.ts'
 import {
   type AnyPlan,
   isMade,
@@ -58,11 +59,15 @@ function wordQuestion({ requests }: AnyPlan): string {
 /** Shows a plan and `notes`, signs it if the registrar agrees, and prints how its requests then stand. */
 export async function confirmAndSign(
   session: SigningSession,
-  plan: AnyPlan,
+  planned: AnyPlan,
   notes: readonly string[],
   context: CommandContext,
+  accepting: DisclosureOptions = {},
 ): Promise<RequestReport> {
-  const settled = settledOutcomes(plan)
+  const settled = settledOutcomes(planned)
+  const plan = settled
+    ? planned
+    : acceptDisclosure(await withConsequences(session.client, planned, context), accepting, session.key)
   if (settled !== undefined) {
     warnOfProblems(context, plan)
     context.say('Nothing is left to sign.')
@@ -89,8 +94,11 @@ function printSignCommand(outcomes: readonly AnyStatus[], context: CommandContex
   if (waiting === undefined) return
 
   const { uuid } = waiting.record.draft
+  const accepting = isDisclosureReason(waiting.request.reason) ? ' --accept-disclosure' : ''
   const sign = shell`psephos change sign ${uuid} ${idOf(waiting)} --key REGISTRAR.key ${context.given.network}`
-  context.say(atTerminal('Another registrar can repeat your command, or sign the request:', `  ${sign}`))
+  context.say(
+    atTerminal('Another registrar can repeat your command, or sign the request:', `  ${sign}${accepting}`),
+  )
 }
 
 /** Returns the JSON of the elections that a plan does not reach. */

@@ -84,6 +84,7 @@ export function defineElection(program: Command): void {
     .description('state the count of the paper ballots after the closing, as a registrar')
     .argument('<uuid>')
     .argument('<file>', 'JSON: {"ballots": 312, "result": [[200, 100]]}')
+    .disclosure()
     .yes()
     .timeout()
     .explain(PAPER_HELP)
@@ -103,6 +104,7 @@ function defineEnding(election: Command): void {
   addSigningCommand('release')
     .description('check the numbers of ballots and voters of a closed election, and let its count begin')
     .option('--reason <text>', 'a public remark')
+    .disclosure()
     .option(
       '--register <file...>',
       'after a ballot paper was corrected: registers.zip and the register of the copy, if they have moved since you signed the rolls',

@@ -6,6 +6,7 @@ import { type ElectionRecord, isRoster } from '../../../core/ledger/index.ts'
 import { isFailure, OfficeError } from '../../office/error.ts'
 import { notesOf } from '../../office/output/text/request-preview.ts'
 import { resultFields } from '../../office/output/text/result-text.ts'
+import type { DisclosureOptions } from '../../office/plans/changes/disclosure.ts'
 import {
   type NamedDeclaration,
   type NamedRelease,
@@ -21,7 +22,7 @@ type EndingOptions = OfficeKeyOptions & NamedDeclaration
 
 export function runRelease(
   id: string,
-  options: EndingOptions & { readonly register?: readonly string[] },
+  options: OfficeKeyOptions & DisclosureOptions & { readonly register?: readonly string[] },
   context: CommandContext,
 ): Promise<void> {
   return withOffice('registrar', options, context, async (session) =>
@@ -30,6 +31,7 @@ export function runRelease(
       id,
       await planNamedRelease(session, id, options.reason, options.register),
       context,
+      options,
     ),
   )
 }
@@ -40,11 +42,12 @@ export async function releaseCounts(
   id: string,
   plan: NamedRelease,
   context: CommandContext,
+  accepting: DisclosureOptions,
 ): Promise<void> {
-  const reported = await confirmAndSign(session, plan, notesOf(plan, id), context)
+  const reported = await confirmAndSign(session, plan, notesOf(plan, id), context, accepting)
   const planNext = plan.planNext(reported.made)
   if (planNext)
-    return releaseCounts(session, id, await planNext(session), context).catch((error: unknown) => {
+    return releaseCounts(session, id, await planNext(session), context, accepting).catch((error: unknown) => {
       if (!isFailure(error, 'not-confirmed')) throw error
       throw new OfficeError(
         'not-confirmed',

@@ -15,6 +15,7 @@ import { PAPER_COUNT_BYTES_MAX, PAPER_DIFFERENCES_MAX } from '../../office/limit
 import { nameOf } from '../../office/network/party-names.ts'
 import { countLines, figureText, valueText } from '../../office/output/text/paper-lines.ts'
 import { fateText, paperText, paperView } from '../../office/output/text/paper-text.ts'
+import { acceptDisclosure, type DisclosureOptions } from '../../office/plans/changes/disclosure.ts'
 import { timeAfter } from '../../office/plans/changes/send.ts'
 import { readGroupForActs } from '../../office/plans/changes/subjects.ts'
 import { withConsequences } from '../../office/plans/consequences/consequences.ts'
@@ -35,7 +36,7 @@ import { wordingOf } from '../wording.ts'
 export async function runPaper(
   uuid: string,
   file: string,
-  options: OfficeKeyOptions,
+  options: OfficeKeyOptions & DisclosureOptions,
   context: CommandContext,
 ): Promise<void> {
   await withOffice('registrar', options, context, async (session) => {
@@ -51,7 +52,7 @@ export async function runPaper(
     if (!plan.isStated) {
       const lines = [...account, ...planLines(session, record, plan)]
       const declined = 'no count was stated; correct the totals, then state them again'
-      const shown = await withConsequences(client, plan, context)
+      const shown = acceptDisclosure(await withConsequences(client, plan, context), options, key)
       record = await signTotals(
         await requireApproval(context, shown, lines, 'Sign these totals?', declined),
         session,

@@ -113,9 +113,9 @@ function defineActs(meeting: Command): void {
   addAct('open', 'sign a motion if necessary, and open its vote', '--motions motions.json ')
     .requiredOption(...MOTIONS)
     .runs(async () => (await import('./motions.ts')).runOpen)
-  addAct('close', 'close the vote on a motion, and wait for the verdict', '').runs(
-    async () => (await import('./motions.ts')).runClose,
-  )
+  addAct('close', 'close the vote on a motion, and wait for the verdict', '')
+    .disclosure()
+    .runs(async () => (await import('./motions.ts')).runClose)
   addAct('cancel', 'cancel a motion, so that its ballots are never counted', '--reason Amended ')
     .requiredOption('--reason <text>', 'the public reason, which each registrar must give in the same words')
     .runs(async () => (await import('./motions.ts')).runCancel)

@@ -26,6 +26,7 @@ import { readText } from '../../office/files/read-write.ts'
 import { count, oneLine, table } from '../../office/format/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { resultFields, resultText } from '../../office/output/text/result-text.ts'
+import { acceptDisclosure, type DisclosureOptions } from '../../office/plans/changes/disclosure.ts'
 import { withConsequences } from '../../office/plans/consequences/consequences.ts'
 import { answerLines, quorumPreview, rulePreview, ruleText } from '../../office/plans/drafts/preview.ts'
 import {
@@ -115,7 +116,7 @@ export const runOpen = createRunner('open')
 export const runClose = createRunner('close')
 export const runCancel = createRunner('cancel')
 
-type ActOptions = OfficeKeyOptions & { readonly motions?: string; readonly reason?: string }
+type ActOptions = OfficeKeyOptions & DisclosureOptions & { readonly motions?: string }
 
 function createRunner(
   act: MotionAct,
@@ -129,12 +130,10 @@ function createRunner(
         path === undefined
           ? undefined
           : motionRollsIn(await readText(path, MOTIONS_BYTES_MAX), meeting.roster.record, path)
-      const planIn = (read: MeetingProceedings): Promise<MotionPlan> => {
+      const planIn = async (read: MeetingProceedings): Promise<MotionPlan> => {
         const roll = rolls && motionRoll(rolls, read.roster.record, motion.number)
-        return withConsequences(
-          client,
-          planMotion(read, motionOnFloor(read, motion.number), act, reason, roll),
-        )
+        const plan = planMotion(read, motionOnFloor(read, motion.number), act, reason, roll)
+        return acceptDisclosure(await withConsequences(client, plan), options, session.key)
       }
 
       const shown = await planIn(meeting)

@@ -11,6 +11,7 @@ import {
   openDecryptionRecords,
   SECOND_COUNT_WARNING,
   type WaitingDecryption,
+  WEIGHTS_WARNING,
 } from '../../../node/safety/index.ts'
 import { systemClock } from '../../../node/system/index.ts'
 import { OfficeError } from '../../office/error.ts'
@@ -131,7 +132,8 @@ function waitingText(waiting: WaitingDecryption): string {
     `${oneLine(name)} (${election}), closed at ${closedAt}`,
     `  voters whose votes are in the sum: ${voters}`,
     `  encrypted tally: ${hash}`,
-    `  ${why}`,
+    ...(reason === 'weights' ? [] : [`  ${why}`]),
+    ...(waiting.isRevealing ? [`  ${WEIGHTS_WARNING}`] : []),
   ].join('\n')
 }
 

@@ -53,7 +53,7 @@ export interface Plan<Outcome = void> {
   /**
    * Signs the plan, and waits until the signature is final. Fails with `not-accepted` unless `accept` has the
    * code of each problem. A registrar's plan is made again first, and fails with `plan-changed` if its hash
-   * differs.
+   * differs. An act that would show how somebody voted fails with `reveals-votes`, whatever `accept` has.
    *
    * If the chain already has this very act, `sign` sends nothing and returns its outcome. If it has a part,
    * `sign` sends the rest. So after a crash or `not-final-in-time`, plan and sign again. A draft or a
@@ -110,6 +110,16 @@ export type Change =
   | { readonly kind: 'cancel' | 'close' }
   | { readonly kind: 'move'; readonly to: Date | string }
   | { readonly kind: 'withdraw'; readonly name: string; readonly question?: number }
+
+/** The public reason of a request, and the acceptance of figures that can show how somebody voted. */
+export interface RequestOptions {
+  readonly reason?: string
+  /**
+   * Lifts the refusal `reveals-votes`. Each registrar must set it, and the first also needs a `reason`. It changes
+   * nothing in a plan that reveals no vote.
+   */
+  readonly acceptDisclosure?: boolean
+}
 
 /** The files with which each registrar checks a roll. They contain no voting code. */
 export interface RollFiles {
@@ -174,7 +184,7 @@ export interface Registrar {
   planChange(
     id: string,
     change: Change | { readonly kind: 'move'; readonly to: number },
-    options?: { readonly reason?: string; readonly mayRelease?: boolean },
+    options?: RequestOptions & { readonly mayRelease?: boolean },
   ): Promise<RequestPlan>
   /**
    * Plans to let the count of a closed election begin, like `psephos election release`. If a revoked code has
@@ -182,7 +192,7 @@ export interface Registrar {
    * `isMade` is false then. Plan again after the signature, for the next such ballot or for the release.
    * If such a ballot cannot be removed, the release has the problem `revoked-ballot-counts`.
    */
-  planRelease(id: string, options?: { readonly reason?: string }): Promise<RequestPlan>
+  planRelease(id: string, options?: RequestOptions): Promise<RequestPlan>
   /**
    * Plans to make a result final, like `psephos election declare`. A tie fails with `tie-open`, unless `lot`
    * has the tied names in the order in which they win, or `leaveTie` is true. If uncertain ballots could
@@ -203,7 +213,7 @@ export interface Registrar {
    * Plans to sign another registrar's request, like `psephos change sign`. Check what it asks for first. A
    * release fails with `change-invalid` while `planRelease` has a ballot to remove.
    */
-  planSignature(id: string, request: string): Promise<RequestPlan>
+  planSignature(id: string, request: string, options?: RequestOptions): Promise<RequestPlan>
   /** Plans to take back a signature under a waiting request, like `psephos change retract`. */
   planRetraction(id: string, request: string): Promise<RequestPlan>
   /** Disconnects from all peers. */

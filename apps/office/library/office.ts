@@ -12,6 +12,7 @@ export type {
   Change,
   OfficeOptions,
   Plan,
+  RequestOptions,
   RequestPlan,
   RequestStatus,
   RollFiles,

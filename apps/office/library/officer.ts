@@ -9,8 +9,9 @@ import { hasStableCode, isFailure, OfficeError } from '../error.ts'
 import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import { knownPeers, openClient, readTrust } from '../network/connection.ts'
 import { pollUntil } from '../network/transactions.ts'
+import { acceptDisclosure, type DisclosureOptions } from '../plans/changes/disclosure.ts'
 import { withConsequences } from '../plans/consequences/consequences.ts'
-import { type ActPlan, type ApprovedPlan, approve, hashOfPlan } from '../signing/plan.ts'
+import { type ActPlan, type ApprovedPlan, approve, hashOfPlan, requireSecrecy } from '../signing/plan.ts'
 import { openSession, type SigningOffice, type SigningSession } from '../signing/session.ts'
 import type * as api from './api.ts'
 import { checkArgument } from './arguments.ts'
@@ -118,14 +119,18 @@ interface Steps<P extends ActPlan, Shown, Outcome> {
 export function toPublicPlan<P extends ActPlan, Shown extends { readonly text: string }, Outcome>(
   officer: Officer,
   steps: Steps<P, Shown, Outcome>,
+  accepting: DisclosureOptions = {},
 ): Promise<api.Plan<Outcome> & Shown> {
-  const makePlan = async (session: SigningSession): Promise<P> =>
-    withConsequences(session.client, await steps.plan(session), session.reporter)
+  const makePlan = async (session: SigningSession): Promise<P> => {
+    const plan = await withConsequences(session.client, await steps.plan(session), session.reporter)
+    return acceptDisclosure(plan, accepting, session.key)
+  }
 
   return officer.run(async (session) => {
     const plan = await makePlan(session)
-    const binding = plan.problems.filter(({ isAdvisory }) => !isAdvisory)
-    const advisory = plan.problems.filter(({ isAdvisory }) => isAdvisory)
+    const refused = plan.disclosure?.reason === undefined ? plan.disclosure?.codes : undefined
+    const binding = plan.problems.filter(({ code, isAdvisory }) => !isAdvisory || refused?.includes(code))
+    const advisory = plan.problems.filter((problem) => !binding.includes(problem))
     for (const warning of [...advisory, ...(plan.warnings ?? [])]) session.reporter.warn(problemLine(warning))
 
     const hash = hashOfPlan(plan)
@@ -142,6 +147,7 @@ export function toPublicPlan<P extends ActPlan, Shown extends { readonly text: s
         const before = await earlier()
         if (before) return before.outcome
 
+        requireSecrecy(plan)
         requireAccepted(binding, accept)
         try {
           return await steps.sign(approve(await makePlan(now), hash), now)

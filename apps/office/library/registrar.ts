@@ -7,6 +7,7 @@ import { present } from '../../../core/base/index.ts'
 import { isFailure } from '../error.ts'
 import { outcomeJson } from '../output/text/changes.ts'
 import { notesOf, previewLines, retractionLines } from '../output/text/request-preview.ts'
+import type { DisclosureOptions } from '../plans/changes/disclosure.ts'
 import { changePlan, isMade, requireInTime, settledOutcomes, signChange } from '../plans/changes/plan.ts'
 import { selectedRecords } from '../plans/changes/subjects.ts'
 import {
@@ -27,7 +28,8 @@ import { createCodeMaker, createRollPlanner } from './rolls.ts'
 
 const ID = z.string()
 const REASON = z.strictObject({ reason: z.string().optional() })
-const CHANGING = REASON.extend({ mayRelease: z.boolean().optional() })
+const DISCLOSING = REASON.extend({ acceptDisclosure: z.boolean().optional() })
+const CHANGING = DISCLOSING.extend({ mayRelease: z.boolean().optional() })
 const DECLARING = REASON.extend({
   lot: z.array(z.string()).optional(),
   leaveTie: z.boolean().optional(),
@@ -45,26 +47,37 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
     plan: (session: SigningSession, id: string, input: T) => Promise<CosigningPlan>,
     id: string,
     input: T,
-  ) => offerRequest(officer, checkArgument('id', ID, id), (session) => plan(session, id, input))
+    accepting?: DisclosureOptions,
+  ) => offerRequest(officer, checkArgument('id', ID, id), (session) => plan(session, id, input), accepting)
 
   return {
     makeCodes: createCodeMaker(officer),
     planRoll: createRollPlanner(officer, true),
     planRollSignature: createRollPlanner(officer, false),
     planChange: async (id, change, more = {}) => {
-      const { reason, mayRelease } = checkArgument('options', CHANGING, more)
+      const { mayRelease, ...accepting } = checkArgument('options', CHANGING, more)
       // A time such as +1h must stay the same when the plan is made again.
       const named = { ...checkArgument('change', CHANGE, change), now: Date.now() }
-      return offerRequest(officer, checkArgument('id', ID, id), (session) =>
-        planNamedChange(session, id, named, reason, mayRelease),
+      return ask(
+        (session) => planNamedChange(session, id, named, accepting.reason, mayRelease),
+        id,
+        named,
+        accepting,
       )
     },
-    planRelease: async (id, more = {}) =>
-      ask(planNamedRelease, id, checkArgument('options', REASON, more).reason),
+    planRelease: async (id, more = {}) => {
+      const accepting = checkArgument('options', DISCLOSING, more)
+      return ask(planNamedRelease, id, accepting.reason, accepting)
+    },
     planDeclaration: async (id, more = {}) =>
       ask(planNamedDeclaration, id, checkArgument('options', DECLARING, more)),
-    planSignature: async (id, request) =>
-      ask(orEnded(planNamedSignature, 'isMade'), id, checkArgument('request', ID, request)),
+    planSignature: async (id, request, more = {}) =>
+      ask(
+        orEnded(planNamedSignature, 'isMade'),
+        id,
+        checkArgument('request', ID, request),
+        checkArgument('options', DISCLOSING, more),
+      ),
     planRetraction: async (id, request) =>
       ask(orEnded(planNamedRetraction, 'isRetracted'), id, checkArgument('request', ID, request)),
     requests: (id) =>
@@ -101,6 +114,7 @@ function offerRequest(
   officer: Officer,
   id: string,
   makePlan: (session: SigningSession) => Promise<EndedPlan>,
+  accepting?: DisclosureOptions,
 ): Promise<RequestPlan> {
   const toResult = (plan: EndedPlan, outcomes: readonly AnyStatus[], { genesis }: SigningSession) => ({
     // A program must not take a removal for the release that it asked for.
@@ -108,29 +122,33 @@ function offerRequest(
     requests: outcomes.map((status) => outcomeJson(status, genesis)),
   })
 
-  return toPublicPlan(officer, {
-    plan: makePlan,
-    show: (plan, session) => ({
-      text: describePlan(plan, id, session).join('\n'),
-      requests: plan.requests.map((request) => outcomeJson(outcomeOf(request), session.genesis)),
-      reconciliations: plan.requests.flatMap(({ record, request }) => {
-        const { counting, struckOff, paperBallots } = reconciliationOf(record)
-        return request.change.kind === 'release'
-          ? [{ election: record.draft.uuid, counting, struckOff, ...present({ paperBallots }) }]
-          : []
+  return toPublicPlan(
+    officer,
+    {
+      plan: makePlan,
+      show: (plan, session) => ({
+        text: describePlan(plan, id, session).join('\n'),
+        requests: plan.requests.map((request) => outcomeJson(outcomeOf(request), session.genesis)),
+        reconciliations: plan.requests.flatMap(({ record, request }) => {
+          const { counting, struckOff, paperBallots } = reconciliationOf(record)
+          return request.change.kind === 'release'
+            ? [{ election: record.draft.uuid, counting, struckOff, ...present({ paperBallots }) }]
+            : []
+        }),
+        decisions: (plan.contests ?? []).map(({ decision }) => decisionJson(decision)),
       }),
-      decisions: (plan.contests ?? []).map(({ decision }) => decisionJson(decision)),
-    }),
-    sign: async (plan, session) => {
-      const outcomes = settledOutcomes(plan) ?? (await signChange(plan, session))
-      requireInTime(plan, outcomes)
-      return toResult(plan, outcomes, session)
+      sign: async (plan, session) => {
+        const outcomes = settledOutcomes(plan) ?? (await signChange(plan, session))
+        requireInTime(plan, outcomes)
+        return toResult(plan, outcomes, session)
+      },
+      earlier: async (plan, session) => {
+        const outcomes = await fetchEarlierOutcomes(plan, session)
+        return outcomes && { outcome: toResult(plan, outcomes, session) }
+      },
     },
-    earlier: async (plan, session) => {
-      const outcomes = await fetchEarlierOutcomes(plan, session)
-      return outcomes && { outcome: toResult(plan, outcomes, session) }
-    },
-  })
+    accepting,
+  )
 }
 
 function describePlan(plan: CosigningPlan, id: string, session: SigningSession): readonly string[] {

@@ -5,8 +5,9 @@
 import { toHex } from '../../../core/base/index.ts'
 import { sha256Hex } from '../../../core/crypto/index.ts'
 import type { ElectionRecord, WholeAct } from '../../../core/ledger/index.ts'
-import type { Problem } from '../diagnostics/problem.ts'
+import { type Problem, problemLine } from '../diagnostics/problem.ts'
 import { OfficeError } from '../error.ts'
+import { oneLine } from '../format/text.ts'
 import type { SigningOffice, SigningSession } from './session.ts'
 
 /** The plan of an act. An act can add fields that only inform, which the hash does not cover. */
@@ -24,6 +25,20 @@ export interface ActPlan<Content = unknown> {
   readonly warnings?: readonly Problem[]
   /** What the signature asks of the ledger. `withConsequences` turns it into problems before the plan is shown. */
   readonly acts?: readonly PlannedAct[] | undefined
+  /** Set by `withConsequences` if the act would reveal a vote. {@link approve} then needs its acceptance. */
+  readonly disclosure?: Disclosure | undefined
+}
+
+/** The figures of a plan that would show how somebody voted. */
+export interface Disclosure {
+  readonly act: WholeAct['kind']
+  readonly elections: readonly string[]
+  /** The codes of the plan's problems that describe it. */
+  readonly codes: readonly string[]
+  /** The reason of a waiting request in which other registrars accept it. */
+  readonly asked?: string | undefined
+  /** The public reason with which this registrar accepts it. Only `acceptDisclosure` sets it. */
+  readonly reason?: string | undefined
 }
 
 /** A registrar's act in one election. */
@@ -35,6 +50,8 @@ export interface PlannedAct {
         readonly kind: 'strike'
         readonly voters: readonly { readonly name: string; readonly key: Uint8Array }[]
       }
+  /** The reason of the request that gets the signature. */
+  readonly reason?: string
   /** Set if a problem of the plan already names the ballot that a revocation discards. */
   readonly isBallotNamed?: boolean
   /** The voter's closed ballot papers that a revocation does not reach. Only a register shows them. */
@@ -47,9 +64,10 @@ declare const APPROVED: unique symbol
 export type ApprovedPlan<P extends ActPlan> = P & { readonly [APPROVED]: true }
 
 /** Hashes a plan. The hash is not shortened, because another registrar can write much of the content. */
-export function hashOfPlan({ act, office, elections, content, problems }: ActPlan): string {
+export function hashOfPlan({ act, office, elections, content, problems, disclosure }: ActPlan): string {
   const doubts = problems.map(({ code, field }) => [code, field])
-  return sha256Hex(JSON.stringify([act, office, elections, content, doubts], toPlainJson))
+  const refusal = disclosure && [disclosure.elections, disclosure.asked]
+  return sha256Hex(JSON.stringify([act, office, elections, content, doubts, refusal], toPlainJson))
 }
 
 /** Writes the values that JSON would drop or refuse. */
@@ -59,18 +77,35 @@ function toPlainJson(_key: string, value: unknown): unknown {
   return typeof value === 'bigint' ? `${value}` : value
 }
 
-/** Approves a plan. Fails with `plan-changed` unless `shown` is its hash. */
+/** Approves a plan. Fails with `plan-changed` unless `shown` is its hash, and like {@link requireSecrecy}. */
 export function approve<P extends ActPlan>(plan: P, shown: string): ApprovedPlan<P> {
-  if (hashOfPlan(plan) === shown) return plan as ApprovedPlan<P>
-  throw new OfficeError('plan-changed', 'nothing was signed, because the plan changed after it was shown')
+  if (hashOfPlan(plan) !== shown)
+    throw new OfficeError('plan-changed', 'nothing was signed, because the plan changed after it was shown')
+  requireSecrecy(plan)
+  return plan as ApprovedPlan<P>
+}
+
+/** Fails with `reveals-votes` if a plan would reveal a vote, and its registrar has not accepted that by name. */
+export function requireSecrecy({ disclosure, problems }: ActPlan): void {
+  if (disclosure === undefined || disclosure.reason !== undefined) return
+
+  const lines = problems.filter(({ code }) => disclosure.codes.includes(code)).map(problemLine)
+  const way =
+    disclosure.asked === undefined
+      ? 'If the law or the verdict needs these figures, add --accept-disclosure and a public --reason'
+      : `The request says "${oneLine(disclosure.asked)}". To accept that, too, add --accept-disclosure`
+  throw new OfficeError('reveals-votes', `nothing was signed. ${lines.join(' ')} ${way}`)
 }
 
 /**
  * Approves a plan that follows from an approved one alone, such as the roll of an approved list. Only the
  * frames that show plans call {@link approve}.
  */
-export function coveredBy<P extends ActPlan>(_approved: ApprovedPlan<ActPlan>, plan: P): ApprovedPlan<P> {
-  return plan as ApprovedPlan<P>
+export function coveredBy<P extends ActPlan>(
+  { disclosure }: ApprovedPlan<ActPlan>,
+  plan: P,
+): ApprovedPlan<P> {
+  return (disclosure ? { ...plan, disclosure } : plan) as ApprovedPlan<P>
 }
 
 /** A session in which the officer signs one approved plan, and the plans that follow from it. */

@@ -69,6 +69,8 @@ const MAX_COUNTED = 2 ** 18
  * least half of all outcomes reveal no vote.
  */
 const FEW_VOTES = 0.5
+/** Maximum number of votes that unequal weights may show on average: one in a hundred elections. */
+const MAX_READABLE_VOTES = 0.01
 
 /** Groups voters by weight, lightest first. Omits weights of 0, which do not affect the totals. */
 export function weightGroups(weights: ArrayLike<bigint | number>): readonly WeightGroup[] {
@@ -90,6 +92,27 @@ export function readableVotes(groups: readonly WeightGroup[], maxCounted: number
   if (groups.length === 0) return 0
   const ways = groups.reduce((product, { voters }) => product * (voters + 1), 1)
   return ways <= maxCounted ? countReadable(groups, ways) : estimateReadable(groups)
+}
+
+/** Whether a result of ballots with these weights is likely to show a vote, whatever its figures are. */
+export function weightsEndangerVotes(weights: ArrayLike<bigint | number>): boolean {
+  const groups = weightGroups(weights)
+  return groups.length > 1 && (hasOddWeight(groups) || readableVotes(groups) >= MAX_READABLE_VOTES)
+}
+
+/** Whether one voter's weight is no multiple of a divisor of all others. A sum's remainder then shows that vote. */
+function hasOddWeight(groups: readonly WeightGroup[]): boolean {
+  const weights = groups.map(({ weight }) => weight)
+  const divisorsAfter = [...weights, 0]
+  for (let i = weights.length - 1; i >= 0; i--)
+    divisorsAfter[i] = gcd(weights[i] ?? 0, divisorsAfter[i + 1] ?? 0)
+
+  let divisorBefore = 0
+  return groups.some(({ weight, voters }, i) => {
+    const divisor = gcd(divisorBefore, divisorsAfter[i + 1] ?? 0)
+    divisorBefore = gcd(divisorBefore, weight)
+    return voters === 1 && weight % divisor !== 0
+  })
 }
 
 // ---- small electorates ------------------------------------------------------------------------------------
@@ -197,7 +220,7 @@ function estimateReadable(groups: readonly WeightGroup[]): number {
 }
 
 /** Returns the greatest common divisor. */
-export function gcd(a: number, b: number): number {
+function gcd(a: number, b: number): number {
   return b === 0 ? a : gcd(b, a % b)
 }
 

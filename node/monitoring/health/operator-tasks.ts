@@ -17,6 +17,7 @@ import {
   describeCountPatience,
   describeRestoreMarkCause,
   SECOND_COUNT_WARNING,
+  WEIGHTS_WARNING,
 } from '../../safety/trustee-advice.ts'
 import type { WaitingDecryption } from '../../safety/trustee-decryptions.ts'
 import { CLOCK_HOLD_MS } from '../../system/limits.ts'
@@ -73,7 +74,7 @@ export interface HomeFacts {
   readonly stop?: string | undefined
   readonly waiting: readonly Pick<
     WaitingDecryption,
-    'election' | 'name' | 'kind' | 'reason' | 'cause' | 'isEarly' | 'until' | 'missing'
+    'election' | 'name' | 'kind' | 'reason' | 'cause' | 'isEarly' | 'isRevealing' | 'until' | 'missing'
   >[]
   readonly damage?: HomeNotes['damage'] | undefined
   readonly backup?: HomeNotes['backup'] | undefined
@@ -157,7 +158,7 @@ function isReportFromHomeNode({ peerId, name }: HomeFacts, report: NodeFacts): b
 function listDecryptionApprovalTasks({ home, now, atHome }: Facts): Tasks {
   return (home?.waiting ?? []).map((waiting) => ({
     urgency: waiting.isEarly || waiting.until !== undefined ? 'soon' : 'now',
-    text: describeWaitingDecryption(waiting, now),
+    text: describeWaitingDecryption(waiting, now) + (waiting.isRevealing ? ` ${WEIGHTS_WARNING}` : ''),
     command: shell`psephos trustee allow ${waiting.election} ${atHome}`,
   }))
 }
@@ -182,6 +183,7 @@ function describeWaitingDecryption(waiting: HomeFacts['waiting'][number], now: n
   }
 
   const waits = `The result of "${name}" ${isEarly ? 'will wait' : 'waits'} for your permission, because`
+  if (reason === 'weights') return `${waits} of its weights.`
   return reason === 'restored'
     ? `${waits} ${describeRestoreMarkCause(cause)}. ${SECOND_COUNT_WARNING}`
     : `${waits} few voters have voted.`

@@ -3,6 +3,7 @@
  */
 
 import { strict as assert } from 'node:assert'
+import { fetchWeightFacts } from '../../../apps/office/plans/consequences/public-figures.ts'
 import { createClientBoard } from '../../../apps/office/plans/trustee/client-board.ts'
 import { createRecount, type ElectionWithCeremony } from '../../../client/index.ts'
 import { toHex, unwrap } from '../../../core/base/index.ts'
@@ -11,16 +12,22 @@ import {
   decodeTransaction,
   type Genesis,
   ownerOf,
+  subjectOf,
   type Transaction,
   type TransactionOf,
   trusteePlace,
 } from '../../../core/ledger/index.ts'
 import { buildBeleniosTrustees } from '../../../core/ledger/record/trustees.ts'
 import {
+  decodeActsRequest,
+  decodeBlocksRequest,
   decodeIds,
   decodeLightRequest,
   decodeTransactionBatch,
+  encodeCertifiedBlock,
+  encodeHeights,
   encodeOutcomes,
+  MAX_ACT_HEIGHTS,
 } from '../../../network/index.ts'
 import { deriveTrusteePublicKey, type Logger, sleep } from '../../../node/index.ts'
 import { createArchiveHandler } from '../../../node/rpc/archive.ts'
@@ -71,6 +78,15 @@ export async function showChain(on: NodeChain): Promise<ShownChain> {
         const found = await ballots.loadTransaction(id)
         if (found !== undefined) yield found
       }
+    })
+    transport.handle('acts', async function* (_from, request) {
+      const { uuid, from } = requireWellFormed(decodeActsRequest(request))
+      yield encodeHeights(await on.store.findHeightsBySubject(subjectOf(uuid), from, MAX_ACT_HEIGHTS))
+    })
+    transport.handle('blocks', async function* (_from, request) {
+      const { from, count } = requireWellFormed(decodeBlocksRequest(request))
+      for (let height = from; height < from + count; height++)
+        yield encodeCertifiedBlock((await blocks.loadBlock(height))!)
     })
     transport.handle('archive', (_from, request, signal) => archive(request, signal))
     transport.handle('submit', async function* (_from, request) {
@@ -145,6 +161,7 @@ export async function startAloneOn(shown: ShownChain, name: string, options: Alo
     clock,
     onPeers: () => {},
     checkTally,
+    loadWeightFacts: (record) => fetchWeightFacts(client, record),
   })
   const trustee = new Trustee(
     { networkId, seed: seedOf(name), minVoters },

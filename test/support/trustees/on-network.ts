@@ -139,9 +139,13 @@ export function attachTrustee(
   const { chain, mempool } = running.node
   const { networkId, clock } = network
   // Open the store again, because a store reads its height only when it is opened.
-  const loadTransaction = async (id: Uint8Array): Promise<Uint8Array | undefined> =>
-    createBallotArchive(await openChainStore(network.disks[index]!.database, networkId)).loadTransaction(id)
-  const ballots = { loadTransaction, loadBallot: () => assert.fail('a trustee reads no ballots') }
+  const open = async () =>
+    createBallotArchive(await openChainStore(network.disks[index]!.database, networkId))
+  const ballots = {
+    loadTransaction: async (id: Uint8Array) => (await open()).loadTransaction(id),
+    loadReleaseReason: async (uuid: string) => (await open()).loadReleaseReason(uuid),
+    loadBallot: () => assert.fail('a trustee reads no ballots'),
+  }
   const board = createLocalTrusteeBoard({ chain, mempool, ballots })
   const trustee = new Trustee(
     { networkId, seed: seedOf(name) },

@@ -1,6 +1,11 @@
 /** The tasks after the vote. */
 
-import { type ElectionWithCeremony, missingForTickets, missingNames } from '../../../../client/index.ts'
+import {
+  type ElectionWithCeremony,
+  mayHoldForWeights,
+  missingForTickets,
+  missingNames,
+} from '../../../../client/index.ts'
 import {
   agreedTotals,
   allTrustees,
@@ -112,7 +117,8 @@ export function awaitedForResult(election: ElectionWithCeremony): NonNullable<Cl
     ? missingForTickets(election)
     : missingDecryptions(record, ceremony)
   const names = [...mandatory, ...members].map((index) => allTrustees(record.draft)[index]?.name ?? '')
-  return { names, needed: mandatory.length + needed, mandatory: mandatory.length, until: 0 }
+  const awaited = { names, needed: mandatory.length + needed, mandatory: mandatory.length, until: 0 }
+  return !isSorting && mayHoldForWeights(record) ? { ...awaited, mayHoldForWeights: true } : awaited
 }
 
 const putAway: TaskRule = (snapshot) => {

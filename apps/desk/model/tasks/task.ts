@@ -134,6 +134,8 @@ export interface ClerkTask {
      * `needed`.
      */
     readonly mandatory?: number
+    /** Whether these trustees wait for their operators if the weights would show a vote. */
+    readonly mayHoldForWeights?: true
     readonly until: number
   }
 }

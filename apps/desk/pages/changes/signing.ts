@@ -71,7 +71,7 @@ export async function changeSigningPage(
     canBeUndone: isRetraction,
     button,
     fields: { ...fields, election: election.uuid },
-    sign: async (approved, session) => requireInTime(plan, await signChange(approved, session)),
+    sign: async (approved, session) => requireInTime(approved, await signChange(approved, session)),
     next,
   }
   return signingPage(request, page, form)

@@ -103,7 +103,7 @@ export function awaitedHtml(
 ): Html | undefined {
   if (awaited === undefined) return undefined
   const t = texts.elections
-  const { names, needed, mandatory = 0, until } = awaited
+  const { names, needed, mandatory = 0, until, mayHoldForWeights } = awaited
   const time = until === 0 ? '' : formatOf(texts).time(until)
   if (names.length === 0)
     return id === 'exchange' ? remark(texts.enrolment.exchangeUntil({ time })) : undefined
@@ -112,6 +112,7 @@ export function awaitedHtml(
     (request ? t.toRegistrar : id === 'correction' ? texts.correction.message : t.toTrustee)({
       election: name,
     }),
+    mayHoldForWeights && texts.disclosure.toOperator,
     time && texts.deadlines.plain({ time }),
     // Include the id, because another administrator can draft an election with the same name.
     `${t.id}: ${voteId}`,
@@ -127,6 +128,7 @@ export function awaitedHtml(
   return stack([
     sentence(names.slice(0, apart), apart),
     sentence(names.slice(apart), needed - apart),
+    mayHoldForWeights && remark(texts.disclosure.held),
     id === 'codes' && namesMaker(snapshot) && remark(texts.codes.withoutMaker),
     details(
       t.askThem,

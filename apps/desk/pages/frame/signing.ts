@@ -6,6 +6,7 @@
 import { equalBytes, toHex } from '../../../../core/base/index.ts'
 import { mergeProblems } from '../../../office/diagnostics/problem.ts'
 import { type HtmlPart, userText } from '../../../office/format/html.ts'
+import { acceptDisclosure } from '../../../office/plans/changes/disclosure.ts'
 import { withConsequences } from '../../../office/plans/consequences/consequences.ts'
 import type { SignatureProgress } from '../../../office/reading/chain/signatures.ts'
 import {
@@ -27,6 +28,7 @@ import {
   type PageResponse,
 } from '../page.ts'
 import { facts, type PageContent, paragraph } from './components.ts'
+import { drawDisclosure, takeDisclosure } from './disclosure.ts'
 import { drawMessage } from './errors.ts'
 import { hiddenFields, postForm } from './fields.ts'
 import { formatOf } from './format.ts'
@@ -85,8 +87,11 @@ export async function signingPage<P extends ActPlan>(
   if (isRepeated()) return { goTo: next }
   if (shown !== hashOfPlan(plan)) return drawPlan(request, signing, { '': texts.signing.changed })
 
+  const accepting = takeDisclosure(request, plan, form)
+  if ('errors' in accepting) return drawPlan(request, signing, accepting.errors, form)
+
   const opened = await unlocked(request, plan.office, form)
-  if ('errors' in opened) return drawPlan(request, signing, opened.errors)
+  if ('errors' in opened) return drawPlan(request, signing, opened.errors, form)
   if (isRepeated()) return { goTo: next }
   if (work.isRunningAt(next)) return drawPlan(request, signing, { '': texts.signing.busy })
 
@@ -96,7 +101,7 @@ export async function signingPage<P extends ActPlan>(
     (reporter) =>
       network!.whileSending(reporter, async (connection) => {
         const session = await openSession(connection, key, { timeoutS: FINALITY_TIMEOUT_S, reporter })
-        const approved = approve(plan, shown)
+        const approved = approve(acceptDisclosure(plan, accepting, session.key), shown)
         await signing.sign(approved, { ...session, approved })
       }),
     shown,
@@ -122,6 +127,7 @@ async function drawPlan<P extends ActPlan>(
   request: DeskPageRequest,
   signing: SigningView<P>,
   errors: FieldErrors,
+  sent?: SubmittedForm,
 ): Promise<DeskScreen> {
   const { now } = request
   const { title, back, plan, summary, fields } = signing
@@ -131,9 +137,12 @@ async function drawPlan<P extends ActPlan>(
 
   const form = postForm(signing.path, [
     hiddenFields({ ...fields, [PLAN_FIELD]: hashOfPlan(plan) }),
+    drawDisclosure(request, plan, errors, sent),
     await drawEffect(request, signing),
     await unlockField(request, plan.office, errors),
-    submitRow(signing.button),
+    plan.disclosure
+      ? submitRow(request.texts.disclosure.sign, undefined, 'secondary')
+      : submitRow(signing.button),
   ])
 
   return {

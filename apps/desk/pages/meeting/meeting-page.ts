@@ -4,6 +4,7 @@ import { followMeeting, type MeetingProceedings } from '../../../../client/index
 import { isUuid } from '../../../../core/election/index.ts'
 import { closingOf } from '../../../../core/ledger/index.ts'
 import { isFailure } from '../../../office/error.ts'
+import { acceptDisclosure, type DisclosureOptions } from '../../../office/plans/changes/disclosure.ts'
 import { type ActPlan, type ApprovedPlan, approve, hashOfPlan } from '../../../office/signing/plan.ts'
 import { openSession, type SigningSession } from '../../../office/signing/session.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
@@ -13,6 +14,7 @@ import { type DeskOffice, keyPath } from '../../store/keys.ts'
 import { unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { facts } from '../frame/components.ts'
+import { DISCLOSURE_FIELD, drawDisclosure, takeDisclosure } from '../frame/disclosure.ts'
 import { errorHtml } from '../frame/errors.ts'
 import { hiddenFields, postForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
@@ -104,7 +106,7 @@ export async function signMeetingAct<P extends ActPlan>(
   if (key === undefined) return { goTo }
 
   const preview = await previewConsequences(request, known, act)
-  if (preview !== undefined) return preview
+  if ('screen' in preview) return preview.screen
 
   await work.begin(goTo, async (reporter) => {
     const signer = { ...key, office, path: keyPath(folder, office) }
@@ -114,7 +116,11 @@ export async function signMeetingAct<P extends ActPlan>(
     })
     const meeting = await followMeeting(session.client, known.id, known)
     try {
-      const plan = await addConsequences(request, await act.plan(meeting))
+      const plan = acceptDisclosure(
+        await addConsequences(request, await act.plan(meeting)),
+        preview,
+        session.key,
+      )
       await act.sign(approve(plan, act.form.text(SEEN_FIELD) || act.shown), session)
     } finally {
       network!.forget(known.id)
@@ -123,30 +129,39 @@ export async function signMeetingAct<P extends ActPlan>(
   return { goTo }
 }
 
-/** Draws the consequences that the clerk has not seen, with the same form again; undefined if there are none. */
+/** Draws the consequences that the clerk has not seen or accepted, with the same form again. Else reads the acceptance. */
 async function previewConsequences<P extends ActPlan>(
   request: DeskPageRequest,
   known: MeetingProceedings,
   { shown, plan: makePlan, path, form, button: title }: MeetingAct<P>,
-): Promise<PageResponse | undefined> {
+): Promise<{ readonly screen: PageResponse } | DisclosureOptions> {
   let bare: P
   try {
     bare = await makePlan(await followMeeting(await request.network!.client(), known.id, known))
   } catch (error) {
     // The meeting's page reports such a failure, when the background work meets it.
-    if (isFailure(error)) return undefined
+    if (isFailure(error)) return {}
     throw error
   }
-  if (hashOfPlan(bare) !== shown) return undefined
+  if (hashOfPlan(bare) !== shown) return {}
 
   const plan = await addConsequences(request, bare)
-  if (hashOfPlan(plan) === (form.text(SEEN_FIELD) || shown)) return undefined
+  const isSeen = hashOfPlan(plan) === (form.text(SEEN_FIELD) || shown)
+  const taken = isSeen ? takeDisclosure(request, plan, form) : { errors: {} }
+  if (!('errors' in taken)) return taken
 
-  const fields = Object.fromEntries(form.names.map((name) => [name, form.exact(name)]))
-  return {
+  const kept = form.names.filter((name) => name !== DISCLOSURE_FIELD)
+  const fields = Object.fromEntries(kept.map((name) => [name, form.exact(name)]))
+  const screen: PageResponse = {
     title,
+    errors: taken.errors,
     back: [linkIn(known, 'meeting'), request.texts.back],
     notices: [{ rank: 'act', when: true, deadline: request.now, content: drawProblems(request, plan) }],
-    body: postForm(path, [hiddenFields({ ...fields, [SEEN_FIELD]: hashOfPlan(plan) }), submitRow(title)]),
+    body: postForm(path, [
+      hiddenFields({ ...fields, [SEEN_FIELD]: hashOfPlan(plan) }),
+      drawDisclosure(request, plan, taken.errors, isSeen ? form : undefined),
+      submitRow(plan.disclosure ? request.texts.disclosure.sign : title),
+    ]),
   }
+  return { screen }
 }

@@ -99,7 +99,10 @@ export function changePlan<A extends WholeAct = PlanChange>(
       ...(change.kind === 'cancel' && hasResult(record) ? [resultFigures(record)] : []),
     ]),
     problems: act === 'change' && hasCallers ? [earlierEnd] : [],
-    acts: act === 'change' ? requests.map(({ record, request }) => ({ record, act: request.change })) : [],
+    acts:
+      act === 'change'
+        ? requests.map(({ record, request }) => ({ record, act: request.change, reason: request.reason }))
+        : [],
     requests,
     leftOut: [],
     fulfilled: [],

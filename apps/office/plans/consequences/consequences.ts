@@ -3,10 +3,19 @@
  * the cast ballots that stop counting, the revoked codes that still count, and the votes that anybody could work
  * out. An ordinary vote has none of these. Desk, terminal and library show each plan through this function.
  *
- * A count that begins at its planned time has no signature, so only the draft's minimum of ballots guards it.
+ * An act that publishes or releases such figures is a disclosure, which `approve` refuses. Other acts publish
+ * nothing. The ledger's minimum of ballots and the trustees guard a count that begins without a signature.
  */
-import { type Client, currentRecords, leastToDecrypt, revealsVotes } from '../../../../client/index.ts'
+import {
+  type Client,
+  currentRecords,
+  guardsSecrecy,
+  isDisclosureReason,
+  leastToDecrypt,
+  revealsVotes,
+} from '../../../../client/index.ts'
 import { groupBy } from '../../../../core/base/index.ts'
+import { weightsEndangerVotes } from '../../../../core/election/index.ts'
 import {
   agreedTotals,
   areSameTotals,
@@ -17,6 +26,7 @@ import {
   isMeetingMotion,
   isOpenOrAwaitingCount,
   isRoster,
+  isSameRegistrarAct,
   madeChanges,
   membershipOf,
   memberUuid,
@@ -29,11 +39,12 @@ import type { Texts } from '../../../locales/compiled/warnings.ts'
 import { someOf } from '../../diagnostics/message.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
 import { oneLine } from '../../format/text.ts'
+import { waitingActs } from '../../reading/chain/request-status.ts'
 import { type LookUpReporter, lookUpVoters } from '../../register/turnout/double-votes.ts'
-import type { ActPlan, PlannedAct } from '../../signing/plan.ts'
+import type { ActPlan, Disclosure, PlannedAct } from '../../signing/plan.ts'
 import { MAX_FEW_BALLOTS } from './limits.ts'
 import { fetchOnlineWeights, fetchPaperHistory } from './public-figures.ts'
-import { differenceRevealsVotes, totalsRevealVotes, weightsEndangerVotes, withoutWeights } from './secrecy.ts'
+import { differenceRevealsVotes, totalsRevealVotes } from './secrecy.ts'
 
 /** One harm in one election. */
 interface Consequence {
@@ -47,12 +58,11 @@ interface Consequence {
 
 interface DiscardedBallot {
   readonly name: string
-  readonly weight: number
 }
 
 /**
  * Returns the plan as its registrar must see it: its first problems say what the signature will do, each with the
- * safer choice. Programs get them as warnings. The plan's hash covers their codes and voters, but no figures,
+ * safer choice. Programs get them as warnings, apart from a disclosure. The plan's hash covers their codes and voters, but no figures,
  * because those move with the turnout.
  */
 export async function withConsequences<P extends ActPlan>(
@@ -61,19 +71,47 @@ export async function withConsequences<P extends ActPlan>(
   reporter?: LookUpReporter,
 ): Promise<P> {
   const consequences: Consequence[] = []
+  let { disclosure } = plan
   for (const planned of plan.acts ?? []) {
     const discarded = await fetchDiscardedBallots(client, planned, reporter)
+    const readable = await fetchReadableVotes(client, planned, reporter)
+    disclosure = addDisclosure(disclosure, planned, readable)
     consequences.push(
       ...listLostBallots(planned, discarded),
       ...(await fetchValidRevokedCodes(client, planned)),
-      ...(await fetchReadableVotes(client, planned, discarded, reporter)),
+      ...listNeededPermission(planned, discarded),
+      ...readable,
     )
   }
 
   const problems = [...groupBy(consequences, ({ code }) => code)].map(([code, alike]) =>
     toProblem(code, alike),
   )
-  return { ...plan, acts: undefined, problems: [...problems, ...plan.problems] }
+  return { ...plan, acts: undefined, disclosure, problems: [...problems, ...plan.problems] }
+}
+
+/** Adds an act to a plan's disclosure, if it makes votes readable that its election must keep secret. */
+function addDisclosure(
+  known: Disclosure | undefined,
+  planned: PlannedAct,
+  readable: readonly Consequence[],
+): Disclosure | undefined {
+  const { record, act } = planned
+  if (readable.length === 0 || act.kind === 'strike' || !guardsSecrecy(record)) return known
+  return {
+    act: act.kind,
+    elections: [...(known?.elections ?? []), record.draft.uuid],
+    codes: [...(known?.codes ?? []), ...readable.map(({ code }) => code)],
+    asked: known?.asked ?? findAcceptingReason(planned),
+  }
+}
+
+/** Finds the reason with which the planned request, or a waiting one for the same act, accepts a disclosure. */
+function findAcceptingReason({ record, act, reason }: PlannedAct): string | undefined {
+  const waiting = waitingActs([record])
+    .filter(({ request }) => act.kind !== 'strike' && isSameRegistrarAct(request.change, act))
+    .map(({ request }) => request.reason)
+  return [reason, ...waiting].find(isDisclosureReason)
 }
 
 /** Words one kind of harm for all the elections that have it. */
@@ -121,7 +159,7 @@ async function fetchDiscardedBallots(
   const ballots = new Map<string, DiscardedBallot>()
   for (const [i, standing] of standings.entries())
     if (standing.isOnRoll && standing.tracker !== undefined)
-      ballots.set(standing.tracker, { name: voters[i]?.name ?? '', weight: Number(standing.weight) })
+      ballots.set(standing.tracker, { name: voters[i]?.name ?? '' })
   return [...ballots.values()]
 }
 
@@ -187,50 +225,55 @@ async function fetchValidRevokedCodes(client: Client, planned: PlannedAct): Prom
   return missedPapers.map((paper) => ({ code: 'held-paper', record: paper }))
 }
 
+/** Says if the act makes the count wait for the trustees' operators, because it has too few ballots. */
+function listNeededPermission(
+  planned: PlannedAct,
+  discarded: readonly DiscardedBallot[],
+): readonly Consequence[] {
+  const { record } = planned
+  // The ledger seals or refuses too few ballots, so the trustees never see them.
+  const needsPermission = (ballots: number): boolean =>
+    revealsVotes(ballots, leastToDecrypt(record)) && !isShort(record, ballots)
+  return causesFault(planned, discarded, needsPermission) ? [{ code: 'count-needs-permission', record }] : []
+}
+
 /** Fetches the figures from which anybody could work out a vote after the act. */
 async function fetchReadableVotes(
   client: Client,
   planned: PlannedAct,
-  discarded: readonly DiscardedBallot[],
   reporter?: LookUpReporter,
 ): Promise<readonly Consequence[]> {
   const { record, act } = planned
-  if (act.kind === 'totals') return fetchReadablePaperVotes(client, record, act.totals)
+  if (act.kind !== 'totals' && !isLastBeforeCount(planned)) return []
 
-  // The ledger seals or refuses too few ballots, so the trustees never see them.
-  const needsPermission = (ballots: number): boolean =>
-    revealsVotes(ballots, leastToDecrypt(record)) && !isShort(record, ballots)
-  if (causesFault(planned, discarded, needsPermission)) return [{ code: 'count-needs-permission', record }]
-
-  const restored = await fetchRestoredWeights(client, planned, reporter)
-  // Without a release, this can be the last signature before the count.
-  const mayBeLast = awaitsCount(record) || !provisionsOf(record).release
-  if (!leadsToCount(planned) && !(mayBeLast && discarded.length + restored.length > 0)) return []
-
-  const voted = record.voted - discarded.length + restored.length
-  if (voted === 0 || isShort(record, voted)) return []
-
-  // Tickets that are opened after the release can take further ballots out.
-  const fewest = Math.max(1, provisionsOf(record).leastBallots ?? 0, voted - (record.tickets?.waiting ?? 0))
-  if (fewest <= MAX_FEW_BALLOTS) return [{ code: 'count-revealing', record }]
-
-  const weights = await fetchOnlineWeights(client, record, reporter)
-  if (weights === undefined) return []
-  const lost = discarded.map(({ weight }) => weight)
-  const isNew = leadsToCount(planned) || !weightsEndangerVotes(weights)
-  const isReadable = isNew && weightsEndangerVotes([...withoutWeights(weights, lost), ...restored])
-  return isReadable ? [{ code: 'count-revealing', record, isByWeight: true }] : []
+  const found =
+    act.kind === 'totals'
+      ? await fetchReadablePaperVotes(client, record, act.totals)
+      : await fetchReadableCount(client, record, reporter)
+  if (found.length > 0 || !isDisclosureReason(planned.reason)) return found
+  // Trustees and observers take each signature under such a reason for an acceptance.
+  return [{ code: act.kind === 'totals' ? 'totals-revealing' : 'count-revealing', record, isByWeight: true }]
 }
 
-/** Fetches the weights of the online ballots that may count again when strikes are taken back. */
-async function fetchRestoredWeights(
+/** Whether the count of the present ballots needs no further signature after the act. */
+function isLastBeforeCount({ record, act }: PlannedAct): boolean {
+  const { release, reconcile } = provisionsOf(record)
+  return act.kind === 'release' || (act.kind === 'close' && !(isMeetingMotion(record) ? reconcile : release))
+}
+
+async function fetchReadableCount(
   client: Client,
-  { record, act }: PlannedAct,
+  record: ElectionRecord,
   reporter?: LookUpReporter,
-): Promise<readonly number[]> {
-  if (act.kind !== 'unstrike' || !record.paper?.withdrawn) return []
-  const voters = await lookUpVoters(client, record, act.voters, reporter)
-  return voters.flatMap((voter) => (voter.isOnRoll ? [Number(voter.weight)] : []))
+): Promise<readonly Consequence[]> {
+  if (record.voted === 0 || isShort(record, record.voted)) return []
+
+  // Tickets that are opened after the release can take further ballots out.
+  const isFew = record.voted - (record.tickets?.waiting ?? 0) <= MAX_FEW_BALLOTS
+  if (isFew && !guardsSecrecy(record)) return [{ code: 'count-revealing', record }]
+
+  const weights = await fetchOnlineWeights(client, record, reporter)
+  return weightsEndangerVotes(weights) ? [{ code: 'count-revealing', record, isByWeight: true }] : []
 }
 
 async function fetchReadablePaperVotes(
@@ -239,13 +282,13 @@ async function fetchReadablePaperVotes(
   totals: PaperTotals,
 ): Promise<readonly Consequence[]> {
   if (totals.ballots === 0) return []
-  const { earlier, struck } = await fetchPaperHistory(client, record)
+  const { earlier, agreed, struck } = await fetchPaperHistory(client, record)
   const statement = { totals, struck }
   // Equal totals may be those of other ballots, or another registrar's guess.
   if (totalsRevealVotes(statement)) return [{ code: 'totals-revealing', record }]
 
-  // A difference is public from its first signature.
-  if (earlier.some((other) => areSameTotals(other.totals, totals))) return []
+  // A copy may repeat the totals of its original, whose differences are public.
+  if (agreed.some((other) => areSameTotals(other, totals))) return []
   const isReadable = earlier.some((other) => differenceRevealsVotes(other, statement, other.isRearranged))
   return isReadable ? [{ code: 'difference-revealing', record }] : []
 }

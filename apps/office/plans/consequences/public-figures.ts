@@ -1,8 +1,15 @@
 /** Reads what an observer can subtract: earlier paper totals, and the weights of the voters behind each figure. */
-import { type Client, namedByEnough, readOriginals, signatureIn } from '../../../../client/index.ts'
+import {
+  type Client,
+  namedByEnough,
+  readOriginals,
+  signatureIn,
+  type WeightFacts,
+} from '../../../../client/index.ts'
 import { fromHex, groupBy, toHex } from '../../../../core/base/index.ts'
 import { choiceCount, type RollEntry } from '../../../../core/election/index.ts'
 import {
+  agreedTotals,
   type ElectionRecord,
   type PaperTotals,
   type Transaction,
@@ -24,6 +31,8 @@ export interface EarlierStatement extends PaperStatement {
 export interface PaperHistory {
   /** The totals that any registrar has signed in the election or its originals, also if they were retracted. */
   readonly earlier: readonly EarlierStatement[]
+  /** The totals that count in the election, or counted in its originals. */
+  readonly agreed: readonly PaperTotals[]
   readonly struck: PaperStatement['struck']
 }
 
@@ -31,7 +40,8 @@ export interface PaperHistory {
 export async function fetchPaperHistory(client: Client, record: ElectionRecord): Promise<PaperHistory> {
   const history = await fetchStatements(client, record.draft.uuid)
   const earlier = [...history.earlier]
-  for (const { record: original } of await readOriginals(client, record)) {
+  const originals = (await readOriginals(client, record)).map((read) => read.record)
+  for (const original of originals) {
     const statements = (await fetchStatements(client, original.draft.uuid)).earlier
     const isRearranged = hasMovedAnswers(original, record)
     earlier.push(
@@ -43,7 +53,8 @@ export async function fetchPaperHistory(client: Client, record: ElectionRecord):
   const fitted = earlier.map((statement) =>
     statement.totals.ballots === votersOnPaper(record) ? statement : { ...statement, isRearranged: true },
   )
-  return { ...history, earlier: fitted }
+  const agreed = [record, ...originals].flatMap((election) => agreedTotals(election) ?? [])
+  return { ...history, earlier: fitted, agreed }
 }
 
 /** Whether a copy has other places for its choices. A corrected spelling moves nothing. */
@@ -57,7 +68,7 @@ function hasMovedAnswers(original: ElectionRecord, copy: ElectionRecord): boolea
   return shape !== newShape || before?.length !== after?.length || after?.some(isElsewhere) === true
 }
 
-async function fetchStatements(client: Client, uuid: string): Promise<PaperHistory> {
+async function fetchStatements(client: Client, uuid: string): Promise<Omit<PaperHistory, 'agreed'>> {
   const history = await client.acts(uuid)
   const { read, acts, genesis } = history
   const roll = await fetchUnequalRoll(client, history)
@@ -94,18 +105,32 @@ function extractTotals(transaction: Transaction, uuid: string): PaperTotals {
   )
 }
 
+/** Fetches what a trustee knows about the weights of a tally. Beyond `maxLookUps`, it estimates them. */
+export async function fetchWeightFacts(
+  client: Client,
+  record: ElectionRecord,
+  maxLookUps: number = MAX_WEIGHT_LOOKUPS,
+): Promise<WeightFacts> {
+  const { acts } = await client.acts(record.draft.uuid)
+  // The ledger takes no signature under a release that is made, so the last one has made it.
+  const last = acts.findLast(({ kind, request }) => kind === 'request' && request?.kind === 'release')
+  const weights = await fetchOnlineWeights(client, record, undefined, maxLookUps)
+  return { weights, releaseReason: record.ending?.release && last?.request?.reason }
+}
+
 /**
- * Fetches the weights of the online ballots that count; undefined if all voters have one weight. On a large roll,
- * only the rarest weights are looked up, and the other ballots get the commonest.
+ * Fetches the weights of the online ballots that count; none if all voters have one weight. On a large roll, only
+ * the rarest weights are looked up, and the other ballots get the commonest.
  */
 export async function fetchOnlineWeights(
   client: Client,
   record: ElectionRecord,
   reporter?: LookUpReporter,
-): Promise<readonly number[] | undefined> {
-  if (record.roll?.isWeighted !== true) return undefined
+  maxLookUps: number = MAX_WEIGHT_LOOKUPS,
+): Promise<readonly number[]> {
+  if (record.roll?.isWeighted !== true) return []
   const roll = await fetchUnequalRoll(client, await client.acts(record.draft.uuid))
-  if (roll === undefined) return undefined
+  if (roll === undefined) return []
 
   // The ballots with the commonest weight follow from the turnout.
   const [commonest, ...rarer] = [...groupBy(roll, ({ weight }) => weight)].sort(
@@ -114,7 +139,7 @@ export async function fetchOnlineWeights(
   )
   const credentials = rarer
     .flatMap(([, entries]) => entries.map(({ credential }) => credential))
-    .slice(-MAX_WEIGHT_LOOKUPS)
+    .slice(-maxLookUps)
 
   // Without the record's changes, each code is looked up for itself, and not for the spare that replaced it.
   const voters = await lookUpVoters(client, { draft: record.draft }, credentials, reporter)

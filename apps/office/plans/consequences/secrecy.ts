@@ -3,14 +3,14 @@
  * ballots each figure covers, because ballots and strikes name their credentials.
  *
  * Remaining risks (docs/security/risks.md):
- * - An online result is unknown until it is public, so a unanimous or very lopsided one gets no warning.
+ * - An online result is unknown until it is public, so no plan refuses a unanimous or very lopsided one.
  * - Statements are subtracted in pairs. The observer can learn more from the sum of several.
  * - A miscount that late ballots cover up is not noticed. An observer who knows of it can learn more.
  * - The observer knows no vote in advance. Voters who pool their own votes learn more.
  */
-import { gcd, readableVotes, weightGroups } from '../../../../core/election/index.ts'
+import { weightGroups, weightsEndangerVotes } from '../../../../core/election/index.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
-import { MAX_FEW_BALLOTS, MAX_READABLE_VOTES, MAX_SUBSET_SUM_BITS } from './limits.ts'
+import { MAX_FEW_BALLOTS, MAX_SUBSET_SUM_BITS, MAX_UNANIMOUS_BALLOTS } from './limits.ts'
 
 /** Paper totals that are public, or that a signature would publish. */
 export interface PaperStatement {
@@ -72,27 +72,6 @@ export function differenceRevealsVotes(
   })
 }
 
-/** Whether a result of ballots with these weights is likely to show a vote, whatever its figures are. */
-export function weightsEndangerVotes(weights: readonly number[]): boolean {
-  const groups = weightGroups(weights)
-  return groups.length > 1 && (hasOddWeight(groups) || readableVotes(groups) >= MAX_READABLE_VOTES)
-}
-
-/** Whether one voter's weight is no multiple of a divisor of all others. A sum's remainder then shows that vote. */
-function hasOddWeight(groups: WeightGroups): boolean {
-  const weights = groups.map(({ weight }) => weight)
-  const divisorsAfter = [...weights, 0]
-  for (let i = weights.length - 1; i >= 0; i--)
-    divisorsAfter[i] = gcd(weights[i] ?? 0, divisorsAfter[i + 1] ?? 0)
-
-  let divisorBefore = 0
-  return groups.some(({ weight, voters }, i) => {
-    const divisor = gcd(divisorBefore, divisorsAfter[i + 1] ?? 0)
-    divisorBefore = gcd(divisorBefore, weight)
-    return voters === 1 && weight % divisor !== 0
-  })
-}
-
 /** Whether the weights are few, or a recount has moved as many votes as only one paper voter has. */
 function weightsEndangerRecount(corrections: readonly number[], weights: readonly number[] = []): boolean {
   const moved = corrections.map(Math.abs)
@@ -101,7 +80,7 @@ function weightsEndangerRecount(corrections: readonly number[], weights: readonl
 }
 
 /** Removes each of `others` once from `weights`. */
-export function withoutWeights(weights: readonly number[], others: readonly number[]): readonly number[] {
+function withoutWeights(weights: readonly number[], others: readonly number[]): readonly number[] {
   const left = new Map(weightGroups(others).map(({ weight, voters }) => [weight, voters]))
   return weights.filter((weight) => {
     const voters = left.get(weight) ?? 0
@@ -133,9 +112,13 @@ function subtractMarks(question: QuestionFigures, earlier: QuestionFigures | und
 }
 
 function figuresRevealVotes({ ballots, weight, questions: allQuestions, weights }: BallotFigures): boolean {
-  const questions = allQuestions.filter(({ marks }) => marks.size > 0)
+  const questions = allQuestions
+    .map((question) => (ballots > MAX_UNANIMOUS_BALLOTS ? dropSharedMarks(question, weight) : question))
+    .filter(({ marks }) => marks.size > 0)
   if (ballots === 0 || questions.length === 0) return false
-  if (ballots <= MAX_FEW_BALLOTS || questions.some((question) => isUnanimous(question, weight))) return true
+  if (ballots <= MAX_FEW_BALLOTS) return true
+  if (ballots <= MAX_UNANIMOUS_BALLOTS && questions.some((question) => isUnanimous(question, weight)))
+    return true
   if (weights === undefined) return false
 
   // If the strikes do not fit the totals, a later list can still tell whose ballots these are.
@@ -155,6 +138,11 @@ function figuresRevealVotes({ ballots, weight, questions: allQuestions, weights 
 function isUnanimous({ marks, invalid }: QuestionFigures, weight: number | undefined): boolean {
   const chosen = [...marks.values()].filter((votes) => votes > 0)
   return chosen.length === 1 || (weight !== undefined && chosen.includes(weight - invalid))
+}
+
+/** Drops the marks that all ballots have, or none. */
+function dropSharedMarks({ marks, invalid }: QuestionFigures, weight: number | undefined): QuestionFigures {
+  return { marks: new Map([...marks].filter(([, votes]) => votes > 0 && votes !== weight)), invalid }
 }
 
 /** Whether the sum of some choice needs a certain voter, or a voter's weight fits into only one choice. */

@@ -122,7 +122,7 @@ export function planMotion(
     elections: [motion.record.draft.uuid],
     content,
     problems: [],
-    acts: act === 'sign' ? [] : [{ record: motion.record, act: { kind: act } }],
+    acts: act === 'sign' ? [] : [{ record: motion.record, act: { kind: act }, reason }],
     meeting,
     motion,
     roll,
@@ -233,13 +233,14 @@ export function requestsFor(
 
 /** Joins a request with this reason, or else makes one. The signer may not have seen any other reason. */
 async function requestOnMotion(
-  { meeting, content: { reason } }: MotionPlan,
+  { meeting, content, disclosure }: MotionPlan,
   session: SigningSession,
   record: ElectionRecord,
   kind: MotionChange,
 ): Promise<ChangeStatus> {
   const { key } = session
   const { time } = meeting.roster
+  const reason = disclosure?.reason ?? content.reason
   const { signed, unsigned } = requestsFor(record, kind, key.publicKey, time)
   const known = [...unsigned, ...signed].find((request) => request.reason === reason)
 

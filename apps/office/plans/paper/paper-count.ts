@@ -79,6 +79,9 @@ export function planTotals(
   if (sheetOf(record).hasDetails && totals.details === undefined) warnings.push(WITHOUT_RANKINGS)
 
   const signers = same.map((stated) => stated.registrar)
+  const isRequest = isJoint({ record, change: { kind: 'totals', totals } })
+  const next = isRequest ? findNextSignature(record, registrar, totals, time) : undefined
+  const reason = next && 'asked' in next && !next.isRetraction ? next.asked.request.reason : ''
   return {
     act: 'totals',
     office: 'registrar',
@@ -86,10 +89,8 @@ export function planTotals(
     content: { totals, number: (last?.number ?? 0) + 1 },
     problems,
     warnings,
-    acts: [{ record, act: { kind: 'totals', totals } }],
-    isStated: isJoint({ record, change: { kind: 'totals', totals } })
-      ? findNextSignature(record, registrar, totals, time) === undefined
-      : signers.includes(registrarSeatOf(record, registrar)),
+    acts: [{ record, act: { kind: 'totals', totals }, reason }],
+    isStated: isRequest ? next === undefined : signers.includes(registrarSeatOf(record, registrar)),
     replaced: ifOther(last?.totals),
     agreed: ifOther(agreedTotals(record)),
     rivals,
@@ -106,6 +107,7 @@ function findNextSignature(
   publicKey: Uint8Array,
   totals: PaperTotals,
   time: number,
+  reason?: string,
 ): { readonly asked: AnyRequested; readonly isRetraction: boolean } | { readonly fault: string } | undefined {
   const seat = registrarSeatOf(record, publicKey)
   const signed = waitingActs([record], time).find(
@@ -117,7 +119,7 @@ function findNextSignature(
   const change = { kind: 'totals', totals } as const
   const fault = findRegistrarActError(record, change, time)
   if (fault !== undefined) return { fault }
-  const asked = planRequests([{ record, change }], undefined, { publicKey }, time)[0]!
+  const asked = planRequests([{ record, change }], reason, { publicKey }, time)[0]!
   return signed && idOf(signed) === idOf(asked) ? undefined : { asked, isRetraction: false }
 }
 
@@ -156,10 +158,10 @@ export function joinTotals(parts: readonly TotalsPlan[], names: readonly string[
 
 /** Publishes a request for each paper, so that a dispute about one box holds up no other. */
 export async function signJointTotals(
-  { parts }: ApprovedPlan<JointTotalsPlan>,
+  { parts, disclosure }: ApprovedPlan<JointTotalsPlan>,
   session: SigningSession,
 ): Promise<void> {
-  for (const part of parts) await publishTotals(part, session)
+  for (const part of parts) await publishTotals({ ...part, disclosure }, session)
 }
 
 async function publishTotals(plan: TotalsPlan, session: SigningSession): Promise<ElectionRecord> {
@@ -167,7 +169,8 @@ async function publishTotals(plan: TotalsPlan, session: SigningSession): Promise
   const older = await publishOlderTotals(session, record, plan.content)
   if (older !== undefined) return older
 
-  const next = findNextSignature(record, session.key.publicKey, plan.content.totals, timeAfter(time))
+  const reason = plan.disclosure?.elections.includes(record.draft.uuid) ? plan.disclosure.reason : undefined
+  const next = findNextSignature(record, session.key.publicKey, plan.content.totals, timeAfter(time), reason)
   if (next !== undefined && 'fault' in next) throw new OfficeError('totals-invalid', next.fault)
   return next ? (await sendRequests(session, [next.asked], next.isRetraction))[0]!.record : record
 }

@@ -57,13 +57,14 @@ interface Dependencies {
   /** Only used to schedule reads. */
   readonly clock: Pick<Clock, 'now' | 'setTimer'>
   readonly checkTally: TrusteeBoard['checkTally']
+  readonly loadWeightFacts?: NonNullable<TrusteeBoard['loadWeightFacts']>
   /** Called once when peers stop answering, with the reason, and once when a peer answers again. */
   readonly onPeers: (areThere: boolean, reason: string) => void
 }
 
 export function createClientBoard(
   publicKey: Uint8Array,
-  { client, clock, onPeers, checkTally }: Dependencies,
+  { client, clock, onPeers, ...checks }: Dependencies,
 ): TrusteeBoard {
   /** The latest known state of each unfinished election in which this trustee takes part. */
   const unfinished = new Map<string, CertifiedElection>()
@@ -183,7 +184,7 @@ export function createClientBoard(
     live: ownRecords,
     resting: () => ownRecords().filter((record) => !isDraft(record)),
     batches: createBatchReader({ client, clock }, ownRecords, isAlone),
-    checkTally,
+    ...checks,
     transaction: async (id) => {
       // Ask several times, because some peers may be one block behind the peer that gave us the transaction's
       // id. Each request goes to different peers.

@@ -53,6 +53,7 @@ import {
 } from '../../../../node/trustee/index.ts'
 import { type Database, openLevelDatabase } from '../../../../storage/index.ts'
 import { connectToValidators } from '../../network/connection.ts'
+import { fetchWeightFacts } from '../consequences/public-figures.ts'
 import { giveCheckpoint, hasOtherValidators, newerCheckpoint } from '../founding/checkpoint.ts'
 import { createClientBoard } from './client-board.ts'
 
@@ -165,6 +166,7 @@ async function run(
   const board = createClientBoard(publicKey, {
     client,
     clock,
+    loadWeightFacts: (record) => fetchWeightFacts(client, record, Number.POSITIVE_INFINITY),
     checkTally: createRecount({
       networkId: home.networkId,
       transport,

@@ -47,7 +47,11 @@ describe('the checked reads of stored blocks', () => {
       return { block: encodeBlock(made.blocks[0]!), certificate: new Uint8Array() }
     }
     const archive = createBallotArchive(
-      { loadBlock, findTransactionLocations: async () => [{ height: 1, index: 0 }] },
+      {
+        loadBlock,
+        findTransactionLocations: async () => [{ height: 1, index: 0 }],
+        findHeightsBySubject: async () => [],
+      },
       { loadBlock },
     )
     for (let byte = 0; byte < 20; byte++) await archive.loadTransaction(new Uint8Array(32).fill(byte))

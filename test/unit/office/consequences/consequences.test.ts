@@ -3,67 +3,15 @@ import { strict as assert } from 'node:assert'
 import { problemLine } from '../../../../apps/office/diagnostics/problem.ts'
 import { withConsequences } from '../../../../apps/office/plans/consequences/consequences.ts'
 import { type ActPlan, hashOfPlan, type PlannedAct } from '../../../../apps/office/signing/plan.ts'
-import { createUuid } from '../../../../core/election/index.ts'
-import type { Provisions } from '../../../../core/election/rules/index.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import { aClientOn, type EndingScene } from '../../../support/client/ending-scenes.ts'
-import { ONE_SEAT, paperTotals, soon } from '../../../support/desk/ending.ts'
+import { anElection, EQUAL_WEIGHTS, range } from '../../../support/client/secrecy-scenes.ts'
+import { paperTotals } from '../../../support/desk/ending.ts'
 import { credentialOf } from '../../../support/ledger/changes.ts'
-import { aDraftWith, draftBy } from '../../../support/ledger/companions.ts'
 import { agreeOn, CANCEL, castVotes, requestedBy, strikeOff } from '../../../support/ledger/endings.ts'
-import {
-  aChain,
-  aPreparation,
-  aRoll,
-  closeElection,
-  extend,
-  recordOf,
-  seededRandom,
-} from '../../../support/ledger/ledger-builders.ts'
+import { extend, recordOf } from '../../../support/ledger/ledger-builders.ts'
 
 const RELEASE = { kind: 'release', figures: new Uint8Array(32) } as const
-const EQUAL = Array.from({ length: 12 }, () => 1n)
-const range = (from: number, to: number): number[] => Array.from({ length: to - from }, (_, i) => from + i)
-
-interface Setting {
-  readonly online?: readonly number[]
-  readonly struck?: readonly number[]
-  readonly weights?: readonly bigint[]
-  readonly provisions?: Provisions
-  /** Allows an early closing from so many ballots on. */
-  readonly leastVoters?: number
-  readonly original?: EndingScene
-  readonly isOpen?: boolean
-  readonly hasRelease?: boolean
-}
-
-function anElection({ online = [], struck = [], weights = EQUAL, ...setting }: Setting): EndingScene {
-  const { chain = aChain(), uuid: corrects } = setting.original ?? {}
-  const { opensAt = 0, ...terms } = soon(chain)
-  const closesAt = opensAt + 60_000
-  const { leastVoters } = setting
-  const release = setting.hasRelease === false ? {} : { release: true as const }
-  const closing = leastVoters && {
-    closing: { earliest: closesAt - 1000, latest: closesAt, reopenMs: 0, leastVoters },
-  }
-  const provisions: Provisions = { ...release, paper: true, ...closing, ...setting.provisions }
-  const copy = corrects && { uuid: createUuid(seededRandom('copy')) }
-  const draft = aDraftWith(
-    { ...ONE_SEAT, provisions, ...(corrects && { corrects }) },
-    { ...terms, opensAt, closesAt, ...copy },
-  )
-  const { uuid } = draft
-  const prepared = aPreparation(chain.networkId, draft, aRoll(12, weights), true)
-  extend(chain, [draftBy(chain, draft)])
-  extend(chain, [...prepared.keys, ...prepared.chunks, ...prepared.signatures])
-  extend(chain, [], draft.opensAt)
-
-  castVotes(chain, uuid, ...online)
-  if (struck.length > 0) strikeOff(chain, uuid, ...struck)
-  if (!setting.isOpen) closeElection(chain, uuid)
-  return { chain, uuid }
-}
-
 async function preview(scene: EndingScene, act: PlannedAct['act']): Promise<ActPlan> {
   const acts = [{ record: recordOf(scene.chain, scene.uuid), act }]
   const plan: ActPlan = { act: 'test', office: 'registrar', elections: [], content: [], problems: [], acts }
@@ -127,20 +75,25 @@ describe('the consequences of a signature', () => {
     assert.deepEqual(await codesOf(scene, removing(0)), ['has-ballot', 'count-needs-permission'])
   })
 
-  it('have the vote of a lone online voter, also if a strike leaves it alone', async () => {
-    assert.deepEqual(await codesOf(anElection({ online: [0] }), RELEASE), ['count-revealing'])
-    assert.deepEqual(await codesOf(anElection({ online: [0, 1, 2] }), striking(1, 2)), [
-      'ballots-struck',
-      'count-revealing',
-    ])
+  it('only warn of a lone ballot or a late letter if the draft lets a lone ballot be counted', async () => {
+    const scene = anElection({ online: [0], struck: [1] })
+
+    for (const act of [RELEASE, stating(paperTotals(0, 1))]) {
+      const { problems, disclosure } = await preview(scene, act)
+      assert.deepEqual([problems.length, disclosure], [1, undefined], act.kind)
+    }
   })
 
-  it('have that vote while the voting runs only if no release follows', async () => {
-    const running = { online: [0, 1, 2], isOpen: true }
+  it('are a disclosure at a closing only if no release follows it, and never at a strike', async () => {
+    const weights = EQUAL_WEIGHTS.with(0, 100n)
+    const running = { weights, online: range(0, 5), isOpen: true, provisions: { leastBallots: 3 } }
     const withoutRelease = anElection({ ...running, hasRelease: false })
 
-    assert.deepEqual(await codesOf(anElection(running), striking(1, 2)), ['ballots-struck'])
-    assert.deepEqual(await codesOf(withoutRelease, striking(1, 2)), ['ballots-struck', 'count-revealing'])
+    assert.deepEqual((await preview(withoutRelease, { kind: 'close' })).disclosure?.codes, [
+      'count-revealing',
+    ])
+    assert.equal((await preview(anElection(running), { kind: 'close' })).disclosure, undefined)
+    assert.equal((await preview(withoutRelease, striking(1))).disclosure, undefined)
   })
 
   it('do not call the ballots too few if the voting only gets shorter', async () => {
@@ -149,7 +102,7 @@ describe('the consequences of a signature', () => {
   })
 
   it('have the vote of a large holder, online or on paper, only if that holder has voted', async () => {
-    const weights = EQUAL.with(0, 100n).with(1, 100n)
+    const weights = EQUAL_WEIGHTS.with(0, 100n).with(1, 100n)
     const large = anElection({ weights, online: [0, 2, 3, 4], struck: [1, 5, 6, 7] })
     const small = anElection({ weights, online: [2, 3, 4], struck: [5, 6, 7] })
 

@@ -5,8 +5,8 @@ import {
   differenceRevealsVotes,
   type PaperStatement,
   totalsRevealVotes,
-  weightsEndangerVotes,
 } from '../../../../apps/office/plans/consequences/secrecy.ts'
+import { weightsEndangerVotes } from '../../../../core/election/index.ts'
 import { pilesOf } from '../../../../core/ledger/index.ts'
 
 const times = (length: number, weight: number): number[] => Array.from({ length }, () => weight)
@@ -54,6 +54,12 @@ describe('paper totals', () => {
       votes.map((row) => totalsRevealVotes(aStatement(row))),
       [true, true, true, false, false, false, false],
     )
+  })
+
+  it('show nothing if ten or more ballots agree, also with weights', () => {
+    assert.equal(totalsRevealVotes(aStatement([9, 0])), true)
+    assert.equal(totalsRevealVotes(aStatement([10, 0])), false)
+    assert.equal(totalsRevealVotes(aStatement([112, 0], [100, ...times(12, 1)])), false)
   })
 
   it('show votes if all give one answer the same place', () => {

@@ -100,6 +100,8 @@ export function boardOf(
   const ballots = {
     loadTransaction: async (id: Uint8Array) => final.get(Buffer.from(id).toString('hex'))?.bytes,
     loadBallot: () => Promise.reject(new Error('a trustee loads no ballot')),
+    // The registrars of this simulation accept no disclosure.
+    loadReleaseReason: async () => undefined,
   }
   return createLocalTrusteeBoard({ chain, mempool, ballots, ...(reviewer && { reviewer }) })
 }

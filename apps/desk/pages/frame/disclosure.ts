@@ -1,0 +1,47 @@
+/** The control with which a clerk accepts by name that a plan shows how somebody voted. */
+
+import { userText } from '../../../office/format/html.ts'
+import type { DisclosureOptions } from '../../../office/plans/changes/disclosure.ts'
+import { disclosureReason } from '../../../office/plans/changes/disclosure.ts'
+import { reasonError } from '../../../office/plans/changes/requests.ts'
+import type { ActPlan } from '../../../office/signing/plan.ts'
+import type { SubmittedForm } from '../forms.ts'
+import type { DeskPageRequest, FieldErrors } from '../page.ts'
+import { facts, type PageContent, paragraph } from './components.ts'
+import { checkbox, field, fieldset } from './fields.ts'
+
+export const DISCLOSURE_FIELD = 'disclosure'
+
+/** Draws a field for the public reason, or a box if another clerk has given the reason. */
+export function drawDisclosure(
+  { texts }: DeskPageRequest,
+  { disclosure }: ActPlan,
+  errors: FieldErrors,
+  form?: SubmittedForm,
+): PageContent {
+  if (disclosure === undefined) return undefined
+  const t = texts.disclosure
+  const [name, value] = [DISCLOSURE_FIELD, form?.text(DISCLOSURE_FIELD) ?? '']
+  if (disclosure.asked === undefined)
+    return [paragraph(t.refused), field({ name, label: t.reason, hint: t.hint, value }, errors)]
+
+  return [
+    facts([[texts.plans.reason, userText(disclosure.asked)]]),
+    fieldset({ name, legend: t.asked, hint: undefined }, checkbox(name, t.agree, value !== ''), errors),
+  ]
+}
+
+/** Reads the clerk's acceptance. Returns errors if the plan needs one, and the form lacks it. */
+export function takeDisclosure(
+  { texts }: DeskPageRequest,
+  { disclosure }: ActPlan,
+  form: SubmittedForm,
+): DisclosureOptions | { readonly errors: FieldErrors } {
+  if (disclosure === undefined) return {}
+  const typed = form.text(DISCLOSURE_FIELD)
+  if (typed === '') return { errors: { [DISCLOSURE_FIELD]: texts.disclosure.missing } }
+
+  const reason = disclosure.asked ?? disclosureReason(typed)
+  const fault = reasonError(reason)
+  return fault ? { errors: { [DISCLOSURE_FIELD]: texts.plans[fault] } } : { acceptDisclosure: true, reason }
+}

@@ -6,7 +6,7 @@
 import { readFile } from 'node:fs/promises'
 import os from 'node:os'
 import { interleaveValidatorAddresses, multiaddrToPageUrl } from '../client/index.ts'
-import { assert, equalBytes, present } from '../core/base/index.ts'
+import { assert, equalBytes, present, reasonOf } from '../core/base/index.ts'
 import { publicKeyOf } from '../core/crypto/index.ts'
 import { genesisAt, type State } from '../core/ledger/index.ts'
 import {
@@ -32,6 +32,7 @@ import { isPeerOfValidator, validatorsForGossip } from './chain/validators/valid
 import { createVerifierPool } from './chain/verifier/verifier-pool.ts'
 import { dataPaths, genesisPath, type Home } from './home/home.ts'
 import { readHttpToken } from './home/keys/keys.ts'
+import { markHasBlocks, requireLinkedData } from './home/lost-data.ts'
 import { loadHomeNote, openDamageRecorder } from './home/notes.ts'
 import { createSettingsReloader } from './home/reload.ts'
 import { applyDefaultSettings } from './home/settings.ts'
@@ -47,6 +48,7 @@ import { PeerReleases } from './monitoring/health/peer-releases.ts'
 import type { RunningHistory } from './monitoring/metrics/history.ts'
 import { createMetrics, type Metrics } from './monitoring/metrics/metrics.ts'
 import { type NodePorts, type RunningNode, startNode } from './node.ts'
+import { guardLostChain } from './safety/lost-chain.ts'
 import { findReachableAddress } from './safety/peer-heads.ts'
 import { HomeGuards } from './safety/restored-home.ts'
 import { openDecryptionRecords } from './safety/trustee-decryptions.ts'
@@ -123,6 +125,7 @@ export async function startDaemon(options: {
   let http: HttpServer | undefined
   let history: RunningHistory | undefined
   let web: RunningWeb | undefined
+  let marking: Promise<void> | undefined
   const clock = systemClock
   const shares = computeConnectionLimitShares(await readFileLimit(), settings)
   const opener = new PortOpener({ clock, log: (level, message, fields) => logger[level](message, fields) })
@@ -136,7 +139,7 @@ export async function startDaemon(options: {
     await Promise.all([web?.stop(graceMs), http?.stop(graceMs)])
     await checkpoints.stop()
     await node?.stop()
-    await closeNote()
+    await Promise.all([marking, closeNote()])
   }
   const lifetime = createServiceStopHandle('node', close, { logger, directory })
 
@@ -242,6 +245,17 @@ export async function startDaemon(options: {
     checkpoints.appendValidatorChanges(running).then(tellPages, lifetime.fail)
   }
 
+  const markHome = (): void => {
+    if (chain.height() === 0 || genesis.practice === true) return
+    marking ??= markHasBlocks(directory).catch((error: unknown) =>
+      logger.warn('the home cannot be written, so a loss of data/ may go unnoticed', {
+        reason: reasonOf(error),
+      }),
+    )
+  }
+
+  markHome()
+  chain.onCommit(markHome)
   followValidators(chain.state())
   chain.onCommit(({ state }) => followValidators(state))
   chain.onCommit(({ state }) => keepHeapSmallForLargeShuffle(state))
@@ -338,6 +352,7 @@ async function openNodeAdapters(
   const paths = dataPaths(home.directory)
   const isPractice = home.genesis.practice === true
   const files = isPractice ? portableFiles : systemFiles
+  await requireLinkedData(home.directory)
   await files.prepare(paths.database)
 
   const opened: { close(): Promise<void> }[] = []
@@ -351,8 +366,10 @@ async function openNodeAdapters(
         ? openAppendOnlyFileDatabase(paths.database)
         : openScrubbedLevelDatabase(paths.database, scrub)),
     )
-    const homeGuards =
-      home.keys.validator && (await HomeGuards.open(home.directory, await loadLastHeight(database), files))
+    const height = await loadLastHeight(database)
+    const knowsOthers = home.genesis.validators.length > 1 || addresses().length > 0
+    if (home.keys.validator && height === 0) await guardLostChain(home.directory, knowsOthers, files)
+    const homeGuards = home.keys.validator && (await HomeGuards.open(home.directory, height, files))
     const { wal, lastSigned } = homeGuards ?? { wal: createMemoryWal(), lastSigned: createMemoryLastSigned() }
     closeOnFailure(wal)
     closeOnFailure(lastSigned)

@@ -7,9 +7,8 @@
  * home counts as new if its chain has no block and neither file has recorded anything. In a new home, a
  * missing file only means that the first start has not completed.
  *
- * A home that has lost all its files looks exactly like a new one, so this module cannot detect that case. To
- * catch it, `node/safety/twin-detection.ts` asks the peers whether they have seen this validator's key in
- * use.
+ * A home that has lost all these files looks exactly like a new one here. `node/safety/lost-chain.ts` detects
+ * that case before.
  */
 import { StorageError } from './errors.ts'
 import { systemFiles } from './files.ts'

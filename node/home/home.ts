@@ -11,6 +11,7 @@
  *     keys/validator.key    signs consensus statements (missing if the node is not a validator)
  *     keys/trustee.seed     the trustee's seed and any month key, from which its secrets follow
  *                           (missing if the node is not a trustee)
+ *     has-blocks            shows that `data/` must have a chain (`lost-data.ts`)
  *     data/                 database, WAL and last-signed record; created by the daemon, and
  *                           locked by the process that uses the home
  *

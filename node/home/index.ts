@@ -67,6 +67,7 @@ export {
 export { MAX_KEY_FILE_BYTES } from './keys/limits.ts'
 export { createPracticeKey, requireNonPracticeKey } from './keys/practice.ts'
 export {
+  createFirstMonthKey,
   decodeSeedAndMonthKey,
   deriveMonthKey,
   encodeSeedAndMonthKey,
@@ -86,6 +87,7 @@ export {
   MAX_PEER_ADDRESSES,
   MAX_SETTINGS_CHARACTERS,
 } from './limits.ts'
+export { hasHadBlocks } from './lost-data.ts'
 export { loadHomeNote, saveHomeNote } from './notes.ts'
 export {
   dropRootPermanently,

@@ -7,7 +7,7 @@
  * `../safety/signing-recovery.ts` protects a restored validator instead.
  *
  * A home whose node was never started has no database. A backup is still useful, because the home's keys
- * exist nowhere else.
+ * exist nowhere else. A home that has lost its chain gets no backup, which would pass for a good one.
  */
 import { readdir, rm } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
@@ -24,6 +24,7 @@ import {
   requireNotBackup,
 } from '../home/home.ts'
 import type { PassphraseProvider } from '../home/keys/keys.ts'
+import { createLostDataError, hasHadBlocks, requireLinkedData } from '../home/lost-data.ts'
 import { type HomeNotes, loadHomeNote, type NotedBackup, saveHomeNote } from '../home/notes.ts'
 import { NodeError, type NodeErrorCode } from '../system/error.ts'
 import { createDirectoryAtomically } from '../system/files/durable-writes.ts'
@@ -100,7 +101,8 @@ export async function backupHome(options: BackupOptions): Promise<Backup> {
     const rotates = keep !== undefined && made.missingKeys.length === 0
     return { ...made, deleted: rotates ? await deleteOldBackups(dirname(out), made.manifest, keep) : [] }
   } catch (error) {
-    const failure = toNodeErrorWithAdvice(error)
+    const isMissing = error instanceof NodeError && error.code === 'storage-missing'
+    const failure = toNodeErrorWithAdvice(error, isMissing ? home : undefined)
     const reason = failure.message.slice(0, MAX_NOTED_REASON_LENGTH)
     await updateBackupNote(home, async (before) => ({
       ...before,
@@ -111,21 +113,17 @@ export async function backupHome(options: BackupOptions): Promise<Backup> {
 }
 
 async function buildNoteAfterBackup(
-  { good, keyless }: HomeNotes['backup'],
+  { good }: HomeNotes['backup'],
   { manifest, missingKeys }: Omit<Backup, 'deleted'>,
   made: NotedBackup,
 ): Promise<HomeNotes['backup']> {
-  // If the home has lost its chain, only the older note shows `repair` that the home is not new.
-  const chooseNoted = (old?: NotedBackup): NotedBackup => (made.height === 0 && old?.height ? old : made)
-
   const older = good && (await loadBackupManifest(good.place).catch(() => undefined))
   const hasLostKey =
     missingKeys.length > 0 &&
     older?.files.some(
       ({ path }) => path.startsWith('keys/') && findFileHashInManifest(manifest, path) === undefined,
     )
-  if (hasLostKey) return { good, keyless: chooseNoted(keyless) }
-  return { good: chooseNoted(good), keyless: made.height === 0 ? keyless : undefined }
+  return hasLostKey ? { good, keyless: made } : { good: made }
 }
 
 /** A home that cannot be written can still be backed up. */
@@ -142,6 +140,9 @@ async function updateBackupNote(
 async function createVerifiedHomeCopy(options: BackupOptions): Promise<Omit<Backup, 'deleted'>> {
   const { out, passphrase, onHeight } = options
   const home = await readHomeWithOptionalGenesis(options.home)
+  await requireLinkedData(home.directory)
+  // Ask before the copy is made, because a running node may get its first block meanwhile.
+  const needsChain = await hasHadBlocks(home.directory)
   const { paths, skipped } = await listFilesToBackUp(home, passphrase?.file ? [out, passphrase.file] : [out])
 
   return createDirectoryAtomically(out, 'file-exists', async (draft) => {
@@ -174,6 +175,8 @@ async function createVerifiedHomeCopy(options: BackupOptions): Promise<Omit<Back
     const withHomePaths = (what: string): string => what.replaceAll(draft, home.directory)
     const [damage] = listBackupDamage(checked)
     if (damage !== undefined) throw createDamagedCopyError(withHomePaths(damage), options)
+    if (needsChain && checked.chain.height === 0)
+      throw createLostDataError(home.directory, 'no backup was made')
     const { isLocked, faults, trust } = checked.files
     if (isLocked && options.keep !== undefined)
       throw new NodeError(

@@ -7,6 +7,7 @@ import { assert, equalBytes } from '../../core/base/index.ts'
 import type { GenesisValidator, State } from '../../core/ledger/index.ts'
 import { selectDialableAddressesOfOnePeer } from '../../network/multiaddrs.ts'
 import { dataPaths, genesisPath, pathExists } from '../home/home.ts'
+import { requireLinkedData } from '../home/lost-data.ts'
 import { isHomeMarkedRestored } from '../safety/restored-home.ts'
 import type { Signatory } from '../safety/signed-slots.ts'
 import type { OnHeight } from './check-chain.ts'
@@ -49,6 +50,7 @@ export interface CheckedHome {
 
 /** Checks a home. Rejects if it cannot be read, or if a daemon has its database open. */
 export async function checkHome(directory: string, options: HomeCheckOptions = {}): Promise<CheckedHome> {
+  await requireLinkedData(directory)
   const files = await inspectHomeFiles(directory, options)
   const { trust } = files
   const paths = dataPaths(directory)

@@ -5,6 +5,7 @@
 import { constants, open, readdir, stat } from 'node:fs/promises'
 import { join, relative, resolve } from 'node:path'
 import { BACKUP_MANIFEST, type HomeOfNoNetwork, pathExists } from '../home/home.ts'
+import { BLOCKS_MARK } from '../home/lost-data.ts'
 import { NOTE_FILES } from '../home/notes.ts'
 import type { NodeSettings } from '../home/settings.ts'
 import { ALLOWED_PATH, WAITING_PATH } from '../safety/trustee-decryptions.ts'
@@ -12,7 +13,15 @@ import { TEMPORARY_NAME } from '../system/files/durable-writes.ts'
 import { isAllowedBackupPath } from './manifest.ts'
 
 /** Files that are true only for the present run. A restored trustee must ask its operator again. */
-const TRANSIENT = ['data', 'node.log', 'node.pid', WAITING_PATH, ALLOWED_PATH, ...Object.values(NOTE_FILES)]
+const TRANSIENT = [
+  'data',
+  'node.log',
+  'node.pid',
+  WAITING_PATH,
+  ALLOWED_PATH,
+  BLOCKS_MARK,
+  ...Object.values(NOTE_FILES),
+]
 /** Matches passphrases, and temporary or replaced files. */
 const LEFT_OUT = /\.passphrase$|\.new(?:-\w{6})?$|\.set-aside-/
 /** Matches what a node cannot do without. It is copied even through a link, and must be readable. */

@@ -1,9 +1,9 @@
 /** Gathers what a plan of recovery depends on: the checked home, its notes, and other nodes' answers. */
-import { readdir } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { shell, toHex } from '../../core/base/index.ts'
 import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
 import { BACKUP_MANIFEST, pathExists } from '../home/home.ts'
+import { hasHadBlocks } from '../home/lost-data.ts'
 import { loadBackupFolderFromSetup, loadHomeNote } from '../home/notes.ts'
 import { detectStartStopCommands } from '../home/service.ts'
 import { formatShortBlockName, listElectionsTakingBallots } from '../safety/consent.ts'
@@ -46,7 +46,6 @@ export async function gatherRepairContext(
   const { good, keyless } = (await loadHomeNote(directory, 'backup')) ?? {}
   const noted = (keyless?.height ?? 0) > (good?.height ?? 0) ? keyless : good
   const folder = good === undefined ? await loadBackupFolderFromSetup(directory) : dirname(good.place)
-  const ceremonies = await readdir(join(directory, 'trustee', 'ceremonies')).catch(() => [])
   const isNotedThere = noted !== undefined && (await pathExists(join(noted.place, BACKUP_MANIFEST)))
   const lastId = chain.state?.head.id ?? files.trust?.networkId
 
@@ -54,7 +53,7 @@ export async function gatherRepairContext(
     ...findings,
     members,
     others: [],
-    hasRun: (noted?.height ?? 0) > 0 || ceremonies.length > 0,
+    hasRun: await hasHadBlocks(directory),
     backup: options.backup ?? (isNotedThere ? noted : undefined),
     home,
     start: options.lacksPassphrase

@@ -9,6 +9,7 @@
 import { dirname, join, resolve } from 'node:path'
 import { assert, toHex } from '../../core/base/index.ts'
 import { BACKUP_MANIFEST, dataPaths, homeKeyFiles, pathExists } from '../home/home.ts'
+import { markHasBlocks } from '../home/lost-data.ts'
 import type { NodeSettings } from '../home/settings.ts'
 import { markHomeRestored } from '../safety/restored-home.ts'
 import { openDecryptionRecords } from '../safety/trustee-decryptions.ts'
@@ -74,7 +75,10 @@ export async function restoreHome(options: RestoreOptions): Promise<RestoredHome
   const manifest = options.withoutChain ? omitChainFromManifest(listed) : listed
   return createDirectoryAtomically(options.home, 'file-exists', async (draft) => {
     const checked = await copyAndVerifyBackup(manifest, draft, options)
-    return markRestoredAndPlanRecovery(manifest, checked, options).finally(checked.chain.close)
+    const recovery = markRestoredAndPlanRecovery(manifest, checked, options)
+    const restored = await recovery.finally(checked.chain.close)
+    if (listed.height > 0) await markHasBlocks(draft)
+    return restored
   }).catch(rethrowAsNodeError)
 }
 

@@ -8,14 +8,14 @@
  *
  *     seed (32 bytes) | month key (32) | month (4, big-endian) | 1 if the month key is backed up, else 0
  *
- * A trustee without month keys has only the first 32 bytes. Earlier releases refuse the longer form.
+ * A new trustee gets both at once. An older one has only the first 32 bytes, until `psephos trustee month-keys`.
  *
  * Remaining risks (docs/security/risks.md):
  * - A thief of one month's key can compute the keys of all later months.
  * - Elections that use no month key stay readable as long as the trustees keep their seeds.
  */
 import { assert, bigEndian, concat, memoize, toBigEndian } from '../../../core/base/index.ts'
-import { deriveBytes, PRIVATE_KEY_BYTES } from '../../../core/crypto/index.ts'
+import { deriveBytes, PRIVATE_KEY_BYTES, type Random } from '../../../core/crypto/index.ts'
 import { MAX_MONTHS_AHEAD } from './limits.ts'
 
 const MONTH_BYTES = 4
@@ -33,6 +33,14 @@ export interface MonthKey {
 export interface TrusteeKeys {
   readonly seed: Uint8Array
   readonly months?: MonthKey | undefined
+}
+
+/** The month of a new trustee's key: January 2020. It follows no clock, so a wrong one shuts out no election. */
+const FIRST_MONTH = 12 * 2020
+
+/** Makes the month key for a new seed. It counts as backed up, because no backup has the seed without it. */
+export function createFirstMonthKey(random: Random): MonthKey {
+  return { month: FIRST_MONTH, key: random(PRIVATE_KEY_BYTES), isBackedUp: true }
 }
 
 /** Returns the month of a time in Unix milliseconds. */

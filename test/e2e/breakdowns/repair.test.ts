@@ -143,6 +143,11 @@ async function loseEverything(town: RunningTown, home: string): Promise<void> {
   assert.match(steps.join(), /mark the home as restored/)
   assert.equal(setAside.length, 2)
   await votesAgain(town)
+
+  // A home without any data needs no repair.
+  await town.kill(VICTIM)
+  rmSync(data, { recursive: true })
+  await votesAgain(town)
 }
 
 function repair(home: string, ...options: readonly string[]): Promise<Report> {

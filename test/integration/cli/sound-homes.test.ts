@@ -204,7 +204,7 @@ describe('the check of a home', () => {
       assert.deepEqual([loss.after, loss.upTo], [height - 2, height])
       assert.equal(next[0], `psephos restore ${at('copy')} --home NEW`)
       rmSync(at('home/data'), { recursive: true })
-      await done('backup --home ./home --out ./next-night')
+      assert.match((await run('backup --home ./home --out ./next-night')).stderr, /^error: storage-missing: /)
       assert.match((await run('repair --home ./home')).stdout, /A backup has \d+ blocks, and this home 0/)
     }))
 
@@ -371,7 +371,7 @@ describe('a backup', () => {
       assert.deepEqual([await backUp(1), await backUp(2), await backUp(3)], [[], [], [day(1)]])
       assert.deepEqual(readdirSync(at('all')).sort(), [day(0), day(2), day(3), 'mine'])
 
-      rmSync(at('home/data'), { recursive: true })
+      for (const path of ['data', 'last-backup.json']) rmSync(at(`home/${path}`), { recursive: true })
       assert.deepEqual(await backUp(4, 1), [], 'the older ones have more blocks')
       const { next } = JSON.parse((await done(`restore ./all/${day(4)} --home ./new --json`)).stdout)
       assert.equal(next[0], `psephos restore ${at(`all/${day(3)}`)} --home NEW`)

@@ -36,7 +36,7 @@ async function setUpAlone(directory: string): Promise<Alone> {
   const [home, chain] = [join(directory, 'node'), join(directory, 'chain.pem')]
   const port = await reservePorts(2)
   await copyFile(join(CERTIFICATES, 'local.pem'), chain)
-  const words = `--name Athens --network Votes --domain 127.0.0.1:${port + 1} --port ${port} --service none --yes`
+  const words = `--name Athens --network Votes --domain 127.0.0.1:${port + 1} --port ${port} --service none --backup none --yes`
   const tls = ['--tls', 'own', '--certificate', chain, '--certificate-key', join(CERTIFICATES, 'local.key')]
   await psephosJson(['setup', 'alone', '--home', home, ...words.split(' '), ...tls])
   return { home, pagesPort: port + 1, chain }

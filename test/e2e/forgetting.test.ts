@@ -66,7 +66,7 @@ describe('a validator with month keys', () => {
       const home = homes[0]!
       writeFileSync(at('passphrase'), PROTECTION.passphrase, { mode: 0o600 })
       const safe = ['--backup-passphrase-file', at('passphrase')]
-      await psephosJson(['trustee', 'month-keys', '--home', home, '--out', at('first'), ...safe])
+      await psephosJson(['trustee', 'backup', '--home', home, '--out', at('first'), ...safe])
       const town = await aStartedTown(offices, [HERE])
       const countShares = async (uuid: string, from: string): Promise<number> => {
         const chain = { networkId: trust.networkId, transaction: client.transaction }

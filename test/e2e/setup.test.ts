@@ -101,7 +101,8 @@ async function setUp(
 ): Promise<Institution> {
   const port = await reservePorts(2)
   const domain = `127.0.0.1:${port + 1}`
-  const usual = `--name ${basename(home)} --domain ${domain} --port ${port} --tls none --yes`.split(' ')
+  const usual =
+    `--name ${basename(home)} --domain ${domain} --port ${port} --tls none --backup none --yes`.split(' ')
   const made = await psephosJson<Institution>(['setup', ...words, ...usual, '--home', home], options)
   return { ...made, page: `http://${domain}/` }
 }

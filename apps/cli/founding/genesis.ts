@@ -48,7 +48,6 @@ export async function runInit(options: NodeInitOptions, context: CommandContext)
   const forPerson = atTerminal(
     homeText,
     'These keys cannot be made again. Copy them with psephos backup, and keep the passphrase in another place.',
-    'Before the first election, read how the trustee can destroy old keys: psephos help trustee month-keys',
     'To join a network that is already running, see psephos help governance',
     '',
     `To found one, send ${cardFile} to the other founders; it holds no secret. One of you makes the genesis ` +
@@ -63,7 +62,6 @@ export async function runInit(options: NodeInitOptions, context: CommandContext)
     '',
     'These keys cannot be made again. Keep a copy of them, and keep the passphrase in another place:',
     shell`  psephos backup --home ${home} --out DIR`,
-    'Before the first election, read how the trustee can destroy old keys: psephos trustee month-keys --help',
     '',
     'Send the card to the other founders; it holds no secret. ' +
       'Once all cards are there, one of you makes the genesis file:',

@@ -19,7 +19,7 @@ export function defineSetup(program: Command): void {
     .choice('--service <kind>', 'what runs the node', ['systemd', 'background', 'none'])
     .option(
       '--backup <folder|none>',
-      'where the daily backup goes: a folder on another disk or a network drive',
+      'where the daily backup goes, on another disk or a network drive; a new validator needs this choice',
     )
     .option(
       '--live-copy <multiaddr>',
@@ -53,7 +53,7 @@ export function defineSetup(program: Command): void {
     .explain(SETUP_HELP)
     .examples(
       'psephos setup',
-      'psephos setup alone --name Athens --network Votes --domain vote.athens.example --tls acme --agree-terms',
+      'psephos setup alone --name Athens --network Votes --domain vote.athens.example --backup /mnt/backups',
       'psephos setup join --invitation invitation.json',
       'psephos setup --home ./node --backup /mnt/backups/psephos',
     )

@@ -1,11 +1,13 @@
 /** Asks where the daily backup goes, and arranges it. `psephos backup` does the work. */
-import { mkdir, realpath } from 'node:fs/promises'
+import { realpath } from 'node:fs/promises'
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
-import { reasonOf, shell } from '../../../core/base/index.ts'
-import { isPathInFolder } from '../../../node/home/index.ts'
+import { shell } from '../../../core/base/index.ts'
+import { dataPaths, hasHadBlocks, isPathInFolder, pathExists } from '../../../node/home/index.ts'
+import { backupHome, formatDatedBackupName } from '../../../node/offline/index.ts'
 import { usageError } from '../../office/error.ts'
 import type { CommandContext } from '../context.ts'
 import { BACKUP_FOLDER_BYTES_MAX, DAILY_BACKUPS_MAX } from '../limits.ts'
+import { asHomeOwner, canOwnerBackUp } from '../operating/owner.ts'
 import { isTpmFile } from '../tpm.ts'
 import type { ServiceKind, SetupChoices, SetupOptions } from './options.ts'
 import { canPrompt, promptFor, type SetupPrompt } from './prompts.ts'
@@ -22,15 +24,20 @@ export interface BackupPlan {
   readonly setsBackup: boolean
 }
 
-/** Returns the folder or `none` that this run chooses. Asks only a person who has not answered before. */
+/**
+ * Returns the folder or `none` that this run chooses. A node gets no first start without that choice. If it has
+ * run before, a script goes on without one, because setup also starts the node after a reboot.
+ */
 export async function promptBackup(
   home: string,
   { service, way, backup: stored }: SetupChoices,
   { backup: typed, yes }: SetupOptions,
   context: CommandContext,
 ): Promise<string | undefined> {
-  const isSettled = stored !== undefined || way === 'copy' || yes === true
-  if (typed === undefined && (isSettled || !canPrompt(context))) return undefined
+  const hasRun = (await pathExists(dataPaths(home).database)) || (await hasHadBlocks(home))
+  const isSettled =
+    stored !== undefined || way === 'copy' || (hasRun && (yes === true || !canPrompt(context)))
+  if (typed === undefined && isSettled) return undefined
   const question: SetupPrompt = {
     option: '--backup',
     text: 'Where shall the daily backup go? Name a folder on another disk or a network drive, or type none.',
@@ -80,30 +87,39 @@ export function backupText(choices: SetupChoices): string {
   return `every night into ${folder}${by}; the newest ${DAILY_BACKUPS_MAX} are kept`
 }
 
-/** Installs or removes systemd's timer, and says what the operator has to do for the backup. */
-export async function arrangeBackup(plan: BackupPlan, context: CommandContext): Promise<void> {
+/** Makes the first backup in a folder that `isNew`, and installs or removes systemd's timer. Returns the advice. */
+export async function arrangeBackup(
+  plan: BackupPlan,
+  isNew: boolean,
+  context: CommandContext,
+): Promise<readonly string[]> {
   const { home, choices, setsBackup } = plan
   const folder = folderOf(choices)
-  let works = true
   if (choices.service === 'systemd') {
     // The service's user can change the stored choice, and root writes it into a unit.
     const fault = folder && (await findFolderFault(folder, home, 'systemd'))
     if (fault) throw usageError(`--backup: ${fault}`)
-    if (folder !== undefined) works = await startBackups(home, folder, setsBackup, context)
+    if (folder !== undefined) await startBackups(home, folder, setsBackup, context)
     else if (setsBackup) await stopBackups(home)
-  } else if (folder !== undefined && setsBackup)
-    await mkdir(folder, { recursive: true, mode: 0o700 }).catch((error: unknown) =>
-      context.warn(`create ${folder} for this user, or no backup can be made: ${reasonOf(error)}`),
-    )
+  } else if (folder !== undefined && isNew) await makeFirstBackup(home, folder, context)
 
-  if (!setsBackup && (choices.backup !== undefined || choices.way === 'copy')) return
+  if (!setsBackup && (choices.backup !== undefined || choices.way === 'copy')) return []
   const lines = folder === undefined ? offerLines(home) : dailyLines(plan, folder, context.self)
   const stored = findStoredFile(home, choices.service) ?? passphrasePath(home, choices.service)
-  context.say(
+  return [
     '',
-    ...(works ? lines : ['The keys cannot be made again, and the daily backup does not work yet.']),
+    ...lines,
     `The passphrase is in no backup. Keep ${isTpmFile(stored) ? 'your copy of it' : `a copy of ${stored}`} apart from them.`,
-  )
+  ]
+}
+
+/** Without systemd, no timer makes the first backup. */
+async function makeFirstBackup(home: string, folder: string, context: CommandContext): Promise<void> {
+  context.progress('making the first backup')
+  const now = Date.now()
+  const out = join(folder, formatDatedBackupName(now))
+  const backUp = (): Promise<unknown> => backupHome({ home, out, now, release: context.version })
+  await ((await canOwnerBackUp(home, folder)) ? asHomeOwner({ home }, [], backUp) : backUp())
 }
 
 function offerLines(home: string): readonly string[] {
@@ -136,9 +152,7 @@ function dailyLines(
   // Cron has a short PATH, and reads % as the end of the command.
   const line = shell`${self} backup ${words}`.replaceAll('%', '\\%')
   return [
-    'The keys cannot be made again. Make the first backup now:',
-    shell`  psephos backup ${words}`,
-    'For one every night, add this line with crontab -e:',
+    `The first backup is in ${folder}. For one every night, add this line with crontab -e:`,
     `  0 3 * * * ${line}`,
   ]
 }

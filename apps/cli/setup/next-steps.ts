@@ -38,9 +38,6 @@ export const COMPARING: readonly string[] = [
 
 const command = (name: string, { home }: SetupPlan): string => shell`  psephos ${name} --home ${home}`
 
-export const MONTH_KEYS: string =
-  'Before the first election, read how the trustee can destroy old keys: psephos trustee month-keys --help'
-
 export function runningLines(plan: SetupPlan): readonly string[] {
   const { home, choices, settings } = plan
   const service = {

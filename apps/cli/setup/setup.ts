@@ -40,7 +40,6 @@ import { asHomeOwner } from '../operating/owner.ts'
 import { taskLines } from '../operating/report-text.ts'
 import { loadTasks } from '../operating/status.ts'
 import { loadNewPassphrase } from '../passphrase.ts'
-import { sayAdvice } from '../say-advice.ts'
 import { wordingOf } from '../wording.ts'
 import { loadLastPid, startInBackground } from './background.ts'
 import { arrangeBackup } from './daily-backup.ts'
@@ -59,7 +58,7 @@ export async function runSetup(
   context: CommandContext,
 ): Promise<void> {
   const plan = await promptPlan(way, options, context)
-  const { home, choices, before } = plan
+  const { home, choices } = plan
   const storedChoices = await loadChoices(home)
   const hasNewChoices = !isDeepStrictEqual(present(choices), storedChoices)
   if (hasNewChoices || hasNewSettings(plan))
@@ -67,18 +66,25 @@ export async function runSetup(
 
   const stored = await writeHome(plan, options, context)
   // A later run takes a stored choice of backup as arranged, so a run that fails must not store a new one.
-  await asOwner(plan, () => saveChoices(home, { ...choices, backup: storedChoices?.backup }))
+  const saveBackupChoice = (backup: string | undefined): Promise<void> =>
+    asOwner(plan, () => saveChoices(home, { ...choices, backup }))
+  await saveBackupChoice(storedChoices?.backup)
 
   const card = choices.way === 'copy' ? undefined : await loadOwnCard(home)
-  if (card && before === undefined) sayAdvice(context, '', next.MONTH_KEYS)
   if (choices.service === 'systemd') await tryAsService(plan, context)
   const waiting =
     card && (await isHomeWithoutGenesis(home)) ? await enterNetwork(plan, card, options, context) : undefined
   const { lines, ...step } = waiting ?? (await runNode(plan, card, stored, context))
 
-  if (plan.setsBackup) await asOwner(plan, () => saveChoices(home, choices))
-  await arrangeBackup(plan, context)
-  context.say('', ...stored.lines)
+  // Store the choice first, because a restored home takes it from the backup.
+  if (plan.setsBackup) await saveBackupChoice(choices.backup)
+  const backupLines = await arrangeBackup(plan, choices.backup !== storedChoices?.backup, context).catch(
+    async (error: unknown) => {
+      await saveBackupChoice(storedChoices?.backup)
+      throw error
+    },
+  )
+  context.say(...backupLines, '', ...stored.lines)
   if (waiting === undefined && step.waitsFor !== 'start') await reportState(plan, context)
   context.say('', ...lines)
 
@@ -90,6 +96,7 @@ export async function runSetup(
     ...(card && { cardFile: cardPath(home), check: fingerprintOfCards([card]) }),
     pid: choices.service === 'background' ? await loadLastPid(home) : undefined,
     ...step,
+    backup: backupLines.join('\n').trim() || undefined,
     next: lines.join('\n'),
   })
 }

@@ -197,34 +197,34 @@ export async function writeBackupUnits(
 /**
  * Installs the timer of the daily backup. Makes one backup at once if the timer is new, or if the operator
  * has just chosen the folder. Only then is a missing folder created: otherwise its drive may not be mounted.
- * Returns false if that backup has failed.
+ * Fails with `backup-failed` if that backup does.
  */
 export async function startBackups(
   home: string,
   folder: string,
   isChosen: boolean,
-  context: Pick<CommandContext, 'self' | 'progress' | 'warn'>,
+  context: Pick<CommandContext, 'self' | 'progress'>,
   units: string = LOCAL_UNITS,
-): Promise<boolean> {
+): Promise<void> {
   const unit = backupUnitOf(home)
   const isNew = isChosen || !existsSync(dropInPath(units, unit))
   await writeBackupUnits(units, home, folder, context.self)
   await run('systemctl', 'daemon-reload')
   await run('systemctl', 'enable', '--now', `${unit}.timer`)
-  if (!isNew) return true
+  if (!isNew) return
 
   context.progress('making the first backup')
   try {
     if (isChosen && !existsSync(folder))
       await run('install', '-d', '-o', USER, '-g', USER, '-m', '700', folder)
     await run('systemctl', 'start', unit)
-    return true
-  } catch {
-    context.warn(
-      `the first backup failed. Check that the user ${USER} can write to ${folder}, and see ` +
-        shell`the log: journalctl -u ${unit}\nThen try again: systemctl start ${unit}`,
+  } catch (error) {
+    throw new OfficeError(
+      'backup-failed',
+      `the first backup failed. Check that the user ${USER} can write to ${folder}, and repeat the command. ` +
+        shell`The log says more: journalctl -u ${unit}`,
+      error,
     )
-    return false
   }
 }
 

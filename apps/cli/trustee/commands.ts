@@ -140,7 +140,7 @@ function withKeyOptions(command: Command): Command {
 function defineMonthKeys(trustee: Command): void {
   const command = trustee
     .command('month-keys')
-    .description('give a trustee a key for each month, so that it can destroy its shares after elections')
+    .description('give month keys to a trustee from release 0.9 or earlier; a new trustee has them')
     .requiredOption('--home <dir>', "the trustee's home, which may also be a validator's")
     .requiredOption('--out <file>', 'the file for the new backup; must not exist yet')
   withKeyOptions(command)
@@ -170,7 +170,7 @@ function defineForget(trustee: Command): void {
     .yes()
     .explain(`
 Without --before, the command only shows each election of the trustee, and the latest month that works. That
-is possible while the node runs. The trustee needs month keys: see psephos trustee month-keys --help.
+is possible while the node runs. A trustee from release 0.9 or earlier needs psephos trustee month-keys first.
 
 With --before, stop the node or trustee first. The command shows what is lost and asks. Then it writes a new
 backup, replaces the stored key, and leaves a record in trustee/forgotten/. If it is interrupted, repeat it.
@@ -188,7 +188,7 @@ no key. psephos never forgets by itself.`)
 
 const TRUSTEE_HELP = `
 A trustee holds a share of the key of each election whose draft names it. Its secrets are in one file,
-keys/trustee.seed: a seed and, after psephos trustee month-keys, a month key. The shares of each election
-follow from that file and the finalised chain. The file trustee/decrypted.json records which tallies it has
+keys/trustee.seed: a seed and a month key. The shares of each election follow from that file and the finalised
+chain. The file trustee/decrypted.json records which tallies it has
 decrypted, and trustee/decrypted/ does when that file is full. If the record is missing after a restore, the
 trustee asks before it decrypts elections that may already have closed.`

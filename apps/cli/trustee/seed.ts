@@ -63,15 +63,10 @@ export async function runInit(options: TrusteeInitOptions, context: CommandConte
     '',
     ...cardLines(card),
     '',
-    atTerminal(
-      'While psephos trustee run is running, the trustee works for all elections that name it.',
-      'If it is to destroy its shares after elections, see psephos help trustee month-keys',
-    ),
+    atTerminal('While psephos trustee run is running, the trustee works for all elections that name it.'),
     'Make a backup before the first election, because a lost seed cannot be made again:',
     shell`  psephos trustee backup --home ${directory} --out FILE`,
     inPipe(
-      'If the trustee is to destroy its shares after elections, make that backup with this command instead:',
-      shell`  psephos trustee month-keys --home ${directory} --out FILE`,
       'Then run the trustee. It works for all elections that name it:',
       shell`  psephos trustee run --home ${directory}`,
     ),
@@ -112,8 +107,8 @@ export async function runBackup(options: BackupOptions, context: CommandContext)
     firstMonth === undefined
       ? 'The backup opens its shares of all elections. To be able to destroy future shares, see ' +
           'psephos trustee month-keys --help.'
-      : `The backup opens its shares of all elections that close from ${firstMonth} on, and all shares ` +
-          'that it made before it had month keys.',
+      : `The backup opens its shares of all elections that close from ${firstMonth} on, and any shares ` +
+          'that it made without month keys.',
     'Keep its passphrase in another place: anybody who has both has the keys of the trustee.',
     'To bring it to another machine, once this one has stopped for good:',
     shell`  psephos trustee restore ${out} --home DIR --genesis FILE --old-is-stopped`,

@@ -14,6 +14,7 @@ describe('a trustee without a validator', () => {
         'psephos trustee init --home DIR --name Notary --genesis genesis.json',
         ...NEW_PASSPHRASE,
       )
+      // A new trustee has month keys, so this is only another backup.
       await notary.follows('forgetting', 'month-keys', PASSPHRASE, ...NEW_PASSPHRASE)
       await notary.runs('psephos trustee backup --home DIR --out "my backup"', PASSPHRASE, ...NEW_PASSPHRASE)
       notary.uses({ DIR: 'new', FILE: 'genesis.json', '--old-is-stopped': '--unencrypted' })

@@ -14,6 +14,7 @@ import { toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { derivePeerName } from '../../../network/index.ts'
 import { isHomeWithoutGenesis, readHome, readSettings } from '../../../node/home/home.ts'
+import { decodeSeedAndMonthKey, loadKey } from '../../../node/home/index.ts'
 import { chooseOtherNodeWebAddresses } from '../../../node/web/hosts.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aPerson, runCommand } from '../../support/processes/command-line.ts'
@@ -23,7 +24,7 @@ const setup = (home: string, words: string): ReturnType<typeof runCommand> =>
   runCommand(['setup', ...words.split(' '), '--home', home, '--service', 'none', '--json'])
 
 const answers = async (name: string): Promise<string> =>
-  `--name ${name} --domain ${name}.example --port ${await reservePorts(1)} --tls proxy --yes`
+  `--name ${name} --domain ${name}.example --port ${await reservePorts(1)} --tls proxy --backup none --yes`
 
 async function refuses(home: string, words: string, message: RegExp): Promise<void> {
   const { exitCode, stderr } = await setup(home, words)
@@ -43,12 +44,14 @@ describe('psephos setup', () => {
       const words = ['setup', '--home', home, '--service', 'none', '--port', `${await reservePorts(1)}`]
       const { stdout, stderr } = await runCommand(words, '', person)
       assert.match(stderr, /without https.*give a whole path/s)
-      assert.match(stdout, /could read every ballot.*forge receipts.*psephos backup.*psephos start/s)
+      assert.match(stdout, /could read every ballot.*forge receipts.*first backup.*psephos start/s)
       const daily = `backup --home ${home} --into "${nights}" --keep 7 --passphrase-file ${home}.passphrase`
-      assert.ok(stdout.includes(`  psephos ${daily}\n`))
       assert.ok(stdout.includes(`  0 3 * * * psephos ${daily.replace('%', '\\%')}\n`))
       assert.ok(stdout.includes(`${home}.passphrase, in plain text`))
-      assert.ok((await stat(nights)).isDirectory())
+      const [first, ...more] = await readdir(nights)
+      for (const file of ['keys/trustee.seed', 'setup.json'])
+        assert.deepEqual(await readFile(join(nights, first!, file)), await readFile(join(home, file)))
+      assert.deepEqual(more, [])
       const again = await runCommand(['setup', '--home', home], '', aPerson())
       assert.deepEqual([again.exitCode, again.stdout.includes('backup')], [0, false])
       const { genesis, settings } = await readHome(home)
@@ -169,12 +172,32 @@ describe('psephos setup', () => {
       assert.deepEqual([listen, peers], [wildcardAddresses(portOf(settings)).peers, []])
     }))
 
-  it('offers a backup instead of asking for one if all is agreed in advance', () =>
+  it('makes no keys without a choice of backup, and gives the trustee month keys before the first one', () =>
     inTemporaryDirectory(async (directory) => {
-      const words = `setup alone --network Votes ${await answers('a')} --service none --home ${directory}/node`
-      const { exitCode, stdout } = await runCommand(words.split(' '), '', aPerson())
-      assert.equal(exitCode, 0)
-      assert.match(stdout, /--backup FOLDER\nThe passphrase is in no backup/)
+      const [home, nights] = [join(directory, 'node'), join(directory, 'nights')]
+      const words = `alone --network Votes ${(await answers('a')).replace(' --backup none', '')}`
+      await refuses(home, words, /^error: usage: give --backup/)
+      assert.deepEqual(await readdir(directory), [])
+
+      for (let run = 0; run < 2; run++)
+        assert.match(
+          JSON.parse((await setup(home, `${words} --backup ${nights}`)).stdout).backup,
+          /0 3 \* \* \*/,
+        )
+      const [first, ...more] = await readdir(nights)
+      const ask = async (): Promise<string> => (await readFile(`${home}.passphrase`, 'utf8')).trim()
+      const secret = await loadKey(join(nights, first!, 'keys/trustee.seed'), 'trustee', ask)
+      assert.deepEqual([decodeSeedAndMonthKey(secret).months?.isBackedUp, more], [true, []])
+    }))
+
+  it('goes on without a choice of backup only in a home whose node has run', () =>
+    inTemporaryDirectory(async (directory) => {
+      const home = join(directory, 'node')
+      await setup(home, `alone --network Votes ${await answers('a')}`)
+      await writeFile(join(home, 'setup.json'), JSON.stringify({ service: 'none' }))
+      await refuses(home, '--yes', /give --backup/)
+      await mkdir(join(home, 'data/chain'), { recursive: true })
+      assert.match(JSON.parse((await setup(home, '--yes')).stdout).backup, /--backup FOLDER/)
     }))
 
   it('does not take a backup as arranged if the run that chose it has failed', () =>
@@ -182,7 +205,10 @@ describe('psephos setup', () => {
       const home = join(directory, 'node')
       const words = `found --network Votes ${await answers('a')} --backup ${directory}/nights`
       await refuses(home, `${words} --card ${home}/card.json`, /cards of the other institutions/)
-      assert.match((await runCommand(['setup', '--home', home])).stdout, /setup has arranged no backup/)
+      await refuses(home, '--yes', /give --backup/)
+      await writeFile(join(directory, 'nights'), 'no folder')
+      await refuses(home, words, /nights/)
+      await refuses(home, '--yes', /give --backup/)
     }))
 
   it('switches the timer on and off, and makes a first backup only if the timer or its folder is new', () =>
@@ -196,21 +222,18 @@ describe('psephos setup', () => {
       // These stand-ins are the only programs in PATH. They note each call, and every backup fails.
       const script = `#!/bin/sh\necho "\${0##*/} $*" >> '${calls}'\n[ "$1" != start ]\n`
       for (const name of ['systemctl', 'install']) await writeFile(join(bin, name), script, { mode: 0o755 })
-      const warnings: string[] = []
-      const context = {
-        self: ['psephos'],
-        progress: () => {},
-        warn: (text: string) => void warnings.push(text),
-      }
+      const context = { self: ['psephos'], progress: () => {} }
       const home = '/var/lib/psephos/city'
       const { PATH } = process.env
       process.env.PATH = bin
       try {
         await stopBackups(home, directory)
-        const results: boolean[] = []
+        const results: unknown[] = []
         for (const isChosen of [false, false, true])
-          results.push(await startBackups(home, folder, isChosen, context, directory))
-        assert.deepEqual([results, warnings.length], [[false, true, false], 2])
+          results.push(
+            await startBackups(home, folder, isChosen, context, directory).catch(({ code }) => code),
+          )
+        assert.deepEqual(results, ['backup-failed', undefined, 'backup-failed'])
         await stopBackups(home, directory)
       } finally {
         process.env.PATH = PATH

@@ -25,7 +25,5 @@ export function partiesHtml({ texts }: DeskPageRequest, election: DeskElection):
     table({ caption: t.title, columns: [t.who, t.keeps, t.destroys], rows }),
     paragraph(t.askTrustees({ month })),
     paragraph(verbatim(command)),
-    paragraph(t.needsMonthKeys),
-    paragraph(verbatim('psephos trustee month-keys --home DIR --out FILE')),
   ])
 }

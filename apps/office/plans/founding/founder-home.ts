@@ -11,6 +11,7 @@ import { derivePeerName } from '../../../../network/index.ts'
 import { requirePeerIdInAddress } from '../../../../network/multiaddrs.ts'
 import {
   cardPath,
+  createFirstMonthKey,
   createHomeWithoutGenesis,
   decodeCard,
   deriveTrusteePublicKey,
@@ -50,7 +51,7 @@ export async function createFounderHome(
   protection?: KeyProtection,
 ): Promise<ValidatorCard> {
   const { name, listen } = settings
-  const keys = generateNodeKeys(systemRandom)
+  const keys = { ...generateNodeKeys(systemRandom), trusteeMonths: createFirstMonthKey(systemRandom) }
   const peerId = derivePeerName(keys.network)
   withPeerId(listen, peerId)
 

@@ -9,6 +9,7 @@ import { readFile } from 'node:fs/promises'
 import { toHex } from '../../../../core/base/index.ts'
 import {
   cardPath,
+  createFirstMonthKey,
   createHome,
   createUnsignedTrusteeCard,
   decodeTrusteeCard,
@@ -37,7 +38,7 @@ import {
 import { openDecryptionRecords } from '../../../../node/safety/index.ts'
 import { NodeError, replaceFileAtomically, systemClock, systemRandom } from '../../../../node/system/index.ts'
 
-/** The content of a trustee's home. If `seed` is omitted, a new seed is created. */
+/** The content of a trustee's home. If `seed` is omitted, a new seed and month key are created. */
 export interface TrusteeHomeContent extends Partial<TrusteeKeys> {
   readonly genesisFile: Uint8Array
   readonly name: string
@@ -59,7 +60,9 @@ export async function createTrusteeHome(
   requireValidPartyName(name)
 
   const { network, trusteeSeed } = generateNodeKeys(systemRandom)
-  const keys = { network, trusteeSeed: seed ?? trusteeSeed, ...(months && { trusteeMonths: months }) }
+  // A restored seed gets no month key that its backup lacks.
+  const trusteeMonths = seed === undefined ? createFirstMonthKey(systemRandom) : months
+  const keys = { network, trusteeSeed: seed ?? trusteeSeed, trusteeMonths }
   const settings = { name, listen: [], peers, logLevel: 'info' } as const
   const home = await createHome(directory, { genesisFile, settings, keys }, protection)
   return { home, card: createUnsignedTrusteeCard(name, keys.trusteeSeed) }

@@ -18,7 +18,17 @@ const NEW_NETWORK = ['--network', 'Athens', '--notice', '2']
 export const PATIENCE_MS = 600_000
 
 function begin(host: NamespaceHost, ...way: readonly string[]): Promise<HostsSetup> {
-  const node = ['--name', host.name, '--domain', host.domain, '--service', 'background', '--yes']
+  const node = [
+    '--name',
+    host.name,
+    '--domain',
+    host.domain,
+    '--service',
+    'background',
+    '--backup',
+    'none',
+    '--yes',
+  ]
   const authority = ['--acme-directory', ACME_DIRECTORY, '--acme-trust', SERVER_CERTIFICATE]
   return runOn(host, 'setup', ...way, ...node, '--tls', 'acme', '--agree-terms', ...authority)
 }

@@ -216,15 +216,20 @@ ${pairs(Object.entries(FIELDS).map(([name, what]) => [`  {${name}}`, what]))}`)
     .network()
     .description('delete the private credentials and letters in a directory, after the letters are posted')
     .argument('<dir>', 'the directory that `credentials generate` wrote')
-    .option('--keep-register', 'keep register.csv, which you need to strike off voters who vote on paper')
+    .option('--election <uuid>', 'also delete the register, if this election, poll or series has ended')
+    .addOption(new Option('--keep-register').hideHelp())
     .yes()
     .explain(`
 The command first says what will be lost, and asks. It keeps the public roll and all files that psephos did
-not write.
+not write. It also keeps the register, which you need to replace codes and to strike voters off. After the
+election, run the command again with --election, and name the network.
 
 With return codes, name the network with --home or --genesis. The command deletes nothing until the return key
 is on the chain (\`psephos roll return-key\`), or the election has ended.`)
-    .examples('psephos credentials forget ./letters')
+    .examples(
+      'psephos credentials forget ./letters',
+      'psephos credentials forget ./letters --election UUID --home ./town/node-1',
+    )
     .runs(async () => (await import('./registrar.ts')).runForget)
 }
 

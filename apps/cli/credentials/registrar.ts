@@ -33,6 +33,7 @@ import {
 } from '../../office/register/codes/credentials.ts'
 import { forgetCredentials, planForgetting } from '../../office/register/codes/forget.ts'
 import { MATCHES_SHOWN_MAX, matchRows } from '../../office/register/codes/matches.ts'
+import { requireRegisterUnneeded } from '../../office/register/codes/register-need.ts'
 import { loadReturnSecrets } from '../../office/register/codes/return-secret.ts'
 import { type CollectOptions, collectRoll } from '../../office/register/rolls/collect.ts'
 import { requireAcceptedCodes } from '../../office/register/rolls/series/codes.ts'
@@ -307,7 +308,7 @@ export function runTemplate(
 /** Deletes the private files in a directory. */
 export async function runForget(
   directory: string,
-  options: ConnectionOptions & { readonly keepRegister?: boolean },
+  options: ConnectionOptions & { readonly election?: string; readonly keepRegister?: boolean },
   context: CommandContext,
 ): Promise<void> {
   if ((await loadReturnSecrets(directory)).length > 0) {
@@ -319,7 +320,11 @@ export async function runForget(
     await withNetwork(options, context, ({ client }) => requireKeysSent(client, directory))
   }
 
-  const plan = await planForgetting(directory, options.keepRegister, wordingOf(context))
+  const ended = options.keepRegister ? undefined : options.election
+  if (ended !== undefined)
+    await withNetwork(options, context, ({ client }) => requireRegisterUnneeded(client, ended, directory))
+
+  const plan = await planForgetting(directory, ended === undefined, wordingOf(context))
   const files = plan.files.length
   const done = await context.agrees(plan.text, `Delete ${count(files, 'file')} for good?`)
   if (done) await forgetCredentials(plan)
@@ -327,6 +332,7 @@ export async function runForget(
     done
       ? `\n${wordingOf(context).count(files, 'file was', 'files were')} deleted.`
       : `\nNothing was deleted.${yesAdvice(context, 'To delete the files')}`,
+    ...plan.advice,
   )
   context.end({ ok: true, done, files })
 }

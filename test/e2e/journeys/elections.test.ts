@@ -36,6 +36,9 @@ describe('the guides to elections and for auditors', () => {
     clerk.uses({ DIR: 'town/node-1' })
     await clerk.runs('cp -p town/registrar-1.key .')
     await clerk.follows('ending', 'election declare', AGREE)
+    assert.ok(existsSync(join(clerk.computer.home, 'letters/register.csv')))
+    await clerk.follows('elections', 'forget ./letters --election', AGREE)
+    assert.ok(!existsSync(join(clerk.computer.home, 'letters/register.csv')))
 
     await audit(clerk, colleague, town)
     await rehearse(clerk, colleague, town)

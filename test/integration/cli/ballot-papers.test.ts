@@ -186,8 +186,8 @@ describe('commands for several ballot papers', () => {
       assert.match(succeeded(await print(out)), /5 letters for Town day/)
       succeeded(await runCommand(['credentials', 'forget', out, '--yes']))
       assert.deepEqual(
-        (await readdir(out, { recursive: true })).filter((name) => /\.(?!json)/.test(name)),
-        [],
+        (await readdir(out, { recursive: true })).filter((name) => /(?<!register)\.(?!json)/.test(name)),
+        ['registers.zip'],
       )
     }))
 

@@ -221,7 +221,7 @@ describe('return codes by commands', () => {
       })
       assert.ok(isKeyOf(secretOf((await loadReturnSecrets(codes))[0]!), recordOf(chain, uuid).returnKey!))
       succeeded(await run('credentials', 'forget', codes, '--yes'))
-      assert.deepEqual(readdirSync(codes), ['roll.json'])
+      assert.deepEqual(readdirSync(codes).sort(), ['mapping.json', 'register.csv', 'roll.json'])
     }))
 
   it('have an encrypted secret if the key is encrypted, and a plain one as in earlier releases', () =>
@@ -278,7 +278,7 @@ describe('return codes by commands', () => {
       succeeded(await print(...changed))
       assert.deepEqual(digitsIn(readFileSync(out, 'utf8')), expected('codes', secret))
       succeeded(await run('credentials', 'forget', path('codes'), '--yes'))
-      assert.deepEqual(readdirSync(path('codes')), ['roll.json'])
+      assert.deepEqual(readdirSync(path('codes')).sort(), ['mapping.json', 'register.csv', 'roll.json'])
     }))
 
   it('are not printed from a file in which the answers are swapped', () =>

@@ -4,6 +4,7 @@ import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { newSpares } from '../../../apps/office/register/codes/spare-lines.ts'
 import { isoTime } from '../../../core/base/index.ts'
+import { publicCredentialsJson } from '../../../core/election/index.ts'
 import { MAX_SPARES } from '../../../core/election/rules/index.ts'
 import { eligibleOf, memberUuid } from '../../../core/ledger/index.ts'
 import { generated, openPapers, succeeded, voteOn, withPapers } from '../../support/desk/ballot-papers.ts'
@@ -141,6 +142,38 @@ describe('spare codes by commands', () => {
       },
       { oneBallot: true, latestClosing: '+1h' },
     ))
+
+  it('keep their register until the election has ended, and so does a corrected copy', () =>
+    withSigned(async (scene) => {
+      const { as, path, uuid } = scene
+      const forget = (folder: string, ...more: readonly string[]): Promise<CommandRun> =>
+        as('', 'credentials', 'forget', path(folder), '--yes', ...more)
+      const copy = await corrected(scene, uuid, 'codes', 'again')
+      for (const id of [uuid, copy])
+        assert.match(
+          (await forget('codes', '--election', id)).stderr,
+          /^error: register-needed: .*has not ended/,
+        )
+      assert.ok(existsSync(path('codes/credentials.csv')))
+      succeeded(await forget('codes'))
+      assert.deepEqual(
+        ['credentials', 'register'].map((name) => existsSync(path(`codes/${name}.csv`))),
+        [false, true],
+      )
+
+      for (const name of ['registrar 1', 'registrar 2'])
+        succeeded(await as(name, 'change', 'cancel', copy, '--reason', 'Off', '--yes'))
+      writeFileSync(path('again/roll.json'), publicCredentialsJson(aRoll(3), false))
+      assert.match(
+        (await forget('again', '--election', copy)).stderr,
+        /^error: register-needed: .*accepted no roll/,
+      )
+      succeeded(await forget('codes', '--election', copy))
+      assert.deepEqual(
+        ['codes', 'again'].map((name) => existsSync(path(`${name}/register.csv`))),
+        [false, true],
+      )
+    }))
 
   it('are followed by strikes and by the list of those who voted', () =>
     withSpares(async (scene) => {

@@ -1,11 +1,12 @@
 /**
  * Deletes the private files in a directory once the voters' letters have been mailed. The private files are
  * the letters themselves and the files that `credentials.ts` and `matches.ts` write. The public roll and all
- * other files are kept.
+ * other files are kept, and so is the register while it is needed (`register-need.ts`).
  */
 
 import { open, readdir, rm, rmdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
+import { shell } from '../../../../core/base/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
 import { OfficeError } from '../../error.ts'
@@ -34,14 +35,12 @@ const REGISTERS: readonly string[] = [
 ]
 /** The registers, and the file that is deleted with them. */
 export const REGISTER_FILES: readonly string[] = [...REGISTERS, MAPPING_FILE]
+const LOST_CODES = 'No letter can be printed again.'
 const LOST_REGISTER =
-  '  Voters who vote on paper cannot be struck off, ' +
-  'because nobody knows which entry of the roll is theirs (--keep-register keeps register.csv).\n'
-const LOSS = `What is lost for good:
-  No letter can be printed again: a voter whose letter does not arrive cannot vote.
-${LOST_REGISTER}What is not deleted: roll.json, which is public; copies in other places, such as backups, a \
-printer's memory, or letters that were written
-to another directory; and traces of deleted files that the disk may keep.`
+  'Nobody can tell any more which entry of the roll is whose, as for a list of who has voted.'
+const KEPT =
+  "What is not deleted: roll.json, which is public; copies in other places, such as backups, a printer's " +
+  'memory, or letters that were written to another directory; and traces of deleted files that the disk may keep.'
 
 /**
  * Finds the files in a directory that contain voting codes, including letters. If the subdirectory `voters/`
@@ -77,12 +76,14 @@ interface Forgetting {
   readonly places: readonly string[]
   readonly files: readonly string[]
   readonly text: string
+  /** Says how to delete the register later, if one stays. */
+  readonly advice: readonly string[]
 }
 
-/** Finds the files to delete. Call `requireKeysSent` first. */
+/** Finds the files to delete. Call `requireKeysSent` first, and for the register `requireRegisterUnneeded`. */
 export async function planForgetting(
   directory: string,
-  keepRegister = false,
+  keepRegister: boolean,
   { stress }: Wording = FOR_SCRIPTS,
 ): Promise<Forgetting> {
   const folders = await codeDirectories(directory)
@@ -90,8 +91,13 @@ export async function planForgetting(
   // Delete the per-voter files first and the lists last. If the deletion is interrupted, the next run finds
   // the remaining files.
   const files = [...folderFiles.flatMap(({ single }) => single), ...folderFiles.flatMap(({ lists }) => lists)]
+  const registers = keepRegister ? (await Promise.all(folders.map(registersIn))).flat() : []
+  const advice = registers.length === 0 ? [] : [adviseOnRegister(directory)]
   if (files.length === 0)
-    throw new OfficeError('nothing-to-forget', `there are no private credentials in ${directory}`)
+    throw new OfficeError(
+      'nothing-to-forget',
+      [`there are no private credentials in ${directory}`, ...advice].join('. '),
+    )
 
   const names = folderFiles.flatMap(({ lists, single }, i) => [
     ...lists.map((path) => `  ${path}`),
@@ -104,8 +110,17 @@ export async function planForgetting(
       `${stress('Print the spare letters first')} (credentials letters --spares). Giving them out needs the register.`,
     )
 
-  const loss = keepRegister ? LOSS.replace(LOST_REGISTER, '') : LOSS
-  return { places: folders, files, text: `These files will be deleted:\n${names.join('\n')}\n\n${loss}` }
+  const lost = keepRegister ? [LOST_CODES] : [LOST_CODES, LOST_REGISTER]
+  const loss = ['What is lost for good:', ...lost.map((line) => `  ${line}`), KEPT]
+  const text = ['These files will be deleted:', ...names, '', ...loss].join('\n')
+  return { places: folders, files, text, advice }
+}
+
+function adviseOnRegister(directory: string): string {
+  return (
+    'The register stays, because it is needed to replace codes and to strike voters off. Once the election ' +
+    shell`has ended, delete it: psephos credentials forget ${directory} --election UUID --home DIR`
+  )
 }
 
 export async function forgetCredentials({ places: folders, files }: Forgetting): Promise<void> {

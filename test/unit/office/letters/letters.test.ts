@@ -290,7 +290,7 @@ describe('psephos credentials letters', () => {
       const forgotten = await runCommand(['credentials', 'forget', dir, '--yes', '--json'])
       assert.deepEqual(
         JSON.parse(forgotten.stdout),
-        { ok: true, done: true, files: 7 },
+        { ok: true, done: true, files: 5 },
         'known again as letters',
       )
     }))
@@ -342,7 +342,7 @@ describe('psephos credentials letters', () => {
       const counts = files.map((file) => readFileSync(file, 'utf8').split('<section>').length - 1)
       assert.deepEqual(counts, [LETTERS_IN_FILE_MAX, 1])
       await runCommand(['credentials', 'forget', dir, '--yes'])
-      assert.deepEqual(readdirSync(dir), ['roll.json'])
+      assert.deepEqual(readdirSync(dir).sort(), ['mapping.json', 'register.csv', 'roll.json'])
     }))
 
   it('prints the template that it uses, to be changed', async () => {
@@ -390,13 +390,13 @@ describe('psephos credentials forget', () => {
         assert.deepEqual(readdirSync(dir), before)
       }
       const run = await runCommand(['credentials', 'forget', dir], '', aPerson('yes'))
-      assert.match(run.stdout, /7 files were deleted\./)
-      assert.deepEqual(readdirSync(dir).sort(), ['other.html', 'roll.json'])
+      assert.match(run.stdout, /5 files were deleted\.\nThe register stays/)
+      assert.deepEqual(readdirSync(dir).sort(), ['mapping.json', 'other.html', 'register.csv', 'roll.json'])
       const again = await runCommand(['credentials', 'forget', dir, '--yes'])
       assert.match(again.stderr, /^error: nothing-to-forget: /)
     }))
 
-  it('keeps who has which public credential where people vote on paper, too', () =>
+  it('still takes --keep-register', () =>
     atAnOffice(async ({ dir }) => {
       const run = await runCommand(['credentials', 'forget', dir, '--keep-register', '--yes'])
       assert.doesNotMatch(run.stdout, /register\.csv|cannot be struck off/)

@@ -76,6 +76,7 @@ describe('a registrar who makes tickets', () => {
       const check = ['roll', 'check', join(out, reserve, 'roll.json'), '--voters', voters]
       assert.match((await runCommand([...check, '--register', register])).stdout, /a different person/)
       await runCommand(['credentials', 'forget', out, '--yes'])
-      await assert.rejects(readFile(register))
+      await assert.rejects(readFile(join(out, uuid, 'credentials.csv')))
+      await assert.doesNotReject(readFile(register))
     }))
 })

@@ -38,13 +38,13 @@ function defineCount(program: Command): void {
     })
     .choice(
       '--ties <rule>',
-      'in methods with rounds, what decides ties: the order of the answers (default), or first the votes in earlier rounds',
+      'in methods with rounds, what decides ties: only --tie-order (default), or first the votes in earlier rounds',
       ['order', 'earlier-rounds'],
     )
     .addOption(
       new Option(
         '--tie-order <names>',
-        'all answers in the order in which they win ties, such as one drawn by lot',
+        'all answers in the order in which they win ties, such as one drawn by lot; without it, a deciding tie stays open',
       ).argParser(parseNames),
     )
     .option('--withdraw <names>', 'answers that are left out of the count', appendNames)

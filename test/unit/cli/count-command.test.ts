@@ -16,6 +16,19 @@ const count = (list: string, ...options: readonly string[]): Promise<CommandRun>
   })
 
 describe('psephos count', () => {
+  it('elects nobody by the order of the columns, but by --tie-order', async () => {
+    for (const columns of ['Zorn,Adler', 'Adler,Zorn'])
+      for (const method of ['instant-runoff', 'schulze']) {
+        const tied = async (...more: readonly string[]) =>
+          JSON.parse(
+            (await count(`${columns}\n1,2\n2,1\n1,2\n2,1\n`, '--method', method, '--json', ...more)).stdout,
+          )
+        const open = await tied()
+        assert.deepEqual([open.winners, open.tied.sort()], [[], ['Adler', 'Zorn']])
+        assert.deepEqual((await tied('--tie-order', 'Zorn,Adler')).winners, ['Zorn'])
+      }
+  })
+
   it('shows five stars as 5 in the table and the chart, not as the first grade', async () => {
     const stars = ['--method', 'majority-judgment', '--grades', '5,4,3,2,1']
     const { stdout } = await count('Ann,Bob\n5,1\n4,1\n5,2\n', ...stars)
@@ -245,7 +258,7 @@ describe('psephos count', () => {
   it('says which ties it decided, by the order that was given', async () => {
     const tied = 'Ann,Bob,Cy\n1,,\n,1,\n'
     const byQuestion = await count(tied, '--method', 'approval')
-    assert.match(byQuestion.stdout, /^Tie between Ann and Bob: Ann won, by the order of the answers\.$/m)
+    assert.match(byQuestion.stdout, /^A tie is open.*between Ann and Bob.*--tie-order/s)
     const drawn = await count(tied, '--method', 'approval', '--tie-order', 'Cy, bob, Ann')
     assert.match(drawn.stdout, /^Tie between Ann and Bob: Bob won, by the order that was given for ties\.$/m)
     const wrong = await count(tied, '--method', 'approval', '--tie-order', 'Cy, Bob')

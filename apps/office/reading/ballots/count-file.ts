@@ -74,7 +74,7 @@ export async function countFiles(paths: readonly string[], options: CountOptions
   const lacks: readonly Lack[] = quorum || isQuorumOpen ? [...missing, 'quorum'] : missing
 
   const isDecided = lacks.length === 0
-  const hasLot = settings.tieOrder === undefined && loaded.some((file) => file.hasLot)
+  const hasLot = settings.tieOrder === undefined && !isListedOrderStated(loaded)
   const tie = isDecided && hasLot ? findDecisiveTie(plain, ballots) : undefined
   const untied = tie === undefined ? plain : cutAtTie(plain, tie)
   const { outcome, ...counted } = isDecided ? untied : withoutWinners(plain)
@@ -91,6 +91,12 @@ export async function countFiles(paths: readonly string[], options: CountOptions
     ballots,
     outcome: { ...outcome, invalid: [...outcome.invalid, ...spoiled] },
   }
+}
+
+/** Whether an election has announced that the first of its answers wins a tie. Any other order is an accident. */
+function isListedOrderStated(files: readonly LoadedFile[]): boolean {
+  const isAnnounced = files.some(({ elections = [], method }) => elections.length > 0 && method !== undefined)
+  return isAnnounced && !files.some(({ hasLot }) => hasLot)
 }
 
 /** Names the votes that a file lacks, unless the other files can have them. */

@@ -12,6 +12,9 @@ import { memoizeCells } from './cells.ts'
 import { countFileBallots, type FileCount } from './count-file.ts'
 import { LISTED_MAX } from './rankings.ts'
 
+const GIVE_ORDER =
+  'To decide the tie, list all answers with --tie-order, as the lot or your rules order them.'
+
 const NO_WINNER = {
   'part-of-poll':
     'No winner is named, because an electorate of the poll is missing, or their number is unknown. Count the ' +
@@ -33,6 +36,7 @@ export function countText(counted: FileCount): string {
   return [
     ...(counted.title === undefined ? [] : [oneLine(counted.title)]),
     outcomeText(counted),
+    ...(counted.openTie ? [GIVE_ORDER] : []),
     ...invalidText(counted),
   ].join('\n\n')
 }

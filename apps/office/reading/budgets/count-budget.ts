@@ -90,7 +90,38 @@ export function countBudget(budget: PabulibBudget, options: BudgetOptions = {}):
   const votes = budget.totals.map((total, project) => (withdrawn.includes(project) ? 0n : BigInt(total)))
   const count = { budget, funding, rule, withdrawn, unappliedComments }
   if (funding.startsWith('greedy')) return { ...count, verdict: fundProjects(rule, votes) }
-  return { ...count, ...fundByEqualShares(count, votes) }
+  return { ...count, ...fundLeavingTies(count, votes) }
+}
+
+/** Counts by Equal Shares. Without an order for ties, the file's order and its reverse must agree. */
+function fundLeavingTies(
+  count: Omit<BudgetCount, 'verdict'>,
+  votes: readonly bigint[],
+): ReturnType<typeof fundByEqualShares> {
+  const { rule, funding } = count
+  const forward = fundByEqualShares(count, votes)
+  const projects = [...votes.keys()]
+  // Equal Shares asks the order only about projects of the same cost. The comparison by votes ignores costs.
+  const keyOf = (project: number): string =>
+    `${votes[project]} ${funding.endsWith('comparison') ? '' : rule.costs[project]}`
+  if (rule.tieOrder !== undefined || new Set(projects.map(keyOf)).size === projects.length) return forward
+
+  const { funded } = forward.verdict
+  const reversed = { ...count, rule: { ...rule, tieOrder: projects.toReversed() } }
+  const backward = fundByEqualShares(reversed, votes).verdict.funded
+  const differing = projects.filter((project) => funded.includes(project) !== backward.includes(project))
+  if (differing.length === 0) return forward
+
+  const parting = funded.findIndex((project, i) => project !== backward[i] || differing.includes(project))
+  const certain = parting < 0 ? funded : funded.slice(0, parting)
+  const open = projects.filter(
+    (project) => votes[project]! >= rule.minimumVotes && !certain.includes(project),
+  )
+  const isTied = (project: number): boolean =>
+    open.some((other) => other !== project && keyOf(other) === keyOf(project))
+  const answers = open.filter((project) => isTied(project))
+  const undecided = open.filter((project) => !answers.includes(project))
+  return { verdict: { ...buildVerdict(rule, certain), status: 'tied', ties: [{ answers }], undecided } }
 }
 
 function fundByEqualShares(

@@ -136,6 +136,15 @@ describe('counting a Pabulib file', () => {
     assert.equal(fundedIn(count(tied, { tieOrder: ['b', 'a'] })), 'b')
   })
 
+  it('leaves a tie of Equal Shares open only if it changes what is funded', () => {
+    const funding = 'equalshares'
+    const tied = aFile('cost a;10 b;60 c;60', 'vote 1;a,b,c 2;a,b,c')
+    const { status, ties } = count(tied, { funding }).verdict
+    assert.deepEqual([status, ties, fundedIn(count(tied, { funding }))], ['tied', [{ answers: [1, 2] }], 'a'])
+    assert.equal(fundedIn(count(tied, { funding, tieOrder: ['c', 'b', 'a'] })), 'ac')
+    assert.equal(fundedIn(count(aFile('cost a;40 b;40 c;90', 'vote 1;a,b,c'), { funding })), 'ab')
+  })
+
   it('funds by votes after a comparison only if more ballots gain by it', () => {
     const funding = 'equalshares-comparison'
     const lost = count(TOWN, { funding })

@@ -3,17 +3,16 @@
  * (`proofs/factor-proof.ts`). This is part of check A16. An archive alone cannot prove the factors correct,
  * so the proofs come in a separate file. The report gets a note about any decryption that has no such proof.
  */
-import { equalBytes, listText, ok, type Result, refuse, toHex } from '../../base/index.ts'
-import { POINT_BYTES } from '../../crypto/index.ts'
+import { equalBytes, listText, ok, type Result, refuse } from '../../base/index.ts'
 import { verificationKeys } from '../dkg/trustee-keys.ts'
 import { exchangeIn } from '../exchange/exchange.ts'
 import type { FlatDecryption } from '../mixnet/plaintexts.ts'
 import { ALPHA, columnOf, joined } from '../mixnet/record-list.ts'
 import { countOf, type FlatTally } from '../mixnet/rows.ts'
-import { isEncodedNumbers } from '../numbers/points.ts'
 import { hashFactorStatement, verifyStatement } from '../proofs/factor-proof.ts'
 import { type AnyElection, type AnyQuestion, isNumbers } from '../question-types.ts'
 import type { AuditChecklist } from './checklist.ts'
+import { auditIrregular } from './irregular.ts'
 import { decodeProofsFile, type OwnedFactorProof } from './proofs-file.ts'
 import type { AuditReport } from './report.ts'
 import type { SetupParts } from './setup.ts'
@@ -77,9 +76,7 @@ export function auditFactors(
 
   const isRanked = exchangeIn(election.questions) === undefined && election.questions.some(isNumbers)
   if (!isRanked || points === undefined) return { unproven }
-  const irregular = countIrregular(election.questions, points)
-  checklist.note('A16', describeIrregular(irregular))
-  return { unproven, irregular }
+  return { unproven, irregular: auditIrregular(election, points, checklist) }
 }
 
 function readProofs(
@@ -114,27 +111,4 @@ function describeRisk(questions: readonly AnyQuestion[]): string {
   if (exchangeIn(questions) !== undefined) return 'one trustee could have made credentials unusable'
   if (questions.some(isNumbers)) return 'one trustee could have changed rankings or grades'
   return 'a sum of votes that one trustee alone had changed would still fail A18'
-}
-
-function describeIrregular(count: number): string {
-  const finding = `decrypted rankings or grades that no honest device would have written: ${count}`
-  return count === 0
-    ? finding
-    : `${finding} (each comes from a false decryption or from a voter's altered device)`
-}
-
-function countIrregular(questions: readonly AnyQuestion[], points: readonly Uint8Array[]): number {
-  let count = 0
-  for (const [i, question] of questions.entries()) {
-    if (!isNumbers(question)) continue
-    const encoded = points[i]!
-    const known = new Map<string, boolean>()
-    for (let at = 0; at < encoded.length; at += POINT_BYTES) {
-      const point = encoded.subarray(at, at + POINT_BYTES)
-      const isRegular = known.get(toHex(point)) ?? isEncodedNumbers(point, question.answers.length)
-      known.set(toHex(point), isRegular)
-      if (!isRegular) count++
-    }
-  }
-  return count
 }

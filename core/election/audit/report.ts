@@ -86,7 +86,7 @@ export interface AuditReport {
   readonly unproven?: readonly number[]
   /**
    * Number of decrypted rankings and grades with an encoding that an honest device never produces. Present
-   * only if a decryption lacks its factor proof.
+   * only if a decryption lacks its factor proof. A16 fails if they could change the winners.
    */
   readonly irregular?: number
   /**

@@ -190,7 +190,8 @@ describe('the recount of a file in a page', () => {
     const shows = (text: RegExp) => (page: Page) => page.getByText(text).first().waitFor()
     await choose(honest.archive, shows(/its result follows from its ballots/), proofs)
     await choose(forged.archive, shows(/trustee 2: the proof of its factors does not verify/), proofs)
-    await choose(forged.archive, shows(/^Rankings or grades that no honest device would have written: \W?3/))
+    await choose(forged.archive, shows(/would have written: 3\. They could change the verdict/))
+    await choose(honest.archive, shows(/^Rankings or grades that no honest device would have written: \W?0/))
   })
 
   it('refuses a damaged file and any other file, with the reason', async () => {

@@ -7,19 +7,24 @@ import { aDecryptedRanking, proofsOf } from '../../support/election/false-factor
 import { runCommand } from '../../support/processes/command-line.ts'
 
 describe('psephos audit with a file of factor proofs', () => {
-  it('finds the file beside the archive or by an option, and warns without it', () =>
+  it('finds the file beside the archive or by an option, and names no forged winner without it', () =>
     inTemporaryDirectory(async (directory) => {
       const [archive, beside, other, html] = ['a.bel', 'a.proofs', 'other', 'a.html'].map((name) =>
         join(directory, name),
       ) as [string, string, string, string]
-      const forged = aDecryptedRanking(2)
-      writeFileSync(archive, forged.archive)
+      const extra = JSON.stringify({ type: 'PreferentialVoting', method: 'InstantRunoff' })
+      writeFileSync(archive, aDecryptedRanking(undefined, { extra }).archive)
       const alone = await runCommand(['audit', archive, '--html', html])
       assert.equal(alone.exitCode, 0)
       assert.match(alone.stdout, /Note on A16: the archive alone.*Not every decryption is fully proven/s)
       assert.match(readFileSync(html, 'utf8'), /Not every decryption is fully proven.*the archive alone/s)
-      const { unproven, irregular } = JSON.parse((await runCommand(['audit', archive, '--json'])).stdout)
-      assert.deepEqual([unproven, irregular], [[1, 2], 3])
+
+      const forged = aDecryptedRanking(2, { extra })
+      writeFileSync(archive, forged.archive)
+      const failed = await runCommand(['audit', archive, '--json'])
+      const { ok, unproven, irregular, results } = JSON.parse(failed.stdout)
+      assert.deepEqual([failed.exitCode, ok, unproven, irregular, results], [1, false, [1, 2], 3, undefined])
+      assert.doesNotMatch((await runCommand(['audit', archive])).stdout, /Winner|All checks passed/)
       assert.match((await runCommand(['audit', archive, '--proofs', other])).stderr, /there is no file/)
       for (const [path, options] of [
         [other, ['--proofs', other]],

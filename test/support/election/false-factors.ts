@@ -48,10 +48,14 @@ export function aFalseDecryption(
   tally: EncryptedTally,
   key: bigint,
   random: Random,
+  /** How many of each row's factors are false. */
+  forged: number = Number.POSITIVE_INFINITY,
 ): PartialDecryption {
+  const honest = createPartialDecryption({ fingerprint }, tally, key, seeded('true factors'))
   const prefix = `decrypt|${fingerprint}|${pointToHex(multiply(GENERATOR, key))}|`
-  const rows = tally.ciphertexts.map((row) =>
-    row.map(({ alpha }) => {
+  const rows = tally.ciphertexts.map((row, question) =>
+    row.map(({ alpha }, i) => {
+      if (i >= forged) return { factor: honest.factors[question]![i]!, proof: honest.proofs[question]![i]! }
       const [w, shift] = [randomScalar(random), multiply(GENERATOR, randomScalar(random))]
       const challenge = hashToScalar(
         prefix + pointsToHex([multiply(GENERATOR, w), multiply(alpha, w).add(shift)]).join(','),
@@ -78,17 +82,29 @@ export interface DecryptedRanking {
 }
 
 /**
- * Runs an election in which three voters rank three answers and two trustees decrypt. Trustee number `cheat`
- * sends false factors.
+ * Runs an election in which all voters rank three answers alike and two trustees decrypt. Trustee number `cheat`
+ * sends false factors for `forged` ballots.
  */
-export function aDecryptedRanking(cheat?: number): DecryptedRanking {
+export function aDecryptedRanking(
+  cheat?: number,
+  {
+    voters = 3,
+    forged = voters,
+    extra,
+  }: { readonly voters?: number; readonly forged?: number; readonly extra?: string } = {},
+): DecryptedRanking {
   const questions = [
-    { type: 'NonHomomorphic', question: 'Which?', answers: ['Red', 'Green', 'Blue'] },
+    {
+      type: 'NonHomomorphic',
+      question: 'Which?',
+      answers: ['Red', 'Green', 'Blue'],
+      ...(extra && { extra }),
+    },
   ] as const
-  const votes = [0, 1, 2].map((voter) => ({ voter, answers: [[1, 2, 3]] }))
+  const votes = Array.from({ length: voters }, (_, voter) => ({ voter, answers: [[1, 2, 3]] }))
   const { board, election, trustees, keys, ...tallied } = aTalliedBoardOfAnyType({
     questions,
-    voters: 3,
+    voters,
     votes,
   })
   const random = seeded('the trustees of a ranking')
@@ -101,7 +117,9 @@ export function aDecryptedRanking(cheat?: number): DecryptedRanking {
   }
   board.append('EndShuffles')
   const decryptions = keys.map((key, i) =>
-    (i + 1 === cheat ? aFalseDecryption : createPartialDecryption)(election, tally, key, random),
+    i + 1 === cheat
+      ? aFalseDecryption(election, tally, key, random, forged)
+      : createPartialDecryption(election, tally, key, random),
   )
   const owned = decryptions.map((decryption, i) => ({ owner: i + 1, decryption }))
   const [earlier] = owned.map(({ owner, decryption }) => {
@@ -111,7 +129,7 @@ export function aDecryptedRanking(cheat?: number): DecryptedRanking {
   })
   board.append(
     'Result',
-    anyResultJson(questions, unwrap(computeAnyResult(questions, trustees, tally, owned, 3n))),
+    anyResultJson(questions, unwrap(computeAnyResult(questions, trustees, tally, owned, BigInt(voters)))),
   )
   return { election, tally, keys, decryptions, earlier: earlier!, archive: writeArchive(0, board.entries) }
 }

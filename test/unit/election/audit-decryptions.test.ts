@@ -37,12 +37,25 @@ describe('the audit of decryptions', () => {
 
   it('says what the archive alone does not prove, and counts the rankings that no honest device writes', () => {
     const [right, wrong] = [audit(honest.archive), audit(forged.archive)]
-    assert.match(
-      a16(wrong),
-      /does not prove that trustees 1 and 2 decrypted correctly.*would have written: 3/,
-    )
+    assert.match(a16(wrong), /would have written: 3\. They could change the verdict/)
+    assert.match(a16(right), /does not prove that trustees 1 and 2 decrypted correctly/)
     assert.deepEqual([right.ok, right.unproven, right.irregular], [true, [1, 2], 0])
-    assert.deepEqual([wrong.ok, wrong.unproven, wrong.irregular], [true, [1, 2], 3])
+    assert.deepEqual([wrong.ok, wrong.unproven, wrong.irregular], [false, [1, 2], 3])
+  })
+
+  it('takes such rankings for uncertain ballots, and fails only if they could change the winner', () => {
+    const extra = JSON.stringify({ type: 'PreferentialVoting', method: 'Schulze' })
+    const reports = [1, 2].map((count) =>
+      audit(aDecryptedRanking(2, { voters: 4, forged: count, extra }).archive),
+    )
+    assert.deepEqual(
+      reports.map(({ ok, irregular }) => [ok, irregular]),
+      [
+        [true, 1],
+        [false, 2],
+      ],
+    )
+    assert.ok(!audit(aDecryptedRanking(2, { voters: 4, forged: 1 }).archive).ok, 'the method is unknown')
   })
 
   it('notes a decryption whose proof was left out of the file', () => {

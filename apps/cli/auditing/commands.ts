@@ -56,7 +56,7 @@ election, which a quorum certified, shows that none is missing. Ballots are only
     .explain(`
 The command reports every failed check with its place, and exits with 1 if there is one. It needs no network,
 and no other party has to be trusted. An archive alone does not fully prove its decryptions: without the
-.proofs file of psephos export, a note says what is left open.`)
+.proofs file of psephos export, the audit fails if rankings or grades that look forged could change the verdict.`)
     .examples('psephos audit election.bel', 'psephos audit election.bel --json')
     .runs(async () => (await import('./audit.ts')).runAudit)
 
@@ -73,7 +73,9 @@ and no other party has to be trusted. An archive alone does not fully prove its 
     .number('--threads <n>', 'number of cores that verify (default: all)', { min: 1, max: THREADS_MAX })
     .explain(`
 A declaration (psephos records --declaration) is verified without a network: the validators' signatures in the
-file, against the genesis file, and every word and figure of its pages.`)
+file, against the genesis file, and every word and figure of its pages.
+
+If validators have joined or left, the command needs the network's checkpoint.json.`)
     .examples(
       'psephos verify UUID --genesis genesis.json --peer /dns4/votes.example/tcp/7001',
       'psephos verify declaration.html --genesis genesis.json --archive election.bel',

@@ -20,6 +20,7 @@ import { type DeclaredResult, declaredFigures } from '../../office/output/report
 import { checkArchives } from '../../office/output/report/declared-archives.ts'
 import { soundDecision } from '../../office/output/text/records-text.ts'
 import { resultText } from '../../office/output/text/result-text.ts'
+import { describeSigners, requireKnownValidators } from '../../office/reading/archives/known-validators.ts'
 import type { CommandContext } from '../context.ts'
 
 export interface DeclarationOptions extends ConnectionOptions {
@@ -35,7 +36,9 @@ export async function runVerifyDeclaration(
 ): Promise<void> {
   const trust = await trustOf(options)
   const text = new TextDecoder().decode(await readInput(file, DECLARATION_BYTES_MAX))
-  const { id, results, difference } = await verifyDeclaration(text, trust)
+  const { id, results, genesis, difference } = await verifyDeclaration(text, trust)
+  const heights = results.flatMap(({ parts }) => parts.map(({ block }) => block.height))
+  for (const height of [...heights, genesis.height]) requireKnownValidators(trust, genesis, height)
   const records = results.flatMap(({ parts }) => parts.map(({ record }) => record)).filter(hasResult)
   const archives = options.archive === undefined ? [] : await checkArchives(options.archive, records)
 
@@ -54,6 +57,7 @@ export async function runVerifyDeclaration(
   const isVerdictCorrected = corrections.some(({ hasOtherVerdict }) => hasOtherVerdict)
   context.say(
     `A quorum of the validators of "${oneLine(trust.genesis.network)}" certified the above as declared.`,
+    describeSigners(trust, genesis, Math.min(...heights)),
   )
   if (difference === undefined)
     context.say(

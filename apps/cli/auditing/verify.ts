@@ -31,6 +31,10 @@ import { changedLines, courseFields } from '../../office/output/text/course.ts'
 import { groupField } from '../../office/output/text/group-text.ts'
 import { pollVerdictLines, soundDecision } from '../../office/output/text/records-text.ts'
 import { withArchiveFile } from '../../office/reading/archives/file-source.ts'
+import {
+  describePresentValidators,
+  requireKnownValidators,
+} from '../../office/reading/archives/known-validators.ts'
 import { auditText } from '../../office/reading/archives/timed-audit.ts'
 import { auditFailure, type VerifyOptions, verifyElection } from '../../office/reading/archives/verify.ts'
 import { requireAddable } from '../../office/reading/chain/other-questions.ts'
@@ -112,7 +116,12 @@ async function verifyGroup(
 
 async function verifyPart(uuid: string, options: VerifyOptions, context: CommandContext): Promise<Verified> {
   const { certified, genesis, urn, audit, problem } = await verifyElection(
-    (use) => withNetwork(options, context, use),
+    (use) =>
+      withNetwork(options, context, async (connection) => {
+        const offices = await connection.client.genesis()
+        requireKnownValidators(connection.trust, offices, offices.height)
+        return use(connection)
+      }),
     uuid,
     options,
     context,
@@ -144,9 +153,10 @@ async function verifyPart(uuid: string, options: VerifyOptions, context: Command
 
   if (problem === undefined)
     context.say(
-      `\n${verifiedText(audit.report)}. No peer had to be trusted.`,
+      `\n${verifiedText(audit.report)}.`,
       `At height ${height} (${localTime(time)}), a quorum of the ${genesis.validators.length} ` +
         `validators of "${genesis.network}" certified that this is the record of the election.`,
+      describePresentValidators(genesis),
     )
   if (problem === undefined && urn !== undefined) context.say(urnText(urn))
   if (problem === undefined)
@@ -161,6 +171,7 @@ async function verifyPart(uuid: string, options: VerifyOptions, context: Command
     ...courseFields(record),
     height,
     time: isoTime(time),
+    validators: genesis.validators.map(({ name }) => name),
     ...(urn && { urn }),
     ...(board && { board: { height: board.height, hash: toHex(board.hash) } }),
   }

@@ -53,6 +53,27 @@ describe('commands with a checkpoint', () => {
       assert.match((await show()).stderr, /checkpoint-invalid.*not a complete checkpoint/)
     }))
 
+  it('verify nothing after a change of validators that the checkpoint lacks', async () => {
+    const chain = aTrueChain()
+    await withChainCommands(chain, async (commands) => {
+      const verify = () => commands.run('verify', UUID, '--json')
+      const refused = await verify()
+      assert.deepEqual([refused.exitCode, JSON.parse(refused.stdout).error.code], [1, 'checkpoint-needed'])
+      saveCheckpoint(commands, chain)
+      const { ok, validators } = JSON.parse((await verify()).stdout)
+      assert.deepEqual([ok, validators.length], [true, 4])
+    })
+    await withChainCommands(aPuppetChain(), async (commands) => {
+      saveCheckpoint(commands, aFalseChain(30))
+      assert.match((await commands.run('verify', UUID)).stderr, /^error: checkpoint-needed/)
+    })
+  })
+
+  it('verify a chain without changes from the genesis file alone, and name its validators', () =>
+    withChainCommands(aFalseChain(30), async ({ run }) => {
+      assert.match((await run('verify', UUID)).stdout, /holds if the validators are still validator 1\./)
+    }))
+
   it('say when a receipt needs a check against the network, which then finds the ballot', async () => {
     const chain = aTrueChain()
     await withChainCommands(chain, async (commands) => {
@@ -148,7 +169,7 @@ describe('commands with a checkpoint', () => {
         peers: [],
       })
       mkdirSync(path('bar'))
-      const words = `--name bar --domain 127.0.0.1:1 --port ${await reservePorts(1)} --tls none --service none --yes`
+      const words = `--name bar --domain 127.0.0.1:1 --port ${await reservePorts(1)} --tls none --service none --backup none --yes`
       const file = write('invitation.json', Buffer.from(invitation).toString())
       const join = [
         'setup',

@@ -12,6 +12,7 @@
 
 import {
   allRecords,
+  type CertifiedGenesis,
   DECLARATION_PROOF,
   type ProvedElection,
   pollDifferences,
@@ -131,6 +132,8 @@ function notDeclared(id: string, records: readonly ElectionRecord[]): OfficeErro
 }
 
 export interface VerifiedDeclaration {
+  /** The offices, as the declaration proves them. */
+  readonly genesis: CertifiedGenesis
   /** The id of the election, poll or series. */
   readonly id: string
   readonly results: readonly DeclaredResult[]
@@ -153,8 +156,8 @@ export async function verifyDeclaration(file: string, trust: TrustRoot): Promise
       'wrong-network',
       `the declaration is of network ${toHex(network)}, the genesis file of another`,
     )
-  const { text, results } = drawFile(stated.value, trust)
-  return { id, results, difference: describeDifference(file, text, timeZone) }
+  const { text, results, genesis } = drawFile(stated.value, trust)
+  return { id, results, genesis, difference: describeDifference(file, text, timeZone) }
 }
 
 /** Reads only the number, because a later layout may have other fields. */
@@ -176,7 +179,7 @@ function malformed(detail: string): OfficeError {
 function drawFile(
   stated: Stated,
   trust: TrustRoot,
-): { readonly text: string; readonly results: readonly DeclaredResult[] } {
+): Pick<VerifiedDeclaration, 'results' | 'genesis'> & { readonly text: string } {
   const { version, id, language, timeZone, proof } = stated
   const layout = LAYOUTS[version - 1]!
   if (!layout.hasLanguage(language) || !canShowTimesIn(timeZone))
@@ -191,7 +194,7 @@ function drawFile(
   )
   if (results.length === 0) throw new OfficeError('bad-proof', `the file proves no declared result of ${id}`)
   const pages = layout.draw(results, { trust, genesis }, language, timeZone)
-  return { text: `${pages}<!--${FILE.write(stated)}${CLOSING}\n`, results }
+  return { text: `${pages}<!--${FILE.write(stated)}${CLOSING}\n`, results, genesis }
 }
 
 /** Returns the declared results that these elections prove for an id. */

@@ -20,8 +20,8 @@ import { type DeclaredResult, declaredFigures } from '../../office/output/report
 import { checkArchives } from '../../office/output/report/declared-archives.ts'
 import { soundDecision } from '../../office/output/text/records-text.ts'
 import { resultText } from '../../office/output/text/result-text.ts'
-import { describeSigners, requireKnownValidators } from '../../office/reading/archives/known-validators.ts'
 import type { CommandContext } from '../context.ts'
+import { describeSigners, requireKnownValidators } from './known-validators.ts'
 
 export interface DeclarationOptions extends ConnectionOptions {
   /** An archive, or the directory with the archives of a poll or series. */

@@ -31,10 +31,6 @@ import { changedLines, courseFields } from '../../office/output/text/course.ts'
 import { groupField } from '../../office/output/text/group-text.ts'
 import { pollVerdictLines, soundDecision } from '../../office/output/text/records-text.ts'
 import { withArchiveFile } from '../../office/reading/archives/file-source.ts'
-import {
-  describePresentValidators,
-  requireKnownValidators,
-} from '../../office/reading/archives/known-validators.ts'
 import { auditText } from '../../office/reading/archives/timed-audit.ts'
 import { auditFailure, type VerifyOptions, verifyElection } from '../../office/reading/archives/verify.ts'
 import { requireAddable } from '../../office/reading/chain/other-questions.ts'
@@ -43,6 +39,7 @@ import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { wordingOf } from '../wording.ts'
 import { type DeclarationOptions, runVerifyDeclaration } from './declaration.ts'
+import { describePresentValidators, requireKnownValidators } from './known-validators.ts'
 
 /** The JSON of a verification, and the first problem that it found. */
 interface Verified {

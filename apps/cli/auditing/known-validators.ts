@@ -8,12 +8,12 @@ import {
   checkpointHeadOrGenesis,
   lastCheckpointChangeOf,
   type TrustRoot,
-} from '../../../../client/index.ts'
-import { listText } from '../../../../core/base/index.ts'
-import type { Genesis } from '../../../../core/ledger/index.ts'
-import { OfficeError } from '../../error.ts'
-import { oneLine } from '../../format/text.ts'
-import { hasOtherValidators } from '../../plans/founding/checkpoint.ts'
+} from '../../../client/index.ts'
+import { listText } from '../../../core/base/index.ts'
+import type { Genesis } from '../../../core/ledger/index.ts'
+import { OfficeError } from '../../office/error.ts'
+import { oneLine } from '../../office/format/text.ts'
+import { hasOtherValidators } from '../../office/plans/founding/checkpoint.ts'
 
 /** Fails with `checkpoint-needed` if validators have signed this height who are in none of the user's files. */
 export function requireKnownValidators(trust: TrustRoot, offices: CertifiedGenesis, height: number): void {

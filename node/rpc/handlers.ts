@@ -57,7 +57,7 @@ export interface RpcDependencies extends Omit<CommonDependencies, 'logger' | 'on
   readonly validatorSets: ValidatorSets
   readonly sync: Pick<BlockSync, 'isCaughtUp' | 'listNodePeers'>
   readonly witnesses: Pick<Witnesses, 'recordMissingBlock'>
-  readonly safety: Pick<Safety, 'mayAct'>
+  readonly safety: Pick<Safety, 'mayAct' | 'twinProbe'>
   readonly envelopes: EnvelopeHandler
   /** Returns the report that peers may see. */
   readonly diagnostics: () => object
@@ -216,6 +216,8 @@ function serveNodeStatusAndVotes(dependencies: RpcDependencies): void {
   // next block.
   transport.handle('reached', async function* (_from, request) {
     const { nonce } = requireWellFormed(decodeReachedRequest(request))
+    if (dependencies.safety.twinProbe.isOwnNonce(nonce)) return
+
     const { networkId, head } = chain.state()
     const self = validatorSets.ownSeatAt(head.height + 1)
     const isCurrent = sync.isCaughtUp && dependencies.safety.mayAct

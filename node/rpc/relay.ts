@@ -42,7 +42,10 @@ export interface RelayDependencies {
   readonly peers: () => readonly string[]
 }
 
-/** Answers `around`: asks this node's neighbours on behalf of a restored validator. */
+/**
+ * Answers `around`: asks this node's neighbours on behalf of a restored validator. With 0 hops, it asks the
+ * asker's own peer id, under which a twin may answer (`safety/twin-probe.ts`).
+ */
 export function createHeightQueryRelayHandler({ clock, transport, sync }: RelayDependencies): RequestHandler {
   const isPersistent = (peer: PeerName): boolean => transport.isPersistent?.(peer) === true
 
@@ -50,7 +53,7 @@ export function createHeightQueryRelayHandler({ clock, transport, sync }: RelayD
     const question = requireWellFormed(decodeAroundRequest(request))
     const hops = Math.min(question.hops, MAX_RELAY_HOPS)
     const relaying = createLinkedAbortController(signal)
-    const timer = clock.setTimer(hops * RELAY_HOP_MS, relaying.abort)
+    const timer = clock.setTimer(Math.max(1, hops) * RELAY_HOP_MS, relaying.abort)
 
     const fetchChunks = async (
       peer: PeerName,
@@ -75,7 +78,7 @@ export function createHeightQueryRelayHandler({ clock, transport, sync }: RelayD
         : []
     }
 
-    const nodes = sync.listNodePeers().filter((peer) => peer !== from)
+    const nodes = hops === 0 ? [from] : sync.listNodePeers().filter((peer) => peer !== from)
     const strangers = nodes.filter((peer) => !isPersistent(peer)).slice(0, MAX_RELAY_STRANGERS)
     try {
       const asking = [...nodes.filter(isPersistent), ...strangers].map((peer) =>

@@ -10,7 +10,7 @@ export const OVERDUE_MS = 10_000
 export const BLOCK_PATIENCE_MS = 120_000
 /** How long a count then waits at most. An operator can start the missing machine in that time. */
 export const COUNT_PATIENCE_MS = 3_600_000
-/** How long a recovered validator asks for votes of a twin. A silenced twin has reconnected several times by then. */
+/** How long a recovered validator still asks for votes of a twin after its first own one. */
 export const TWIN_WATCH_MS = 120_000
 /** How long a validator answers its peers after it has found a fork. They poll it several times by then. */
 export const FORK_NOTICE_MS = 10_000

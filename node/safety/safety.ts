@@ -5,15 +5,15 @@
  * It also acts on two signs of a second machine with this key:
  * - If the node learns of a later signature of its key before its own first one, it marks its home as
  *   restored. That happens at most once in a run. Any further one stops the node (`twin-detection.ts`).
- * - The rule `twin` misses a resting twin. Twins also share a peer id, so a live copy may get the blocks of
- *   neither. So the only validator with a copy or a restored home dials its own addresses before it listens.
+ * - A resting twin does not vote. So a restored home, and the only validator with a copy, dial their own
+ *   addresses before they listen. Any home that may be a copy also asks through its peers (`twin-probe.ts`).
  */
 import { MAX_ROUND, type Signed, type Statement } from '../../consensus/index.ts'
 import { LruMap, Mutex, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import { computeHeartbeatMs } from '../../core/ledger/index.ts'
 import type { PeerName } from '../../network/index.ts'
-import { requirePeerIdInAddress, selectDialableAddressesOfOnePeer } from '../../network/multiaddrs.ts'
+import { selectDialableAddressesOfOnePeer } from '../../network/multiaddrs.ts'
 import type { SigningSlot } from '../../storage/index.ts'
 import type { PeerHead } from '../block-sync/block-sync.ts'
 import { STATUS_INTERVAL_MS } from '../block-sync/limits.ts'
@@ -33,6 +33,7 @@ import { consentMarksTrustee, decide, findLostHeight, listMissingValidators } fr
 import { SigningRecovery } from './signing-recovery.ts'
 import type { DecryptionRecords, MarkCause } from './trustee-decryptions.ts'
 import { createKeyInUseError } from './twin-detection.ts'
+import { TwinProbe } from './twin-probe.ts'
 import type { Witness, Witnesses } from './witnesses.ts'
 
 /** The methods of `consensus/reactor.ts` that the guards call. */
@@ -70,6 +71,7 @@ interface Dependencies extends CommonDependencies {
 }
 
 export class Safety {
+  readonly twinProbe: TwinProbe
   readonly #options: Options
   readonly #dependencies: Dependencies
   readonly #mutex = new Mutex()
@@ -89,7 +91,8 @@ export class Safety {
   #silentHeight = 0
   #lowestHead = Number.POSITIVE_INFINITY
   #firstAnswerAt: number | undefined
-  #unlockedAt = Number.NEGATIVE_INFINITY
+  /** When the node was last unlocked, or had not signed yet. A rest can lie between the two. */
+  #unsignedAt = Number.NEGATIVE_INFINITY
   /** The names of the validators that were heard voting for a block of this chain. */
   readonly #voters = new Set<string>()
   /** The request for consent on disk, which can be of an earlier run, and the name of this run. */
@@ -102,6 +105,7 @@ export class Safety {
   constructor(options: Options, dependencies: Dependencies) {
     this.#options = options
     this.#dependencies = dependencies
+    this.twinProbe = new TwinProbe(options, dependencies)
     this.#startedAt = dependencies.clock.monotonic()
     this.#diskTime = dependencies.chain.state().head.time
 
@@ -115,8 +119,7 @@ export class Safety {
     const { guards, clockCheck, witnesses, logger } = this.#dependencies
     await clockCheck?.start(() => this.reevaluate())
     this.#request = await guards?.consent.loadRequest()
-    if (guards && witnesses.isOnlyValidator && (guards.isLocked || witnesses.listCopies().length > 0))
-      await this.#dialOwnAddresses(guards)
+    if (guards && (guards.isLocked || witnesses.listCopies().length > 0)) await this.#dialOwnAddresses(guards)
 
     if (guards?.isLocked) {
       logger.warn('this home was restored: no vote until it knows the last block')
@@ -128,11 +131,8 @@ export class Safety {
   async #dialOwnAddresses(guards: HomeGuards): Promise<void> {
     const { findRunning, transport } = this.#dependencies
     const { validators } = this.#options.validatorSets.currentAmendedGenesis()
-    const twin = await findRunning?.(
-      selectDialableAddressesOfOnePeer(validators.flatMap(({ addresses }) => addresses)).filter(
-        (address) => requirePeerIdInAddress(address) === transport.self,
-      ),
-    )
+    const own = validators.find((validator) => isPeerOfValidator(validator, transport.self))
+    const twin = own && (await findRunning?.(selectDialableAddressesOfOnePeer(own.addresses)))
 
     if (twin === undefined) return
     await guards.markKeyUsedElsewhere()
@@ -187,7 +187,7 @@ export class Safety {
    * connections can silence it for a while, and gossip may reach only one of the two.
    */
   get #watchesTwin(): boolean {
-    return this.#dependencies.clock.monotonic() - this.#unlockedAt < TWIN_WATCH_MS
+    return this.#dependencies.clock.monotonic() - this.#unsignedAt < TWIN_WATCH_MS
   }
 
   /** Whether the peers must be polled even during a rest. */
@@ -218,9 +218,14 @@ export class Safety {
 
   /** Asks a peer that has just told its status for all else that the rules need. */
   async queryPeer(peer: PeerName, status: PeerHead & { time: number }, signal: AbortSignal): Promise<void> {
-    const { consensus, witnesses, guards, clock } = this.#dependencies
-    const isAgain =
-      this.#recovery !== undefined && !this.#isCleared && (!guards?.hasSigned || this.#watchesTwin)
+    const { consensus, witnesses, guards, clock, onFailure } = this.#dependencies
+    const isStarting = guards?.hasSigned === false
+    const mayBeCopy = isStarting && (this.#recovery !== undefined || this.#lastStop !== 'clean')
+    if (mayBeCopy && (await this.twinProbe.findTwinThrough(peer, signal)))
+      return onFailure(createKeyInUseError(`another process answers as this validator through ${peer}`))
+
+    if (isStarting) this.#unsignedAt = clock.monotonic()
+    const isAgain = this.#recovery !== undefined && !this.#isCleared && this.#watchesTwin
     witnesses.recordTime(peer, status.time)
     if (!(await consensus.fetchOwnLastVoteFromPeer(peer, signal, isAgain))) return
     if (guards && this.#lastStop !== 'clean') await witnesses.askAboutOutage(peer, guards, signal)
@@ -424,7 +429,7 @@ export class Safety {
     const { consensus, logger, onUnlocked } = this.#dependencies
     const { isOnlyValidator, hasConsent } = this.#collectFacts()
     await guards.saveGuardsAndUnlockSigning(start)
-    this.#unlockedAt = this.#dependencies.clock.monotonic()
+    this.#unsignedAt = this.#dependencies.clock.monotonic()
     this.#consent = undefined
     this.#isCleared = isOnlyValidator || (hasConsent && !start.isSilent)
     this.#silentHeight = start.isSilent ? guards.wal.height() : 0

@@ -42,6 +42,11 @@ interface Neighbour {
   isOlderRelease?: boolean
   /** Set if it did not answer the last check: when it is asked again, on the monotonic clock. */
   recheckAt?: number | undefined
+  /**
+   * Set if it does not sign: when it is asked for its row again. A twin may have told that row under the same
+   * peer id, and the original does not know that it must correct it.
+   */
+  askAgainAt?: number | undefined
 }
 
 export interface PeerLinksDependencies {
@@ -113,6 +118,7 @@ export class PeerLinks {
     const strangers = new Set(peers.filter((peer) => !isKnown(peer)).slice(MAX_TOLD_STRANGERS))
     for (const [peer, neighbour] of this.#neighbours) {
       if (clock.monotonic() >= (neighbour.recheckAt ?? Infinity)) void this.#probe(peer, neighbour)
+      if (this.#isDueForAsking(neighbour)) neighbour.told = undefined
       if (strangers.has(peer) || neighbour.isOlderRelease || (!hasChanged && neighbour.told)) continue
       const unseen = others.filter((row) => row.peer !== peer && !row.links.includes(peer))
       const rows = [own, ...unseen].slice(0, MAX_LINK_ROWS)
@@ -125,9 +131,16 @@ export class PeerLinks {
     }
   }
 
+  #isDueForAsking({ askAgainAt = Infinity }: Neighbour): boolean {
+    return this.#dependencies.clock.monotonic() >= askAgainAt
+  }
+
   async #tell(peer: PeerName, neighbour: Neighbour, rows: readonly LinkRow[]): Promise<void> {
     const { transport, clock, isKnown } = this.#dependencies
-    const request = encodeLinksRequest({ rows, isAsking: neighbour.rows === undefined && isKnown(peer) })
+    const isAgain = this.#isDueForAsking(neighbour)
+    if (isAgain) neighbour.askAgainAt = clock.monotonic() + LINKS_RETRY_MS
+    const isAsking = isAgain || (neighbour.rows === undefined && isKnown(peer))
+    const request = encodeLinksRequest({ rows, isAsking })
 
     // One request at a time keeps the rows in order.
     neighbour.quietUntil = Number.POSITIVE_INFINITY
@@ -189,7 +202,7 @@ export class PeerLinks {
   }
 
   async #receive(from: PeerName, request: Uint8Array): Promise<void> {
-    const { isKnown, mayRelay } = this.#dependencies
+    const { isKnown, mayRelay, clock } = this.#dependencies
     const { rows, isAsking } = requireWellFormed(decodeLinksRequest(request))
     if (rows.length === 0) return this.#check(from, isAsking)
     if (rows[0]?.peer !== from)
@@ -205,7 +218,9 @@ export class PeerLinks {
 
     neighbour.isOlderRelease = false
     if (isAsking) neighbour.told = undefined
-    if (isKnown(from)) neighbour.rows = mayRelay(from) ? rows : rows.slice(0, 1)
+    if (!isKnown(from)) return
+    neighbour.rows = mayRelay(from) ? rows : rows.slice(0, 1)
+    neighbour.askAgainAt = rows[0].isSigning ? undefined : clock.monotonic() + LINKS_RETRY_MS
   }
 
   /** Forgets all that came over a connection that has ended. */

@@ -312,6 +312,31 @@ describe('T31 a validator that was restored from a backup', () => {
 })
 
 describe('a validator that is restored during a rest', () => {
+  it('T31 stops at once if the original still runs, although its gossip reaches nobody', async () => {
+    const network = aNodeNetwork(4, undefined, undefined, { heartbeatMs: 30_000 })
+    // The twins share a peer id, so the others' requests to the copy go over the original's older connection.
+    for (const index of [0, 1, 2, 3]) {
+      const transport = network.hub.transport(nameOf(index))
+      const request = transport.request.bind(transport)
+      transport.request = (peer, ...rest) => request(peer === 'the copy' ? nameOf(VICTIM) : peer, ...rest)
+      await network.start(index, { transport })
+    }
+    const original = network.running.get(VICTIM)!
+    await network.runUntil(() => network.height(0) > 0 && original.node.vitals().isResting, 180_000, 'a rest')
+
+    const height = network.height(0)
+    const transport = withFaults(network.hub.transport('the copy'), { isLost: () => true })
+    transport.publish = async () => {}
+    const backup = await copyOf(network.disks[VICTIM]!.database)
+    const copy = await network.start(VICTIM, { ...(await marked()(backup)), transport })
+    network.running.set(VICTIM, original)
+    await network.runUntil(() => copy.failures.length > 0, 10_000, 'the refusal')
+    assert.ok(copy.failures[0] instanceof NodeError && copy.failures[0].code === 'key-in-use')
+    assert.deepEqual([original.failures, network.height(0)], [[], height])
+    await copy.node.stop()
+    await network.stopAll()
+  })
+
   it('wakes the network, and votes again', async () => {
     const network = aNodeNetwork(4, undefined, undefined, { heartbeatMs: 30_000 })
     for (const index of [0, 1, 2, 3]) await network.start(index)

@@ -135,6 +135,24 @@ describe('the failure tolerance of whole nodes', () => {
       await world.network.stopAll()
     })
 
+  it('forgets the last row of a twin, which has come under the peer id of a working validator', async () => {
+    const world = await startFour()
+    await world.rest()
+    const rows = [
+      { peer: peerOf(3), links: [0, 1, 2].map(peerOf), isSigning: false, trustee: new Uint8Array(0) },
+    ]
+    const { transport } = world.network.running.get(3)!
+    for await (const _ of transport.request(
+      peerOf(0),
+      'links',
+      encodeLinksRequest({ rows, isAsking: false }),
+    ));
+    assert.equal(reportOf(world, 0).tolerance?.atMost, 0)
+    await world.network.run(20_000)
+    assert.equal(reportOf(world, 0).tolerance?.atLeast, 1)
+    await world.network.stopAll()
+  })
+
   it('lets no node stop while a restored validator may not vote yet', async () => {
     const world = await startFour()
     const { network } = world

@@ -1,0 +1,75 @@
+/**
+ * Finds a second process with this validator's key, even while the network rests and nobody votes.
+ *
+ * Twins share a peer id, and a node sends its requests for that id over the oldest connection. So a starting
+ * node asks each peer to pass a `reached` request on to the starting node's own id. It never answers the nonce of
+ * that request itself. A signature of its key over the nonce therefore proves that a twin runs now, and no peer
+ * can forge or replay it.
+ *
+ * Remaining risks: a peer of an earlier release passes nothing on, and a twin that is catching up does not answer.
+ */
+import { decodeCertificate, NONCE_BYTES, reachedBytes } from '../../consensus/index.ts'
+import { equalBytes, LruMap } from '../../core/base/index.ts'
+import { type Random, verifySignature } from '../../core/crypto/index.ts'
+import {
+  decodeReached,
+  decodeRelayed,
+  encodeAroundRequest,
+  NetworkError,
+  type PeerName,
+  type Transport,
+} from '../../network/index.ts'
+import { MAX_KNOWN_PEERS } from '../block-sync/limits.ts'
+import type { ConsensusOptions } from '../chain/validators/validator-sets.ts'
+
+interface Dependencies {
+  readonly transport: Transport
+  readonly random: Random
+}
+
+export class TwinProbe {
+  readonly #options: ConsensusOptions
+  readonly #dependencies: Dependencies
+  readonly #asked = new LruMap<true>(MAX_KNOWN_PEERS)
+  #nonce: Uint8Array | undefined
+
+  constructor(options: ConsensusOptions, dependencies: Dependencies) {
+    this.#options = options
+    this.#dependencies = dependencies
+  }
+
+  /** Whether this node must leave a `reached` request unanswered, because it comes from its own probe. */
+  isOwnNonce(nonce: Uint8Array): boolean {
+    return this.#nonce !== undefined && equalBytes(nonce, this.#nonce)
+  }
+
+  /** Returns whether a twin answers through this peer. Asks each peer once. */
+  async findTwinThrough(peer: PeerName, signal: AbortSignal): Promise<boolean> {
+    const { transport, random } = this.#dependencies
+    const validator = this.#options.validatorSets.signer?.publicKey
+    if (validator === undefined || this.#asked.has(peer)) return false
+    this.#asked.set(peer, true)
+    this.#nonce ??= random(NONCE_BYTES)
+
+    const nonce = this.#nonce
+    const request = encodeAroundRequest({ nonce, validator, hops: 0 })
+    try {
+      for await (const chunk of transport.request(peer, 'around', request, signal))
+        return this.#isSignedBy(validator, nonce, chunk)
+    } catch (error) {
+      if (!(error instanceof NetworkError)) throw error
+    }
+    return false
+  }
+
+  #isSignedBy(key: Uint8Array, nonce: Uint8Array, chunk: Uint8Array): boolean {
+    const relayed = decodeRelayed(chunk)
+    const answer = relayed.ok ? decodeReached(relayed.value.reached) : undefined
+    if (!answer?.ok) return false
+
+    // A twin without blocks sends no certificate.
+    const certificate = decodeCertificate(answer.value.certificate)
+    const bytes = reachedBytes(this.#options.networkId, nonce, certificate.ok ? certificate.value.height : 0)
+    return verifySignature(bytes, answer.value.signature, key)
+  }
+}

@@ -13,6 +13,7 @@ export {
   URGENCIES,
 } from './health/operator-tasks.ts'
 export type { PeerRelease } from './health/peer-releases.ts'
+export { type Story, tellStory } from './health/story.ts'
 export { Instruments } from './metrics/instruments.ts'
 export { computeTolerance, reseatServers, type SurveyedServer } from './tolerance/tolerance.ts'
 export { describeUnknowns, describeWeakPoints, summariseTolerance } from './tolerance/words.ts'

@@ -181,6 +181,23 @@ tests:
         exp_samples:
           - { labels: '{alertname="PsephosNetworkHalted"}', value: 1 }
 
+  - name: Skipped rounds of absent validators are not slow, and a backlog or a slow disk must last (job b)
+    interval: 1m
+    input_series:
+      - { series: 'psephos_consensus_missing_validators{job="a",instance="a"}', values: '2x40' }
+      - { series: 'psephos_consensus_blocks_total{job="a",instance="a"}', values: '0+70x40' }
+      - { series: 'psephos_consensus_rounds_total{job="a",instance="a"}', values: '0+100x40' }
+      - { series: 'psephos_health_situation{job="a",instance="a",code="backlog"}', values: '0x38 1 1' }
+      - { series: 'psephos_health_situation{job="a",instance="a",code="slow-disk"}', values: '0x38 1 1' }
+      - { series: 'psephos_health_situation{job="b",instance="b",code="backlog"}', values: '1x40' }
+      - { series: 'psephos_health_situation{job="b",instance="b",code="slow-disk"}', values: '1x40' }
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 40m
+        exp_samples:
+          - { labels: '{alertname="PsephosBallotBacklog",job="b"}', value: 1 }
+          - { labels: '{alertname="PsephosSlowDisk",job="b"}', value: 1 }
+
   - name: What goes wrong in the network
     interval: 1m
     input_series:

@@ -78,15 +78,17 @@ groups:
           description: >-
             It comes and goes. Ask those who run it to look at its log, its connection and the load of its machine; nothing has to be done at night.
 
+      # The round of an absent proposer is skipped at once, and PsephosValidatorDown names that validator.
       - alert: PsephosManyRounds
         expr: >-
           max by (job) (increase(psephos_consensus_rounds_total[15m]) / (increase(psephos_consensus_blocks_total[15m]) > 5)) > 1.3
+          unless max by (job) (max_over_time(psephos_consensus_missing_validators[15m])) > 0
         for: 15m
         labels: { severity: warning }
         annotations:
           summary: Blocks need several rounds, so that ballots are final later.
           description: >-
-            Proposers are absent, slow or far away. See who misses blocks on the dashboard "psephos: consensus"; if nobody does, look at the load of the machines and at
+            Proposers are slow or far away. See who misses blocks on the dashboard "psephos: consensus"; if nobody does, look at the load of the machines and at
             the links between them.
 
       - alert: PsephosContradiction
@@ -190,6 +192,16 @@ groups:
           description: >-
             Voters' programs are told to come again and try other nodes, so that no ballot is lost. Give the node more cores, or raise `verifierThreads` where cores are idle.
 
+      - alert: PsephosBallotBacklog
+        expr: max by (job) (psephos_health_situation{code="backlog"}) == 1
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: Ballots arrive faster than blocks take them, so voters wait longer.
+          description: >-
+            Ask all operators whether `psephos status` reports a slow disk or too little CPU time. Start any validator that is down, because each block then needs
+            all the others, including the slowest.
+
       - alert: PsephosInvalidBallots
         expr: sum by (job, instance) (rate(psephos_pool_transactions_total{outcome=~"ballot-invalid|bad-signature|malformed"}[5m])) > 1
         for: 10m
@@ -231,11 +243,13 @@ groups:
             Make room now: old logs and archives first, nothing in the node's home. A node that cannot write stops, and starts again where it stood.
 
       - alert: PsephosSlowDisk
-        expr: histogram_quantile(0.9, rate(psephos_storage_write_seconds_bucket[5m])) > 0.1
+        expr: >-
+          histogram_quantile(0.9, rate(psephos_storage_write_seconds_bucket[5m])) > 0.1
+          or max without (code) (psephos_health_situation{code="slow-disk"}) == 1
         for: 15m
         labels: { severity: warning }
         annotations:
-          summary: One write in ten takes {{ $labels.instance }} longer than {{ $value | humanizeDuration }}.
+          summary: The disk of {{ $labels.instance }} often takes over 0.1 seconds for a write.
           description: >-
             Every block waits for the disk. Look at what else writes to it (`iostat -x 5`), and at its health (`smartctl -a`); a validator wants a solid-state disk.
 

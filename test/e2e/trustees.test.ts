@@ -255,8 +255,7 @@ async function waitForThreshold(town: RunningTown, { homes }: Trustees, uuid: st
     status.waitingElections.map((one) => [one.uuid, one.phase, one.missing]),
     [[uuid, 'decrypting', ['Paper', 'Notary']]],
   )
-  const said =
-    /^node-1 .*\n.*cannot see whether Paper and Notary take part\.\nIt waits: election .* of: Paper, Notary/
+  const said = /^It waits: Election .* of: Paper, Notary.*cannot see whether Paper and Notary take part\./ms
   // A trustee asks the network.
   await untilPrinted(['status', '--home', homes.City.home], said)
   await expectFailure(['election', 'result', uuid, '--home', home], 'not-tallied', /of: Paper, Notary/)

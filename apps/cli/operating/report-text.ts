@@ -5,22 +5,35 @@
 
 import { proposerOf } from '../../../consensus/index.ts'
 import { durationText, isoTime, listText } from '../../../core/base/index.ts'
-import { type OperatorTask, type PeerRelease, URGENCIES } from '../../../node/monitoring/index.ts'
+import {
+  type OperatorTask,
+  type PeerRelease,
+  type Story,
+  tellStory,
+  URGENCIES,
+} from '../../../node/monitoring/index.ts'
 import { risksText } from '../../office/diagnostics/protocol-risks.ts'
 import { count, oneLine, pairs, table } from '../../office/format/text.ts'
-import type { MarkedText } from '../layout/layout.ts'
 import { FOR_SCRIPTS, type Wording } from '../wording.ts'
 import type { StatusReport } from './report.ts'
 
+/** The validators' states in a pipe, where scripts read them. */
+export const PIPE_STATES = {
+  up: 'there',
+  down: 'silent',
+  'not-voting': 'not voting',
+  unknown: 'unknown',
+} as const
+
 export function reportText(report: StatusReport, tasks: readonly OperatorTask[] = []): string {
+  const story = tellStory(report, tasks)
   const parts = [
-    `${subjectText(report)} is ${healthLine(report)}. ${doingText(report)}`,
-    ...toleranceLines(report),
-    ...healthErrorLines(report),
+    `${subjectText(report)} is ${healthLine(report, story)}. ${doingText(report)}`,
+    ...storyLines(story),
     '',
     ...(tasks.length === 0 ? [] : [...taskLines(tasks), '']),
     pairs([
-      ['health', healthLine(report)],
+      ['health', healthLine(report, story)],
       ['network', `${report.network} (${report.networkId})`],
       ['height', `${report.height}, ${isoTime(report.blockTime)}`],
       ['block', report.blockId],
@@ -121,42 +134,19 @@ export function subjectText({ name, role, isTrustee }: StatusReport): string {
   return `${name} (${role}${isTrustee ? ' and trustee' : ''})`
 }
 
-/** Describes in sentences where the node stands and what it is doing. */
-export function doingText(report: StatusReport): string {
-  const age = Math.max(0, (report.now - report.blockTime) / 1000).toFixed(1)
-  const clients = report.clients === 0 ? '' : ` and ${count(report.clients, 'client')}`
-  const where =
-    `It stands at height ${report.height}, finalised ${age} s ago, ` +
-    `with ${count(report.peers.length, 'peer')}${clients}`
-  const resting = report.isResting && report.waiting === undefined ? 'It rests, because nothing is due.' : ''
-  const doing = report.isCatchingUp
-    ? 'It is catching up with the others and signs nothing yet.'
-    : report.consensus === undefined
-      ? resting || 'It signs nothing at this moment.'
-      : `At height ${report.consensus.height} it is in round ${report.consensus.round}, ` +
-        `${report.consensus.phase.replaceAll('-', ' ')}.`
-  const more = resting === '' || doing === resting ? '' : ` ${resting}`
-  return `${where}. ${doing}${more}`
+/** Says where the node stands. */
+export function doingText({ now, blockTime, height, peers, clients }: StatusReport): string {
+  const age = Math.max(0, (now - blockTime) / 1000).toFixed(1)
+  const others = `${count(peers.length, 'peer')}${clients === 0 ? '' : ` and ${count(clients, 'client')}`}`
+  const block =
+    height === 0 ? 'It has no block yet' : `Its last block has height ${height}, and is ${age} s old`
+  return `${block}. It is connected to ${others}.`
 }
 
-/** Says how many failures the network survives. Older releases do not tell. */
-export function toleranceLines({ tolerance }: StatusReport): readonly string[] {
-  return tolerance === undefined ? [] : [oneLine([tolerance.text, ...tolerance.unknowns].join(' '))]
-}
-
-/** Lists problems with their labels. A problem that blocks the node comes first. */
-export function healthErrors({
-  waiting,
-  situations,
-}: StatusReport): readonly (readonly [MarkedText, string])[] {
-  const others = situations
-    .filter(({ text }) => text !== waiting)
-    .map(({ text }) => [{ state: 'warn', text: 'Note:' }, text] as const)
-  return waiting === undefined ? others : [[{ state: 'fail', text: 'It waits:' }, waiting], ...others]
-}
-
-export function healthErrorLines(report: StatusReport): readonly string[] {
-  return healthErrors(report).map(([label, text]) => `${label.text} ${text}`)
+export function storyLines({ title, reasons }: Story): readonly string[] {
+  return [title, ...reasons.map(({ text, isWaiting }) => `${isWaiting ? 'It waits' : 'Note'}: ${text}`)].map(
+    (line) => oneLine(line),
+  )
 }
 
 /** Says when a validator was last heard. */
@@ -167,9 +157,9 @@ export function agoText(agoMs: number | undefined): string {
 function validatorsTable({ validators }: StatusReport): string {
   return table([
     ['validator', 'last heard', 'with', 'its node stands at', 'release'],
-    ...validators.map(({ name, isSelf, isSilent, lastHeard, pulseAgoMs, standsAt, ...release }) => {
+    ...validators.map(({ name, isSelf, state, lastHeard, pulseAgoMs, standsAt, ...release }) => {
       const vote = lastHeard && `${lastHeard.kind} of height ${lastHeard.height}, round ${lastHeard.round}`
-      const mark = isSelf ? ' (this node)' : isSilent ? ' (silent)' : ''
+      const mark = isSelf ? ' (this node)' : state === 'up' ? '' : ` (${PIPE_STATES[state]})`
       return [
         `${name}${mark}`,
         isSelf && lastHeard === undefined ? '' : agoText(pulseAgoMs ?? lastHeard?.agoMs),
@@ -218,10 +208,11 @@ export function roundRows({
   ]
 }
 
-/** Says whether the node is ready and, if not, which checks fail. */
-export function healthLine({ checks }: StatusReport): string {
+/** Says whether the node is ready for clients, as `/readyz` does. It names the checks that fail. */
+export function healthLine({ checks }: StatusReport, { state }: Story): string {
   const failing = checks.filter(({ ok }) => !ok).map(({ name }) => name)
-  return failing.length === 0 ? 'ready' : `not ready: ${failing.join(', ')}`
+  if (failing.length > 0) return `not ready: ${failing.join(', ')}`
+  return state === 'warn' || state === 'fail' ? 'ready, but needs attention' : 'ready'
 }
 
 export function proofsLine({ proofsVerifiedTo, height }: StatusReport): string {

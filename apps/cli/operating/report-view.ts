@@ -1,7 +1,7 @@
 /** Shows a node's status report at a terminal: in 80 columns, with the names of peers and coloured states. */
 
-import type { OperatorTask } from '../../../node/monitoring/index.ts'
-import { pairs } from '../../office/format/text.ts'
+import { type OperatorTask, type Story, tellStory } from '../../../node/monitoring/index.ts'
+import { oneLine, pairs } from '../../office/format/text.ts'
 import type { MarkedText, OutputPassage, TextSpan } from '../layout/layout.ts'
 import { withoutPeerIds } from '../peer-names.ts'
 import { FOR_PERSON } from '../wording.ts'
@@ -11,15 +11,12 @@ import {
   detailLines,
   doingText,
   electionsLine,
-  healthErrors,
-  healthLine,
   mempoolText,
   proofsLine,
   protocolText,
   releaseText,
   subjectText,
   taskLines,
-  toleranceLines,
 } from './report-text.ts'
 
 /** Shows the whole report. Health and tasks come last, because the start scrolls out of a small window. */
@@ -57,37 +54,32 @@ export function reportView(
     '',
     validatorsView(report),
     '',
-    [`${subjectText(report)} is `, healthOf(report), '.'],
-    doingText(report),
-    ...toleranceLines(report),
-    ...healthErrorsView(report),
+    `This is ${subjectText(report)}. ${doingText(report)}`,
+    '',
+    ...storyView(tellStory(report, tasks)),
     ...(tasks.length === 0 ? [] : ['', ...taskLines(tasks)]),
   ]
 }
 
-export function healthOf(report: StatusReport): MarkedText {
-  return { state: report.checks.every(({ ok }) => ok) ? 'ok' : 'fail', text: healthLine(report) }
+/** Shows the story as the dashboard does: the verdict in its colour, and then the reasons. */
+export function storyView({ state, title, reasons }: Story): readonly OutputPassage[] {
+  const verdict: MarkedText = { state: state === 'unknown' ? 'warn' : state, text: oneLine(title) }
+  return [[verdict], ...reasons.map(({ text }) => oneLine(text))]
 }
 
-export function healthErrorsView(report: StatusReport): readonly OutputPassage[] {
-  // The node's own wording stays in its JSON.
-  return healthErrors(report).map(([label, text]) => [
-    label,
-    ` ${text.replace(/(?<=validators (?:is|are) )there/, 'up')}`,
-  ])
+/** The colour of each state of a validator, the gravest first. */
+const COLOURS = { down: 'fail', 'not-voting': 'warn', unknown: 'warn', up: 'ok' } as const
+
+/** Lists the validators that are up last, so that an operator finds the others even among a hundred. */
+export function sortByState({ validators }: StatusReport): StatusReport['validators'] {
+  return Object.keys(COLOURS).flatMap((state) => validators.filter((validator) => validator.state === state))
 }
 
-/** Lists the validators, silent ones first, so that an operator finds them at once even among a hundred. */
-export function sortSilentFirst({ validators }: StatusReport): StatusReport['validators'] {
-  return [...validators].sort((a, b) => Number(b.isSilent) - Number(a.isSilent) || a.index - b.index)
-}
-
-/** Shows the validators. One is down if this node has not heard it for too long. */
 export function validatorsView(report: StatusReport): OutputPassage {
-  const rows = sortSilentFirst(report).map(
-    ({ name, isSelf, isSilent, lastHeard, pulseAgoMs, standsAt, ...release }): readonly TextSpan[] => [
+  const rows = sortByState(report).map(
+    ({ name, isSelf, state, lastHeard, pulseAgoMs, standsAt, ...release }): readonly TextSpan[] => [
       name,
-      isSilent ? { state: 'fail', text: 'down' } : { state: 'ok', text: 'up' },
+      { state: COLOURS[state], text: state.replace('-', ' ') },
       isSelf ? 'this node' : agoText(pulseAgoMs ?? lastHeard?.agoMs),
       isSelf || lastHeard === undefined ? '' : `${lastHeard.height}, round ${lastHeard.round}`,
       `${(isSelf ? report.height : standsAt) ?? ''}`,

@@ -49,23 +49,29 @@ const REPORT = z.looseObject({
   blockTime: TIME,
   peers: listOf(z.looseObject({ id: TEXT, addresses: listOf(TEXT), height: NUMBER.optional(), ...RELEASE })),
   validators: listOf(
-    z.looseObject({
-      ...fields<Validator>(TEXT, 'name', 'publicKey'),
-      ...fields<Validator>(NUMBER, 'index', 'silentMs'),
-      ...fields<Validator>(FLAG, 'isSelf', 'isSilent'),
-      ...RELEASE,
-      pulseAgoMs: NUMBER.optional(),
-      standsAt: NUMBER.optional(),
-      dialFailures: listOf(z.looseObject({ address: TEXT, reason: TEXT })).optional(),
-      lastHeard: z
-        .looseObject({
-          ...fields<NonNullable<Validator['lastHeard']>>(NUMBER, 'height', 'round', 'agoMs'),
-          kind: z.enum(['proposal', 'prepare', 'commit', 'roundChange']),
-        })
-        .optional(),
-      contradiction: z.looseObject({ kind: TEXT, height: NUMBER, round: NUMBER, since: NUMBER }).optional(),
-    }),
+    z
+      .looseObject({
+        ...fields<Validator>(TEXT, 'name', 'publicKey'),
+        ...fields<Validator>(NUMBER, 'index', 'silentMs'),
+        isSelf: FLAG,
+        isSilent: FLAG,
+        ...RELEASE,
+        state: z.enum(['up', 'not-voting', 'down', 'unknown']).optional(),
+        pulseAgoMs: NUMBER.optional(),
+        standsAt: NUMBER.optional(),
+        dialFailures: listOf(z.looseObject({ address: TEXT, reason: TEXT })).optional(),
+        lastHeard: z
+          .looseObject({
+            ...fields<NonNullable<Validator['lastHeard']>>(NUMBER, 'height', 'round', 'agoMs'),
+            kind: z.enum(['proposal', 'prepare', 'commit', 'roundChange']),
+          })
+          .optional(),
+        contradiction: z.looseObject({ kind: TEXT, height: NUMBER, round: NUMBER, since: NUMBER }).optional(),
+      })
+      // Release 0.9 reports no state.
+      .transform((validator) => ({ state: validator.isSilent ? 'down' : 'up', ...validator })),
   ),
+  quorum: NUMBER.optional(),
   tolerance: z
     .looseObject({
       text: TEXT,

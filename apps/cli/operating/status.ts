@@ -8,7 +8,12 @@
 import { get, type IncomingMessage } from 'node:http'
 import { toHex } from '../../../core/base/index.ts'
 import { loadCheckpointIntoTrustRoot, type PublicHome, readHome } from '../../../node/home/index.ts'
-import { listOperatorTasks, loadHomeFacts, type OperatorTask } from '../../../node/monitoring/index.ts'
+import {
+  listOperatorTasks,
+  loadHomeFacts,
+  type OperatorTask,
+  tellStory,
+} from '../../../node/monitoring/index.ts'
 import { parseListenAddress } from '../../../node/system/index.ts'
 import { risksOf } from '../../office/diagnostics/protocol-risks.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
@@ -51,7 +56,8 @@ export async function runStatus(
   const tasks = await loadTasksOfHome(report, home)
   if (isTerminal) sayAdvice(context, ...reportView(report, tasks, (peer) => peerName(validators, peer)))
   else context.say(reportText(report, tasks))
-  context.end({ ok: true, ...report, tasks, risks: risksOf(report.protocol.version) })
+  const story = tellStory(report, tasks)
+  context.end({ ok: true, ...report, tasks, story, risks: risksOf(report.protocol.version) })
 }
 
 /**

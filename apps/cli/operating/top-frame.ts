@@ -1,6 +1,6 @@
 /** Formats one update of `psephos top`, for a terminal or for a pipe. */
 import widthOf from 'fast-string-width'
-import type { OperatorTask } from '../../../node/monitoring/index.ts'
+import { type OperatorTask, tellStory } from '../../../node/monitoring/index.ts'
 import { count, printable, table } from '../../office/format/text.ts'
 import { type DisplayOptions, layOut, type OutputPassage } from '../layout/layout.ts'
 import { TOP_COLUMNS } from '../limits.ts'
@@ -8,15 +8,15 @@ import type { StatusReport } from './report.ts'
 import {
   agoText,
   electionsLine,
-  healthErrorLines,
   healthLine,
   mempoolText,
+  PIPE_STATES,
   roundRows,
   roundsTable,
+  storyLines,
   taskLines,
-  toleranceLines,
 } from './report-text.ts'
-import { checksView, healthErrorsView, healthOf, sortSilentFirst, validatorsView } from './report-view.ts'
+import { checksView, sortByState, storyView, validatorsView } from './report-view.ts'
 import type { FrameSize } from './screen.ts'
 
 export type TopReport = StatusReport & { readonly tasks?: readonly OperatorTask[] }
@@ -26,18 +26,15 @@ const ROUNDS_MAX = 2
 
 /** Returns the sections for a terminal. `trouble` says why there is no newer report. */
 export function buildSections(report: TopReport, trouble?: string): readonly (readonly OutputPassage[])[] {
-  const { name, network } = report
-  const health =
-    trouble === undefined
-      ? [healthOf(report)]
-      : [{ state: 'fail', text: 'no answer' } as const, '; the values below are old']
+  const subject = `${report.name} of ${report.network}`
+  const noAnswer = [
+    `${subject}: `,
+    { state: 'fail', text: 'no answer' } as const,
+    '; the values below are old',
+  ]
   return [
-    [
-      [`${name} of ${network}: `, ...health],
-      heightLine(report),
-      ...(trouble === undefined ? toleranceLines(report) : []),
-    ],
-    trouble === undefined ? healthErrorsView(report) : [trouble],
+    [trouble === undefined ? subject : noAnswer, heightLine(report)],
+    trouble === undefined ? storyView(tellStory(report, report.tasks ?? [])) : [trouble],
     taskLines(report.tasks ?? []),
     [validatorsView(report)],
     [...workloadLines(report), checksView(report)],
@@ -73,10 +70,11 @@ export function drawFrame(
 
 /** Formats an update for a pipe. Scripts read it, so its words and its layout are fixed. */
 export function pipeText(report: TopReport, trouble?: string): string {
-  const head = [`${report.name} of ${report.network}: ${healthLine(report)}`, heightLine(report)]
+  const story = tellStory(report, report.tasks ?? [])
+  const head = [`${report.name} of ${report.network}: ${healthLine(report, story)}`, heightLine(report)]
   const sections = [
     [...(trouble === undefined ? [] : [`${trouble}; the values below are old`]), ...head],
-    [...toleranceLines(report), ...healthErrorLines(report)],
+    trouble === undefined ? storyLines(story) : [],
     taskLines(report.tasks ?? []),
     [...phaseLines(report), ...(roundsTable(report)?.split('\n') ?? [])],
     validatorLines(report),
@@ -101,8 +99,7 @@ function heightLine(report: StatusReport): string {
       ? ''
       : `; the last one took ${(lastHeight.tookMs / 1000).toFixed(2)} ` +
         `s and ${count(lastHeight.rounds, 'round')}`
-  const resting = report.isResting ? ', at rest' : ''
-  return `height ${height}, ${age} s old${resting}${took}`
+  return `height ${height}, ${age} s old${took}`
 }
 
 function phaseLines(report: StatusReport): readonly string[] {
@@ -127,12 +124,12 @@ function recentRounds(report: StatusReport): readonly string[] {
 }
 
 function validatorLines(report: StatusReport): readonly string[] {
-  const rows = sortSilentFirst(report).map(({ name, isSelf, isSilent, lastHeard, pulseAgoMs, standsAt }) => [
+  const rows = sortByState(report).map(({ name, isSelf, state, lastHeard, pulseAgoMs, standsAt }) => [
     name,
     isSelf ? 'this node' : agoText(pulseAgoMs ?? lastHeard?.agoMs),
     lastHeard === undefined ? '' : `${lastHeard.height}`,
     standsAt === undefined ? '' : `${standsAt}`,
-    isSilent ? 'silent' : 'there',
+    PIPE_STATES[state],
   ])
   return table([['validator', 'last heard', 'signed', 'stands at', 'state'], ...rows]).split('\n')
 }

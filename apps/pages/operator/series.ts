@@ -20,6 +20,10 @@ export interface Graph {
 }
 
 const finality = divideGrowth('consensusMs', 'blocks')
+const traffic = {
+  in: divideGrowth('receivedBytes', 'uptimeMs', 1000),
+  out: divideGrowth('sentBytes', 'uptimeMs', 1000),
+}
 
 export const GRAPHS: readonly Graph[] = [
   {
@@ -51,14 +55,13 @@ export const GRAPHS: readonly Graph[] = [
   defineGauge('Mempool', 'mempool', countText, 4),
   {
     title: 'Traffic with peers, a second',
-    lines: {
-      in: divideGrowth('receivedBytes', 'uptimeMs', 1000),
-      out: divideGrowth('sentBytes', 'uptimeMs', 1000),
-    },
+    lines: traffic,
     format: bytesText,
     minTop: 1000,
-    describe: (samples) =>
-      `${bytesText(measureGrowth(samples, 'receivedBytes'))} in, ${bytesText(measureGrowth(samples, 'sentBytes'))} out (dashed)`,
+    describe: (samples) => {
+      const [received, sent] = Object.values(traffic).map((line) => bytesText(line(samples).at(-1) ?? 0))
+      return `last ${received} in, ${sent} out (dashed)`
+    },
   },
   defineGauge('Memory', 'memoryBytes', bytesText, 1000),
   defineGauge('Free disk space', 'diskFreeBytes', bytesText, 1000),

@@ -5,11 +5,12 @@ import { countText } from './series.ts'
 import type { NodeStatus } from './snapshot.ts'
 import { drawSign } from './verdict.ts'
 
-const PRESENCES = { up: 'ok', down: 'fail', unknown: 'unknown' } as const
+/** The sign of each state of a validator, the gravest first. */
+const SIGNS = { down: 'fail', 'not-voting': 'warn', unknown: 'unknown', up: 'ok' } as const
 
 export function drawFacts(status: NodeStatus): HTMLElement {
   const { validators, quorum, height, now, blockTime, statuses = {}, peers, clients } = status
-  const up = validators.filter(({ isSilent }) => !isSilent).length
+  const up = validators.filter(({ state }) => state === 'up').length
   const others = Object.entries<number>(statuses)
     .filter(([name, count]) => name !== 'open' && count > 0)
     .map(([name, count]) => `${countText(count)} ${name}`)
@@ -50,10 +51,10 @@ export function drawTasks({ tasks }: NodeStatus): readonly HTMLElement[] {
   })
 }
 
-/** Draws the validators, the silent ones first, and then the connected nodes that are no validators. */
+/** Draws the validators, those that are up last, and then the connected nodes that are no validators. */
 export function drawMembers(status: NodeStatus): readonly HTMLElement[] {
-  const validators = status.validators
-    .toSorted((a, b) => Number(b.isSilent) - Number(a.isSilent))
+  const validators = Object.keys(SIGNS)
+    .flatMap((state) => status.validators.filter((validator) => validator.state === state))
     .map((validator) => drawValidatorCells(validator, status))
   const others = status.peers
     .filter(({ validator }) => validator === undefined)
@@ -71,19 +72,17 @@ export function drawMembers(status: NodeStatus): readonly HTMLElement[] {
 
 function drawValidatorCells(
   validator: NodeStatus['validators'][number],
-  { height, isCatchingUp }: NodeStatus,
+  { height }: NodeStatus,
 ): ElementChild[] {
-  const { name, isSelf, isSilent, lastHeard, pulseAgoMs, standsAt, release, contradiction } = validator
+  const { name, isSelf, state, lastHeard, pulseAgoMs, standsAt, release, contradiction } = validator
   const agoMs = pulseAgoMs ?? lastHeard?.agoMs
   const heard = agoMs === undefined ? 'never' : `${durationText(agoMs)} ago`
   const block = isSelf ? height : standsAt
 
-  // A node that catches up does not follow the others' votes.
-  const presence = isCatchingUp && !isSelf ? 'unknown' : isSilent ? 'down' : 'up'
-  const state = element(
+  const details = element(
     'span',
     {},
-    element('span', { class: 'state' }, drawSign(PRESENCES[presence]), presence),
+    element('span', { class: 'state' }, drawSign(SIGNS[state]), state.replace('-', ' ')),
     ...(validator.dialFailures ?? []).map(({ address, reason }) =>
       element('p', { class: 'quiet' }, element('span', { class: 'exact' }, address), `: ${reason}`),
     ),
@@ -92,9 +91,9 @@ function drawValidatorCells(
   )
 
   return [
-    userText(name),
-    state,
-    isSelf ? 'this node' : heard,
+    element('span', { class: 'name' }, userText(name)),
+    details,
+    element('span', { class: 'name' }, isSelf ? 'this node' : heard),
     block === undefined ? '' : countText(block),
     release,
   ]

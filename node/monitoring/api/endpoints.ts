@@ -3,6 +3,7 @@ import { present } from '../../../core/base/index.ts'
 import { isEveryCheckPassing, runHealthChecks } from '../health/checks.ts'
 import type { Diagnostics } from '../health/diagnostics.ts'
 import { type HomeFacts, listOperatorTasks } from '../health/operator-tasks.ts'
+import { tellStory } from '../health/story.ts'
 import type { Vitals } from '../health/vitals.ts'
 import { createJsonResponse, type EndpointResponse, type OperatorEndpoint } from './server.ts'
 import type { ConsensusStatus } from './types.ts'
@@ -21,7 +22,8 @@ export function createOperatorEndpoints(
   const answerStatus = async (): Promise<EndpointResponse> => {
     const home = await loadHome?.()
     const report = diagnostics()
-    return createJsonResponse({ ...report, tasks: listOperatorTasks(report, home, report.now) })
+    const tasks = listOperatorTasks(report, home, report.now)
+    return createJsonResponse({ ...report, tasks, story: tellStory(report, tasks) })
   }
 
   return [

@@ -6,6 +6,7 @@ import type { HeightReport } from '../../../consensus/index.ts'
 import type { HealthCheck } from '../health/checks.ts'
 import type { Diagnostics } from '../health/diagnostics.ts'
 import type { OperatorTask } from '../health/operator-tasks.ts'
+import type { Story } from '../health/story.ts'
 
 /** The response at each path. */
 export interface OperatorResponses {
@@ -70,6 +71,8 @@ interface Readiness {
 interface NodeStatus extends Diagnostics {
   /** What the operator has to do. */
   readonly tasks: readonly OperatorTask[]
+  /** How the node is, in the words of the dashboard, `psephos status` and `psephos top`. */
+  readonly story: Story
 }
 
 /**

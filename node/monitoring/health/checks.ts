@@ -72,7 +72,7 @@ const RULES: readonly Rule[] = [
     // Being one block behind is not a failure. Gossip sometimes loses a block, and the node then fetches it.
     fails: ({ isCatchingUp, height, othersHeight = Number.POSITIVE_INFINITY }) =>
       isCatchingUp && othersHeight > height + 1,
-    advice: 'it is catching up with the others: wait; if the number does not fall, see its log',
+    advice: 'this node is behind the others. If it does not catch up, read its log',
   },
   {
     name: 'progress',
@@ -81,7 +81,8 @@ const RULES: readonly Rule[] = [
     limits: ({ progressLimitMs }) => ({ fail: progressLimitMs }),
     // A node without a block refuses clients' queries, because each answer needs a block's certificate.
     fails: ({ height }) => height === 0,
-    advice: 'no block became final here yet, or none for too long: psephos status says why',
+    advice: ({ height }) =>
+      height === 0 ? 'this node has no block yet' : 'the next block is overdue, and psephos status says why',
   },
   {
     name: 'validators',
@@ -98,7 +99,7 @@ const RULES: readonly Rule[] = [
     value: ({ peers }) => peers,
     limits: ({ isValidator, validators }) => ({ fail: isValidator && validators.length === 1 ? 0 : 1 }),
     isMinimum: true,
-    advice: 'no other node is connected: check the network of this machine',
+    advice: 'no other node is connected. Check the network of this machine',
   },
   {
     name: 'verification',
@@ -116,7 +117,7 @@ const RULES: readonly Rule[] = [
     value: ({ diskFreeBytes }) => diskFreeBytes,
     limits: () => ({ warn: LOW_DISK_BYTES, fail: MIN_DISK_BYTES }),
     isMinimum: true,
-    advice: 'make room on the disk of the home; a node that cannot write stops',
+    advice: "make room on the home's disk, because a node stops if it cannot write",
     // The text omits the amount of free space, because every peer can request this text. The operator can
     // read the amount over HTTP.
     problem: () => 'little disk space is left',
@@ -151,7 +152,7 @@ const RULES: readonly Rule[] = [
     unit: 'ms',
     value: ({ eventLoopLagMs }) => eventLoopLagMs,
     limits: () => ({ warn: HIGH_LAG_MS, fail: MAX_LAG_MS }),
-    advice: 'give the node more of a processor, or lower verifierThreads in node.yaml',
+    advice: 'give the node more CPU time, or lower verifierThreads in node.yaml',
     problem: (ms) => `the node stood still for ${formatShortDuration(ms)}`,
   },
   {
@@ -193,7 +194,7 @@ export function listMachineWarnings(
   return RULES.flatMap((rule) => {
     const { name, value = 0, advice } = evaluateHealthRule(rule, vitals)
     if (advice === undefined || rule.problem === undefined) return []
-    return [{ name, text: `${rule.problem(value)}: ${advice}` }]
+    return [{ name, text: `${toSentence(rule.problem(value))} ${toSentence(advice)}` }]
   })
 }
 
@@ -203,6 +204,11 @@ export function describeClockDoubt({ reason, aheadMs }: ClockDoubt): string {
   const reference = reason === 'last-block' ? 'the last block' : 'the clock of another node'
   const cause = reason === 'ntp' ? 'has not been set by NTP yet' : `is ${offset} ${reference}`
   return `the node signs nothing, because the clock of this machine ${cause}`
+}
+
+/** Makes a sentence of a text that begins with a word of ours, and not with a name. */
+export function toSentence(text: string): string {
+  return `${text.charAt(0).toUpperCase()}${text.slice(1)}${text.endsWith('.') ? '' : '.'}`
 }
 
 export function formatShortDuration(ms: number): string {

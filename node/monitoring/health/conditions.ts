@@ -1,26 +1,27 @@
 /**
- * Explains in words what a node is waiting for. The texts appear in `psephos status`, `psephos top`,
- * `/consensus` and the log, with the most important condition first. A node cannot know whether a silent
- * validator is down or merely unreachable, so the texts mention both possibilities.
+ * Names a node's problems, and explains each in whole sentences. `story.ts` puts them together. The texts name
+ * validators only by their states (`../tolerance/validator-states.ts`), and leave times to the tables, so that they agree
+ * with them. A node cannot know whether a silent validator is stopped or unreachable, so the texts say both.
  */
 
 import type { HeightReport } from '../../../consensus/index.ts'
-import { durationText, listText } from '../../../core/base/index.ts'
-import type { Parameters } from '../../../core/ledger/index.ts'
+import { durationText } from '../../../core/base/index.ts'
 import { MAX_CLOCK_LEAD_MS } from '../../consensus/limits.ts'
+import type { JudgedValidator, ValidatorState } from '../tolerance/validator-states.ts'
+import { formatNames } from '../tolerance/words.ts'
 import {
   describeClockDoubt,
   formatShortDuration,
   type HealthCheckName,
   listMachineWarnings,
+  toSentence,
 } from './checks.ts'
 import { describePastSlowHeight, type PastHeight } from './heights.ts'
-import { SLOW_HEIGHT_MEMORY_MS, WAITING_AFTER_HEARTBEATS } from './limits.ts'
-import { computeValidatorSilenceLimitMs, type ValidatorPresence, type Vitals } from './vitals.ts'
+import { SLOW_HEIGHT_MEMORY_MS } from './limits.ts'
+import type { Vitals } from './vitals.ts'
 
 export interface ConditionInputs {
-  readonly timing: Pick<Parameters, 'heartbeatMs' | 'roundTimeoutMs'>
-  readonly vitals: Vitals
+  readonly vitals: Omit<Vitals, 'validators'> & { readonly validators: readonly JudgedValidator[] }
   /** The state of consensus on the next block. Undefined while this node does not take part. */
   readonly report?: HeightReport | undefined
   /**
@@ -47,6 +48,8 @@ export type NodeConditionCode =
   | 'silent-validators'
   | 'low-tolerance'
   | 'late-validators'
+  | 'backlog'
+  | 'slow-disk'
   | 'machine'
 
 export interface NodeCondition {
@@ -63,17 +66,20 @@ interface Rule extends Omit<NodeCondition, 'text'> {
 const RULES: readonly Rule[] = [
   { code: 'cut-off', isWaiting: true, describe: describeCutOff },
   { code: 'catching-up', isWaiting: true, describe: describeCatchingUp },
-  { code: 'restored', isWaiting: true, describe: ({ restored }) => restored },
+  { code: 'restored', isWaiting: true, describe: ({ restored }) => restored && toSentence(restored) },
   {
     code: 'behind-journal',
     isWaiting: true,
     describe: ({ isBehindWal }) =>
-      isBehindWal ? 'the journal is ahead of the chain: waiting for the blocks in between' : undefined,
+      isBehindWal
+        ? 'The journal is ahead of the chain. The node waits for the blocks in between.'
+        : undefined,
   },
   {
     code: 'doubtful-clock',
     isWaiting: true,
-    describe: ({ vitals: { faults } }) => faults?.clockDoubt && describeClockDoubt(faults.clockDoubt),
+    describe: ({ vitals: { faults } }) =>
+      faults?.clockDoubt && toSentence(describeClockDoubt(faults.clockDoubt)),
   },
   { code: 'no-quorum', isWaiting: true, describe: describeMissingQuorum },
   { code: 'clocks-behind', isWaiting: true, describe: describeStallFromChainTime },
@@ -81,13 +87,15 @@ const RULES: readonly Rule[] = [
   { code: 'silent-validators', isWaiting: false, describe: describeSilentValidators },
   { code: 'low-tolerance', isWaiting: false, describe: describeLowTolerance },
   { code: 'late-validators', isWaiting: false, describe: describeRecentSlowHeight },
+  { code: 'backlog', isWaiting: false, describe: describeBacklog },
+  { code: 'slow-disk', isWaiting: false, describe: describeSlowDisk },
 ]
 
 export const CONDITION_CODES: readonly NodeConditionCode[] = [...RULES.map(({ code }) => code), 'machine']
 
 /**
  * Lists the current problems. First comes the problem that keeps this node from finalising blocks (at most
- * one is listed), then silent or late validators, then problems with the machine.
+ * one is listed), then problems of the network, then problems with the machine.
  */
 export function listNodeProblems(inputs: ConditionInputs): readonly NodeCondition[] {
   const conditions: NodeCondition[] = []
@@ -117,17 +125,15 @@ function describeCutOff({
   vitals: { peers, validators, isCatchingUp },
 }: ConditionInputs): string | undefined {
   const others = validators.filter(({ isSelf }) => !isSelf)
-  const isUnheard = ({ isSilent, answersForMs }: ValidatorPresence): boolean =>
+  const isUnheard = ({ isSilent, answersForMs }: JudgedValidator): boolean =>
     isSilent && answersForMs === undefined
   if (others.length === 0 || !others.every(isUnheard)) return undefined
   // A connection proves little: a sentry stays connected, and a cut line takes long to time out.
   if (peers > 0 && (isCatchingUp || restored !== undefined)) return undefined
 
-  const whom = others.length === 1 ? 'the other validator' : `any of the ${others.length} other validators`
-  const symptom = peers > 0 ? 'no other validator answers' : 'no other node is connected'
   return (
-    `this node is cut off: ${symptom}, and nothing has been heard of ${whom} for ` +
-    `${formatShortestSilence(others)}. Look at the network of this machine first`
+    `${peers > 0 ? 'No other validator answers' : 'No other node is connected'}. Check the network of this ` +
+    'machine first. If it works, call the other operators.'
   )
 }
 
@@ -136,131 +142,123 @@ function describeCatchingUp({
 }: ConditionInputs): string | undefined {
   if (!isCatchingUp) return undefined
   return othersHeight > height
-    ? `catching up: at height ${height}, the others are at ${othersHeight}`
-    : 'catching up: asking the peers where they stand and for what is missing'
+    ? `This node is at height ${height}, and fetches the blocks up to ${othersHeight}.`
+    : 'This node asks its peers whether it lacks blocks.'
 }
 
-function describeMissingQuorum({
-  timing,
-  vitals: { validators, quorum, progressAgeMs },
-}: ConditionInputs): string | undefined {
-  const silent = validators.filter(({ isSilent }) => isSilent)
-  if (validators.length - silent.length >= quorum) return undefined
+function describeMissingQuorum({ vitals }: ConditionInputs): string | undefined {
+  if (!isQuorumLost(vitals)) return undefined
 
-  const whom = silent.length === 1 ? 'it' : 'them'
-  return (
-    `nothing was finalised for ${durationText(progressAgeMs)}: ${describeWhoIsSilent(silent, timing)}; ` +
-    `${describePresenceAndQuorum(validators, silent, quorum)}. Call those who run ${whom}; where they do run, the ` +
-    'connection to them is cut. If they are lost for good, see docs/guides/recovery.md'
-  )
+  const { validators, quorum } = vitals
+  const up = countUp(vitals)
+  const unknown = namesIn(validators, 'unknown')
+  return [
+    `A block needs ${quorum} of the ${validators.length} validators, but ${up === 0 ? 'none' : `only ${up}`} ${up > 1 ? 'are' : 'is'} up.`,
+    ...describeAbsences(validators),
+    ...(unknown.length === 0 ? [] : [`This node is waiting to hear from ${formatNames(unknown)}.`]),
+    'If validators are lost for good, see docs/guides/recovery.md.',
+  ].join(' ')
+}
+
+/** Whether too few validators are up, and that has lasted until a health check fails. */
+function isQuorumLost(vitals: ConditionInputs['vitals']): boolean {
+  const heard = vitals.validators.filter(({ isSilent }) => !isSilent).length
+  return heard < vitals.quorum || (countUp(vitals) < vitals.quorum && isNextBlockOverdue(vitals))
 }
 
 /**
  * Explains a stall that occurs if the chain's time is ahead of the clocks. Validators of older releases then
  * refuse to vote until their clocks have caught up.
  */
-function describeStallFromChainTime({ timing, vitals }: ConditionInputs): string | undefined {
-  const { progressAgeMs, chainLeadMs } = vitals
-  if (chainLeadMs <= MAX_CLOCK_LEAD_MS || !isNextBlockOverdue(vitals, timing)) return undefined
+function describeStallFromChainTime({ vitals }: ConditionInputs): string | undefined {
+  if (vitals.chainLeadMs <= MAX_CLOCK_LEAD_MS || !isNextBlockOverdue(vitals)) return undefined
   return (
-    `nothing was finalised for ${durationText(progressAgeMs)}: the time of the chain is ` +
-    `${durationText(chainLeadMs)} ahead of the clock of this machine. Clocks were set back, and ` +
-    'validators of an older release wait until theirs have caught up. Nobody needs to be called; ' +
-    'update those validators'
+    `The time of the chain is ${durationText(vitals.chainLeadMs)} ahead of the clock of this machine. Clocks ` +
+    'were set back, and validators of an older release wait until theirs have caught up. Update those validators.'
   )
 }
 
-function isNextBlockOverdue(
-  { progressAgeMs, restedMs }: Vitals,
-  { heartbeatMs }: ConditionInputs['timing'],
-): boolean {
-  return progressAgeMs - restedMs >= WAITING_AFTER_HEARTBEATS * heartbeatMs
+/** Whether the check `progress` fails. A shorter wait is a usual part of consensus. */
+function isNextBlockOverdue({ progressAgeMs, progressLimitMs }: Vitals): boolean {
+  return progressAgeMs > progressLimitMs
 }
 
-function describeStall({ timing, report, vitals }: ConditionInputs): string | undefined {
-  const { progressAgeMs, validators, quorum } = vitals
-  if (report === undefined || !isNextBlockOverdue(vitals, timing)) return undefined
-
-  const { height, round, proposer, phase } = report
-  const proposerName = validators[proposer]?.name ?? `validator ${proposer}`
-  const votes = report.rounds.find((reported) => reported.round === round)
-  const votesText = (senders: readonly number[] = [], kind: string): string => {
-    const missing = validators.filter(({ index }) => !senders.includes(index)).map(({ name }) => name)
-    return `${senders.length} of ${quorum} ${kind}, without ${listText(missing)}`
-  }
-
-  const describePhase: Readonly<Record<HeightReport['phase'], () => string>> = {
-    'waiting-for-work': () => 'waiting for something to put into a block',
-    'waiting-for-proposal': () => {
-      const waiting = `waiting for the proposal of ${proposerName}`
-      return round === 0 ? waiting : `${waiting}; ${votesText(votes?.roundChanges, 'round changes')}`
-    },
-    checking: () => `checking the proposal of ${proposerName}`,
-    preparing: () => votesText(votes?.prepares, 'prepares'),
-    committing: () => votesText(votes?.commits, 'commits'),
-    finalised: () => 'waiting for the bytes of the finalised block',
-  }
-  return `nothing was finalised for ${durationText(progressAgeMs)}; height ${height}, round ${round}: ${describePhase[phase]()}`
+/** What each phase of consensus waits for. A missing vote is no fault of its validator, so none is named. */
+const AWAITED: Readonly<Record<HeightReport['phase'], string>> = {
+  'waiting-for-work': 'something to put into a block',
+  'waiting-for-proposal': 'a proposal',
+  checking: 'the check of a proposal',
+  preparing: 'enough prepare votes',
+  committing: 'enough commit votes',
+  finalised: 'the bytes of the final block',
 }
 
-function describeSilentValidators({
-  timing,
-  restored,
-  vitals: { validators, quorum, faults },
-}: ConditionInputs): string | undefined {
-  // A restored node that does not vote yet cannot know whether the network is still making blocks. The
-  // `restored` condition already names the validators that the node is waiting for.
-  if (restored !== undefined || faults?.clockDoubt !== undefined) return undefined
-  const silent = validators.filter(({ isSilent }) => isSilent)
-  if (silent.length === 0 || validators.length - silent.length < quorum) return undefined
+function describeStall({ report, vitals }: ConditionInputs): string | undefined {
+  if (!isNextBlockOverdue(vitals)) return undefined
+  const awaited =
+    report === undefined
+      ? 'the next block'
+      : `${AWAITED[report.phase]} in round ${report.round} of height ${report.height}`
+  return `Enough validators are up, and this node waits for ${awaited}.`
+}
 
-  const loss =
-    `a round of ${formatShortDuration(timing.roundTimeoutMs)} whenever it would be ` +
-    `${silent.length === 1 ? 'its' : 'their'} turn to propose`
-  return `${describeWhoIsSilent(silent, timing)}. The network goes on, and loses ${loss}`
+function describeSilentValidators({ vitals }: ConditionInputs): string | undefined {
+  if (isQuorumLost(vitals)) return undefined
+  // Each start and each shutdown has a moment without votes, which needs no attention.
+  return describeAbsences(vitals.validators.filter(({ isSilent }) => isSilent)).join(' ') || undefined
+}
+
+/** Says which validators do not vote, and what to do about it. */
+function describeAbsences(validators: readonly JudgedValidator[]): readonly string[] {
+  const [down, idle] = [namesIn(validators, 'down'), namesIn(validators, 'not-voting')]
+  const describe = (names: readonly string[], one: string, several: string): readonly string[] =>
+    names.length === 0 ? [] : [`${formatNames(names)} ${names.length === 1 ? one : several}`]
+  return [
+    ...describe(
+      down,
+      'is stopped or unreachable. Call its operator.',
+      'are stopped or unreachable. Call their operators.',
+    ),
+    ...describe(
+      idle,
+      'runs, but does not vote yet. If this lasts, its own status says why.',
+      'run, but do not vote yet. If this lasts, their own status says why.',
+    ),
+  ]
 }
 
 function describeLowTolerance({ weakPoints = [], vitals }: ConditionInputs): string | undefined {
-  // Other conditions describe a node that is behind, and one that hears no quorum.
-  const heard = vitals.validators.filter(({ isSilent }) => !isSilent)
-  if (weakPoints.length === 0 || vitals.isCatchingUp || heard.length < vitals.quorum) return undefined
-  return weakPoints.join(' ')
+  // Other conditions describe a network in which too few validators are up.
+  return weakPoints.length === 0 || countUp(vitals) < vitals.quorum ? undefined : weakPoints.join(' ')
 }
 
 function describeRecentSlowHeight({ slow, vitals: { validators } }: ConditionInputs): string | undefined {
   if (slow === undefined || slow.agoMs > SLOW_HEIGHT_MEMORY_MS) return undefined
-  const isSilent = (name: string): boolean =>
-    validators.some((validator) => validator.name === name && validator.isSilent)
-  if (slow.late.length > 0 && slow.late.every(isSilent)) return undefined
-  return `${describePastSlowHeight(slow)}, ${durationText(slow.agoMs)} ago`
+  // An absence has its own condition while it lasts. A validator that is back is not named.
+  if (validators.some(({ name, state }) => state !== 'up' && slow.late.includes(name))) return undefined
+  return `A block was slow ${durationText(slow.agoMs)} ago: ${describePastSlowHeight({ ...slow, late: [] })}.`
 }
 
-function describeWhoIsSilent(
-  silent: readonly ValidatorPresence[],
-  timing: ConditionInputs['timing'],
-): string {
-  const have = silent.length === 1 ? 'has' : 'have'
-  const text = `${listText(silent.map(({ name }) => name))} ${have} not been heard for ${formatShortestSilence(silent)}`
-  const answering = silent.filter(({ answersForMs }) => answersForMs !== undefined)
-  if (answering.length === 0) return text
-
-  const notes = answering.map(({ name, standsAt, answersForMs = 0 }) =>
-    answersForMs > computeValidatorSilenceLimitMs(timing)
-      ? `${name} answers at height ${standsAt}, but does not vote: psephos status of that node says why`
-      : `${name} answers again, since ${durationText(answersForMs)}`,
+function describeBacklog({ vitals: { backlog } }: ConditionInputs): string | undefined {
+  if (backlog === undefined) return undefined
+  return (
+    `Ballots arrive faster than blocks take them, so ${backlog} are queued and voters wait longer. Ask all ` +
+    'operators whether their status reports a slow disk or too little CPU time.'
   )
-  return `${text} (${notes.join('; ')})`
 }
 
-function describePresenceAndQuorum(
-  validators: readonly ValidatorPresence[],
-  silent: readonly ValidatorPresence[],
-  quorum: number,
-): string {
-  const presentCount = validators.length - silent.length
-  return `${presentCount} of ${validators.length} validators ${presentCount === 1 ? 'is' : 'are'} there, ${quorum} are needed`
+function describeSlowDisk({ vitals: { slowWriteMs } }: ConditionInputs): string | undefined {
+  if (slowWriteMs === undefined) return undefined
+  return (
+    `The disk of this machine is slow: a write takes ${formatShortDuration(slowWriteMs)}, and delays each ` +
+    'block. Find out what else uses the disk, or move the home to a faster one.'
+  )
 }
 
-function formatShortestSilence(silent: readonly ValidatorPresence[]): string {
-  return durationText(Math.min(...silent.map(({ silentMs }) => silentMs)))
+function countUp({ validators }: ConditionInputs['vitals']): number {
+  return namesIn(validators, 'up').length
+}
+
+function namesIn(validators: readonly JudgedValidator[], state: ValidatorState): readonly string[] {
+  return validators.filter((validator) => validator.state === state).map(({ name }) => name)
 }

@@ -35,6 +35,7 @@ import type { Mempool } from '../../mempool/mempool.ts'
 import type { Safety } from '../../safety/safety.ts'
 import type { Witnesses } from '../../safety/witnesses.ts'
 import type { Retirement, ToleranceMonitor, ToleranceReport } from '../tolerance/monitor.ts'
+import type { JudgedValidator } from '../tolerance/validator-states.ts'
 import { type HealthCheck, runHealthChecks } from './checks.ts'
 import { listNodeProblems, type NodeCondition } from './conditions.ts'
 import { assessLiveCopySync, type CopyReport } from './copies.ts'
@@ -42,7 +43,7 @@ import type { PastHeight, PastHeights } from './heights.ts'
 import type { Incidents } from './incidents.ts'
 import { MAX_TASKS_OF_A_KIND, MAX_WAITING_ELECTIONS, NEAR_LIMIT_SHARE } from './limits.ts'
 import type { PeerRelease, PeerReleases } from './peer-releases.ts'
-import { measureVitals, type ValidatorPresence, type VitalsSources } from './vitals.ts'
+import { measureVitals, type VitalsSources } from './vitals.ts'
 
 /**
  * An equivocation that is recorded on the chain: a validator signed two conflicting statements in the same
@@ -124,7 +125,7 @@ export interface Diagnostics {
    */
   readonly clients: number
   /** The validators of the next block. `publicKey` is in hexadecimal. */
-  readonly validators: readonly (ValidatorPresence &
+  readonly validators: readonly (JudgedValidator &
     PeerRelease & {
       readonly publicKey: string
       readonly contradiction?: Contradiction
@@ -249,13 +250,12 @@ export function buildDiagnostics(sources: Sources): Diagnostics {
   const heightReport = consensus.buildHeightReport()?.report
   const waitingElections = listElectionsAwaitingTrustees(state)
   const vitals = measureVitals(sources)
-  const tolerance = sources.tolerance.buildReport(vitals)
+  const { tolerance, validators } = sources.tolerance.assess(vitals)
 
   const wait = safety.answer.waits.find(({ text }) => text !== undefined)
   const slow = heights.slow()
   const situations = listNodeProblems({
-    timing: genesis.parameters,
-    vitals,
+    vitals: { ...vitals, validators },
     weakPoints: tolerance.weakPoints,
     restored: wait?.text,
     report: heightReport,
@@ -281,7 +281,7 @@ export function buildDiagnostics(sources: Sources): Diagnostics {
     now: clock.now(),
     peers: nodes.map((peer) => buildPeerDiagnostics(peer, sources)),
     clients: peers.length - nodes.length,
-    validators: vitals.validators.map((presence) => buildValidatorDiagnostics(presence, nodes, sources)),
+    validators: validators.map((presence) => buildValidatorDiagnostics(presence, nodes, sources)),
     quorum: vitals.quorum,
     tolerance,
     retirement: sources.tolerance.findRetirement(vitals),
@@ -320,7 +320,7 @@ function buildPeerDiagnostics(
 }
 
 function buildValidatorDiagnostics(
-  presence: ValidatorPresence,
+  presence: JudgedValidator,
   nodes: readonly Peer[],
   { genesis, chain, transport, releases, releaseName, upgrades }: Sources,
 ): Diagnostics['validators'][number] {

@@ -3,7 +3,7 @@
  * validators delayed it. Logs the heights at which it was slow.
  */
 
-import { type HeightReport, maxFaulty, proposerOf, quorum } from '../../../consensus/index.ts'
+import { type HeightReport, proposerOf } from '../../../consensus/index.ts'
 import { durationText, listText } from '../../../core/base/index.ts'
 import type { CommittedBlock } from '../../chain/chain.ts'
 import type { ValidatorSets } from '../../chain/validators/validator-sets.ts'
@@ -47,11 +47,13 @@ export function createHeightTimingTracker(
     if (begunAt === undefined || report?.height !== height) return
 
     const at = clock.monotonic()
-    const late = blameValidatorsForTimeouts(report, round, n).map((index) => validators[index]?.name ?? '')
-    last = { height, tookMs: at - begunAt, rounds: round + 1, late }
+    const tookMs = at - begunAt
+    const isSlow = tookMs >= SLOW_HEIGHT_ROUNDS * parameters.roundTimeoutMs
+    // A round that the validators skip at once delays nothing.
+    const absent = isSlow ? listAbsentProposers(report, round, n) : []
+    last = { height, tookMs, rounds: round + 1, late: absent.map((index) => validators[index]?.name ?? '') }
 
-    const isSlow = last.tookMs >= SLOW_HEIGHT_ROUNDS * parameters.roundTimeoutMs
-    const isTooSlow = last.tookMs > computeStallLimitMs(parameters, n)
+    const isTooSlow = tookMs > computeStallLimitMs(parameters, n)
     if (isSlow) slow = { ...last, at }
     slowLog.record(last, isTooSlow ? 'warn' : isSlow ? 'info' : 'none', at)
   }
@@ -60,40 +62,31 @@ export function createHeightTimingTracker(
 }
 
 /**
- * Returns the validators that are to blame for the rounds that timed out. Normally a round's proposer is to
- * blame, because a late proposal keeps honest validators from voting.
- *
- * There is one exception: the proposal received votes, but so many validators stayed silent that no quorum
- * was possible (more than f). A silent validator is one that neither voted nor asked for the next round. In
- * that case the silent validators are to blame.
+ * Returns the proposers of the lost rounds that have sent nothing at this height. A proposer that has sent
+ * anything was running. Its round may have failed for lack of a quorum, so it is not named.
  */
-export function blameValidatorsForTimeouts(
-  report: HeightReport,
-  lastRound: number,
-  n: number,
-): readonly number[] {
-  const late = new Set<number>()
-  const needed = quorum(n)
-  for (let round = 0; round < lastRound; round++) {
-    const votes = report.rounds.find((reported) => reported.round === round)
-    const roundChanges = report.rounds.find((reported) => reported.round === round + 1)?.roundChanges ?? []
-    const { prepares = [], commits = [] } = votes ?? {}
-    const heard = new Set([...(prepares.length < needed ? prepares : commits), ...roundChanges])
-    const silent = Array.from({ length: n }, (_, index) => index).filter((index) => !heard.has(index))
-
-    const wasProposed = votes?.proposal !== undefined && prepares.length > maxFaulty(n)
-    if (wasProposed && silent.length > maxFaulty(n)) for (const index of silent) late.add(index)
-    else late.add(proposerOf(report.height, round, n))
-  }
-  return [...late].sort((a, b) => a - b)
+export function listAbsentProposers(report: HeightReport, lastRound: number, n: number): readonly number[] {
+  const heard = new Set(
+    report.rounds.flatMap(({ round, proposal, prepares, commits, roundChanges }) => [
+      ...(proposal === undefined ? [] : [proposerOf(report.height, round, n)]),
+      ...prepares,
+      ...commits,
+      ...roundChanges,
+    ]),
+  )
+  const proposers = Array.from({ length: Math.min(lastRound, n) }, (_, round) =>
+    proposerOf(report.height, round, n),
+  )
+  return proposers.filter((index) => !heard.has(index)).sort((a, b) => a - b)
 }
 
 export interface PastHeight {
   readonly height: number
   /** Milliseconds from when this node started consensus on this height until it finalised the block. */
   readonly tookMs: number
-  /** Number of rounds. 1 if no round timed out. */
+  /** Number of rounds. 1 if no round timed out or was skipped. */
   readonly rounds: number
+  /** The absent proposers that have made this height slow. */
   readonly late: readonly string[]
 }
 
@@ -115,8 +108,8 @@ interface Series {
 }
 
 /**
- * Logs slow heights without flooding the log. While one of n validators is offline, a round times out at
- * every n-th height. So this class logs only the first slow height, an hourly summary, and the return to
+ * Logs slow heights without flooding the log. While one of n validators is slow, so is every n-th
+ * height. So this class logs only the first slow height, an hourly summary, and the return to
  * normal. It also logs a height if a validator is late that was not late before, or if the slowness reaches
  * the level `warn` for the first time.
  */

@@ -4,11 +4,6 @@ import { MAX_CLOCK_LEAD_MS } from '../../consensus/limits.ts'
 import { MAX_MEMPOOL_BYTES } from '../../mempool/limits.ts'
 import { GIB } from '../../system/limits.ts'
 
-/**
- * Number of heartbeat intervals without a block after which the diagnostics explain what the network is
- * waiting for.
- */
-export const WAITING_AFTER_HEARTBEATS = 3
 /** Maximum number of waiting elections that a report lists. An operator would not read more at once. */
 export const MAX_WAITING_ELECTIONS = 16
 
@@ -27,11 +22,24 @@ export const SLOW_HEIGHT_ROUNDS = 1
 export const SLOW_HEIGHT_MEMORY_MS = 60_000
 /**
  * How long the node must go without a slow height before it logs the return to normal. The time is long
- * because slow heights can be far apart: if one of 100 validators is offline, only one height in 100 is slow.
+ * because slow heights can be far apart: if one of 100 validators is slow, only one height in 100 is slow.
  */
 export const SLOW_HEIGHTS_OVER_MS = 600_000
 /** How often the node logs a reminder that heights are still slow. */
 export const SLOW_HEIGHTS_REMINDER_MS = 3_600_000
+/** How long ballots must pile up, or the disk be slow, before the node says so. A burst is over sooner. */
+export const STRAIN_MS = 20_000
+/** Minimum number of blocks or writes in that time. A resting node has few. */
+export const MIN_STRAIN_SAMPLES = 5
+/**
+ * Ballots pile up if a block leaves more waiting than this many such blocks hold. Those that arrive during the
+ * agreement on a block fill about one.
+ */
+export const BACKLOG_BLOCKS = 1.5
+/** Maximum number of waiting ballots that never count as a backlog. */
+export const MIN_BACKLOG_BALLOTS = 64
+/** Maximum time of a write that is not slow. A solid-state disk needs a few milliseconds. */
+export const SLOW_WRITE_MS = 100
 /**
  * Maximum number of blocks that a ready node may be behind its peers. A node asks its peers for their heights
  * every two seconds, and the network may finalise twenty blocks in that time.

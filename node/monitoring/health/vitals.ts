@@ -23,8 +23,9 @@ import type { Safety } from '../../safety/safety.ts'
 import type { Clock } from '../../system/time/clock.ts'
 import { MAX_LOST_ROUNDS, SILENT_ROUNDS } from './limits.ts'
 import type { MachineMonitor, MachineReadings } from './machine.ts'
+import type { Strain, StrainMeter } from './strain.ts'
 
-export interface Vitals extends MachineReadings {
+export interface Vitals extends MachineReadings, Strain {
   readonly isValidator: boolean
   readonly isCatchingUp: boolean
   readonly height: number
@@ -101,6 +102,7 @@ export interface VitalsSources {
   }
   readonly chain: Pick<Chain, 'height' | 'lastCommittedAt' | 'state'>
   readonly mempool: Pick<Mempool, 'verifyingCount'>
+  readonly strain?: Pick<StrainMeter, 'read'>
   readonly machine?: MachineMonitor | undefined
   readonly clockCheck?: Pick<ClockCheck, 'pollJump'> | undefined
   readonly safety?: Pick<Safety, 'clockDoubt'>
@@ -135,6 +137,7 @@ export function measureVitals(sources: VitalsSources): Vitals {
     clockOffsetMs: lead === undefined ? undefined : 0 - lead,
     chainLeadMs: Math.max(0, chain.state().head.time - clock.now()),
     ...collectMachineReadings(sources),
+    ...sources.strain?.read(),
   })
 }
 

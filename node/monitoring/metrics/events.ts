@@ -75,8 +75,8 @@ export function registerBlockMetrics(chain: Chain, instruments: Instruments): vo
   const size = instruments.gauge('consensus_block_size_bytes', 'Bytes of the last block.')
   const rounds = instruments.counter(
     'consensus_rounds_total',
-    'Rounds of the finalised heights, at least 1 each. Bad: if it grows faster than the blocks, ' +
-      'proposers are absent or slow.',
+    'Rounds of the finalised heights, at least 1 each. The round of an absent proposer counts, although it ' +
+      'is skipped. Bad: if it grows faster than the blocks while all validators are up, proposers are slow.',
   )
   const blocks = instruments.counter(
     'consensus_blocks_total',

@@ -227,7 +227,9 @@ const READINGS: Readonly<Record<string, Reading>> = {
     read: ({ report }) => report.checks.map(({ name, ok }) => [name, Number(ok)]),
   },
   health_situation: {
-    help: '1 for each situation that the node has diagnosed, such as cut-off. Bad: 1; see psephos status.',
+    help:
+      '1 for each situation that the node has diagnosed, such as cut-off, backlog or slow-disk. Bad: 1; ' +
+      'see psephos status.',
     label: 'code',
     read: ({ report }) =>
       CONDITION_CODES.map((code) => [

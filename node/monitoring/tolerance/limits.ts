@@ -4,6 +4,8 @@
 export const MAX_TOLD_STRANGERS = 32
 /** How long a node waits before it tells its links again, after a failed request. */
 export const LINKS_RETRY_MS = 10_000
+/** How long it takes until all neighbours have told a change. Each tells it at its next poll. */
+export const LINKS_SETTLE_MS = 5000
 /** How long a neighbour may take to answer a check. One that checks its own links has three times as long. */
 export const CHECK_TIMEOUT_MS = 2000
 /** Minimum time between two checks of the links, because any client can ask for one. */

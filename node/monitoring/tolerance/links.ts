@@ -27,7 +27,13 @@ import {
 import { requireWellFormed } from '../../rpc/election-queries.ts'
 import { createLinkedAbortController } from '../../system/linked-abort.ts'
 import { type Clock, sleep } from '../../system/time/clock.ts'
-import { CHECK_TIMEOUT_MS, LINKS_RETRY_MS, MAX_TOLD_STRANGERS, MIN_CHECK_GAP_MS } from './limits.ts'
+import {
+  CHECK_TIMEOUT_MS,
+  LINKS_RETRY_MS,
+  LINKS_SETTLE_MS,
+  MAX_TOLD_STRANGERS,
+  MIN_CHECK_GAP_MS,
+} from './limits.ts'
 
 interface Neighbour {
   readonly connectedAt: number | undefined
@@ -64,12 +70,15 @@ export class PeerLinks {
   readonly #trustee: Uint8Array
   readonly #dependencies: PeerLinksDependencies
   #neighbours = new Map<PeerName, Neighbour>()
+  /** When each known node's connection was found to have ended, on the monotonic clock. */
+  readonly #lostAt = new Map<PeerName, number>()
   readonly #stopping = new AbortController()
   /** The check that has not begun yet, and when the next may begin. */
   #comingCheck: Promise<void> | undefined
   #checkableAt = 0
   /** The rows from which the neighbours' messages were last built. */
   #toldRows: readonly LinkRow[] = []
+  #changedAt = Number.NEGATIVE_INFINITY
 
   constructor(trustee: Uint8Array | undefined, dependencies: PeerLinksDependencies) {
     this.#trustee = trustee ?? new Uint8Array(0)
@@ -102,6 +111,22 @@ export class PeerLinks {
     return neighbour.recheckAt !== undefined || (neighbour.rows === undefined && !neighbour.isOlderRelease)
   }
 
+  /** Returns the time since the connection to a known node ended. Undefined if it has one, or never had. */
+  lostAgoMs(peer: PeerName): number | undefined {
+    const lostAt = this.#neighbours.has(peer) ? undefined : this.#lostAt.get(peer)
+    return lostAt === undefined ? undefined : this.#dependencies.clock.monotonic() - lostAt
+  }
+
+  /** Whether a row has just changed, so that the others may still be old. */
+  isSettling(): boolean {
+    const isRecent = this.#dependencies.clock.monotonic() - this.#changedAt < LINKS_SETTLE_MS
+    return isRecent || this.#differFromTold([this.#buildOwnRow(), ...this.#listNeighboursRows()])
+  }
+
+  #differFromTold(rows: readonly LinkRow[]): boolean {
+    return rows.length !== this.#toldRows.length || rows.some((row, i) => !isSameRow(row, this.#toldRows[i]))
+  }
+
   /** Tells each neighbour the rows that have changed for it, in the background. */
   tellNeighbours(): void {
     const { clock, isKnown } = this.#dependencies
@@ -110,8 +135,8 @@ export class PeerLinks {
     const others = this.#listNeighboursRows()
 
     const current = [own, ...others]
-    const hasChanged =
-      current.length !== this.#toldRows.length || current.some((row, i) => !isSameRow(row, this.#toldRows[i]))
+    const hasChanged = this.#differFromTold(current)
+    if (hasChanged) this.#changedAt = clock.monotonic()
     this.#toldRows = current
 
     const peers = [...this.#neighbours.keys()]
@@ -225,7 +250,7 @@ export class PeerLinks {
 
   /** Forgets all that came over a connection that has ended. */
   #updateNeighbours(): void {
-    const { transport, isKnown, isNode } = this.#dependencies
+    const { transport, clock, isKnown, isNode } = this.#dependencies
     const before = this.#neighbours
     this.#neighbours = new Map()
     for (const { id, connectedAt } of transport.peers()) {
@@ -234,6 +259,9 @@ export class PeerLinks {
       const isCurrent = neighbour !== undefined && neighbour.connectedAt === connectedAt
       this.#neighbours.set(id, isCurrent ? neighbour : { connectedAt, quietUntil: 0 })
     }
+
+    for (const peer of before.keys())
+      if (!this.#neighbours.has(peer) && isKnown(peer)) this.#lostAt.set(peer, clock.monotonic())
   }
 
   #listAnswering(): readonly (readonly [PeerName, Neighbour])[] {

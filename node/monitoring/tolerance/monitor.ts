@@ -29,6 +29,7 @@ import {
   type SurveyedServer,
   type Tolerance,
 } from './tolerance.ts'
+import { type JudgedValidator, judgeValidators } from './validator-states.ts'
 import { describeUnknowns, describeWeakPoints, formatNames, summariseTolerance } from './words.ts'
 
 /** How many more servers may fail. `counts` has a limited number of elections. */
@@ -95,7 +96,11 @@ export class ToleranceMonitor {
     })
   }
 
-  buildReport(vitals: Vitals): ToleranceReport {
+  /** Returns the tolerance and the validators' states. Both follow from one survey, so they agree. */
+  assess(vitals: Vitals): {
+    readonly tolerance: ToleranceReport
+    readonly validators: readonly JudgedValidator[]
+  } {
     const { chain, transport } = this.#dependencies
     const state = chain.state()
     const survey = buildSurvey({
@@ -105,21 +110,31 @@ export class ToleranceMonitor {
       vitals,
       self: transport.self,
       rows: this.links.collectRows(),
+      isSettling: this.links.isSettling(),
       isInDoubt: (peer) => this.links.isInDoubt(peer),
     })
 
     const text = JSON.stringify(survey)
     if (this.#last?.survey !== text) this.#last = { survey: text, tolerance: computeTolerance(survey) }
     const { tolerance } = this.#last
-    return {
+    const validators = judgeValidators(vitals, { ...survey, ...tolerance }, (key) => this.#lostAgoMs(key))
+    const up = validators.filter(({ state }) => state === 'up').map(({ name }) => name)
+
+    const report = {
       ...tolerance,
       counts: tolerance.counts.slice(0, MAX_WAITING_ELECTIONS),
       text: summariseTolerance(tolerance),
       weakPoints: describeWeakPoints(tolerance),
-      unknowns: describeUnknowns(tolerance),
+      unknowns: describeUnknowns(tolerance, up),
       stopHarms: this.#listStopHarms(survey, vitals),
       servers: survey.servers,
     }
+    return { tolerance: report, validators }
+  }
+
+  #lostAgoMs(publicKey: string): number | undefined {
+    const peer = this.#listMembers().validators.get(publicKey)?.peer
+    return peer === undefined ? undefined : this.links.lostAgoMs(peer)
   }
 
   /** Returns undefined unless this node was a validator, and has lost all its offices for good. */
@@ -146,6 +161,8 @@ export class ToleranceMonitor {
     const ceremonies = this.#listOwnElections()
       .filter((record) => isDraft(record) && electionCeremony(state, record.draft.uuid)?.step !== 'done')
       .map(({ draft }) => draft)
+    // The task `retired` gives the same advice. No other node replaces such a key if a trustee fails.
+    const kept = this.findRetirement(vitals)?.elections ?? []
     const nameAll = (named: readonly { readonly name: string }[]): string =>
       formatNames([...new Set(named.map(({ name }) => `"${name}"`))])
 
@@ -160,6 +177,8 @@ export class ToleranceMonitor {
       harms.push('Without it, too few validators are left when a decided change takes effect.')
     if (elections.length > 0)
       harms.push(`Without it, too few trustees are known to count ${nameAll(elections)}.`)
+    else if (kept.length > 0)
+      harms.push(`It has left the network, but its key is needed to count ${nameAll(kept)}.`)
     if (ceremonies.length > 0) harms.push(`It is helping to make the key of ${nameAll(ceremonies)}.`)
     if (this.#isLiveCopy()) harms.push('It is a live copy of the only validator, whose results wait for it.')
     return harms

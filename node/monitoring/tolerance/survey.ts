@@ -4,7 +4,8 @@
  * 1. A link exists if one end names it, unless the other end would name it too and does not. It is unknown
  *    between two servers without rows: older releases, and nodes that are three hops away.
  * 2. A validator that is heard, but has no known path to this node, has unknown links. It has just stopped, or a
- *    stranger forwards its votes.
+ *    stranger forwards its votes. While the rows settle, all missing links between reachable servers are unknown
+ *    too. Otherwise the last node to report a stop would look like the only link to the stopped one.
  * 3. A silent validator does not sign. But if the silent ones are a quorum, they may go on without this node.
  * 4. A trustee's key is on its validator's node, unless that node tells another key. Else its place is unknown.
  *
@@ -42,6 +43,8 @@ export interface SurveyInputs {
   readonly vitals: Pick<Vitals, 'validators' | 'isCatchingUp'>
   readonly self: PeerName
   readonly rows: ReadonlyMap<PeerName, LinkRow>
+  /** Whether some rows may not show the latest change yet. */
+  readonly isSettling: boolean
   readonly isInDoubt: (peer: PeerName) => boolean
 }
 
@@ -112,7 +115,7 @@ function listServers({ state, genesis, members, vitals, self, rows }: SurveyInpu
 /** Returns a function that applies rules 1 and 2. */
 function createLinkJudge(
   servers: readonly Server[],
-  { rows, members, self }: SurveyInputs,
+  { rows, members, self, isSettling }: SurveyInputs,
 ): (a: Server, b: Server) => Link {
   const linksByPeer = new Map([...rows].map(([peer, { links }]) => [peer, new Set(links)]))
   const ask = (teller: Server, { peer }: Server): boolean | undefined =>
@@ -132,7 +135,8 @@ function createLinkJudge(
 
   return (a, b) => {
     const link = judgeByRows(a, b)
-    return link === 'no' && (isAdrift(a) || isAdrift(b)) ? 'unknown' : link
+    const isUnsure = isAdrift(a) || isAdrift(b) || (isSettling && reached.has(a) && reached.has(b))
+    return link === 'no' && isUnsure ? 'unknown' : link
   }
 }
 

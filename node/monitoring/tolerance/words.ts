@@ -7,10 +7,8 @@ import type { GoalTolerance, Tolerance } from './tolerance.ts'
 export function summariseTolerance({ atLeast, atMost, full, blocks, counts }: Tolerance): string {
   if (blocks.atMost < 0) return 'The network has too few validators for a block.'
   if (atMost < 0) return 'An election has too few trustees for its count.'
-  if (atLeast < atMost) {
-    const bounds = atLeast < 0 ? `at most ${atMost}` : `${atLeast} to ${atMost}`
-    return `It is unknown how many more failures the network survives: ${bounds}.`
-  }
+  if (atLeast < atMost && atMost > 0)
+    return `The network survives ${atLeast > 0 ? `${atLeast} to` : 'at most'} ${formatFailures(atMost)}.`
 
   if (atMost > 0 || full > 0) return `The network survives ${formatFailures(atMost)}.`
   if (blocks.full === 0) return 'A network of this size survives no failure.'
@@ -30,21 +28,18 @@ export function describeWeakPoints({ blocks, counts }: Tolerance): readonly stri
 
   // Counts often have the same margin and the same weak point as the blocks.
   const sentences = goals.flatMap((goal) => {
-    const margin = describeMargin(goal)
-    const alike = goals.filter((other) => describeMargin(other) === margin).map(({ subject }) => subject)
-    return [`${listText(alike).replace(/^t/, 'T')} ${margin}.`, ...describeOnlyLinks(goal)]
+    const alike = goals.filter((other) => describeMargin(other, '') === describeMargin(goal, ''))
+    return [describeMargin(goal, listText(alike.map(({ subject }) => subject))), ...describeOnlyLinks(goal)]
   })
   if (low.length > MAX_DESCRIBED_ELECTIONS)
     sentences.push(`Further elections with too little reserve: ${low.length - MAX_DESCRIBED_ELECTIONS}.`)
   return [...new Set(sentences)]
 }
 
-function describeMargin({ atLeast, atMost, full, absent }: GoalTolerance): string {
-  const without = absent.length === 0 ? '' : ` without ${formatNames(absent)}`
-  if (atMost < 0) return `cannot go ahead${without}`
-
-  const bound = atLeast < atMost && atMost > 0 ? 'at most ' : ''
-  return `can survive ${bound}${formatFailures(atMost)}${without}, instead of ${full}`
+function describeMargin({ atMost, absent }: GoalTolerance, subject: string): string {
+  const harm =
+    atMost < 0 ? `${subject} cannot go ahead.` : `${formatFailures(atMost + 1)} can stop ${subject}.`
+  return absent.length === 0 ? harm.replace(/^t/, 'T') : `Without ${formatNames(absent)}, ${harm}`
 }
 
 function describeOnlyLinks({ weakPoint }: GoalTolerance): readonly string[] {
@@ -58,14 +53,20 @@ function describeOnlyLinks({ weakPoint }: GoalTolerance): readonly string[] {
   ]
 }
 
-/** Says what this node does not know. Returns no sentence if the tolerance is known. */
-export function describeUnknowns({ atLeast, atMost, blocks, counts }: Tolerance): readonly string[] {
+/**
+ * Says what this node does not know. Of the validators that are `up`, it can only miss the links.
+ * Returns no sentence if the tolerance is known.
+ */
+export function describeUnknowns(
+  { atLeast, atMost, blocks, counts }: Tolerance,
+  up: readonly string[] = [],
+): readonly string[] {
   if (atLeast === atMost) return []
   const goals = [blocks, ...counts].filter((goal) => goal.atLeast < atMost)
-  const names = [...new Set(goals.flatMap(({ unknown }) => unknown))]
+  const names = [...new Set(goals.flatMap(({ unknown }) => unknown))].filter((name) => !up.includes(name))
   return names.length > 0
     ? [`This node cannot see whether ${formatNames(names)} ${names.length === 1 ? 'takes' : 'take'} part.`]
-    : ['This node cannot see all links between the others. Older releases do not tell theirs.']
+    : ['This node cannot see all links between the others.']
 }
 
 function formatFailures(count: number): string {

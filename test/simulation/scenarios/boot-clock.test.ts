@@ -102,7 +102,7 @@ function withMachines(
 
 function waits(why: string, urgency = 'now'): readonly string[] {
   return [
-    `the node signs nothing, because the clock of this machine ${why}`,
+    `The node signs nothing, because the clock of this machine ${why}.`,
     `${urgency}: psephos confirm-clock --home DIR`,
   ]
 }

@@ -62,7 +62,7 @@ describe('the failure tolerance of whole nodes', () => {
       [2, 3],
     ] as const)
       world.cut(a, b)
-    await world.network.run(6000)
+    await world.network.run(12_000)
     for (const index of world.seated) {
       const { situations, isResting, tolerance } = reportOf(world, index)
       assert.ok(isResting)
@@ -193,23 +193,26 @@ describe('the failure tolerance of whole nodes', () => {
       [preview(0, 3), preview(0, 1, 3), preview(0, 1, 2, 4)].map(({ mayHalt }) => mayHalt),
       [true, false, false],
     )
-    assert.match(preview(0, 3).lines.join(), /need 2 of 2 validators, and 1 is up.*without validator 4/)
+    assert.match(preview(0, 3).lines.join(), /need 2 of 2 validators, and 1 is up.*Without validator 4/)
     assert.match(preview(0, 1, 2, 4).lines.join(), /survives 1 more failure/)
     await world.network.stopAll()
   })
 
-  it('keeps a retired node until its election is counted', async () => {
-    const world = new ToleranceWorld(2)
+  it('keeps a retired node until its election is counted, even if the other trustees suffice', async () => {
+    const world = new ToleranceWorld(4)
     const adviceAt = (index: number): readonly string[] =>
       listOperatorTasks(reportOf(world, index), undefined, 0).flatMap(({ code, text }) =>
         code === 'retired' ? text : [],
       )
-    await world.openElection(2)
+    await world.openElection(4)
     await world.changeMembers(1, true)
     await world.network.run(6000)
     assert.deepEqual([adviceAt(0), adviceAt(2)], [[], []])
     assert.match(adviceAt(1).join(), /Keep it running.*"The bridge"/)
-    assert.match(reportOf(world, 1).tolerance?.stopHarms.join() ?? '', /too few trustees/)
+    assert.match(
+      reportOf(world, 1).tolerance?.stopHarms.join() ?? '',
+      /its key is needed to count "The bridge"/,
+    )
 
     world.network.clock.jump(world.closesAt - world.network.clock.now())
     assert.ok(await world.isCountedWithin(60_000))

@@ -44,7 +44,7 @@ describe('a wrong clock', () => {
       const before = minHeight(network)
       await network.runUntil(() => minHeight(network) >= before + 3, 8000, 'three blocks after the jump')
       const report = network.running.get(0)!.node.diagnostics()
-      const isSaid = report.situations.some(({ text }) => text.startsWith('the time of the chain is '))
+      const isSaid = report.situations.some(({ text }) => text.startsWith('The time of the chain is '))
       assert.equal(isSaid, minutes < 0)
       assert.ok(report.validators.every(({ silentMs, isSilent }) => silentMs >= 0 && !isSilent))
       await network.stopAll()

@@ -1,7 +1,10 @@
 /** Builds the vital signs of a healthy node, which a test can then change. */
 import { quorum } from '../../../consensus/index.ts'
 import { LOW_DISK_BYTES } from '../../../node/monitoring/health/limits.ts'
-import type { ValidatorPresence, Vitals } from '../../../node/monitoring/health/vitals.ts'
+import type { Vitals } from '../../../node/monitoring/health/vitals.ts'
+import type { JudgedValidator } from '../../../node/monitoring/tolerance/validator-states.ts'
+
+type JudgedVitals = Omit<Vitals, 'validators'> & { readonly validators: readonly JudgedValidator[] }
 
 /** A test's changes to the vital signs. `undefined` removes a measurement. */
 export type VitalsOverrides = { readonly [K in keyof Vitals]?: Vitals[K] | undefined } & {
@@ -11,7 +14,7 @@ export type VitalsOverrides = { readonly [K in keyof Vitals]?: Vitals[K] | undef
   readonly silent?: readonly number[]
 }
 
-export function someVitals({ count = 4, silent = [], ...changes }: VitalsOverrides = {}): Vitals {
+export function someVitals({ count = 4, silent = [], ...changes }: VitalsOverrides = {}): JudgedVitals {
   const validators = Array.from({ length: count }, (_, index) => aPresence(index, silent.includes(index)))
   const vitals = {
     isValidator: true,
@@ -35,14 +38,14 @@ export function someVitals({ count = 4, silent = [], ...changes }: VitalsOverrid
   }
   return Object.fromEntries(
     Object.entries(vitals).filter(([, value]) => value !== undefined),
-  ) as unknown as Vitals
+  ) as unknown as JudgedVitals
 }
 
 /**
  * Returns the presence of validator `index`, which is named `node-1`, `node-2`, ...; the first one is this
  * node.
  */
-export function aPresence(index: number, isSilent = false): ValidatorPresence {
+export function aPresence(index: number, isSilent = false): JudgedValidator {
   const isSelf = index === 0
   const silentMs = isSelf ? 0 : isSilent ? 40_000 : 300
   return {
@@ -52,6 +55,7 @@ export function aPresence(index: number, isSilent = false): ValidatorPresence {
     ...(isSelf ? {} : { lastHeard: { height: 100, round: 0, kind: 'commit', agoMs: silentMs } }),
     silentMs,
     isSilent,
+    state: isSilent ? 'down' : 'up',
     ...(isSelf || isSilent ? {} : { standsAt: 100 }),
   }
 }

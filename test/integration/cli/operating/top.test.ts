@@ -30,7 +30,7 @@ describe('a frame of psephos top', () => {
     const text = pipeText(report)
     const places = [
       /^validator 1 of .*: not ready: progress, validators$/m,
-      /^It waits: .*validator\s3\sand\svalidator\s4\shave\snot\sbeen\sheard/ms,
+      /^It waits: .*validator\s3\sand\svalidator\s4\sare\sstopped/ms,
       /^round of height \d+ +proposer/m,
       /^validator 3 .* silent$/m,
       /^pool: 0 transactions/m,

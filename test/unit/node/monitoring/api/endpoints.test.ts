@@ -41,7 +41,7 @@ describe('what a daemon serves over HTTP', () => {
     await network.stop(3)
     await network.run(12_000)
     const { json } = await ask(network, '/consensus')
-    assert.match(`${json.waiting}`, /validator 3 and validator 4 have not been heard/)
+    assert.match(`${json.waiting}`, /validator 3 and validator 4 are stopped or unreachable/)
     const rounds = json.rounds as readonly {
       readonly round: number
       readonly askedForIt: readonly string[]

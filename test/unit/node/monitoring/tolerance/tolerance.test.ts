@@ -55,7 +55,7 @@ describe('the failure tolerance', () => {
   it('names the only link, also if it is no validator', () => {
     assert.equal(
       say(someServers(4, (_, b) => b === 0)),
-      'The network survives no further failure. The blocks can survive no further failure, instead of 1. ' +
+      'The network survives no further failure. 1 more failure can stop the blocks. ' +
         'A is the only link from C and D to B. Let these nodes connect directly.',
     )
     assert.match(say(someServers(5, (a) => a === 4, 4)), /no further failure.* E is the only link/)
@@ -67,8 +67,8 @@ describe('the failure tolerance', () => {
         someServers(4, (a) => a < 3),
         anElection(3, 0, 1, 2, 3),
       ),
-      'The network survives no further failure. The blocks and the count of "Bridge" (uuid) can survive no ' +
-        'further failure without D, instead of 1.',
+      'The network survives no further failure. Without D, 1 more failure can stop the blocks and the count ' +
+        'of "Bridge" (uuid).',
     )
   })
 
@@ -80,7 +80,7 @@ describe('the failure tolerance', () => {
         someServers(6, (a) => a < 4, 4),
         election,
       ),
-      'An election has too few trustees for its count. The count of "Bridge" (uuid) cannot go ahead without E and F.',
+      'An election has too few trustees for its count. Without E and F, the count of "Bridge" (uuid) cannot go ahead.',
     )
   })
 
@@ -102,14 +102,13 @@ describe('the failure tolerance', () => {
   it('is unknown only if an unseen trustee or link matters', () => {
     assert.equal(
       say(someServers(4), anElection(3, 0, 1, 2, undefined)),
-      'It is unknown how many more failures the network survives: 0 to 1. ' +
-        'This node cannot see whether Notary takes part.',
+      'The network survives at most 1 more failure. ' + 'This node cannot see whether Notary takes part.',
     )
     assert.equal(
       say(someServers(4), anElection(2, 0, 1, 2, undefined)),
       'The network survives 1 more failure.',
     )
-    assert.match(say(someServers(4, (_, b) => b === 0 || undefined)), /unknown.*0 to 1.*cannot see all links/)
+    assert.match(say(someServers(4, (_, b) => b === 0 || undefined)), /at most 1 more.*cannot see all links/)
   })
 
   it('is unknown, and not too high, if the search reaches its limit', () => {

@@ -1,0 +1,43 @@
+/**
+ * Gives each validator one state. Votes, status answers and links all say something about a validator, each
+ * at its own pace. Every sentence and table about validators reads this state instead of them.
+ */
+
+import type { ValidatorPresence, Vitals } from '../health/vitals.ts'
+import type { Survey, Tolerance } from './tolerance.ts'
+
+/**
+ * `up`: it votes. `not-voting`: its node runs, but does not vote. `down`: it is stopped or unreachable.
+ * `unknown`: this node cannot tell, for example just after a start or a lost connection.
+ */
+export type ValidatorState = 'up' | 'not-voting' | 'down' | 'unknown'
+
+export interface JudgedValidator extends ValidatorPresence {
+  /** Whether it votes (`up`), runs without voting, is stopped or unreachable (`down`), or cannot be judged. */
+  readonly state: ValidatorState
+}
+
+/** `lostAgoMs` returns the time since this node's connection to a validator ended, if it has none now. */
+export function judgeValidators(
+  { validators, isCatchingUp }: Pick<Vitals, 'validators' | 'isCatchingUp'>,
+  { servers, blocks }: Pick<Survey & Tolerance, 'servers' | 'blocks'>,
+  lostAgoMs: (publicKey: string) => number | undefined,
+): readonly JudgedValidator[] {
+  const judge = (validator: ValidatorPresence): ValidatorState => {
+    const { name, index, isSelf, isSilent, silentMs, lastHeard, pulseAgoMs, answersForMs } = validator
+    const { signs, publicKey = '' } = servers[index] ?? {}
+    if (isSelf) return signs === 'no' || isCatchingUp ? 'not-voting' : 'up'
+    // A node that catches up does not follow the others' votes.
+    if (isCatchingUp) return 'unknown'
+
+    const isAbsent = blocks.absent.includes(name)
+    if (isSilent && answersForMs !== undefined) return 'not-voting'
+    if (isSilent) return signs === 'no' ? 'down' : 'unknown'
+    if (signs === 'no') return 'not-voting'
+
+    const isUnheard = (lastHeard ?? pulseAgoMs) === undefined
+    const isLost = blocks.unknown.includes(name) && (lostAgoMs(publicKey) ?? Infinity) <= silentMs
+    return isUnheard || isAbsent || isLost ? 'unknown' : 'up'
+  }
+  return validators.map((validator) => ({ ...validator, state: judge(validator) }))
+}

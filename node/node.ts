@@ -49,6 +49,7 @@ import {
 import { createHeightTimingTracker } from './monitoring/health/heights.ts'
 import type { MachineMonitor } from './monitoring/health/machine.ts'
 import type { PeerReleases } from './monitoring/health/peer-releases.ts'
+import { StrainMeter } from './monitoring/health/strain.ts'
 import { measureVitals, type Vitals } from './monitoring/health/vitals.ts'
 import type { MonitoredNode } from './monitoring/metrics/monitored-node.ts'
 import { ToleranceMonitor } from './monitoring/tolerance/monitor.ts'
@@ -251,7 +252,9 @@ async function createNodeComponents(
   const guardedClock = machineTime && createJumpGuardedClock(ports.clock, machineTime.uptimeMs)
   const clock = guardedClock ?? ports.clock
   const logger = ports.logger.child({ node: name })
-  const { store, ballots, chain, blocks, soundBlocks } = await openChain(options, ports, logger)
+  const strain = new StrainMeter(clock)
+  const timedPorts = { ...ports, database: strain.timeWrites(ports.database) }
+  const { store, ballots, chain, blocks, soundBlocks } = await openChain(options, timedPorts, logger)
   const validatorSets = new ValidatorSets(keys.validator && createSigner(keys.validator), chain)
   const network = { networkId, validatorSets, pin }
   const upgrades = new UpgradeWatch(chain, logger)
@@ -362,6 +365,7 @@ async function createNodeComponents(
     reviewer,
     recheck,
     tolerance,
+    strain,
     heights: createHeightTimingTracker(validatorSets, { clock, consensus, logger }),
   }
 }
@@ -431,6 +435,7 @@ function notifyComponentsOfCommit(parts: Parts, committed: CommittedBlock): void
   parts.safety.reevaluate()
   parts.upgrades.afterCommit()
   parts.mempool.afterCommit(committed)
+  parts.strain.recordBlock(transactions, parts.mempool.waitingBallotCount)
   parts.rest.afterCommit(committed)
   // Call `heights` before `consensus`. `heights` needs the report that `consensus` keeps on the finished
   // height, and that report is gone once `consensus` starts the next height.

@@ -138,8 +138,7 @@ export function subjectText({ name, role, isTrustee }: StatusReport): string {
 export function doingText({ now, blockTime, height, peers, clients }: StatusReport): string {
   const age = Math.max(0, (now - blockTime) / 1000).toFixed(1)
   const others = `${count(peers.length, 'peer')}${clients === 0 ? '' : ` and ${count(clients, 'client')}`}`
-  const block =
-    height === 0 ? 'It has no block yet' : `Its last block has height ${height}, and is ${age} s old`
+  const block = height === 0 ? 'It has no block yet' : `Block ${height} is ${age} s old`
   return `${block}. It is connected to ${others}.`
 }
 

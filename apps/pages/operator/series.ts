@@ -60,7 +60,7 @@ export const GRAPHS: readonly Graph[] = [
     minTop: 1000,
     describe: (samples) => {
       const [received, sent] = Object.values(traffic).map((line) => bytesText(line(samples).at(-1) ?? 0))
-      return `last ${received} in, ${sent} out (dashed)`
+      return `${received} in, ${sent} out (dashed)`
     },
   },
   defineGauge('Memory', 'memoryBytes', bytesText, 1000),

@@ -84,7 +84,7 @@ function drawValidatorCells(
     {},
     element('span', { class: 'state' }, drawSign(SIGNS[state]), state.replace('-', ' ')),
     ...(validator.dialFailures ?? []).map(({ address, reason }) =>
-      element('p', { class: 'quiet' }, element('span', { class: 'exact' }, address), `: ${reason}`),
+      element('p', { class: 'quiet' }, element('span', { class: 'exact' }, address), element('br'), reason),
     ),
     contradiction &&
       element('p', { class: 'mistake' }, `contradicted itself at block ${contradiction.height}`),

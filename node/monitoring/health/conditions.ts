@@ -155,7 +155,7 @@ function describeMissingQuorum({ vitals }: ConditionInputs): string | undefined 
   return [
     `A block needs ${quorum} of the ${validators.length} validators, but ${up === 0 ? 'none' : `only ${up}`} ${up > 1 ? 'are' : 'is'} up.`,
     ...describeAbsences(validators),
-    ...(unknown.length === 0 ? [] : [`This node is waiting to hear from ${formatNames(unknown)}.`]),
+    ...(unknown.length === 0 ? [] : [`This node waits for a vote of ${formatNames(unknown)}.`]),
     'If validators are lost for good, see docs/guides/recovery.md.',
   ].join(' ')
 }

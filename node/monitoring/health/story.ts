@@ -59,8 +59,11 @@ export function tellStory(report: Diagnostics, tasks: readonly OperatorTask[]): 
   }
 
   if (validators.filter(({ state }) => state === 'up').length < quorum) {
-    const unknown = validators.filter(({ state }) => state === 'unknown').map(({ name }) => name)
-    const doubts = unknown.length === 0 ? [] : [`This node is waiting to hear from ${formatNames(unknown)}.`]
+    // A condition names the silent validators that are down or do not vote.
+    const awaited = validators
+      .filter(({ state, isSilent }) => state === 'unknown' || (state === 'not-voting' && !isSilent))
+      .map(({ name }) => name)
+    const doubts = awaited.length === 0 ? [] : [`This node waits for a vote of ${formatNames(awaited)}.`]
     const title = 'It is not clear yet whether enough validators vote.'
     return { state: 'unknown', title, reasons: [...doubts.map(toNote), ...reasons] }
   }

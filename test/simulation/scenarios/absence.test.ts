@@ -61,7 +61,7 @@ describe('absent validators', () => {
     await network.stopAll()
   })
 
-  it('T30 are named by the others, who go on: by how long they are silent, and after a slow height in the log', async () => {
+  it('T30 are named by the others, who go on: in the status, and after a slow height in the log', async () => {
     const log = aCollectedLog()
     const network = await aRunningNetwork(4, log.logger)
     const situations = (): readonly string[] =>
@@ -75,7 +75,7 @@ describe('absent validators', () => {
     for (const index of [0, 1, 2]) network.hub.cut(nameOf(index), nameOf(3))
     await network.stop(3)
     await network.run(12_000)
-    assert.match(situations().join('\n'), /^silent-validators: validator 4 has not been heard for \d+ s\./m)
+    assert.match(situations().join('\n'), /^silent-validators: validator 4 is stopped or unreachable\./m)
     const slow = log.lines.map((line) => JSON.parse(line)).filter(({ msg }) => msg === 'a height was slow')
     assert.equal(slow.length, 3, 'each of the three others tells it once')
     for (const { late, rounds, why } of slow) {
@@ -98,7 +98,7 @@ describe('absent validators', () => {
     await network.run(40_000)
     assert.ok(minHeight(network) <= height)
     const { waiting, checks } = network.running.get(0)!.node.diagnostics()
-    assert.match(waiting ?? '', /nothing was finalised.*validator 3 and validator 4 have not been heard/)
+    assert.match(waiting ?? '', /only 2 are up. validator 3 and validator 4 are stopped/)
     assert.deepEqual(
       checks.filter(({ ok }) => !ok).map(({ name }) => name),
       ['progress', 'validators'],

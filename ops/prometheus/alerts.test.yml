@@ -21,9 +21,6 @@ tests:
       - { series: 'psephos_consensus_rounds_total{job="psephos",instance="a"}', values: '0+61x120' }
       - { series: 'psephos_network_peers{job="psephos",instance="a"}', values: '3x120' }
       - { series: 'psephos_sync_blocks_behind{job="psephos",instance="a"}', values: '0 1 0 0x118' }
-      - { series: 'psephos_protocol_decided_version{job="psephos",instance="a"}', values: '4x60 5x60' }
-      - { series: 'psephos_protocol_known_version{job="psephos",instance="a"}', values: '5x120' }
-      - { series: 'psephos_protocol_upgrade_seconds{job="psephos",instance="a"}', values: '_x60 3600-60x60' }
       - { series: 'psephos_process_clock_offset_seconds{job="psephos",instance="a"}', values: '-0.01x120' }
       - { series: 'psephos_process_event_loop_lag_seconds{job="psephos",instance="a"}', values: '0.02 1 0.02x118' }
       - { series: 'psephos_queue_length{job="psephos",instance="a",queue="mailbox"}', values: '3x120' }
@@ -75,7 +72,7 @@ tests:
         exp_samples:
           - { labels: '{alertname="PsephosLowTolerance",job="a"}', value: 1 }
 
-  - name: A node that is cut off blames no other, behind a sentry (a) or with an older release (b)
+  - name: A node that is cut off blames no other, behind a sentry (a) or without any peer (b)
     interval: 1m
     input_series:
       - { series: 'psephos_health_situation{job="psephos",instance="a",code="cut-off"}', values: '1x9' }
@@ -133,23 +130,6 @@ tests:
         exp_samples:
           - { labels: '{alertname="PsephosTask",code="backup"}', value: 1 }
       - { expr: 'count(ALERTS)', eval_time: 100m, exp_samples: [] }
-
-  - name: Only a node of an older release gets the alerts that take the place of tasks
-    interval: 1m
-    input_series:
-      - { series: 'psephos_release_info{job="psephos",instance="a",release="0.6.0"}', values: '1x70' }
-      - { series: 'psephos_protocol_decided_version{job="psephos",instance="a"}', values: '3x70' }
-      - { series: 'psephos_protocol_known_version{job="psephos",instance="a"}', values: '2x70' }
-      - { series: 'psephos_protocol_upgrade_seconds{job="psephos",instance="a"}', values: '600x70' }
-      - { series: 'psephos_pages_certificate_seconds{job="psephos",instance="a"}', values: '600x70' }
-      - { series: 'psephos_release_info{job="psephos",instance="c",release="0.6.0"}', values: '1x70' }
-      - { series: 'psephos_pages_certificate_failures{job="psephos",instance="c"}', values: '3x70' }
-      - { series: 'psephos_protocol_decided_version{job="psephos",instance="b"}', values: '3x70' }
-    promql_expr_test:
-      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
-        eval_time: 70m
-        exp_samples:
-          - { labels: '{alertname="PsephosProtocolAtRisk",instance="b"}', value: 1 }
 
   - name: A validator that one of our two nodes still hears is not down, and a network that one of them follows has not halted
     interval: 1m
@@ -213,24 +193,6 @@ tests:
           - { labels: '{alertname="PsephosManyRounds"}', value: 1 }
           - { labels: '{alertname="PsephosContradiction"}', value: 1 }
 
-  - name: A release that does not know the decided protocol can wait for the morning, until the upgrade is near
-    interval: 10m
-    input_series:
-      - { series: 'psephos_protocol_decided_version{job="psephos",instance="a"}', values: '4x6 5x180' }
-      - { series: 'psephos_protocol_known_version{job="psephos",instance="a"}', values: '4x186' }
-      - { series: 'psephos_protocol_upgrade_seconds{job="psephos",instance="a"}', values: '_x6 86400-600x180' }
-    promql_expr_test:
-      - { expr: 'count(ALERTS{alertstate="firing"})', eval_time: 50m, exp_samples: [] }
-      - expr: count by (alertname) (ALERTS{alertstate="firing"})
-        eval_time: 3h
-        exp_samples:
-          - { labels: '{alertname="PsephosReleaseTooOld"}', value: 1 }
-      - expr: count by (alertname) (ALERTS{alertstate="firing"})
-        eval_time: 14h
-        exp_samples:
-          - { labels: '{alertname="PsephosReleaseTooOld"}', value: 1 }
-          - { labels: '{alertname="PsephosReleaseTooOldSoon"}', value: 1 }
-
   - name: What goes wrong with a node
     interval: 1m
     input_series:
@@ -264,12 +226,6 @@ tests:
       - { series: 'psephos_process_disk_free_bytes{job="psephos",instance="a"}', values: '9e9-1e7x180' }
       - { series: 'psephos_process_disk_free_bytes{job="psephos",instance="b"}', values: '1e9x180' }
       - { series: 'psephos_process_disk_bytes{job="psephos",instance="a"}', values: '99e9x180' }
-      - { series: 'psephos_pages_certificate_seconds{job="psephos",instance="a"}', values: '1e6-60x180' }
-      - { series: 'psephos_pages_certificate_seconds{job="psephos",instance="b"}', values: '2e6-60x180' }
-      # A certificate by ACME may be short-lived. Only a failed renewal is a problem.
-      - { series: 'psephos_pages_certificate_seconds{job="psephos",instance="c"}', values: '5e5-60x180' }
-      - { series: 'psephos_pages_certificate_failures{job="psephos",instance="c"}', values: '0x180' }
-      - { series: 'psephos_pages_certificate_failures{job="psephos",instance="b"}', values: '3x180' }
       - { series: 'psephos_pages_requests_total{job="psephos",instance="a",kind="question",outcome="busy"}', values: '0+120x180' }
       - { series: 'psephos_storage_write_seconds_bucket{job="psephos",instance="a",le="0.05"}', values: '0+30x180' }
       - { series: 'psephos_storage_write_seconds_bucket{job="psephos",instance="a",le="0.25"}', values: '0+60x180' }
@@ -284,6 +240,4 @@ tests:
           - { labels: '{alertname="PsephosDiskFilling"}', value: 1 }
           - { labels: '{alertname="PsephosDiskFull"}', value: 1 }
           - { labels: '{alertname="PsephosSlowDisk"}', value: 1 }
-          - { labels: '{alertname="PsephosPagesCertificate"}', value: 1 }
-          - { labels: '{alertname="PsephosPagesRenewal"}', value: 1 }
           - { labels: '{alertname="PsephosPagesBusy"}', value: 1 }

@@ -5,7 +5,7 @@ groups:
   - name: network
     rules:
       # A node that is cut off cannot judge the others. This rule comes first, because the later ones leave out
-      # each node for which it is pending or firing. Older releases report no situations.
+      # each node for which it is pending or firing.
       - alert: PsephosNoPeers
         expr: >-
           max without (code) (psephos_health_situation{code="cut-off"}) == 1
@@ -264,54 +264,3 @@ groups:
           description: >-
             More people visit than this node can answer, or somebody floods it. Voters lose nothing as long as the other institutions' nodes answer. Check that they do, and give
             this node more cores.
-
-  # Older releases count no tasks. These rules take their place, and are silent for a node that names its release.
-  - name: older releases
-    rules:
-      - alert: PsephosReleaseTooOld
-        expr: psephos_protocol_decided_version > psephos_protocol_known_version unless on (job, instance) psephos_release_info
-        labels: { severity: warning }
-        annotations:
-          summary: The network goes over to protocol version {{ $value }}, which the release of {{ $labels.instance }} does not know.
-          description: >-
-            Install a release that knows it, and restart the node, before that height: `psephos status` says how much time is left. A node that is too old stops there
-            (`upgrade-needed`), and goes on once the release is installed; nothing is damaged.
-
-      - alert: PsephosReleaseTooOldSoon
-        expr: >-
-          psephos_protocol_decided_version > psephos_protocol_known_version and psephos_protocol_upgrade_seconds < 12 * 3600
-          unless on (job, instance) psephos_release_info
-        labels: { severity: critical }
-        annotations:
-          summary: The node at {{ $labels.instance }} stops within twelve hours, because its release is too old.
-          description: >-
-            Install the release that knows protocol version {{ $value }} now, and restart the node. With too many old nodes the whole network waits at that height.
-
-      - alert: PsephosPagesCertificate
-        expr: psephos_pages_certificate_seconds < 14 * 86400 unless psephos_pages_certificate_failures unless on (job, instance) psephos_release_info
-        for: 1h
-        labels: { severity: warning }
-        annotations:
-          summary: The certificate of the web pages of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}.
-          description: >-
-            The renewal failed. Try it by hand (`certbot renew`), and see whether the new files reach the node, which then uses them without a restart. Voters cannot open the
-            pages with an expired certificate.
-
-      - alert: PsephosPagesRenewal
-        expr: psephos_pages_certificate_failures > 0 unless on (job, instance) psephos_release_info
-        for: 15m
-        labels: { severity: warning }
-        annotations:
-          summary: '{{ $labels.instance }} fails to get a certificate for its web pages.'
-          description: >-
-            The node's log and `psephos doctor --home DIR` give the cause, such as a closed port 80. Agreement goes on, but voters cannot open these pages without a valid
-            certificate.
-
-      - alert: PsephosProtocolAtRisk
-        expr: psephos_protocol_decided_version < 4 unless on (job, instance) psephos_release_info
-        for: 1h
-        labels: { severity: warning }
-        annotations:
-          summary: The network of {{ $labels.instance }} has protocol version {{ $value }}, in which a single party can cheat.
-          description: >-
-            Install the newest release, whose `psephos status --home DIR` lists the risks. Agree on an upgrade with the other validators before the next election opens.

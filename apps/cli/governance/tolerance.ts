@@ -38,7 +38,6 @@ export async function previewTolerance(
   let servers: readonly SurveyedServer[]
   try {
     const { tolerance } = await withNode(options, context, (ask) => ask(fetchCheckedReport))
-    if (tolerance === undefined) throw new Error('the node runs an older release')
     servers = tolerance.servers
   } catch (error) {
     // A validator that joins brings the vote by which the quorum may grow.

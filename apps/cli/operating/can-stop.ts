@@ -24,9 +24,8 @@ async function requireOneNode({ home, peer }: ConnectionOptions): Promise<void> 
 }
 
 function answerCanStop({ name, tolerance }: StatusReport, context: CommandContext): void {
-  const harms = tolerance?.stopHarms ?? ['It runs an older release, which does not know who needs it.']
-  if (harms.length > 0) {
-    const reasons = [...harms, ...(tolerance?.weakPoints ?? []), ...(tolerance?.unknowns ?? [])]
+  if (tolerance.stopHarms.length > 0) {
+    const reasons = [...tolerance.stopHarms, ...tolerance.weakPoints, ...tolerance.unknowns]
     throw new OfficeError('node-needed', oneLine(`do not stop ${name} now. ${reasons.join(' ')}`))
   }
 

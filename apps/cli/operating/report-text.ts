@@ -38,7 +38,7 @@ export function reportText(report: StatusReport, tasks: readonly OperatorTask[] 
       ['height', `${report.height}, ${isoTime(report.blockTime)}`],
       ['block', report.blockId],
       ['state root', report.stateRoot],
-      ['release', report.release ?? 'older'],
+      ['release', report.release],
       ['protocol', protocolText(report.protocol)],
       ['proofs verified', proofsLine(report)],
       ['peer id', report.peerId],
@@ -91,7 +91,7 @@ export function detailLines(report: StatusReport, { time }: Wording): readonly s
       ]),
     )
 
-  const { closedElections = [] } = report
+  const { closedElections } = report
   if (closedElections.length > 0)
     parts.push(
       '',
@@ -221,8 +221,8 @@ export function proofsLine({ proofsVerifiedTo, height }: StatusReport): string {
     : `up to height ${proofsVerifiedTo}; those of ${left} more certified blocks are being verified`
 }
 
-export function electionsLine({ elections, statuses }: StatusReport): string {
-  const present = Object.entries(statuses ?? elections).filter(([, count]) => count > 0)
+export function electionsLine({ statuses }: StatusReport): string {
+  const present = Object.entries(statuses).filter(([, count]) => count > 0)
   return present.map(([status, count]) => `${count} ${status}`).join(', ') || 'none'
 }
 

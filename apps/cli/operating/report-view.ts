@@ -39,7 +39,7 @@ export function reportView(
       ['height', `${report.height}, ${FOR_PERSON.time(report.blockTime)}`],
       ['block', report.blockId],
       ['state root', report.stateRoot],
-      ['release', report.release ?? 'older'],
+      ['release', report.release],
       ['protocol', protocolText(report.protocol, FOR_PERSON)],
       ['proofs', `verified: ${proofsLine(report)}`],
       ['peer id', report.peerId],

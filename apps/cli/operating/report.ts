@@ -5,7 +5,7 @@
 import * as z from 'zod'
 import type { HeightReport } from '../../../consensus/index.ts'
 import { fromJson } from '../../../core/base/index.ts'
-import { encodeLinksRequest, NetworkError, type Transport } from '../../../network/index.ts'
+import { encodeLinksRequest, type Transport } from '../../../network/index.ts'
 import type { Diagnostics } from '../../../node/monitoring/index.ts'
 import { listOf, recordOf } from '../../office/files/list-schemas.ts'
 import { readAtMost } from '../../office/files/read-write.ts'
@@ -42,8 +42,8 @@ const REPORT = z.looseObject({
   ...fields<StatusReport>(TEXT, 'name', 'network', 'networkId', 'peerId', 'blockId', 'stateRoot'),
   ...fields<StatusReport>(NUMBER, 'height', 'now', 'clients', 'proofsVerifiedTo'),
   ...fields<StatusReport>(FLAG, 'isTrustee', 'isCatchingUp'),
-  release: TEXT.optional(),
-  isResting: FLAG.optional(),
+  release: TEXT,
+  isResting: FLAG,
   role: z.enum(['validator', 'observer']),
   addresses: listOf(TEXT),
   blockTime: TIME,
@@ -71,22 +71,20 @@ const REPORT = z.looseObject({
       // Release 0.9 reports no state.
       .transform((validator) => ({ state: validator.isSilent ? 'down' : 'up', ...validator })),
   ),
-  quorum: NUMBER.optional(),
-  tolerance: z
-    .looseObject({
-      text: TEXT,
-      ...fields<Tolerance>(listOf(TEXT), 'weakPoints', 'unknowns', 'stopHarms'),
-      servers: listOf(
-        z.looseObject({
-          name: TEXT,
-          publicKey: TEXT.optional(),
-          isSeated: FLAG,
-          signs: TEXT,
-          ...fields<One<Tolerance['servers']>>(listOf(NUMBER), 'unlinked', 'unsure'),
-        }),
-      ).refine(({ length }) => length <= MAX_SERVERS),
-    })
-    .optional(),
+  quorum: NUMBER,
+  tolerance: z.looseObject({
+    text: TEXT,
+    ...fields<Tolerance>(listOf(TEXT), 'weakPoints', 'unknowns', 'stopHarms'),
+    servers: listOf(
+      z.looseObject({
+        name: TEXT,
+        publicKey: TEXT.optional(),
+        isSeated: FLAG,
+        signs: TEXT,
+        ...fields<One<Tolerance['servers']>>(listOf(NUMBER), 'unlinked', 'unsure'),
+      }),
+    ).refine(({ length }) => length <= MAX_SERVERS),
+  }),
   retirement: z
     .looseObject({ count: NUMBER, elections: listOf(z.looseObject({ uuid: TEXT, name: TEXT })) })
     .optional(),
@@ -97,7 +95,7 @@ const REPORT = z.looseObject({
       .looseObject({ ...fields<Upgrade>(NUMBER, 'version', 'from', 'blocksLeft', 'aboutMs'), isKnown: FLAG })
       .optional(),
   }),
-  motions: listOf(z.looseObject({ kind: TEXT, proposer: TEXT, until: NUMBER, isAwaited: FLAG })).optional(),
+  motions: listOf(z.looseObject({ kind: TEXT, proposer: TEXT, until: NUMBER, isAwaited: FLAG })),
   consensus: z
     .looseObject({
       ...fields<HeightReport>(NUMBER, 'height', 'round', 'proposer'),
@@ -135,17 +133,15 @@ const REPORT = z.looseObject({
       clockDoubt: z.looseObject({ reason: TEXT, aheadMs: NUMBER }).optional(),
     })
     .optional(),
-  liveCopies: listOf(z.looseObject({ peerId: TEXT, state: TEXT })).optional(),
+  liveCopies: listOf(z.looseObject({ peerId: TEXT, state: TEXT })),
   awaitsConsent: FLAG.optional(),
   patienceMs: NUMBER.optional(),
   isUnchecked: FLAG.optional(),
-  nearLimits: listOf(
-    z.looseObject({ limit: TEXT, name: TEXT.optional(), used: NUMBER, max: NUMBER }),
-  ).optional(),
+  nearLimits: listOf(z.looseObject({ limit: TEXT, name: TEXT.optional(), used: NUMBER, max: NUMBER })),
   pool: z.looseObject(fields<StatusReport['pool']>(NUMBER, 'transactions', 'bytes', 'verifying')),
   elections: recordOf(NUMBER),
-  statuses: recordOf(NUMBER).optional(),
-  closedElections: listOf(z.looseObject({ uuid: TEXT, awaits: TEXT, until: TIME })).optional(),
+  statuses: recordOf(NUMBER),
+  closedElections: listOf(z.looseObject({ uuid: TEXT, awaits: TEXT, until: TIME })),
   waitingElections: listOf(
     z.looseObject({
       ...fields<One<StatusReport['waitingElections']>>(TEXT, 'uuid', 'name', 'phase', 'waiting'),
@@ -172,13 +168,9 @@ export async function receiveReport(chunks: AsyncIterable<Uint8Array>): Promise<
   return readReport(bytes)
 }
 
-/** Lets the node first check that its neighbours still answer. An older release skips that. */
+/** Lets the node first check that its neighbours still answer. */
 export async function fetchCheckedReport(transport: Transport, peer: string): Promise<StatusReport> {
-  try {
-    for await (const _ of transport.request(peer, 'links', encodeLinksRequest({ rows: [], isAsking: true })));
-  } catch (error) {
-    if (!(error instanceof NetworkError && error.why === 'unsupported')) throw error
-  }
+  for await (const _ of transport.request(peer, 'links', encodeLinksRequest({ rows: [], isAsking: true })));
   return fetchReport(transport, peer)
 }
 

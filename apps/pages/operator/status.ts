@@ -9,7 +9,7 @@ import { drawSign } from './verdict.ts'
 const SIGNS = { down: 'fail', 'not-voting': 'warn', unknown: 'unknown', up: 'ok' } as const
 
 export function drawFacts(status: NodeStatus): HTMLElement {
-  const { validators, quorum, height, now, blockTime, statuses = {}, peers, clients } = status
+  const { validators, quorum, height, now, blockTime, statuses, peers, clients } = status
   const up = validators.filter(({ state }) => state === 'up').length
   const others = Object.entries<number>(statuses)
     .filter(([name, count]) => name !== 'open' && count > 0)
@@ -20,7 +20,7 @@ export function drawFacts(status: NodeStatus): HTMLElement {
     ['Last block', countText(height), height === 0 ? 'none yet' : `${durationText(now - blockTime)} ago`],
     [
       'Open elections',
-      countText(status.statuses?.open ?? 0),
+      countText(statuses.open),
       others.length === 0 ? 'no others' : `and ${others.join(', ')}`,
     ],
     [

@@ -84,12 +84,11 @@ interface WaitingMotion {
   readonly isAwaited: boolean
 }
 
-/** Reports of older releases lack `release`, `motions`, `isResting`, `statuses` and `closedElections`. */
 export interface Diagnostics {
   /** The node's name in its settings. */
   readonly name: string
   /** The name of the node's release. */
-  readonly release?: string
+  readonly release: string
   /** The network's name in the genesis file. */
   readonly network: string
   /** Hexadecimal, like all ids and roots in this report. */
@@ -132,20 +131,20 @@ export interface Diagnostics {
       /** Why this node has no connection to the validator, for each address that it has tried. */
       readonly dialFailures?: readonly DialFailure[]
     })[]
-  /** The number of validators that a block needs. Older releases report none. */
-  readonly quorum?: number
-  /** How many more servers may fail before blocks or a count stop. Older releases report none. */
-  readonly tolerance?: ToleranceReport
+  /** The number of validators that a block needs. */
+  readonly quorum: number
+  /** How many more servers may fail before blocks or a count stop. */
+  readonly tolerance: ToleranceReport
   /** Set if this node's validator has left: the elections that still need its trustee's key. */
   readonly retirement?: Retirement
   /** The protocol version, and any upgrade. */
   readonly protocol: ProtocolStatus
   /** A limited number of open motions, the awaited ones first. Empty while the node catches up. */
-  readonly motions?: readonly WaitingMotion[]
+  readonly motions: readonly WaitingMotion[]
   /** Whether the node is fetching missing blocks. */
   readonly isCatchingUp: boolean
   /** Whether the node rests because nothing is due. */
-  readonly isResting?: boolean
+  readonly isResting: boolean
   /**
    * The height up to which this node has verified all ballots' proofs. For higher blocks, the node relies on
    * the validators' certificates until it has verified their ballots, too.
@@ -159,26 +158,26 @@ export interface Diagnostics {
   readonly checks: readonly HealthCheck[]
   /** Descriptions of current problems with consensus and with this machine, the most important first. */
   readonly situations: readonly NodeCondition[]
-  /** The faults of ports, log and clock that the node outlives. Older releases report none. */
+  /** The faults of ports, log and clock that the node outlives. */
   readonly faults?: Incidents
-  /** The live copies, if this node is the only validator. Older releases report none. */
-  readonly liveCopies?: readonly CopyReport[]
+  /** The live copies, if this node is the only validator. */
+  readonly liveCopies: readonly CopyReport[]
   /** Whether the validator signs nothing until further nodes answer or the operator confirms its last block. */
   readonly awaitsConsent?: boolean
   /** How long that wait lasts at most, if it is for a missing validator after an unclean stop. */
   readonly patienceMs?: number
   /** Whether counts wait for a missing validator, which could show that this node's disk is an old one. */
   readonly isUnchecked?: boolean
-  /** The limits over the network's life of which most is used. Older releases report none. */
-  readonly nearLimits?: readonly LifetimeUsage[]
+  /** The limits over the network's life of which most is used. */
+  readonly nearLimits: readonly LifetimeUsage[]
   /** The transactions that wait for a block, their bytes, and those that are being verified. */
   readonly pool: { readonly transactions: number; readonly bytes: number; readonly verifying: number }
   /** The number of elections in each phase. */
   readonly elections: Readonly<Record<Phase, number>>
   /** The number of elections with each status. */
-  readonly statuses?: Readonly<Record<ElectionStatus, number>>
+  readonly statuses: Readonly<Record<ElectionStatus, number>>
   /** A limited number of elections whose count waits. */
-  readonly closedElections?: readonly ClosedElection[]
+  readonly closedElections: readonly ClosedElection[]
   /** A limited number of elections that wait for trustees. Those that are being decrypted come first. */
   readonly waitingElections: readonly WaitingElection[]
   /**
@@ -357,9 +356,7 @@ function listOpenMotions(state: State, { genesis, self }: Sources): readonly Wai
     .slice(0, MAX_TASKS_OF_A_KIND)
 }
 
-function summariseElections(
-  state: State,
-): Required<Pick<Diagnostics, 'elections' | 'statuses' | 'closedElections'>> {
+function summariseElections(state: State): Pick<Diagnostics, 'elections' | 'statuses' | 'closedElections'> {
   const phases = { ...NO_ELECTIONS }
   const statuses = { ...NO_STATUSES }
   for (const { phase, status } of listElectionBriefs(state)) {

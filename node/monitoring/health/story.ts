@@ -39,7 +39,7 @@ const WAITING_TITLES: Partial<Readonly<Record<NodeConditionCode, string>>> = {
 const OF_WORKING_NETWORK: readonly NodeConditionCode[] = ['low-tolerance', 'late-validators', 'backlog']
 
 export function tellStory(report: Diagnostics, tasks: readonly OperatorTask[]): Story {
-  const { situations, checks, validators, quorum = 0 } = report
+  const { situations, checks, validators, quorum } = report
   const wait = situations.find(({ isWaiting }) => isWaiting)
   const failing = checks.filter(({ ok }) => !ok)
   const reasons = situations
@@ -75,7 +75,7 @@ function tellOfWorkingNode(
   { situations, waiting, validators, tolerance, isResting }: Diagnostics,
   tasks: readonly OperatorTask[],
 ): Story {
-  const { text: survives = '', unknowns = [] } = tolerance ?? {}
+  const { text: survives, unknowns } = tolerance
   const problems = [
     ...(waiting === undefined ? [] : [{ text: toSentence(waiting), isWaiting: true }]),
     ...situations.map(({ text }) => toNote(text)),

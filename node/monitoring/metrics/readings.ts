@@ -122,9 +122,9 @@ const READINGS: Readonly<Record<string, Reading>> = {
       isCatchingUp
         ? []
         : [
-            ['at-least', tolerance?.atLeast],
-            ['at-most', tolerance?.atMost],
-            ['full', tolerance?.full],
+            ['at-least', tolerance.atLeast],
+            ['at-most', tolerance.atMost],
+            ['full', tolerance.full],
           ],
   },
   consensus_byzantine_validators: defineUnlabelledGauge(
@@ -149,7 +149,7 @@ const READINGS: Readonly<Record<string, Reading>> = {
   release_info: {
     help: 'Always 1. The label is the name of this release.',
     label: 'release',
-    read: ({ report }) => [[report.release ?? '', 1]],
+    read: ({ report }) => [[report.release, 1]],
   },
   protocol_version: defineUnlabelledGauge(
     'Protocol version of the next block.',
@@ -264,7 +264,7 @@ const READINGS: Readonly<Record<string, Reading>> = {
       'cancelled. Bad: failed grows; if closed is above 0 after an outage, tell the registrars that their ' +
       'counts wait.',
     label: 'status',
-    read: ({ report }) => Object.entries(report.statuses ?? {}),
+    read: ({ report }) => Object.entries(report.statuses),
   },
   elections_waiting_for_trustees: defineUnlabelledGauge(
     'Elections whose key or result waits for trustees. Bad: above 0 for long; psephos status names the ' +

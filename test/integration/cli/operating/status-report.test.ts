@@ -27,12 +27,6 @@ describe('the report of a node', () => {
       waiting,
       /elections +1 closed, 2 declared\n.*xVDErXArD7asnG +standstill +1970-01-01T00:00:00/s,
     )
-    const { statuses: _, closedElections: __, ...ofOlderNode } = report
-    const elections = { ...report.elections, open: 1 }
-    assert.match(
-      reportText(readReport(utf8(JSON.stringify({ ...ofOlderNode, elections })))),
-      /elections +1 open\n/,
-    )
     const older = reportText({ ...report, protocol: { version: 1, knownTo: 4 } })
     assert.match(older, /At risk: .*one trustee can falsify a decryption.*upgrade to version/s)
     assert.doesNotMatch(text, /At risk/)

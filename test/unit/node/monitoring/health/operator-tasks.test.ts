@@ -34,6 +34,9 @@ const NODE: NodeFacts = {
   isCatchingUp: false,
   protocol: { version: NEWEST_VERSION, knownTo: NEWEST_VERSION },
   situations: [],
+  motions: [],
+  liveCopies: [],
+  nearLimits: [],
   validators: validators(4),
 }
 const HOME: HomeFacts = {

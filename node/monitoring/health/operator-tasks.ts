@@ -3,7 +3,7 @@
  * `psephos_operator_tasks` all show this list.
  *
  * The reader makes the list, from a node's report and from the files of a home. So tasks cost a daemon
- * nothing until it is asked, a node of an older release has tasks too, peers learn nothing about the home,
+ * nothing until it is asked, peers learn nothing about the home,
  * and a peer cannot choose a command that the operator is told to run.
  */
 import { dirname } from 'node:path'
@@ -393,8 +393,8 @@ function listRecoveryTasks({ node, atHome }: Facts): Tasks {
         ? `The validator signs nothing, because it cannot prove that block ${block} is the last one.`
         : `The validator goes on by itself after block ${block} in ${durationText(node.patienceMs)}.`
     const text =
-      `${why} Start every other node that still has a disk, and compare the last blocks by telephone. ` +
-      'Only if none has a later one:'
+      `${why} If another machine runs this validator, stop this one. Otherwise start every other node that ` +
+      'still has a disk, and compare the last blocks by telephone. Only if none has a later one:'
     return [{ urgency: node.patienceMs === undefined ? 'now' : 'soon', text, command }]
   }
 

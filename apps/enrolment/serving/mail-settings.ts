@@ -3,8 +3,12 @@ import * as z from 'zod'
 import { OAUTH } from '../../office/output/mail/grants.ts'
 import { SUBJECT_LENGTH_MAX, TEXT_LENGTH_MAX } from '../../office/output/mail/limits.ts'
 import { exposesToken } from '../../office/output/mail/server.ts'
+import { listFields } from '../../office/output/mail/text.ts'
 
 const TEXT = z.string().trim().min(1).max(300)
+
+const FIELDS_RULE = 'only {voter} may stand in braces'
+const hasKnownFields = (text: string): boolean => listFields(text).every((field) => field === 'voter')
 
 export const MAIL = z
   .strictObject({
@@ -19,11 +23,18 @@ export const MAIL = z
     passwordFile: TEXT.exactOptional().describe('A file with the password, or with the secret for OAuth.'),
     from: TEXT.regex(/^[^\s@]+@[^\s@]+$/, 'expected an e-mail address').describe("The sender's address."),
     name: TEXT.describe("The sender's name."),
-    subject: z.string().min(1).max(SUBJECT_LENGTH_MAX).exactOptional().describe('Your own subject.'),
+    subject: z
+      .string()
+      .min(1)
+      .max(SUBJECT_LENGTH_MAX)
+      .refine(hasKnownFields, FIELDS_RULE)
+      .exactOptional()
+      .describe('Your own subject.'),
     text: z
       .string()
       .min(1)
       .max(TEXT_LENGTH_MAX)
+      .refine(hasKnownFields, FIELDS_RULE)
       .exactOptional()
       .describe("Your own text. `{voter}` stands for the voter's name."),
     replacedText: z
@@ -31,6 +42,7 @@ export const MAIL = z
       .trim()
       .min(1)
       .max(TEXT_LENGTH_MAX)
+      .refine(hasKnownFields, FIELDS_RULE)
       .exactOptional()
       .describe('The warning before the text if the entry has replaced an earlier one.'),
   })

@@ -28,6 +28,22 @@ describe('the confirmation of an entry that replaced another', () => {
   })
 })
 
+describe("the office's own confirmation", () => {
+  it('has no field that would stay as typed', () => {
+    for (const part of ['subject', 'text', 'replacedText'])
+      for (const field of ['name', 'code', 'papers'])
+        assert.throws(() => messagesIn(`${GOOGLE}  ${part}: Dear {${field}}\n`), {
+          code: 'settings-invalid',
+          message: new RegExp(`confirmation.${part}: only .voter.`),
+        })
+  })
+
+  it('keeps the joiners of a name in its subject', () => {
+    const { mailTo } = messagesIn(`${GOOGLE}  subject: For {voter}\n`)
+    assert.equal(mailTo('نیک\u200cنام\u200f', false).subject, 'For نیک\u200cنام')
+  })
+})
+
 describe('OAuth in the settings of an enrolment server', () => {
   it('is set as the manual shows', () => {
     assert.deepEqual(serverOf(MICROSOFT).oauth, {

@@ -232,7 +232,7 @@ function settingsFrom(form: SubmittedForm): MailServer {
     oauth,
     encryption: encryption === 'tls' || encryption === 'none' ? encryption : 'starttls',
     from: form.text('from'),
-    name: form.text('name').replace(/\p{C}/gu, ' '),
+    name: form.text('name').replace(/\p{Cc}/gu, ' '),
     replyTo: form.text('replyTo'),
     pace: Number(form.text('pace')),
   }

@@ -87,7 +87,8 @@ function checkBody(mailing: Mailing, text: string, quoted: string): MailTextErro
   return hasCode ? 'code-outside' : undefined
 }
 
-function listFields(text: string, quoted: string): readonly string[] {
+/** Returns the words in braces, known or not. Those inside `quoted` count only if they are fields. */
+export function listFields(text: string, quoted = ''): readonly string[] {
   const rest = disableFields(text).replaceAll(quotedName(quoted), '')
   return [...text.matchAll(FIELD), ...rest.matchAll(/\{([^{}]*)\}/g)].map(([, name = '']) => name)
 }
@@ -99,5 +100,5 @@ function listFields(text: string, quoted: string): readonly string[] {
 export function writeMail({ subject, text }: MailText, fields: MailFields): MailText {
   const fill = (part: string): string =>
     part.replace(FIELD, (field, name: keyof MailFields) => fields[name] ?? field)
-  return { subject: cleanName(fill(subject).replace(/\p{C}/gu, ' ')), text: fill(text) }
+  return { subject: cleanName(fill(subject).replace(/\p{Cc}/gu, ' ')), text: fill(text) }
 }

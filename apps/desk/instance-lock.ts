@@ -22,7 +22,8 @@ import type { Texts } from '../locales/compiled/desk.ts'
 import { OfficeError } from '../office/error.ts'
 import { changeFile } from '../office/files/change-file.ts'
 import { unreadable, unwritable } from '../office/files/read-write.ts'
-import { html, visible } from '../office/format/html.ts'
+import { html } from '../office/format/html.ts'
+import { printable } from '../office/format/text.ts'
 import { drawForwarding } from './bare-page.ts'
 import { OTHER_DESK_WAIT_MS } from './limits.ts'
 
@@ -66,7 +67,7 @@ function requireThisComputer(page: string, lockFile: string): void {
   if (computer === undefined || computer === html`${hostname()}`.text) return
   throw new OfficeError(
     'desk-in-use',
-    `this desk is open on the computer "${visible(computer)}": close it there first. ` +
+    `this desk is open on the computer "${printable(computer)}": close it there first. ` +
       `If you are sure that it is closed, or if this folder is a copy, delete the file ${lockFile}`,
   )
 }

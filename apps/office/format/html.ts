@@ -4,6 +4,7 @@
  */
 import { toBase64 } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
+import { printable } from './text.ts'
 
 export class Html {
   readonly text: string
@@ -23,21 +24,7 @@ function formatPart(part: HtmlPart): string {
   if (part === undefined) return ''
   if (part instanceof Html) return part.text
   if (typeof part === 'object') return part.map(formatPart).join('')
-  return escapeHtml(visible(String(part)))
-}
-
-/**
- * Replaces control characters and text direction marks with U+FFFD, because they change how other characters
- * are shown. For example, a direction mark in a name could make the number beside it read backwards. Soft
- * hyphens are kept, and so are zero-width joiners and non-joiners, which some writing systems need.
- */
-export function visible(text: string): string {
-  return text.replace(/[^\P{C}\n\t\u00ad\u200c\u200d]/gu, '\ufffd')
-}
-
-/** Returns a text of a ballot as a letter prints it. Like the voters' page, it drops direction marks. */
-export function asPrinted(text: string): string {
-  return visible(text.replace(/[\p{Bidi_Control}\u070f]/gu, ''))
+  return escapeHtml(printable(String(part)))
 }
 
 const ENTITIES: Readonly<Record<string, string>> = {

@@ -27,18 +27,13 @@ export function toIntegers(counts: Counts): readonly (readonly number[])[] {
   return counts.map((row) => row.map(toInteger))
 }
 
-/** Matches a character after which a zero-width joiner or non-joiner belongs to the spelling. */
-const JOINABLE = /[\p{Script_Extensions=Arabic}\p{Script=Syriac}\u0900-\u0dff]/u
-
 /**
- * Replaces control characters and invisible characters with U+FFFD. Keeps line feeds and tabs, and the
- * joiners with which Persian and the scripts of South Asia spell words.
+ * Returns untrusted text as terminals, pages and letters show it. Direction marks are dropped, because one in
+ * a name could make the number beside it read backwards. Soft hyphens and joiners stay, because they belong to
+ * the spelling. All other control characters except line feeds and tabs become U+FFFD.
  */
 export function printable(text: string): string {
-  return text.replace(/[^\P{C}\n\t]/gu, (character, at: number) => {
-    const isJoiner = character === '\u200c' || character === '\u200d'
-    return isJoiner && JOINABLE.test(text.charAt(at - 1)) ? character : '�'
-  })
+  return text.replace(/[\p{Bidi_Control}\u070f]/gu, '').replace(/[^\P{C}\n\t\u00ad\u200c\u200d]/gu, '\ufffd')
 }
 
 /**

@@ -155,6 +155,22 @@ describe('the declaration of a result', () => {
     })
   })
 
+  it('drops the direction marks of names, and still verifies a layout that has U+FFFD for them', () => {
+    const { chain, uuid } = aClosedMayor(aChain(), ['Ada\u200e Falk', 'דנה\u200f כהן'])
+    countMayor(chain, uuid)
+    declareMayor(chain, uuid)
+    return withChainCommands(chain, async (commands) => {
+      const file = await written(commands, uuid)
+      assert.match(textOf(file), /Ada Falk 2 .*דנה כהן/)
+      assert.doesNotMatch(await succeeds(offline(commands, file)), /\ufffd/)
+
+      const earlier = readFileSync(file, 'utf8')
+        .replace('"version":4', '"version":3')
+        .replace(/(Ada|דנה) (?=Falk|כהן)/g, '$1\ufffd ')
+      await succeeds(offline(commands, commands.write('earlier.html', earlier)))
+    })
+  })
+
   it('belongs to one archive, and follows a report that calls the result provisional', () => {
     const { chain, uuid } = aClosedMayor()
     return withChainCommands(chain, async (commands) => {

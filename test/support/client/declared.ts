@@ -45,7 +45,10 @@ export function decrypt(chain: TestChain, uuid: string): void {
 }
 
 /** Holds the election of a mayor up to the wait for its release. Ada leads 2:1, and two voters are struck off. */
-export function aClosedMayor(chain: TestChain = aChain()): {
+export function aClosedMayor(
+  chain: TestChain = aChain(),
+  answers = ['Ada', 'Ben'],
+): {
   readonly chain: TestChain
   readonly uuid: string
 } {
@@ -57,7 +60,7 @@ export function aClosedMayor(chain: TestChain = aChain()): {
     },
     {
       name: 'Mayor',
-      questions: [{ question: 'Who shall be mayor?', answers: ['Ada', 'Ben'], blank: false, min: 1, max: 1 }],
+      questions: [{ question: 'Who shall be mayor?', answers, blank: false, min: 1, max: 1 }],
     },
   )
   const uuid = frozenWith(chain, draft)

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { LANGUAGES, rangeValues } from '../../../apps/locales/index.ts'
-import { visible } from '../../../apps/office/format/html.ts'
+import { printable } from '../../../apps/office/format/text.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 
 const PARTS = readdirSync(join(ROOT, 'apps/locales/en')).map((name) => name.replace('.json', ''))
@@ -52,7 +52,7 @@ describe('the texts', () => {
             assert.doesNotMatch(text, /undefined|NaN|\[object|=>/, path)
             // The desk replaces invisible characters. The pages need some of them for Arabic.
             if (part === 'desk')
-              assert.ok(!visible(text).includes('\ufffd'), `${path} has a character that pages do not show`)
+              assert.equal(printable(text), text, `${path} has a character that pages do not show`)
           }
         }
       }

@@ -9,7 +9,8 @@ import { type AnyQuestion, isNumbers } from '../../../../core/election/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { loadTexts as countTexts } from '../../../locales/compiled/counting.ts'
 import { loadTexts as custodyTexts } from '../../../locales/compiled/custody.ts'
-import { type Html, userText, visible } from '../../../office/format/html.ts'
+import { type Html, userText } from '../../../office/format/html.ts'
+import { printable } from '../../../office/format/text.ts'
 import { custodyHtml } from '../../../office/output/report/custody.ts'
 import { isolated } from '../../../office/output/report/locale.ts'
 import { custodyLocale } from '../../../pages/index.ts'
@@ -44,7 +45,7 @@ export async function loneWarnings(
   const lone = elections.map((one) => custodyOf(one, offices).loneValidator).find(Boolean)
   if (lone === undefined) return []
   const { texts, name } = custodyLocale(tag, await custodyTexts(tag))
-  return [texts.loneValidator({ name: name(visible(lone)) })]
+  return [texts.loneValidator({ name: name(printable(lone)) })]
 }
 
 async function countingHtml(

@@ -7,7 +7,8 @@ import type { Question } from '../../../../core/election/index.ts'
 import { linesOf, type ReturnCodeLine } from '../../../../core/election/return-codes/index.ts'
 import type { Translations } from '../../../../core/election/rules/index.ts'
 import { MAX_TEXT_BYTES } from '../../../../core/ledger/index.ts'
-import { asPrinted, type Html, html, userText } from '../../format/html.ts'
+import { type Html, html, userText } from '../../format/html.ts'
+import { printable } from '../../format/text.ts'
 import { widthOf } from './letterhead.ts'
 import { PAGE_MM, paginate, type UnbreakableBlock } from './pagination.ts'
 import { backTextsIn } from './texts.ts'
@@ -170,7 +171,7 @@ function translate(text: string, translations: Translations = {}, tag: string): 
 }
 
 function labelHtml(label: Label): Html {
-  const [shown = '', original] = label.map(asPrinted)
+  const [shown = '', original] = label.map(printable)
   return html`${userText(shown)}${original && html`<br><small>${userText(original)}</small>`}`
 }
 

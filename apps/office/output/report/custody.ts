@@ -1,11 +1,12 @@
 /** Says who can decrypt an election's ballots, as HTML for reports and for the clerk's desk. */
 import { type CustodyLocale, custodyLines, ENGLISH_CUSTODY } from '../../../../client/custody/index.ts'
 import type { Custody } from '../../../../client/index.ts'
-import { type Html, html, userText, visible } from '../../format/html.ts'
+import { type Html, html, userText } from '../../format/html.ts'
+import { printable } from '../../format/text.ts'
 
 /** Formats who can decrypt: first the warnings in bold, then the other sentences. */
 export function custodyHtml(custody: Custody, locale: CustodyLocale = ENGLISH_CUSTODY): Html {
-  const safe = { ...locale, name: (name: string) => locale.name(visible(name)) }
+  const safe = { ...locale, name: (name: string) => locale.name(printable(name)) }
   const { dangers, facts } = custodyLines(custody, safe)
   const warnings = dangers.map((line) => html`<p class="panel"><strong>${lineHtml(line)}</strong></p>`)
   const sentences = facts.map((line) => html`<p>${lineHtml(line)}</p>`)

@@ -8,6 +8,7 @@
  * The comment's `version` is the number of the layout. A released layout never changes, and stays for ever.
  * Layout 3 draws like layout 2, but its quorum of people counts paper ballots. The earlier layouts count
  * strikes, so a result gets one of them only if that makes no difference, and a verifier reports a `misprint`.
+ * Layout 4 is layout 3 without the direction marks of names, for which the earlier layouts have U+FFFD.
  */
 
 import {
@@ -56,13 +57,16 @@ import { requireAddable, requireSameQuestions } from '../../reading/chain/other-
 import { statusText } from '../../reading/chain/request-status.ts'
 import { describeDifference } from './declaration-difference.ts'
 import { type DeclarationLayout, type DeclaredResult, decisionByStrikes } from './declaration-layout.ts'
+import { DIRECTION_MARK } from './layout-1/markup.ts'
 import { LAYOUT_1 } from './layout-1/page.ts'
 import { LAYOUT_2 } from './layout-2/page.ts'
 
 /** The layouts in the order of their numbers, from 1. */
-const LAYOUTS: readonly DeclarationLayout[] = [LAYOUT_1, LAYOUT_2, LAYOUT_2]
+const LAYOUTS: readonly DeclarationLayout[] = [LAYOUT_1, LAYOUT_2, LAYOUT_2, LAYOUT_2]
 /** The number of the first layout whose quorum of people counts paper ballots. */
 const QUORUM_BY_BALLOTS = 3
+/** The number of the first layout that drops direction marks. */
+const WITHOUT_MARKS = 4
 
 const FILE = objectShape({
   psephos: literalShape('declaration'),
@@ -109,8 +113,17 @@ export async function fetchDeclarationPage(
   const needsBallots = findResults(id, proved.elections, trust).some(decisionByStrikes)
   const version = needsBallots ? QUORUM_BY_BALLOTS : oldestLayoutFor(needed)
   const shown = LAYOUTS[version - 1]!.hasLanguage(language) ? language : 'en'
-  const stated = { version, network: trust.networkId, id, language: shown, timeZone, proof }
-  return drawFile({ psephos: 'declaration', ...stated }, trust).text
+  const stated: Stated = {
+    psephos: 'declaration',
+    version,
+    network: trust.networkId,
+    id,
+    language: shown,
+    timeZone,
+    proof,
+  }
+  const { text, hasMarks } = drawFile(stated, trust)
+  return hasMarks ? drawFile({ ...stated, version: WITHOUT_MARKS }, trust).text : text
 }
 
 /** Returns the number of the first layout that shows all of these results. The most releases can verify it. */
@@ -179,7 +192,7 @@ function malformed(detail: string): OfficeError {
 function drawFile(
   stated: Stated,
   trust: TrustRoot,
-): Pick<VerifiedDeclaration, 'results' | 'genesis'> & { readonly text: string } {
+): Pick<VerifiedDeclaration, 'results' | 'genesis'> & { readonly text: string; readonly hasMarks: boolean } {
   const { version, id, language, timeZone, proof } = stated
   const layout = LAYOUTS[version - 1]!
   if (!layout.hasLanguage(language) || !canShowTimesIn(timeZone))
@@ -193,8 +206,14 @@ function drawFile(
     version < QUORUM_BY_BALLOTS ? { ...result, misprint: decisionByStrikes(result) } : result,
   )
   if (results.length === 0) throw new OfficeError('bad-proof', `the file proves no declared result of ${id}`)
-  const pages = layout.draw(results, { trust, genesis }, language, timeZone)
-  return { text: `${pages}<!--${FILE.write(stated)}${CLOSING}\n`, results, genesis }
+  const drawn = layout.draw(results, { trust, genesis }, language, timeZone)
+  const pages = drawn.replaceAll(DIRECTION_MARK, version < WITHOUT_MARKS ? '\ufffd' : '')
+  return {
+    text: `${pages}<!--${FILE.write(stated)}${CLOSING}\n`,
+    results,
+    genesis,
+    hasMarks: pages !== drawn,
+  }
 }
 
 /** Returns the declared results that these elections prove for an id. */

@@ -13,8 +13,9 @@ import { loadTexts as loadResults, TEXTS as RESULTS } from '../../../locales/com
 import { type Language, localeOf } from '../../../locales/index.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
 import { ENGLISH_CHANGES, ENGLISH_VERDICTS } from '../../format/english.ts'
-import { type Html, html, visible } from '../../format/html.ts'
+import { type Html, html } from '../../format/html.ts'
 import { canShowTimesIn, localFormat, localTimeText, machineTimeZone } from '../../format/local-time.ts'
+import { printable } from '../../format/text.ts'
 
 export interface ReportLocale {
   readonly texts: Texts
@@ -73,7 +74,7 @@ async function loadWords(language: Language): Promise<ReportLocale> {
  * right-to-left name does not reorder the text around it.
  */
 export function isolated(name: string): string {
-  return `\u2068${visible(name)}\u2069`
+  return `\u2068${printable(name)}\u2069`
 }
 
 /** Formats a time for the report's language and zone. */

@@ -6,8 +6,7 @@ import type { Translations } from '../../../../client/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
-import { asPrinted } from '../../format/html.ts'
-import { oneLine } from '../../format/text.ts'
+import { oneLine, printable } from '../../format/text.ts'
 import { nameKey } from '../voters/names.ts'
 
 /** Texts that a voter must tell apart. */
@@ -66,7 +65,7 @@ export function findLookalike(texts: readonly string[]): string | undefined {
 
 function listRepeats(texts: readonly string[]): readonly number[] {
   const shown = texts.map(visibleKey)
-  const printed = texts.map(asPrinted).map(visibleKey)
+  const printed = texts.map(printable).map(visibleKey)
   return [...texts.keys()].filter((i) => shown.indexOf(shown[i]!) < i || printed.indexOf(printed[i]!) < i)
 }
 

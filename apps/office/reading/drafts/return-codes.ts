@@ -9,8 +9,7 @@ import { MAX_RETURN_LINES, returnLinesError } from '../../../../core/election/re
 import type { ElectionDraft, Party } from '../../../../core/ledger/index.ts'
 import { MAX_HOSTS } from '../../../../node/web/index.ts'
 import type { TranslatableMessage } from '../../diagnostics/message.ts'
-import { asPrinted } from '../../format/html.ts'
-import { oneLine } from '../../format/text.ts'
+import { oneLine, printable } from '../../format/text.ts'
 import { findLookalike, visibleKey } from './labels.ts'
 
 /** How long before the opening to draft: up to four days for the key ceremony, the rest for the printer. */
@@ -23,7 +22,7 @@ export function returnCodesError(
   draft: Trustees & Pick<ElectionDraft, 'name' | 'questions'>,
   ofNetwork: readonly Party[],
 ): TranslatableMessage | undefined {
-  if (visibleKey(asPrinted(draft.name)) === '') return (t) => t.returnCodes.nameless
+  if (visibleKey(printable(draft.name)) === '') return (t) => t.returnCodes.nameless
   return questionsError(draft.questions)?.words ?? trusteesError(draft, ofNetwork)
 }
 

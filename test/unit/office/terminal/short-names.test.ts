@@ -21,8 +21,8 @@ describe('names in a terminal', () => {
     assert.deepEqual(shortenNames(names), names)
   })
 
-  it('keep a joiner only where it belongs to the spelling', () => {
-    for (const name of ['نیک\u200cنام', 'ශ්\u200dරී']) assert.equal(oneLine(name), name)
-    assert.equal(oneLine('A\u200cda ن\u202e'), 'A\ufffdda ن\ufffd')
+  it('keep joiners, drop direction marks, and show other control characters', () => {
+    for (const name of ['نیک\u200cنام', 'ශ්\u200dරී', '👩\u200d🌾']) assert.equal(oneLine(name), name)
+    assert.equal(oneLine('\u2068ليلى\u2069 Ines\u200e Falk\u202e\x07'), 'ليلى Ines Falk\ufffd')
   })
 })

@@ -17,12 +17,17 @@ function written(part: Part = ''): string {
   return visible(part).replace(/[&<>"']/g, (sign) => ENTITIES[sign as keyof typeof ENTITIES])
 }
 
+/** Stands for a direction mark of a text, until `declaration.ts` writes what the layout has in its place. */
+export const DIRECTION_MARK = '\ufffd\ufdef'
+
 /**
- * Replaces control characters and direction marks with U+FFFD. Keeps unassigned characters, because the
- * versions of Node.js differ about them.
+ * Replaces control characters with U+FFFD. Keeps unassigned characters, because the versions of Node.js differ
+ * about them.
  */
 function visible(text: string): string {
-  return text.replace(/[^\P{C}\p{Cn}\n\t\u00ad\u200c\u200d]/gu, '\ufffd')
+  return text
+    .replace(/\p{Bidi_Control}/gu, DIRECTION_MARK)
+    .replace(/[^\P{C}\p{Cn}\n\t\u00ad\u200c\u200d]/gu, '\ufffd')
 }
 
 /** Marks a name inside a sentence, so that {@link lineHtml} isolates its writing direction. */

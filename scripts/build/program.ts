@@ -65,19 +65,45 @@ const WITHOUT_SCHEMA_COMPILERS: Plugin = {
 }
 
 /**
- * Runs `numfmt` at its first call. It sets up all its locales when it is imported, and only the cells of
- * workbooks need it. Their readers are synchronous, so the source cannot use `import()`.
+ * The packages that only some files of users need, with the names that psephos imports. Each is large or slow to
+ * set up. Their callers are synchronous, so the source cannot use `import()`.
  */
-const LATE_NUMFMT: Plugin = {
-  name: 'late-numfmt',
+const LATE_PACKAGES: Readonly<Record<string, readonly string[]>> = {
+  'iconv-lite': ['default'],
+  jschardet: ['chardet', 'detectAll'],
+  numfmt: ['format', 'getFormatInfo', 'isValidFormat', 'tokenize'],
+}
+
+/** Replaces each of these packages with stand-ins, which load its own file at their first use. */
+const LATE_STAND_INS: Plugin = {
+  name: 'late-stand-ins',
   setup: ({ onResolve, onLoad }) => {
-    const real = "require('./node_modules/numfmt/dist/index.js')"
-    const contents = ['format', 'getFormatInfo', 'isValidFormat', 'tokenize']
-      .map((name) => `export const ${name} = (...values) => ${real}.${name}(...values)`)
-      .join('\n')
-    onResolve({ filter: /^numfmt$/ }, ({ path }) => ({ path, namespace: 'late' }))
-    onLoad({ filter: /./, namespace: 'late' }, () => ({ contents, resolveDir: ROOT }))
+    const filter = new RegExp(`^(?:${Object.keys(LATE_PACKAGES).join('|')})$`)
+    onResolve({ filter }, ({ path }) => ({ path, namespace: 'late' }))
+    onResolve({ filter: /./, namespace: 'late' }, ({ path }) => ({ path, external: true }))
+    onLoad({ filter: /./, namespace: 'late' }, ({ path }) => ({
+      contents: LATE_PACKAGES[path]!.map((name) => {
+        const real = `require('./${path}.cjs').${name}`
+        const traps = `{ get: (_, key) => ${real}[key], apply: (_, __, values) => ${real}(...values) }`
+        return `const _${name} = new Proxy(() => {}, ${traps}); export { _${name} as ${name} }`
+      }).join('\n'),
+    }))
   },
+}
+
+/** Bundles one of these packages into its own file, and returns the paths of the files that are in it. */
+async function buildLatePackage(name: string, outdir: string): Promise<readonly string[]> {
+  const { metafile } = await build({
+    absWorkingDir: ROOT,
+    stdin: { contents: `export { ${LATE_PACKAGES[name]} } from '${name}'`, resolveDir: ROOT },
+    outfile: join(outdir, `${name}.cjs`),
+    bundle: true,
+    platform: 'node',
+    target: NODE_TARGET,
+    metafile: true,
+    logLevel: 'warning',
+  })
+  return bundledIn(metafile)
 }
 
 /**
@@ -113,7 +139,7 @@ export async function buildProgram(): Promise<readonly string[]> {
     platform: 'node',
     target: NODE_TARGET,
     write: false,
-    plugins: [WITHOUT_FORGE, WITHOUT_SCHEMA_COMPILERS, LATE_NUMFMT, PAST_ENTRIES],
+    plugins: [WITHOUT_FORGE, WITHOUT_SCHEMA_COMPILERS, LATE_STAND_INS, PAST_ENTRIES],
     metafile: true,
     logLevel: 'warning',
     external: EXTERNAL,
@@ -133,7 +159,8 @@ export async function buildProgram(): Promise<readonly string[]> {
   await chmod(main, 0o755)
   await unescapeTranslations(metafile)
   await wideKernel
-  return bundledIn(metafile)
+  const late = await Promise.all(Object.keys(LATE_PACKAGES).map((name) => buildLatePackage(name, outdir)))
+  return [...bundledIn(metafile), ...late.flat()]
 }
 
 /**

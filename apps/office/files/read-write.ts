@@ -8,8 +8,8 @@ import { join, parse } from 'node:path'
 import { type CodedError, concatAll, type Result, utf8 } from '../../../core/base/index.ts'
 import { runAsRootIfPathNamed } from '../../../node/home/index.ts'
 import { type PendingFile, writeAtomically, writeNewFileInPlace } from '../../../node/system/index.ts'
-import { readTextBytes } from '../encodings/decode-text.ts'
 import { isFailure, OfficeError, ofFile } from '../error.ts'
+import { readTextBytes } from './decode-text.ts'
 import { assertPlain, decryptStored, type FileChunks, storedChunks } from './encryption.ts'
 
 /**

@@ -153,6 +153,17 @@ describe('paper rankings', () => {
     assert.match(read.ok ? read.value.warnings.join() : '', /--copies "Pile"\. Only psephos count has/)
   })
 
+  it('are read in the code page that spells the candidates right', () => {
+    const draft = b.aDraft({ questions: [{ ...MAYOR, answers: ['Bjørn', 'Jiří', 'Cy'] }] })
+    for (const [first, numbers] of [
+      ['Bj\xf8rn', [1, 0, 2]],
+      ['Ji\xf8\xed', [0, 1, 2]],
+    ] as const) {
+      const read = readPaperRankings(Buffer.from(`1st,2nd\n${first},Cy\n`, 'latin1'), { draft }, 0)
+      assert.deepEqual(read.ok ? read.value.piles : read.error, [{ numbers, count: 1 }])
+    }
+  })
+
   it('have refusals with one full stop before that note', () => {
     const file = utf8('Ada,Ben,Di\n1,2,\n2,,1\n')
     const read = readPaperRankings(file, { draft: b.aDraft({ questions: [MAYOR] }) }, 0)

@@ -275,7 +275,7 @@ const OFFICE_FOLDERS: readonly string[] = Object.entries({
   .concat('library/', 'index.ts')
 /** The files that all layers may import. `library/api.ts` has only the released types. */
 const OFFICE_COMMON =
-  /^apps\/office\/(?:(?!index)[^/]+$|(?:diagnostics|encodings|files|format|network|signing|terminal)\/|library\/api\.ts)/
+  /^apps\/office\/(?:(?!index)[^/]+$|(?:diagnostics|files|format|network|signing|terminal)\/|library\/api\.ts)/
 
 /** Finds files of the office that import from a higher folder, even types, or that have no layer. */
 export function checkOfficeLayers(files: readonly SourceFile[]): readonly string[] {

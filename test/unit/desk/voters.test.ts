@@ -3,7 +3,11 @@
 import { strict as assert } from 'node:assert'
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { differencesOf } from '../../../apps/desk/model/voters/list.ts'
+import iconv from 'iconv-lite'
+import { differencesOf, loadVoters } from '../../../apps/desk/model/voters/list.ts'
+import type { ElectionFolder } from '../../../apps/desk/store/election.ts'
+import { readTextBytes } from '../../../apps/office/files/decode-text.ts'
+import type { VoterOptions } from '../../../apps/office/reading/voters/voter-list.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { publicCredentialsJson } from '../../../core/election/index.ts'
 import { atADesk, type DeskBrowser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
@@ -226,6 +230,31 @@ describe('voting codes at the desk', () => {
       },
       { registrar: 'registrar 2' },
     ))
+})
+
+describe('a list that is not Unicode', () => {
+  const NORWEGIAN = Buffer.from('Name\nBjørn Sæter\nHåkon Løken\n', 'latin1')
+  const RUSSIAN = iconv.encode('Name\nИван Петров\nОльга Смирнова\nСергей Кузнецов\n', 'windows-1251')
+
+  it('is not read before the clerk has chosen its spelling, even if the library is sure', () =>
+    atADesk(async (scene) => {
+      publish(scene)
+      assert.ok(readTextBytes(RUSSIAN).ok)
+      const { text } = await scene.browser.send('voters', { election, does: 'bring', list: RUSSIAN })
+      assert.match(text, /Which spelling.*Иван Петров.*Ольга Смирнова/s)
+      assert.doesNotMatch(text, /What does each column|value="take"/)
+    }))
+
+  it('keeps its names once it is stored, also without an encoding, as the first releases stored it', async () => {
+    const namesOf = async (bytes: Uint8Array, options: VoterOptions) => {
+      const stored = { file: 'voters-1.csv', options, voters: 2, bytes }
+      const { voters } = await loadVoters({ path: '' } as ElectionFolder, stored)
+      return voters.map(({ name }) => name)
+    }
+    const mapping = { encoding: 'windows-1252', headingRow: 1, columns: { name: [1] } }
+    assert.deepEqual(await namesOf(NORWEGIAN, { mapping }), ['Bjørn Sæter', 'Håkon Løken'])
+    assert.deepEqual(await namesOf(Buffer.from(LIST, 'latin1'), {}), ['Ada Müller', 'Ben', 'Cy'])
+  })
 })
 
 describe('a list with a mistake', () => {

@@ -13,7 +13,7 @@ import { allot } from '../../../office/register/rolls/series/allot.ts'
 import type { ElectionFolder, ElectionProgress, StoredList } from '../../store/election.ts'
 import { copyLetters } from '../../store/letters.ts'
 import { inCodesTurn } from '../../store/turns.ts'
-import { differencesOf, storeList } from './list.ts'
+import { differencesOf, optionsInUse, storeList } from './list.ts'
 
 type PaperPlace = Pick<Membership, 'series' | 'number'>
 
@@ -51,7 +51,7 @@ type ListFile = StoredList & { readonly bytes: Uint8Array }
 
 /** Writes the voters of one ballot paper as CSV; undefined if that file would be read as other people. */
 function extractPaperList(whole: ListFile, { series, number }: PaperPlace): ListFile | undefined {
-  const read = readVoterList(whole.bytes, { ...whole.options, isInUse: true })
+  const read = readVoterList(whole.bytes, optionsInUse(whole.bytes, whole.options))
   if (!read.ok || series.kind !== 'papers') return undefined
 
   const { voters, headings, isWeighted, otherColumns } = tableOf(read.value)

@@ -2,11 +2,12 @@
 
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type Result, toHex } from '../../../../core/base/index.ts'
+import { present, type Result, toHex } from '../../../../core/base/index.ts'
 import { sha256, sha256Hex } from '../../../../core/crypto/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
-import { DOUBLE_BYTE_PAGES, SINGLE_BYTE_PAGES } from '../../../office/encodings/code-pages.ts'
 import { ofFile } from '../../../office/error.ts'
+import { ambiguousListError } from '../../../office/files/ambiguous-list.ts'
+import { hasCodePage, listSpellings, type Spelling } from '../../../office/files/decode-text.ts'
 import { createReadCache } from '../../../office/files/read-cache.ts'
 import { makePrivateDirectory, readInput, writeNewFile } from '../../../office/files/read-write.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
@@ -22,7 +23,7 @@ import {
   type VoterListRejection,
   type VoterOptions,
 } from '../../../office/reading/voters/voter-list.ts'
-import { readVoters, type VotersFile } from '../../../office/reading/voters/voters-file.ts'
+import type { VotersFile } from '../../../office/reading/voters/voters-file.ts'
 import type { ElectionFolder, ElectionProgress, OfferedList, StoredList } from '../../store/election.ts'
 import type { ListKind } from '../../store/known-columns.ts'
 
@@ -36,11 +37,8 @@ export interface ListView {
 export interface FileChoices {
   /** The sheets that contain text. Empty if the file cannot be read. */
   readonly sheets: readonly { readonly name: string | undefined; readonly hasHiddenRows: boolean }[]
-  /**
-   * The first cell with a non-ASCII character, decoded in each encoding that fits the file. Empty for Unicode
-   * files.
-   */
-  readonly spellings: readonly { readonly encoding: string; readonly text: string }[]
+  /** The ways to read a text that is not Unicode, the likeliest first. Empty for other files. */
+  readonly spellings: readonly Spelling[]
 }
 
 /** Stores a new list and returns its file name, which begins with `kind`. Earlier lists are kept. */
@@ -84,10 +82,26 @@ export async function hasList(
 }
 
 function viewOf(bytes: Uint8Array, options: VoterOptions): ListView {
-  const list = readVoterList(bytes, options)
+  if (!options.isInUse && lacksEncoding(bytes, options))
+    return {
+      list: ambiguousListError('file-unreadable', 'encoding', 'it is not in UTF-8'),
+      layout: undefined,
+    }
+
+  const list = readVoterList(bytes, options.isInUse ? optionsInUse(bytes, options) : options)
   if (list.ok) return { list, layout: list.value.layout }
   const layout = mapVoters(bytes, options)
   return { list, layout: layout.ok ? layout.value : undefined }
+}
+
+function lacksEncoding(bytes: Uint8Array, { encoding, mapping }: VoterOptions): boolean {
+  return (encoding ?? mapping?.encoding) === undefined && hasCodePage(bytes)
+}
+
+/** Returns the options for an accepted list. Releases before 0.6 did not store the encoding that they found. */
+export function optionsInUse(bytes: Uint8Array, options: VoterOptions): VoterOptions {
+  const encoding = lacksEncoding(bytes, options) ? listSpellings(bytes)[0]?.encoding : undefined
+  return { ...options, ...present({ encoding }), isInUse: true }
 }
 
 const lastChoices = createReadCache<FileChoices>()
@@ -95,33 +109,17 @@ const lastChoices = createReadCache<FileChoices>()
 export function loadFileChoices({ path }: ElectionFolder, { file }: OfferedList): Promise<FileChoices> {
   return lastChoices.read([join(path, file)], async () => {
     const bytes = await readInput(join(path, file), VOTERS_BYTES_MAX)
-    const read = readList(bytes)
-    const hasCodePage = read.ok ? read.value.encoding !== undefined : read.error.code === 'file-unreadable'
-    const sheets = read.ok ? read.value.sheets : []
+    const spellings = hasCodePage(bytes) ? listSpellings(bytes) : []
+    const read = spellings.length > 0 ? undefined : readList(bytes)
+    const sheets = read?.ok ? read.value.sheets : []
     return {
       sheets: sheets.map(({ name, rows }) => ({
         name,
         hasHiddenRows: rows.some(({ isHidden }) => isHidden),
       })),
-      spellings: hasCodePage ? findSpellings(bytes) : [],
+      spellings,
     }
   })
-}
-
-/**
- * Decodes the first cell with a non-ASCII character in every encoding, and keeps one encoding for each
- * distinct result.
- */
-function findSpellings(bytes: Uint8Array): FileChoices['spellings'] {
-  const encodings = new Map<string, string>()
-  for (const { name: encoding } of [...SINGLE_BYTE_PAGES, ...DOUBLE_BYTE_PAGES]) {
-    const read = readList(bytes, { encoding })
-    const cells = read.ok ? read.value.sheets.flatMap(({ rows }) => rows.flatMap((row) => row.cells)) : []
-    const text = cells.find((cell) => /[^\0-\x7f]/.test(cell))
-    if (text !== undefined && !/[\p{C}\ufffd]/u.test(text) && !encodings.has(text))
-      encodings.set(text, encoding)
-  }
-  return [...encodings].map(([text, encoding]) => ({ text, encoding }))
 }
 
 /** The differences between two lists. */
@@ -154,9 +152,8 @@ export function differencesOf(
 /** Reads a list that the clerk has accepted. */
 export async function loadVoters({ path }: ElectionFolder, list: StoredList): Promise<VotersFile> {
   const file = join(path, list.file)
-  const options = { ...list.options, isInUse: true }
-  if (list.bytes === undefined) return readVoters(file, options)
-  return { ...ofFile(file, readVoterList(list.bytes, options)), path: file }
+  const bytes = list.bytes ?? (await readInput(file, VOTERS_BYTES_MAX))
+  return { ...ofFile(file, readVoterList(bytes, optionsInUse(bytes, list.options))), path: file }
 }
 
 /** Identifies a list by its content and by the options for reading it. */

@@ -1,6 +1,7 @@
 /** Prepares the ballots of a file for a count whose answers and method are known. */
-import type { Result } from '../../../../core/base/index.ts'
+import { present, type Result } from '../../../../core/base/index.ts'
 import type { NumbersBallot } from '../../../../core/election/counting/index.ts'
+import { hasCodePage, listSpellings, readTextBytes } from '../../files/decode-text.ts'
 import { listText } from '../../terminal/figures.ts'
 import { memoizeCells, wordKey } from './cells.ts'
 import { type FitOptions, fitToMethod } from './fit.ts'
@@ -33,7 +34,9 @@ export function readKnownBallots(
   { grades = [], ...known }: KnownOptions & ReadRankingsOptions,
 ): Result<KnownBallots, RankingsRejection> {
   const options = { ...known, isInherited: true, ...(grades.length > 0 && { grades }) }
-  const read = readRankings(bytes, options)
+  const encoding =
+    options.encoding ?? options.mapping?.encoding ?? chooseSpelling(bytes, [...known.answers, ...grades])
+  const read = readRankings(bytes, { ...options, ...present({ encoding }) })
   if (!read.ok) return read
 
   return catchRejection(() => {
@@ -43,6 +46,16 @@ export function readKnownBallots(
     if (names.length > 0) rejectFile(`it says that ${listText(names)} withdrew; delete that line`)
     return prepareKnownBallots(read.value, options)
   })
+}
+
+/** Returns the code page that spells most of the known names right; undefined if the file is no text in one. */
+function chooseSpelling(bytes: Uint8Array, names: readonly string[]): string | undefined {
+  const spellings = (hasCodePage(bytes) ? listSpellings(bytes) : []).map(({ encoding }) => {
+    const read = readTextBytes(bytes, encoding)
+    const text = read.ok ? read.value.text.toLowerCase() : ''
+    return { encoding, found: names.filter((name) => text.includes(name.toLowerCase())).length }
+  })
+  return spellings.sort((a, b) => b.found - a.found)[0]?.encoding
 }
 
 /** Fits ballots to the method and the rule for mistakes, and matches their answers by name. */

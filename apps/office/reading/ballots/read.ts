@@ -4,8 +4,8 @@
  * the file.
  */
 
-import type { Result } from '../../../../core/base/index.ts'
-import { readTextBytes } from '../../encodings/decode-text.ts'
+import { ok, type Result } from '../../../../core/base/index.ts'
+import { type DecodedText, describeEncoding, readTextBytes } from '../../files/decode-text.ts'
 import { readDelimited, SEPARATORS, type Separator } from '../tables/delimited.ts'
 import { readList } from '../tables/read.ts'
 import { isZip } from '../tables/workbook.ts'
@@ -34,11 +34,21 @@ export function readRankings(
     return list.ok ? catchRejection(() => readBallotSheet({ ...list.value, bytes }, options)) : list
   }
 
-  const { mapping } = options
-  const decoded = readTextBytes(bytes, options.encoding ?? mapping?.encoding)
+  const decoded = readTextBytes(bytes, options.encoding ?? options.mapping?.encoding)
   if (!decoded.ok) return decoded
-  const { text, encoding } = decoded.value
+  const { encoding } = decoded.value
+  const read = readText(bytes, decoded.value, options)
+  if (!read.ok || encoding === 'utf-8') return read
+  const { account, answers } = read.value
+  return ok({ ...read.value, account: [...account, describeEncoding(encoding, answers)] })
+}
 
+function readText(
+  bytes: Uint8Array,
+  { text, encoding }: DecodedText,
+  options: ReadRankingsOptions,
+): Result<FileRankings, RankingsRejection> {
+  const { mapping } = options
   const isSheet = mapping !== undefined || text.startsWith(`"${OWN_HEADING}`)
   const format = isSheet ? undefined : FORMATS.find(({ is }) => is(text))
   if (format !== undefined) return catchRejection(() => format.read(text, options))

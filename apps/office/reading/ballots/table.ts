@@ -61,7 +61,6 @@ export function readMappedBallots(
   const cast = rows.filter((row) => countCopies(row, parts, table) > 0)
   const hidden = rows.filter(({ isHidden }) => isHidden).length
   const remarks = [
-    ...(mapping.encoding === undefined ? [] : [`encoding ${mapping.encoding}`]),
     ...(hidden === 0 ? [] : [`also counted: ${count(hidden, 'hidden row')}`]),
     ...(copies === undefined ? [] : [`each row counts as often as "${copies.name}" says`]),
   ]

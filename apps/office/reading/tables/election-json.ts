@@ -2,7 +2,7 @@
 import { assert, type CodedError, ok, type Result, refuse, unicodeJson } from '../../../../core/base/index.ts'
 import { MAX_SERIES } from '../../../../core/election/rules/index.ts'
 import { MAX_TRANSACTION_BYTES } from '../../../../core/ledger/index.ts'
-import { readTextBytes } from '../../encodings/decode-text.ts'
+import { readTextBytes } from '../../files/decode-text.ts'
 import { readBytesAs } from '../../files/read-write.ts'
 import { oneLine } from '../../format/text.ts'
 import { DRAFT_BYTES_MAX, SHOWN_BYTES_MAX } from '../../limits.ts'

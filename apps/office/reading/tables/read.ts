@@ -4,7 +4,7 @@
  * refuses ambiguous files.
  */
 import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
-import { detectBinaryKind, readTextBytes } from '../../encodings/decode-text.ts'
+import { detectBinaryKind, readTextBytes } from '../../files/decode-text.ts'
 import { readDelimited, type Separator } from './delimited.ts'
 import type { TableSheet } from './table.ts'
 import { isZip, readWorkbook } from './workbook.ts'

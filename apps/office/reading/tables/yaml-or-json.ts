@@ -2,7 +2,7 @@
 import { isNode, isScalar, type Scalar, visit } from 'yaml'
 import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import { parseYaml } from '../../../../node/home/index.ts'
-import { readTextBytes } from '../../encodings/decode-text.ts'
+import { readTextBytes } from '../../files/decode-text.ts'
 
 type FieldsRefusal = CodedError<'file-malformed' | 'file-unreadable'>
 

@@ -4,7 +4,7 @@
  */
 import * as z from 'zod'
 import { jsonOf } from '../../../../core/base/index.ts'
-import { readTextBytes } from '../../encodings/decode-text.ts'
+import { readTextBytes } from '../../files/decode-text.ts'
 import { ROWS_MAX } from '../../limits.ts'
 import type { TableRow, TableSheet } from '../tables/table.ts'
 

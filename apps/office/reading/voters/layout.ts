@@ -3,7 +3,7 @@
  * given mapping, else a proposal (`proposal/`). Only a proposal can raise warnings.
  */
 import { type CodedError, ok, present, type Result, refuse } from '../../../../core/base/index.ts'
-import { ambiguousListError } from '../../encodings/ambiguous-list.ts'
+import { ambiguousListError } from '../../files/ambiguous-list.ts'
 import {
   findMappedColumns,
   findTypedColumns,

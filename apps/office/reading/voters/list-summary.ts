@@ -4,6 +4,7 @@
 
 import { votesText } from '../../../../client/format/index.ts'
 import { textOf } from '../../diagnostics/message.ts'
+import { describeEncoding } from '../../files/decode-text.ts'
 import { count } from '../../format/text.ts'
 import { drawMappingTable } from '../tables/mapping-table.ts'
 import type { VoterListLayout } from './layout.ts'
@@ -25,7 +26,14 @@ export function describeLayout({
 }: VoterListLayout): readonly string[] {
   const source = [
     ...(sheet.name === undefined ? [] : [`sheet "${sheet.name}"`]),
-    ...(mapping.encoding === undefined ? [] : [`encoding ${mapping.encoding}`]),
+    ...(mapping.encoding === undefined
+      ? []
+      : [
+          describeEncoding(
+            mapping.encoding,
+            rows.flatMap(({ cells }) => cells),
+          ),
+        ]),
     heading === undefined ? 'no heading' : `heading in line ${heading.number}`,
   ]
   return [source.join(', '), ...drawMappingTable(headings, roles, rows)]

@@ -4,7 +4,7 @@
  */
 import { type CodedError, ok, type Result } from '../../../../core/base/index.ts'
 import type { TranslatableMessage } from '../../diagnostics/message.ts'
-import { ambiguousListError } from '../../encodings/ambiguous-list.ts'
+import { ambiguousListError } from '../../files/ambiguous-list.ts'
 import { FEW_VALUES_MAX } from '../../limits.ts'
 import { findMappedColumns, findTypedColumn, nameColumns } from '../tables/mapping.ts'
 import type { TableRow } from '../tables/table.ts'

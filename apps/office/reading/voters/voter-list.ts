@@ -7,7 +7,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { type CodedError, ok, present, type Result, refuse, shell } from '../../../../core/base/index.ts'
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
 import { problemLine } from '../../diagnostics/problem.ts'
-import { ambiguousListError } from '../../encodings/ambiguous-list.ts'
+import { ambiguousListError } from '../../files/ambiguous-list.ts'
 import { toEarlierSheet } from '../tables/legacy-cells.ts'
 import { optionValue } from '../tables/mapping.ts'
 import { expandExponent, hasAmbiguousSign, wholeNumberIn } from '../tables/numbers.ts'
@@ -330,7 +330,7 @@ function findCellFault(text: string): string | undefined {
       `the spreadsheet program has shortened a long number to ${text}; ` +
       'format its column as text, and enter the number again'
     )
-  return /\p{L}\?+\p{L}|^\?[?\s]+$|\?{2}/u.test(text)
+  return /\p{L}\?+\p{L}|^\?[?\s]+$|\?{2}|\ufffd/u.test(text)
     ? `letters of "${text}" were lost when the file was saved; ` +
         'save it again from its source as "CSV UTF-8" or .xlsx'
     : undefined

@@ -24,7 +24,7 @@ import {
   isCredential,
   verifyEnrolment,
 } from '../../../../core/election/index.ts'
-import { readTextBytes } from '../../encodings/decode-text.ts'
+import { readTextBytes } from '../../files/decode-text.ts'
 import { headingKey, kindOf } from '../../reading/tables/headings.ts'
 import { readList } from '../../reading/tables/read.ts'
 import { rowsAs } from '../../reading/tables/table.ts'

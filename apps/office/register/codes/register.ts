@@ -14,8 +14,8 @@ import {
   type SealedLine,
 } from '../../../../core/election/index.ts'
 import { collectGarbageIfCountLarge } from '../../../../node/system/index.ts'
-import { readTextBytes } from '../../encodings/decode-text.ts'
 import { OfficeError, ofFile } from '../../error.ts'
+import { readTextBytes } from '../../files/decode-text.ts'
 import { readBytesAs, readInput } from '../../files/read-write.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../limits.ts'
 import { readList } from '../../reading/tables/read.ts'

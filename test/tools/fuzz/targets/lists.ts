@@ -34,7 +34,7 @@ export function peoplesLists(): readonly FuzzTarget[] {
       name: 'list of voters in a text',
       covers: [
         'apps/office/reading/tables/read.ts readList',
-        'apps/office/encodings/decode-text.ts readTextBytes',
+        'apps/office/files/decode-text.ts readTextBytes',
         'apps/office/reading/tables/delimited.ts readDelimited',
         'apps/office/reading/voters/voter-list.ts readVoterList',
       ],

@@ -3,6 +3,7 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { isDeepStrictEqual } from 'node:util'
 import { brotliDecompressSync } from 'node:zlib'
+import { hasCodePage, listSpellings, readTextBytes } from '../../../../apps/office/files/decode-text.ts'
 import { readRankings } from '../../../../apps/office/reading/ballots/read.ts'
 import { readPabulib } from '../../../../apps/office/reading/budgets/read.ts'
 import { readList } from '../../../../apps/office/reading/tables/read.ts'
@@ -31,6 +32,8 @@ const READERS: ReleaseReaders = {
 
 function loadReadings(release: string): readonly RecordedReading[] {
   return JSON.parse(brotliDecompressSync(readFileSync(readingsFile(release))).toString())
+    .filter((one: RecordedReading) => !wasUnclear(one))
+    .map(withSpelling)
 }
 
 /** Most inputs stand in several releases, so each is read only once. */
@@ -38,6 +41,24 @@ const outcomeToday = memoizeByKey(
   (input: ReaderInput) => outcomeOf(input, READERS),
   ({ reader, options, bytes }) => `${reader}${JSON.stringify(options)}${bytes}`,
 )
+
+/** Whether a release refused a text in a code page, which today's reader may recognise. */
+function wasUnclear({ bytes, options, outcome }: RecordedReading): boolean {
+  const isRefused = isDeepStrictEqual(outcome, { refused: 'file-unreadable' })
+  return isRefused && !('encoding' in options) && hasCodePage(Buffer.from(bytes, 'latin1'))
+}
+
+/** Adds the encoding that a user would choose, if today's reader asks for one and an earlier one did not. */
+function withSpelling(one: RecordedReading): RecordedReading {
+  const bytes = Buffer.from(one.bytes, 'latin1')
+  if (!hasCodePage(bytes) || readTextBytes(bytes).ok || isDeepStrictEqual(outcomeToday(one), one.outcome))
+    return one
+  const answers = listSpellings(bytes).map(({ encoding }) => ({
+    ...one,
+    options: { ...one.options, encoding },
+  }))
+  return answers.find((answer) => isDeepStrictEqual(outcomeToday(answer), one.outcome)) ?? one
+}
 
 function assertUnchanged(readings: readonly RecordedReading[]): void {
   assert.ok(readings.length > 0)

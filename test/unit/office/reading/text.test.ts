@@ -1,7 +1,9 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { strToU8, zipSync } from 'fflate'
-import { readTextBytes } from '../../../../apps/office/encodings/decode-text.ts'
+import { listSpellings, readTextBytes } from '../../../../apps/office/files/decode-text.ts'
+import { describeLayout } from '../../../../apps/office/reading/voters/list-summary.ts'
+import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 
 interface NameList {
@@ -20,30 +22,46 @@ const bytesOf = (text: string, encoding: 'utf8' | 'utf16le' = 'utf8'): Uint8Arra
   new Uint8Array(Buffer.from(text, encoding))
 
 describe('the text of a file', () => {
-  for (const { language, encoding, names, bytes } of LISTS)
-    it(`is read in ${encoding} by the letters of the language ${language}`, () => {
-      const whole = unwrap(readTextBytes(new Uint8Array(Buffer.from(bytes, 'base64'))))
-      assert.equal(whole.text, names.join('\n'))
+  for (const { language, encoding, names, bytes: base64 } of LISTS)
+    it(`is offered in ${encoding} for the language ${language}, and no guess hides the names`, () => {
+      const bytes = Buffer.from(base64, 'base64')
+      const textIn = (page: string): string => unwrap(readTextBytes(bytes, page)).text
+      const right = listSpellings(bytes).filter((one) => textIn(one.encoding) === names.join('\n'))
+      assert.equal(right.length, 1)
+      assert.ok(right[0]!.cells.every((cell) => names.some((name) => name.includes(cell))))
+
+      const read = readVoterList(bytes, { headingRow: 0 })
+      const shown = read.ok ? describeLayout(read.value.layout)[0]! : read.error.detail
+      assert.match(shown, /encoding [\w-]+,? (?:which )?reads "[^"]*\P{ASCII}.*/u)
+      assert.match(shown, /--encoding/)
     })
 
-  it('is never read in a wrong code page, however short it is', () => {
-    let right = 0
-    let refused = 0
-    for (const { names, bytes, language, encoding } of LISTS) {
-      const lines = Buffer.from(bytes, 'base64').toString('latin1').split('\r\n')
-      for (let length = 1; length <= 3; length++)
-        for (let from = 0; from + length <= lines.length; from++) {
-          const part = Buffer.from(lines.slice(from, from + length).join('\r\n'), 'latin1')
-          const read = readTextBytes(new Uint8Array(part))
-          if (!read.ok) refused++
-          else {
-            right++
-            const expected = names.slice(from, from + length).join('\n')
-            assert.equal(read.value.text, expected, `${language} in ${encoding}`)
-          }
-        }
-    }
-    assert.ok(right > refused * 3, `${right} right, ${refused} refused`)
+  it('is read in the code page of which the library is sure', () => {
+    const { names, bytes } = LISTS.find(({ encoding }) => encoding.endsWith('1251'))!
+    assert.deepEqual(unwrap(readTextBytes(Buffer.from(bytes, 'base64'))), {
+      text: names.join('\n'),
+      encoding: 'windows-1251',
+    })
+  })
+
+  it('is read in each encoding that a stored mapping can name', () => {
+    for (const [encoding, hex, text] of [
+      ['windows-1252', '8a9cf8', 'Šœø'],
+      ['windows-1250', 'a3f8f5', 'Łřő'],
+      ['windows-1257', 'e2fe', 'āž'],
+      ['macintosh', '9abf', 'öø'],
+      ['koi8-r', 'f1ce', 'Ян'],
+      ['ibm866', '9fad', 'Ян'],
+      ['cp850', '949b', 'öø'],
+      ['cp852', '9dfd', 'Łř'],
+      ['shift_jis', 'fbfc8bb4', '髙橋'],
+      ['iso-2022-jp', '1b24423a3446231b2842', '佐藤'],
+      ['gb18030', 'cdf5', '王'],
+      ['big5', 'b3affa40', '陳\ue000'],
+      ['euc-kr', 'b1e8', '김'],
+      ['utf-16be', 'feff00f6', 'ö'],
+    ] as const)
+      assert.deepEqual(unwrap(readTextBytes(Buffer.from(hex, 'hex'), encoding)), { text, encoding })
   })
 
   it('is read as UTF-8 and UTF-16, with and without a mark', () => {
@@ -58,9 +76,9 @@ describe('the text of a file', () => {
       assert.equal(unwrap(readTextBytes(bytes)).text, text.replaceAll('\r', ''))
   })
 
-  it('is refused with both readings if two code pages fit', () => {
+  it('is refused with its readings if the library is unsure', () => {
     const read = readTextBytes(new Uint8Array(Buffer.from('name\nS\xf8ren', 'latin1')))
-    assert.match(read.ok ? '' : read.error.detail, /"Søren" in windows-1252 and "S.ren" in/)
+    assert.match(read.ok ? '' : read.error.detail, /not in UTF-8.*--encoding windows-1252 reads "Søren"/)
     assert.equal(
       unwrap(readTextBytes(new Uint8Array(Buffer.from('S\xf8ren', 'latin1')), 'cp1252')).text,
       'Søren',
@@ -79,11 +97,11 @@ describe('the text of a file', () => {
       assert.equal(unwrap(readTextBytes(bytesOf(text))).text, text)
   })
 
-  it('is refused with the line of a damaged letter', () => {
+  it('is refused if one letter of UTF-8 is damaged', () => {
     const bytes = bytesOf('name\nZoë Müller\nJosé Álvarez\nJörg Weiß')
     bytes[bytes.length - 2] = 0x20
     const read = readTextBytes(bytes)
-    assert.match(read.ok ? '' : read.error.detail, /^line 4: a letter is damaged \("Jörg Wei/)
+    assert.equal(read.ok || read.error.code, 'file-unreadable')
   })
 
   it('is refused by its kind if it is a document with formats', () => {

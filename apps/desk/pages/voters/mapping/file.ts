@@ -2,7 +2,7 @@
 
 import { present } from '../../../../../core/base/index.ts'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { userText } from '../../../../office/format/html.ts'
+import { listed, userText } from '../../../../office/format/html.ts'
 import { SEPARATORS } from '../../../../office/reading/tables/delimited.ts'
 import { takeEndRows } from '../../../../office/reading/tables/mapping.ts'
 import type { VoterOptions } from '../../../../office/reading/voters/voter-list.ts'
@@ -43,7 +43,7 @@ export function listFileQuestions(
         encoding,
         spellings.map((spelling) => ({
           value: spelling.encoding,
-          text: userText(spelling.text),
+          text: listed(spelling.cells),
           hint: spelling.encoding,
         })),
       ),

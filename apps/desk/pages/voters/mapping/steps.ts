@@ -8,7 +8,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { ok, utf8 } from '../../../../../core/base/index.ts'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { optionOf } from '../../../../office/encodings/ambiguous-list.ts'
+import { optionOf } from '../../../../office/files/ambiguous-list.ts'
 import type { Html } from '../../../../office/format/html.ts'
 import type { VoterListLayout } from '../../../../office/reading/voters/layout.ts'
 import { findValueColumns, openColumns } from '../../../../office/reading/voters/open-columns.ts'

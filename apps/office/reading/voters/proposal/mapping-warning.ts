@@ -6,7 +6,7 @@
 
 import type { TranslatableMessage } from '../../../diagnostics/message.ts'
 import type { Problem } from '../../../diagnostics/problem.ts'
-import type { ReadingOption } from '../../../encodings/ambiguous-list.ts'
+import type { ReadingOption } from '../../../files/ambiguous-list.ts'
 import { columnLetter, type TableRow } from '../../tables/table.ts'
 
 /** A reason to check a proposal. Its advice is the option that settles it. */

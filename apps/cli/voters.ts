@@ -157,12 +157,23 @@ export async function confirmListInUse(
     : confirmVoters(options.voters, { ...options, isInUse: true }, prompter)
 }
 
+/** Returns the voters who are to get codes. Without a person to ask, their numbers of votes must be no guess. */
+export async function confirmNewVoters(
+  options: VoterListOption & { readonly voters: string },
+  prompter: ListPrompter,
+): Promise<VotersFile> {
+  const list = await confirmVoters(options.voters, options, prompter)
+  const guess = list.layout.doubts.find(({ code }) => code === 'weight-guessed' || code === 'numbers-unused')
+  if (guess === undefined || prompter.ask !== undefined) return list
+  throw new OfficeError('voters-invalid', `no codes were made. ${oneLine(problemLine(guess))}`)
+}
+
 /** Returns the voters who are to get letters, and warns of their postal addresses. */
 export async function confirmLetterVoters(
   options: CredentialsOptions & Pick<VoterListOption, 'series'>,
   prompter: ListPrompter,
 ): Promise<VoterTable> {
-  const list = await confirmVoters(options.voters, options, prompter)
+  const list = await confirmNewVoters(options, prompter)
   for (const doubt of checkPostalAddresses(list)) warn(prompter, doubt)
   return tableOf(list)
 }

@@ -44,7 +44,7 @@ import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe, type OutputPassage } from '../layout/layout.ts'
 import { runGeneratePapers } from '../series/registrar.ts'
-import { confirmLetterVoters, confirmListInUse, confirmVoters } from '../voters.ts'
+import { confirmLetterVoters, confirmListInUse, confirmNewVoters } from '../voters.ts'
 import { wordingOf } from '../wording.ts'
 import { describeSecret, type KeyOption, loadEncryptingKey, loadPrintersKey } from './printers-key.ts'
 
@@ -107,7 +107,7 @@ export async function runTickets(
   context: CommandContext,
 ): Promise<void> {
   const { out } = options
-  const list = await confirmVoters(options.voters, options, context)
+  const list = await confirmNewVoters(options, context)
   const { election, exchanges } = await generateTickets(file, list, options, context)
   warnOfUnchecked(file, context)
 

@@ -40,8 +40,11 @@ export async function settleEarlierPaper(
   const answer = options.earlierPaper ?? (isExchanged ? undefined : await askAbout(fact, context))
   if (answer === 'void') return () => noteCarried(session, uuid, [])
   if (answer === undefined) {
-    const command = isExchanged ? 'psephos roll strike' : 'psephos roll carry'
-    context.warn(`${fact}. If these ballots still count, strike their voters off again: ${command}`)
+    if (!isExchanged)
+      throw usageError(
+        `nothing was signed. ${fact}. Say whether these ballots still count: --earlier-paper count, or --earlier-paper void`,
+      )
+    context.warn(`${fact}. If these ballots still count, strike their voters off again: psephos roll strike`)
     return undefined
   }
 

@@ -153,7 +153,7 @@ export async function runSign(
       signer: { key: options.key, signingKey: session.key },
     }
     const plan = await showRolls(session.client, id, file, { ...options, ...signing, content }, context)
-    if (!options.publishes) await requireReservesRegister(session.client, plan.rolls[0]!, context)
+    if (!options.publishes) await requireReservesRegister(session.client, plan.rolls[0]!)
 
     const settle = await settleEarlierPaper(session, plan.rolls[0]!, file, options, context)
     const approved = await confirmRolls(plan, options.voters, context)
@@ -165,17 +165,12 @@ export async function runSign(
 }
 
 /** Fails if a person signs a reserve without its register. A script may keep it elsewhere, and is warned. */
-async function requireReservesRegister(
-  client: Client,
-  { record, compared }: CheckedRoll,
-  context: CommandContext,
-): Promise<void> {
+async function requireReservesRegister(client: Client, { record, compared }: CheckedRoll): Promise<void> {
   if (compared === 'people' || !(await isReserveWithPaper(client, record))) return
-  const text =
+  throw usageError(
     "without this reserve's register, you cannot strike off its paper voters, who could then count twice. " +
-    'Get it from the maker of the roll, and add --voters FILE --register FILE'
-  if (context.ask) throw usageError(text)
-  context.warn(text)
+      'Get it from the maker of the roll, and add --voters FILE --register FILE',
+  )
 }
 
 function reportRoll(
@@ -234,10 +229,6 @@ const QUESTIONS: Readonly<Record<string, readonly [string, string]>> = {
   'outside-trustees': [
     'sign this roll, although the outside trustees could read every ballot',
     'Ask the administrator who holds the keys of the outside trustees',
-  ],
-  'early-reserve': [
-    'sign the roll of a reserve that is not needed',
-    'Sign when the first exchange is abandoned',
   ],
   'short-exchange': ['sign a roll without these voters. Sign only if they had enough time', NEW_DRAFT],
   unsealed: ['rely on a register without a valid seal', 'Ask for the register as it was made with the codes'],

@@ -82,7 +82,7 @@ describe('letters for an exchange', () => {
       const exchanges = plans.map((plan, i) => ({ uuid: exchangeUuid(election, i), ...plan, ...times }))
       writeFileSync(path('show.json'), JSON.stringify({ election, name: 'Council', exchanges }))
       const rows = Array.from({ length: 40 }, (_, i) => `Voter ${i},${i < 4 ? 5 : 1}`)
-      writeFileSync(path('voters.csv'), `name,votes\n${rows.join('\n')}\n`)
+      writeFileSync(path('voters.csv'), `name,weight\n${rows.join('\n')}\n`)
       const generate = (...more: readonly string[]): Promise<CommandRun> =>
         runCommand([
           'credentials',
@@ -145,7 +145,7 @@ describe('letters for an exchange', () => {
       assert.equal(forgotten.exitCode, 0, forgotten.stderr)
       for (const { credentials, roll } of made)
         assert.deepEqual([existsSync(credentials), existsSync(roll)], [false, true])
-      writeFileSync(path('voters.csv'), 'name,votes\nAda,1\nBen,7\n')
+      writeFileSync(path('voters.csv'), 'name,weight\nAda,1\nBen,7\n')
       const refused = await generate('--out', path('others'))
       assert.match(refused.stderr, /voters-invalid: .*no exchange for voters with weight 7/)
     }))

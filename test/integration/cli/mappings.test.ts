@@ -1,6 +1,6 @@
 /** The options that say what a list's columns mean, and the files that keep this. */
 import { strict as assert } from 'node:assert'
-import { readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readHolders } from '../../../apps/office/register/codes/credentials-file.ts'
 import { readRegisterFile } from '../../../apps/office/register/codes/register.ts'
@@ -42,12 +42,13 @@ function check(out: string): Promise<CommandRun> {
 }
 
 describe('the mapping of a list at the command line', () => {
-  it('names a doubt with its option under --yes and --json, and keeps the answer for the next list', () =>
+  it('makes no codes from guessed weights under --yes, and keeps the answer for the next list', () =>
     inTemporaryDirectory(async (directory) => {
       const text = 'Name,Units\nIda Ash,15\nJon Eld,12'
       const guessed = await generate(join(directory, 'a'), text)
-      assert.match(guessed.stderr, /warning: Column B "Units" .*--weight-column none/)
-      assert.equal(JSON.parse(guessed.stdout).listDoubts[0].code, 'weight-guessed')
+      assert.equal(JSON.parse(guessed.stdout).error.code, 'voters-invalid')
+      assert.match(guessed.stdout, /Column B .*Units.*--weight-column none/)
+      assert.equal(existsSync(join(directory, 'a')), false)
       await generate(join(directory, 'b'), text, '--weight-column', 'none')
       const next = await generate(
         join(directory, 'c'),

@@ -130,11 +130,9 @@ async function signIfOpen(
     warn(session.reporter, (t) => t.otherListAccepted({ election: uuid }))
   if (record.roll !== undefined || hasEndedWithoutResult(record)) return
 
-  // Signing a reserve's roll is safe here, because `signAll` has left out the reserves that are not needed.
   await signOwnRolls(desk, session, uuid, file, {
     publishes,
     listed,
     withoutAbandoned: true,
-    earlyReserve: 'sign',
   })
 }

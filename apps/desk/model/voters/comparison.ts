@@ -95,7 +95,6 @@ export async function compareParts(
       list: await loadVoters(folder, progress.voters!),
       registrar: key.publicKey,
       unproven,
-      earlyReserve: 'refuse' as const,
     }
     const plan = await desk.network!.whileSending(reporter, ({ client }) =>
       planRolls(client, uuid, paths[0]!, input, reporter),

@@ -274,7 +274,6 @@ function findUncorrected(group: readonly ElectionRecord[]): readonly Problem[] {
       code: 'paper-cancelled',
       field: [draft.uuid],
       message: (t) => t.ending.uncorrected({ name: oneLine(draft.name) }),
-      isAdvisory: true,
     }))
 }
 

@@ -56,10 +56,10 @@ import {
 } from '../../register/codes/roll.ts'
 import type { WeightReport } from '../../register/codes/weight-report.ts'
 import {
-  checkReserve,
   noteShortExchanges,
   requireExchanged,
   requireOwnTickets,
+  requireReserveNeeded,
 } from '../../register/rolls/exchange/compare.ts'
 import type { ListedExchangeOptions } from '../../register/rolls/exchange/credentials.ts'
 import { noteHolders, warnOfUncomparedGroups } from '../../register/rolls/exchange/groups.ts'
@@ -99,8 +99,6 @@ export interface RollInput extends ListInput, ListedExchangeOptions {
   readonly notesPath?: boolean
   /** Whether the terms are cards for a terminal. A card also names the trustees and registrars. */
   readonly hasCards?: boolean
-  /** What to do with the roll of a reserve exchange that is not needed so far. By default, it is a problem. */
-  readonly earlyReserve?: 'refuse' | 'sign'
 }
 
 /** A roll that has passed the checks for its election. */
@@ -286,8 +284,7 @@ async function checkMemberRoll(
     await requirePrintersRoll(client, record, { roll, directory: dirname(roll.file) }, registrar)
     if (id === uuid && papers) requireSameTerms(requirePapers(papers))
     await warnOfDescriptions(client, uuid, collector.under('descriptions'))
-    if (input.earlyReserve !== 'sign')
-      await checkReserve(client, record, input.earlyReserve === 'refuse', collector)
+    await requireReserveNeeded(client, record)
   }
 
   const terms = await readTerms(client, record, input.hasCards)

@@ -8,6 +8,7 @@ import {
   publicCredential,
   publicCredentialsJson,
 } from '../../../../core/election/index.ts'
+import type { ElectionDraft } from '../../../../core/ledger/index.ts'
 import { type ChainCommands, withChainCommands } from '../../../support/client/chain-commands.ts'
 import {
   castInExchange,
@@ -17,7 +18,7 @@ import {
   holdExchange,
   openExchange,
 } from '../../../support/ledger/exchanges.ts'
-import { extend, recordOf } from '../../../support/ledger/ledger-builders.ts'
+import { aPreparation, extend, recordOf, type TestChain } from '../../../support/ledger/ledger-builders.ts'
 import { aTicketChain } from '../../../support/ledger/ticket-builders.ts'
 import type { CommandRun } from '../../../support/processes/command-line.ts'
 
@@ -28,6 +29,8 @@ interface Groups extends ChainCommands {
   register(exchange: number, ...names: readonly string[]): string
   readonly uuids: readonly string[]
   isAccepted(exchange: number): boolean
+  /** Lets an outage end both first exchanges, and publishes the rolls of their reserves. */
+  needReserves(): Promise<void>
   /** Holds the exchanges of both groups. Returns a function that publishes and signs the election's roll. */
   hold(): Promise<(does: 'publish' | 'sign', key: string) => Promise<CommandRun>>
 }
@@ -57,10 +60,17 @@ function withGroups(
         ),
       ),
     )
-    for (const [i, { uuid }] of exchanges.entries())
-      await run('roll', 'publish', uuid, rolls[i]!, '--key', maker)
+    const publish = async (...indexes: readonly number[]): Promise<void> => {
+      for (const i of indexes) await run('roll', 'publish', exchanges[i]!.uuid, rolls[i]!, '--key', maker)
+    }
+    await publish(0, 1)
     await use({
       ...commands,
+      needReserves: () => {
+        extend(chain, [], exchanges[0]!.opensAt)
+        extend(chain, [], exchanges[2]!.opensAt - 60_000)
+        return publish(2, 3)
+      },
       sign: (i, ...registers) =>
         run(
           'roll',
@@ -96,15 +106,17 @@ function withGroups(
 
 describe('one group for each person: a registrar who signs the rolls of exchanges', () => {
   it('refuses a person whom it has signed for in another group, but not in the reserve of the same group', () =>
-    withGroups(async ({ sign, register, isAccepted }) => {
-      assert.match((await sign(0, register(0, 'Ada', 'Ben'))).stderr, /Not compared: .* 2 other exchanges/)
-      for (const i of [1, 3]) {
-        assert.match((await sign(i, register(i, 'Cy', 'Ben'))).stderr, /people-differ.*vote twice: "Ben"/s)
-        assert.ok(!isAccepted(i))
-      }
+    withGroups(async ({ sign, register, isAccepted, needReserves }) => {
+      assert.match((await sign(0, register(0, 'Ada', 'Ben'))).stderr, /Not compared: .* 1 other exchange/)
+      const twice = /people-differ.*vote twice: "Ben"/s
+      assert.match((await sign(1, register(1, 'Cy', 'Ben'))).stderr, twice)
+      await needReserves()
       await sign(2, register(2, 'Ada', 'Ben'))
-      assert.doesNotMatch((await sign(1, register(1, 'Cy', 'Dora'))).stderr, /Not compared/)
-      assert.ok(isAccepted(1) && isAccepted(2))
+      assert.match((await sign(3, register(3, 'Cy', 'Ben'))).stderr, twice)
+      assert.ok(!isAccepted(1) && !isAccepted(3))
+
+      assert.doesNotMatch((await sign(3, register(3, 'Cy', 'Dora'))).stderr, /Not compared/)
+      assert.ok(isAccepted(2) && isAccepted(3))
     }))
 
   it('refuses such a person also after a correction of their number', () =>
@@ -117,16 +129,16 @@ describe('one group for each person: a registrar who signs the rolls of exchange
       assert.equal((await sign(1, register(1, 'Cy', 'Dora'))).exitCode, 0)
     }))
 
-  it("demands a reserve's register at a terminal, and warns a script", () =>
-    withGroups(async ({ run, runAt, path, uuids, isAccepted }) => {
-      const sign = ['roll', 'sign', uuids[2]!, path('roll-2.json'), '--key', path('registrar 2.key')]
-      assert.match(
-        (await runAt({ ask: async () => 'yes' }, ...sign)).stderr,
-        /error: .*this reserve's register/,
-      )
+  it("signs a reserve only when it is needed, and only with the reserve's register", () =>
+    withGroups(async ({ run, path, uuids, isAccepted, needReserves }) => {
+      const roll = [uuids[2]!, path('roll-2.json'), '--yes', '--key']
+      const early = await run('roll', 'publish', ...roll, path('registrar 1.key'))
+      assert.match(early.stderr, /error: .*a reserve that is not needed/)
+
+      await needReserves()
+      const unregistered = await run('roll', 'sign', ...roll, path('registrar 2.key'))
+      assert.match(unregistered.stderr, /error: .*this reserve's register/)
       assert.ok(!isAccepted(2))
-      assert.match((await run(...sign)).stderr, /warning: without this reserve's register/)
-      assert.ok(isAccepted(2))
     }))
 
   it('refuses a ticket that it has signed for another weight', () =>
@@ -141,12 +153,11 @@ describe('one group for each person: a registrar who signs the rolls of exchange
 
   it('compares the registers of all exchanges at once', () =>
     withGroups(async ({ sign, register, isAccepted }) => {
-      // A group and its reserve have the same tickets here.
       const own = register(0, 'Ada', 'Ben')
       assert.match((await sign(0, own, register(1, 'Ada', 'Cy'))).stderr, /vote twice: "Ada"/)
       assert.ok(!isAccepted(0))
       const other = register(1, 'Cy', 'Dora')
-      for (const i of [1, 3]) await sign(i, other)
+      await sign(1, other)
       assert.doesNotMatch((await sign(0, own, other)).stderr, /Not compared/)
       assert.ok(isAccepted(0))
     }))
@@ -154,7 +165,7 @@ describe('one group for each person: a registrar who signs the rolls of exchange
   it('is warned of rolls that are not accepted, because their maker can still replace them', () =>
     withGroups(async ({ sign, register }) => {
       const { stderr } = await sign(0, register(0, 'Ada', 'Ben'), register(1, 'Cy', 'Dora'))
-      assert.match(stderr, /Not compared: .* 2 other exchanges.*can still be replaced/)
+      assert.match(stderr, /Not compared: .* 1 other exchange.*can still be replaced/)
     }))
 
   it('refuses a register that has the name of another voter as an address', () =>
@@ -199,6 +210,13 @@ function rollOf(keys: readonly Uint8Array[]): string {
   return publicCredentialsJson(entries, false)
 }
 
+/** Publishes a roll as the first registrar, with a program that checks nothing. */
+function publishUnchecked(chain: TestChain, exchange: ElectionDraft, keys: readonly Uint8Array[]): void {
+  const roll = keys.map((credential) => ({ credential, weight: 1n }))
+  const { chunks, signatures } = aPreparation(chain.networkId, exchange, roll)
+  extend(chain, [...chunks, signatures[0]!])
+}
+
 function registerOf(names: readonly string[], keys: readonly Uint8Array[]): string {
   return `name,credential\n${names.map((name, i) => `${name},${toHex(keys[i]!)}\n`).join('')}`
 }
@@ -215,7 +233,7 @@ describe('the register of an exchanged roll: a registrar of an election with exc
     const spare = [901n, 902n, 903n].map((secret) => publicCredential(secret))
     await withChainCommands(chain, async ({ run, write, key }) => {
       const [cheat, honest] = [await key('registrar 1'), await key('registrar 2')]
-      await run('roll', 'publish', exchanges[1]!.uuid, write('spare.json', rollOf(spare)), '--key', cheat)
+      publishUnchecked(chain, exchanges[1]!, spare)
       openExchange(chain, exchanges[0]!, voters)
       holdExchange(chain, exchanges[0]!, voters)
       const roll = write('roll.json', rollOf(credentials))
@@ -248,8 +266,8 @@ describe('the register of an exchanged roll: a registrar of an election with exc
       const rolls = tickets.map((keys, i) => write(`${i}.json`, rollOf(keys)))
       const registers = tickets.map((keys, i) => write(`${i}.csv`, registerOf([`Ada${i}`, `Ben${i}`], keys)))
       const list = write('voters.csv', 'name,votes\nAda0,1\nBen0,1\nAda1,5\nBen1,5\n')
-      for (const i of [0, 1, 3])
-        await run('roll', 'publish', exchanges[i]!.uuid, rolls[i % 3]!, '--key', cheat)
+      for (const i of [0, 1]) await run('roll', 'publish', exchanges[i]!.uuid, rolls[i]!, '--key', cheat)
+      publishUnchecked(chain, exchanges[3]!, tickets[0]!)
       for (const i of [1, 0]) {
         const sign = ['roll', 'sign', exchanges[i]!.uuid, rolls[i]!, '--key', honest, '--voters', list]
         const { exitCode, stderr } = await run(...sign, '--register', ...registers)

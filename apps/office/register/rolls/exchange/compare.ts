@@ -118,13 +118,8 @@ export async function noteShortExchanges(
   }
 }
 
-/** Notes that a reserve is not needed, unless its first exchange was abandoned. If it `refuses`, also fails. */
-export async function checkReserve(
-  client: Client,
-  { draft, roll }: ElectionRecord,
-  refuses: boolean,
-  collector: ProblemCollector,
-): Promise<void> {
+/** Fails for a reserve whose first exchange may still get a result, because the two would unmask voters. */
+export async function requireReserveNeeded(client: Client, { draft, roll }: ElectionRecord): Promise<void> {
   const stated = exchangeIn(draft.questions)
   if (stated?.isReserve !== true || roll !== undefined) return
 
@@ -132,9 +127,12 @@ export async function checkReserve(
   const first = (await client.exchanges(election)).find((exchange) => isReserveOf(stated, exchange))
   if (hasEndedWithoutResult(first?.read.record)) return
 
-  collector.add('early-reserve', (t) => t.reserveNotNeeded({ exchange: draft.uuid }))
-  if (!refuses) return
-  throw new OfficeError('not-confirmed', 'nothing was signed. Sign when the first exchange is abandoned')
+  throw new OfficeError(
+    'not-confirmed',
+    `nothing was signed, because exchange ${draft.uuid} is a reserve that is not needed so far. With a roll it is ` +
+      'decrypted in any case, and the two results show the credentials of voters who are in only one. ' +
+      'Sign when the first exchange is abandoned',
+  )
 }
 
 /** Shows how many tickets and ballots each exchange has. Warns if some tickets were not exchanged. */

@@ -278,7 +278,9 @@ export async function requireOneGroupEach(
 
   whole.push(...noted.filter(({ isWhole }) => isWhole))
   const compared = whole.map(({ uuid, hash }) => rollName(uuid, hash))
+  // A reserve gets its roll only when it is needed, and that roll is compared then.
   const unknown = rivals
+    .filter(({ isReserve, read }) => !isReserve || hashesOf(read.record).length > 0)
     .filter((exchange) => !isAmong(exchange, compared))
     .map(({ read }) => read.record.draft.uuid)
   if (unknown.length > 0)

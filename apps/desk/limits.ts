@@ -64,12 +64,6 @@ export const CELL_LENGTH_MAX = 40
 /** Maximum number of kinds of files whose columns the desk remembers. An office has a few sources. */
 export const KNOWN_LISTS_MAX = 50
 
-/** How long a count with paper waits on a network without `reconcile`. That covers a closing on a Friday. */
-export const RELEASE_WITHIN = '72h'
-
-/** Minimum number of electronic ballots for a count. With two, each voter could work out the other's vote. */
-export const BALLOTS_MIN = 3
-
 /** How long before its opening a corrected copy must be published to keep that opening. */
 export const COPY_LEAD_MIN_MS: number = 2 * 60_000
 /** How long a copy with a new opening leaves the registrars to sign its roll. Without a roll it lapses. */

@@ -54,7 +54,7 @@ export async function createEnrolmentKey(
   if (provisionsOf(record).maker)
     throw new OfficeError(
       'only-letters',
-      `election ${election} names a maker, so voters cannot log in; ask for a draft without "maker"`,
+      `election ${election} names a maker, so voters cannot log in; ask for a draft with "logIn: true"`,
     )
 
   const { draft } = record

@@ -1,4 +1,5 @@
 /** Writes what a draft says about changes of plans, and about the elections to which it is linked. */
+import { MAX_SPARES } from '../../core/election/rules/index.ts'
 import {
   companionOf,
   type Membership,
@@ -16,7 +17,7 @@ export function provisionLines(election: WithCompanion, locale: ChangeLocale): r
   const powers = [
     ...(opensByHand ? [t.opensByHand] : []),
     ...closingLines(election, locale),
-    ...(spares === undefined ? [] : [t.spares({ count: spares })]),
+    ...(spares === undefined ? [] : [spares < MAX_SPARES ? t.spares({ count: spares }) : t.listedSpares]),
     ...(withdrawals ? [t.withdrawals] : []),
   ]
 

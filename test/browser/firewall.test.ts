@@ -113,7 +113,7 @@ describe('voters behind Apache with ModSecurity', () => {
 
   it('wait in a meeting at both nodes, which answer before the timeout', async () => {
     const file = join(town.directory, 'meeting.yaml')
-    writeFileSync(file, 'name: Assembly\nopensAt: +20m\nclosesAt: +3h\nmotions: 1\n')
+    writeFileSync(file, 'name: Assembly\nopensAt: +20m\nclosesAt: +3h\nmotions: 1\nspares: 0\nmaker: false\n')
     const as = [
       '--home',
       town.homes[0]!,

@@ -37,15 +37,19 @@ export function defineCredentials(program: Command): void {
     .requiredOption('--election <uuid>', 'the election they are for')
     .option(
       '--draft <file>',
-      'for ballot papers or return codes: what your own `election show ID --json` prints',
+      'what your own `election show ID --json` prints; ballot papers and return codes need it',
     )
     .requiredOption('--out <dir>', 'the directory for the credentials and the roll')
     .choice('--format <format>', 'the format of the lists that it writes (default: csv)', TABLE_FORMATS)
     .addOption(votersPage(LINKS))
-    .number('--spares <n>', 'the number of spare codes, at most what the draft allows', {
-      min: 0,
-      max: 100_000,
-    })
+    .number(
+      '--spares <n>',
+      'the number of spare codes (default: that of --draft, or one for 20 voters and at least 5)',
+      {
+        min: 0,
+        max: 100_000,
+      },
+    )
     .option('--reserve <uuid>', 'the exchange in reserve, for which the same letters shall be valid')
     .option(...ENCRYPTING_KEY)
     .passphrase('of the key')
@@ -58,11 +62,11 @@ directory keeps your choices: give it to --mapping for the next such list.
 --yes accepts the proposal, so a script should state at least --weight-column. Each doubt, such as a guessed
 weight or a line that may be a sum, is named with the option that settles it.
 
-If the election has exchanges, use \`psephos credentials tickets\`. With the UUID of a single exchange, this
-command makes tickets, too.
+If the election has exchanges, use \`psephos credentials tickets\`. With the UUID of a single exchange and
+--spares 0, this command makes tickets, too.
 
-With return codes, the draft's first registrar runs this command, with --draft. It then also makes the spare
-codes and return-secret.json, from which all check numbers follow. Keep that file as secret as the codes. It
+With return codes, the draft's first registrar runs this command, with --draft. It then also makes
+return-secret.json, from which all check numbers follow. Keep that file as secret as the codes. It
 is encrypted only if --key names your encrypted key, which \`credentials letters\` then needs, too. The command
 writes no links and no single files, because these codes must go out in printed letters.
 

@@ -35,6 +35,7 @@ import { forgetCredentials, planForgetting } from '../../office/register/codes/f
 import { MATCHES_SHOWN_MAX, matchRows } from '../../office/register/codes/matches.ts'
 import { requireRegisterUnneeded } from '../../office/register/codes/register-need.ts'
 import { loadReturnSecrets } from '../../office/register/codes/return-secret.ts'
+import { wantedSpares } from '../../office/register/codes/spare-lines.ts'
 import { type CollectOptions, collectRoll } from '../../office/register/rolls/collect.ts'
 import { requireAcceptedCodes } from '../../office/register/rolls/series/codes.ts'
 import { generateTickets, type TicketsOptions } from '../../office/register/rolls/tickets.ts'
@@ -61,17 +62,15 @@ export async function runGenerate(typed: GenerateOptions, context: CommandContex
   if (context.ask && mayNamePoll(election))
     context.warn(`${election} looks like the id of a poll. ${CODES_OF_POLLS}`)
 
-  const options = await withReturnCodes(keyed)
+  const options = await withDraftTerms(keyed)
   const voters = await confirmLetterVoters(options, context)
-  const { files, isWeighted, ...made } = await generateCredentials(voters, options, context)
+  const { files, isWeighted, spares, ...made } = await generateCredentials(voters, options, context)
 
   const weighted = isWeighted ? `, total weight ${votesText(made.totalWeight, scaleOf(voters.voters))}` : ''
   const wording = wordingOf(context)
   const notes = [...(await describeSecret(options.out, wording))]
-  if (options.spares)
-    notes.unshift(
-      `Print the ${count(options.spares, 'spare code')} with psephos credentials letters --spares.`,
-    )
+  if (spares > 0)
+    notes.unshift(`Print the ${count(spares, 'spare code')} with psephos credentials letters --spares.`)
   if (reserve !== undefined && made.reserveRoll !== undefined)
     notes.push(
       `  ${made.reserveRoll}  public: the same letters for the exchange in reserve;`,
@@ -90,14 +89,15 @@ export async function runGenerate(typed: GenerateOptions, context: CommandContex
   context.end({ ok: true, election, ...made, ...files })
 }
 
-/** Adds the options that follow from return codes, if the file of `--draft` has them. */
-async function withReturnCodes(options: GenerateOptions): Promise<CredentialsOptions> {
-  if (options.draft === undefined) return options
+/** Adds the spares and the return codes of the file of `--draft`. Without one, assumes the default terms. */
+async function withDraftTerms(options: GenerateOptions): Promise<CredentialsOptions> {
+  if (options.draft === undefined)
+    return { ...options, spares: options.spares ?? (options.reserve === undefined ? 'usual' : 0) }
+
   const { uuid, hasReturnCodes, spares } = await loadElection(options.draft)
-  if (!hasReturnCodes) return options
   if (uuid !== options.election)
     throw usageError(`${options.draft} is about election ${uuid}; correct --election or --draft`)
-  return { ...options, returnCodes: true, spares: options.spares ?? spares }
+  return { ...options, returnCodes: hasReturnCodes, spares: options.spares ?? wantedSpares(spares) }
 }
 
 /** Makes a ticket for each voter's letter, and a roll for each exchange. */

@@ -6,6 +6,7 @@ import { briefTime, localTime, machineTimeZone } from '../../office/format/local
 import { oneLine, table } from '../../office/format/text.ts'
 import { codesFolder } from '../../office/register/codes/codes-folder.ts'
 import { draftedTable, listedExchanges } from '../../office/register/rolls/exchange/view.ts'
+import { sparesArgs } from '../advice.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
 import { printerAdvice } from '../roll/return-key.ts'
@@ -99,7 +100,7 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
     advice.length > 0
       ? [shell`  psephos election show ${uuid} --json ${context.given.network} > show.json`]
       : []
-  const generate = shell`  psephos credentials generate ${flags}`
+  const generate = shell`  psephos credentials generate ${flags} ${sparesArgs(record)}`
   const publish = shell`  psephos roll publish ${uuid} ${roll} --key REGISTRAR.key ${context.given.network}`
   const canKeepCodes = companionOf(record).corrects !== undefined && !provisionsOf(record).returnCodes
   const copy = shell`  psephos credentials copy OLD-FOLDER ${flags} ${context.given.network}`

@@ -230,12 +230,12 @@ readers mark names that are not the certified ones
   quorum                   "at least 1/4 of eligible voters", "more than 50% of total weight", "at least 30 \
 voters" or "at least 500 weight" (optional)
   weightScale              the parts of one vote, such as 100 for two decimals (default: that of --voters)
-  eligible                 how many may vote: 240, or {people: 240, weight: 900} (default: the roll). State \
-it if a rule refers to them and the roll will only have those who log in or exchange a ticket
+  eligible                 how many may vote: 240, or {people: 240, weight: 900} (default: the roll, or with \
+logIn or exchange the list of --voters)
   registrars               names, as psephos governance show lists them (default: all)
   registrarThreshold       how many of them must sign the roll (default: more than half)
   maker                    the only registrar who may make the codes; all signers then sign its newest roll \
-and its sealed register. Needs protocol version 5, and does not work with log-ins (default: any registrar may)
+and its sealed register. With false, any registrar may (default: the first of several registrars)
   trustees                 who makes the key together: names, or cards of others (default: all trustees of \
 the network)
   trusteeThreshold         how many of them must decrypt together (default: a quorum, such as 3 of 4 or 5 of \
@@ -248,22 +248,22 @@ key and result, and there is a sum (optional; an electorate with its own registr
 is an object with "name" and these fields)
   papers                   instead of questions, several ballot papers with one code: [{name, questions, \
 for: {Ward: [3, 4]}}, ...]. To draft the same papers again, add nonce: 2
+  logIn                    true if voters log in or hand in credentials of their own; there are then no spares \
+and no maker
   exchange                 true, so that not even registrars learn who votes (optional, see below)
 
 These optional fields provide for changes of plans (\`psephos change\`). They need protocol version 4:
-  latestClosing            registrars can extend the voting until this time
+  latestClosing            registrars can extend the voting until this time, or false (default: a day after closesAt)
   reopenWithin             such as 2h: how long after a standstill the count waits, so that they can reopen
   earliestClosing          they can end the voting early, from this time on
   leastVoters              how many ballots an early closing needs (default: 10, at least 3)
-  spares                   up to 2000 spare codes, to replace codes and add voters; as many can be removed
+  spares                   the most spare codes, to replace codes and add voters (default: 2000, with which the roll \
+gets one for 20 voters, and at least 5)
   withdrawals              true, so that candidates can withdraw
   oneBallot                true, so that voters cannot vote again
   returnCodes              true: letters get check numbers, with which voters see whether their device cheats. \
 Each voter has one ballot only. It needs plain questions, two or more trustees of the network as the threshold, \
 and printed letters from the printer. No cryptographer outside the project has reviewed it
-  votingOnPaper            true: you state that voters can also vote on paper. Unlike paper (below), this \
-changes no rule of the election. returnCodes needs votingOnPaper, paper or spares
-  paperPlace               where and until when; letters that are made from this file say so
   printer                  the registrar who makes the codes and letters with returnCodes. It becomes the first of \
 the registrars (default: the first)
   corrects                 the cancelled or failed election that this one corrects (\`psephos election copy\`)
@@ -271,12 +271,13 @@ the registrars (default: the first)
 These optional fields say how the election ends. They need protocol version 5; an older network ignores paper:
   paper                    true: voters can also vote on paper, so the result needs paper totals, and the count \
 waits for a release. false: registrars can neither strike off voters nor add paper totals
+  paperPlace               where and until when people vote on paper, for the letters. It includes paper: true
   release                  true: the count waits for \`psephos election release\` (default: as paper)
-  reconcile                true, with paper: the release needs agreed paper totals, and no deadline begins \
-the count. Recommended. Needs protocol version 6
+  reconcile                the release needs agreed paper totals, and no deadline begins the count \
+(default: true with paper, unless there is a releaseWithin)
   releaseWithin            such as 3d: how long the count waits at most, while the network runs (default: 1d)
   countWithin              how long the count may take before it fails (default: 30d)
-  leastBallots             the trustees never decrypt fewer ballots, to keep them secret (default: no minimum)
+  leastBallots             the trustees never decrypt fewer ballots, to keep them secret (default: 3)
 
 The trustees make the key in a ceremony of four steps before the opening. A step lasts a third of the time
 that is left, and at most a day; it is shorter after a trustee was left out. A trustee who misses a step is
@@ -295,9 +296,9 @@ also "score" with points: 10, and "approval"
 and candidates of it
 \`psephos count --help\` explains the methods. Rankings and grades become public one by one, without names,
 and all voters must have the same weight. All but the first kind need protocol version 2 (\`psephos
-governance show\`). In rankings and grades, ties go to the first answer, or by tieOrder: [all answers in the
-order in which they win], or first by ties: "earlier-rounds". With lot: true, registrars draw a lot for a
-tie that changes who wins (protocol version 6).
+governance show\`). In rankings and grades, registrars draw a lot for a tie that changes who wins.
+Ties can instead go by tieOrder: [all answers in the order in which they win], or with lot: false to the
+first answer. With ties: "earlier-rounds", those rounds decide first.
 
 These optional fields need protocol version 4. Paths count from FILE. The files stay public for good:
   organiser                {name: "Town of Marathon", colour: "#1d4f91", logo: "logo.png"}

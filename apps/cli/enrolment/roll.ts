@@ -56,7 +56,7 @@ function missingText(
 ): readonly OutputPassage[] {
   const letters = isExchange
     ? shell`psephos credentials tickets show.json --voters ${missing} --out LETTERS`
-    : shell`psephos credentials generate --voters ${missing} --election ${election} --out LETTERS`
+    : shell`psephos credentials generate --voters ${missing} --election ${election} --spares 0 --out LETTERS`
   const file = `  ${missing}  ${wordingOf(context).stress('confidential')}: who is on no roll. `
   return [
     inPipe(

@@ -40,7 +40,7 @@ function sampleDraft({ genesis, nodes }: Testnet): string {
     earliestClosing: `+${opensInS + 1}s`,
     leastVoters: 3,
   }
-  const safe = { ...ruled, paper: false, leastBallots: 3 }
+  const safe = { ...ruled, paper: false }
   const draft = applies('endings', version) ? safe : applies('limits', version) ? ruled : plain
   return `${JSON.stringify(draft, undefined, 2)}\n`
 }

@@ -53,7 +53,7 @@ The file needs the first three fields:
   closesAt: 2031-05-02 23:30    # the latest end, which cannot be moved
   motions: 50                   # at most so many; a reworded motion counts again
   leastVoters: 3                # ballots that a motion needs before it can be closed or counted
-  spares: 20                    # spare codes for lost letters, new members and proxies
+  spares: 20                    # for lost letters, new members and proxies (default: 20 or more)
 
 It may also have description, timeZone, oneBallot, weightScale, and the registrars, maker and trustees of an
 election's draft.`)

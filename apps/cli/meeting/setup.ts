@@ -2,13 +2,14 @@
 
 import { join } from 'node:path'
 import { followMeeting } from '../../../client/index.ts'
-import { ok, optionArgs, shell } from '../../../core/base/index.ts'
-import { type ElectionRecord, isRoster, provisionsOf, seriesIdIn } from '../../../core/ledger/index.ts'
+import { ok, shell } from '../../../core/base/index.ts'
+import { type ElectionRecord, isRoster, seriesIdIn } from '../../../core/ledger/index.ts'
 import { replaceFile } from '../../office/files/read-write.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { planMeeting } from '../../office/plans/meeting/drafts.ts'
 import { acceptedRoll, MOTIONS_FILE, motionsText } from '../../office/plans/meeting/rolls.ts'
 import { codesFolder } from '../../office/register/codes/codes-folder.ts'
+import { sparesArgs } from '../advice.ts'
 import { type OfficeKeyOptions, withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { publishFile } from '../election/publish.ts'
@@ -27,8 +28,7 @@ export async function runDraft(
   const roster = drafted!.plan.content.drafts[0]!
   const { uuid } = roster
   const id = seriesIdIn(uuid)!
-  const { spares } = provisionsOf({ ...roster, draft: roster })
-  const more = optionArgs('--spares', spares)
+  const more = sparesArgs({ ...roster, draft: roster })
   const { folder } = await codesFolder(uuid)
   const roll = `${folder}/roll.json`
   const generate = shell`  psephos credentials generate --voters members.csv --election ${uuid} --out ${folder} ${more}`

@@ -1,20 +1,15 @@
-/** Changes the desk's drafts: suggests their options, saves and deletes them. */
+/** Changes the desk's drafts: keeps their times together, saves and deletes them. */
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import { MAX_SPARES } from '../../../core/election/rules/index.ts'
-import { MAX_REVIEWED, MAX_VOTERS } from '../../../core/ledger/index.ts'
 import { fieldTime } from '../../office/format/local-time.ts'
+import { DEFAULT_TERMS } from '../../office/reading/drafts/default-terms.ts'
 import { readTime } from '../../office/reading/tables/times.ts'
 import { deletePrivate } from '../../office/register/codes/forget.ts'
-import { accessOf, bareOf, type DraftContent, isCounted, type TypedFields } from '../store/draft.ts'
+import type { DraftContent } from '../store/draft.ts'
 import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder } from '../store/folder.ts'
 import { type JsonFile, versionOf } from '../store/json-file.ts'
 import type { DeskElection } from './load-election.ts'
-
-const DAY_MS = 86_400_000
-const VOTERS_PER_SPARE = 20
-const SPARES_MIN = 5
 
 /** Reads a time as the clerk has typed it into a draft; NaN if it is unfinished. */
 export function timeIn({ timeZone }: DraftContent, text: string, now = 0): number {
@@ -35,46 +30,24 @@ export function isSent({ progress, slowest, poll }: DeskElection, draft: DraftCo
   )
 }
 
-/** Returns the values that the desk suggests for the options of a draft with this number of voters. */
-export function suggestedFor(draft: DraftContent, voters = 0): TypedFields {
+const LIMITS = ['latestClosing', 'earliestClosing'] as const
+
+/** Returns the times that the form shows for the limits of the closing, until the clerk types others. */
+export function usualLimitsOf(draft: DraftContent): Readonly<Record<(typeof LIMITS)[number], string>> {
   const timeAt = (ms: number): string => (Number.isNaN(ms) ? '' : fieldTime(ms, draft.timeZone))
   const opens = timeIn(draft, draft.opensAt)
   const closes = timeIn(draft, draft.closesAt)
-
-  // Spares take places on the roll.
-  const counted = draft.questions.map(bareOf).filter(isCounted).length
-  const room = Math.min(MAX_VOTERS, Math.floor(MAX_REVIEWED / counted)) - voters
-  const spares = Math.min(Math.max(SPARES_MIN, Math.ceil(voters / VOTERS_PER_SPARE)), MAX_SPARES, room)
-
   return {
-    latestClosing: timeAt(closes + DAY_MS),
+    latestClosing: timeAt(closes + DEFAULT_TERMS.extensionMs),
     earliestClosing: timeAt((opens + closes) / 2),
-    spares: accessOf(draft) === 'letters' && spares > 0 ? spares : undefined,
-    maker: accessOf(draft) === 'letters' || undefined,
   }
 }
 
-/** Lets each option that is on and still has its `earlier` suggestion follow the draft's dates and voters. */
-export function withSuggested(draft: DraftContent, earlier: TypedFields, voters?: number): DraftContent {
-  const suggested = suggestedFor(draft, voters)
-  // A corrected election keeps the spare letters and the maker of its original.
-  const keys = [
-    'latestClosing',
-    'earliestClosing',
-    ...(draft.corrects ? [] : (['spares', 'maker'] as const)),
-  ] as const
-  const following = keys.filter((key) => draft[key] !== undefined && draft[key] === earlier[key])
-  return { ...draft, ...Object.fromEntries(following.map((key) => [key, suggested[key]])) }
-}
-
-/** Adapts an unsent draft to the list of voters that replaces the list of `election`. */
-export async function followVoters(election: DeskElection, voters: number, now: number): Promise<void> {
-  const { folder, progress } = election
-  const stored = await folder.draft.read()
-  if (isSent(election, stored, now) || stored.spares === undefined) return
-  await folder.draft.change((draft) =>
-    withSuggested(draft, suggestedFor(draft, progress.voters?.voters), voters),
-  )
+/** Lets each limit of the closing that the clerk has not changed follow the draft's new dates. */
+export function followDates(draft: DraftContent, before: DraftContent): DraftContent {
+  const [earlier, usual] = [usualLimitsOf(before), usualLimitsOf(draft)]
+  const following = LIMITS.filter((key) => draft[key] === earlier[key])
+  return { ...draft, ...Object.fromEntries(following.map((key) => [key, usual[key]])) }
 }
 
 /**

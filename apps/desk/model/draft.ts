@@ -9,11 +9,11 @@ import {
   isPlainLine,
   MAX_LABEL_LENGTH,
   MAX_SERIES,
-  MAX_SPARES,
   MAX_STATEMENT_LENGTH,
 } from '../../../core/election/rules/index.ts'
 import { type Genesis, MAX_ELECTORATES, pollFault } from '../../../core/ledger/index.ts'
 import type { Problem } from '../../office/diagnostics/problem.ts'
+import { DEFAULT_TERMS, hasCodes } from '../../office/reading/drafts/default-terms.ts'
 import { collectProblems, type DraftField } from '../../office/reading/drafts/draft-field.ts'
 import { checkContent } from '../../office/reading/drafts/draft-file.ts'
 import { readTrustees } from '../../office/reading/drafts/draft-trustees.ts'
@@ -22,7 +22,6 @@ import { checkWithoutLetters } from '../../office/reading/drafts/provisions.ts'
 import { questionsError, trusteesError } from '../../office/reading/drafts/return-codes.ts'
 import { isVacancy } from '../../office/reading/drafts/vacancy.ts'
 import { nameKey } from '../../office/reading/voters/names.ts'
-import { BALLOTS_MIN } from '../limits.ts'
 import {
   accessOf,
   answersOf,
@@ -42,7 +41,9 @@ import {
 /** Returns what the clerk must correct before publishing. With `genesis`, also checks the trustees. */
 export function draftProblems(draft: DraftContent, now: number, genesis?: Genesis): readonly Problem[] {
   const read = collectProblems((root) => {
-    const content = checkContent({ ...draft, questions: draft.questions.map(withoutLook) }, now, root)
+    // Spare codes are a remedy that check numbers need.
+    const spares = draft.spares ?? (hasCodes(draft) && !draft.corrects ? DEFAULT_TERMS.spares : 0)
+    const content = checkContent({ ...draft, spares, questions: draft.questions.map(withoutLook) }, now, root)
     for (const [i, question] of draft.questions.entries()) checkQuestion(question, i, root.at('questions', i))
     if (outdatedTexts(draft).length > 0) root.at('translations').note('translation-outdated')
     if (draft.electorates) checkGroups(groupNames(draft), root.at('electorates'))
@@ -68,7 +69,6 @@ function checkQuestion(question: DraftQuestion, i: number, field: DraftField): v
 function checkOptions(draft: DraftContent, root: DraftField): void {
   if (draft.closesAt !== '' && draft.latestClosing === draft.closesAt)
     root.at('latestClosing').note('latest-invalid')
-  if (draft.spares === 0) root.at('spares').note('spares-invalid', { most: MAX_SPARES })
   // A corrected copy can stay as silent as its original.
   if (paperSetting(draft) === undefined && draft.corrects === undefined)
     root.at('paper').note('paper-missing')
@@ -80,11 +80,6 @@ export function lacksEligible(draft: DraftContent): boolean {
   if (draft.paperHeads !== undefined) return false
   const { rules } = finishedQuestions(draft)
   return accessOf(draft) !== 'letters' && rules !== undefined && rules.eligible === undefined
-}
-
-/** Returns the minimum of ballots with which a draft is published. A copy has only that of its original. */
-export function minBallotsOf({ leastBallots, corrects }: DraftContent): unknown {
-  return leastBallots ?? (corrects === undefined ? BALLOTS_MIN : undefined)
 }
 
 /** Checks the name of an organiser or a document. */

@@ -4,30 +4,21 @@
  */
 
 import { asResult } from '../../../client/index.ts'
-import { present, toHex, utf8 } from '../../../core/base/index.ts'
+import { toHex, utf8 } from '../../../core/base/index.ts'
 import { isFailure } from '../../office/error.ts'
 import { type PublicationPlan, planPublication } from '../../office/plans/drafts/plan.ts'
 import { signPublication, storeTranslations } from '../../office/plans/drafts/publish.ts'
-import { draftFeatures } from '../../office/reading/drafts/features.ts'
-import { isYes } from '../../office/reading/drafts/provisions.ts'
-import { wholeIn, writtenVotes } from '../../office/reading/drafts/shares.ts'
+import { eligibleOn } from '../../office/reading/drafts/eligible.ts'
+import { wholeIn } from '../../office/reading/drafts/shares.ts'
 import { readStructured } from '../../office/reading/tables/yaml-or-json.ts'
 import { findFinerScale } from '../../office/reading/voters/scale.ts'
 import type { ApprovedPlan } from '../../office/signing/plan.ts'
 import type { SigningSession } from '../../office/signing/session.ts'
-import { RELEASE_WITHIN } from '../limits.ts'
-import {
-  accessOf,
-  type DraftContent,
-  draftContent,
-  paperSetting,
-  papersFile,
-  withLots,
-} from '../store/draft.ts'
+import { accessOf, type DraftContent, papersFile } from '../store/draft.ts'
 import { ElectionFolder } from '../store/election.ts'
 import { groupsFile } from '../store/groups.ts'
 import type { Desk } from './desk.ts'
-import { lacksEligible, minBallotsOf } from './draft.ts'
+import { lacksEligible } from './draft.ts'
 import { planContext } from './draft-context.ts'
 import { createGroupFolders } from './groups.ts'
 import type { DeskElection } from './load-election.ts'
@@ -66,13 +57,8 @@ export async function planDraft(
   const stated = wholeIn(draft.weightScale ?? 1)
   const scale = list?.ok && stated ? findFinerScale(list.value.voters, BigInt(stated)) : undefined
   if (scale && !progress.isPublishing) draft = { ...draft, weightScale: Number(scale) }
-  if (listed && lacksEligible(draft) && !progress.isPublishing) {
-    const weight = listed.reduce((sum, votes) => sum + Number(votes), 0)
-    draft = {
-      ...draft,
-      eligible: { people: listed.length, weight: writtenVotes(weight, Number(listedScale)) },
-    }
-  }
+  if (listed && lacksEligible(draft) && !progress.isPublishing)
+    draft = { ...draft, eligible: eligibleOn(listed, listedScale) }
 
   // A correction has the name of the elections that it replaces, and an interrupted run has published some.
   const isNew = (draft.corrects ?? progress.replaces) === undefined && !progress.isPublishing
@@ -86,36 +72,12 @@ export async function planDraft(
     list: isListChecked && list?.ok && !draft.electorates ? list.value : undefined,
   }
 
-  const { hasEndings, hasReconciliation } = draftFeatures(context.version)
-  if (!progress.isPublishing && hasEndings) draft = withEnding(draft, hasReconciliation)
-  if (!progress.isPublishing && hasReconciliation) draft = withLots(draft)
-
   const file = draft.paperHeads
     ? papersFile(draft)
     : { ...draft, ...(draft.electorates && { uuid: undefined }) }
   // Ids are hashes of the content as a command reads it from a file, which turns most numbers into strings.
   const json = readStructured(utf8(JSON.stringify(file)))
   return { draft, plan: json.ok ? await planPublication(json.value, context) : json }
-}
-
-/** Adds the desk's terms for the count, unless the draft has its own. */
-function withEnding(draft: DraftContent, canReconcile: boolean): DraftContent {
-  const paper = paperSetting(draft)
-  // A correction keeps the terms of its original. A new election drops the deadline of its template.
-  const hasOwnTerms =
-    draft.corrects === undefined
-      ? !isYes(draft.release ?? true)
-      : !isYes(draft.reconcile) && (draft.release ?? draft.releaseWithin) !== undefined
-  const terms = paper && canReconcile && !hasOwnTerms && { reconcile: true, releaseWithin: undefined }
-  const usual = {
-    paper,
-    releaseWithin: paper ? RELEASE_WITHIN : undefined,
-    leastBallots: minBallotsOf(draft),
-  }
-  // The release of a copy looks for the ballots of revoked codes.
-  const release = draft.corrects === undefined ? draft.release : true
-  // Ids depend on the order of the fields, which must be the same when the stored draft is read again.
-  return draftContent.parse(present({ ...present(usual), ...draft, ...terms, release }))
 }
 
 /** Publishes the plan of `draft`, and waits until it is final. */

@@ -45,15 +45,6 @@ export function drawsLot({ lot, tieOrder }: CountedQuestion, { corrects }: Draft
   return lot === undefined ? tieOrder === undefined && corrects === undefined : isYes(lot)
 }
 
-/** States in the questions of a draft that a lot decides their ties, unless they have another rule. */
-export function withLots(draft: DraftContent): DraftContent {
-  const questions = draft.questions.map((question) => {
-    const bare = bareOf(question)
-    return isCounted(bare) && drawsLot(bare, draft) ? { ...question, lot: true } : question
-  })
-  return draftContent.parse({ ...draft, questions })
-}
-
 /** An answer with what voters see beside it. Paths of files count from the draft's folder. */
 export interface DraftProfile extends Readonly<z.infer<typeof schema.PROFILE>> {
   /** Only a party list has candidates. */

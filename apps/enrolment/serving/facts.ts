@@ -59,7 +59,7 @@ export async function readFacts(
     throw new OfficeError(
       'draft-invalid',
       `election ${uuid} has spare codes or belongs to a series, so a registrar must make its codes. ` +
-        'For log-ins, draft a single election without "spares"',
+        'For log-ins, draft a single election with "logIn: true"',
     )
 
   const genesis = await client.genesis()

@@ -21,6 +21,7 @@ import { openColumns, openColumnWarning } from '../reading/voters/open-columns.t
 import { requiredScale, rescaleList } from '../reading/voters/scale.ts'
 import { generateCredentials, linksFor, tableOf } from '../register/codes/credentials.ts'
 import { loadAllCodes } from '../register/codes/credentials-file.ts'
+import { wantedSpares } from '../register/codes/spare-lines.ts'
 import { audienceColumns } from '../register/rolls/series/allot.ts'
 import { generatePapers } from '../register/rolls/series/codes.ts'
 import { REGISTERS_FILE } from '../register/rolls/series/registers.ts'
@@ -72,7 +73,7 @@ export function createCodeMaker(officer: Officer): Registrar['makeCodes'] {
       const table = tableOf(rescaleList(list, requiredScale(records[0]!)))
       for (const column of openColumns(list.layout, audienceColumns(papers?.series)))
         warn(reporter, openColumnWarning(column, list.layout).message)
-      const { spares = 0 } = provisionsOf(records[0]!)
+      const spares = wantedSpares(provisionsOf(records[0]!).spares)
       await fillAtomically(out, (draft) =>
         papers
           ? generatePapers(papers, table, { ...options, out: draft }, reporter)

@@ -74,7 +74,7 @@ async function prepare(
   [file, voters]: DigitsTownPlan,
 ): Promise<DigitsVote & { readonly uuids: readonly string[] }> {
   const times = { opensAt: '+50m', closesAt: '+1d' }
-  const id = await draft(town, { ...file, ...times, returnCodes: true, votingOnPaper: true })
+  const id = await draft(town, { ...file, ...times, returnCodes: true, paper: true, release: false })
   const path = (name: string): string => join(town.directory, `${id}-${name}`)
   const [list, shown, codes, printed] = [
     path('voters.csv'),

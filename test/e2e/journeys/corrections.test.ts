@@ -9,7 +9,7 @@ describe('a corrected election', () => {
     const town = await colleague.startsTown()
     await town.drafts({}, colleague)
     await clerk.runs(
-      'psephos election withdraw UUID --reason "No spares" --key administrator.key --home DIR',
+      'psephos election withdraw UUID --reason "No paper" --key administrator.key --home DIR',
       AGREE,
     )
     await town.reaches('cancelled')

@@ -6,7 +6,7 @@ import { journey } from '../../support/journeys/journey.ts'
 import { AGREE, type Clerk, choosing, type TerminalUser } from '../../support/journeys/person.ts'
 import { DRAFTED, JourneyTown } from '../../support/journeys/town.ts'
 
-const RESULT = /Yes 0 .*No 1 |No 1 .*Yes 0 /
+const RESULT = /Yes 1 .*No 2 |No 2 .*Yes 1 /
 
 describe('the guides to elections and for auditors', () => {
   journey('elections', 'lead to a declared result, with every command', async (clerk, colleague) => {
@@ -26,6 +26,11 @@ describe('the guides to elections and for auditors', () => {
     await clerk.follows('elections', 'election show')
     await clerk.follows('elections', 'psephos vote', ...choosing('No'))
     await clerk.sees('Your ballot is final')
+    for (const [voter, choice] of Object.entries({ '2-Ben': 'Yes', '3-Cy': 'No' }))
+      await colleague.runs(
+        clerk.looksUp('elections', 'psephos vote').replace('1-Ada', voter),
+        ...choosing(choice),
+      )
     await clerk.follows('elections', 'credentials forget', AGREE)
     assert.ok(!existsSync(join(clerk.computer.home, 'letters/credentials.csv')))
     await town.closes()

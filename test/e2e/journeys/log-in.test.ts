@@ -9,7 +9,7 @@ describe('the guide to log-ins', () => {
   journey('log-in', 'leads from an account at the provider to a ballot', async (clerk, colleague) => {
     const { computer } = clerk
     const town = await colleague.startsTown()
-    await town.drafts({}, colleague)
+    await town.drafts({ logIn: true }, colleague)
     computer.write('voters.csv', 'name,email\nAda,ada@town.example\nBen,ben@town.example\n')
     clerk.uses({ 'voters.xlsx': 'voters.csv', 'university.evidence': '' })
     await clerk.follows('log-in', 'enrolment key')

@@ -162,6 +162,8 @@ describe('commands for several ballot papers', () => {
           list,
           '--out',
           `${list}.d`,
+          '--spares',
+          '0',
         ]),
       )
       for (const name of ['roll.json', 'register.csv'])

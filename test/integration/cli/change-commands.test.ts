@@ -339,18 +339,21 @@ describe('correcting an election', () => {
         leastVoters: 3,
         spares: 2000,
       }
-      await says(draft(most), /once 3 ballots.*extend.*7 days.*2,000 spare codes.*signatures of 2/s)
+      await says(
+        draft(most),
+        /once 3 ballots.*extend.*7 days.*spare codes of the signed list.*signatures of 2/s,
+      )
       for (const [fields, text] of [
         [{ spares: 2001 }, /"spares": must be/],
         [{ leastVoters: 2 }, /from 3 on/],
         [{ reopenWithin: '604801s' }, /at most a week/],
-        [{ latestClosing: undefined }, /needs a latestClosing/],
+        [{ latestClosing: false }, /needs a latestClosing/],
         [{ latestClosing: '+6d' }, /"latestClosing": .*after the planned end/],
         [{ earliestClosing: undefined }, /"earliestClosing": leastVoters needs one/],
         [{ earliestClosing: '+5d' }, /"earliestClosing": .*within/],
         [{ earliestClosing: '+8d' }, /"earliestClosing": .*within/],
         [{ oneBallot: 'perhaps' }, /true or false/],
-        [{ exchange: true }, /leave out "spares" or "exchange"/],
+        [{ exchange: true }, /leave out "spares"/],
         [{ electorates: ['A', 'B'], corrects: aDraft().uuid }, /a poll cannot/],
       ] as const)
         await says(draft({ ...most, ...fields }), text, 1)

@@ -1,4 +1,5 @@
 /** Lists with decimal weights, from the draft to the result. All parties are honest. */
+
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { contentFields } from '../../../apps/office/reading/drafts/copy.ts'
@@ -26,7 +27,7 @@ async function draft({ as, save }: SparesScene, fields: object, list?: string): 
     'administrator 1',
     'election',
     'draft',
-    await save('draft.json', JSON.stringify(file)),
+    await save('draft.json', JSON.stringify({ leastBallots: 1, ...file })),
     ...voters,
     '--json',
   )

@@ -117,7 +117,18 @@ describe('psephos election release', () => {
       assert.deepEqual(provisionsOf(b.recordOf(chain, copy)), provisions)
       const voters = write('voters.csv', 'name\nAda\nBen\n')
       const publish = async (id: string): ReturnType<typeof as> => {
-        await runCommand(['credentials', 'generate', '--voters', voters, '--election', id, '--out', path(id)])
+        await runCommand([
+          'credentials',
+          'generate',
+          '--voters',
+          voters,
+          '--election',
+          id,
+          '--out',
+          path(id),
+          '--spares',
+          '0',
+        ])
         return as(1, 'roll', 'publish', id, path(`${id}/roll.json`))
       }
       // The voters on paper need the election even if its roll is too short for an electronic count.

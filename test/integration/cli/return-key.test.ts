@@ -1,4 +1,5 @@
 /** What administrators and registrars do by commands in an election with return codes. */
+
 import { strict as assert } from 'node:assert'
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { unzipSync } from 'fflate'
@@ -31,6 +32,7 @@ import {
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
 import { CONTACT, rowsIn, YES_NO } from '../../support/office/check-numbers.ts'
+import { BARE_TERMS } from '../../support/office/publication.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
 
 const TRUSTEES = [1, 2, 3].map((n) => aTrustee(`trustee ${n}`))
@@ -59,6 +61,7 @@ function withScene(use: (scene: Scene) => Promise<void>, lies: PeerLies = WRONG_
     const keys = [await key('administrator 1'), await key('registrar 1'), await key('registrar 2')]
     const times = { opensAt: isoTime(Date.now() + 3_600_000), closesAt: isoTime(Date.now() + 7_200_000) }
     const usual = {
+      ...BARE_TERMS,
       name: 'Bridge',
       questions: [YES_NO],
       returnCodes: true,
@@ -146,7 +149,12 @@ describe('return codes by commands', () => {
       ]
       for (const [fields, reason] of refusals) assertRefused(await drafting(fields), reason)
       const record = recordOf(chain, await draft({ spares: 0, votingOnPaper: true, printer: 'registrar 2' }))
-      assert.deepEqual(provisionsOf(record), { oneBallot: true, returnCodes: true })
+      assert.deepEqual(provisionsOf(record), {
+        oneBallot: true,
+        returnCodes: true,
+        paper: true,
+        release: true,
+      })
       assert.deepEqual(record.draft.registrars, [keyOf('registrar 2'), keyOf('registrar 1')])
     }))
 

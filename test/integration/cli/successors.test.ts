@@ -1,4 +1,5 @@
 /** Meetings and copies go on after the validators have removed the key of an officer. */
+
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { toHex } from '../../../core/base/index.ts'
@@ -12,6 +13,7 @@ import { agreeOn, castVotes, declaring, decryptBy } from '../../support/ledger/e
 import { aChange, aMotionFor, anApproval } from '../../support/ledger/governance-builders.ts'
 import * as b from '../../support/ledger/ledger-builders.ts'
 import { inAMeeting } from '../../support/office/meeting.ts'
+import { BARE_TERMS } from '../../support/office/publication.ts'
 import { inTown, says } from '../../support/office/town.ts'
 
 function amend(chain: b.TestChain, change: OfficeChange): void {
@@ -110,6 +112,7 @@ describe('after a change of officers', () => {
   it("a ward's copy may name other trustees, whom its registrars see, but no other texts", () =>
     inTown(async ({ chain, run, as, administer, path, write }) => {
       const poll = {
+        ...BARE_TERMS,
         name: 'Town',
         description: 'Yes builds it',
         telephone: '+30 210 1234567',

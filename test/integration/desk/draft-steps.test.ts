@@ -3,17 +3,16 @@
 import { strict as assert } from 'node:assert'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { suggestedFor, withSuggested } from '../../../apps/desk/model/draft-editing.ts'
 import { splitTelephone } from '../../../client/index.ts'
 import { MAX_SPARES } from '../../../core/election/rules/index.ts'
-import { companionOf, MAX_VOTERS, provisionsOf } from '../../../core/ledger/index.ts'
+import { companionOf, provisionsOf } from '../../../core/ledger/index.ts'
 import {
   atADesk,
   type DeskBrowser,
   type DeskReply,
   PASSPHRASE as passphrase,
 } from '../../support/desk/desk.ts'
-import { DRAFT, dayIn, WRITTEN } from '../../support/desk/desk-drafts.ts'
+import { dayIn, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { allFields, anEditor, editorOf, saveStep } from '../../support/desk/draft-editor.ts'
 import { pressButton } from '../../support/desk/lists.ts'
 import { bringList } from '../../support/desk/registrar.ts'
@@ -35,7 +34,7 @@ const begin = (browser: DeskBrowser, letter: string, template = 'yes-no'): Promi
   browser.send('new', { election: letter.repeat(14), template })
 
 describe('the steps of a draft', () => {
-  it('lead to a published election whose options follow from its voters and dates', () =>
+  it('lead to a published election with the default terms, whose latest closing follows its dates', () =>
     atADesk(
       async (scene) => {
         const { browser, chain } = scene
@@ -63,7 +62,7 @@ describe('the steps of a draft', () => {
         await publish()
         const record = recordOf(chain, election)
         const { spares, closing } = provisionsOf(record)
-        assert.deepEqual([spares, closing?.reopenMs], [7, 0])
+        assert.deepEqual([spares, closing?.reopenMs], [MAX_SPARES, 0])
         assert.deepEqual(record.draft.registrars[0], keyOf('registrar 2'))
         assert.equal(splitTelephone(record.draft.description).telephone, TELEPHONE)
         const { telephone, zone } = allFields((await begin(browser, 'b')).text)
@@ -71,19 +70,6 @@ describe('the steps of a draft', () => {
       },
       { registrar: 'registrar 2' },
     ))
-
-  it('suggest spares within the limits, and keep what the clerk has chosen', () => {
-    const sizes = [0, 100, 101, 40_001, MAX_VOTERS - 1, MAX_VOTERS]
-    assert.deepEqual(
-      sizes.map((voters) => suggestedFor(DRAFT, voters).spares),
-      [5, 5, 6, MAX_SPARES, 1, undefined],
-    )
-    const changes = [{}, { spares: 9 }, { spares: undefined }, { corrects: 'a' }, { exchange: false }]
-    assert.deepEqual(
-      changes.map((one) => withSuggested({ ...DRAFT, spares: 5, ...one }, suggestedFor(DRAFT), 400).spares),
-      [20, 9, undefined, 5, undefined],
-    )
-  })
 
   it('open one question: the one that a button has touched, or all that have an error', () =>
     atADesk(async (scene) => {
@@ -192,9 +178,9 @@ describe('the steps of a draft', () => {
     atADesk(async (s) => {
       const { election, stored } = await anEditor(s)
       await saveStep(s, election, 'letters', { 'has-spares': '' })
-      assert.equal(stored().spares, undefined, 'setup')
+      assert.equal(stored().spares, 0, 'setup')
       await saveStep(s, election, 'voters', { access: 'log-in' })
       await saveStep(s, election, 'voters', { access: 'letters' })
-      assert.equal(stored().spares, undefined)
+      assert.equal(stored().spares, 0)
     }))
 })

@@ -116,7 +116,7 @@ describe('the question about paper in a draft', () => {
 
   for (const [protocolVersion, terms] of [
     [4, {}],
-    [5, { ...PAPER, releaseMs: 3 * DAY_MS }],
+    [5, { paper: true, release: true }],
   ] as const)
     it(`adds no terms that a network of version ${protocolVersion} would refuse`, () =>
       atADesk(
@@ -397,7 +397,7 @@ describe('one electorate of a poll', () => {
         const [original, record] = [recordOf(chain, election), recordOf(chain, copy)]
         assert.equal(companionOf(record).corrects, election)
         assert.deepEqual(record.draft.questions, original.draft.questions)
-        assert.deepEqual(provisionsOf(record), { ...provisionsOf(original), release: true })
+        assert.deepEqual(provisionsOf(record), provisionsOf(original))
       }))
 })
 

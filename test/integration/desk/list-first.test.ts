@@ -5,6 +5,7 @@ import { uncheckedAmong } from '../../../apps/desk/model/paper/checked.ts'
 import { aboutOf, addressIndexes } from '../../../apps/desk/model/paper/search.ts'
 import { readVoterList } from '../../../apps/office/reading/voters/voter-list.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
+import { MAX_SPARES } from '../../../core/election/rules/index.ts'
 import { companionOf, elections, provisionsOf } from '../../../core/ledger/index.ts'
 import { atADesk, type DeskReply, type DeskScene } from '../../support/desk/desk.ts'
 import { dayIn, WRITTEN } from '../../support/desk/desk-drafts.ts'
@@ -87,7 +88,10 @@ describe('the list of voters before publishing', () => {
       const tasks = await browser.sign(await browser.send('new-meeting', allFields(form.text)))
       assert.match(words(tasks), /Next: Give each voter a voting code Deadline: [^.]* at 0?8:00/)
       const roster = elections(scene.chain.state)[0]!
-      assert.deepEqual([companionOf(roster).rules?.weightScale, provisionsOf(roster).spares], [10, 21])
+      assert.deepEqual(
+        [companionOf(roster).rules?.weightScale, provisionsOf(roster).spares],
+        [10, MAX_SPARES],
+      )
       assert.deepEqual(
         listsIn(scene).map((path) => path.includes(roster.draft.uuid)),
         [true],

@@ -296,7 +296,7 @@ describe('a lost desk', () => {
             /counts in their name/,
           )
         },
-        { maker, spares: undefined },
+        { maker: maker ?? false, spares: 0 },
         SECOND,
       ))
 

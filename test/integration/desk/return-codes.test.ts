@@ -98,11 +98,11 @@ describe('a draft with return codes', () => {
   })
 
   it('needs letters, and spare codes or paper', () => {
-    assert.deepEqual(wrongIn({}), [])
-    assert.deepEqual(wrongIn({ spares: undefined }), ['paper'])
-    assert.deepEqual(wrongIn({ spares: undefined, paper: true }), [])
-    assert.deepEqual(wrongIn({ spares: undefined, paper: true, exchange: false }), ['access'])
-    assert.deepEqual(wrongIn({ spares: undefined, returnCodes: undefined }), [])
+    assert.deepEqual(wrongIn({ spares: undefined }), [])
+    assert.deepEqual(wrongIn({ spares: 0 }), ['paper'])
+    assert.deepEqual(wrongIn({ spares: 0, paper: true }), [])
+    assert.deepEqual(wrongIn({ spares: 0, paper: true, exchange: false }), ['access'])
+    assert.deepEqual(wrongIn({ spares: 0, returnCodes: undefined }), [])
   })
 
   it('is refused at the question that cannot have check numbers', () => {
@@ -355,7 +355,7 @@ describe('return codes at the desk', () => {
         await browser.send('calls', { election, does: 'count' })
         assert.match(await offer(), /Something has changed/)
       },
-      { returnCodes: true, votingOnPaper: true },
+      { returnCodes: true, paper: true, release: false },
       { trustees: 2, registrars: 1, lies: WRONG_TRUSTEE },
     ))
 })

@@ -62,7 +62,7 @@ describe('spare codes at the desk', () => {
         )
         assert.match(again.stderr, /revoked|removed/)
       },
-      { spares: undefined },
+      { spares: 0 },
     ))
 
   it('are made, printed, given out, looked up and kept for a copy', () =>

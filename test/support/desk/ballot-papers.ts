@@ -1,4 +1,5 @@
 /** Three ballot papers on a desk's network. The second registrar works with commands. */
+
 import { strict as assert } from 'node:assert'
 import { readFile, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
@@ -19,6 +20,7 @@ import {
   recordOf,
   seededRandom,
 } from '../ledger/ledger-builders.ts'
+import { BARE_TERMS } from '../office/publication.ts'
 import { type CommandRun, runCommand } from '../processes/command-line.ts'
 import { atADesk, type DeskScene, type DeskSceneOptions } from './desk.ts'
 
@@ -65,7 +67,10 @@ export function withPapers(
     extend(scene.chain, [], Date.now())
     // Clients believe a block that is a little ahead of their clock.
     const times = { opensAt: isoTime(Date.now() + 200_000), closesAt: isoTime(Date.now() + 300_000) }
-    const draft = await save('draft.json', JSON.stringify({ name: 'Town day', papers, ...times, ...file }))
+    const draft = await save(
+      'draft.json',
+      JSON.stringify({ ...BARE_TERMS, name: 'Town day', papers, ...times, ...file }),
+    )
     const drafting = (): Promise<CommandRun> => as('administrator 1', 'election', 'draft', draft, '--json')
     // A test can interrupt the first run.
     const first = await drafting()

@@ -1,4 +1,5 @@
 /** One election with weights and four spare codes, on a desk's network. */
+
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { isoTime, unwrap } from '../../../core/base/index.ts'
@@ -12,6 +13,7 @@ import {
   recordOf,
   seededRandom,
 } from '../ledger/ledger-builders.ts'
+import { BARE_TERMS } from '../office/publication.ts'
 import { type CommandRun, runCommand } from '../processes/command-line.ts'
 import { openPapers, type PapersScene, succeeded, withPapers } from './ballot-papers.ts'
 import type { DeskSceneOptions } from './desk.ts'
@@ -50,7 +52,7 @@ export function withSpares(
         const times = { opensAt: isoTime(Date.now() + inMs), closesAt: isoTime(Date.now() + inMs + 600_000) }
         const saved = await save(
           'one.json',
-          JSON.stringify({ name: 'Club', questions, spares: 4, ...times, ...more }),
+          JSON.stringify({ ...BARE_TERMS, name: 'Club', questions, spares: 4, ...times, ...more }),
         )
         return JSON.parse(succeeded(await as('administrator 1', 'election', 'draft', saved, '--json')))
           .election
@@ -71,7 +73,8 @@ export function withSpares(
               ...list,
               '--election',
               uuid,
-              ...(provisionsOf(record()).spares ? ['--spares', '4'] : []),
+              '--spares',
+              provisionsOf(record()).spares ? '4' : '0',
               '--out',
               path('codes'),
             ]),

@@ -2,6 +2,7 @@
  * The offices of an election whose voters log in: a town with three registrars, an enrolment server of each,
  * and a real identity provider.
  */
+
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -11,6 +12,7 @@ import { toHex } from '../../../core/base/index.ts'
 import { auditArchive, credentialSecret, publicCredential } from '../../../core/election/index.ts'
 import type { Phase } from '../../../core/ledger/index.ts'
 import { MAX_WAIT_MS } from '../basics/max-wait.ts'
+import { BARE_TERMS } from '../office/publication.ts'
 import { officialRejections } from '../processes/official-tool.ts'
 import {
   type NodeProcess,
@@ -106,7 +108,7 @@ export async function draftExchanged(
   const exchange = { opensAt: at(opensAt), closesAt: at(closesAt), voters: voters.length, reserve: false }
   writeFileSync(
     path('draft.json'),
-    JSON.stringify({ ...file, opensAt: at(from), closesAt: at(to), exchange }),
+    JSON.stringify({ ...BARE_TERMS, ...file, opensAt: at(from), closesAt: at(to), exchange }),
   )
   const args = ['election', 'draft', path('draft.json'), '--key', town.administratorKey, ...home, '--yes']
   const made = await psephosJson<{ election: string; exchanges: readonly { uuid: string }[] }>(args)

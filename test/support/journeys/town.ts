@@ -10,6 +10,7 @@ export const DRAFT: object = {
   questions: [BRIDGE],
   opensAt: '+5h',
   closesAt: '+10h',
+  leastBallots: 1,
 }
 
 export const DRAFTED: RegExp = /(?:Election|Meeting) (\w+) is drafted/

@@ -62,7 +62,7 @@ export function inAMeeting(chain: TestChain, use: (meeting: TestMeeting) => Prom
     saveCouncilFiles(aCouncil(0), path(''))
     const file = write(
       'meeting.yaml',
-      'name: Club\nopensAt: +2h\nclosesAt: +5h\nmotions: 3\nspares: 1\norganiser: {name: Club, logo: logo.png}\n',
+      'name: Club\nopensAt: +2h\nclosesAt: +5h\nmotions: 3\nspares: 1\nmaker: false\norganiser: {name: Club, logo: logo.png}\n',
     )
     const drafted = await run('meeting', 'draft', file, '--key', keys[0], '--json')
     assert.equal(drafted.exitCode, 0, drafted.stderr)
@@ -142,6 +142,8 @@ async function signedCodes(
     uuid,
     '--out',
     path('letters'),
+    '--spares',
+    '0',
   ])
   const codes = unwrap(readCredentials(readFileSync(path('letters/credentials.csv')))).map(
     (one) => one.credential,

@@ -17,3 +17,12 @@ export function aPlanContext({ genesis, networkId }: TestChain, now: number = Da
     findRecord: async () => undefined,
   }
 }
+
+/** Switches the default terms off, for a test that counts a lone ballot or has a roll of its own making. */
+export const BARE_TERMS = {
+  leastBallots: 1,
+  latestClosing: false,
+  spares: 0,
+  maker: false,
+  reconcile: false,
+} as const

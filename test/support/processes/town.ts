@@ -14,6 +14,7 @@ import { createLibp2pTransport, type Transport } from '../../../network/index.ts
 import { type Diagnostics, readHome } from '../../../node/index.ts'
 import { MAX_WAIT_MS } from '../basics/max-wait.ts'
 import { createClient } from '../client/client.ts'
+import { BARE_TERMS } from '../office/publication.ts'
 import { reservePorts } from './ports.ts'
 import {
   HERE,
@@ -270,10 +271,10 @@ export interface OpenTownElection extends PreparedTownElection {
 /** Replaces the time for which a command waits until its act is final. */
 const TIMEOUT = ['--timeout', `${MAX_WAIT_MS / 1000}`]
 
-/** Drafts an election with the commands. */
+/** Drafts an election with the commands. It has only the terms that the file states. */
 export async function draft(town: TownOffices, file: object = DRAFT): Promise<string> {
   const path = join(town.directory, 'draft.json')
-  writeFileSync(path, JSON.stringify(file))
+  writeFileSync(path, JSON.stringify({ ...BARE_TERMS, ...file }))
   const args = ['election', 'draft', path, '--key', town.administratorKey, '--home', town.homes[0] ?? '']
   return (await psephosJson<{ election: string }>([...args, ...TIMEOUT])).election
 }
@@ -286,7 +287,7 @@ export async function aRoll(town: TownOffices, uuid: string, voters: number): Pr
   const out = join(town.directory, `letters-${uuid}`)
   writeFileSync(list, Array.from({ length: voters }, (_, i) => `voter ${i + 1}\n`).join(''))
   const generate = ['credentials', 'generate', '--voters', list, '--election', uuid, '--out', out]
-  const { roll } = await psephosJson<{ roll: string }>(generate)
+  const { roll } = await psephosJson<{ roll: string }>([...generate, '--spares', '0'])
   await publish(town, uuid, roll)
   const letters = readdirSync(join(out, 'voters'))
     .sort()

@@ -116,7 +116,7 @@ async function make(directory: string, voters: number): Promise<StrikeNetwork> {
       people.filter((_, i) => i % 10 === 0),
     )
     const files = ['--voters', join(directory, 'voters.csv'), '--out', join(directory, 'codes')]
-    await measured(['credentials', 'generate', '--election', uuid, ...files])
+    await measured(['credentials', 'generate', '--election', uuid, '--spares', '0', ...files])
 
     const register = await readRegister(uuid, join(directory, 'codes', 'register.csv'))
     fingerprint = fingerprintOf(register, key)

@@ -167,7 +167,11 @@ async function draft({ directory, network }: Scene): Promise<{ poll: string; ele
   const electorates = COMMUNES.map(([name], i) => ({ name, registrars: [`registrar-${i + 1}`] }))
   const file = join(directory, 'poll.json')
   const times = { opensAt: '+1h', closesAt: '+3h' }
-  writeFileSync(file, JSON.stringify({ name: TITLE, questions: [question], electorates, ...times }))
+  // A small rehearsal has communes with fewer than three online ballots.
+  writeFileSync(
+    file,
+    JSON.stringify({ name: TITLE, questions: [question], electorates, ...times, leastBallots: 1 }),
+  )
   const args = ['election', 'draft', file, '--key', network.administratorKey, '--home', network.homes[0]!]
   const drafted = await psephosJson<{ poll: string; electorates: { election: string }[] }>(args)
   say('the poll is drafted')

@@ -118,7 +118,7 @@ describe('psephos credentials generate', () => {
       const out = join(directory, 'letters')
       writeFileSync(voters, 'name,weight\n"Ada, Countess",2\nBo,3\n')
       const args = ['credentials', 'generate', '--voters', voters, '--election', UUID, '--out', out]
-      const run = await runCommand([...args, '--json'])
+      const run = await runCommand([...args, '--spares', '0', '--json'])
       assert.equal(run.exitCode, 0, run.stderr)
       const result = JSON.parse(run.stdout) as { voters: number; totalWeight: number }
       assert.deepEqual([result.voters, result.totalWeight], [2, 5])

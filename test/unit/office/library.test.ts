@@ -1,4 +1,5 @@
 /** `psephos/office` against a chain in memory. */
+
 import { strict as assert } from 'node:assert'
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync } from 'node:fs'
 import { Administrator, OfficeError, Registrar } from '../../../apps/office/library/office.ts'
@@ -12,6 +13,7 @@ import { aVotedElection, removeRegistrar } from '../../support/client/ending-sce
 import { RANGE } from '../../support/ledger/changes.ts'
 import { strikeOff } from '../../support/ledger/endings.ts'
 import * as b from '../../support/ledger/ledger-builders.ts'
+import { BARE_TERMS } from '../../support/office/publication.ts'
 import { inTown, type OfficeTown } from '../../support/office/town.ts'
 
 const questions = [{ question: 'Chair?', answers: ['Ada', 'Ben', 2027], min: 1, max: 1, seats: 1 }]
@@ -157,7 +159,7 @@ describe('psephos/office', () => {
         { name: 'All', questions },
         { name: 'Ward 1', for: { Ward: 1 }, questions },
       ]
-      const series = await administrator.planDraft({ ...TERMS, papers }, { voters })
+      const series = await administrator.planDraft({ ...TERMS, ...BARE_TERMS, papers }, { voters })
       await series.sign({ accept: ['weights', 'papers'] })
       const { files } = await first.makeCodes(series.id, { voters, out: path('papers') })
       await (await first.planRoll(series.id, files, voters)).sign({ accept: ['weights', 'papers'] })
@@ -188,7 +190,7 @@ describe('psephos/office', () => {
 
   it("makes a roll in the draft's scale of weights", () =>
     inOffice(async (office) => {
-      const id = await office.publish({ ...DRAFT, weightScale: 10 })
+      const id = await office.publish({ ...DRAFT, weightScale: 10, spares: 0 })
       await acceptRoll(office, id)
       assert.equal(b.recordOf(office.chain, id).roll?.totalWeight, 40n)
     }))
@@ -196,7 +198,10 @@ describe('psephos/office', () => {
   it('takes decimal weights as texts, and drafts their scale', () =>
     inOffice(async ({ administrator, first, path, chain }) => {
       const owners = voters.map((voter) => ({ ...voter, weight: '1.125' }))
-      const draft = await administrator.planDraft({ ...DRAFT, registrarThreshold: 1 }, { voters: owners })
+      const draft = await administrator.planDraft(
+        { ...DRAFT, registrarThreshold: 1, spares: 0 },
+        { voters: owners },
+      )
       await draft.sign({ accept: draft.problems.map(({ code }) => code) })
       const { files } = await first.makeCodes(draft.id, { voters: owners, out: path('codes') })
       const roll = await first.planRoll(draft.id, files, owners)
@@ -412,7 +417,14 @@ describe('psephos/office', () => {
       write('codes/.unfinished-codes-1/credentials.csv', 'name,cred')
       write('codes/notes.txt', 'mine')
       const made = await first.makeCodes(id, making)
-      const names = ['credentials.csv', 'mapping.json', 'notes.txt', 'register.csv', 'roll.json']
+      const names = [
+        'credentials.csv',
+        'mapping.json',
+        'notes.txt',
+        'register.csv',
+        'roll.json',
+        'spare-codes.csv',
+      ]
       assert.deepEqual(readdirSync(making.out).sort(), names)
       mkdirSync(path('codes/.finished-codes'))
       renameSync(made.files.roll, path('codes/.finished-codes/roll.json'))

@@ -16,6 +16,7 @@ import type { VotersFile } from '../../../office/reading/voters/voters-file.ts'
 import { copyCodes, correctList, loadOriginalRegister } from '../../../office/register/codes/changes/copy.ts'
 import { generateCredentials, tableOf } from '../../../office/register/codes/credentials.ts'
 import { readRoll } from '../../../office/register/codes/roll.ts'
+import { wantedSpares } from '../../../office/register/codes/spare-lines.ts'
 import { withProblems } from '../../../office/register/rolls/problem-collector.ts'
 import { generatePapers } from '../../../office/register/rolls/series/codes.ts'
 import { REGISTERS_FILE } from '../../../office/register/rolls/series/registers.ts'
@@ -151,7 +152,8 @@ async function generate(
 
   const old = await findOldFiles(desk, election)
   const { record } = members[0]!
-  const { spares = 0, returnCodes = false } = provisionsOf(record)
+  const { returnCodes = false } = provisionsOf(record)
+  const spares = wantedSpares(provisionsOf(record).spares)
   const originals = originalsIn(election, record)
     .map((original) => new ElectionFolder(desk.folder, codesHomeOf(election, original)))
     .reverse()

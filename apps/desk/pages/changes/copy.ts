@@ -18,6 +18,7 @@ import { lineHtml } from '../../../office/output/report/custody.ts'
 import { offersOf } from '../../../office/plans/changes/older-acts.ts'
 import { isChangeable, isPollWithoutCopies } from '../../../office/plans/changes/subjects.ts'
 import { copyOf, originalOf, whyUncorrectable } from '../../../office/reading/drafts/copy.ts'
+import { keptTermsOf, withTerms } from '../../../office/reading/drafts/default-terms.ts'
 import { loadOwnCopies } from '../../model/changes/copies.ts'
 import { withReachableOpening } from '../../model/changes/correction.ts'
 import { asIfCancelled, fetchDraftContext } from '../../model/draft-context.ts'
@@ -29,6 +30,7 @@ import { hasDigits } from '../../model/tasks/return-codes.ts'
 import type { ElectionSnapshot } from '../../model/tasks/task.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { copyVoters } from '../../model/voters/copy-voters.ts'
+import { type DraftContent, draftContent } from '../../store/draft.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { drawDraftLinks } from '../draft/links.ts'
 import { type CopySource, findPollDraft, loadCopySource, recordToDraft } from '../draft/source.ts'
@@ -95,10 +97,11 @@ async function prepareRedraft(
   const source = isRedrafted(election) ? await loadCopySource(request, election.uuid) : undefined
   if (source === undefined) return undefined
 
-  const officers = await loadOfficers(request, election.members[0]!.record)
+  const { record } = election.members[0]!
+  const officers = await loadOfficers(request, record)
   return async (folder) => {
     await folder.progress.set({ replaces: election.uuid })
-    return { ...(await source.copyInto(folder)), ...officers }
+    return withKeptTerms({ ...(await source.copyInto(folder)), ...officers }, record)
   }
 }
 
@@ -123,13 +126,18 @@ async function prepareCorrection(
   const source = await loadCopySource(request, uuid)
   return (
     source &&
-    (async (folder) => ({
-      ...(await source.copyInto(folder)),
-      ...officers,
-      ...closing,
-      corrects: originalOf(record),
-    }))
+    (async (folder) =>
+      withKeptTerms(
+        { ...(await source.copyInto(folder)), ...officers, ...closing, corrects: originalOf(record) },
+        record,
+      ))
   )
+}
+
+/** Writes the terms of a published election into its draft, so that the form shows them. */
+function withKeptTerms(draft: DraftContent, record: ElectionRecord): DraftContent {
+  const latestClosing = draft.latestClosing ?? recordToDraft(record)?.latestClosing ?? false
+  return draftContent.parse(withTerms({ ...draft, latestClosing }, keptTermsOf(record), 0))
 }
 
 /** The desk's own draft leaves the officers to the network's defaults, which can have changed since. */

@@ -7,7 +7,7 @@ import { LANGUAGES, type Language } from '../../../locales/index.ts'
 import type { Html } from '../../../office/format/html.ts'
 import { selectTranslations } from '../../../office/reading/drafts/translations.ts'
 import { translatableTexts } from '../../model/draft.ts'
-import { suggestedFor, withSuggested } from '../../model/draft-editing.ts'
+import { followDates } from '../../model/draft-editing.ts'
 import {
   createQuestion,
   type DraftContent,
@@ -57,7 +57,7 @@ export interface DraftView extends ProvisionsView, FormLocation {
   readonly version: string
 }
 
-type Context = Pick<DraftView, 'hasRules' | 'voters'> & { readonly texts: Texts }
+type Context = Pick<DraftView, 'hasRules'> & { readonly texts: Texts }
 
 interface StepForm {
   readonly draw: (texts: Texts, view: DraftView) => PageContent
@@ -68,7 +68,7 @@ const FORMS: Readonly<Record<FormStep, StepForm>> = {
   details: { draw: drawDetails, read: readDetails },
   voters: { draw: drawElectorate, read: readElectorate },
   ballot: { draw: drawBallot, read: readBallot },
-  letters: { draw: drawProvisions, read: (form, draft, { voters }) => takeProvisions(form, draft, voters) },
+  letters: { draw: drawProvisions, read: takeProvisions },
 }
 
 /** Reads the place that an address or a form names. */
@@ -104,7 +104,7 @@ export function applyDraftForm(form: SubmittedForm, before: DraftContent, contex
     for (const { read } of step ? [FORMS[step]] : Object.values(FORMS))
       draft = { ...draft, ...read(form, draft, context) }
 
-  if (context.hasRules) draft = withSuggested(draft, suggestedFor(before, context.voters), context.voters)
+  if (context.hasRules) draft = followDates(draft, before)
   if (form.does === DROP_TRANSLATIONS)
     draft = {
       ...draft,

@@ -6,13 +6,13 @@ import { MAX_REOPEN_MS, MIN_EARLY_VOTERS } from '../../../../core/election/rules
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/format/html.ts'
 import { CONTACT_LENGTH_MAX } from '../../../office/limits.ts'
+import { DEFAULT_TERMS, hasCodes } from '../../../office/reading/drafts/default-terms.ts'
 import { findParty } from '../../../office/reading/drafts/draft-trustees.ts'
 import { DEFAULT_MIN_VOTERS, isYes, makerNameOf } from '../../../office/reading/drafts/provisions.ts'
 import { SWITCH_NAMES } from '../../../office/reading/drafts/schema.ts'
 import { isVacancy } from '../../../office/reading/drafts/vacancy.ts'
-import { BALLOTS_MIN } from '../../limits.ts'
 import { fetchDraftContext } from '../../model/draft-context.ts'
-import { suggestedFor } from '../../model/draft-editing.ts'
+import { usualLimitsOf } from '../../model/draft-editing.ts'
 import { type DraftContent, paperSetting, storedNumber, textIn } from '../../store/draft.ts'
 import { heldKey } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -24,6 +24,7 @@ import {
   errorAt,
   field,
   foldedFields,
+  hidden,
   type SelectField,
   selectField,
 } from '../frame/fields.ts'
@@ -46,10 +47,10 @@ export interface ProvisionsView extends QuestionsView {
 }
 
 export function drawProvisions(texts: Texts, view: ProvisionsView): PageContent {
-  const { draft, errors, hasRules, voters, printers } = view
+  const { draft, errors, hasRules, printers } = view
   const t = texts.provisions
   const digits = texts.digits.draft
-  const suggested = suggestedFor(draft, voters)
+  const suggested = usualLimitsOf(draft)
   const tick = (name: string, label: string, isOn: boolean, more?: PageContent): Html =>
     block({ class: 'option', id: name }, [
       errorAt(name, errors),
@@ -57,13 +58,17 @@ export function drawProvisions(texts: Texts, view: ProvisionsView): PageContent 
       more && block({ class: 'if-ticked' }, more),
     ])
   const option = (name: keyof typeof t.options, value: unknown, more?: PageContent): Html =>
-    tick(`has-${name}`, t.options[name], value !== undefined && value !== false, more)
+    tick(`has-${name}`, t.options[name], Boolean(value) || value === '', more)
   const time = (name: 'latest' | 'earliest'): Html => {
-    const value = textIn(draft[`${name}Closing`] ?? suggested[`${name}Closing`])
+    const value = textIn(draft[`${name}Closing`]) || suggested[`${name}Closing`]
     return timeFields(texts, { name, label: t[name], value }, errors)
   }
 
-  const spares = { name: 'spares', ...t.spares, value: textIn(draft.spares ?? suggested.spares), ...COUNT }
+  // A correction states the terms that its original has.
+  const isNew = draft.corrects === undefined
+  const hasOwnSpares = draft.spares !== 0 && draft.spares !== DEFAULT_TERMS.spares
+  const spares = { name: 'spares', ...t.spares, value: hasOwnSpares ? textIn(draft.spares) : '', ...COUNT }
+  const asksMaker = view.hasEndings === true && (printers.options.length > 1 || Boolean(draft.maker))
   const paper = drawPaperQuestion(texts, view)
   const printer = selectField({ name: 'printer', label: digits.printer, ...printers })
   if (!hasRules) return [paper, printer]
@@ -73,7 +78,9 @@ export function drawProvisions(texts: Texts, view: ProvisionsView): PageContent 
     SWITCH_NAMES.map((name) => option(name, draft[name], name === 'oneBallot' && remark(t.oneBallotHint))),
     drawMinimum(texts, view),
     printer,
-    view.hasEndings === true && option('maker', draft.maker, remark(t.makerHint)),
+    asksMaker
+      ? option('maker', draft.maker ?? (isNew && hasCodes(draft)), remark(t.makerHint))
+      : hidden('skips-maker', 'yes'),
   ]
   const hasRare = (['reopenWithin', ...SWITCH_NAMES] as const).some((name) => draft[name])
   const hasDigits = isYes(draft.returnCodes)
@@ -83,8 +90,8 @@ export function drawProvisions(texts: Texts, view: ProvisionsView): PageContent 
     paper,
     heading(t.title),
     paragraph(t.story),
-    option('spares', draft.spares, field(spares, errors)),
-    option('latest', draft.latestClosing, time('latest')),
+    option('spares', draft.spares ?? (isNew && hasCodes(draft)), field(spares, errors)),
+    option('latest', draft.latestClosing ?? isNew, time('latest')),
     option('earliest', draft.earliestClosing, time('earliest')),
     foldedFields(texts.draft.more, rare, hasRare),
     foldedFields(digits.title, [story, tick('returnCodes', digits.tick, hasDigits)], hasDigits),
@@ -115,14 +122,16 @@ function drawMinimum(texts: Texts, { draft, errors, hasEndings }: ProvisionsView
   const value = hasEndings ? findStatedMinimum(draft) : draft.leastVoters
   const hint = joinSentences([
     t.leastVotersHint,
-    t.minimumHint({ count: BALLOTS_MIN, early: DEFAULT_MIN_VOTERS }),
+    t.minimumHint({ count: DEFAULT_TERMS.leastBallots, early: DEFAULT_MIN_VOTERS }),
   ])
   return field({ name, label: texts.publish.leastBallots, hint, value: textIn(value), ...COUNT }, errors)
 }
 
-/** Returns the minimum that a clerk has chosen. A copy states the desk's default, which is no choice. */
+/** Returns the minimum that a clerk has chosen. A copy states the default, which is no choice. */
 function findStatedMinimum({ leastBallots, leastVoters }: DraftContent): unknown {
-  return leastBallots === BALLOTS_MIN && leastVoters !== BALLOTS_MIN ? undefined : leastBallots
+  return leastBallots === DEFAULT_TERMS.leastBallots && leastVoters !== DEFAULT_TERMS.leastBallots
+    ? undefined
+    : leastBallots
 }
 
 /** Reads the minimum for the count and for an early end. A draft keeps two different ones until the field changes. */
@@ -136,7 +145,7 @@ function readMinimum(form: SubmittedForm, draft: DraftContent): Partial<DraftCon
   if (!hasEndings) return { leastVoters: endsEarly ? typed : undefined }
   if (text === textIn(findStatedMinimum(draft)))
     return { leastVoters: endsEarly ? (draft.leastVoters ?? early) : undefined }
-  return { leastBallots: typed ?? BALLOTS_MIN, leastVoters: endsEarly ? early : undefined }
+  return { leastBallots: typed ?? DEFAULT_TERMS.leastBallots, leastVoters: endsEarly ? early : undefined }
 }
 
 function drawReopening(texts: Texts, { reopenWithin }: DraftContent): Html {
@@ -172,24 +181,32 @@ export async function loadPrinters(
   }
 }
 
-/** Reads the step. An option that is off is undefined, and an empty field gets its suggested value. */
+/** Reads the step. An option that is on by default is written down if it is off. */
 export function takeProvisions(
   form: SubmittedForm,
   draft: DraftContent,
-  voters?: number,
+  { hasRules }: Pick<ProvisionsView, 'hasRules'>,
 ): Partial<DraftContent> {
   const ifTicked = <T>(name: string, value: T): T | undefined => (form.isYes(name) ? value : undefined)
-  const { latestClosing, earliestClosing, spares } = suggestedFor(draft, voters)
+  const { latestClosing, earliestClosing } = usualLimitsOf(draft)
   const paper = form.text('paper') === '' ? paperSetting(draft) : form.isYes('paper')
 
+  // A term that follows from the codes stays unwritten if it can, so that it goes when the clerk chooses log-ins.
+  const ofCodes = (name: 'spares' | 'maker', on: unknown, off: unknown): unknown => {
+    if (!form.isYes(`has-${name}`)) return hasRules && hasCodes(draft) ? off : undefined
+    return draft.corrects === undefined && hasCodes(draft) ? undefined : on
+  }
+  const typedSpares = ifTicked('has-spares', form.text('spares'))
+
   return {
-    latestClosing: ifTicked('has-latest', timeFrom(form, 'latest') || latestClosing),
+    latestClosing:
+      ifTicked('has-latest', timeFrom(form, 'latest') || latestClosing) ?? (hasRules ? false : undefined),
     reopenWithin: ifTicked('has-latest', form.text('reopenWithin') || undefined),
     earliestClosing: ifTicked('has-earliest', timeFrom(form, 'earliest') || earliestClosing),
     ...readMinimum(form, draft),
-    spares: ifTicked('has-spares', storedNumber(form.text('spares') || textIn(spares))),
+    spares: typedSpares ? storedNumber(typedSpares) : ofCodes('spares', DEFAULT_TERMS.spares, 0),
     ...Object.fromEntries(SWITCH_NAMES.map((name) => [name, ifTicked(`has-${name}`, true)])),
-    maker: ifTicked('has-maker', true),
+    maker: ofCodes('maker', true, form.isYes('skips-maker') ? undefined : false),
     returnCodes: ifTicked('returnCodes', true),
     paper,
     votingOnPaper: undefined,

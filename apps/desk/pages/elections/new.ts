@@ -6,8 +6,7 @@ import { pathExists } from '../../../../node/home/index.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
 import { userText } from '../../../office/format/html.ts'
 import { machineTimeZone } from '../../../office/format/local-time.ts'
-import { takesEndings, takesRules } from '../../model/draft-context.ts'
-import { suggestedFor } from '../../model/draft-editing.ts'
+import { takesRules } from '../../model/draft-context.ts'
 import { copyVoters } from '../../model/voters/copy-voters.ts'
 import { createQuestion, type DraftContent, NO_DRAFT, TEMPLATES, templatesFor } from '../../store/draft.ts'
 import { carryOrganiser } from '../../store/draft-files.ts'
@@ -122,11 +121,7 @@ async function beginDraft(request: DeskPageRequest, form: SubmittedForm): Promis
   const hasRules = await takesRules(request)
   const { telephone, timeZone = machineTimeZone() } = await request.folder.settings.read()
   const questions = [createQuestion(template, request.texts.draft, hasRules)]
-  const draft = { ...NO_DRAFT, uuid: '', questions, telephone, timeZone }
-  const { spares, latestClosing } = hasRules ? suggestedFor(draft) : {}
-  const hasColleagues = (await loadPrinters(request, draft)).options.length > 1
-  const maker = (hasColleagues && (await takesEndings(request))) || undefined
-  return { ...draft, spares, latestClosing, maker }
+  return { ...NO_DRAFT, uuid: '', questions, telephone, timeZone }
 }
 
 async function copyDraft(
@@ -149,6 +144,8 @@ async function copyDraft(
     ...officers,
     ...withoutTimes(draft),
     eligible: undefined,
+    // The form does not show a deadline, and it would let the count begin without the paper totals.
+    releaseWithin: undefined,
     corrects: undefined,
   }
 }

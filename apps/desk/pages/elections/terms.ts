@@ -3,6 +3,7 @@
 import { readDescription } from '../../../../client/index.ts'
 import { groupBy } from '../../../../core/base/index.ts'
 import type { PaperSeries } from '../../../../core/election/rules/index.ts'
+import { MAX_SPARES } from '../../../../core/election/rules/index.ts'
 import {
   closingOf,
   companionOf,
@@ -124,7 +125,7 @@ export function termsHtml(
           html`${userText(time(earliest))}<br>${texts.meeting.tooFew({ count: leastVoters })}`,
         ],
       reopenMs > 0 && [t.reopen, duration(reopenMs)],
-      spares !== undefined && [t.spares, spares],
+      spares !== undefined && [t.spares, spares < MAX_SPARES ? spares : texts.draft.yesNo[0]],
       paper !== undefined && !isRoster(election) && [t.paper, texts.draft.yesNo[paper ? 0 : 1]],
       leastBallots !== undefined && !isRoster(election) && [t.leastBallots, leastBallots],
       release === true && !reconcile && [t.release, duration(maxWaitBeforeCountMsOf(election))],

@@ -16,11 +16,12 @@ import type { PublicationPlan } from '../../../office/plans/drafts/plan.ts'
 import { signPublication } from '../../../office/plans/drafts/publish.ts'
 import { planMeeting } from '../../../office/plans/meeting/drafts.ts'
 import { USUAL_MOTIONS } from '../../../office/plans/meeting/limits.ts'
+import { DEFAULT_TERMS } from '../../../office/reading/drafts/default-terms.ts'
 import { wholeIn } from '../../../office/reading/drafts/shares.ts'
 import { findFinerScale } from '../../../office/reading/voters/scale.ts'
 import { draftProblems } from '../../model/draft.ts'
-import { planContext, takesRules } from '../../model/draft-context.ts'
-import { deleteDraft, suggestedFor } from '../../model/draft-editing.ts'
+import { planContext, takesEndings, takesRules } from '../../model/draft-context.ts'
+import { deleteDraft } from '../../model/draft-editing.ts'
 import { copyVoters } from '../../model/voters/copy-voters.ts'
 import { loadAcceptedList } from '../../model/voters/list.ts'
 import { offerList } from '../../model/voters/offer.ts'
@@ -34,6 +35,7 @@ import { organiserHtml, pictureIn } from '../appearance/parts.ts'
 import { plannedAppearance } from '../appearance/shown.ts'
 import { toFieldErrors } from '../draft/field-errors.ts'
 import { loadDraftLocale } from '../draft/preview.ts'
+import { loadPrinters } from '../draft/provision-fields.ts'
 import { drawScaleField } from '../draft/share-fields.ts'
 import { newId } from '../elections/new.ts'
 import { rulesHtml } from '../elections/rules.ts'
@@ -85,8 +87,13 @@ const NUMBERS = [
   { name: 'weightScale', min: 1, max: MAX_WEIGHT_SCALE },
 ] as const
 
-/** The values of empty fields. A long list of members gets more spares. */
-const USUAL = { motions: USUAL_MOTIONS, leastVoters: MIN_EARLY_VOTERS, spares: 20, weightScale: 1 }
+/** The values of empty fields. */
+const USUAL = {
+  motions: USUAL_MOTIONS,
+  leastVoters: MIN_EARLY_VOTERS,
+  spares: DEFAULT_TERMS.spares,
+  weightScale: 1,
+}
 
 /** The fields that neither the draft nor the review keeps. */
 const UNKEPT = ['passphrase', 'username', 'list', 'pasted', 'does', 'at', PLAN_FIELD]
@@ -115,7 +122,7 @@ async function fetchMeetingFields(
     name: series.name,
     motions: `${series.motions}`,
     leastVoters: `${provisions.closing?.leastVoters ?? MIN_EARLY_VOTERS}`,
-    spares: `${provisions.spares ?? 0}`,
+    spares: provisions.spares === USUAL.spares ? '' : `${provisions.spares ?? 0}`,
     weightScale: `${rules?.weightScale ?? ''}`,
     oneBallot: provisions.oneBallot ? 'yes' : '',
   }
@@ -204,12 +211,14 @@ async function checkMeeting(request: DeskPageRequest, form: SubmittedForm): Prom
 
   const look = await organiserFile(request.folder).read()
   const file: Record<string, unknown> = { ...basics, ...look, oneBallot: form.isYes('oneBallot') }
-  const { spares = 0 } = suggestedFor({ ...NO_DRAFT, uuid: '', ...basics }, voters.length)
-  const usual = { ...USUAL, spares: Math.max(USUAL.spares, Number(spares)) }
+  // As in an election, this desk's registrar makes the codes.
+  const registrars = await loadPrinters(request, { ...NO_DRAFT, uuid: '', ...basics })
+  if (registrars.options.length > 1 && registrars.chosen !== '' && (await takesEndings(request)))
+    file.maker = registrars.chosen
   for (const { name, min, max } of NUMBERS) {
-    const number = wholeIn(form.text(name) || usual[name]) ?? -1
+    const number = wholeIn(form.text(name) || USUAL[name]) ?? -1
     if (number < min || number > max) errors[name] = texts.numberRange({ min, max })
-    if (number > 0) file[name] = number
+    else file[name] = number
   }
 
   if (hasErrors(errors) || form.does === 'back') return drawMeetingForm(request, form, errors)

@@ -17,7 +17,6 @@ import { mayFixRegister } from '../../../office/register/codes/fixed-registers.t
 import { weightReport, weightWarning } from '../../../office/register/codes/weight-report.ts'
 import { votesWithoutExchange } from '../../../office/register/rolls/exchange/weights.ts'
 import { allot, audienceColumns } from '../../../office/register/rolls/series/allot.ts'
-import { followVoters } from '../../model/draft-editing.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { isCosigned, isToDo, mayReplaceRoll } from '../../model/tasks/index.ts'
 import { useList } from '../../model/voters/code-sets.ts'
@@ -343,7 +342,6 @@ async function acceptList(
     return showCodesSigning(request, election, form, voters)
   await adoptIfFitting(election, voters, list.voters)
   await useList(folder, voters)
-  await followVoters(election, voters.voters, request.now)
 
   // After a newer list, this page says whose codes are outdated.
   const firstNext = isToDo(snapshot, 'compare') ? 'compare' : 'election'

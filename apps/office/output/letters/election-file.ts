@@ -5,8 +5,9 @@ import { isUuid } from '../../../../core/election/index.ts'
 import { type AnyQuestion, exchangeIn } from '../../../../core/election/internal.ts'
 import { OfficeError } from '../../error.ts'
 import * as limits from '../../limits.ts'
+import { defaultTermsOf, withTerms } from '../../reading/drafts/default-terms.ts'
 import { readTime } from '../../reading/drafts/draft-file.ts'
-import { isYes, paperLocationOf } from '../../reading/drafts/provisions.ts'
+import { isNo, isYes, paperLocationOf } from '../../reading/drafts/provisions.ts'
 import { wholeIn } from '../../reading/drafts/shares.ts'
 import { loadShown } from '../../reading/tables/election-json.ts'
 import { shortenDescription } from './description.ts'
@@ -74,7 +75,10 @@ export async function loadElection(
     throw wrong(`"${issue?.path.join('.')}": ${issue?.message}`)
   }
 
-  const { name, ...file } = parsed.data
+  // A draft file can leave out the default terms, but `election show` states all terms.
+  const isShown = parsed.data.election !== undefined
+  const terms = defaultTermsOf(parsed.data, { registrars: [] })
+  const { name, ...file } = isShown ? parsed.data : { ...withTerms(parsed.data, terms, 0), ...parsed.data }
   const uuid = file.uuid ?? file.election
   if (uuid === undefined || !isUuid(uuid)) throw wrong('it has no uuid of an election, or a wrong one')
   const timeOf = (field: 'opensAt' | 'closesAt'): number => {
@@ -96,7 +100,9 @@ export async function loadElection(
     isOneBallot: isYes(file.provisions?.oneBallot ?? file.oneBallot),
     canMove:
       !file.provisions?.opensByHand &&
-      (file.provisions?.closing ?? file.latestClosing ?? file.earliestClosing) !== undefined,
+      [file.provisions?.closing, file.latestClosing, file.earliestClosing].some(
+        (term) => !isNo(term ?? false),
+      ),
     hasReturnCodes: isYes(
       file.series ? file.returnCodes : (file.provisions?.returnCodes ?? file.returnCodes),
     ),

@@ -7,10 +7,12 @@ import { isUuid } from '../../../../core/election/index.ts'
 import { exchangeIn, exchangeUuid } from '../../../../core/election/internal.ts'
 import {
   type AccompaniedDraft,
+  applies,
   type ElectionDraft,
   type ElectionRecord,
   type ElectionSummary,
   isRoster,
+  missingPieces,
   provisionsOf,
   registrarsOf,
 } from '../../../../core/ledger/index.ts'
@@ -19,9 +21,15 @@ import { risksText } from '../../diagnostics/protocol-risks.ts'
 import { isMidnight, machineTimeZone } from '../../format/local-time.ts'
 import { nameOf } from '../../network/party-names.ts'
 import { changesMaker, correctionRejection, mustCopyAwaitRelease } from '../../reading/drafts/copy.ts'
+import { defaultTermsOf, hasCodes, keptTermsOf, withTerms } from '../../reading/drafts/default-terms.ts'
 import { type DraftFileContext, readDraft, timeZoneOf } from '../../reading/drafts/draft-file.ts'
-import { checkEligible, checkQuorumUnit } from '../../reading/drafts/eligible.ts'
-import { deriveUuid, exchangeDrafts, exchangeProblems } from '../../reading/drafts/exchange-drafts.ts'
+import { checkEligible, checkQuorumUnit, eligibleOn } from '../../reading/drafts/eligible.ts'
+import {
+  deriveUuid,
+  exchangeDrafts,
+  exchangeProblems,
+  serialiseDraft,
+} from '../../reading/drafts/exchange-drafts.ts'
 import { type DividedFile, type ExchangeFields, splitExchange } from '../../reading/drafts/exchange-field.ts'
 import {
   type ExchangePlan,
@@ -37,8 +45,9 @@ import {
   type SeriesOrigin,
 } from '../../reading/drafts/papers-file.ts'
 import { identifyDrafts, isPollFile, readPollDraft } from '../../reading/drafts/poll-file.ts'
-import { checkSpares } from '../../reading/drafts/provisions.ts'
+import { checkSpares, isYes } from '../../reading/drafts/provisions.ts'
 import { isSoonForReturnKey } from '../../reading/drafts/return-codes.ts'
+import { isFields, statesRules } from '../../reading/drafts/rules.ts'
 import { DESCRIBED } from '../../reading/drafts/translations.ts'
 import { scaleOf } from '../../reading/voters/scale.ts'
 import type { VoterList } from '../../reading/voters/voter-list.ts'
@@ -93,7 +102,7 @@ const UNNAMED = '11111111111111'
 
 const CORRECTS = z.looseObject({ corrects: z.string().refine(isUuid) })
 
-/** Checks a draft file and computes all uuids. Sends nothing. */
+/** Adds the default terms to a draft file, checks it, and computes all uuids. Sends nothing. */
 export async function planPublication(
   json: unknown,
   context: PlanContext,
@@ -101,10 +110,16 @@ export async function planPublication(
   const { corrects } = CORRECTS.safeParse(json).data ?? {}
   const original = corrects === undefined ? undefined : await context.findRecord(corrects)
   const file = withRelease(json, original, context)
-  const read = await readElections(file, { ...context, vacantSeats: listVacantSeats(original, context) })
-  if (!read.ok) return read
+  const reading = { ...context, vacantSeats: listVacantSeats(original, context) }
+  const read = await readElections(withDefaults(file, context, original), reading)
+  let elections = await readEarlierRun(file, read, reading)
+  // A poll's id covers its maker, whose default changes with the number of the network's registrars.
+  for (const maker of isPollFile(file) ? [false, true] : [])
+    elections ??= await readEarlierRun(withDefaults({ maker, ...(file as object) }, context), read, reading)
+  elections ??= read
+  if (!elections.ok) return elections
 
-  const plan = publicationOf(read.value, context)
+  const plan = publicationOf({ ...elections.value, json }, context)
   const draft = plan.content.drafts[0]!
   if (corrects === undefined) return ok(plan)
   if (original === undefined)
@@ -119,6 +134,58 @@ export async function planPublication(
     original,
     problems: [...plan.problems, ...findMakerProblems(original, draft, context)],
   })
+}
+
+/** Adds the terms of `default-terms.ts` to a draft file. A copy gets those of its original instead. */
+export function withDefaults(json: unknown, context: PlanContext, original?: ElectionRecord): unknown {
+  const { version, genesis, now, listed, listedScale } = context
+  if (!isFields(json) || !applies('reconciliation', version)) return json
+  const file = withTerms(json, original ? keptTermsOf(original) : defaultTermsOf(json, genesis), now)
+
+  // The roll will have only the people who enrol. The list of a poll can be that of one electorate.
+  const { questions, eligible } = file
+  const isRuled = Array.isArray(questions) && statesRules({ ...file, questions })
+  const lacksEligible = listed && isRuled && eligible === undefined && !hasCodes(file) && !isPollFile(file)
+  return lacksEligible ? { ...file, eligible: eligibleOn(listed, listedScale) } : file
+}
+
+/**
+ * Reads a file as it is, if an earlier run has published it or a part of it in that form. Releases up to 0.9
+ * added no terms, and ids follow from the terms. So such a file would otherwise get a second election.
+ */
+async function readEarlierRun(
+  json: unknown,
+  usual: Planned,
+  context: PlanContext,
+): Promise<Planned | undefined> {
+  const first = usual.ok ? usual.value.drafts[0]!.uuid : UNNAMED
+  const written = await readElections(json, { ...context, newUuid: () => first })
+  if (!written.ok) return undefined
+  const { drafts, schedules } = written.value
+
+  const findOwn = async (uuid: string): Promise<ElectionRecord | undefined> => {
+    const record = await context.findRecord(uuid)
+    return record && equalBytes(record.administrator, context.administrator) ? record : undefined
+  }
+  const isRecordOf = (draft: AccompaniedDraft, record?: ElectionRecord): boolean =>
+    record !== undefined &&
+    serialiseDraft(record.draft) === serialiseDraft({ ...draft, uuid: record.draft.uuid })
+
+  const draft = drafts[0]!
+  // Exchanges are published first. Only an id that follows from the content shows whose they are.
+  if (schedules && draft.uuid !== first && (await findOwn(exchangeUuid(draft.uuid, 0)))) return written
+  const live = new Set(context.liveElections?.map(({ uuid }) => uuid))
+  const earlier = await findOwn((drafts.find(({ uuid }) => live.has(uuid)) ?? draft).uuid)
+  if (draft.uuid === first ? isRecordOf(draft, earlier) : earlier) return written
+
+  // An election with a random id is found only if its files are incomplete.
+  const namesakes =
+    draft.files && drafts.length === 1 ? findNamesakes(drafts, json, context.liveElections) : []
+  for (const { uuid } of namesakes) {
+    const record = await findOwn(uuid)
+    if (record && missingPieces(record) > 0 && isRecordOf(draft, record)) return written
+  }
+  return undefined
 }
 
 /** Lets a copy wait for its release if it must, unless its file says otherwise. */
@@ -261,9 +328,10 @@ async function readElections(json: unknown, context: PlanContext): Promise<Plann
   const { weightScale = 1 } = rulesIn(first) ?? {}
   const factor = BigInt(weightScale) / (context.listedScale ?? 1n)
   const listed = context.listed?.map((weight) => weight * factor)
+  const enrolments = fields.length === 0 && isFields(json) && isYes(json.logIn) ? [{}] : fields
   const checks = [
-    checkSpares(first, fields.length > 0),
-    checkEligible(rulesIn(first), fields, listed),
+    checkSpares(first, enrolments.length > 0),
+    checkEligible(rulesIn(first), enrolments, listed),
     // The list of a poll can be that of one electorate.
     checkQuorumUnit(rulesIn(first), read.value.poll ? undefined : listed),
   ]

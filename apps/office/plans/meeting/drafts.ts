@@ -31,7 +31,7 @@ import { readRuled } from '../../reading/drafts/rules.ts'
 import { MEETING_FIELDS } from '../../reading/drafts/schema.ts'
 import { attachCompanion } from '../../reading/drafts/translations.ts'
 import { hasQuickMotions, offersOf } from '../changes/older-acts.ts'
-import { type PlanContext, type PublicationPlan, publicationOf } from '../drafts/plan.ts'
+import { type PlanContext, type PublicationPlan, publicationOf, withDefaults } from '../drafts/plan.ts'
 import { MOTION_NAME_MAX, MOTION_PREPARATION_MS, MOTION_RELEASE_MS, USUAL_MOTIONS } from './limits.ts'
 
 const FILE = z.strictObject({
@@ -55,7 +55,9 @@ export function planMeeting(json: unknown, around: PlanContext): PublicationPlan
   const { motions, leastVoters, ...fields } = parsed.data
   const { name } = fields
   // Every election needs a question, but the roster never asks it.
-  const file = { ...fields, questions: [{ question: name, answers: ['–'], min: 0, max: 1, blank: false }] }
+  const questions = [{ question: name, answers: ['–'], min: 0, max: 1, blank: false }]
+  // A meeting has a closing and a minimum of ballots of its own.
+  const file = withDefaults({ ...fields, questions, latestClosing: false, leastBallots: 1 }, around) as object
   const plain = orFail(readDraft(file, around))
 
   const series = { kind: 'meeting', name, nonce: plain.uuid, motions } as const

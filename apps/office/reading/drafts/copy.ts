@@ -33,6 +33,7 @@ import {
   provisionsOf,
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
+import { DEFAULT_TERMS, keptTermsOf, withTerms } from './default-terms.ts'
 import { draftFeatures } from './features.ts'
 import { writtenDuration } from './provisions.ts'
 import { SWITCH_NAMES } from './schema.ts'
@@ -51,7 +52,7 @@ export function originalOf(record: ElectionRecord): string {
 export function copyOf(record: ElectionRecord, genesis: Parties): Fields {
   return {
     corrects: originalOf(record),
-    ...contentFields(record),
+    ...keptFields(record),
     ...(record.ending && mustCopyAwaitRelease(record) && { release: true }),
     ...officerFields(record, genesis),
   }
@@ -74,7 +75,7 @@ export function pollCopyOf(
   genesis: Parties,
 ): Fields {
   return {
-    ...contentFields(electorates[0]!.record),
+    ...keptFields(electorates[0]!.record),
     name,
     electorates: electorates.map((electorate) => ({
       name: electorate.name,
@@ -124,6 +125,16 @@ export function whyUncorrectable(record: ElectionRecord): string | undefined {
   if (!hasEndedWithoutResult(record)) return `is not cancelled; first give ${command}`
   const successor = record.course?.successor
   return successor && `is corrected already by election ${successor}`
+}
+
+/** Returns an election's content, and writes down each term in which it differs from the defaults. */
+function keptFields(record: ElectionRecord): Fields {
+  const terms = keptTermsOf(record)
+  const fields = withTerms(contentFields(record), terms, 0)
+  // The usual latest closing stays unwritten, so that it follows a new closing.
+  return terms.extensionMs === DEFAULT_TERMS.extensionMs
+    ? present({ ...fields, latestClosing: undefined })
+    : fields
 }
 
 /** Returns the fields of a draft file that say what is asked, and when. */

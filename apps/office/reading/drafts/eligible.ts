@@ -9,9 +9,15 @@ import type { ElectionRules } from '../../../../core/election/rules/index.ts'
 import type { ExchangeFields } from './exchange-field.ts'
 import { writtenVotes } from './shares.ts'
 
+/** Returns `eligible` for a list of voters, whose weights are multiplied by `scale`. */
+export function eligibleOn(listed: readonly bigint[], scale = 1n): { people: number; weight: unknown } {
+  const weight = listed.reduce((sum, votes) => sum + Number(votes), 0)
+  return { people: listed.length, weight: writtenVotes(weight, Number(scale)) }
+}
+
 /**
- * Refuses rules whose `eligible` is missing although there are exchanges, or is less than the draft's voters.
- * `exchanges` has an item for each electorate with exchanges. `listed` has the weights on the list of voters.
+ * Refuses rules whose `eligible` is missing although voters enrol, or is less than the draft's voters.
+ * `exchanges` has an item for each electorate whose voters enrol. `listed` has the weights on the list of voters.
  */
 export function checkEligible(
   rules: ElectionRules | undefined,
@@ -24,8 +30,8 @@ export function checkEligible(
   if (eligible === undefined)
     return refuse(
       'draft-invalid',
-      'a rule refers to all eligible voters, but the roll will only have those who take part in the ' +
-        'exchange; say how many may vote, such as eligible: 240, or eligible: {people: 240, weight: 900}',
+      'a rule refers to all eligible voters, but the roll will only have those who log in or exchange a ticket; ' +
+        'say how many may vote, such as eligible: 240, or eligible: {people: 240, weight: 900}',
     )
 
   const weight = listed.reduce((sum, voterWeight) => sum + Number(voterWeight), 0)

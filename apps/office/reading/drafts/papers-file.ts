@@ -15,6 +15,7 @@ import { PAPERS } from './schema.ts'
 import { selectTranslations, shortTexts } from './translations.ts'
 
 const NONCE_LENGTH = 22
+const NEEDS_CODES = 'several ballot papers need voting codes from a registrar; leave it out'
 
 const absent = (error: string): z.ZodType<undefined> => z.undefined({ error }).optional()
 const FILE = z.looseObject({
@@ -24,7 +25,8 @@ const FILE = z.looseObject({
   eligible: absent('move it into the papers, because each has its own voters'),
   electorates: absent('leave them out, and say with "for" who gets each paper'),
   corrects: absent('a copy corrects a single paper; see psephos election copy'),
-  exchange: absent('several ballot papers need voting codes from a registrar; leave it out'),
+  exchange: absent(NEEDS_CODES),
+  logIn: absent(NEEDS_CODES),
 })
 
 /** Ballot papers before they are drafted. */

@@ -27,7 +27,7 @@ type Times = Pick<ElectionDraft, 'opensAt' | 'closesAt'> & { readonly now: numbe
 /** The default of `leastVoters`. Fewer ballots are too often all alike, which reveals each vote. */
 export const DEFAULT_MIN_VOTERS = 10
 
-/** Returns the provisions that a draft file states. `spares: 0` and `false` state none, except for `paper`. */
+/** Returns the provisions that a draft file states. `spares: 0`, `leastBallots: 1` and `false` state none, except for `paper`. */
 export function writtenProvisions(
   file: WrittenProvisions,
   times: Times | undefined,
@@ -71,21 +71,20 @@ function parseEnding(file: WrittenProvisions, draft: DraftField): Provisions {
       ? ms
       : draft.at(name).note('wait-invalid', { days: MAX_WAIT_MS / 86_400_000 })
   }
-  const least = whole(file.leastBallots, 2, 2 ** 32 - 1)
+  const least = draft
+    .at('leastBallots')
+    .read(whole(file.leastBallots ?? 1, 1, 2 ** 32 - 1), 'least-ballots-invalid')
   return present({
     paper,
     release: needsRelease || undefined,
     releaseMs: waitOf('releaseWithin'),
     countMs: waitOf('countWithin'),
-    leastBallots:
-      file.leastBallots === undefined
-        ? undefined
-        : draft.at('leastBallots').read(least, 'least-ballots-invalid'),
+    leastBallots: least === 1 ? undefined : least,
     reconcile: reconcile || undefined,
   })
 }
 
-/** Returns the provisions that `returnCodes` stands for. `votingOnPaper` is only the writer's statement. */
+/** Returns the provisions that `returnCodes` stands for. */
 function parseReturnCodes(
   file: WrittenProvisions,
   spares: number | undefined,
@@ -100,12 +99,12 @@ function parseReturnCodes(
   return { oneBallot: true, returnCodes: true }
 }
 
-/** Refuses spare codes, return codes and a maker with exchanges, whose voters make their own credentials. */
+/** Refuses spare codes, return codes and a maker if voters make their own credentials. */
 export function checkSpares(
   draft: AccompaniedDraft,
-  hasExchange: boolean,
+  makesOwn: boolean,
 ): Result<undefined, CodedError<'draft-invalid'>> {
-  return hasExchange
+  return makesOwn
     ? collectProblems((root) => checkWithoutLetters(provisionsOf({ ...draft, draft }), root))
     : ok(undefined)
 }
@@ -117,12 +116,15 @@ export function checkWithoutLetters(
 ): undefined {
   if (returnCodes)
     draft.at('exchange').add({ code: 'only-letters', message: (t) => t.returnCodes.onlyLetters })
-  const advice = 'need codes that a registrar makes; leave out "spares" or "exchange"'
+  const advice = 'need codes that a registrar makes; leave out "spares" if voters log in or exchange tickets'
   if (spares) draft.at('spares').refuse('spares-need-letters', advice)
   if (maker)
     draft
       .at('maker')
-      .refuse('maker-needs-letters', 'needs codes that a registrar makes; leave out "maker" or "exchange"')
+      .refuse(
+        'maker-needs-letters',
+        'needs codes that a registrar makes; leave out "maker" if voters log in or exchange tickets',
+      )
 }
 
 /** Whether a value in a draft file switches a provision on. */
@@ -130,7 +132,8 @@ export function isYes(value: unknown): boolean {
   return /^(?:true|yes)$/i.test(String(value))
 }
 
-function isNo(value: unknown): boolean {
+/** Whether a value in a draft file switches a provision off. */
+export function isNo(value: unknown): boolean {
   return /^(?:false|no)$/i.test(String(value))
 }
 
@@ -156,7 +159,7 @@ function parseClosingRange(
 ): ClosingRange | undefined {
   const { opensAt, closesAt, now } = times
   const timeOf = (name: Field): number | undefined =>
-    file[name] === undefined ? closesAt : timeIn(String(file[name]), now, file.timeZone, draft.at(name))
+    isNo(file[name] ?? false) ? closesAt : timeIn(String(file[name]), now, file.timeZone, draft.at(name))
   const earliest = timeOf('earliestClosing')
   const latest = timeOf('latestClosing')
   if (earliest === undefined || latest === undefined) return undefined

@@ -117,7 +117,7 @@ export function checkRuled(file: WrittenRules, draft: DraftField): RuledQuestion
 }
 
 /** Whether a draft file has any field of a rule. */
-function statesRules({ questions, quorum, eligible }: WrittenRules): boolean {
+export function statesRules({ questions, quorum, eligible }: WrittenRules): boolean {
   const hasRule = (question: unknown): boolean => Object.keys(splitRule(question).rule).length > 0
   return quorum !== undefined || eligible !== undefined || questions.some(hasRule)
 }

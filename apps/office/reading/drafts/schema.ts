@@ -170,10 +170,14 @@ export const RANKED = z.strictObject({
   ),
   ties: optional(
     z.literal('earlier-rounds'),
-    'Settles a tie by earlier rounds first. Otherwise it goes by `lot`, `tieOrder`, or to the first answer.',
+    'Settles a tie by earlier rounds first. Otherwise it goes by `lot` or `tieOrder`.',
   ),
   tieOrder: SEATS.tieOrder,
-  lot: optional(FLAG, 'Registrars draw a lot for a tie that changes who wins. It needs protocol version 6.'),
+  lot: optional(
+    FLAG,
+    'Registrars draw a lot for a tie that changes who wins. With `false`, the first answer wins it. ' +
+      'Default: `true`, unless there is a `tieOrder`.',
+  ),
   blank: FLAG.default(true).describe('Voters can vote blank. Default: `true`.'),
 })
 
@@ -270,8 +274,9 @@ export const PROVISIONS = {
     'The earliest time to which registrars can move the closing. Default: `closesAt`.',
   ),
   latestClosing: optional(
-    typed(z.string()),
-    'The latest time to which registrars can move the closing. Default: `closesAt`.',
+    typed(z.union([z.string(), z.literal(false)])),
+    'The latest time to which registrars can move the closing. With `false`, voting cannot reopen after an ' +
+      'outage. Default: a day after `closesAt`.',
   ),
   reopenWithin: optional(
     typed(z.string()),
@@ -284,22 +289,20 @@ export const PROVISIONS = {
   ),
   spares: optional(
     typed(z.int().min(0)),
-    'The number of spare codes: at most 2,000. It does not work with exchanges or log-ins. Default: 0.',
+    'The greatest number of spare codes. With 0, a lost letter cannot be replaced. Default: the limit of 2,000, ' +
+      'with which the roll gets one for 20 voters, and at least 5. Exchanges and log-ins have none.',
   ),
   ...SWITCHES,
   returnCodes: optional(
     typed(FLAG),
     'Letters have check numbers, with which voters notice a device that cheats. It includes `oneBallot`, and ' +
-      'needs `spares`, `paper` or `votingOnPaper`.',
+      'needs `spares` or `paper`.',
   ),
-  votingOnPaper: optional(
-    typed(FLAG),
-    'You state that voters can also vote on paper. Unlike `paper`, this changes no rule.',
-  ),
+  votingOnPaper: optional(typed(FLAG), 'Deprecated: write `paper`.'),
   paper: optional(
     typed(FLAG),
     'With `true`, the result needs paper totals, even if they are zero. With `false`, the ledger takes no ' +
-      'strikes and no paper totals. Default: both are possible.',
+      'strikes and no paper totals. Default: `true` with a `paperPlace`, and otherwise both are possible.',
   ),
   release: optional(
     typed(FLAG),
@@ -308,7 +311,8 @@ export const PROVISIONS = {
   ),
   reconcile: optional(
     typed(FLAG),
-    'The release needs agreed paper totals, and no deadline begins the count. Needs `paper: true`.',
+    'The release needs agreed paper totals, and no deadline begins the count. Default: `true` with `paper`, ' +
+      'unless the draft has `releaseWithin` or `release: false`.',
   ),
   releaseWithin: optional(
     typed(z.string()),
@@ -319,14 +323,14 @@ export const PROVISIONS = {
     'How long the count may take before it fails: up to `90d`. Default: `30d`.',
   ),
   leastBallots: optional(
-    typed(z.int().min(2)),
+    typed(z.int().min(1)),
     'The least number of ballots that the trustees decrypt. Commands and desk refuse a shorter roll, unless ' +
-      '`paper` is `true`.',
+      '`paper` is `true`. With 1, a lone ballot is decrypted. Default: 3.',
   ),
   maker: optional(
     typed(z.union([z.boolean(), z.string()])),
-    'The only registrar who may make the codes, or `true` for the printer. It needs protocol version 5, and ' +
-      'does not work with log-ins. Default: any registrar may.',
+    'The only registrar who may make the codes, or `true` for the printer. With `false`, any registrar may. ' +
+      'Default: `true` if there are several registrars. Exchanges and log-ins have no maker.',
   ),
 }
 
@@ -364,8 +368,8 @@ export const ELECTION = z.strictObject({
   ),
   eligible: optional(
     typed(z.union([z.number(), ELIGIBLE])),
-    'How many people may vote. State it if the roll only has those who log in or exchange a ticket. ' +
-      'Default: the roll.',
+    'How many people may vote, if the roll has only some of them. Default: the list of `--voters` with ' +
+      '`logIn` or `exchange`, and otherwise the roll.',
   ),
   weightScale: optional(
     typed(z.int().min(1)),
@@ -430,6 +434,10 @@ export const ELECTION = z.strictObject({
     z.union([FLAG, named('Exchange', EXCHANGE)]),
     'Voters exchange a ticket for a credential of their own, so that not even registrars learn who votes.',
   ),
+  logIn: optional(
+    FLAG,
+    'Voters log in or hand in credentials of their own, so the election has no `spares` and no `maker`.',
+  ),
 })
 
 function electionFields<Name extends keyof typeof ELECTION.shape>(
@@ -492,7 +500,7 @@ const PAPER = named(
 )
 const COUNT_ADVICE = `write from 2 to ${MAX_SERIES} ballot papers`
 
-export const PAPERS = ANY_ID.omit({ questions: true, eligible: true, exchange: true }).extend({
+export const PAPERS = ANY_ID.omit({ questions: true, eligible: true, exchange: true, logIn: true }).extend({
   papers: z
     .array(PAPER)
     .min(2, COUNT_ADVICE)

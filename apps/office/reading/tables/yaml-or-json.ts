@@ -15,6 +15,7 @@ const NO_TEXTS: ReadonlySet<string> = new Set([
   'max',
   'blank',
   'lot',
+  'logIn',
   'registrarThreshold',
   'trusteeThreshold',
   'ballots',

@@ -23,6 +23,7 @@ import {
   type RollEntry,
   rollDigest,
 } from '../../../../core/election/index.ts'
+import { seriesIdIn } from '../../../../core/ledger/index.ts'
 import { collectGarbageIfCountLarge } from '../../../../node/system/index.ts'
 import { warn } from '../../diagnostics/message.ts'
 import { type Reporter, throttleProgress } from '../../diagnostics/reporter.ts'
@@ -43,7 +44,7 @@ import { writeReturnSecret } from './return-secret.ts'
 import { warnOfWeights } from './roll.ts'
 import { rollText } from './roll-forms.ts'
 import { SEAL_COLUMN, sealCell, sealedLine } from './seal.ts'
-import { isPerson, newSpares, SPARE_CODES_FILE } from './spare-lines.ts'
+import { countUsualSpares, isPerson, newSpares, SPARE_CODES_FILE, type WantedSpares } from './spare-lines.ts'
 import { readPages } from './voters-page.ts'
 import type { WeightReport } from './weight-report.ts'
 
@@ -64,7 +65,7 @@ export interface CredentialsOptions extends VoterFileOptions {
   /** Whether the directories of ballot papers get no copies of the codes. */
   readonly storesCodesOnce?: boolean
   /** The number of spare codes to make. */
-  readonly spares?: number
+  readonly spares?: WantedSpares
   /** Whether the election has return codes. Its codes then go out only in printed letters. */
   readonly returnCodes?: boolean
   /** The printer's key, with which the secret of the return codes is encrypted. Without it, that file is plain. */
@@ -112,6 +113,7 @@ export async function generateCredentials(
   reporter: Reporter,
 ): Promise<{
   readonly voters: number
+  readonly spares: number
   readonly totalWeight: bigint
   readonly isWeighted: boolean
   readonly roll: string
@@ -126,7 +128,7 @@ export async function generateCredentials(
   if (reserve !== undefined && options.spares)
     throw usageError('exchanges have no spare codes; leave out --spares')
 
-  const lines = [...voters, ...sparesFor(voters, options.spares, reporter)]
+  const lines = [...voters, ...sparesFor(voters, options, reporter)]
   const made = await issueWithProgress(uuid, lines, reporter)
   const inReserve = reserve === undefined ? undefined : pointsFor(reserve, made.credentials)
   const { roll, ...files } = await writeCodeSet(out, { ...table, voters: lines }, made, {
@@ -141,6 +143,7 @@ export async function generateCredentials(
   const totalWeight = voters.reduce((sum, { weight }) => sum + weight, 0n)
   return {
     voters: voters.length,
+    spares: lines.length - voters.length,
     totalWeight,
     isWeighted,
     roll,
@@ -153,11 +156,13 @@ export async function generateCredentials(
 /** Makes the lines of the spares, and warns if some voters' codes cannot be replaced. */
 export function sparesFor(
   voters: readonly ListedVoter[],
-  wanted: number | undefined,
+  { election, spares: wanted }: { readonly election: string; readonly spares?: WantedSpares },
   reporter: Reporter,
 ): readonly ListedVoter[] {
   if (!voters.every(isPerson)) throw usageError('the list of voters has lines of spare codes; delete them')
-  const spares = newSpares(voters, wanted)
+  // Only a meeting gets codes for one member of a series.
+  const isMeeting = seriesIdIn(election) !== undefined
+  const spares = newSpares(voters, wanted === 'usual' ? countUsualSpares(voters, isMeeting) : wanted)
 
   const weights = new Set(spares.map(({ weight }) => weight))
   const count = spares.length === 0 ? 0 : voters.filter(({ weight }) => !weights.has(weight)).length

@@ -52,7 +52,8 @@ export function requireSpares(roll: RollFile, record: ElectionRecord, reporter: 
   if (spares.length > most)
     throw new OfficeError(
       'roll-invalid',
-      `the roll has ${spares.length} spare codes, but the draft allows ${most}; make new codes`,
+      `the roll has ${spares.length} spare codes, but the draft allows ${most}; ` +
+        `make new codes with --spares ${most}`,
     )
   if (most === 0) return
 

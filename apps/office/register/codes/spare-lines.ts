@@ -22,6 +22,11 @@ export interface SpareCode {
 /** The private spare codes. They have a file of their own, so that no mail merge sends them out. */
 export const SPARE_CODES_FILE = 'spare-codes.csv'
 
+const VOTERS_PER_SPARE = 20
+const SPARES_MIN = 5
+/** A meeting also needs a spare for each proxy. */
+const MEETING_SPARES_MIN = 20
+
 const LINE = /^\[spare ([1-9]\d{0,5}) weight ([1-9]\d{0,15})(?:\/([1-9]\d{0,15}))? key ([\da-f]{32})\]$/
 
 export function spareIn({ name }: ListedPerson): SpareCode | undefined {
@@ -55,6 +60,21 @@ export function fittingSpares<T extends Pick<ListedVoter, 'weight'>>(
     fitting.push(spare)
   }
   return fitting
+}
+
+/** A number of spares to make. `usual` leaves it to the size of the list. */
+export type WantedSpares = number | 'usual'
+
+/** Returns the spares to make for a draft's `spares`. The default of that field is only the ledger's limit. */
+export function wantedSpares(allowed = 0): WantedSpares {
+  return allowed === MAX_SPARES ? 'usual' : allowed
+}
+
+/** Counts the usual spares of a list: one for 20 voters, and one of each weight, so that any code can be replaced. */
+export function countUsualSpares(voters: readonly Pick<ListedVoter, 'weight'>[], isMeeting: boolean): number {
+  const least = isMeeting ? MEETING_SPARES_MIN : SPARES_MIN
+  const weights = new Set(voters.map(({ weight }) => weight)).size
+  return Math.min(Math.max(least, Math.ceil(voters.length / VOTERS_PER_SPARE), weights), MAX_SPARES)
 }
 
 /** Makes the lines of spares. Each weight gets one, the commonest first; the rest go in proportion. */

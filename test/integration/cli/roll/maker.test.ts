@@ -59,6 +59,8 @@ function withMaker(use: (scene: Scene) => Promise<void>, more: object = {}): Pro
             uuid,
             '--out',
             path(name),
+            '--spares',
+            '0',
             ...options,
           ]),
         )
@@ -304,7 +306,17 @@ describe('the field "maker" of a draft file', () => {
       assert.deepEqual(findNamedCodeMaker(b.recordOf(chain, roster)), b.keyOf('registrar 2'))
       const codes = path('codes')
       succeeded(
-        await runCommand(['credentials', 'generate', ...voters, '--election', roster, '--out', codes]),
+        await runCommand([
+          'credentials',
+          'generate',
+          ...voters,
+          '--election',
+          roster,
+          '--out',
+          codes,
+          '--spares',
+          '0',
+        ]),
       )
       succeeded(await publish(2, codes, roster))
       succeeded(await sign(1, codes, undefined, roster))

@@ -389,6 +389,8 @@ describe('corrected addresses: a registrar that has the roll of an outdated list
           election,
           '--out',
           out,
+          '--spares',
+          '0',
         ])
         const made = await readRoll(join(out, 'roll.json'))
         const [entries, rollHash] = [rollEntries(made), made.hash]

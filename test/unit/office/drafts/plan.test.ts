@@ -173,7 +173,7 @@ describe('the differences of a corrected copy', () => {
     ['a name', asking({ answers: ['Ann', 'Katherine', 'Cy'] }), ['questions.0.answers.1']],
     ['a removed candidate', asking({ answers: ['Kathrine', 'Cy'] }), ['questions.0.answers.0']],
     ['a rule', asking({ tieOrder: ['Cy', 'Ann', 'Kathrine'] }), ['rules.questions.0.tieOrder']],
-    ['a time', { closesAt: '2027-03-12 19:00' }, ['closesAt']],
+    ['a time', { closesAt: '2027-03-12 19:00' }, ['closesAt', 'provisions.closing.latest']],
     ['a power', { spares: 9 }, ['provisions.spares']],
     ['a translation', { translations: { de: { Ann: 'Cy' } } }, ['translations.de.Ann']],
     ['the maker of the codes', { printer: 'registrar 2' }, ['registrars.0', 'registrars.1']],

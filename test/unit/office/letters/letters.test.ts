@@ -178,6 +178,8 @@ async function atAnOffice(
       UUID,
       '--out',
       dir,
+      '--spares',
+      '0',
     ])
     assert.equal(made.exitCode, 0, made.stderr)
     const letters = (...more: readonly string[]): Promise<CommandRun> =>

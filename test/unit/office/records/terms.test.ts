@@ -56,7 +56,18 @@ function withElection(ms: number, use: (commands: ChainCommands, rolls: () => nu
   return withChainCommands(chain, async (commands) => {
     const list = commands.write('voters.csv', 'name\nAda\nBen\nCy\n')
     const out = commands.path('codes')
-    await runCommand(['credentials', 'generate', '--voters', list, '--election', uuid, '--out', out])
+    await runCommand([
+      'credentials',
+      'generate',
+      '--voters',
+      list,
+      '--election',
+      uuid,
+      '--out',
+      out,
+      '--spares',
+      '0',
+    ])
     await use(commands, () => recordOf(chain, uuid).rolls.length)
   })
 }

@@ -22,6 +22,7 @@ import {
 import { pointsFor } from '../../codes/issue.ts'
 import { warnOfWeights } from '../../codes/roll.ts'
 import { isRollOf } from '../../codes/roll-forms.ts'
+import { wantedSpares } from '../../codes/spare-lines.ts'
 import { limitedPaperName, requireAllotment } from './allot.ts'
 import { packRegisters, REGISTERS_FILE, type RollPaths } from './registers.ts'
 
@@ -44,7 +45,11 @@ export async function generatePapers(
   const writing = { ...options, returnCodes, linkOf: linksFor(options) }
   const indexes = requireAllotment(series, table)
 
-  const spares = sparesFor(table.voters, options.spares ?? allowed, reporter)
+  const spares = sparesFor(
+    table.voters,
+    { election: id, spares: options.spares ?? wantedSpares(allowed) },
+    reporter,
+  )
   const lines = [...table.voters, ...spares]
   const made = await issueWithProgress(id, lines, reporter)
   const { roll, ...issued } = await writeCodeSet(out, { ...table, voters: lines }, made, {

@@ -1,0 +1,114 @@
+/**
+ * The one table of the terms that a draft gets if it is silent, at the desk, from a file and from a program.
+ * Each default is the safe value, so a draft must write down an unsafe one.
+ *
+ * No default depends on the size of the list of voters. So a file has the same id with and without its list.
+ */
+import { isoTime } from '../../../../core/base/index.ts'
+import { isNumbers } from '../../../../core/election/index.ts'
+import { statedMethod } from '../../../../core/election/internal.ts'
+import { MAX_SPARES } from '../../../../core/election/rules/index.ts'
+import { closingOf, type ElectionRecord, type Genesis, provisionsOf } from '../../../../core/ledger/index.ts'
+import { readTime } from '../tables/times.ts'
+import { timeZoneOf } from './draft-file.ts'
+import { isNo, isYes, paperLocationOf } from './provisions.ts'
+import { isFields, splitRule } from './rules.ts'
+import { isVacancy } from './vacancy.ts'
+
+type Fields = Readonly<Record<string, unknown>>
+
+export interface DefaultTerms {
+  /** Minimum number of ballots that the trustees decrypt. */
+  readonly leastBallots: number
+  /** Whether people also vote on paper. */
+  readonly paper: boolean | undefined
+  /** Whether an election with paper is counted only after its paper totals are agreed. */
+  readonly reconcile: boolean
+  /** How far registrars can move the closing, so that voting can reopen after an outage. */
+  readonly extensionMs: number
+  /** Whether a lot decides a tie in rankings and grades. Otherwise the order of the answers does. */
+  readonly lot: boolean
+  /** Maximum number of spare codes. The registrars sign the actual number with the roll. */
+  readonly spares: number
+  /** Whether only one registrar may make the codes. */
+  readonly maker: boolean
+}
+
+export const DEFAULT_TERMS: Omit<DefaultTerms, 'paper' | 'maker'> = {
+  leastBallots: 3,
+  reconcile: true,
+  extensionMs: 86_400_000,
+  lot: true,
+  spares: MAX_SPARES,
+}
+
+/** Returns the defaults of a new election. */
+export function defaultTermsOf(file: Fields, genesis: Pick<Genesis, 'registrars'>): DefaultTerms {
+  const all = genesis.registrars.filter((registrar) => !isVacancy(registrar))
+  const hasSeveral = (electorate: unknown): boolean => {
+    const { registrars = all } = { ...file, ...(isFields(electorate) && electorate) }
+    return Array.isArray(registrars) && registrars.length > 1
+  }
+  const electorates = Array.isArray(file.electorates) ? file.electorates : [file]
+
+  return {
+    ...DEFAULT_TERMS,
+    paper: paperLocationOf(file) === undefined ? undefined : true,
+    maker: electorates.some(hasSeveral),
+  }
+}
+
+/** Returns the terms of a published election, which are the defaults of its copies. */
+export function keptTermsOf(original: ElectionRecord): DefaultTerms {
+  const { leastBallots = 1, paper, reconcile, closing, spares = 0, maker } = provisionsOf(original)
+  const methods = original.draft.questions.filter(isNumbers).flatMap((asked) => statedMethod(asked) ?? [])
+  return {
+    leastBallots,
+    paper,
+    reconcile: reconcile ?? !paper,
+    extensionMs: Math.max(0, (closing?.latest ?? 0) - closingOf(original)),
+    lot: methods.every(({ hasLot, settings }) => hasLot || settings.tieOrder !== undefined),
+    spares,
+    maker: maker ?? false,
+  }
+}
+
+/** Whether a registrar makes the voters' codes. Earlier desks wrote `exchange: false` for log-ins. */
+export function hasCodes({ logIn, exchange }: Fields): boolean {
+  return !isYes(logIn) && exchange === undefined
+}
+
+/** Writes these terms into a draft file where it is silent. Times such as `+1h` count from `now`. */
+export function withTerms(file: Fields, terms: DefaultTerms, now: number): Fields {
+  const paper = file.paper ?? terms.paper
+  // A draft that states how long its count waits has chosen a deadline instead.
+  const canReconcile = isYes(paper) && !isNo(file.release) && file.releaseWithin === undefined
+  const closing = readTime(String(file.closesAt), now, timeZoneOf(file))
+
+  const defaults = {
+    leastBallots: terms.leastBallots,
+    paper,
+    reconcile: canReconcile ? terms.reconcile : undefined,
+    latestClosing: closing.ok && terms.extensionMs > 0 && isoTime(closing.value + terms.extensionMs),
+    ...(hasCodes(file) && { spares: terms.spares, maker: terms.maker }),
+  }
+  const added = Object.entries(defaults).filter(
+    ([name, value]) => value !== undefined && file[name] === undefined,
+  )
+  return { ...withLots(file, terms.lot), ...Object.fromEntries(added) }
+}
+
+/** Says in each ranking of a file or of its ballot papers whether a lot decides, unless it has a rule for ties. */
+function withLots(file: Fields, lot: boolean): Fields {
+  const { questions, papers } = file
+  if (Array.isArray(papers))
+    return { ...file, papers: papers.map((paper) => (isFields(paper) ? withLots(paper, lot) : paper)) }
+  if (!Array.isArray(questions)) return file
+
+  const lacksRule = ({ question }: { readonly question: unknown }): boolean =>
+    isFields(question) && 'method' in question && (question.lot ?? question.tieOrder) === undefined
+  return {
+    ...file,
+    questions: questions.map((asked) => (lacksRule(splitRule(asked)) ? { ...asked, lot } : asked)),
+  }
+}

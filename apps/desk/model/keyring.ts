@@ -1,6 +1,6 @@
 /**
  * Keeps the clerk's keys open for a short time, in memory only. The codes lock with the registrar's key.
- * The registers stay open until the clerk locks, because a polling desk needs them all day.
+ * The registers and lists of names stay open until the clerk locks, because a polling desk needs them all day.
  */
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import { deriveFileKey, type SecretKind } from '../../office/files/encryption.ts'
@@ -9,6 +9,7 @@ import type { SigningKey } from '../../office/signing/session.ts'
 import { KEYS_OPEN_MS } from '../limits.ts'
 import type { DeskFolder } from '../store/folder.ts'
 import { type DeskOffice, OFFICES, openKey } from '../store/keys.ts'
+import { encryptPlainLists } from '../store/plain-lists.ts'
 
 export class Keyring {
   readonly #folder: DeskFolder
@@ -93,5 +94,6 @@ export class Keyring {
       () => this.#open.get(office)?.until === until && this.#open.delete(office),
       this.#openMs,
     ).unref()
+    if (office === 'registrar') await encryptPlainLists(this.#folder)
   }
 }

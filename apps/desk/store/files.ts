@@ -6,6 +6,7 @@ import { existsSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { SecretKind } from '../../office/files/encryption.ts'
+import { ADDED_FILE } from '../../office/register/codes/changes/added.ts'
 import { REGISTER_FILES } from '../../office/register/codes/forget.ts'
 
 export type FileGroupId = 'codes' | 'register' | 'lists' | 'mails' | 'paper' | 'attendance'
@@ -13,22 +14,21 @@ export type FileGroupId = 'codes' | 'register' | 'lists' | 'mails' | 'paper' | '
 /** `kept` files hold no voter's data. The directories that are `mixed` or `aside` have files of several groups. */
 type FileClass = FileGroupId | 'kept' | 'mixed' | 'aside'
 
-/** The key of each group. The desk needs the plain groups while the clerk's key is locked. */
+/** The key of each group. The log of e-mails is only appended to, and names voters by their public credentials. */
 const GROUP_KEYS: Readonly<Record<FileGroupId | 'kept', SecretKind | 'plain'>> = {
   codes: 'codes',
   register: 'register',
-  lists: 'plain',
+  lists: 'register',
   mails: 'plain',
-  paper: 'plain',
-  attendance: 'plain',
+  paper: 'register',
+  attendance: 'register',
   kept: 'plain',
 }
 
-/** The files that lie among codes and registers, but do not say who has which code. */
+/** The files that lie among codes and registers, but name no voter. */
 const PLAIN_COMPANIONS: readonly string[] = [
   '*roll.json',
   'mapping.json',
-  'register-added.json',
   'register-motions*.json',
   // It has its own encryption.
   'return-secret.json',
@@ -101,12 +101,20 @@ export function keyKindOf(segments: readonly string[]): SecretKind | 'plain' {
   const [top = '', name = top] = [segments[0], segments.at(-1)]
   const group = groupOfFile(top)
   if (group === undefined) return 'codes'
+  // The office reads evidence in parts, which this encryption does not allow.
+  if (matches(top, 'enrolment*')) return 'plain'
   if (group === 'aside' || PLAIN_COMPANIONS.some((pattern) => matches(name, pattern))) return 'plain'
 
   // Each set of codes has its registers.
   if (group === 'mixed' || group === 'codes')
     return GROUP_KEYS[REGISTER_FILES.includes(name) ? 'register' : 'codes']
   return GROUP_KEYS[group]
+}
+
+/** Whether a file is encrypted for its names alone, and so neither has codes nor is a register. */
+export function isListOfNames(segments: readonly string[]): boolean {
+  const isInGroup = ['lists', 'paper', 'attendance'].includes(groupOfFile(segments[0] ?? '') ?? '')
+  return (isInGroup || segments.at(-1) === ADDED_FILE) && keyKindOf(segments) === 'register'
 }
 
 /** Lists the files below a directory, with `/` between the parts of their paths. */

@@ -1,5 +1,5 @@
 /**
- * Puts the codes and registers of a replaced registrar's key aside, and brings them back. Meanwhile, the desk lacks
+ * Puts the codes, registers and lists of a replaced registrar's key aside, and brings them back. Meanwhile, the desk lacks
  * them as a lost desk does, and takes a colleague's register. They lie in `old-key-KEY-NUMBER/`, which has the layout
  * of the election's folder. Each step moves or replaces one file or directory, so interrupted work can be repeated.
  */
@@ -10,7 +10,8 @@ import { buffer } from 'node:stream/consumers'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { moveDurably } from '../../../node/system/index.ts'
 import { isEncryptedFile, reencrypt } from '../../office/files/encryption.ts'
-import { makePrivateDirectory, replaceFile } from '../../office/files/read-write.ts'
+import { makePrivateDirectory, readInput, replaceFile } from '../../office/files/read-write.ts'
+import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
 import { ADDED_FILE, mergeNotes } from '../../office/register/codes/changes/added.ts'
 import { reencryptSecrets } from '../../office/register/codes/return-secret.ts'
 import type { SigningKey } from '../../office/signing/session.ts'
@@ -46,6 +47,9 @@ export async function putFilesAside(desk: DeskFolder, publicKey: Uint8Array): Pr
   for (const folder of await listFolders(desk))
     await inCodesTurn(folder, async () => {
       await forgetBackup(folder)
+      // The page of voters cannot go on with an unfinished import whose file lies aside.
+      const { offered } = (await folder.progress.read().catch(() => undefined)) ?? {}
+      if (offered !== undefined) await folder.progress.set({ offered: undefined })
 
       const [last = 0] = await findNumbers(folder, publicKey)
       const aside = fileIn(folder.path, `${prefixOf(publicKey)}${last + 1}`)
@@ -74,7 +78,10 @@ async function findEncrypted(folder: string): Promise<readonly string[]> {
   return [...new Set([...encrypted].map((name) => (partlyPlain.has(topOf(name)) ? name : topOf(name))))]
 }
 
-/** Encrypts the files of an `old` key with the `present` one, and moves them back. Newer files stay. */
+/**
+ * Encrypts the files of an `old` key with the `present` one, and moves them back. Newer files stay. The
+ * desk must hold the `present` key.
+ */
 export async function bringFilesBack(desk: DeskFolder, old: SigningKey, present: SigningKey): Promise<void> {
   const isOtherKey = !equalBytes(old.publicKey, present.publicKey)
   for (const folder of await listFolders(desk)) {
@@ -88,7 +95,7 @@ export async function bringFilesBack(desk: DeskFolder, old: SigningKey, present:
         // Voters who were added meanwhile are noted beside the colleague's register.
         const added = fileIn(folder.path, ADDED_FILE)
         if (existsSync(added) && (await folder.roll()))
-          await mergeNotes(folder.credentials, await readFile(added))
+          await mergeNotes(folder.credentials, await readInput(added, VOTERS_BYTES_MAX))
       })
     if (isOtherKey) await takeOverSecrets(folder, old, present)
   }

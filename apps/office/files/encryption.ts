@@ -1,5 +1,5 @@
 /**
- * Encrypts the files with voting codes and registers in a desk's folder. `read-write.ts` passes each read and
+ * Encrypts the files with voting codes, registers and names in a desk's folder. `read-write.ts` passes each read and
  * write through here, so the office's other code treats them like the plain files of the commands. A file is:
  *
  *     psephos/encrypted/1 KIND LF     a random nonce     the content under AES-256-GCM     the tag

@@ -83,6 +83,8 @@ describe('a list with 40 unknown columns, two titles and a sum', () => {
             .getByLabel('The file with the list')
             .setInputFiles({ name: 'export.csv', mimeType: 'text/csv', buffer: aWideList() })
           await click(page, 'Continue')
+          await page.getByLabel('Passphrase of your key').fill(PASSPHRASE)
+          await click(page, 'Continue')
           const heading = page.getByLabel('Line with the headings')
           // A wrong line can be corrected.
           for (const line of ['4', '3']) {
@@ -110,7 +112,6 @@ describe('a list with 40 unknown columns, two titles and a sum', () => {
           await page.getByText(/Pia Rook\s*Flat 1\s*1 Quay Road\s*Eastwick/).waitFor()
           for (const name of ['Import 8 voters', 'Next: Give each voter a voting code'])
             await click(page, name)
-          await page.getByLabel('Passphrase of your key').fill(PASSPHRASE)
           await click(page, /^Make 8 codes/)
           assert.match((await browser.open(`codes?election=${election}`)).text, /You have signed the list/)
           const { voters, totalWeight } = recordOf(chain, election).roll!

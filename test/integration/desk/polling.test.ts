@@ -8,8 +8,9 @@ import { fromHex, toHex, unwrap } from '../../../core/base/index.ts'
 import { createBallot, credentialSecret, publicCredential } from '../../../core/election/index.ts'
 import { atADesk, type DeskBrowser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
 import { previewList } from '../../support/desk/lists.ts'
-import { plainCodes } from '../../support/desk/plain-codes.ts'
+import { filesWithText, plainCodes, readPlain } from '../../support/desk/plain-codes.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
+import { withSimulatedDesk } from '../../support/desk/simulated-death.ts'
 import { findVoter, helpVoter } from '../../support/desk/voter-page.ts'
 import {
   aDraft,
@@ -201,7 +202,7 @@ describe('the desk while people vote', () => {
       // As if the desk had been killed before it noted the end.
       const { length: before } = chain.blocks
       const notes = join(scene.folder, 'elections', election, 'paper.json')
-      const { sent, ...rest } = JSON.parse(await readFile(notes, 'utf8')) as { readonly sent: unknown }
+      const { sent, ...rest } = JSON.parse(readPlain(scene.folder, election, 'paper.json').toString())
       await writeFile(notes, JSON.stringify({ ...rest, waiting: sent }))
       assert.match(await strike(browser), /You have signed for 2 voters/)
       assert.equal(chain.blocks.length, before)
@@ -378,6 +379,56 @@ describe('the list of who has voted', () => {
         [],
       )
     }))
+})
+
+describe('the names in the folder of a desk', () => {
+  const LISTS = ['paper.json', 'voters-1.csv', 'who-voted.xlsx']
+
+  /** Imports a list, notes a paper voter, and makes the list of who has voted. */
+  async function storeNames(scene: DeskScene): Promise<void> {
+    const vote = await anOpenVote(scene)
+    vote(0)
+    const voter = (await credentialsOf(scene))[1]!
+    await (await scene.restart()).send('paper', { election, voter })
+    closeElection(scene.chain, election)
+    const make = { election, does: 'make', reason: 'Article 7', until: '2099-01-01', passphrase: PASSPHRASE }
+    await (await scene.restart()).send('attendance', make)
+  }
+
+  it('are encrypted, and the plain lists of an earlier desk are converted although the desk is killed', () =>
+    withSimulatedDesk((desk) =>
+      atADesk(
+        async (scene) => {
+          const { folder } = scene
+          await storeNames(scene)
+          assert.deepEqual(filesWithText(folder, 'Müller'), [])
+
+          const read = (): readonly Buffer[] => LISTS.map((name) => readPlain(folder, election, name))
+          const contents = read()
+          for (const [i, name] of LISTS.entries())
+            await writeFile(join(folder, 'elections', election, name), contents[i]!)
+          assert.deepEqual(filesWithText(folder, 'Müller'), LISTS)
+
+          const browser = await scene.restart({ unlocks: false })
+          const printed = `attendance-file?election=${election}&print=1`
+          assert.match((await browser.open(printed)).text, /Ada Müller/)
+          await desk.dieAfter(0)
+          const unlocking = browser.post('unlock', { next: 'keys', passphrase: PASSPHRASE })
+          assert.ok(await desk.isDead((await unlocking.catch(() => undefined)) === undefined))
+          assert.equal(filesWithText(folder, 'Müller').length, 2)
+          assert.deepEqual(read(), contents)
+
+          const next = await scene.restart({ unlocks: false })
+          await next.post('unlock', { next: 'keys', passphrase: PASSPHRASE })
+          assert.deepEqual(filesWithText(folder, 'Müller'), [])
+          assert.deepEqual(read(), contents)
+          assert.match((await next.open(printed)).text, /Ada Müller/)
+          await next.post('lock', {})
+          assert.doesNotMatch((await next.open(printed)).text, /Müller/)
+        },
+        { start: desk.start },
+      ),
+    ))
 })
 
 describe('a search for voters', () => {

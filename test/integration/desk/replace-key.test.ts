@@ -105,6 +105,27 @@ describe('the page "Replace my key"', () => {
       assert.equal(readdirSync(join(folder, 'keys/old')).length, 1)
     }))
 
+  it('puts an imported list aside, and takes another one under a new name', () =>
+    withSpares(async (scene) => {
+      const { uuid: election, folder } = scene
+      await bringList(scene.browser, election, LIST)
+      await putAside(scene.browser)
+      const browser = await succeedRegistrar(scene)
+      await browser.post('unlock', { passphrase: NEW_PASSPHRASE })
+      for (const page of ['election', 'voters', 'codes'])
+        assert.equal((await browser.open(`${page}?election=${election}`)).status, 200, page)
+
+      await bringList(browser, election, 'Name\nZed\nYan\nXia\n')
+      const names = await listFilesBelow(join(folder, 'elections', election))
+      assert.match(
+        names
+          .filter((name) => name.includes('voters-'))
+          .sort()
+          .join(),
+        /^old-key-\S+1\.csv,voters-2\.csv$/,
+      )
+    }))
+
   it("follows a removed key, lets the successor go on, and opens the old key's files from a backup", () =>
     withSpares(
       async (scene) => {

@@ -80,7 +80,7 @@ const SHOWN = {
   release: [/^release$/, /href="release\?/g],
   declaration: [/^declare$/, /href="declare\?/g],
   successor: [/^successor$/, /href="successor\?/g],
-  letter: [/^spare-letter$/, /Hand out a spare letter/g],
+  letter: [/^spare-letter$/, /Hand out a spare letter|Give spare letter/g],
   message: [/^tell-voters$/, /Tell the voters/g],
 } as const
 type Owed = keyof typeof SHOWN

@@ -1,7 +1,8 @@
 /** Decrypts a desk's codes and registers for a test, and searches a desk's folder for plain ones. */
 import { createDecipheriv } from 'node:crypto'
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
+import { unzipSync } from 'fflate'
 import { cardFileOf } from '../../../apps/office/signing/keys.ts'
 import { deriveBytes } from '../../../core/crypto/index.ts'
 import { privateKeyOf } from '../ledger/ledger-builders.ts'
@@ -19,6 +20,23 @@ export function plainCodes(desk: string, uuid: string, name = '', key: Uint8Arra
     writeFileSync(join(to, file), decrypted(readFileSync(join(from, file)), key))
   }
   return join(to, name)
+}
+
+/** Returns the decrypted content of a file in an election's folder. */
+export function readPlain(desk: string, uuid: string, name: string): Buffer {
+  return decrypted(readFileSync(join(desk, 'elections', uuid, name)), testKeyOf(desk))
+}
+
+/** Returns the files of a desk in which a text can be read, also inside a workbook. */
+export function filesWithText(desk: string, text: string): readonly string[] {
+  return filesIn(desk)
+    .filter((name) => {
+      const bytes = readFileSync(join(desk, name))
+      const parts = bytes.toString('latin1', 0, 2) === 'PK' ? Object.values(unzipSync(bytes)) : [bytes]
+      return parts.some((part) => Buffer.from(part).includes(text))
+    })
+    .map((name) => basename(name))
+    .sort()
 }
 
 function testKeyOf(desk: string): Uint8Array {

@@ -1,7 +1,6 @@
 /** Stores, reads and compares the lists of voters that the clerk imports into an election's folder. */
 
-import { readdir } from 'node:fs/promises'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { present, type Result, toHex } from '../../../../core/base/index.ts'
 import { sha256, sha256Hex } from '../../../../core/crypto/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
@@ -25,6 +24,7 @@ import {
 } from '../../../office/reading/voters/voter-list.ts'
 import type { VotersFile } from '../../../office/reading/voters/voters-file.ts'
 import type { ElectionFolder, ElectionProgress, OfferedList, StoredList } from '../../store/election.ts'
+import { listFilesBelow } from '../../store/files.ts'
 import type { ListKind } from '../../store/known-columns.ts'
 
 export interface ListView {
@@ -51,7 +51,8 @@ export async function storeList(
   const ending = /\.(?:xlsx|ods|csv|tsv|txt)$/i.exec(name)?.[0].toLowerCase() ?? '.csv'
   await makePrivateDirectory(path)
   const pattern = new RegExp(`^${kind}-(\\d+)\\.`)
-  const numbers = (await readdir(path)).map((entry) => Number(pattern.exec(entry)?.[1] ?? 0))
+  // The journal still names the lists that lie aside with an old key, so their numbers are taken.
+  const numbers = (await listFilesBelow(path)).map((entry) => Number(pattern.exec(basename(entry))?.[1] ?? 0))
   const file = `${kind}-${Math.max(0, ...numbers) + 1}${ending}`
   await writeNewFile(join(path, file), content, 0o600)
   return file

@@ -191,7 +191,7 @@ async function reopen(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
     const same = opened.find(({ publicKey }) => equalBytes(currentKey, publicKey))
     const present = same ? { key: same } : await unlocked(request, 'registrar', form)
     if ('errors' in present) return drawReplacement(request, present.errors)
-    await bringFilesBack(folder, key, present.key)
+    await keyring.holding(present.key, () => bringFilesBack(folder, key, present.key))
   }
   return goToPage(PATH, { done: 1 })
 }

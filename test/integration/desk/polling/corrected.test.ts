@@ -88,7 +88,7 @@ describe('a corrected copy', () => {
       await answer(scene, copy, copy, 'carry')
       assert.match(await see(scene, 'paper', copy), /Zed/)
       // A task names its voter only while the register is unlocked.
-      assert.match(await see(scene, 'election', copy), /href="letters[^>]*>Hand out a spare letter/)
+      assert.match(await see(scene, 'election', copy), /href="letters[^>]*>Give spare letter 1 to Ada/)
       const browser = await scene.restart()
       await browser.send('paper', { election: copy, does: 'drop', unclear: 'Zed' })
       const tasks = async (): Promise<string> => (await browser.open(`election?election=${copy}`)).text

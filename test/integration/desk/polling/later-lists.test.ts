@@ -20,6 +20,7 @@ import {
   withCorrectedPaper,
   withOpenPapers,
 } from '../../../support/desk/corrections.ts'
+import { PASSPHRASE } from '../../../support/desk/desk.ts'
 import { formFields } from '../../../support/desk/desk-drafts.ts'
 import { strike } from '../../../support/desk/registrar.ts'
 import { sharedScene } from '../../../support/desk/shared-scene.ts'
@@ -87,6 +88,7 @@ describe('a list that comes after paper ballots were ruled out', () => {
 
   it('strikes off a voter who has voted on paper again, despite unknown fields in the file', () =>
     withCopy(async (scene, copy) => {
+      await (await scene.restart()).post('unlock', { passphrase: PASSPHRASE })
       const file = paperFileOf({ path: join(scene.folder, 'elections', copy) })
       await file.change((all) => ({ ...all, again: ['00'], ruledOut: [{ name: 'Cy', about: '13' }] }))
       await bring(scene, copy, 'Yes', 'Cy', 'Ben')

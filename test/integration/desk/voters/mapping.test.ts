@@ -315,6 +315,7 @@ describe('the mapping of a list at the desk', () => {
 
   it('keeps the reading of a list without a mapping, also for its stations', () =>
     withClerk(async ({ folder }, scene) => {
+      await scene.browser.post('unlock', { passphrase: PASSPHRASE })
       const file = await storeList(
         folder,
         '',

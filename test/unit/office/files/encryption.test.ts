@@ -139,19 +139,16 @@ describe('the folder of a desk', () => {
           ...registers.map((name) => `credentials/${name}`),
           'credentials.new-1/paper/register.csv',
           'register-received-1-registers.zip',
+          ...['voters-1.csv', 'paper.json', 'paper-1.xlsx', 'who-voted.xlsx'],
+          ...['register-added.json', 'credentials/register-added.json'],
         ],
       }
       for (const [kind, names] of Object.entries(kinds))
         for (const name of names)
           assert.equal(firstLineOf(await stored(path(name))), `psephos/encrypted/1 ${kind}`, name)
 
-      const companions = ['credentials/roll.json', 'register-offered-roll.json', 'register-added.json']
-      for (const name of [
-        ...companions,
-        'voters-1.csv',
-        'enrolment/lists/register.csv',
-        '../desk-2/credentials.csv',
-      ])
+      const companions = ['credentials/roll.json', 'register-offered-roll.json']
+      for (const name of [...companions, 'enrolment/lists/register.csv', '../desk-2/credentials.csv'])
         assert.equal((await stored(path(name))).toString(), TEXT, name)
     }))
 

@@ -169,20 +169,18 @@ function defineRoutes(
   app.get('/enrolment.json', (_request, reply) => reply.send(enrolment.notice))
 
   app.get('/log-in', async (request, reply) => {
-    const { nonce = '', return: to = '', by } = request.query as Readonly<Record<string, unknown>>
+    const { nonce = '', return: to = '' } = request.query as Readonly<Record<string, unknown>>
     const returnTo = enrolment.returnAddress(String(to))
     if (returnTo === undefined)
       throw new RejectedEntryError(
         'malformed',
         'a log-in returns to a page that the settings of this server name',
       )
-    const address = await enrolment
-      .logIn(String(nonce), returnTo, by === 'reference')
-      .catch((error: unknown) => {
-        if (!(error instanceof RejectedEntryError)) throw error
-        count.add(error.code)
-        return `${returnTo}#log-in-refused=${error.code}`
-      })
+    const address = await enrolment.logIn(String(nonce), returnTo).catch((error: unknown) => {
+      if (!(error instanceof RejectedEntryError)) throw error
+      count.add(error.code)
+      return `${returnTo}#log-in-refused=${error.code}`
+    })
     return reply.redirect(address, 303)
   })
 

@@ -23,13 +23,8 @@ export interface PreparedLogIn {
   readonly hidesWhoVotes: boolean
 }
 
-/** Options for how the voter's device receives the token of a log-in. */
+/** @deprecated Every log-in returns a reference, so these options have no effect. */
 export interface LogInOptions {
-  /**
-   * Keeps the token out of the browser's history. The voter is redirected back with
-   * `#log-in-reference=NONCE.REFERENCE`, and {@link LogInVoter.takeToken} trades that reference for the
-   * token. Older enrolment servers ignore this option and redirect with `#log-in=TOKEN`.
-   */
   readonly isByReference?: boolean
 }
 
@@ -37,10 +32,7 @@ export interface LogInOptions {
 export interface LoggedIn {
   /** The `entry` field of {@link PreparedLogIn}. */
   readonly entry: string
-  /**
-   * The log-in's token: the text after `#log-in=` in the return address, or the result of
-   * {@link LogInVoter.takeToken}.
-   */
+  /** The log-in's token, from {@link LogInVoter.takeToken}. */
   readonly token: string
 }
 
@@ -142,8 +134,9 @@ export interface LogInVoter {
   readDesk(address: string, options?: Abortable): Promise<DeskNotice>
   /**
    * Returns the address where the voter logs in. Afterwards the voter is sent back to `returnTo`, with
-   * `#log-in=TOKEN` or `#log-in-refused=CODE` appended. `returnTo` must be one of the pages listed in the
-   * enrolment server's configuration.
+   * `#log-in-reference=NONCE.REFERENCE` or `#log-in-refused=CODE` appended. Check that NONCE is your own, and
+   * trade REFERENCE for the token with {@link LogInVoter.takeToken}. So the token stays out of the browser's
+   * history. `returnTo` must be one of the pages listed in the enrolment server's configuration.
    */
   logInAddress(desk: string, nonce: string, returnTo: string, options?: LogInOptions): string
   /**

@@ -1,6 +1,5 @@
 /** Validates the addresses of enrolment servers, and builds their log-in URLs. */
 import { normaliseWebAddress } from '../../network/index.ts'
-import type { LogInOptions } from '../api/enrolment.ts'
 import { PsephosError } from '../error.ts'
 
 const LOOPBACK = /^http:\/\/(?:127\.0\.0\.1|localhost|\[::1\])(?::\d+)?\//
@@ -21,15 +20,11 @@ export function enrolmentServerAddress(address: string): string {
 }
 
 /** Returns the address where a voter logs in. Afterwards the voter is redirected to `returnTo`. */
-export function logInAddress(
-  desk: string,
-  nonce: string,
-  returnTo: string,
-  options: LogInOptions = {},
-): string {
+export function logInAddress(desk: string, nonce: string, returnTo: string): string {
   const url = new URL('log-in', enrolmentServerAddress(desk))
   url.searchParams.set('nonce', nonce)
   url.searchParams.set('return', returnTo)
-  if (options.isByReference === true) url.searchParams.set('by', 'reference')
+  // Without this, a server of release 0.9 puts the token itself into the browser's history.
+  url.searchParams.set('by', 'reference')
   return url.href
 }

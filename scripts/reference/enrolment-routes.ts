@@ -38,12 +38,10 @@ const LOG_IN_QUERY = [
     `Where the voter goes after the log-in: an address from the setting \`pages\`, or a program at
     \`http://127.0.0.1:PORT/\`.`,
   ),
-  query(
-    'by',
-    'optional',
-    "Add `&by=reference` to `/log-in` to keep the token out of the browser's history.",
-    { ...TEXT, enum: ['reference'] },
-  ),
+  query('by', 'optional', 'Has no effect, because every log-in returns a reference to its token.', {
+    ...TEXT,
+    enum: ['reference'],
+  }),
 ]
 
 /** Describes the routes of an enrolment server. */
@@ -72,7 +70,7 @@ export function enrolment({ typeOf }: TypeCompiler, schemas: TypeSchemas): reado
     atDesk(
       '/logged-in',
       `The provider sends the browser here. The server redirects it to the \`return\` address, adding
-      \`#log-in-reference=NONCE.REFERENCE\`, \`#log-in=TOKEN\` or \`#log-in-refused=CODE\`.`,
+      \`#log-in-reference=NONCE.REFERENCE\` or \`#log-in-refused=CODE\`.`,
       {
         200: response('`/logged-in` ends a trial log-in of `psephos enrolment check --log-in`.', TEXT),
         303: REDIRECT,

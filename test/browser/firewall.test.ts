@@ -15,7 +15,7 @@ import { anHourAgo, openAtPresent } from '../support/browser/past.ts'
 import { atHeading } from '../support/browser/screen.ts'
 import { aTownWithPages, freePorts, type PagesTown } from '../support/browser/town.ts'
 import { anEnrolmentServer } from '../support/enrolment/enrolment-server.ts'
-import { anIdentityProvider, logInByForm } from '../support/enrolment/identity-provider.ts'
+import { anIdentityProvider, fetchTokenOf, logInByForm } from '../support/enrolment/identity-provider.ts'
 import { anOpenEntry } from '../support/enrolment/log-in-entries.ts'
 import { HERE, psephos, psephosJson, requireBuild } from '../support/processes/processes.ts'
 import { aRoll, type PreparedTownElection } from '../support/processes/town.ts'
@@ -165,7 +165,7 @@ describe('voters behind Apache with ModSecurity', () => {
         `${at.desk}log-in?${new URLSearchParams({ nonce, return: page })}`,
         'ada',
       )
-      const entry = withToken(hash.replace('#log-in=', ''))
+      const entry = withToken(await fetchTokenOf(at.desk, hash))
       assert.equal(
         (await fetch(`${at.desk}entries`, buildPostOptions(Buffer.from(JSON.stringify(entry))))).status,
         200,

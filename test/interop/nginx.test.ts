@@ -16,7 +16,7 @@ import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { aWatchedChain } from '../support/client/watching-peers.ts'
 import { anEnrolmentServer } from '../support/enrolment/enrolment-server.ts'
 import { forbiddenIn, type LoggedVoter } from '../support/enrolment/forbidden-in-logs.ts'
-import { anIdentityProvider, logInByForm } from '../support/enrolment/identity-provider.ts'
+import { anIdentityProvider, fetchTokenOf, logInByForm } from '../support/enrolment/identity-provider.ts'
 import { anOpenEntry } from '../support/enrolment/log-in-entries.ts'
 import { aChain } from '../support/ledger/ledger-builders.ts'
 import { fill, numberedDrafts } from '../support/ledger/many-drafts.ts'
@@ -48,7 +48,7 @@ describe('nginx with the configuration of the manual', () => {
         const { nonce, with: withToken } = anOpenEntry(desk.terms)
         const query = new URLSearchParams({ nonce, return: 'http://127.0.0.1:4711/' })
         const { hash } = await logInByForm(`${nginx.address}log-in?${query}`, 'ada')
-        const entry = withToken(hash.replace('#log-in=', ''))
+        const entry = withToken(await fetchTokenOf(nginx.address, hash))
         assert.ok(entry.token.length > 10_000)
         const enter = async (body: object): Promise<number> => {
           const sent = { method: 'POST', body: JSON.stringify(body) }

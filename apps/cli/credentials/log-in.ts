@@ -210,7 +210,7 @@ async function enrolAtServer(
 ): Promise<HandedIn> {
   const redirects = await openRedirectServer(file.nonce, options.port)
   try {
-    const logInUrl = logInAddress(address, file.nonce, redirects.address, { isByReference: true })
+    const logInUrl = logInAddress(address, file.nonce, redirects.address)
     await showLogInUrl(logInUrl, notice, options, context)
 
     for (;;) {
@@ -235,13 +235,13 @@ async function enrolAtServer(
 }
 
 /**
- * Fetches the token if the log-in returned only a reference to it. Returns a refusal if the enrolment server
+ * Fetches the token that a log-in's reference stands for. Returns a refusal if the enrolment server
  * no longer has the token, so that the voter logs in again.
  */
 async function resolveToken(
   result: LogInResult,
   server: string,
-): Promise<Exclude<LogInResult, { reference: string }>> {
+): Promise<{ readonly token: string } | { readonly refused: string }> {
   if (!('reference' in result)) return result
   return fetchToken({ desk: server, ...result }, fetchDirectFirst).then(
     (token) => ({ token }),

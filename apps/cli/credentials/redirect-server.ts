@@ -10,13 +10,8 @@ import type { AddressInfo } from 'node:net'
 import { limitHttpSocketsAndRequests, ServerCloser } from '../../../node/web/index.ts'
 import { OfficeError } from '../../office/error.ts'
 
-/**
- * The result of a log-in: the identity provider's token, a reference to the token, or the code of a refusal.
- */
-export type LogInResult =
-  | { readonly token: string }
-  | { readonly reference: string }
-  | { readonly refused: string }
+/** The result of a log-in: a reference to the identity provider's token, or the code of a refusal. */
+export type LogInResult = { readonly reference: string } | { readonly refused: string }
 
 export interface RedirectServer {
   /** Where the enrolment server sends the voter's browser after the log-in. */
@@ -28,10 +23,7 @@ export interface RedirectServer {
   close(): Promise<void>
 }
 
-/**
- * Maximum length of a request's body. It leaves room for a token with many claims, plus the field name in
- * front of the token.
- */
+/** Maximum length of a request's body, which has a reference or the code of a refusal. */
 const BODY_LENGTH_MAX = 32_768
 
 /** The refusal code for a log-in whose nonce differs from this device's nonce. */
@@ -40,26 +32,13 @@ const FOREIGN: LogInResult = { refused: OTHER_NONCE }
 
 /** Reads the result of a log-in from a URL fragment, or from a whole URL that the user pasted. */
 export function findLogInResult(text: string, nonce: string): LogInResult | undefined {
-  const [, name, value] = /#(log-in|log-in-reference|log-in-refused)=([\w.~+/=-]+)\s*$/.exec(text) ?? []
+  const [, name, value] = /#(log-in-reference|log-in-refused)=([\w.~+/=-]+)\s*$/.exec(text) ?? []
   if (value === undefined) return undefined
 
   if (name === 'log-in-refused') return { refused: value }
   // Check the nonce. A cheating enrolment server could redirect the voter to an honest server with a nonce
   // that the cheating server chose. The token of that log-in must not be sent to the cheating server.
-  if (name === 'log-in') return nonceIn(value) === nonce ? { token: value } : FOREIGN
   return value.startsWith(`${nonce}.`) ? { reference: value.slice(nonce.length + 1) } : FOREIGN
-}
-
-/**
- * Reads the nonce from an ID token (a JSON Web Token, RFC 7519). Does not check the token's signature,
- * because the enrolment servers do that.
- */
-function nonceIn(token: string): unknown {
-  try {
-    return JSON.parse(Buffer.from(token.split('.')[1] ?? '', 'base64url').toString()).nonce
-  } catch {
-    return undefined
-  }
 }
 
 /** Starts the local web server for log-ins with this nonce. `port` 0 means any free port. */

@@ -15,11 +15,6 @@ export interface LogInState {
   readonly nonce: string
   /** The address to which the browser is sent after the log-in. */
   readonly returnTo: string
-  /**
-   * Whether the redirect to `returnTo` carries a reference to the token (see `references.ts`) instead of the
-   * token itself.
-   */
-  readonly isByReference?: boolean
 }
 
 /** An encrypted log-in state, as it is sent to the provider. */
@@ -66,9 +61,9 @@ export class LogInStates {
     this.#pages = new Map(pages.map((page) => new URL(page).href).map((page) => [hashAddress(page), page]))
   }
 
-  encrypt({ nonce, returnTo, isByReference = false }: LogInState): EncryptedLogInState {
+  encrypt({ nonce, returnTo }: LogInState): EncryptedLogInState {
     const stateWith = (target: string | Hashes): string =>
-      this.#encryptText(JSON.stringify([this.#now(), nonce, target, isByReference]))
+      this.#encryptText(JSON.stringify([this.#now(), nonce, target]))
     const whole = stateWith(returnTo)
     const state = whole.length <= this.#lengthMax ? whole : stateWith(this.#remember(returnTo))
     return { state, verifier: this.#verifierOf(state) }
@@ -87,15 +82,10 @@ export class LogInStates {
       decipher.setAuthTag(bytes.subarray(-TAG_BYTES))
       const plain = Buffer.concat([decipher.update(bytes.subarray(IV_BYTES, -TAG_BYTES)), decipher.final()])
 
-      const [at, nonce, target, isByReference = false] = fromJson(plain) as [
-        number,
-        string,
-        string | Hashes,
-        boolean?,
-      ]
+      const [at, nonce, target] = fromJson(plain) as [number, string, string | Hashes]
       const returnTo = typeof target === 'string' ? target : this.#recall(target)
       if (returnTo === undefined || this.#now() - at > LOG_IN_MS) return undefined
-      return { nonce, returnTo, isByReference, state, verifier: this.#verifierOf(state) }
+      return { nonce, returnTo, state, verifier: this.#verifierOf(state) }
     } catch {
       return undefined
     }

@@ -124,13 +124,13 @@ export class EnrolmentServer {
   }
 
   /** Returns the address at which a person logs in. {@link returnAddress} must have accepted `returnTo`. */
-  async logIn(nonce: string, returnTo: string, isByReference = false): Promise<string> {
+  async logIn(nonce: string, returnTo: string): Promise<string> {
     const { logInStates, provider } = this.#parts
     if (!/^[0-9a-f]{64}$/.test(nonce))
       throw new RejectedEntryError('malformed', 'the nonce has 64 hexadecimal digits')
     this.#requireOpen(0)
 
-    const { state, verifier } = logInStates.encrypt({ nonce, returnTo, isByReference })
+    const { state, verifier } = logInStates.encrypt({ nonce, returnTo })
     try {
       return await provider.logInAddress({ redirect: this.#redirect, nonce, state, verifier })
     } catch (error) {
@@ -140,8 +140,8 @@ export class EnrolmentServer {
 
   /**
    * Handles the redirect back from the identity provider. Returns the address to which the browser is sent
-   * next. That address carries the token, a reference to the token, or the reason for a refusal. `query`
-   * begins with a question mark.
+   * next. That address carries a reference to the token, or the reason for a refusal. `query` begins
+   * with a question mark.
    */
   async loggedIn(query: string, host = ''): Promise<string> {
     const { logInStates, provider } = this.#parts
@@ -156,7 +156,6 @@ export class EnrolmentServer {
     try {
       const token = await provider.token(new URL(query, this.#redirect), logInState)
       this.#noteFaults(token)
-      if (logInState.isByReference !== true) return `${returnTo}#log-in=${token}`
       return `${returnTo}#log-in-reference=${logInState.nonce}.${this.#references.keep(token)}`
     } catch (error) {
       return `${returnTo}#log-in-refused=${this.#refusalOf(error).code}`

@@ -123,9 +123,9 @@ function aDesk(
   return (path, entry) => {
     const url = new URL(path, 'http://desk')
     if (url.pathname === '/desk/enrolment.json') return [200, aNotice(place, changes)]
-    const claims = Buffer.from(JSON.stringify({ nonce: url.searchParams.get('nonce') })).toString('base64url')
+    if (url.pathname === '/desk/token') return [200, { token: 'a.b.d_e' }]
     if (url.pathname === '/desk/log-in')
-      return [303, `${url.searchParams.get('return')}#log-in=a.${claims}.d_e`]
+      return [303, `${url.searchParams.get('return')}#log-in-reference=${url.searchParams.get('nonce')}.ff`]
     if (url.pathname !== '/desk/entries' || entry === undefined) return [404, {}]
     entries.push(entry)
     return [200, aReceipt(place, entry)]
@@ -154,7 +154,7 @@ describe('psephos credentials enrol --log-in', () => {
       assert.match(run.stdout, /psephos credentials check/)
       assert.equal(entries.length, 1)
       assert.ok(entries[0])
-      assert.match(entries[0].token, /^a\.[\w-]+\.d_e$/)
+      assert.equal(entries[0].token, 'a.b.d_e')
       const own = publicCredential(credentialSecret(uuid, credential))
       assert.equal(entries[0].tickets[0]?.credential, toHex(own))
       assert(

@@ -9,6 +9,7 @@ import { anEnrolmentServer, type TestEnrolmentServer } from '../../support/enrol
 import { forbiddenIn, type LoggedVoter } from '../../support/enrolment/forbidden-in-logs.ts'
 import {
   anIdentityProvider,
+  fetchTokenOf,
   type IdentityProvider,
   logInByForm,
 } from '../../support/enrolment/identity-provider.ts'
@@ -109,7 +110,9 @@ describe('an enrolment server', () => {
     const start = `${desk.address}log-in?${new URLSearchParams({ nonce, return: 'http://127.0.0.1:1/' })}`
     const { hash } = await logInByForm(start, 'ada')
     await logInByForm(start)
-    const voters: LoggedVoter[] = [{ called: [...NAMES, hash.slice(8)], nonce }]
+    const voters: LoggedVoter[] = [
+      { called: [...NAMES, hash.slice(-64), await fetchTokenOf(desk.address, hash)], nonce },
+    ]
     for (const email of ['ada@athens.example', 'bo@athens.example', 'eve@athens.example']) {
       const voter = await entryOf(desk, email)
       voters.push(voter)

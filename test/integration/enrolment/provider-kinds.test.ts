@@ -19,7 +19,7 @@ import { unwrap, utf8 } from '../../../core/base/index.ts'
 import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { anEnrolmentServer, anEnrolmentSigner } from '../../support/enrolment/enrolment-server.ts'
-import { anIdentityProvider, logInByForm } from '../../support/enrolment/identity-provider.ts'
+import { anIdentityProvider, fetchTokenOf, logInByForm } from '../../support/enrolment/identity-provider.ts'
 import { anOpenEntry } from '../../support/enrolment/log-in-entries.ts'
 import { mergeEvidence } from '../../support/enrolment/merge.ts'
 import { aStandIn, type ProviderQuirks, SECRET } from '../../support/enrolment/provider-stand-in.ts'
@@ -51,9 +51,9 @@ async function rollAfter(
   })
   try {
     const open = anOpenEntry(terms)
-    const { href } = await logInByForm(`${address}log-in?nonce=${open.nonce}&return=${PAGE}?lang=ja`)
-    const [page, token = ''] = href.split('#log-in=')
-    assert.equal(page, `${PAGE}?lang=ja`)
+    const { href, hash } = await logInByForm(`${address}log-in?nonce=${open.nonce}&return=${PAGE}?lang=ja`)
+    const token = await fetchTokenOf(address, hash)
+    assert.equal(href.split('#')[0], `${PAGE}?lang=ja`)
     const answer = await fetch(`${address}entries`, {
       method: 'POST',
       body: JSON.stringify(open.with(token)),

@@ -15,7 +15,12 @@ import type { EnrolmentSettings } from '../../../apps/enrolment/settings.ts'
 import { readVoterList } from '../../../apps/office/index.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
 import { anEnrolmentServer, type TestEnrolmentServer } from '../../support/enrolment/enrolment-server.ts'
-import { anIdentityProvider, CLIENT_SECRET, logInByForm } from '../../support/enrolment/identity-provider.ts'
+import {
+  anIdentityProvider,
+  CLIENT_SECRET,
+  fetchTokenOf,
+  logInByForm,
+} from '../../support/enrolment/identity-provider.ts'
 import { anOpenEntry } from '../../support/enrolment/log-in-entries.ts'
 import { aStandIn, type ProviderQuirks, SECRET } from '../../support/enrolment/provider-stand-in.ts'
 import { SERVER_CERTIFICATE, SERVER_KEY } from '../../support/programs/pebble.ts'
@@ -27,8 +32,9 @@ async function enrol({ address, terms }: TestEnrolmentServer): Promise<string> {
   const entry = anOpenEntry(terms)
   const { hash } = await logInByForm(`${address}log-in?nonce=${entry.nonce}&return=${address}`)
   const [name, value = ''] = hash.split('=')
-  if (name !== '#log-in') return value
-  const answer = await fetch(`${address}entries`, { method: 'POST', body: JSON.stringify(entry.with(value)) })
+  if (name !== '#log-in-reference') return value
+  const token = await fetchTokenOf(address, hash)
+  const answer = await fetch(`${address}entries`, { method: 'POST', body: JSON.stringify(entry.with(token)) })
   return ((await answer.json()) as { readonly code?: string }).code ?? 'enrolled'
 }
 

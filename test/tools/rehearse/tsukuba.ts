@@ -26,7 +26,7 @@ import { startChromium } from '../../support/browser/chromium.ts'
 import { type SkipPagesTo, skippingPages } from '../../support/browser/clock.ts'
 import { atHeading } from '../../support/browser/screen.ts'
 import { aTownWithPages, type PagesTown } from '../../support/browser/town.ts'
-import { logInByForm } from '../../support/enrolment/identity-provider.ts'
+import { fetchTokenOf, logInByForm } from '../../support/enrolment/identity-provider.ts'
 import {
   aLogInOffice,
   draftExchanged,
@@ -174,7 +174,7 @@ async function enrol(
     const { credential, nonce, entry } = await network.client.prepareLogIn(uuid)
     const door = logInAddress(addresses[voter % addresses.length]!, nonce, network.pages[0]!)
     const { hash } = await logInByForm(door, cardOf(voter))
-    const token = hash.replace('#log-in=', '')
+    const token = await fetchTokenOf(addresses[voter % addresses.length]!, hash)
     const { receipts, refusals } = await network.client.handIn({ entry, token, desks: addresses })
     assert.ok(receipts.length > 0, refusals[0]?.message)
     return credential

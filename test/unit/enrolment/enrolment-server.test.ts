@@ -20,6 +20,7 @@ import {
 } from '../../support/enrolment/enrolment-server.ts'
 import {
   anIdentityProvider,
+  fetchTokenOf,
   type IdentityProvider,
   logInByForm,
 } from '../../support/enrolment/identity-provider.ts'
@@ -80,7 +81,7 @@ describe('an enrolment server', () => {
     const start = new URL(`log-in?${new URLSearchParams({ nonce: open.nonce, return: BACK })}`, desk.address)
     const back = await logInByForm(start.href, 'ada')
     assert.equal(back.href.split('#')[0], BACK)
-    const entry = open.with(back.hash.replace('#log-in=', ''))
+    const entry = open.with(await fetchTokenOf(desk.address, back.hash))
     const { json, headers } = await post('entries', entry)
     const notice = (await (await fetch(`${desk.address}enrolment.json`)).json()) as DeskNotice
     assert.equal(notice.provider, 'The town account')
@@ -105,7 +106,7 @@ describe('an enrolment server', () => {
     const open = anOpenEntry(desk.terms)
     const start = new URL(`log-in?${new URLSearchParams({ nonce: open.nonce, return: BACK })}`, desk.address)
     const { hash } = await logInByForm(start.href, 'eve')
-    assert.equal(await enter(open.with(hash.replace('#log-in=', ''))), '403 not-on-list')
+    assert.equal(await enter(open.with(await fetchTokenOf(desk.address, hash))), '403 not-on-list')
   })
 
   it('says on the way back that the person did not log in', async () => {

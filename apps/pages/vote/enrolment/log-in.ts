@@ -149,9 +149,7 @@ export async function leaveForLogIn(state: EnrolmentState): Promise<boolean> {
   // newsletters have long query strings.
   const language = new URLSearchParams(location.search).get('lang')?.match(/^[\w-]{1,35}$/)?.[0]
   const returnTo = location.origin + location.pathname + (language === undefined ? '' : `?lang=${language}`)
-  location.assign(
-    (await loadClient(session)).logInAddress(desk, key.nonce, returnTo, { isByReference: true }),
-  )
+  location.assign((await loadClient(session)).logInAddress(desk, key.nonce, returnTo))
   return true
 }
 
@@ -194,7 +192,7 @@ export function readArrival(
   hash: string,
   keys: VoterKeyStore,
 ): { readonly election?: string | undefined; readonly arrival?: LogInReturn } {
-  const [, name, value = ''] = /^#(log-in(?:-refused|-reference)?)=(.*)$/s.exec(hash) ?? []
+  const [, name, value = ''] = /^#(log-in-refused|log-in-reference)=(.*)$/s.exec(hash) ?? []
   const refused = (code: string, message: string): LogInReturn => ({
     kind: 'refused',
     code: code as DeskFailure['code'],
@@ -203,7 +201,7 @@ export function readArrival(
 
   const newest = keys.newest()
   const hasEnrolled: boolean = isEnrolled(keys.newest())
-  if (name !== 'log-in' && name !== 'log-in-reference') {
+  if (name !== 'log-in-reference') {
     if (newest === undefined || newest.isSpent === true || hasEnrolled) return {}
     return {
       election: newest.election,
@@ -212,23 +210,9 @@ export function readArrival(
   }
 
   const [nonce = '', reference = ''] = value.split('.')
-  const logIn: LogInToken = name === 'log-in' ? { token: value } : { reference }
-  const key = keys.byNonce(name === 'log-in' ? readNonce(value) : nonce)
-  if (key !== undefined) return { election: key.election, arrival: { kind: 'under-way', ...logIn } }
+  const key = keys.byNonce(nonce)
+  if (key !== undefined) return { election: key.election, arrival: { kind: 'under-way', reference } }
   return hasEnrolled ? {} : { arrival: refused('lost', 'no stored key belongs to this log-in') }
-}
-
-/**
- * Returns the nonce of an ID token (a JSON Web Token, RFC 7519). The token's signature is not checked here;
- * the enrolment servers check it.
- */
-function readNonce(token: string): string {
-  try {
-    const payload = (token.split('.')[1] ?? '').replaceAll('-', '+').replaceAll('_', '/')
-    return String((JSON.parse(atob(payload)) as { readonly nonce?: unknown }).nonce)
-  } catch {
-    return ''
-  }
 }
 
 /** Sends the entry to all enrolment servers, and stores their receipts. */

@@ -42,7 +42,7 @@ export type LettersState =
       readonly exchanges: readonly string[]
     }
 
-/** The result of a log-in: a reference to the token or, from older servers, the token itself. */
+/** The result of a log-in: a reference to the token or, for a second attempt, the token itself. */
 export type LogInToken = { readonly token: string } | { readonly reference: string }
 
 /** The state of an enrolment after the voter has come back from the log-in. */

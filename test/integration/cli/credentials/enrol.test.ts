@@ -23,17 +23,10 @@ import { anXlsx } from '../../../support/office/workbooks.ts'
 import { type CommandRun, runCommand } from '../../../support/processes/command-line.ts'
 
 describe('psephos credentials enrol, after a log-in at a cheating server', () => {
-  it('takes no reference and no token that was made for another nonce', () => {
-    const tokenFor = (nonce: string): string =>
-      `a.${Buffer.from(JSON.stringify({ nonce })).toString('base64url')}.c`
+  it('takes no token, and no reference that was made for another nonce', () => {
     assert.deepEqual(findLogInResult('#log-in-reference=aa.r', 'aa'), { reference: 'r' })
-    assert.deepEqual(findLogInResult(`#log-in=${tokenFor('aa')}`, 'aa'), { token: tokenFor('aa') })
-    for (const hash of [
-      '#log-in-reference=bb.r',
-      '#log-in-reference=r',
-      `#log-in=${tokenFor('bb')}`,
-      '#log-in=x',
-    ])
+    assert.equal(findLogInResult('#log-in=a.b.c', 'aa'), undefined)
+    for (const hash of ['#log-in-reference=bb.r', '#log-in-reference=r'])
       assert.deepEqual(findLogInResult(hash, 'aa'), { refused: OTHER_NONCE }, hash)
   })
 

@@ -49,10 +49,7 @@ export function webInputs(): readonly FuzzTarget[] {
         name: 'redirect server of a log-in',
         covers: 'apps/pages/vote/enrolment/log-in.ts readArrival',
         form: 'text',
-        samples: [
-          `#log-in=e30.${Buffer.from('{"nonce":"a"}').toString('base64url')}.AAAA`,
-          '#log-in-refused=busy',
-        ],
+        samples: ['#log-in-reference=a.ff', '#log-in-refused=busy'],
       },
       (hash) =>
         ok(

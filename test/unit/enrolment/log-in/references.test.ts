@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { REFERENCE_MS, REFERENCES_MAX } from '../../../../apps/enrolment/limits.ts'
 import { TokenReferences } from '../../../../apps/enrolment/log-in/references.ts'
-import { fetchToken, logInAddress } from '../../../../client/index.ts'
+import { fetchToken } from '../../../../client/index.ts'
 import { anEnrolmentServer } from '../../../support/enrolment/enrolment-server.ts'
 import { anIdentityProvider, logInByForm } from '../../../support/enrolment/identity-provider.ts'
 import { anOpenEntry } from '../../../support/enrolment/log-in-entries.ts'
@@ -14,7 +14,7 @@ describe('the token of a log-in', () => {
     const desk = await anEnrolmentServer({ provider, voters: 'name,email\nAda,ada@x.example\n' })
     try {
       const open = anOpenEntry(desk.terms)
-      const door = logInAddress(desk.address, open.nonce, 'http://127.0.0.1:9/back', { isByReference: true })
+      const door = `${desk.address}log-in?nonce=${open.nonce}&return=http://127.0.0.1:9/back`
       const { hash } = await logInByForm(door, 'ada')
       assert.match(hash, new RegExp(`^#log-in-reference=${open.nonce}\\.[0-9a-f]{64}$`))
       const logIn = { desk: desk.address, reference: hash.slice(-64) }

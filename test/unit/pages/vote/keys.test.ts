@@ -26,10 +26,6 @@ function aStorage(refuses = false): Storage {
   return storage as Storage
 }
 
-/** What a server adds to the address after a log-in with this nonce. */
-const logInWith = (nonce: string): string =>
-  `#log-in=e30.${Buffer.from(JSON.stringify({ nonce, name: 'Zoë ÿ' })).toString('base64url')}.AAAA`
-
 describe("a voter's keys", () => {
   it('are kept one for each election, until the voter removes them', () => {
     const storage = aStorage()
@@ -65,16 +61,11 @@ describe("a voter's keys", () => {
     const keys = openKeys(() => storage)
     keys.keep(aKey('a'))
     keys.keep(aKey('b'))
-    const hash = logInWith('nonce of a')
-    assert.deepEqual(readArrival(hash, keys), {
-      election: 'a',
-      arrival: { kind: 'under-way', token: hash.slice('#log-in='.length) },
-    })
     assert.deepEqual(readArrival('#log-in-reference=nonce of a.ff', keys), {
       election: 'a',
       arrival: { kind: 'under-way', reference: 'ff' },
     })
-    for (const lost of [logInWith('another'), '#log-in-reference=another.ff', '#log-in=', '#log-in=a.b.c']) {
+    for (const lost of ['#log-in-reference=another.ff', '#log-in-reference=']) {
       const { election, arrival } = readArrival(lost, keys)
       assert.deepEqual([election, arrival?.kind === 'refused' && arrival.code], [undefined, 'lost'])
     }
@@ -92,6 +83,6 @@ describe("a voter's keys", () => {
     keys.keep(aKey('a', { isSpent: true }))
     assert.deepEqual(readArrival(link, keys), {})
     keys.keep(aKey('a', { isFound: true }))
-    for (const hash of [link, '#log-in=x']) assert.deepEqual(readArrival(hash, keys), {})
+    for (const hash of [link, '#log-in-reference=x']) assert.deepEqual(readArrival(hash, keys), {})
   })
 })

@@ -63,10 +63,15 @@ const session = createSession({
 async function follow(): Promise<void> {
   const [, election, code = ''] = /^#([^/]*)\/?(.*)$/.exec(location.hash) ?? []
   history.replaceState(null, '', location.pathname + location.search)
-  session.memory.typed = code
-  session.memory.isFromLink = code !== ''
   if (election !== undefined) ownBallots.remove(election)
-  await session.begin(election)
+  await beginWith(code, election)
+}
+
+function beginWith(code: string, election: string | undefined): Promise<void> {
+  return session.begin(async () => {
+    Object.assign(session.memory, { typed: code, isFromLink: code !== '' })
+    return election
+  })
 }
 
 /**
@@ -87,13 +92,12 @@ async function update({ place }: PreviewNews): Promise<void> {
   // If the draft has changed, discard the voter's choices, because they might not fit the new answers.
   if (isChanged) Object.assign(memory, { choices: [], orders: undefined, prepared: undefined })
   if (place === undefined) return session.replace(step)
-  memory.isAdmitted = true
+  Object.assign(memory, { typed: drafts().code, isAdmitted: true })
   session.replace(place < 0 ? { name: 'start' } : { name: 'question', place })
 }
 
 if (isPreview) {
-  Object.assign(session.memory, { typed: drafts().code, isFromLink: true })
-  await session.begin(new URLSearchParams(location.search).get('election') ?? undefined)
+  await beginWith(drafts().code, new URLSearchParams(location.search).get('election') ?? undefined)
   const updates = new Mutex()
   addEventListener('message', ({ origin, data }: MessageEvent<PreviewNews>) => {
     // Ignore errors here, because the draft form already shows an error if the desk does not answer.

@@ -1,7 +1,7 @@
 /**
- * Decides which screen comes next, and maintains the browser's history. The history holds screen names, the
- * election's id and a hash of the voting code, but never the voter's answers or the code itself. If a
- * screen's data is gone, for example after a reload, an earlier screen is shown instead.
+ * Decides which screen comes next, and maintains the browser's history. The history holds screen names and
+ * the election's id, but nothing about the voter. If a screen's data is gone, for example after a reload, an
+ * earlier screen is shown instead.
  */
 
 import { takesBallots } from '../../../core/ledger/record/status.ts'
@@ -12,6 +12,7 @@ import { writeTime } from '../parts/times.ts'
 import { castNow } from './casting.ts'
 import { findUnfinished } from './choices.ts'
 import { removesKey } from './enrolment/needed.ts'
+import { endTask, IDLE_MS, loadOwner, mayEndIdleTask, saveOwner } from './forgetting.ts'
 import { findOnlyElection, findSent, readElection } from './reading.ts'
 import { drawCasting } from './screens/casting.ts'
 import { drawReview } from './screens/check.ts'
@@ -27,6 +28,7 @@ import {
   emptyMemory,
   networkTime,
   ownBallot,
+  shownId,
   type VoterSession,
   type VoteStep,
   type WantedElection,
@@ -36,7 +38,6 @@ import {
 interface HistoryState {
   readonly step: VoteStep
   readonly election?: string | undefined
-  readonly owner?: string | undefined
   /** Set if the enrolment module was open, so that a reload opens it again. */
   readonly hasKeys?: true
 }
@@ -61,18 +62,26 @@ export function createSession(dependencies: SessionDependencies): VoterSession {
   const entryOf = (step: VoteStep): HistoryState => ({
     step,
     election: shownId(session),
-    owner: session.owner,
     ...(session.enrolment && { hasKeys: true }),
   })
 
   let openingTimer: ReturnType<typeof setTimeout> | undefined
   const show = (wanted: VoteStep): void => {
     const step = session.guide?.possible(wanted) ?? choosePossibleStep(session, wanted)
+    if (step.name === 'start' && session.step.name !== 'start') endTask(session)
+    saveOwner(session)
     session.step = step
     if (step !== wanted) history.replaceState(entryOf(step), '')
     frame.show(() => session.guide?.draw(step, () => draw(session, step)) ?? draw(session, step))
     session.guide?.shown(step)
     watchOpening(step)
+    watchIdleness()
+  }
+
+  let idleTimer: ReturnType<typeof setTimeout> | undefined
+  const watchIdleness = (): void => {
+    clearTimeout(idleTimer)
+    idleTimer = setTimeout(() => mayEndIdleTask(session) && session.replace(START), IDLE_MS)
   }
 
   // The start screen of an election that has not opened is read again, until its status changes.
@@ -110,41 +119,45 @@ export function createSession(dependencies: SessionDependencies): VoterSession {
       history.replaceState(entryOf(step), '')
       show(step)
     },
-    begin: (election) => begin(session, election),
-    restart: () => session.guide?.restart() ?? begin(session, session.election?.uuid),
-    restore: async () => {
-      const { step = START, election, owner, hasKeys } = (history.state ?? {}) as Partial<HistoryState>
-      if (hasKeys && election !== undefined) session.exchangeHints = [election]
-      // Restore the hash of the voting code only after a reload. Otherwise Back could lead to the previous
-      // voter's receipt.
-      if (!session.isBegun) session.owner ??= owner
-      if (election === shownId(session) && session.isBegun) show(step)
-      else await begin(session, election, step)
+    begin: (election) => {
+      endTask(session)
+      return load(session, election)
     },
+    restart: () => {
+      // A voter who waits at the start screen keeps the code from the link.
+      if (session.step.name === 'start') return load(session, shownId(session))
+      return session.guide?.restart() ?? session.begin(session.election?.uuid)
+    },
+    restore: () => {
+      if (history.state?.step !== undefined) session.owner = loadOwner()
+      return showEntry()
+    },
+  }
+
+  const showEntry = async (): Promise<void> => {
+    const { step = START, election, hasKeys } = (history.state ?? {}) as Partial<HistoryState>
+    if (hasKeys && election !== undefined) session.exchangeHints = [election]
+    if (election === shownId(session) && session.isBegun) show(step)
+    else await load(session, election, step)
   }
 
   addEventListener('popstate', () => {
     // Stay on the casting screen, because going back would not stop the ballot from being sent.
-    if (session.memory.casting?.kind === 'under-way') session.go({ name: 'casting' })
-    else void session.restore()
+    if (session.memory.casting?.kind === 'under-way') return session.go({ name: 'casting' })
+    if (!session.isBegun || history.state?.election !== shownId(session)) endTask(session)
+    void showEntry()
   })
+  for (const event of ['input', 'keydown', 'pointerdown']) addEventListener(event, watchIdleness)
   addEventListener('online', () => {
     if (session.memory.casting?.kind === 'unknown') void (session.guide?.cast() ?? castNow(session))
   })
   // Redraw when another tab has cast a ballot or removed a receipt. Forget the key if that tab has removed
   // it.
   addEventListener('storage', (event) => {
-    if (removesKey(event)) {
-      session.memory = emptyMemory()
-      void begin(session, shownId(session))
-    } else if (session.isBegun && session.step.name === 'start') frame.redraw()
+    if (removesKey(event)) void session.begin(shownId(session))
+    else if (session.isBegun && session.step.name === 'start') frame.redraw()
   })
   return session
-}
-
-/** Returns the id of the series or the election that the page shows. */
-function shownId({ guide, election }: VoterSession): string | undefined {
-  return guide?.id ?? election?.uuid
 }
 
 const loadGuide = laterPart(() => import('./series/guide.ts'))
@@ -152,8 +165,9 @@ const loadGuide = laterPart(() => import('./series/guide.ts'))
 /**
  * Loads the election `wanted`, then shows its start screen or `step`. If `wanted` is omitted, loads the open
  * election, provided that there is exactly one. Goes on to an election's series or corrected copy.
+ * Keeps the voting code, so {@link endTask} comes first unless the same voter goes on.
  */
-async function begin(session: VoterSession, wanted?: WantedElection, step: VoteStep = START): Promise<void> {
+async function load(session: VoterSession, wanted?: WantedElection, step: VoteStep = START): Promise<void> {
   const { frame, memory } = session
   session.memory = { ...emptyMemory(), typed: memory.typed, isFromLink: memory.isFromLink }
   session.election = undefined
@@ -178,7 +192,7 @@ async function begin(session: VoterSession, wanted?: WantedElection, step: VoteS
     const election = uuid === undefined ? undefined : await readElection(session, voter, uuid)
     const further = election?.seriesId ?? election?.successor
     if (session.step !== opening) return
-    if (further !== undefined && further !== uuid) return await begin(session, further)
+    if (further !== undefined && further !== uuid) return await load(session, further)
 
     const guide =
       election && further ? await (await loadGuide()).startGuide(session, further, election) : undefined
@@ -205,7 +219,7 @@ async function begin(session: VoterSession, wanted?: WantedElection, step: VoteS
   } catch (error) {
     if (session.step !== opening) return
     const next = codeOf(error) === 'unknown-election' ? undefined : wanted
-    frame.show(() => drawFailure(session, error, () => begin(session, next, step)))
+    frame.show(() => drawFailure(session, error, () => load(session, next, step)))
   }
 }
 

@@ -7,7 +7,7 @@ import type { SessionMemory, VoterSession } from './session.ts'
 const MAX_CALL_DELAY_MS = 1000
 
 /** Whether leaving would lose a choice, a ballot that has not arrived, or check numbers. */
-function isVoteUnfinished({ memory, guide, digits, step }: VoterSession): boolean {
+export function isVoteUnfinished({ memory, guide, digits, step }: VoterSession): boolean {
   const isAtStake = ({ choices, casting }: Pick<SessionMemory, 'choices' | 'casting'>): boolean => {
     if (casting === undefined) return !choices.every(isSkipped)
     return casting.kind !== 'refused' || !isFinal(casting.error)

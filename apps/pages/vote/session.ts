@@ -242,11 +242,11 @@ export interface VoterSession {
   go(step: VoteStep): void
   /** Shows a step in place of the current one in the history. */
   replace(step: VoteStep): void
-  /** Loads the given election, or looks for the open one, and shows its start screen. */
+  /** Forgets the voting code, loads the given election or looks for the open one, and shows its start screen. */
   begin(election?: WantedElection): Promise<void>
   /** Reads the current election or series again, and shows its start screen or overview. */
   restart(): Promise<void>
-  /** Shows the step that is saved in the current history entry, for example after a reload. */
+  /** Shows the step that is saved in the current history entry, when the page has loaded. */
   restore(): Promise<void>
   /** Whether the network has answered, so that `election` or `elections` is set. */
   isBegun: boolean
@@ -299,6 +299,11 @@ export function forgetBallot(memory: SessionMemory): void {
  */
 export function ownBallot({ ownBallots, election, owner }: VoterSession): OwnBallot | undefined {
   return election === undefined || owner === undefined ? undefined : ownBallots.of(election.uuid, owner)
+}
+
+/** Returns the id of the series or the election that the page shows. */
+export function shownId({ guide, election }: VoterSession): string | undefined {
+  return guide?.id ?? election?.uuid
 }
 
 /** Returns the session's election. Throws if called before an election has been chosen. */

@@ -233,7 +233,7 @@ describe('check numbers', () => {
         await page.reload()
         await page.locator('.done').getByText('You have voted').waitFor()
         assert.doesNotMatch(await textOf(page), CALL)
-        assert.equal(await page.evaluate(() => sessionStorage.length), 0)
+        assert.deepEqual(await page.evaluate(() => Object.keys(sessionStorage)), ['psephos-owner'])
         await assertNotOnDisk(page, opening)
       }))
 

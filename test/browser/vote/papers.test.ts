@@ -1,7 +1,7 @@
 /** Several ballot papers: one review, one button and one receipt. */
 import assert from 'node:assert/strict'
 import type { Page } from 'playwright-core'
-import { IDLE_MS } from '../../../apps/pages/vote/series/guide.ts'
+import { IDLE_MS } from '../../../apps/pages/vote/forgetting.ts'
 import { CAST_TIMEOUT_MS, splitReceipts, verifyChallenge, verifyReceipt } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { memberUuid } from '../../../core/ledger/index.ts'

@@ -141,6 +141,7 @@ export async function admit(session: VoterSession, typed: string): Promise<void>
     memory.isInterrupted = false
     memory.standing = isStruckOff ? 'struck-off' : tracker === undefined ? undefined : 'voted'
     memory.replaces = tracker
+    if (!memory.isAdmitted) Object.assign(memory, { typed: '', isFromLink: false })
     session.go(memory.standing === undefined ? { name: 'question', place: 0 } : { name: 'standing' })
   } catch (error) {
     if (isGone()) return

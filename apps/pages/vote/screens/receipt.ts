@@ -10,6 +10,7 @@ import { button, type ElementChild, element, form, userText } from '../../parts/
 import { errorText } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { allTranslations, setTranslations } from '../../parts/original.ts'
+import { endTask } from '../forgetting.ts'
 import { searchVotes } from '../search.ts'
 import { isOneBallot, type TextPicker, type VoterSession } from '../session.ts'
 import { describeTypo, findTypo } from '../typing.ts'
@@ -145,6 +146,7 @@ async function checkCode(session: VoterSession, credential: string): Promise<voi
     const { isStruckOff, tracker, whyInvalid } = ballot
     if (whyInvalid !== undefined) return refuse((texts) => texts.invalid[whyInvalid])
     const kind = isStruckOff ? 'struckOffBallot' : tracker === undefined ? 'noBallot' : 'codeCounts'
+    endTask(session)
     session.frame.show(() =>
       drawVerdict(session, hasEndedWithoutResult(ballot) ? 'cancelled' : ballot.isSealed ? 'sealed' : kind),
     )

@@ -12,14 +12,7 @@ import type { PageScreen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
 import { prose } from '../../parts/prose.ts'
 import { type OwnBallot, UNKNOWN_OWNER } from '../receipts.ts'
-import {
-  electionOf,
-  emptyMemory,
-  isOneBallot,
-  ownBallot,
-  promptOtherCode,
-  type VoterSession,
-} from '../session.ts'
+import { electionOf, isOneBallot, ownBallot, promptOtherCode, type VoterSession } from '../session.ts'
 import { plainCode } from '../typing.ts'
 import { admit } from './code.ts'
 import { drawRules, drawRulesFold } from './custody.ts'
@@ -165,8 +158,6 @@ function drawState(session: VoterSession, election: Election): readonly ElementC
 /** Leads to the current elections. A reload does not, because the tab keeps its election. */
 function drawOtherVote(session: VoterSession): HTMLElement {
   const leave = (): Promise<void> => {
-    session.memory = emptyMemory()
-    session.owner = undefined
     history.pushState(history.state, '')
     return session.begin()
   }
@@ -233,11 +224,7 @@ function hasOtherLink({ election, enrolment, memory }: VoterSession): boolean {
  */
 function drawKeyOffer(session: VoterSession): HTMLElement {
   const { otherLink, useKey } = session.texts()
-  const forgetLink = (): Promise<void> => {
-    session.memory = emptyMemory()
-    session.owner = undefined
-    return session.begin(electionOf(session).uuid)
-  }
+  const forgetLink = (): Promise<void> => session.begin(electionOf(session).uuid)
   return notice('act', paragraph(otherLink), paragraph(button(useKey, forgetLink, { id: 'own-key' })))
 }
 

@@ -8,6 +8,7 @@ import { isBeforeClosing, isDraft } from '../../../../core/ledger/record/status.
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-series.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { castNow } from '../casting.ts'
+import { IDLE_MS } from '../forgetting.ts'
 import { addCount, addDigits } from '../reading.ts'
 import { drawQuestion } from '../screens/question.ts'
 import { drawStart } from '../screens/start.ts'
@@ -38,9 +39,6 @@ import {
   type VoterProgress,
 } from './state.ts'
 import { forgetCode, leave, markArrived, refresh } from './steps.ts'
-
-/** How long the overview of ballot papers keeps the voting code, in case the voter has walked away. */
-export const IDLE_MS: number = 5 * 60_000
 
 /** Starts the way through the series `id`, whose first member is `first`. */
 export async function startGuide(session: VoterSession, id: string, first: Election): Promise<SeriesGuide> {
@@ -75,7 +73,7 @@ export async function startGuide(session: VoterSession, id: string, first: Elect
       if (step.name === 'check') progress.isReviewed = true
       // The voter may now change a choice, and no retry may cast it before the review.
       if (step.name === 'question') session.memory.casting = undefined
-      if (!['done', 'start', 'code', 'receipt'].includes(step.name)) return
+      if (!['done', 'code', 'receipt'].includes(step.name)) return
       setTimeout(() => {
         if (session.step !== step) return
         forgetCode(context, progress)

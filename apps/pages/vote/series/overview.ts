@@ -263,7 +263,6 @@ function drawSharedDevice(
     for (const { election } of progress.papers ?? [])
       for (const uuid of [election.uuid, election.corrects ?? '']) removeReceipt(session, uuid)
     removeReceipt(session, context.id)
-    forgetCode(context, progress)
     return session.begin(context.id)
   }
 

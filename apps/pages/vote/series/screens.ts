@@ -11,7 +11,7 @@ import { leave } from './steps.ts'
 
 /** Draws the state of a meeting. Its voters start at any time, because the page then waits for the motions. */
 export function drawMeeting(
-  { session, texts, id, first, progress }: SeriesContext,
+  { session, texts, id, first }: SeriesContext,
   isOver: boolean,
 ): readonly ElementChild[] {
   if (isOver)
@@ -22,7 +22,7 @@ export function drawMeeting(
     ]
 
   const { needLetter, start, interrupted } = session.texts()
-  const begin = (): void => session.go({ name: progress?.code === undefined ? 'code' : 'done' })
+  const begin = (): void => session.go({ name: 'code' })
   return [
     session.memory.isInterrupted === true && notice('know', interrupted),
     lead(texts().meetingAt({ time: session.time(first.opensAt) })),

@@ -63,7 +63,7 @@ export function describeSharedDevice(stage: VoteStage): void {
     assert.equal(await page.getByLabel('Your voting code').inputValue(), code)
     await page.getByText('Do others use this device?').click()
     await page.getByText('stays in the browser’s history').waitFor()
-    await page.goBack()
+    await page.goto(linkOf(code))
     await page.getByRole('button', { name: 'Use the key on this device' }).click()
     await page.getByRole('button', { name: 'Vote with another voting code' }).waitFor()
     await page.context().close()

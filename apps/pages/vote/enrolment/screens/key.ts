@@ -10,7 +10,7 @@ import type { PageScreen } from '../../../parts/frame.ts'
 import { notice } from '../../../parts/notices.ts'
 import { drawRulesFold } from '../../screens/custody.ts'
 import { actions, background, folded, lead, paragraph } from '../../screens/parts.ts'
-import { emptyMemory, networkTime } from '../../session.ts'
+import { networkTime } from '../../session.ts'
 import { linkOf, saveKey } from '../key-file.ts'
 import type { VoterKey } from '../keys.ts'
 import { enrolAgain } from '../log-in.ts'
@@ -149,7 +149,6 @@ export function drawRemoveButton({ session, election, keys, texts }: EnrolmentSt
   const remove = async (): Promise<void> => {
     keys.remove(election.uuid)
     // The tab has a copy of the key if the voter has pressed Start.
-    session.memory = emptyMemory()
     await session.begin(election.uuid)
     session.frame.say(texts().removed)
   }

@@ -121,7 +121,7 @@ describe('e-mails at the desk', () => {
     })
   })
 
-  it('go out with a text that release 0.5 saved with a link but without a code', () =>
+  it('have the code outside the link, also if release 0.5 saved a text with only a link', () =>
     withList({}, async ({ browser, server, folder, restart }) => {
       await browser.send('mail-server', settingsOf(server))
       const desk = join(folder, 'desk.json')
@@ -135,7 +135,7 @@ describe('e-mails at the desk', () => {
       const seen = seenIn(await later.open(pageOf('codes')))
       await later.send('mailing', { election, mailing: 'codes', does: 'send', seen })
       assert.equal(server.mails.length, 5)
-      assert.match(server.mails[1]!.source, /https:\/\/v\.example\/.*#\w+\/[\w-]{22}/)
+      assert.match(server.mails[1]!.source, /https:\/\/v\.example\/\S*#\w+\s+\w{5}-\w{6}-\w{5}-\w{6}\s/)
     }))
 
   for (const way of ['client secret', 'service account'] as const)
@@ -292,7 +292,7 @@ describe('e-mails at the desk', () => {
       )
       await browser.send('mailing', { election, mailing, does: 'agree' })
       const without = { election, mailing, does: 'text', subject: 'Vote', text: 'Good day' }
-      assert.match((await browser.send('mailing', without)).text, /must include \{code\}\. A link alone/)
+      assert.match((await browser.send('mailing', without)).text, /must include \{code\}\. The link/)
       const example = await browser.send('mailing', { ...without, text: '{code}, {link}.' })
       assert.match(example.text, /The code in this example is invented/)
       await browser.send('mailing', { election, mailing, does: 'reset' })

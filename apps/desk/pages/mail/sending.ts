@@ -2,7 +2,7 @@
 
 import { setTimeout as wait } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
-import { letterLink } from '../../../../client/index.ts'
+import { parsePageAddress } from '../../../../client/index.ts'
 import { warn } from '../../../office/diagnostics/message.ts'
 import type { Reporter } from '../../../office/diagnostics/reporter.ts'
 import { html } from '../../../office/format/html.ts'
@@ -30,7 +30,7 @@ import { submitRow } from '../frame/patterns.ts'
 import { type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 import { mailingForm } from './parts.ts'
 import { withSecret } from './secret.ts'
-import { isWebPage, loadSentText } from './view.ts'
+import { loadSentText } from './view.ts'
 
 /** Returns the URL of a mailing's page. The URL also identifies the background job that sends the mailing. */
 export function mailingUrl({ election }: ElectionMail, mailing: Mailing): string {
@@ -189,10 +189,14 @@ export async function createWriter(
 
   const codes = await RecipientCodes.open(election.uuid, election.folder.credentials)
   const mark = RIGHT_TO_LEFT.test(text.text) ? LEFT_TO_RIGHT_MARK : ''
+  // Link scanners and the browser's history keep addresses, so the link has no code.
+  const address = parsePageAddress(page)
+  const link = address.ok ? `${address.value}#${election.uuid}` : page
+  // A text that release 0.5 has saved can rely on a code in the link.
+  const whole = text.text.includes('{code}') ? text : { ...text, text: `${text.text}\n{code}\n` }
   return async (recipient) => {
     const code = falseCode ?? (await codes.of(recipient))
-    const link = isWebPage(mails) ? letterLink(page, election.uuid, code) : page
-    return writeMail(text, { ...fieldsOf(recipient), code: mark + code, link })
+    return writeMail(whole, { ...fieldsOf(recipient), code: mark + code, link })
   }
 }
 

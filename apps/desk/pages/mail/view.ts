@@ -1,5 +1,4 @@
 /** Words the e-mails of a mailing. */
-import { parsePageAddress } from '../../../../client/index.ts'
 import { closingOf, openingOf, provisionsOf } from '../../../../core/ledger/index.ts'
 import { announcedEnd } from '../../../office/format/local-time.ts'
 import { shortenDescription } from '../../../office/output/letters/description.ts'
@@ -73,14 +72,6 @@ export async function loadMailText(
   ]
   const body = [text(facts), ...(isInvitation ? about : [])].filter((part) => part !== '').join('\n\n')
   return { subject: subject(facts), text: texts.mail.frame({ ...facts, body }) }
-}
-
-/**
- * Whether the setting `page` is a web address instead of free text. Only then can e-mails contain a link with
- * the voting code.
- */
-export function isWebPage({ page }: Pick<ElectionMail, 'page'>): boolean {
-  return parsePageAddress(page).ok
 }
 
 /** Returns the text as it is sent. In a practice, subject and body say so, whatever the clerk has written. */

@@ -22,7 +22,7 @@ export interface MailText {
 
 /**
  * The values for the fields in an e-mail's template. `code` is the voting code, and `link` opens the voters'
- * page with that code. Only the `codes` mailing has these two fields. `papers` has the names of the voter's
+ * page without it. Only the `codes` mailing has these two fields. `papers` has the names of the voter's
  * ballot papers; in the mailing `cast`, of those on which a ballot counts.
  */
 export interface MailFields {
@@ -82,7 +82,6 @@ function checkBody(mailing: Mailing, text: string, quoted: string): MailTextErro
   const hasCode = fields.some((field) => field === 'code' || field === 'link')
   const known = ['voter', 'code', 'link', 'papers']
   if (fields.some((field) => !known.includes(field))) return 'unknown-field'
-  // A link alone is not enough, because link scanners can break the part that holds the code.
   if (mailing === 'codes') return fields.includes('code') ? undefined : 'code-missing'
   return hasCode ? 'code-outside' : undefined
 }

@@ -13,6 +13,7 @@ import {
   trustOf,
   withClient,
 } from '../office/network/connection.ts'
+import { findBypass } from '../office/network/proxy.ts'
 import { openSession, type SigningOffice, type SigningSession } from '../office/signing/session.ts'
 import { completeCommands, repeatOptions } from './advice.ts'
 import type { Prompter } from './prompter.ts'
@@ -49,16 +50,46 @@ export async function loadLibp2pNetwork(
   return { ...network, peers: options.peer ?? network.peers.filter((address) => !isWebAddress(address)) }
 }
 
+type Dependencies = Pick<ClientDependencies, 'shelf' | 'inLineMs'>
+
 export async function withNetwork<T>(
   options: ConnectionOptions,
   prompter: Prompter,
   use: (connection: NetworkConnection) => Promise<T>,
-  more: Pick<ClientDependencies, 'shelf' | 'inLineMs'> = {},
+  more: Dependencies = {},
 ): Promise<T> {
-  const { trust, peers } = await loadNetwork(options, prompter)
+  return withPeers(await loadNetwork(options, prompter), () => true, options, prompter, use, more)
+}
+
+/** Like {@link withNetwork}, but never goes around a proxy, because it may hide the voter's address. */
+export async function withVoterNetwork<T>(
+  options: ConnectionOptions,
+  prompter: Prompter,
+  use: (connection: NetworkConnection) => Promise<T>,
+  more: Dependencies = {},
+): Promise<T> {
+  const { trust, peers: all } = await loadNetwork(options, prompter)
+  const isAllowed = (address: string): boolean => findBypass(address) === undefined
+  const peers = all.filter(isAllowed)
+
+  const example = all.find(isWebAddress) ?? all[0]
+  if (peers.length === 0 && example !== undefined)
+    throw new OfficeError('no-peer', `${findBypass(example)}. Nothing was sent`)
+  return withPeers({ trust, peers }, isAllowed, options, prompter, use, more)
+}
+
+async function withPeers<T>(
+  { trust, peers }: { readonly trust: TrustRoot; readonly peers: readonly string[] },
+  isAllowed: (address: string) => boolean,
+  options: ConnectionOptions,
+  prompter: Prompter,
+  use: (connection: NetworkConnection) => Promise<T>,
+  more: Dependencies,
+): Promise<T> {
   // With `canDial`, the client may also ask validators that joined later. Leave it unset if the user names
   // peers, so that the client asks only those peers.
-  const canDial = options.peer === undefined ? (address: string) => !isWebSocket(address) : undefined
+  const canDial =
+    options.peer === undefined ? (address: string) => !isWebSocket(address) && isAllowed(address) : undefined
   try {
     return await withClient(trust, peers, prompter, use, { ...more, ...(canDial && { canDial }) })
   } catch (error) {

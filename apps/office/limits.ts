@@ -136,16 +136,6 @@ export const SITE_BYTES_MAX: number = 64 * 1024
 export const SITE_TIMEOUT_MS = 15_000
 /** How long a TLS connection may take to open. A request to a node waits longer, so that the cause is told. */
 export const TLS_CONNECT_MS = 9000
-/** How long only the proxy is tried, before a direct connection is tried too. */
-export const PROXY_HEAD_START_MS = 1000
-/** How long that direct connection may take. An office's firewall often drops it silently. */
-export const DIRECT_FALLBACK_MS = 5000
-/** How long a node or a site is only tried directly, before the proxy is tried too. */
-export const DIRECT_HEAD_START_MS = 700
-/** The same if the direct way has worked, or if the proxy has answered with an error. */
-export const DIRECT_PREFERRED_MS = 3000
-/** How long the proxy comes first after it has won. The server may only have been down for a moment. */
-export const PROXY_PREFERRED_MS = 60_000
 /** How long only one address of a validator is tried, before its next address is tried too. */
 export const ADDRESS_HEAD_START_MS = 500
 /** How long the test of the trustees waits for the nodes that a voters' page asks. */

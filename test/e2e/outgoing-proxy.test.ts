@@ -82,21 +82,13 @@ for (const variables of cases) {
   console.log(await asked.then(() => 'ok', ({ fault }) => fault))
 }`
 
-/** Reads a site, asks its node twice, and prints each status. */
-const POSTING = `
-import { fetchDirectFirst } from './apps/office/network/proxy-fetch.ts'
+/** Reads a site, and one of its files as the check of pages does. Prints the file's status. */
+const READING = `
 import { readSite } from './apps/office/network/site.ts'
-await readSite(process.argv[1], new AbortController().signal)
-for (const _ of [1, 2]) console.log((await fetchDirectFirst(process.argv[1], { method: 'POST' })).status)`
-
-/** Asks a node while its name gets no answer, the right one, and an error. Prints each status. */
-const MOVING = `
-import dns from 'node:dns'
-import { fetchDirectFirst } from './apps/office/network/proxy-fetch.ts'
-for (const lookup of [() => {}, dns.lookup, (_name, _options, done) => done(new Error('unknown name'))]) {
-  dns.lookup = lookup
-  console.log((await fetchDirectFirst(process.argv[1], { method: 'POST' })).status)
-}`
+import { fetchPageFile } from './apps/office/output/pages/fetch.ts'
+const { signal } = new AbortController()
+await readSite(process.argv[1], signal)
+console.log((await fetchPageFile(new URL(process.argv[1]), 1000, signal)).status)`
 
 describe('an office behind a proxy', () => {
   before(function () {
@@ -105,7 +97,7 @@ describe('an office behind a proxy', () => {
     requireBuild()
   })
 
-  it('follows HTTPS_PROXY and NO_PROXY, works without a useless proxy, and checks certificates', () =>
+  it('follows HTTPS_PROXY and NO_PROXY, never goes around a useless proxy, and checks certificates', () =>
     inTemporaryDirectory((directory) =>
       withProxy(directory, async (HTTPS_PROXY) => {
         const port = await reservePorts(2)
@@ -114,9 +106,7 @@ describe('an office behind a proxy', () => {
         const tls = { cert: readFileSync(SERVER_CERTIFICATE), key: readFileSync(SERVER_KEY) }
         const server = createServer(tls, ({ socket, url }, response) => {
           sources.push(socket.remoteAddress)
-          // This stands for a proxy that inspects TLS, and does not reach the node.
-          const status = url?.startsWith('/node') && socket.remoteAddress === FROM_PROXY ? 503 : 200
-          response.writeHead(status, { 'content-type': 'application/json', connection: 'close' })
+          response.writeHead(200, { 'content-type': 'application/json', connection: 'close' })
           const provider = { issuer, jwks_uri: issuer, token_endpoint: issuer, keys: [] }
           const site = { network: 'a'.repeat(64), hosts: ['./'] }
           response.end(JSON.stringify(url?.startsWith('/node') ? site : provider))
@@ -137,17 +127,23 @@ describe('an office behind a proxy', () => {
         const trusting = { NODE_EXTRA_CA_CERTS: SERVER_CERTIFICATE }
 
         try {
-          const direct = [{ HTTPS_PROXY, NO_PROXY: 'town.example' }, ...useless]
-          assert.equal(await ask(trusting, direct), 'ok ok ok ok ok ok')
-          assert.deepEqual(sources.splice(0), Array(18).fill('127.0.0.1'))
+          assert.equal(await ask(trusting, useless), 'proxy proxy proxy proxy proxy')
+          assert.deepEqual(sources, [])
+          assert.equal(await ask({}, [{ HTTPS_PROXY }]), 'certificate')
 
-          // Without the authority, the direct way fails, too.
-          const failing = await ask({}, [{ HTTPS_PROXY }, ...useless])
-          assert.equal(failing, 'certificate proxy proxy proxy proxy proxy')
+          assert.equal(
+            await ask(trusting, [{ HTTPS_PROXY, NO_PROXY: 'town.example' }, { HTTPS_PROXY }]),
+            'ok ok',
+          )
+          assert.deepEqual(sources.splice(0), [...Array(3).fill('127.0.0.1'), ...Array(3).fill(FROM_PROXY)])
 
-          const statuses = await evaluate(POSTING, `${issuer}/node`, { ...trusting, HTTPS_PROXY })
-          assert.equal(statuses, '200 200')
-          assert.equal(await evaluate(MOVING, `${issuer}/node`, { ...trusting, HTTPS_PROXY }), '503 200 503')
+          assert.equal(
+            await evaluate(READING, `${issuer}/node`, { ...trusting, ALL_PROXY: HTTPS_PROXY }),
+            '200',
+          )
+          assert.deepEqual(sources.splice(0), Array(3).fill(FROM_PROXY))
+          assert.equal(await evaluate(READING, `${issuer}/node`, trusting), '200')
+          assert.deepEqual(sources, Array(3).fill('127.0.0.1'))
         } finally {
           server.close().closeAllConnections()
         }

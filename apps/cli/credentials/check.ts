@@ -11,7 +11,7 @@ import { eligibleOf, hasEndedWithoutResult } from '../../../core/ledger/index.ts
 import { OfficeError } from '../../office/error.ts'
 import { localTime } from '../../office/format/local-time.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
-import { withNetwork } from '../connect.ts'
+import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { readCredential } from '../credential.ts'
 import { requireOneStdin } from '../passphrase.ts'
@@ -31,7 +31,7 @@ export async function runCheck(
   const complaint = complaintText(file, enrolled)
   const point = publicCredential(credentialSecret(uuid, credential.value))
 
-  await withNetwork(options, context, async ({ client }) => {
+  await withVoterNetwork(options, context, async ({ client }) => {
     const { record } = await client.election(uuid)
     if (hasEndedWithoutResult(record)) throw abandonedError(`election ${uuid}`, record.reason)
     if (record.roll === undefined) throw await explainMissingRoll(client, uuid, enrolled, complaint)

@@ -10,7 +10,7 @@ import { localTime } from '../../office/format/local-time.ts'
 import { oneLine } from '../../office/format/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { printCustody } from '../../office/plans/drafts/custody.ts'
-import { withNetwork } from '../connect.ts'
+import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { readCredential } from '../credential.ts'
 import { requireOneStdin } from '../passphrase.ts'
@@ -38,7 +38,7 @@ export async function runExchange(
 
   const code = await readCredential(letter, uuid, context)
   const shelf = createBallotFiles(keep)
-  await withNetwork(
+  await withVoterNetwork(
     options,
     context,
     async ({ client }) => {

@@ -28,11 +28,11 @@ import { requireFree, writeNewFile } from '../../office/files/read-write.ts'
 import { localTime } from '../../office/format/local-time.ts'
 import { count, oneLine } from '../../office/format/text.ts'
 import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
-import { fetchDirectFirst } from '../../office/network/proxy-fetch.ts'
+import { fetchThroughProxy } from '../../office/network/proxy-fetch.ts'
 import { printCustody } from '../../office/plans/drafts/custody.ts'
 import { requireUuid } from '../../office/register/codes/credentials.ts'
 import { desktopOpener, openBrowser } from '../browser.ts'
-import { withNetwork } from '../connect.ts'
+import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { wordingOf } from '../wording.ts'
 import {
@@ -99,7 +99,7 @@ export async function enrolWithLogIn(options: LogInCommandOptions, context: Comm
   if (earlier !== undefined && earlier.receipts.length > 0 && earlier.failedAt === undefined)
     return printHandedIn(out, earlier, context)
 
-  await withNetwork(options, context, async (connection) => {
+  await withVoterNetwork(options, context, async (connection) => {
     const { client } = connection
     const logIn = serversAfter(options.logIn, earlier?.failedAt ?? earlier?.begunAt)
     const server = await chooseServer({ ...options, logIn }, toHex(connection.trust.networkId), context)
@@ -147,7 +147,7 @@ async function chooseServer(
   let failure: unknown
   for (const address of logIn) {
     try {
-      const notice = await readDesk(address, network, fetchDirectFirst)
+      const notice = await readDesk(address, network, fetchThroughProxy)
       if (notice.election !== election)
         throw new OfficeError('other-election', `server ${address} is for election ${notice.election}`)
       requireOpen(notice)
@@ -227,7 +227,7 @@ async function enrolAtServer(
       const entry = { entry: JSON.stringify(file.entry), token: result.token, desks: servers }
       await wait(TOKEN_SECOND_MS)
       await markAsSent(options.out, file, address)
-      return await client.handIn(entry, fetchDirectFirst)
+      return await client.handIn(entry, fetchThroughProxy)
     }
   } finally {
     await redirects.close()
@@ -243,7 +243,7 @@ async function resolveToken(
   server: string,
 ): Promise<{ readonly token: string } | { readonly refused: string }> {
   if (!('reference' in result)) return result
-  return fetchToken({ desk: server, ...result }, fetchDirectFirst).then(
+  return fetchToken({ desk: server, ...result }, fetchThroughProxy).then(
     (token) => ({ token }),
     () => ({ refused: 'not-logged-in' }),
   )

@@ -8,8 +8,9 @@ import { durationText } from '../../../core/base/index.ts'
 import { loadFailureExplainer } from '../../../network/index.ts'
 import { rateTlsRenewalUrgency } from '../../../node/monitoring/index.ts'
 import { hostnameOfUrl } from '../../../node/web/index.ts'
-import { proxyFor, serverOf, type TlsServer } from '../../office/network/proxy.ts'
-import { connectOneWay, loadSecureContext } from '../../office/network/tls.ts'
+import { proxyFor } from '../../office/network/proxy.ts'
+import { fetchThroughProxy } from '../../office/network/proxy-fetch.ts'
+import { loadSecureContext } from '../../office/network/tls.ts'
 import { type DoctorResult, resultMakers } from './check-results.ts'
 import { ADDRESSES_MAX, CONNECT_MS } from './limits.ts'
 
@@ -39,30 +40,29 @@ export async function checkReach(address: string): Promise<Reachability> {
   const findings = [named, ...tried.flatMap((result) => result.findings)]
   const direct = { findings, hosts: [name, ...ips], isOpen: tried.some(({ isOpen }) => isOpen) }
 
-  const server = serverOf(new URL(address))
-  const proxy = address.startsWith('https:') ? proxyFor(server) : undefined
   const hasRoute = findings.some(({ check, state }) => check === 'ports' && state === 'ok')
-  return proxy === undefined || hasRoute ? direct : checkThroughProxy(server, proxy, direct)
+  return hasRoute ? direct : checkThroughProxy(new URL(address), direct)
 }
 
-async function checkThroughProxy(
-  server: TlsServer,
-  proxy: string,
-  direct: Reachability,
-): Promise<Reachability> {
-  const { host, port } = server
+async function checkThroughProxy(url: URL, direct: Reachability): Promise<Reachability> {
+  const { host } = url
   try {
-    const socket = await connectOneWay(server, proxy, CONNECT_MS)
+    if (proxyFor(url) === undefined) return direct
+    await fetchThroughProxy(url, {
+      method: 'HEAD',
+      redirect: 'manual',
+      signal: AbortSignal.timeout(CONNECT_MS),
+    })
+    const advice = 'repeat this on a machine without a proxy'
     const findings = [
-      NAME.notChecked(`only the proxy leads to ${host}`, 'repeat this on a machine without a proxy'),
-      PORTS.ok(`port ${port} of ${host} is open to the proxy`),
-      checkExpiry(socket, host),
+      NAME.notChecked(`only the proxy leads to ${host}`, advice),
+      PORTS.ok(`${host} is open to the proxy`),
+      CERTIFICATE.notChecked("a proxy can show a certificate of its own in place of the server's", advice),
     ]
-    socket.destroy()
     return { findings, hosts: direct.hosts, isOpen: true, isProxied: true }
   } catch (error) {
     const [, reason] = (await loadFailureExplainer())(error)
-    const failure = PORTS.fail(`HTTPS_PROXY does not lead to ${host} either`, reason)
+    const failure = PORTS.fail(`the proxy does not lead to ${host} either`, reason)
     return { ...direct, findings: [...direct.findings, failure] }
   }
 }

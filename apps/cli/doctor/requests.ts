@@ -9,7 +9,7 @@ import {
   NetworkError,
   type Protocol,
 } from '../../../network/index.ts'
-import { fetchDirectFirst } from '../../office/network/proxy-fetch.ts'
+import { fetchThroughProxy } from '../../office/network/proxy-fetch.ts'
 import { type DoctorResult, resultMakers } from './check-results.ts'
 import { LARGE_BALLOT_BYTES, SMALL_BALLOT_BYTES } from './limits.ts'
 
@@ -40,7 +40,7 @@ export async function checkRequests(
   const last = { status: 0 }
   const send: Fetch = async (url, request) => {
     last.status = 0
-    const response = await fetchDirectFirst(url, request)
+    const response = await fetchThroughProxy(url, request)
     last.status = response.status
     return response
   }

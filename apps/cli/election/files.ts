@@ -5,7 +5,7 @@ import { oneLine } from '../../office/format/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { fetchPublished, savePublished } from '../../office/reading/drafts/appearance/published.ts'
 import { profileLines } from '../../office/reading/drafts/appearance/text.ts'
-import { withNetwork } from '../connect.ts'
+import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 
 export async function runFiles(
@@ -16,7 +16,7 @@ export async function runFiles(
   const { out } = options
   await requireFree(out)
 
-  await withNetwork(options, context, async ({ client }) => {
+  await withVoterNetwork(options, context, async ({ client }) => {
     const { record } = await client.election(uuid)
     const published = await fetchPublished(client, record)
     const files = await savePublished(out, published)

@@ -18,7 +18,7 @@ import { OfficeError, usageError } from '../../office/error.ts'
 import { readText } from '../../office/files/read-write.ts'
 import { indent, oneLine } from '../../office/format/text.ts'
 import { type ConnectionOptions, type NetworkConnection, readTrust } from '../../office/network/connection.ts'
-import { withNetwork } from '../connect.ts'
+import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
 import { CHALLENGE_BYTES_MAX, CHALLENGES_MAX } from '../limits.ts'
@@ -48,7 +48,7 @@ export async function runChallengeCheck(
   )
   const isOnline = options.home !== undefined || options.peer !== undefined
   const opened = isOnline
-    ? await withNetwork(options, context, (connection) => checkOnline(texts, options, connection))
+    ? await withVoterNetwork(options, context, (connection) => checkOnline(texts, options, connection))
     : await checkOffline(texts, options)
   requireFresh(opened)
 

@@ -30,7 +30,7 @@ import { ENGLISH_CHANGES } from '../../office/format/english.ts'
 import { localTime } from '../../office/format/local-time.ts'
 import { oneLine } from '../../office/format/text.ts'
 import { type ConnectionOptions, type NetworkConnection, readTrust } from '../../office/network/connection.ts'
-import { withNetwork } from '../connect.ts'
+import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
 import { RECEIPT_BYTES_MAX } from '../limits.ts'
@@ -54,7 +54,7 @@ export async function runReceiptCheck(
   const kind = await classifyArgument(fileOrText, options.election)
   const texts = kind === 'file' ? await readReceipts(fileOrText, context) : [undefined]
   const checked: CheckedBallot[] = []
-  await withNetwork(options, context, async (connection) => {
+  await withVoterNetwork(options, context, async (connection) => {
     const find = (): Promise<FoundBallot> => findBallot(connection, fileOrText, options.election)
     for (const text of texts) checked.push(await checkBallot(connection, text, find))
   })

@@ -40,7 +40,7 @@ import { oneLine } from '../../office/format/text.ts'
 import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
 import { quorumPreview } from '../../office/plans/drafts/preview.ts'
 import { questionNotes } from '../../office/reading/drafts/appearance/text.ts'
-import { withNetwork } from '../connect.ts'
+import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { readCredential } from '../credential.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
@@ -101,7 +101,7 @@ export async function runVote(uuid: string, options: VoteOptions, context: Comma
   let firstReadAt: number | undefined
   const isCopyOf = (linked: string): Promise<boolean> => {
     firstReadAt = Date.now()
-    return withNetwork(options, context, ({ client }) => isCorrectionOf(client, uuid, linked)).catch(
+    return withVoterNetwork(options, context, ({ client }) => isCorrectionOf(client, uuid, linked)).catch(
       () => false,
     )
   }
@@ -116,7 +116,7 @@ export async function runVote(uuid: string, options: VoteOptions, context: Comma
     context.end({ ok: true, ...outcome })
   }
   const inLineMs = options.timeout && options.timeout * 1000
-  await withNetwork(options, context, vote, { shelf: createBallotFiles(options.keep), inLineMs }).catch(
+  await withVoterNetwork(options, context, vote, { shelf: createBallotFiles(options.keep), inLineMs }).catch(
     (error: unknown) => {
       localiseTimes(error, context)
       throw error

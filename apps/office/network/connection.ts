@@ -28,7 +28,7 @@ import type { Reporter } from '../diagnostics/reporter.ts'
 import { interrupted, isFailure, OfficeError, usageError } from '../error.ts'
 import { readInput } from '../files/read-write.ts'
 import { GENESIS_BYTES_MAX } from '../limits.ts'
-import { fetchDirectFirst } from './proxy-fetch.ts'
+import { fetchThroughProxy } from './proxy-fetch.ts'
 import { type AddressedValidators, addWebAddresses, ValidatorRoutes } from './validator-routes.ts'
 
 export interface ConnectionOptions {
@@ -129,8 +129,10 @@ export function connectToValidators(
     {
       ...dependencies,
       createTransport: async (networkId) =>
-        routes.wrap(await createClientTransport(networkId, fetchDirectFirst)),
-      listAddresses: (validators) => routes.group(listAllAddresses(validators), validators),
+        routes.wrap(await createClientTransport(networkId, fetchThroughProxy)),
+      // A route dials all its addresses, so it must get none that the caller excludes.
+      listAddresses: (validators) =>
+        routes.group(listAllAddresses(validators).filter(options.canDial ?? (() => true)), validators),
     },
   )
 }

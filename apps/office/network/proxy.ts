@@ -1,47 +1,77 @@
 /**
- * Reads `HTTPS_PROXY` and `NO_PROXY` as curl does, and opens tunnels through that proxy (RFC 9110, section
- * 9.3.6). Node.js 20 ignores these variables, and Node.js 24 reads them only on request.
+ * Chooses the proxy for an address from the environment, as curl does. undici's `EnvHttpProxyAgent` is not enough:
+ * it ignores `ALL_PROXY` and ranges in `NO_PROXY`, and sends loopback through the proxy.
  *
- * Unlike curl, it never sends loopback or plain HTTP through a proxy, and `NO_PROXY` may name ports.
+ * Unlike curl, this never sends loopback through a proxy, lets `NO_PROXY` name ports, and refuses SOCKS.
  */
-import { once } from 'node:events'
-import * as http from 'node:http'
-import * as https from 'node:https'
-import { BlockList, isIP, type Socket } from 'node:net'
-import querystring from 'node:querystring'
-import type { ConnectionOptions } from 'node:tls'
+import { BlockList, isIP } from 'node:net'
+import { isWebAddress } from '../../../network/index.ts'
 import { parseListenAddress } from '../../../node/system/index.ts'
 
-export interface TlsServer {
-  /** A name or an IP address, without brackets. */
-  readonly host: string
-  readonly port: number
+/** The variables for each scheme. The first one that is set counts. */
+const VARIABLES: Readonly<Record<string, readonly string[]>> = {
+  'https:': ['https_proxy', 'HTTPS_PROXY', 'all_proxy', 'ALL_PROXY'],
+  'http:': ['http_proxy', 'all_proxy', 'ALL_PROXY'],
 }
 
-/** The proxy gives no tunnel. The message names the cause and the cure, and never the password. */
+/** The proxy cannot be used. The message names the cause and the cure, and never the password. */
 export class ProxyError extends Error {
   override readonly name = 'ProxyError'
 }
 
-export function serverOf({ hostname, port }: Pick<URL, 'hostname' | 'port'>): TlsServer {
-  return { host: hostname.replace(/^\[|\]$/g, ''), port: Number(port || 443) }
+/** Returns the proxy for a web address; undefined if it is reached directly. Throws if the proxy is unusable. */
+export function proxyFor(url: URL, env: NodeJS.ProcessEnv = process.env): URL | undefined {
+  const variable = VARIABLES[url.protocol]?.find((name) => env[name]?.trim())
+  if (variable === undefined || isExempt(url, env)) return undefined
+
+  const text = env[variable]!.trim()
+  if (/^socks/i.test(text) && text.includes('://'))
+    throw new ProxyError(
+      `${variable} names a SOCKS proxy, which psephos cannot use; set HTTPS_PROXY to an HTTP proxy, ` +
+        "such as Tor's HTTPTunnelPort",
+    )
+  const address = text.includes('://') ? text : `http://${text}`
+  const proxy = /^https?:/i.test(address) && URL.canParse(address) ? new URL(address) : undefined
+  if (proxy !== undefined && proxy.pathname + proxy.search + proxy.hash === '/') return proxy
+  throw new ProxyError(`${variable} is malformed; set it to an address like http://proxy.example:3128`)
 }
 
-function authorityOf({ host, port }: TlsServer): string {
-  return isIP(host) === 6 ? `[${host}]:${port}` : `${host}:${port}`
+/**
+ * Says why a connection to a peer would go around a proxy that the environment names; undefined if it would not.
+ * libp2p uses no proxy, so only web addresses and exempt hosts remain.
+ */
+export function findBypass(address: string, env: NodeJS.ProcessEnv = process.env): string | undefined {
+  const variable = [...Object.values(VARIABLES).flat(), 'HTTP_PROXY'].find((name) => env[name]?.trim())
+  if (variable === undefined) return undefined
+
+  const isWeb = isWebAddress(address)
+  const [, host = '', port] = /^\/(?:ip[46]|dns[46]?)\/([^/]+)\/tcp\/(\d+)\//.exec(address) ?? []
+  const text = isWeb ? address : `tcp://${isIP(host) === 6 ? `[${host}]` : host}:${port}`
+  const url = URL.canParse(text) ? new URL(text) : undefined
+  if (url !== undefined && isExempt(url, env)) return undefined
+  if (url === undefined || !isWeb)
+    return `${variable} names a proxy, and only web addresses can use it; give a node's https:// address with --peer`
+
+  try {
+    if (proxyFor(url, env) !== undefined) return undefined
+    return `${variable} names a proxy, but not for ${url.origin}; set ${VARIABLES[url.protocol]?.[0]} too`
+  } catch (error) {
+    if (error instanceof ProxyError) return error.message
+    throw error
+  }
 }
 
-/** Returns the text of `HTTPS_PROXY`, unless this server is reached without a proxy. */
-export function proxyFor(server: TlsServer, env: NodeJS.ProcessEnv = process.env): string | undefined {
-  const proxy = (env.https_proxy || env.HTTPS_PROXY)?.trim()
-  if (!proxy || parseListenAddress(authorityOf(server))?.isLoopback) return undefined
+function isExempt({ hostname, port, protocol }: URL, env: NodeJS.ProcessEnv): boolean {
+  const number = Number(port || (protocol === 'http:' ? 80 : 443))
+  if (parseListenAddress(`${hostname}:${number}`)?.isLoopback) return true
 
-  const exemptions = (env.no_proxy || env.NO_PROXY || '').toLowerCase().split(/[,\s]+/)
-  return exemptions.some((entry) => isExempt(server, entry)) ? undefined : proxy
+  const host = hostname.replace(/^\[|\]$/g, '').toLowerCase()
+  const entries = (env.no_proxy || env.NO_PROXY || '').toLowerCase().split(/[,\s]+/)
+  return entries.some((entry) => covers(entry, host, number))
 }
 
 /** Whether an entry of `NO_PROXY` covers a server. It is `*`, a domain, an IP address or a range of them. */
-function isExempt({ host, port }: TlsServer, entry: string): boolean {
+function covers(entry: string, host: string, port: number): boolean {
   if (entry === '*') return true
   const [, bare = entry, onlyPort = port] = /^(\[.+\]|[^:]+):(\d+)$/.exec(entry) ?? []
   if (Number(onlyPort) !== port) return false
@@ -57,56 +87,4 @@ function isExempt({ host, port }: TlsServer, entry: string): boolean {
   const range = new BlockList()
   range.addSubnet(first, Number(bits), family)
   return range.check(host, family)
-}
-
-function parseProxy(text: string): URL {
-  const address = text.includes('://') ? text : `http://${text}`
-  const proxy = /^https?:/i.test(address) && URL.canParse(address) ? new URL(address) : undefined
-  if (proxy !== undefined && proxy.pathname + proxy.search + proxy.hash === '/') return proxy
-  throw new ProxyError('HTTPS_PROXY is malformed; set it to an address like http://proxy.example:3128')
-}
-
-/** Asks a proxy for a tunnel to a server. `options` are for the connection to the proxy. */
-export async function connectTunnel(
-  proxyText: string,
-  server: TlsServer,
-  options: ConnectionOptions,
-  signal: AbortSignal,
-): Promise<Socket> {
-  const proxy = parseProxy(proxyText)
-  const path = authorityOf(server)
-  const headers: Record<string, string> = { host: path }
-  if (proxy.username !== '') {
-    // Unlike `decodeURIComponent`, this keeps a `%` that begins no escape, as in `100%sure`.
-    const logIn = querystring.unescape(`${proxy.username}:${proxy.password}`)
-    headers['proxy-authorization'] = `Basic ${Buffer.from(logIn).toString('base64')}`
-  }
-
-  const { host } = serverOf(proxy)
-  const { request } = proxy.protocol === 'https:' ? https : http
-  const servername = isIP(host) === 0 ? host : ''
-  const settings = { ...options, servername, method: 'CONNECT', path, headers, agent: false }
-  // The error that `destroy` causes comes after `once` has stopped listening.
-  const asking = request(proxy.origin, settings).on('error', () => {})
-  try {
-    const answer = await once(asking.end(), 'connect', { signal })
-    const [{ statusCode }, socket] = answer as [http.IncomingMessage, Socket]
-    if (statusCode === 200) return socket
-    socket.destroy()
-    throw new ProxyError(`the proxy ${proxy.host} ${explainRefusal(statusCode, path)}`)
-  } catch (error) {
-    asking.destroy()
-    if (error instanceof ProxyError) throw error
-    const code = signal.aborted ? 'no answer' : (error as NodeJS.ErrnoException).code
-    throw new ProxyError(`no connection to the proxy ${proxy.host} (${code}); check HTTPS_PROXY`)
-  }
-}
-
-function explainRefusal(status = 0, authority: string): string {
-  // tinyproxy answers a wrong password with 401.
-  if (status === 407 || status === 401)
-    return 'wants a valid password; set HTTPS_PROXY to http://USER:PASSWORD@HOST:PORT'
-  if (status >= 500)
-    return `does not reach ${authority} (HTTP status ${status}); check the address, and that the server runs`
-  return `refuses ${authority} (HTTP status ${status}); ask its administrator to allow this address`
 }

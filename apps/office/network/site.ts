@@ -9,7 +9,7 @@ import { GENESIS_FILE, parseSite, SITE_FILE, type SiteSettings } from '../../../
 import { isFailure, OfficeError, orFail } from '../error.ts'
 import { readAtMost } from '../files/read-write.ts'
 import { GENESIS_BYTES_MAX, SITE_BYTES_MAX, SITE_TIMEOUT_MS } from '../limits.ts'
-import { fetchDirectFirst } from './proxy-fetch.ts'
+import { fetchThroughProxy } from './proxy-fetch.ts'
 
 /** A site's description of its network. It must not be trusted until a person has checked the network id. */
 export interface FoundSite {
@@ -57,7 +57,7 @@ function notASite(address: string): OfficeError {
 
 async function fetchFile(url: URL, bytesMax: number, signal: AbortSignal): Promise<Uint8Array> {
   try {
-    const response = await fetchDirectFirst(url, { signal })
+    const response = await fetchThroughProxy(url, { signal })
     const bytes = response.ok && response.body !== null && (await readAtMost(response.body, bytesMax))
     if (!bytes) throw notASite(new URL('./', url).href)
     return bytes

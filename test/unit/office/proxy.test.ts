@@ -1,10 +1,8 @@
 import { strict as assert } from 'node:assert'
-import { proxyFor, serverOf } from '../../../apps/office/network/proxy.ts'
+import { findBypass, proxyFor } from '../../../apps/office/network/proxy.ts'
 
 function isProxied(authority: string, NO_PROXY = ''): boolean {
-  return (
-    proxyFor(serverOf(new URL(`https://${authority}`)), { HTTPS_PROXY: 'proxy:1', NO_PROXY }) !== undefined
-  )
+  return proxyFor(new URL(`https://${authority}`), { HTTPS_PROXY: 'proxy:1', NO_PROXY }) !== undefined
 }
 
 describe('the choice of the proxy', () => {
@@ -12,6 +10,29 @@ describe('the choice of the proxy', () => {
     for (const host of ['localhost', '127.0.0.1:8443', '127.8.9.1', '[::1]'])
       assert.ok(!isProxied(host), host)
     for (const host of ['vote.example', '192.0.2.1', '[2001:db8::1]']) assert.ok(isProxied(host), host)
+  })
+
+  it('reads the variables in the order of curl', () => {
+    const hostFor = (scheme: string, env: NodeJS.ProcessEnv): string | undefined =>
+      proxyFor(new URL(`${scheme}://vote.example`), env)?.host
+    assert.equal(hostFor('https', { https_proxy: 'a:1', HTTPS_PROXY: 'b:1', ALL_PROXY: 'c:1' }), 'a:1')
+    assert.equal(hostFor('https', { HTTPS_PROXY: '', ALL_PROXY: 'c:1', http_proxy: 'd:1' }), 'c:1')
+    assert.equal(hostFor('http', { ALL_PROXY: 'c:1', http_proxy: 'd:1' }), 'd:1')
+    assert.equal(hostFor('http', { HTTPS_PROXY: 'b:1', HTTP_PROXY: 'e:1' }), undefined)
+  })
+
+  it("leaves a voter's command only the proxy's addresses, loopback and the hosts in NO_PROXY", () => {
+    const env = { HTTPS_PROXY: 'proxy:1', NO_PROXY: 'own.example,192.0.2.0/29' }
+    const hosts = ['/ip4/127.0.0.1', '/ip6/::1', '/dns4/node.own.example', '/ip4/192.0.2.1']
+    for (const address of ['https://vote.example/', ...hosts.map((host) => `${host}/tcp/7000/p2p/ID`)])
+      assert.equal(findBypass(address, env), undefined, address)
+
+    const others = ['/ip4/192.0.2.9/tcp/7000/p2p/ID', '/dnsaddr/own.example/p2p/ID', 'http://vote.example/']
+    for (const address of others) {
+      assert.notEqual(findBypass(address, env), undefined, address)
+      assert.equal(findBypass(address, {}), undefined, address)
+    }
+    assert.notEqual(findBypass('https://vote.example/', { HTTP_PROXY: 'proxy:1' }), undefined)
   })
 
   it('obeys the domains, addresses, ranges and ports in NO_PROXY', () => {

@@ -1,17 +1,20 @@
 /**
  * Fetches a site's files with a browser's request headers. It limits their size and the waiting time, and
  * follows no redirect to another site. A server can still recognise this client: by its address, its TLS
- * handshake, HTTP/1.1, and the order in which it asks for all files.
+ * handshake, HTTP/1.1, and the order in which it asks for all files. Through a proxy, two headers' names
+ * are also in lower case.
  */
 import * as http from 'node:http'
 import * as https from 'node:https'
-import { pipeline, type Transform } from 'node:stream'
+import { pipeline, type Readable, type Transform } from 'node:stream'
 import zlib from 'node:zlib'
 import { loadFailureExplainer } from '../../../../network/index.ts'
 import { OfficeError } from '../../error.ts'
 import { readAtMost } from '../../files/read-write.ts'
 import { PAGE_FILE_TIMEOUT_MS } from '../../limits.ts'
-import { connectDirectFirst } from '../../network/tls.ts'
+import { proxyFor } from '../../network/proxy.ts'
+import { sendThroughProxy } from '../../network/proxy-fetch.ts'
+import { loadSecureContext } from '../../network/tls.ts'
 import { browserHeaders } from './browser-headers.ts'
 
 /** A server's answer. */
@@ -40,13 +43,6 @@ const DECODERS: ReadonlyMap<string, (() => Transform) | undefined> = new Map([
 ])
 
 const TLS_AGENT = new https.Agent({ keepAlive: true })
-TLS_AGENT.createConnection = ({ host, port }, done) => {
-  connectDirectFirst({ host: host!, port: Number(port) }).then(
-    (socket) => done!(null, socket),
-    (error: Error) => done!(error, undefined as never),
-  )
-  return undefined
-}
 
 /** Fetches one file. Fails with `site-unreachable` if there is no answer in time. */
 export async function fetchPageFile(
@@ -86,18 +82,10 @@ async function ask(
   withoutZstd = false,
 ): Promise<PageFileResponse> {
   const sent = { ...browserHeaders(url), ...(withoutZstd && { 'Accept-Encoding': 'gzip, deflate, br' }) }
-  const [{ get }, agent] = url.protocol === 'https:' ? [https, TLS_AGENT] : [http, undefined]
-  const response = await new Promise<http.IncomingMessage>((resolve, reject) => {
-    // If the server switches protocols, the request closes with neither a response nor an error.
-    get(url, { headers: sent, signal, agent }, resolve)
-      .on('error', reject)
-      .on('close', () => reject(new Error('the request closed without a response')))
-  })
-
-  const status = response.statusCode ?? 0
+  const { status, received, response } = await send(url, sent, signal)
   const headers = new Headers()
-  for (const [name, values = []] of Object.entries(response.headersDistinct))
-    for (const value of values) headers.append(name, value)
+  for (const [name, values = []] of Object.entries(received))
+    for (const value of [values].flat()) headers.append(name, value)
 
   // Browsers do not wait for the body of a redirect, and do not decode it.
   if (isRedirect(status)) {
@@ -114,4 +102,35 @@ async function ask(
   // An error of either stream ends the reading below.
   const body = decoder === undefined ? response : pipeline(response, decoder(), () => {})
   return { status, headers, url, content: await readAtMost(body, bytesMax) }
+}
+
+interface RawResponse {
+  readonly status: number
+  readonly received: Readonly<Record<string, string | readonly string[] | undefined>>
+  readonly response: Readable
+}
+
+/** Uses undici only for a proxy, because it spells `Host` and `Connection` unlike a browser. */
+async function send(url: URL, headers: Record<string, string>, signal: AbortSignal): Promise<RawResponse> {
+  if (proxyFor(url) !== undefined) {
+    const answer = await sendThroughProxy(url, ({ request }, dispatcher) =>
+      request(url, { headers, signal, dispatcher }),
+    )
+    // Destroying an unread body is an error for undici.
+    return {
+      status: answer.statusCode,
+      received: answer.headers,
+      response: answer.body.on('error', () => {}),
+    }
+  }
+
+  const [{ get }, tls] =
+    url.protocol === 'https:' ? [https, { agent: TLS_AGENT, secureContext: loadSecureContext() }] : [http, {}]
+  const response = await new Promise<http.IncomingMessage>((resolve, reject) => {
+    // If the server switches protocols, the request closes with neither a response nor an error.
+    get(url, { headers, signal, ...tls }, resolve)
+      .on('error', reject)
+      .on('close', () => reject(new Error('the request closed without a response')))
+  })
+  return { status: response.statusCode ?? 0, received: response.headersDistinct, response }
 }

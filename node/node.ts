@@ -435,7 +435,7 @@ function notifyComponentsOfCommit(parts: Parts, committed: CommittedBlock): void
   parts.safety.reevaluate()
   parts.upgrades.afterCommit()
   parts.mempool.afterCommit(committed)
-  parts.strain.recordBlock(transactions, parts.mempool.waitingBallotCount)
+  parts.strain.recordBlock(transactions, parts.mempool)
   parts.rest.afterCommit(committed)
   // Call `heights` before `consensus`. `heights` needs the report that `consensus` keeps on the finished
   // height, and that report is gone once `consensus` starts the next height.

@@ -4,6 +4,7 @@
  */
 import { present } from '../../../core/base/index.ts'
 import type { Database } from '../../../storage/index.ts'
+import type { Mempool } from '../../mempool/mempool.ts'
 import type { Clock } from '../../system/time/clock.ts'
 import {
   BACKLOG_BLOCKS,
@@ -30,9 +31,16 @@ export class StrainMeter {
   }
 
   /** Records the size of a final block, and the ballots that it has left waiting. */
-  recordBlock(transactions: number, waitingBallots: number): void {
-    const isBehind = waitingBallots > Math.max(MIN_BACKLOG_BALLOTS, BACKLOG_BLOCKS * transactions)
-    this.#backlog = isBehind ? this.#extend(this.#backlog, waitingBallots) : undefined
+  recordBlock(
+    transactions: number,
+    mempool: Pick<Mempool, 'waitingBallotCount' | 'nextBlockNeededAt'>,
+  ): void {
+    const waiting = mempool.waitingBallotCount
+    // No block could take the ballots of an election that is on hold.
+    const isBehind =
+      waiting > Math.max(MIN_BACKLOG_BALLOTS, BACKLOG_BLOCKS * transactions) &&
+      mempool.nextBlockNeededAt() === 0
+    this.#backlog = isBehind ? this.#extend(this.#backlog, waiting) : undefined
   }
 
   /** Wraps a database, so that its writes are timed. */

@@ -105,15 +105,18 @@ describe('an election whose daemons die', () => {
         await assertNamesStayText(dashboard, 'node-2')
 
         await killOneWhileVoting(town, election, reported)
-        await untilSaid(town, 0, /node-4 has not been heard .*The network goes on/)
-        await untilDashboardSays(dashboard, /needs attention.*node-4 has not been heard/s, ['node-4'])
+        await untilSaid(town, 0, /node-4 is stopped or unreachable/)
+        await untilDashboardSays(dashboard, /needs attention.*node-4 is stopped/s, ['node-4'])
         await untilKeepersShow(keepers, town, [0, 1, 2])
         await untilReady(town, [0])
         await untilFiring(prometheus, [down(3)])
 
         await town.kill(2)
         await Promise.all([assertStandstill(town, election), untilOperatorsKnow(town, prometheus)])
-        await untilDashboardSays(dashboard, /Not working.*node-3 and node-4 have not/s, ['node-3', 'node-4'])
+        await untilDashboardSays(dashboard, /Not working.*node-3 and node-4 are stopped/s, [
+          'node-3',
+          'node-4',
+        ])
         await untilTotalsAgree(dashboard)
         await untilKeepersShow(keepers, town, [0, 1, 2])
 
@@ -192,10 +195,10 @@ async function assertStandstill(
 
 /** Waits until status, top, readiness and alerts all say that the quorum is lost. */
 async function untilOperatorsKnow(town: RunningTown, prometheus: Prometheus | undefined): Promise<void> {
-  await untilSaid(town, 0, /node-3 and node-4 have not been heard .*2 of 4 .* 3 are needed/)
+  await untilSaid(town, 0, /needs 3 of the 4 .* only 2 are up. node-3 and node-4 are stopped/)
   await untilPrinted(
     ['top', '--once', '--home', town.homes[1] ?? ''],
-    /^It waits: .*node-3 and node-4 have not been heard/m,
+    /^It waits: .*node-3\sand\snode-4\sare\sstopped/ms,
   )
   for (const place of [0, 1])
     await until(`node ${place + 1} is not ready, for both reasons`, async () => {
@@ -223,7 +226,7 @@ async function comeBack(town: RunningTown, prometheus: Prometheus | undefined): 
   await untilFiring(prometheus, [])
   await until('status says nothing of it any more', async () => {
     const { stdout } = await psephos(['status', '--home', home])
-    return /^It waits|have not been heard/m.test(stdout) ? undefined : true
+    return /^It waits|stopped or unreachable/m.test(stdout) ? undefined : true
   })
 }
 

@@ -1,8 +1,11 @@
 /** What the dashboards of whole nodes say while validators stop and start, checked against what really runs. */
 import { strict as assert } from 'node:assert'
+import { reportText } from '../../../apps/cli/operating/report-text.ts'
 import { type Diagnostics, type Story, tellStory } from '../../../node/monitoring/index.ts'
+import { sleep } from '../../../node/system/index.ts'
+import type { Database } from '../../../storage/index.ts'
 import { byDepth } from '../../support/basics/depth.ts'
-import { nameOf } from '../../support/node/node-network.ts'
+import { aDisk, aNodeNetwork, nameOf } from '../../support/node/node-network.ts'
 import { ToleranceWorld } from '../../tools/simulate/tolerance/world.ts'
 
 const SAMPLE_MS = 500
@@ -115,6 +118,29 @@ describe('the story of a node', () => {
 
   it('has none while the network rests', async () => {
     assert.ok((await watch([3, 2, 2, 3], 65_000, true)).has('Not working: too few validators vote.'))
+  })
+
+  it('names a slow disk once it has been slow for a while, and only at its own node', async () => {
+    const network = aNodeNetwork(4)
+    const { database } = aDisk()
+    const write: Database['write'] = (batch) =>
+      network.running.size < 4
+        ? database.write(batch)
+        : sleep(network.clock, 300).then(() => database.write(batch))
+    await network.start(0, { database: { ...database, write } })
+    for (const index of [1, 2, 3]) await network.start(index)
+    const listCodes = (index: number): readonly string[] =>
+      network.running
+        .get(index)!
+        .node.diagnostics()
+        .situations.map(({ code }) => code)
+
+    await network.run(10_000)
+    assert.deepEqual(listCodes(0), [])
+    await network.run(15_000)
+    assert.deepEqual([listCodes(0), listCodes(1)], [['slow-disk'], []])
+    assert.match(reportText(network.running.get(0)!.node.diagnostics()), /is ready, but needs attention/)
+    await Promise.all([network.stopAll(), network.run(1000)])
   })
 
   it('has none while three validators are down', async () => {

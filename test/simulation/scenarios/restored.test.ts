@@ -28,6 +28,7 @@ import {
   nameOf,
 } from '../../support/node/node-network.ts'
 import { aCrashingDisk, aVolatileWal, type CrashingDisk } from '../../support/storage/crashing-disk.ts'
+import { peerOf, ToleranceWorld } from '../../tools/simulate/tolerance/world.ts'
 
 /** Proposes at height 5, the first one after the backup: it has most to contradict. */
 const VICTIM = 1
@@ -335,6 +336,16 @@ describe('a validator that is restored during a rest', () => {
     assert.deepEqual([original.failures, network.height(0)], [[], height])
     await copy.node.stop()
     await network.stopAll()
+  })
+
+  it('T31 does not start if another process answers at its own address', async () => {
+    const { network } = new ToleranceWorld(4)
+    const findRunning = async (addresses: readonly string[]): Promise<string | undefined> =>
+      addresses.find((address) => address.endsWith(peerOf(VICTIM)))
+    const ports = { findRunning, transport: network.hub.transport(peerOf(VICTIM)) }
+    await assert.rejects(network.start(VICTIM, { ...(await marked()(createMemoryDatabase())), ...ports }), {
+      code: 'key-in-use',
+    })
   })
 
   it('wakes the network, and votes again', async () => {

@@ -7,14 +7,16 @@ describe('the strain on a node', () => {
   it('is a backlog only if blocks fall behind without a break', () => {
     let now = 0
     const meter = new StrainMeter({ monotonic: () => now })
-    const makeBlocks = (ms: number, size: number, waiting: number): number | undefined => {
-      for (const end = now + ms; now <= end; now += 1000) meter.recordBlock(size, waiting)
+    const makeBlocks = (ms: number, size: number, waiting: number, neededAt = 0): number | undefined => {
+      const mempool = { waitingBallotCount: waiting, nextBlockNeededAt: () => neededAt }
+      for (const end = now + ms; now <= end; now += 1000) meter.recordBlock(size, mempool)
       return meter.read().backlog
     }
 
     assert.equal(makeBlocks(STRAIN_MS - 1, 64, 5000), undefined, 'a burst')
     assert.equal(makeBlocks(10 * STRAIN_MS, 1000, 1500), undefined, 'large blocks keep up')
     assert.equal(makeBlocks(10 * STRAIN_MS, 1, 64), undefined, 'few ballots')
+    assert.equal(makeBlocks(10 * STRAIN_MS, 0, 500, Infinity), undefined, 'an election on hold')
     assert.equal(makeBlocks(STRAIN_MS, 64, 719), 719)
     assert.equal(makeBlocks(0, 719, 0), undefined)
   })

@@ -41,7 +41,6 @@ import {
 import { BELENIOS_TOOL } from '../../support/programs/belenios-tool.ts'
 import { has } from '../../support/programs/needs.ts'
 import { PROMETHEUS } from '../../support/programs/prometheus.ts'
-import { missingMetrics, RELEASED } from '../../support/promises/released.ts'
 import {
   assertNamesStayText,
   untilDashboardIsAlone,
@@ -95,7 +94,6 @@ describe('an election whose daemons die', () => {
         const reported: Reported = new Map()
         await untilReady(town, [0, 1, 2, 3])
         // Daemons in one process share the metrics of libp2p, so this asks one that has its own.
-        await assertRoutes(town.http[3] ?? '')
         const dashboard = await (await aContext(browser)).newPage()
         await dashboard.goto(`${town.http[0]}/`)
         await untilDashboardSays(dashboard, WORKING, [])
@@ -275,17 +273,6 @@ async function untilFiring(prometheus: Prometheus | undefined, expected: readonl
     const firing = (await prometheus.firing()).filter((alert) => WATCHED.includes(alert))
     return (scraped.size === up && firing.join() === [...expected].sort().join()) || undefined
   })
-}
-
-/** Routes and metrics of release 0.4 are still served. */
-async function assertRoutes(http: string): Promise<void> {
-  for (const route of RELEASED.routes) {
-    const answer = await get(`${http}${route}`)
-    const text = await answer.text()
-    // `untilReady` checks the status of this route.
-    if (route !== '/readyz') assert.equal(answer.status, 200, route)
-    if (route === '/metrics') assert.deepEqual(missingMetrics(text), [])
-  }
 }
 
 async function untilReady(town: RunningTown, places: readonly number[]): Promise<void> {

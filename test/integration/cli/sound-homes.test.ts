@@ -33,6 +33,7 @@ import { memoize } from '../../support/basics/memoize.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
 import { releasedFiles } from '../../support/releases/old-database.ts'
+import { RELEASE_NAMES } from '../../support/releases/released.ts'
 import { aWorkingHome } from '../../support/storage/stored-home.ts'
 
 interface Scene {
@@ -271,7 +272,7 @@ describe('the check of a home', () => {
       await done('backup --home ./home --out ./next')
     }))
 
-  for (const release of ['0.4', '0.5', '0.5-late', '0.6', '0.7', '0.8'] as const)
+  for (const release of RELEASE_NAMES)
     it(`passes a home of release ${release}, and its backup`, () =>
       inTemporaryDirectory(async (directory) => {
         const [home, copy] = [

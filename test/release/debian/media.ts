@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { program, skipWithout } from '../../support/programs/needs.ts'
 import { makeOnce } from '../../support/releases/make-once.ts'
-import { NEWEST_RELEASE, releasedDirectory, requireReleased } from '../../support/releases/released.ts'
+import { RELEASED_DIRECTORY, requireReleased } from '../../support/releases/released.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 import { DEBIAN_PACKAGE, requireThisRelease } from '../this-release.ts'
 import type { InstallMedia } from './lan.ts'
@@ -33,8 +33,8 @@ export function mediaOfSuite(...releases: readonly ('old' | 'new')[]): () => Ins
     packages = mkdtempSync(join(tmpdir(), 'psephos-media-'))
     // In this order, parallel workers each make another part.
     if (releases.includes('old')) {
-      requireReleased(this, NEWEST_RELEASE)
-      pack(releasedDirectory(NEWEST_RELEASE), join(packages, 'old'))
+      requireReleased(this)
+      pack(RELEASED_DIRECTORY, join(packages, 'old'))
     }
     makeOnce(debian, bootstrap)
     cpSync(join(await requireThisRelease(this), DEBIAN_PACKAGE), join(packages, 'new', DEBIAN_PACKAGE))

@@ -29,7 +29,7 @@ describe('the Debian package after that of the newest release', () => {
       let root = await logIn(city)
       await city.addTpm()
       await install(root, 'old')
-      await root.runs(`${ALONE} --tls sentry --backup /mnt/backups`, AGREE)
+      await root.runs(`${ALONE} --tls sentry --backup /mnt/backups --passphrase-store plain`, AGREE)
       await install(root, 'new')
       await usesPackagedUnits(root)
       await root.runs('psephos setup')
@@ -74,7 +74,7 @@ async function missNight(root: TerminalUser): Promise<void> {
   await root.runs('touch -d "2 days ago" /var/lib/systemd/timers/stamp-psephos-backup@node.timer')
 }
 
-/** Converts the plain file of the old release. That file is not the operator's copy. */
+/** Converts the plain file that the old release has written. That file is not the operator's copy. */
 async function encryptPassphrase(city: SystemdMachine, root: TerminalUser): Promise<void> {
   const plain = '/etc/psephos/node.passphrase'
   const passphrase = root.computer.read(plain).trim()

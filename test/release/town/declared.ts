@@ -1,9 +1,10 @@
-/** Elections of each shape that the town declares under protocol version 5 or 6, and their declarations. */
+/** Elections of each shape that the town declares, and their declarations. */
+import { strict as assert } from 'node:assert'
 import { mkdirSync } from 'node:fs'
 import { atHour, type SetHour } from '../../support/basics/shifted-clock.ts'
-import { HOME, voting } from './plan.ts'
+import { ADMINISTRATOR, HOME, MOTION, SIGNED, voting } from './plan.ts'
 import type { ReleaseStage } from './stage.ts'
-import { ADMINISTRATOR, codeOf, holdMotion, MOTION, SIGNED } from './version-4.ts'
+import { codeOf } from './steps.ts'
 
 export const LANGUAGES: readonly string[] = ['ar', 'de', 'en', 'es', 'fr', 'ja', 'ru']
 
@@ -64,6 +65,7 @@ const SHAPES: Readonly<Record<string, Shape>> = {
       questions: [MOTION, { ...SEAT, seats: 2, majority: 'more than 1/2 of all ballots' }],
     },
     ballots: ['[[1,0],[1,0,0]]', '[[1,0],[1,0,0]]'],
+    declaring: '--accept-difference',
   },
   rankings: {
     draft: {
@@ -105,11 +107,7 @@ const SHAPES: Readonly<Record<string, Shape>> = {
     draft: { weightScale: 100, quorum: 'more than 50% of total weight' },
     ballots: ['[[1,0]]', '[[0,1]]'],
   },
-}
-
-/** From version 6 on, ballots can be uncertain: a paper ballot lacks a strike, or online ballots stay sealed. */
-const UNCERTAIN_SHAPES: Readonly<Record<string, Shape>> = {
-  paper: { ...SHAPES.paper!, declaring: '--accept-difference' },
+  // Its online ballots stay sealed, and so are uncertain.
   sealed: {
     draft: { paper: true, reconcile: true, leastBallots: 3 },
     ballots: ['[[0,1]]'],
@@ -164,11 +162,9 @@ async function makeRoll(
 export async function declareEachShape(
   stage: ReleaseStage,
   setHour: SetHour,
-  protocol: number,
 ): Promise<Record<string, string>> {
-  const shapes = protocol < 6 ? SHAPES : { ...SHAPES, ...UNCERTAIN_SHAPES }
   const all = await Promise.all(
-    Object.entries(shapes).map(async ([name, shape]) => {
+    Object.entries(SHAPES).map(async ([name, shape]) => {
       return { name, ...shape, ...(await publish(stage, name, shape.draft)) }
     }),
   )
@@ -192,10 +188,10 @@ export async function declareEachShape(
         await stage.run(voting(election, codeOf(stage, `${folder}/credentials.csv`, voter), answers))
     }
   })
-  await Promise.all([holdMotion(stage, { meeting }), ...casting])
+  await Promise.all([holdMotion(stage, meeting), ...casting])
   await stage.run(`meeting declare ${meeting} ${SIGNED}`)
   stage.write('on-paper.csv', 'name\nCy\n')
-  for (const name of ['paper', 'sealed'].filter((one) => one in ids))
+  for (const name of ['paper', 'sealed'])
     await stage.run(`roll strike ${ids[name]} ./on-paper.csv --register ./${name}/register.csv ${SIGNED}`)
   await stage.run(`change withdraw ${ids.paper} Kim --reason Ill ${SIGNED}`)
 
@@ -222,4 +218,19 @@ export async function declareEachShape(
   })
   await Promise.all(writing)
   return ids
+}
+
+async function holdMotion(stage: ReleaseStage, meeting: string): Promise<void> {
+  const { motions } = await stage.run<{ motions: Parts }>(
+    `meeting word ${meeting} Adjourn? --majority "more than 1/2 of valid votes" ${ADMINISTRATOR}`,
+  )
+  const { election } = motions[0]!
+  await stage.run(`meeting sign ${meeting} 1 --motions ./roster/motions.json ${SIGNED}`)
+  await stage.reach(HOME, 'key', election)
+  await stage.run(`meeting open ${meeting} 1 --motions ./roster/motions.json ${SIGNED}`)
+  for (const member of [0, 1, 2])
+    await stage.run(voting(election, codeOf(stage, 'roster/credentials.csv', member), '[[1,0,0]]'))
+  await stage.run(`meeting close ${meeting} 1 ${SIGNED}`)
+  await stage.reach(HOME, 'tallied', election)
+  assert.deepEqual(await stage.outcome(HOME, election, 'motion'), [[3, 0, 0]])
 }

@@ -19,13 +19,6 @@ import {
 /** Gets the name of a command or a route, and its answer: an object for JSON, otherwise the text. */
 export type StageObserver = (name: string, answer: unknown) => void
 
-/** What `election draft` prints. */
-export interface DraftedIds {
-  readonly election: string
-  readonly poll: string
-  readonly exchanges?: readonly { readonly uuid: string }[]
-}
-
 interface Result {
   readonly result: readonly (readonly unknown[])[]
   readonly counts?: readonly { readonly winners: readonly string[] }[]
@@ -34,8 +27,7 @@ interface Result {
 /** What `election show` prints, as far as these tests read it. */
 interface Shown {
   readonly phase: string
-  /** Absent in older releases. */
-  readonly status?: string
+  readonly status: string
   readonly ceremony?: { readonly step: string }
 }
 

@@ -1,7 +1,5 @@
-/** What each release did in the town before its files were packed, and how a later release goes on. */
+/** What the newest release did in the town before its files were packed, and how a later release goes on. */
 import type { SetHour } from '../../support/basics/shifted-clock.ts'
-import { carryOn } from './carry-on.ts'
-import { prepare } from './prepare.ts'
 import {
   countAfterCrash,
   declareByBallots,
@@ -11,46 +9,45 @@ import {
   readConsent,
   takeKeyBack,
   voteAfterCrash,
-} from './release-0.8.ts'
+} from './crashes.ts'
+import { carryOnTown, foundTown, saveAtTheDesk } from './founding.ts'
+import { encryptPassphrase, exportWithPaper, saveZips, stopCleanly } from './saved-files.ts'
 import type { ReleaseStage } from './stage.ts'
-import { carryOnVersion4, prepareVersion4 } from './version-4.ts'
-import { carryOnVersion5, prepareVersion5, saveAtTheDesk } from './version-5.ts'
-import { carryOnVersion6, prepareVersion6 } from './version-6.ts'
+import { carryOnStrikes, prepareStrikes } from './strikes.ts'
 import { carryOnVillage, prepareVillage } from './village.ts'
 
 export type StoryPart = (stage: ReleaseStage, setHour: SetHour) => Promise<void>
 
-export interface ReleaseStory {
-  readonly before: readonly StoryPart[]
+const stop: StoryPart = (stage) => stage.stop()
+
+export const BEFORE: readonly StoryPart[] = [
+  encryptPassphrase,
+  killAfterConsent,
+  prepareVillage,
+  stop,
+  foundTown,
+  prepareStrikes,
+  saveAtTheDesk,
+  putKeyAside,
+  saveZips,
+  declareByBallots,
+  stopCleanly,
+  killDuringVoting,
+  exportWithPaper,
+]
+
+export interface Continuation {
   /** The hour at which the packed files are opened. */
   readonly hour: number
-  readonly after: readonly StoryPart[]
+  readonly parts: readonly StoryPart[]
 }
 
-export type TownRelease = '0.5' | '0.5-late' | '0.6' | '0.7' | '0.8'
+const FIRST_PARTS = [carryOnTown, carryOnStrikes]
+const CRASH_PARTS = [readConsent, voteAfterCrash, ...FIRST_PARTS, takeKeyBack, countAfterCrash]
 
-const VERSION_6: ReleaseStory = {
-  before: [
-    (stage, setHour) => prepareVersion5(stage, setHour, 6),
-    prepareVersion6,
-    (stage) => saveAtTheDesk(stage, 6),
-  ],
-  hour: 5,
-  after: [(stage, setHour) => carryOnVersion5(stage, setHour, 6), carryOnVersion6],
-}
-
-export const STORIES: Readonly<Record<TownRelease, ReleaseStory>> = {
-  '0.5': { before: [prepare], hour: 4.5, after: [carryOn] },
-  '0.5-late': {
-    before: [prepareVersion4, prepareVillage],
-    hour: 6,
-    after: [carryOnVersion4, carryOnVillage],
-  },
-  '0.6': { before: [prepareVersion5, (stage) => saveAtTheDesk(stage, 5)], hour: 5, after: [carryOnVersion5] },
-  '0.7': VERSION_6,
-  '0.8': {
-    before: [killAfterConsent, ...VERSION_6.before, putKeyAside, declareByBallots, killDuringVoting],
-    hour: 5.6,
-    after: [readConsent, voteAfterCrash, ...VERSION_6.after, takeKeyBack, countAfterCrash],
-  },
+/** The earlier releases with protocol version 6 played the beginning of the same story. */
+export const AFTER: Readonly<Record<'0.7' | '0.8' | '0.9', Continuation>> = {
+  '0.7': { hour: 5, parts: FIRST_PARTS },
+  '0.8': { hour: 5.6, parts: CRASH_PARTS },
+  '0.9': { hour: 5.6, parts: [...CRASH_PARTS, stop, carryOnVillage] },
 }

@@ -3,8 +3,8 @@ import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { until } from '../../support/processes/processes.ts'
 import { PASSPHRASE, PORTS } from './plan.ts'
-import { theDesk } from './prepare.ts'
 import type { ReleaseStage } from './stage.ts'
+import { theDesk } from './steps.ts'
 
 const START = 'start --home ./village --passphrase-file ./village.passphrase'
 

@@ -1,60 +1,16 @@
-/** Reads the names that an entry of the package exports, and lists those that no release had. */
+/** Reads the names that an entry of the package exports, and lists those that the newest release lacks. */
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { LibraryEntry } from '../../../scripts/build/settings.ts'
 
-const CLIENT_TYPES = [
-  'Abortable',
-  'Appearance',
-  'BasePart',
-  'BudgetRule',
-  'ClosingRange',
-  'Companion',
-  'ContestRule',
-  'CountAwaits',
-  'DecidedList',
-  'DecidedTie',
-  'DecisionProgress',
-  'ElectionOrganiser',
-  'ElectionRules',
-  'ElectionSeries',
-  'ElectronicVotes',
-  'FileReference',
-  'ListsRule',
-  'Lot',
-  'Majority',
-  'MajorityBase',
-  'MeetingSeries',
-  'MemberDecision',
-  'MistakeRule',
-  'MotionRule',
-  'NamedAnswer',
-  'NoRule',
-  'PaperAudience',
-  'PaperSeries',
-  'Provisions',
-  'QuestionAppearance',
-  'QuestionDecision',
-  'QuestionRule',
-  'RankedRule',
-  'RequiredShare',
-  'SeatsRule',
-  'StatedBase',
-  'TieRule',
-  'Translations',
-  'TurnoutQuorum',
-  'Uncertainty',
-  'VerdictGap',
-]
-
-/** Values and types that are new since the last release. The next release promises them for good. */
+/** Values and types that are new since the last release. */
 export const ADDED: Readonly<Record<LibraryEntry, readonly string[]>> = {
   election: [],
   ledger: [],
   consensus: [],
-  office: [],
-  client: CLIENT_TYPES,
-  'client (browser)': CLIENT_TYPES,
+  office: ['RequestOptions'],
+  client: [],
+  'client (browser)': [],
 }
 
 /** Returns the sorted names of the values and types that a source file exports. */

@@ -21,10 +21,21 @@ export async function anOldDatabase(
 }
 
 /**
- * Unpacks a release's sample files, one for each format, and returns the directory.
- * `test/tools/pin/make-0.4.ts` and `make-town.ts` describe the contents.
+ * Unpacks a release's sample files, one for each format, and returns the directory. `test/release/town/` describes
+ * those of the newest release. That release's checkout has the stories of the earlier ones.
  */
 export function releasedFiles(directory: string, release: ReleaseName = '0.4'): string {
-  execFileSync('tar', ['-C', directory, '-xzf', join(ROOT, 'test', 'fixtures', `released-${release}.tar.gz`)])
+  return unpackFixture(directory, `released-${release}`)
+}
+
+export function unpackFixture(directory: string, name: string): string {
+  execFileSync('tar', ['-C', directory, '-xzf', join(ROOT, 'test', 'fixtures', `${name}.tar.gz`)])
   return directory
+}
+
+/** Packs a directory into `test/fixtures`, without the logs and locks of its processes. */
+export function packFixture(directory: string, name: string): void {
+  const without = ['LOG*', 'LOCK', 'owner*'].map((pattern) => `--exclude=${pattern}`)
+  const file = join(ROOT, 'test', 'fixtures', `${name}.tar.gz`)
+  execFileSync('tar', ['-C', directory, '-czf', file, ...without, '.'])
 }

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { cpSync, existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { makeOnce } from '../../support/releases/make-once.ts'
-import { NEWEST_RELEASE, releasedDirectory, wholeRelease } from '../../support/releases/released.ts'
+import { NEWEST_RELEASE, RELEASED_DIRECTORY, wholeRelease } from '../../support/releases/released.ts'
 import { PSEPHOS } from './daemons.ts'
 import { type BenchReporter, median, progress } from './report.ts'
 
@@ -19,11 +19,11 @@ export function programOf(build: Build): readonly string[] {
   if (build === 'own') return PSEPHOS
 
   // The tests' build of a release lacks the wide kernel, which would make the comparison unfair.
-  const directory = `${releasedDirectory(NEWEST_RELEASE)}-bench`
+  const directory = `${RELEASED_DIRECTORY}-bench`
   if (!existsSync(directory)) {
-    wholeRelease(NEWEST_RELEASE)
+    wholeRelease()
     makeOnce(directory, (cwd) => {
-      cpSync(releasedDirectory(NEWEST_RELEASE), cwd, { recursive: true })
+      cpSync(RELEASED_DIRECTORY, cwd, { recursive: true })
       execFileSync('npm', ['run', 'build'], { cwd })
     })
   }

@@ -1,6 +1,6 @@
 /**
  * Runs the tests of the newest release that are about lists and sheets, notes each input of its readers, and writes the
- * file of `readings.ts`: `npx tsx test/tools/pin/make-readings.ts 0.8`.
+ * file of `readings.ts`: `npx tsx test/tools/pin/make-readings.ts`.
  */
 import { execFileSync } from 'node:child_process'
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs'
@@ -16,14 +16,13 @@ import {
   readingsFile,
 } from '../../support/promises/readings.ts'
 import {
-  commitOf,
-  type ReleaseName,
-  releasedDirectory,
+  NEWEST_RELEASE,
+  RELEASE_COMMIT,
+  RELEASED_DIRECTORY,
   wholeRelease,
 } from '../../support/releases/released.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 
-const RELEASE = process.argv[2] as ReleaseName
 /** Maximum length of an input and of its outcome. Longer ones only test limits and speed. */
 const LENGTH_MAX = 100_000
 
@@ -77,10 +76,9 @@ function noteInputs(file: string, name: string, log: string): void {
 /** Returns the inputs, without options that only name a command's files or output. */
 async function inputsOfTests(copy: string): Promise<readonly ReaderInput[]> {
   const log = join(copy, 'inputs')
-  const input = execFileSync('git', ['archive', commitOf(RELEASE)], { cwd: ROOT, maxBuffer: 2 ** 28 })
+  const input = execFileSync('git', ['archive', RELEASE_COMMIT], { cwd: ROOT, maxBuffer: 2 ** 28 })
   execFileSync('tar', ['-x'], { cwd: copy, input })
-  for (const name of ['node_modules', 'dist'])
-    symlinkSync(join(releasedDirectory(RELEASE), name), join(copy, name))
+  for (const name of ['node_modules', 'dist']) symlinkSync(join(RELEASED_DIRECTORY, name), join(copy, name))
   for (const [name, file] of Object.entries({ ...FILES, ...PARTS }))
     noteInputs(join(copy, 'apps/office', file), name, log)
   execFileSync('npx', ['mocha', '--exit', '--reporter', 'dot', '--ignore', EARLIER, ...TESTS], {
@@ -98,16 +96,14 @@ async function inputsOfTests(copy: string): Promise<readonly ReaderInput[]> {
   return [...new Set(lines)].map((line) => JSON.parse(line))
 }
 
-wholeRelease(RELEASE)
-const modules = Object.values(FILES).map(
-  (file) => import(join(releasedDirectory(RELEASE), 'apps/office', file)),
-)
+wholeRelease()
+const modules = Object.values(FILES).map((file) => import(join(RELEASED_DIRECTORY, 'apps/office', file)))
 const readers: ReleaseReaders = Object.assign({}, ...(await Promise.all(modules)))
 const readings: readonly RecordedReading[] = (await inTemporaryDirectory(inputsOfTests))
   .map((input) => ({ ...input, outcome: outcomeOf(input, readers) }))
   .filter(({ outcome }) => JSON.stringify(outcome).length <= LENGTH_MAX)
   .filter((reading) => !JSON.stringify(reading).includes(`${tmpdir()}/`))
 writeFileSync(
-  readingsFile(RELEASE),
+  readingsFile(NEWEST_RELEASE),
   brotliCompressSync(JSON.stringify(readings), { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } }),
 )

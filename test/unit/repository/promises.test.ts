@@ -1,4 +1,4 @@
-/** What ran against an earlier release keeps running: nothing that it offered is missing today. */
+/** A program that follows the newest release's manual keeps running, and the files of all releases are read. */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -11,7 +11,7 @@ import { checkSettings, SETTING_NAMES } from '../../../node/home/settings.ts'
 import { LIBRARY_ENTRIES, type LibraryEntry, ROOT } from '../../../scripts/build/settings.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { ADDED, namesIn } from '../../support/promises/exports.ts'
-import { RELEASES, type ReleasedSurface } from '../../support/promises/released.ts'
+import { RELEASED } from '../../support/promises/released.ts'
 import { releasedFiles } from '../../support/releases/old-database.ts'
 
 const ENTRIES = Object.keys(LIBRARY_ENTRIES) as readonly LibraryEntry[]
@@ -32,13 +32,10 @@ function commandNamed(program: Command, name: string): Command | undefined {
   return command
 }
 
-for (const [name, released] of Object.entries(RELEASES))
-  describe(`what release ${name} offered`, () => offers(released))
-
-function offers(released: ReleasedSurface): void {
+describe('what the newest release offered', () => {
   const program = createProgram('1', () => assert.fail('no command runs'))
 
-  for (const { command: name, arguments: taken, options, mandatory = [] } of released.commands)
+  for (const { command: name, arguments: taken, options, mandatory = [] } of RELEASED.commands)
     it(`is there: psephos ${name}`, () => {
       const command = commandNamed(program, name)
       assert.ok(command !== undefined, 'the command is missing')
@@ -63,10 +60,10 @@ function offers(released: ReleasedSurface): void {
       )
     })
 
-  for (const entry of Object.keys(released.exports) as readonly LibraryEntry[])
+  for (const entry of ENTRIES)
     it(`is there: the exports of psephos/${entry}`, async () => {
       const today = await import(sourceOf(entry))
-      const names = released.exports[entry]!
+      const names = RELEASED.exports[entry]
       assert.ok(names.length > 0)
       assert.deepEqual(
         names.filter((name) => !(name in today)),
@@ -77,20 +74,17 @@ function offers(released: ReleasedSurface): void {
   it('is there: every setting of node.yaml', () => {
     const today: readonly string[] = SETTING_NAMES
     assert.deepEqual(
-      released.settings.filter((name) => !today.includes(name)),
+      RELEASED.settings.filter((name) => !today.includes(name)),
       [],
     )
   })
-}
+})
 
 describe('the entries of the package', () => {
   for (const entry of ENTRIES)
     it(`export the released names, those in test/support/promises/exports.ts, and no others: ${entry}`, () => {
-      const released = Object.values(RELEASES).flatMap(({ exports, types }) => [
-        ...(exports[entry] ?? []),
-        ...(types?.[entry] ?? []),
-      ])
-      assert.deepEqual(namesIn(sourceOf(entry)), [...new Set(released), ...ADDED[entry]].sort())
+      const released = [...RELEASED.exports[entry], ...RELEASED.types[entry]]
+      assert.deepEqual(namesIn(sourceOf(entry)), [...released, ...ADDED[entry]].sort())
     })
 })
 

@@ -25,6 +25,7 @@ describe('the declarations of release 0.6', () => declarationsOf('0.6', 1, SHAPE
 describe('the declarations of release 0.7', () => declarationsOf('0.7', 2, [...SHAPES, 'sealed']))
 // Only `quorum` has layout 3. The other shapes have the layout of release 0.7.
 describe('the declarations of release 0.8', () => declarationsOf('0.8', 2, ['quorum']))
+describe('the declarations of release 0.9', () => declarationsOf('0.9', 2, ['quorum']))
 
 function declarationsOf(release: ReleaseName, layout: number, shapes: readonly string[]): void {
   const files = new Map<string, string>()

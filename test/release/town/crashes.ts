@@ -1,5 +1,5 @@
 /**
- * What release 0.8 adds to the town of `version-6.ts`: layout 3 of declarations, a desk with a replaced key, and the
+ * Adds to the town of `strikes.ts`: layout 3 of declarations, a desk with a replaced key, and the
  * files of processes that were killed. The node has turnouts apart from their records, and another has a consent.
  */
 import { strict as assert } from 'node:assert'
@@ -11,11 +11,10 @@ import { allFields } from '../../support/desk/draft-editor.ts'
 import { until } from '../../support/processes/processes.ts'
 import { hasTurnout } from '../../support/storage/has-turnout.ts'
 import { LANGUAGES, publish } from './declared.ts'
-import { addressOf, HOME, letterOf, PORTS, PASSPHRASE as passphrase, voting } from './plan.ts'
-import { theDesk } from './prepare.ts'
+import { restartNode } from './founding.ts'
+import { addressOf, HOME, letterOf, PORTS, PASSPHRASE as passphrase, SIGNED, voting } from './plan.ts'
 import type { ReleaseStage } from './stage.ts'
-import { codeOf, SIGNED } from './version-4.ts'
-import { restartNode } from './version-5.ts'
+import { codeOf, theDesk } from './steps.ts'
 
 const NODE = 'town/node-1'
 const PAIR = ['pair/node-1', 'pair/node-2'] as const
@@ -81,18 +80,26 @@ export async function takeKeyBack(stage: ReleaseStage): Promise<void> {
   assert.ok(text.includes(stage.read(letterOf('plain', 0))), text)
 }
 
-/** Goes from hour 4.8 to hour 5.3. A paper ballot without a strike meets the quorum, which needs layout 3. */
+/**
+ * Goes from hour 4.8 to hour 5.3. A paper ballot without a strike meets the quorum, which needs layout 3. A
+ * ranking is counted, too.
+ */
 export async function declareByBallots(stage: ReleaseStage, setHour: SetHour): Promise<void> {
   const terms = { opensAt: atHour(5), closesAt: atHour(5.2), paper: true, quorum: 'at least 2 voters' }
   const { id } = await publish(stage, 'quorum', terms)
+  const questions = [{ question: 'Where?', answers: ['North', 'East'], method: 'schulze' }]
+  const { id: ranked } = await publish(stage, 'ranked', { ...terms, quorum: undefined, questions })
   setHour(5)
-  await stage.reach(HOME, 'open', id)
+  await stage.reach(HOME, 'open', id, ranked)
+  for (const voter of [0, 1, 2])
+    await stage.run(voting(ranked, codeOf(stage, 'ranked/credentials.csv', voter), '[[2,1]]'))
   await stage.run(voting(id, codeOf(stage, 'quorum/credentials.csv', 0), '[[1,0]]'))
 
   setHour(5.3)
-  await stage.reach(HOME, 'closed', id)
-  await stage.run(`election release ${id} ${SIGNED}`, 'quorum')
-  await stage.reach(HOME, 'tallied', id)
+  await stage.reach(HOME, 'closed', id, ranked)
+  for (const uuid of [id, ranked]) await stage.run(`election release ${uuid} ${SIGNED}`, 'quorum')
+  await stage.reach(HOME, 'tallied', id, ranked)
+  await stage.run(`export ${ranked} --out ./ranked.bel ${HOME}`, 'ranked')
   await stage.run(`election paper ${id} ./sealed-count.json ${SIGNED}`, 'quorum')
   await stage.run(`election declare ${id} --accept-difference --reason Unlisted ${SIGNED}`, 'quorum')
   for (const language of LANGUAGES) {

@@ -1,6 +1,6 @@
 /**
- * The town under protocol version 5 or 6. A validator has left, the other has month keys, and two registrars pass
- * files between their desks. It is left at hour 4 with declared and open elections.
+ * Founds the town. A validator has left, the other has month keys, and two registrars pass files between their
+ * desks. It is left at hour 4 with declared and open elections.
  */
 import { strict as assert } from 'node:assert'
 import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
@@ -13,12 +13,10 @@ import { agreeToColumns } from '../../support/desk/lists.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { seenIn } from '../../support/desk/registrar.ts'
 import { psephos, until } from '../../support/processes/processes.ts'
-import { openTheDesk, queryTheNode } from './carry-on.ts'
 import { declareEachShape, publish } from './declared.ts'
-import { addressOf, HOME, PORTS, PASSPHRASE as passphrase, voting } from './plan.ts'
-import { theDesk, untilReady, workAtTheDesk } from './prepare.ts'
+import { addressOf, HOME, PORTS, PASSPHRASE as passphrase, SIGNED, voting } from './plan.ts'
 import type { ReleaseStage } from './stage.ts'
-import { codeOf, SIGNED, startNodes } from './version-4.ts'
+import { codeOf, openTheDesk, queryTheNode, theDesk, untilReady, workAtTheDesk } from './steps.ts'
 
 const SECOND = '--home ./town/node-2'
 export const GENESIS = '--genesis ./town/genesis.json'
@@ -27,19 +25,15 @@ const BACKUP = '--backup-passphrase-file ./passphrase.txt'
 type Ids = Readonly<Record<'network' | 'plain' | 'scaled' | 'lot' | 'poll' | 'meeting', string>>
 
 /** Founds the town, and leaves its processes running. */
-export async function prepareVersion5(
-  stage: ReleaseStage,
-  setHour: SetHour,
-  protocol: 5 | 6 = 5,
-): Promise<void> {
-  const network = await found(stage, protocol)
+export async function foundTown(stage: ReleaseStage, setHour: SetHour): Promise<void> {
+  const network = await found(stage)
   stage.write('voters.csv', 'name\nAda\nBen\nCy\n')
   stage.write('members.csv', 'name\nAda\nBen\nCy\nDee\n')
   stage.write('shares.csv', 'name;Share\nAda;1234,5\nBen;0,25\nCy;7\n')
   stage.write('ranks.csv', 'North,East\n1,2\n2,1\n2,1\n')
   await stage.run('count ./ranks.csv --method schulze --save-mapping ./ranks.mapping.json')
-  const atTheDesk = await workAtTheDesk(stage, network, { paper: 'yes', paperPlace: 'Town hall' })
-  const plain = atTheDesk.plain!
+  const atTheDesk = await workAtTheDesk(stage, network)
+  const plain = atTheDesk.plain
   const key = await loadKey(stage.path('town/registrar-1.key'), 'registrar', async () => passphrase)
   const roll = plainCodes(stage.path('desk'), plain, '', key)
   const compared = `${roll}/roll.json --register ${roll}/register.csv --voters ./voters.csv`
@@ -49,7 +43,7 @@ export async function prepareVersion5(
     network,
     scaled,
     ...atTheDesk,
-    ...(await declareEachShape(stage, setHour, protocol)),
+    ...(await declareEachShape(stage, setHour)),
   })
   await stage.run(`${vote(stage, scaled, 0, '[[1,0]]')} --receipt ./scaled.receipt`, 'receipt')
 }
@@ -61,11 +55,12 @@ export async function restartNode(stage: ReleaseStage): Promise<void> {
   await untilReady(stage)
 }
 
-async function found(stage: ReleaseStage, protocol: number): Promise<string> {
-  const options = `--validators 2 --registrars 2 --protocol ${protocol} --pages --base-port ${PORTS.pages - 4}`
+async function found(stage: ReleaseStage): Promise<string> {
+  const options = `--validators 2 --registrars 2 --pages --base-port ${PORTS.pages - 4}`
   const { network } = await stage.run<{ network: string }>(`testnet ./town ${options}`)
   stage.write('passphrase.txt', passphrase)
-  await startNodes(stage)
+  await Promise.all([HOME, SECOND].map((home) => stage.start(`start ${home}`)))
+  await untilReady(stage)
   const { motion } = await stage.run<{ motion: string }>(`governance propose leave node-2 --at 35 ${HOME}`)
   await stage.run(`governance approve ${motion} ${SECOND}`)
   const file = 'town/node-1/checkpoint.json'
@@ -89,13 +84,13 @@ function vote(stage: ReleaseStage, uuid: string, voter: number, answers: string)
 
 /**
  * The first registrar strikes off Cy, and saves the files for the second one and copies of the keys. The desk
- * of release 0.7, which has version 6, encrypts its files and saves a backup of them.
+ * encrypts its files, and saves a backup of them.
  */
-export async function saveAtTheDesk(stage: ReleaseStage, protocol: 5 | 6): Promise<void> {
+export async function saveAtTheDesk(stage: ReleaseStage): Promise<void> {
   const { plain: election }: Ids = JSON.parse(stage.read('ids.json'))
   await restartNode(stage)
   const browser = await theDesk(stage)
-  if (protocol >= 6) await browser.post('unlock', { passphrase })
+  await browser.post('unlock', { passphrase })
   const list = readFileSync(stage.path('on-paper.csv'))
   const { text } = await agreeToColumns(
     browser,
@@ -104,11 +99,10 @@ export async function saveAtTheDesk(stage: ReleaseStage, protocol: 5 | 6): Promi
   await browser.send('paper', { election, does: 'take', seen: seenIn(text) })
   await browser.send('strike', { election, passphrase })
   assert.match((await browser.open(`paper-file?election=${election}`)).text, /Cy/)
-  if (protocol >= 6)
-    writeFileSync(
-      stage.path('backup.psephos'),
-      (await browser.post('save-codes', { election, passphrase })).bytes,
-    )
+  writeFileSync(
+    stage.path('backup.psephos'),
+    (await browser.post('save-codes', { election, passphrase })).bytes,
+  )
   for (const page of ['codes', 'paper']) {
     const { bytes } = await browser.send(page, { election, does: 'handover', passphrase })
     writeFileSync(stage.path(`${page}.psephos`), bytes)
@@ -121,11 +115,7 @@ export async function saveAtTheDesk(stage: ReleaseStage, protocol: 5 | 6): Promi
 }
 
 /** Begins with all processes stopped. */
-export async function carryOnVersion5(
-  stage: ReleaseStage,
-  setHour: SetHour,
-  protocol: 5 | 6 = 5,
-): Promise<void> {
+export async function carryOnTown(stage: ReleaseStage, setHour: SetHour): Promise<void> {
   const ids = JSON.parse(stage.read('ids.json'))
   await stage.run(`db check ${HOME}`)
   await stage.start(`start ${HOME}`)
@@ -135,7 +125,7 @@ export async function carryOnVersion5(
   await browser.post('unlock', { passphrase })
   await openTheDesk(browser, ids)
   assert.doesNotMatch((await browser.open('elections')).text, /href="backup"/)
-  await openRollFile(stage, ids, protocol)
+  await openRollFile(stage, ids)
   await workAtASecondDesk(stage, ids)
   await stage.run(vote(stage, ids.scaled, 1, '[[0,1]]'))
 
@@ -185,15 +175,20 @@ async function workAtASecondDesk(stage: ReleaseStage, { network, plain: election
 }
 
 /** Opens the file with the roll as a desk does. No page takes it while the election is open. */
-async function openRollFile(stage: ReleaseStage, { plain: election }: Ids, protocol: number): Promise<void> {
+async function openRollFile(stage: ReleaseStage, { plain: election }: Ids): Promise<void> {
   const { networkId, genesis } = await trustOf({ genesis: stage.path('town/genesis.json') })
   const registrars = genesis.registrars.map(({ publicKey }) => publicKey)
   const privateKey = await loadKey(stage.path('town/registrar-2.key'), 'registrar', async () => passphrase)
   const key = { publicKey: registrars[1]!, privateKey }
   const file = readFileSync(stage.path('codes.psephos'))
   const parts = openHandover(file, { networkId, election, step: 'roll', registrars }, key)
-  const ofNetwork = protocol < 6 ? [] : ['desk.json', 'genesis.json']
-  assert.deepEqual(Object.keys(parts).sort(), [...ofNetwork, 'register.csv', 'roll.json', 'voting-on-paper'])
+  assert.deepEqual(Object.keys(parts).sort(), [
+    'desk.json',
+    'genesis.json',
+    'register.csv',
+    'roll.json',
+    'voting-on-paper',
+  ])
   assert.match(Buffer.from(parts['register.csv']!).toString(), /Ada/)
 }
 

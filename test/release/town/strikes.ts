@@ -1,5 +1,5 @@
 /**
- * What protocol version 6 and release 0.7 add to the town of `version-5.ts`: a strike that is taken back, one
+ * Adds to the town of `founding.ts`: a strike that is taken back, one
  * file with the receipts of two ballot papers, a trustee's folder `decrypted/`, and a desk's encrypted files.
  */
 import { strict as assert } from 'node:assert'
@@ -9,11 +9,10 @@ import { MAX_SHARED_RECORD_BYTES } from '../../../node/home/limits.ts'
 import { DECRYPTED_PATH, openDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
 import { atHour, type SetHour } from '../../support/basics/shifted-clock.ts'
 import { publish } from './declared.ts'
-import { HOME, letterOf, PASSPHRASE as passphrase, voting } from './plan.ts'
-import { theDesk } from './prepare.ts'
+import { GENESIS, restartNode } from './founding.ts'
+import { HOME, letterOf, MOTION, PASSPHRASE as passphrase, SIGNED, voting } from './plan.ts'
 import type { ReleaseStage } from './stage.ts'
-import { codeOf, MOTION, SIGNED } from './version-4.ts'
-import { GENESIS, restartNode } from './version-5.ts'
+import { codeOf, theDesk } from './steps.ts'
 
 const NODE = 'town/node-1'
 const REGISTER = '--register ./reconciled/register.csv'
@@ -21,7 +20,7 @@ const REGISTER = '--register ./reconciled/register.csv'
 type Ids = Readonly<Record<'reconciled' | 'ballotPapers', string>>
 
 /** Goes from hour 4 to hour 4.8. Ada and Ben have voted online, and are both struck off. */
-export async function prepareVersion6(stage: ReleaseStage, setHour: SetHour): Promise<void> {
+export async function prepareStrikes(stage: ReleaseStage, setHour: SetHour): Promise<void> {
   const opensAt = atHour(4.4)
   const papers = ['Bridge', 'Wall'].map((name) => ({ name, questions: [MOTION] }))
   const [{ id: reconciled }, series] = await Promise.all([
@@ -65,7 +64,7 @@ function fillSharedRecord(stage: ReleaseStage): void {
 }
 
 /** Goes on from hour 7. */
-export async function carryOnVersion6(stage: ReleaseStage, setHour: SetHour): Promise<void> {
+export async function carryOnStrikes(stage: ReleaseStage, setHour: SetHour): Promise<void> {
   const { reconciled, ballotPapers }: Ids = JSON.parse(stage.read('ids-6.json'))
   await restartNode(stage)
   await stage.run(`receipt verify ./two-papers.receipt ${GENESIS} --checkpoint ./checkpoint.json`, 'papers')

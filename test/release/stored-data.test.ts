@@ -1,0 +1,129 @@
+/** This release opens the stored data of earlier ones. `earlier-towns.test.ts` carries on their open elections. */
+import { strict as assert } from 'node:assert'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { unzipSync } from 'fflate'
+import { decryptWithTpm } from '../../apps/cli/tpm.ts'
+import { trustOf } from '../../apps/office/network/connection.ts'
+import { loadArchiveStatus } from '../../apps/office/reading/archives/archive-status.ts'
+import { dataPaths } from '../../node/home/home.ts'
+import { loadHomeNote } from '../../node/home/notes.ts'
+import { hashAndCompareChainHistory } from '../../node/offline/verified-history.ts'
+import { loadCleanStopRecord } from '../../node/safety/clean-stop.ts'
+import { openChainStore, openLevelDatabase, systemFiles } from '../../storage/index.ts'
+import { type SetHour, withShiftedClock } from '../support/basics/shifted-clock.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { MAIN, requireBuild, until } from '../support/processes/processes.ts'
+import { statusOf } from '../support/processes/town.ts'
+import { program, skipWithout } from '../support/programs/needs.ts'
+import { withTpm } from '../support/programs/tpm.ts'
+import { unpackFixture } from '../support/releases/old-database.ts'
+import { HOME, letterOf, PASSPHRASE, voting } from './town/plan.ts'
+import { ReleaseStage } from './town/stage.ts'
+import { untilReady } from './town/steps.ts'
+
+/** How far ahead an upgrade is proposed. The notice of ten blocks must remain after the approval. */
+const BLOCKS_AHEAD = 30
+
+function inFixture(
+  name: string,
+  use: (stage: ReleaseStage, setHour: SetHour) => Promise<void>,
+): Promise<void> {
+  return inTemporaryDirectory((directory) =>
+    withShiftedClock(6, (setHour) => {
+      const stage = new ReleaseStage(unpackFixture(directory, name), MAIN)
+      return use(stage, setHour).finally(() => stage.stop())
+    }),
+  )
+}
+
+describe('a town of an older protocol version', () => {
+  before(requireBuild)
+
+  it('moves from version 4 to 6 while an election runs, and counts the ballots of before and after', () =>
+    inFixture('released-0.5-late', async (stage, setHour) => {
+      const { plain } = JSON.parse(stage.read('ids.json'))
+      for (const node of [1, 2]) await stage.start(`start --home ./town/node-${node}`)
+      await untilReady(stage)
+      await stage.run(voting(plain, letterOf('plain', 0), '[[1,0]]'))
+      for (const version of [5, 6]) await upgrade(stage, version)
+      await stage.run(voting(plain, letterOf('plain', 1), '[[0,1]]'))
+
+      setHour(12)
+      await stage.reach(HOME, 'tallied', plain)
+      assert.deepEqual(await stage.outcome(HOME, plain), [[1, 1]])
+      await stage.run(`verify ${plain} ${HOME}`)
+    }))
+})
+
+/** Has both validators decide on a version, and waits for a block of it. */
+async function upgrade(stage: ReleaseStage, version: number): Promise<void> {
+  const status = (): ReturnType<typeof statusOf> => statusOf(stage.path('town/node-1'))
+  const at = (await status()).height + BLOCKS_AHEAD
+  const { motion } = await stage.run<{ motion: string }>(
+    `governance propose upgrade --protocol ${version} --at ${at} ${HOME}`,
+  )
+  await stage.run(`governance approve ${motion} --home ./town/node-2`)
+  await until('the version has begun', async () => (await status()).protocol.version === version || undefined)
+}
+
+describe('the files of release 0.9', () => {
+  const inTown = (use: (stage: ReleaseStage) => Promise<void>): Promise<void> =>
+    inFixture('released-0.9', use)
+
+  it('tell of the clean stop, the backup and the verified blocks of a home', () =>
+    inTown(async (stage) => {
+      const home = stage.path('stopped')
+      const { database: path, cleanStop } = dataPaths(home)
+      const { networkId } = await trustOf({ genesis: stage.path('town/genesis.json') })
+      const database = await openLevelDatabase(path)
+      const store = await openChainStore(database, networkId)
+      try {
+        const height = store.height()
+        assert.equal((await loadCleanStopRecord(cleanStop, systemFiles))?.height, height)
+        assert.equal((await loadHomeNote(home, 'backup'))?.good?.height, height)
+        assert.equal((await hashAndCompareChainHistory(database, height, undefined)).isVerified, true)
+      } finally {
+        await store.close()
+      }
+      await stage.run('restore ./node.backup --home ./from-backup')
+    }))
+
+  it('give the stored passphrase to its TPM, and to no other', function () {
+    skipWithout(this, program('swtpm'), program('systemd-creds'))
+    return inTown(async (stage) => {
+      const decrypt = (): Promise<string> => decryptWithTpm(stage.path('node.passphrase.tpm'))
+      assert.equal(await withTpm(stage.path('tpm'), decrypt), PASSPHRASE)
+      await assert.rejects(withTpm(stage.path('other-tpm'), decrypt), { code: 'passphrase-missing' })
+    })
+  })
+
+  it('keep `count` from naming a winner by an archive that lacks paper ballots', () =>
+    inTown(async (stage) => {
+      const { election: uuid } = JSON.parse(stage.read('ranked-shown.json'))
+      const status = await loadArchiveStatus(stage.path('with-paper.bel'), uuid)
+      assert.deepEqual(status, { uuid, isVoided: false, hasPaper: true })
+      const { winners, withheld } = await stage.run<Record<string, unknown>>('count ./with-paper.bel')
+      assert.deepEqual([winners, withheld], [[], 'paper'])
+    }))
+
+  it("prove a result by the desk's archive, and give commands the desk's register", () =>
+    inTown(async (stage) => {
+      for (const zip of ['archive', 'codes'])
+        for (const [name, bytes] of Object.entries(unzipSync(readFileSync(stage.path(`${zip}.zip`))))) {
+          mkdirSync(dirname(stage.path(`${zip}/${name}`)), { recursive: true })
+          writeFileSync(stage.path(`${zip}/${name}`), bytes, { mode: 0o600 })
+        }
+
+      assert.equal((await stage.run<{ ballots: number }>('audit ./archive/election.bel')).ballots, 2)
+      await stage.run(
+        'verify ./archive/declaration.html --genesis ./archive/genesis.json --checkpoint ./checkpoint.json',
+      )
+      const { plain } = JSON.parse(stage.read('ids.json'))
+      const made = `./codes/${plain}`
+      await stage.start(`start ${HOME}`)
+      await stage.run(
+        `roll check ${made}/roll.json --election ${plain} --voters ./voters.csv --register ${made}/register.csv ${HOME}`,
+      )
+    }))
+})

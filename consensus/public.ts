@@ -44,29 +44,3 @@ export {
   verifyEvidence,
   verifySigned,
 } from './index.ts'
-
-// Inner parts that releases exported. Each has its own tag, because editors ignore a tag on a statement.
-
-export {
-  /** @deprecated */ EVIDENCE_BYTES,
-  /** @deprecated */ isFlawed,
-  /** @deprecated */ isSameStatement,
-  /** @deprecated */ MAX_BLOCKS_REMEMBERED,
-  /** @deprecated */ MAX_CERTIFICATE_BYTES,
-  /** @deprecated */ MAX_HEIGHT,
-  /** @deprecated */ MAX_ROUND,
-  /** @deprecated */ MAX_ROUNDS_AHEAD,
-  /** @deprecated */ MAX_ROUNDS_BEHIND,
-  /** @deprecated */ MAX_TIMEOUT_MS,
-  /** @deprecated */ NONCE_BYTES,
-  /** @deprecated */ phaseOf,
-  /** @deprecated */ preparesFor,
-  /** @deprecated */ RULES,
-  /** @deprecated */ reachedBytes,
-  /** @deprecated */ SIGNED_BYTES,
-  /** @deprecated */ STATEMENT_DOMAIN,
-  /** @deprecated */ signaturesOf,
-  /** @deprecated */ timeoutMs,
-  /** @deprecated */ verifyReached,
-  /** @deprecated */ wasPrepared,
-} from './index.ts'

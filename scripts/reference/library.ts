@@ -16,7 +16,7 @@ export function libraryPage(compiler: TypeCompiler): string {
       .toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1)),
   }))
   const { checker } = compiler
-  const current = entries.flatMap(({ names }) => names).filter((one) => !isDeprecated(one))
+  const current = entries.flatMap(({ names }) => names)
   const shown = new Set(current.flatMap((one) => declarationsOf(checker, one)))
   const textOf = (name: Name): string =>
     declarationsOf(checker, name)
@@ -27,33 +27,15 @@ export function libraryPage(compiler: TypeCompiler): string {
     paragraph(`Each name that the package exports has a heading here, with its declaration and comments.
       A type without a heading follows the first declaration that uses it.`),
     entries.map(({ title }) => `- ${linkTo(title, code(title))}`).join('\n'),
-    entries.flatMap(({ title, names }) => {
-      const deprecated = names.filter(isDeprecated).map(({ name }) => code(name))
-      return [
-        `## ${title}`,
-        ...names
-          .filter((one) => !isDeprecated(one))
-          .flatMap((one) => [`### ${one.name}`, fenced('ts', textOf(one))]),
-        ...(deprecated.length === 0
-          ? []
-          : [
-              `### Deprecated names of ${title}`,
-              paragraph(
-                `These inner parts keep working, but new programs should avoid them: ${deprecated.join(', ')}.`,
-              ),
-            ]),
-      ]
-    }),
+    entries.flatMap(({ title, names }) => [
+      `## ${title}`,
+      ...names.flatMap((one) => [`### ${one.name}`, fenced('ts', textOf(one))]),
+    ]),
   )
 }
 
 function sortKey({ name }: Name): string {
   return `${name.toLowerCase()} ${name}`
-}
-
-function isDeprecated({ declarations }: Name): boolean {
-  const node = declarations[0]!.resolve()!
-  return is.isExportSpecifier(node) && node.getFullText().includes('@deprecated')
 }
 
 /** Returns the declarations of a name. A type that only renames another is replaced by that one. */

@@ -341,24 +341,8 @@ function buildRepairObstacleAdvice(obstacle: RepairObstacle, context: RepairCont
         obstacle,
         `a node with the keys of this home runs at ${context.runsAt}: use only one of the two`,
       )
-    case 'cannot-go-first':
-      return refuseWith(
-        'others-too-few',
-        'no validator can go first in a network of this size: leave out --first',
-      )
-    default:
-      return refuseWith(obstacle, REFUSALS[obstacle])
   }
 }
-
-const REFUSALS = {
-  'not-restored':
-    'this home was not restored from a backup, or votes again already: repair it without --first',
-  'height-unknown': 'the database is damaged, so its last block is unknown: repair without --alone',
-  'not-alone':
-    'the other validators are a quorum without this one, and may finalise what it voted for: repair ' +
-    'without --alone, and they will finalise the height',
-} as const
 
 /** Describes a home that needs no step. Its own files cannot show that the other validators have its chain. */
 export function describeSoundHome({ others, members, database }: HomeState): string {
@@ -398,8 +382,6 @@ function describeRepairStep(step: RepairStep, { members }: HomeState): string {
         : `begin the journal anew and go on: the last-signed record stays, ${describeLastSignedSlot(step.recorded)}`
     case 'ask-others':
       return 'mark the home as restored, so that it signs nothing until it knows how far the chain is'
-    case 'go-first':
-      return 'vote again before the other restored validators. Do this on one validator only'
     case 'try-on-copy':
       return (
         'recover a copy of the database first, because no other node is known to have the chain; if a ' +

@@ -24,7 +24,7 @@
  *   answer, its node does that by itself (`safety/rules.ts`).
  * - A home that has stopped with `key-in-use` is treated as a restored one.
  */
-import { MAX_ROUND, quorum } from '../../consensus/index.ts'
+import { MAX_ROUND } from '../../consensus/index.ts'
 import { compareSlots, type SignedSlot } from '../../storage/index.ts'
 import type { OtherNode, RespondingNode } from '../safety/peer-heads.ts'
 import { COMMIT_STEP, createSigningBarrier } from '../safety/signed-slots.ts'
@@ -53,17 +53,12 @@ export interface HomeState extends DataConditions {
   readonly backup?: KnownBackup | undefined
 }
 
-/** The operator's options of `psephos repair`. No advice names `alone`, `first` and `signedUpTo` any more. */
+/** The operator's options of `psephos repair`. */
 export interface RepairChoices {
-  /** States that no other node has a later block than this home's database. */
-  readonly alone?: boolean | undefined
-  /** Consents to the loss of all blocks above this height. `--confirm-block` sets it, too. */
+  /** Consents to the loss of all blocks above this height, which `--confirm-block` names. */
   readonly giveUpAfter?: number | undefined
   /** States that another node has the right chain. */
   readonly fetch?: boolean | undefined
-  readonly first?: boolean | undefined
-  /** The highest height at which this validator may have signed. */
-  readonly signedUpTo?: number | undefined
   /** A backup from which to take damaged files. */
   readonly backup?: string | undefined
 }
@@ -86,8 +81,6 @@ export type RepairStep =
   | { readonly act: 'leave-chain' }
   /** Recovers a copy of the database, and ends the repair unless it has a complete chain up to `height`. */
   | { readonly act: 'try-on-copy'; readonly height: number }
-  /** Lets this validator vote before the other restored validators (`safety/signing-recovery.ts`). */
-  | { readonly act: 'go-first' }
 
 export type RepairObstacle =
   | 'file-damaged'
@@ -98,10 +91,6 @@ export type RepairObstacle =
   | 'loss'
   /** The operator would go on from this chain, but another node has a later block. */
   | 'behind'
-  | 'height-unknown'
-  | 'not-alone'
-  | 'not-restored'
-  | 'cannot-go-first'
 
 /**
  * The steps of a repair and what follows them, or the reason why the home cannot be repaired as requested. If
@@ -155,20 +144,13 @@ export function isFixableOnlyFromBackup({ kind }: FileDamage): boolean {
 }
 
 function planDataFolderRepair(state: HomeState, choices: RepairChoices): RepairPlan {
-  const { database, guards, members, isRestored } = state
+  const { database, guards, members } = state
   if (state.runsAt !== undefined) return createRefusedRepairPlan('key-in-use')
 
   if (state.isKeyInUse) {
     const plan = planDataFolderRepair({ ...state, isKeyInUse: false, isRestored: true }, choices)
     if (!plan.ok || plan.steps[0]?.act === 'ask-others') return plan
     return { ...plan, steps: [{ act: 'ask-others' }, ...plan.steps] }
-  }
-
-  if (choices.first) {
-    if (!isRestored) return createRefusedRepairPlan('not-restored')
-    // Every quorum must have one of the quorum - 1 validators that answer.
-    const canGoFirst = 2 * quorum(members.count) >= members.count + 2
-    return canGoFirst ? createRepairPlan([{ act: 'go-first' }]) : createRefusedRepairPlan('cannot-go-first')
   }
 
   if (findNodeOnOtherChain(state) !== undefined) {
@@ -192,7 +174,7 @@ function planValidatorRepair(
 ): RepairPlan {
   const { database, members, isRestored } = state
   const ahead = findNodeAhead(state)
-  const wouldGoOn = choices.alone === true || choices.giveUpAfter !== undefined
+  const wouldGoOn = choices.giveUpAfter !== undefined
   if (ahead !== undefined && wouldGoOn) return createRefusedRepairPlan('behind')
   if (ahead !== undefined && members.isLone) {
     const isCovered = areSigningGuardsSound(database, guards) && walHeightOf(guards) >= ahead.height
@@ -202,12 +184,10 @@ function planValidatorRepair(
   if (isRestored && !wouldGoOn && canLiveCopiesRestoreChain(state)) return createRepairPlan([])
 
   const mayLose = members.isLone
-    ? choices.signedUpTo !== undefined ||
-      (inferLastPossiblyFinalHeight(state) ?? Number.POSITIVE_INFINITY) > databaseHeightOf(database)
+    ? (inferLastPossiblyFinalHeight(state) ?? Number.POSITIVE_INFINITY) > databaseHeightOf(database)
     : isRestored && wouldGoOn && !canOthersFormQuorum(members.count) && database.is === 'sound'
   if (mayLose) return planGivingUpLostBlocks(state, guards, choices)
-  const plan = planSigningGuardsRepair(state, guards, choices)
-  return plan.ok ? createRepairPlan([...plan.steps, ...mend]) : plan
+  return createRepairPlan([...planSigningGuardsRepair(state, guards), ...mend])
 }
 
 /** Whether all live copies answer, and one of them has every block that is known to exist. */
@@ -236,60 +216,36 @@ function planGivingUpLostBlocks(
   guards: GuardConditions,
   choices: RepairChoices,
 ): RepairPlan {
-  const { database, others, members, backup } = state
-  const height = databaseHeightOf(database)
-  const isRecordAhead = (inferFinalHeightFromGuards(database, guards) ?? 0) > height
-  const isDoubtful =
-    isRecordAhead ||
-    members.isJoinDecided ||
-    (backup?.height ?? 0) > height ||
-    others.some(({ is }) => is !== 'same-chain')
-  const hasConsent =
-    choices.giveUpAfter === undefined ? choices.alone && !isDoubtful : choices.giveUpAfter === height
-  if (!hasConsent) return createRefusedRepairPlan('loss')
+  const height = databaseHeightOf(state.database)
+  if (choices.giveUpAfter !== height) return createRefusedRepairPlan('loss')
 
   // A record of the lost blocks would keep the validator from ever signing again.
+  const isRecordAhead = (inferFinalHeightFromGuards(state.database, guards) ?? 0) > height
   const step = planSigningBarrier(height, isRecordAhead ? undefined : lastSignedSlotOf(guards))
   return { ok: true, steps: [step], next: 'start', isLoss: true }
 }
 
-function planSigningGuardsRepair(
-  state: HomeState,
-  guards: GuardConditions,
-  choices: RepairChoices,
-): RepairPlan {
+function planSigningGuardsRepair(state: HomeState, guards: GuardConditions): readonly RepairStep[] {
   const { database, members, isRestored, hasRun } = state
   const { journal, lastSigned } = guards
-  const { signedUpTo, alone } = choices
 
-  if (signedUpTo === undefined && isRestored && !alone) return createRepairPlan([])
-  if (signedUpTo === undefined && !isRestored) {
-    if (isNewHome(database, guards)) return createRepairPlan(hasRun ? [{ act: 'ask-others' }] : [])
-    if (areSigningGuardsSound(database, guards)) return createRepairPlan([])
-    if (journal.is === 'sound' && !isWalOutdated(database, guards) && journal.implies !== undefined)
-      return createRepairPlan([{ act: 'write-record', recorded: journal.implies }])
-  }
+  if (isRestored) return []
+  if (isNewHome(database, guards)) return hasRun ? [{ act: 'ask-others' }] : []
+  if (areSigningGuardsSound(database, guards)) return []
+  if (journal.is === 'sound' && !isWalOutdated(database, guards) && journal.implies !== undefined)
+    return [{ act: 'write-record', recorded: journal.implies }]
 
-  if (members.isLone || (alone && !canOthersFormQuorum(members.count)))
-    return database.is === 'sound'
-      ? createRepairPlan([planSigningBarrier(database.height, lastSignedSlotOf(guards))])
-      : createRefusedRepairPlan('height-unknown')
-  if (alone) return createRefusedRepairPlan('not-alone')
+  // A lone validator gets here only with a sound database (`planLoneDatabaseRepair`).
+  if (members.isLone) return [planSigningBarrier(databaseHeightOf(database), lastSignedSlotOf(guards))]
 
   // A WAL below the chain's height does not show what the validator signed at later heights.
   const knowsHeight =
     walHeightOf(guards) >= Math.max(1, databaseHeightOf(database)) || lastSigned.is === 'sound'
-  if (signedUpTo === undefined && !(knowsHeight && canOthersFormQuorum(members.count)))
-    return createRepairPlan([{ act: 'ask-others' }])
+  if (!knowsHeight || !canOthersFormQuorum(members.count)) return [{ act: 'ask-others' }]
 
   const next = database.is === 'sound' ? database.height + 1 : 0
-  const height = Math.max(
-    walHeightOf(guards),
-    lastSignedSlotOf(guards)?.slot.height ?? 0,
-    signedUpTo ?? 0,
-    next,
-  )
-  return createRepairPlan([planSigningBarrier(height, lastSignedSlotOf(guards))])
+  const height = Math.max(walHeightOf(guards), lastSignedSlotOf(guards)?.slot.height ?? 0, next)
+  return [planSigningBarrier(height, lastSignedSlotOf(guards))]
 }
 
 /** Returns the step that bars all heights up to this one. It keeps a later last-signed record. */

@@ -23,7 +23,7 @@ import { dataPaths, memoizePassphraseProvider, pathExists, readHome } from '../h
 import type { PassphraseProvider } from '../home/keys/keys.ts'
 import { loadHomeNote, removeHomeNote, saveHomeNote } from '../home/notes.ts'
 import { type ConsentWait, OperatorConsent } from '../safety/consent.ts'
-import { markFirstToResumeVoting, markHomeRestored, unmarkHomeRestored } from '../safety/restored-home.ts'
+import { markHomeRestored, unmarkHomeRestored } from '../safety/restored-home.ts'
 import { canOthersFormQuorum } from '../safety/signing-recovery.ts'
 import { DECRYPTED_PATH, openDecryptionRecords } from '../safety/trustee-decryptions.ts'
 import { NodeError } from '../system/error.ts'
@@ -116,7 +116,7 @@ async function checkHomeAndPlanRepair(options: RepairOptions): Promise<Repair> {
       throw new NodeError('not-waiting', 'start the node first: it must hear the other validators')
     if (confirmBlock !== undefined) requireOperatorNamedLastBlock(confirmBlock, context.block)
 
-    const giveUpAfter = confirmBlock === undefined ? choices.giveUpAfter : checked.chain.height
+    const giveUpAfter = confirmBlock === undefined ? undefined : checked.chain.height
     const plan = planRepair(context, { ...choices, giveUpAfter })
     const paths = plan.ok ? plan.steps.flatMap((step) => (step.act === 'take-file' ? [step.path] : [])) : []
     let replacements: ReplacementFiles | undefined
@@ -227,8 +227,6 @@ async function executeRepairStep(step: RepairStep, keepAside: KeepAside, work: W
       if (context.isKeyInUse) await openDecryptionRecords(home).markRestored(now)
       await markHomeRestored(paths, 'Repaired. It is not known what this validator signed last.')
       return setDamagedGuardsAside(keepAside, work)
-    case 'go-first':
-      return markFirstToResumeVoting(paths)
     case 'try-on-copy':
       // `executeRepairPlan` has done this before all other steps.
       return

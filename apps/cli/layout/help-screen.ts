@@ -148,9 +148,7 @@ function listOptions(command: Command, width: number, room: number): readonly st
 function rankOptions(command: Command): readonly Option[] {
   const examples = command.exampleLines.filter((line) => isExampleOf(command, line))
   const [first = [], ...others] = examples.map((line) => line.split(' '))
-  const optional = command.options.filter(
-    ({ hidden, mandatory, description }) => !hidden && !mandatory && !description.startsWith('deprecated'),
-  )
+  const optional = command.options.filter(({ hidden, mandatory }) => !hidden && !mandatory)
   const plain = optional.filter(({ helpGroupHeading }) => helpGroupHeading === undefined)
   const isRare = ({ long = '' }: Option): boolean => RARE.includes(long)
   const flags = [

@@ -1,5 +1,4 @@
 /** Defines the commands `start`, `status`, `top`, `config`, `backup`, `restore`, `db` and `repair`. */
-import { Option } from 'commander'
 import type { Command } from '../command.ts'
 
 export function defineNode(program: Command): void {
@@ -68,8 +67,6 @@ Without a terminal, the command prints a frame every second as text.`)
     .runs(async () => (await import('./top.ts')).runTop)
 }
 
-const HEIGHTS = { min: 0, max: 999_999_999 }
-
 export function defineRepair(program: Command): void {
   program
     .command('repair')
@@ -81,12 +78,6 @@ export function defineRepair(program: Command): void {
     .option('--peer <multiaddr...>', 'further nodes to ask for their chain, such as a live copy')
     .option('--backup <dir>', 'a backup from which to take damaged blocks, keys, settings and other files')
     .option('--fetch', 'another node has the right chain: this one may be set aside')
-    .number('--signed-up-to <height>', 'deprecated: sign nothing up to this height', { ...HEIGHTS, min: 1 })
-    .number('--give-up-after <height>', 'deprecated: like --confirm-block for a stopped node', HEIGHTS)
-    .option('--without-copy', 'deprecated: like --confirm-block for the running only validator')
-    .option('--first', 'deprecated: let one of several restored validators vote first')
-    .option('--alone', 'deprecated: like --confirm-block for a stopped one of two validators')
-    .addOption(new Option('--thorough', 'has no effect: every check is thorough').hideHelp())
     .passphrase('of its keys, to check encrypted ones')
     .explain(`
 The command checks the files, the keys and every block, and says what to do next. Without --yes, it asks at

@@ -35,7 +35,6 @@ import { createHeightReporter } from './db.ts'
 interface Options extends RepairChoices, PromptOptions {
   readonly home: string
   readonly peer?: readonly string[]
-  readonly withoutCopy?: boolean
   readonly confirmBlock?: string
 }
 
@@ -45,16 +44,12 @@ export const LOCKED_KEYS = 'The keys are encrypted; --passphrase-file checks the
 export async function runRepair(options: Options, context: CommandContext): Promise<void> {
   const { home, passphraseFile, backup } = options
   const confirmBlock = options.confirmBlock?.toLowerCase()
-  requireOneChoice(options)
+  if (confirmBlock !== undefined && !/^\d+-[0-9a-f]{8}$/.test(confirmBlock))
+    throw usageError('--confirm-block takes the block as psephos status prints it, like 1520-3fa29c1e')
   const asking = peerCheckOptions(options, context)
-  const wait =
-    confirmBlock !== undefined || options.withoutCopy ? await loadPendingConsentRequest(home) : undefined
-  if (options.withoutCopy && (wait === undefined || wait.validators?.length))
-    throw usageError(`no running node waits for its live copy in ${home}: see what psephos status says`)
-  if (wait !== undefined) {
-    // A node of an older release tells only its height.
-    const last = wait.block ?? confirmBlock?.replace(/^\d+/, `${wait.height}`)
-    if (confirmBlock !== undefined) requireOperatorNamedLastBlock(confirmBlock, last)
+  const wait = confirmBlock === undefined ? undefined : await loadPendingConsentRequest(home)
+  if (confirmBlock !== undefined && wait !== undefined) {
+    requireOperatorNamedLastBlock(confirmBlock, wait.block)
     return giveConsent(home, wait, context)
   }
 
@@ -149,31 +144,6 @@ async function awaitEffect(
   const again =
     confirmed.copies.length > 0 ? ' It waits again at its next start, so replace a lost copy.' : ''
   return `The validator is back.${again}`
-}
-
-function requireOneChoice(options: Options): void {
-  const { alone, signedUpTo, first, giveUpAfter, fetch, backup, peer, withoutCopy, confirmBlock } = options
-  if (confirmBlock !== undefined && !/^\d+-[0-9a-f]{8}$/i.test(confirmBlock))
-    throw usageError('--confirm-block takes the block as psephos status prints it, like 1520-3fa29c1e')
-  if (
-    confirmBlock !== undefined &&
-    (alone ?? signedUpTo ?? first ?? giveUpAfter ?? withoutCopy) !== undefined
-  )
-    throw usageError('--confirm-block replaces --first, --alone and their relatives: give it without them')
-  if (withoutCopy && (alone ?? signedUpTo ?? first ?? giveUpAfter ?? fetch ?? backup ?? peer) !== undefined)
-    throw usageError(
-      'give --without-copy by itself: it is for a running node, and repairs need a stopped one',
-    )
-  if (alone === true && signedUpTo !== undefined)
-    throw usageError(
-      'give --alone or --signed-up-to, not both: ' +
-        '--alone says that nothing was signed above the database, --signed-up-to says that something was',
-    )
-  if (first === true && (alone ?? signedUpTo ?? giveUpAfter) !== undefined)
-    throw usageError(
-      'give --first without --alone, --signed-up-to and --give-up-after: ' +
-        'with --first, the other validators say what was signed',
-    )
 }
 
 /** Returns the options with which `repair` and `restore` check a chain and ask other nodes. */

@@ -10,6 +10,7 @@ import { answersFile } from '../../support/basics/answers-file.ts'
 import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { decide } from '../../support/processes/decide.ts'
+import { lastBlockOf } from '../../support/processes/last-block.ts'
 import { reservePorts } from '../../support/processes/ports.ts'
 import {
   HERE,
@@ -103,14 +104,19 @@ describe('an operator who has lost a machine', () => {
         const member = await run(`restore ${at('night')} --home ${at('member')}`)
         assert.deepEqual([member.vote, member.next], ['waits', [`psephos start --home ${at('member')}`]])
         await run(`restore ${at('first')} --home ${at('rash')}`)
-        const beside = await run(`repair --home ${at('rash')} --give-up-after 999999`)
+        const beside = await run(
+          `repair --home ${at('rash')} --confirm-block ${await lastBlockOf(at('rash'))}`,
+        )
         assert.equal(beside.error?.code, 'key-in-use')
         await town.kill(0)
       }
       const signAlone = async (): Promise<void> => {
         const { loss, advice } = await run(`repair --home ${at('rash')} --yes`)
         assert.match(advice, /If other institutions have joined since/)
-        assert.ok((await run(`repair --home ${at('rash')} --give-up-after ${loss?.after} --yes`)).ok)
+        assert.ok(
+          (await run(`repair --home ${at('rash')} --confirm-block ${await lastBlockOf(at('rash'))} --yes`))
+            .ok,
+        )
         edit(at('rash'), /\/tcp\/\d+/, '/tcp/0')
         await during(`start --home ${at('rash')}`, () => untilHeight(at('rash'), loss!.after + 1))
         const fork = await run(`repair --home ${at('rash')} ${peer}`)
@@ -125,7 +131,8 @@ describe('an operator who has lost a machine', () => {
         rmSync(founder, { recursive: true })
         assert.equal((await run(`restore ${at('first')} --home ${founder}`)).vote, 'alone')
         assert.equal(
-          (await run(`repair --home ${founder} ${peer} --give-up-after 999999`)).error?.code,
+          (await run(`repair --home ${founder} ${peer} --confirm-block ${await lastBlockOf(founder)}`)).error
+            ?.code,
           'not-alone',
         )
         const { next, advice } = await run(`repair --home ${founder} ${peer}`)
@@ -166,7 +173,7 @@ describe('an operator who has lost a machine', () => {
         const { loss, advice } = await run(`restore ${night} --home ${home}`)
         assert.match(advice, /does not answer.*"The bridge" \(\w+\) keeps 1 ballot\./s)
         assert.equal(loss?.elections[0]?.ballots, 1)
-        assert.equal((await run(`repair --home ${home} --alone --yes`)).error?.code, 'others-too-few')
+        assert.equal((await run(`repair --home ${home} --yes`)).error?.code, 'others-too-few')
 
         await during(observe, async () => {
           const { next, advice } = await run(`repair --home ${home}`)
@@ -193,7 +200,6 @@ describe('an operator who has lost a machine', () => {
         join(directory, 'snapshot'),
       ]
       const listen = `/ip4/127.0.0.1/tcp/${await reservePorts(1)}`
-      const consent = `repair --home ${home} --without-copy --yes`
       const copyGrows = async (): Promise<void> => untilHeight(copy, (await statusOf(copy)).height + 3)
       try {
         await during(
@@ -217,7 +223,7 @@ describe('an operator who has lost a machine', () => {
             await during(`start --home ${home}`, copyGrows)
           },
         )
-        assert.equal((await run(consent)).error?.code, 'usage')
+        const consent = `repair --home ${home} --confirm-block ${await lastBlockOf(home)} --yes`
         await during(`start --home ${home}`, async () => {
           const { height } = await statusOf(home)
           await until('it takes the consent', async () => (await run(consent)).ok || undefined)

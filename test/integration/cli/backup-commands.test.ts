@@ -9,6 +9,7 @@ import { openDecryptionRecords } from '../../../node/safety/trustee-decryptions.
 import { openLevelDatabase } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
+import { lastBlockOf } from '../../support/processes/last-block.ts'
 import { aStoredHome } from '../../support/storage/stored-home.ts'
 
 describe('psephos backup', () => {
@@ -195,7 +196,7 @@ describe('psephos restore', () => {
       await refused(/there is no/)
     }))
 
-  it('says what a lone validator loses, and repair --alone still consents to that', () =>
+  it('says what a lone validator loses, and repair consents to that', () =>
     inTemporaryDirectory(async (directory) => {
       const [home, copy, restored] = ['home', 'copy', 'restored'].map((name) => join(directory, name)) as [
         string,
@@ -208,7 +209,14 @@ describe('psephos restore', () => {
         (await runCommand(['restore', copy, '--home', restored])).stdout,
         new RegExp(`have joined.*Every ballot.*--peer ADDRESS.*--confirm-block ${height}-`, 's'),
       )
-      const repair = await runCommand(['repair', '--home', restored, '--alone', '--yes'])
+      const repair = await runCommand([
+        'repair',
+        '--home',
+        restored,
+        '--confirm-block',
+        await lastBlockOf(restored),
+        '--yes',
+      ])
       assert.equal(repair.exitCode, 0, repair.stderr)
       assert.match(repair.stdout, new RegExp(`Every ballot.*sign nothing up to height ${height}:`, 's'))
       assert.doesNotMatch(repair.stdout, /other validators finalise/)

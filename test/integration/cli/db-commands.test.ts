@@ -123,7 +123,7 @@ describe('psephos db', () => {
         assert.equal(run.exitCode, 1)
         assert.match(run.stderr, /^error: storage-damaged: .*psephos repair --home \S+$/m)
         assert.match(run.stderr, why)
-        const repair = await runCommand(['repair', '--home', home, '--thorough', '--yes'])
+        const repair = await runCommand(['repair', '--home', home, '--yes'])
         assert.equal(repair.exitCode, 0, repair.stderr)
         assert.match(repair.stdout, /chain\.set-aside/)
         assert.ok(!existsSync(path))

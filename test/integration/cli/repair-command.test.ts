@@ -3,10 +3,11 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { dataPaths } from '../../../node/home/home.ts'
-import { HomeGuards, isHomeMarkedRestored, markHomeRestored } from '../../../node/safety/restored-home.ts'
-import { openDoubleSignGuards, saveLastSigned, saveWal } from '../../../storage/index.ts'
+import { isHomeMarkedRestored, markHomeRestored } from '../../../node/safety/restored-home.ts'
+import { openDoubleSignGuards, saveLastSigned } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aPerson, runCommand } from '../../support/processes/command-line.ts'
+import { lastBlockOf } from '../../support/processes/last-block.ts'
 import { testnet } from '../../support/processes/town.ts'
 
 const HEIGHT = 5
@@ -102,28 +103,10 @@ describe('psephos repair', () => {
       assert.equal(existsSync(dataPaths(home).data), false, 'a look makes nothing')
     }))
 
-  it('raises the barrier when it is told to, sound as everything may be', () =>
-    withHome(4, async (home) => {
-      await saveWal(dataPaths(home).journal, HEIGHT, [])
-      assert.deepEqual((await report('--home', home)).steps, [])
-      const { steps, setAside } = await report('--home', home, '--yes', '--signed-up-to', '99')
-      assert.match(steps.join(), /sign nothing up to height 99/)
-      assert.equal(setAside.length, 2)
-      assert.deepEqual((await report('--home', home)).steps, [])
-    }))
-
-  it('does not stop a network for ever: one that needs this validator asks the other, or has --alone', () =>
+  it('does not stop a network for ever: one that needs this validator asks the other', () =>
     withHome(2, async (home) => {
-      assert.match((await report('--home', home)).steps.join(), /^mark the home as restored/)
-      const { steps } = await report('--home', home, '--yes', '--alone')
-      assert.match(steps.join(), /begin the journal anew and go on: the last-signed record stays/)
-      const { wal, lastSigned } = await openDoubleSignGuards(dataPaths(home), 0)
-      const again = await lastSigned.sign(SIGNED.slot, Uint8Array.of(1), (bytes) => bytes)
-      assert.equal(again.ok, false, 'what was signed is not forgotten')
-      const next = await lastSigned.sign({ ...SIGNED.slot, round: 2 }, Uint8Array.of(1), (bytes) => bytes)
-      assert.equal(next.ok, true)
-      await wal.close()
-      await lastSigned.close()
+      assert.match((await report('--home', home, '--yes')).steps.join(), /^mark the home as restored/)
+      assert.equal(await isHomeMarkedRestored(dataPaths(home)), true)
     }))
 
   it('sets a database aside that is none, and has only that to look at without a validator key', () =>
@@ -146,14 +129,14 @@ describe('psephos repair', () => {
       assert.equal(existsSync(paths.database), false)
     }))
 
-  it('T31 gives a restored validator its vote back with --alone, whatever guards it finds', () =>
+  it('T31 gives a restored validator its vote back with a consent, whatever guards it finds', () =>
     withHome(1, async (home) => {
       const paths = dataPaths(home)
       await rm(paths.lastSigned)
       // As good as new; then as a repair leaves it that is killed before the mark of the home goes.
       for (let i = 0; i < 2; i++) {
         await markHomeRestored(paths, 'Restored.')
-        const { done } = await report('--home', home, '--alone', '--yes')
+        const { done } = await report('--home', home, '--confirm-block', await lastBlockOf(home), '--yes')
         assert.deepEqual([done, await isHomeMarkedRestored(paths)], [true, false])
         const { wal, lastSigned } = await openDoubleSignGuards(paths, 0)
         await wal.close()
@@ -167,24 +150,10 @@ describe('psephos repair', () => {
       const confirm = (block: string) =>
         runCommand(['repair', '--home', home, '--confirm-block', block, '--yes'])
       assert.match((await confirm('0')).stderr, /^error: usage: .*like 1520-3fa29c1e/)
-      const { stderr } = await confirm('0-00000000')
+      assert.match((await confirm('0-00000000')).stderr, /^error: other-block: /m)
       assert.ok(await isHomeMarkedRestored(dataPaths(home)))
-      const [, block = ''] =
-        /^error: other-block: the last block of this home is (\S+), not/m.exec(stderr) ?? []
+      const block = await lastBlockOf(home)
       assert.equal((await confirm(block.toUpperCase())).exitCode, 0)
       assert.ok(!(await isHomeMarkedRestored(dataPaths(home))))
-    }))
-
-  it('T31 lets one of several restored validators go first, and no home that was not restored', () =>
-    withHome(4, async (home) => {
-      const paths = dataPaths(home)
-      const first = ['repair', '--home', home, '--first', '--yes']
-      assert.match((await runCommand(first)).stderr, /^error: not-restored: /m)
-      await markHomeRestored(paths, 'Restored.')
-      assert.match((await runCommand([...first, '--alone'])).stderr, /^error: usage: /)
-      const { done, steps } = await report('--home', home, '--first', '--yes')
-      assert.equal(done, true)
-      assert.match(steps.join(), /^vote again before the other .*on one validator only/)
-      assert.equal((await HomeGuards.open(home, 0)).isFirstToResumeVoting, true)
     }))
 })

@@ -32,6 +32,7 @@ import { openLevelDatabase } from '../../../storage/index.ts'
 import { memoize } from '../../support/basics/memoize.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
+import { lastBlockOf } from '../../support/processes/last-block.ts'
 import { releasedFiles } from '../../support/releases/old-database.ts'
 import { RELEASE_NAMES } from '../../support/releases/released.ts'
 import { aWorkingHome } from '../../support/storage/stored-home.ts'
@@ -201,7 +202,7 @@ describe('the check of a home', () => {
         (await run('db check --home ./home')).stderr,
         new RegExp(`blocks ${height - 1} to ${height} are missing`),
       )
-      const { loss, next } = JSON.parse((await run('repair --home ./home --alone --yes --json')).stdout)
+      const { loss, next } = JSON.parse((await run('repair --home ./home --yes --json')).stdout)
       assert.deepEqual([loss.after, loss.upTo], [height - 2, height])
       assert.equal(next[0], `psephos restore ${at('copy')} --home NEW`)
       rmSync(at('home/data'), { recursive: true })
@@ -333,7 +334,7 @@ describe('a backup', () => {
     }))
 
   it('is made and used with the stored passphrase, which a restored home must be given', () =>
-    withScene(1, async ({ at, run, done, write, height }) => {
+    withScene(1, async ({ at, run, done, write }) => {
       write('home.passphrase', 'a passphrase for tests\n')
       write(
         'home/setup.json',
@@ -347,7 +348,9 @@ describe('a backup', () => {
 
       assert.ok((await run('restore ./all --home ./new')).stderr.includes(`The newest is ${out}`))
       assert.match((await done(`restore ${out} --home ./new`)).stderr, /needs the old passphrase/)
-      const { stdout } = await done(`repair --home ./new --give-up-after ${height} --yes --json`)
+      const { stdout } = await done(
+        `repair --home ./new --confirm-block ${await lastBlockOf(at('new'))} --yes --json`,
+      )
       assert.deepEqual(JSON.parse(stdout).next, [
         `psephos setup --home ${at('new')} --passphrase-file FILE`,
         `psephos backup --home ${at('new')} --into ${at('all')}`,

@@ -116,7 +116,7 @@ describe('a validator key on two machines', () => {
     assertInUse(restored)
     await network.stop(COPIED)
 
-    // What `psephos repair --signed-up-to` leaves.
+    // What `psephos repair` leaves after the loss of the WAL.
     const barrier = Math.max(...[0, 1, 2].map((index) => network.height(index))) + 2
     const [wal, lastSigned] = [createMemoryWal(), createMemoryLastSigned()]
     await wal.reset(barrier)

@@ -139,14 +139,7 @@ describe('the plan of a repair', () => {
       }
       const mend: readonly RepairStep[] = nothing.is === 'damaged' ? [{ act: 'mend-database' }] : []
       assert.deepEqual(stepsOf(findings), [ASK, ...mend])
-      assert.deepEqual(stepsOf(findings, { signedUpTo: 99 }), [barred(99), ...mend])
     }
-  })
-
-  it('takes a height that the operator names, and none below what it knows', () => {
-    const findings = { database, journal, lastSigned }
-    assert.deepEqual(stepsOf(findings, { signedUpTo: 99 }), [barred(99)])
-    assert.deepEqual(stepsOf(findings, { signedUpTo: 5 }), [barred(HEAD + 1)])
   })
 
   it('mends the database last, and alone where the guards are sound', () => {
@@ -159,16 +152,12 @@ describe('the plan of a repair', () => {
   it('bars no height that the network needs this validator for', () => {
     const findings = { database, journal: missing, lastSigned }
     assert.deepEqual(stepsOf(findings, { count: 2 }), [ASK])
-    const [step] = stepsOf(findings, { count: 2, alone: true })
+    const [step] = stepsOf(findings, { count: 2, isRestored: true, giveUpAfter: HEAD })
     // The record still stands above what is barred, and is never lowered.
     assert.deepEqual(step, { act: 'bar', height: HEAD, recorded: slotAt(HEAD + 1), isSilent: false })
-    assert.equal(refusalOf(findings, { alone: true }), 'not-alone')
-    const both = { database, journal: missing, lastSigned: missing }
-    assert.deepEqual(stepsOf(both, { count: 2, alone: true }), [barred(HEAD)])
-    assert.equal(refusalOf({ ...both, database: damaged }, { count: 2, alone: true }), 'height-unknown')
   })
 
-  it('T31 never lowers a record that is sound, whatever else was found and asked for', () => {
+  it('T31 never lowers a record that is sound, whatever else was found', () => {
     const heights = fc.integer({ min: 1, max: 9 })
     const slots = fc.record({ height: heights, round: fc.nat(3), step: fc.nat(3) })
     const signed = slots.map((slot) => ({ slot, hash: new Uint8Array(32) }))
@@ -185,11 +174,7 @@ describe('the plan of a repair', () => {
       fc.constant(damaged),
       heights.map((height) => ({ is: 'sound' as const, height })),
     )
-    const choices = fc.record({
-      count: fc.constantFrom(2, 4),
-      alone: fc.boolean(),
-      signedUpTo: fc.option(heights, { nil: undefined }),
-    })
+    const choices = fc.record({ count: fc.constantFrom(2, 4) })
     fc.assert(
       fc.property(databases, journals, signed, choices, (chain, log, recorded, options) => {
         const plan = planOf({ database: chain, journal: log, lastSigned: { is: 'sound', recorded } }, options)
@@ -198,7 +183,7 @@ describe('the plan of a repair', () => {
           assert.notEqual(step.act, 'write-record')
           if (step.act !== 'bar') continue
           assert.ok(compareSlots(step.recorded.slot, recorded.slot) >= 0)
-          assert.ok(options.alone || step.recorded.slot.round === MAX_ROUND)
+          assert.ok(step.recorded.slot.round === MAX_ROUND)
         }
       }),
       { numRuns: 500 },
@@ -234,23 +219,9 @@ describe('the plan of a lone validator', () => {
 
   it('gives up blocks only with consent to the very height, and then forgets its higher record', () => {
     const short = { ...sound, database: { is: 'sound', height: 30 } } as const
-    for (const choice of [{}, { alone: true }, { giveUpAfter: 29 }, { signedUpTo: 99 }])
+    for (const choice of [{}, { giveUpAfter: 29 }])
       assert.equal(refusalOf(short, { ...lone, ...choice }), 'loss')
     assert.deepEqual(stepsOf(short, { ...lone, giveUpAfter: 30 }), [barred(30)])
-  })
-
-  it('takes --alone for consent only if nothing speaks against it', () => {
-    const [findings, options] = restored
-    assert.deepEqual(stepsOf(findings, { ...options, alone: true, others: [at(HEAD)] }), [barred(HEAD)])
-    const doubts = [
-      { others: [{ address: 'a', is: 'silent' }] },
-      { isJoinDecided: true },
-      { noted: HEAD + 1 },
-    ] as const
-    for (const doubt of doubts) {
-      assert.equal(refusalOf(findings, { ...options, ...doubt, alone: true }), 'loss')
-      assert.deepEqual(stepsOf(findings, { ...options, ...doubt, giveUpAfter: HEAD }), [barred(HEAD)])
-    }
   })
 
   it('accepts no consent while a node has a later block or another chain, or its old machine runs', () => {

@@ -210,11 +210,6 @@ export const REPEATED_GOSSIP_AGE_MS = 10_000
  */
 export const MUXER_PING_INTERVAL_MS = 3_600_000
 /**
- * Maximum number of concurrent pings on one connection. Several are allowed because older releases send the
- * next ping before the previous one is answered.
- */
-export const MAX_PINGS_PER_CONNECTION = 8
-/**
  * How long a host waits before it first redials a peer that it must stay connected to, such as a validator.
  * Each failure doubles the wait, up to `REDIAL_CAP_MS`.
  */

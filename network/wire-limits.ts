@@ -35,8 +35,6 @@ export const MAX_CONNECTION_REPLIES = 16
  * this host sends 2 to 5.
  */
 export const MAX_STREAM_REPLIES = 8
-/** Maximum bytes on a ping stream. A ping has 32 bytes, and naming the protocol takes about 100 more. */
-export const MAX_PING_STREAM_BYTES = 1024
 /**
  * Maximum bytes of a peer's libp2p `identify` message. Our hosts need about 2 KiB. Without this limit, the
  * library would decode up to 80 KiB.

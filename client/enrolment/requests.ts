@@ -137,12 +137,9 @@ function entryText({ entry, token }: LoggedIn): string {
   throw new PsephosError('answers-invalid', 'this is not an entry that prepareLogIn has made')
 }
 
-/** Sends a GET request, or posts `body` as a form. A server that knows no forms then gets the bare text. */
-async function sendRequest(desk: string, path: string, body?: string, via: Fetch = fetch): Promise<Answer> {
-  if (body === undefined) return send(via, desk, path, {})
-  const response = await send(via, desk, path, buildPostOptions(utf8(body)))
-  const isOlder = parseEnrolmentRejection(response.json)?.message === 'the body is no JSON'
-  return isOlder ? send(via, desk, path, { method: 'POST', body }) : response
+/** Sends a GET request, or posts `body` as a form. */
+function sendRequest(desk: string, path: string, body?: string, via: Fetch = fetch): Promise<Answer> {
+  return send(via, desk, path, body === undefined ? {} : buildPostOptions(utf8(body)))
 }
 
 async function send(via: Fetch, desk: string, path: string, request: RequestInit): Promise<Answer> {

@@ -96,11 +96,11 @@ export async function fetchSelection(
   const pages: ProvedValue<ElectionListPage>[] = []
   for (let from = 0; from < Number.POSITIVE_INFINITY; ) {
     let isRefused = false
-    const ofOlderNode = async (): Promise<never> => {
+    const fallBack = async (): Promise<never> => {
       isRefused = true
       throw new Error('lists no selection')
     }
-    const query = { ...buildPageQuery(reader, encodeListingFilterAsOffset(newest) + from), ofOlderNode }
+    const query = { ...buildPageQuery(reader, encodeListingFilterAsOffset(newest) + from), fallBack }
     const answered = await queryCertified(reader, query, READ_PEERS)
     const answers = isRefused && answered.answers.length === 0 ? [] : credibleResponses(reader, answered)
     if (!rulesOutHiding(reader, answered)) return fetchList(reader, 0)

@@ -180,7 +180,7 @@ function buildVoterQuery(
       const shown = { voter: voter.value, election: { head, value: election.value }, offices }
       return ok({ ...shown, head, value: undefined })
     },
-    ofOlderNode: async (peer, signal): Promise<Result<Shown, CodedError>> => {
+    fallBack: async (peer, signal): Promise<Result<Shown, CodedError>> => {
       const [voter, election] = await Promise.all([
         queryPeer(reader, peer, 'ballot', encodeBallotRequest({ uuid, credential }), ofVoter, signal),
         queryPeer(reader, peer, 'election', encodeUuid(uuid), ofElection, signal),

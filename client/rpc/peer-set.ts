@@ -277,10 +277,8 @@ function createPenalties(warn: ((warning: string) => void) | undefined, now: () 
   return { bans, doubted, findActiveBan, ban, discardResponse }
 }
 
-/** Fetches whole responses. It limits the requests to each peer, and asks older nodes in their own way. */
+/** Fetches whole responses. It limits the requests to each peer, and runs a query's fall-back. */
 function createFetcher(transport: Transport, now: () => number) {
-  /** The peers that did not know a protocol. `voters` has its own entries, because it is newer than the others. */
-  const olderPeers = new Set<string>()
   const runInTurn = createSemaphore()
 
   const collect = (peer: PeerName, query: BufferedQuery): Promise<readonly Uint8Array[]> => {
@@ -299,20 +297,18 @@ function createFetcher(transport: Transport, now: () => number) {
     query: PeerQuery<T>,
     onArrival: () => void,
   ): Promise<Result<T, CodedError>> => {
-    const { ofOlderNode, received, signal } = query
-    const older = query.protocol === 'voters' ? `${peer} voters` : peer
-    if (ofOlderNode !== undefined && olderPeers.has(older)) return ofOlderNode(peer, signal, onArrival)
-
+    const { fallBack, received, signal } = query
     let chunks: readonly Uint8Array[]
     try {
       chunks = received?.peer === peer ? received.chunks : await collect(peer, query)
     } catch (error) {
-      if (ofOlderNode === undefined || !(error instanceof NetworkError)) throw error
-      if (error.why === 'unsupported') olderPeers.add(older)
-      // A browser hides the status 404 of another site, so an older node can also look unreachable. A proxy
-      // may refuse what it does not know, and a node refuses `voter` if the election is large.
-      else if (error.why === 'busy' || !['unreachable', 'refused'].includes(error.code)) throw error
-      return ofOlderNode(peer, signal, onArrival)
+      // A browser hides the status with which another site's proxy refuses, so that can look unreachable.
+      const isRefused =
+        error instanceof NetworkError &&
+        error.why !== 'busy' &&
+        ['unreachable', 'refused'].includes(error.code)
+      if (fallBack === undefined || !isRefused) throw error
+      return fallBack(peer, signal)
     }
 
     onArrival()

@@ -62,15 +62,8 @@ export interface PeerQuery<T> extends QueryBase<T> {
    * A response that has come already. Its peer counts as asked first, and its chunks are checked as usual.
    */
   readonly received?: UncheckedResponse | undefined
-  /**
-   * Gets the same response with other requests, from a node that does not know the protocol. If it sends many
-   * in turn, it calls `onProgress` between them, so that the node does not count as late.
-   */
-  readonly ofOlderNode?: (
-    peer: PeerName,
-    signal: AbortSignal | undefined,
-    onProgress: () => void,
-  ) => Promise<Result<T, CodedError>>
+  /** Gets the same response with other requests if a node refuses, as it refuses `voter` for a large election. */
+  readonly fallBack?: (peer: PeerName, signal: AbortSignal | undefined) => Promise<Result<T, CodedError>>
 }
 
 /** The chunks of one peer's response, not checked yet. */
@@ -88,7 +81,7 @@ export interface ChangeHint extends Pick<PeerQuery<unknown>, 'received' | 'asked
 /** A request whose whole response is kept in memory. */
 export type BufferedQuery = Omit<
   PeerQuery<unknown>,
-  'check' | 'settles' | 'suffices' | 'isCurrent' | 'ofOlderNode' | 'received'
+  'check' | 'settles' | 'suffices' | 'isCurrent' | 'fallBack' | 'received'
 >
 
 /**

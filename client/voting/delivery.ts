@@ -7,9 +7,7 @@ import { type CodedError, ok, type Result } from '../../core/base/index.ts'
 import { type AnyBallot, ballotId, tracker } from '../../core/election/index.ts'
 import { type BallotQuestion, encodeTransaction } from '../../core/ledger/index.ts'
 import {
-  encodeBallotRequest,
   encodeCastRequest,
-  encodeTransactionBatch,
   type OfferedTransaction,
   type PeerName,
   type SubmitOutcome,
@@ -33,7 +31,6 @@ import {
   checkProof,
   type ProvedBallot,
   queryBallot,
-  queryPeer,
 } from '../queries/certified-reads.ts'
 import { forgetLookUp } from '../queries/look-up.ts'
 import { type AttemptEnd, CastSchedule } from '../queries/schedule.ts'
@@ -329,33 +326,6 @@ class Delivery {
         const outcome = hear(first, peer)
         if (!outcome.ok) return outcome
         return proof === undefined ? ok(undefined) : checkProof(reader, proof, peer, check)
-      },
-      ofOlderNode: async (peer) => {
-        const until = reader.now() + waitMs
-        const request = encodeTransactionBatch([this.#offered])
-        const [first] = await reader.peers.collect(peer, {
-          ...limits,
-          protocol: 'submit',
-          request,
-          chunksMax: 1,
-        })
-        const outcome = hear(first, peer)
-        if (!outcome.ok) return outcome
-        if (outcome.value.code === 'busy') return ok(undefined)
-        const isWaiting = (): boolean => isTaken(outcome.value) && reader.now() < until
-        for (;;) {
-          if (isWaiting())
-            await reader.sleep(Math.min(pauseAfter(reader.now() - this.#from), until - reader.now()))
-          const proved = await queryPeer(
-            reader,
-            peer,
-            'ballot',
-            encodeBallotRequest(this.#about),
-            check,
-            signal,
-          )
-          if (!proved.ok || proved.value.proof.onBoard !== undefined || !isWaiting()) return proved
-        }
       },
     }
   }

@@ -1,5 +1,5 @@
 /**
- * Creates the libp2p node inside a host, and configures its noise, yamux, identify and ping protocols with
+ * Creates the libp2p node inside a host, and configures its noise, yamux and identify protocols with
  * their limits. The platform-specific code (node-host.ts, browser-transport.ts) chooses the transports and
  * whether to use gossip, so that a web page loads only the code that it can use.
  */
@@ -7,7 +7,6 @@
 import { privateKeyFromRaw } from '@libp2p/crypto/keys'
 import { identify } from '@libp2p/identify'
 import type { PeerId, PrivateKey } from '@libp2p/interface'
-import { ping } from '@libp2p/ping'
 import { encode } from 'it-length-prefixed'
 import { createLibp2p, type Libp2pOptions, type ServiceFactoryMap } from 'libp2p'
 import { Uint8ArrayList } from 'uint8arraylist'
@@ -61,13 +60,6 @@ export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp
     // network.
     identify: identify({ protocolPrefix, timeout: limits.IDENTIFY_TIMEOUT_MS, runOnConnectionOpen: false }),
     direct: createDirectDialer,
-    // Older releases check their connections by this protocol.
-    ping: ping({
-      protocolPrefix,
-      timeout: limits.PING_TIMEOUT_MS,
-      maxInboundStreams: limits.MAX_PINGS_PER_CONNECTION,
-      maxOutboundStreams: limits.MAX_PINGS_PER_CONNECTION,
-    }),
   }
   if (gossip !== undefined) services.pubsub = gossip
 

@@ -4,7 +4,8 @@ import { encodeForm, FORM_TYPE } from './form.ts'
 export type Fetch = (address: string, request: RequestInit) => Promise<Response>
 
 /** Returns the `fetch` options for posting an encoded request. An empty request needs no form. */
-export function buildPostOptions(request: Uint8Array, isBare: boolean = request.length === 0): RequestInit {
+export function buildPostOptions(request: Uint8Array): RequestInit {
+  const isBare = request.length === 0
   return {
     method: 'POST',
     body: (isBare ? request : encodeForm(request)) as BodyInit,

@@ -15,12 +15,8 @@ import { buildPostOptions, type Fetch, normaliseWebAddress } from './requests.ts
 
 /** The HTTP status of an overloaded node. */
 const TOO_BUSY = 503
-/**
- * The HTTP status returned by a server that is not a psephos node, belongs to another network, or runs an
- * older release.
- */
+/** The HTTP status returned by a server that is not a psephos node, or belongs to another network. */
 const NOT_FOUND = 404
-const TOO_LONG = 413
 
 /** Whether an HTTP status says that the node, or a firewall before it, has too many requests. */
 export function isBusyStatus(status: number): boolean {
@@ -39,7 +35,6 @@ export function createHttpTransport(
   explain: ExplainFailure = omitCause,
 ): Transport {
   const dialledPeers = new Set<string>()
-  const postTo = createFormPostSender(send)
   /**
    * Holds an abort function for each running request. A shared AbortSignal would have so many listeners that
    * Node.js would warn of a leak.
@@ -75,7 +70,10 @@ export function createHttpTransport(
       underWay.add(deadline.end)
       try {
         yield* readHttpResponseChunks(
-          postTo(peer, buildProtocolUrlPath(networkId, protocol), request, deadline.signal),
+          send(peer + buildProtocolUrlPath(networkId, protocol), {
+            ...buildPostOptions(request),
+            signal: deadline.signal,
+          }),
           protocol,
           deadline,
           explain,
@@ -88,36 +86,6 @@ export function createHttpTransport(
       }
     },
     penalise: () => undefined,
-  }
-}
-
-/**
- * Returns a function that posts a request as a form. A node that knows no forms refuses it, as too long or in
- * a frame, and then gets the bare request. Only a success of that is remembered, and only until the next
- * failure, because firewalls refuse bare requests.
- */
-function createFormPostSender(
-  send: Fetch,
-): (peer: string, path: string, request: Uint8Array, signal: AbortSignal) => Promise<Response> {
-  const peersWithoutForms = new Set<string>()
-  // See `RESPONSE_TYPE`. Browsers hide most other headers of another site.
-  const readsForms = ({ headers }: Response): boolean => /forms=/.test(headers.get('content-type') ?? '')
-  return async (peer, path, request, signal) => {
-    if (!peersWithoutForms.has(peer) && request.length > 0) {
-      const response = await send(peer + path, { ...buildPostOptions(request), signal })
-      if (readsForms(response) || (!response.ok && response.status !== TOO_LONG)) return response
-      response.body?.cancel().catch(() => undefined)
-    }
-    try {
-      const response = await send(peer + path, { ...buildPostOptions(request, true), signal })
-      if (readsForms(response) || (!response.ok && response.status !== TOO_BUSY))
-        peersWithoutForms.delete(peer)
-      else if (response.ok && request.length > 0) peersWithoutForms.add(peer)
-      return response
-    } catch (error) {
-      if (!signal.aborted) peersWithoutForms.delete(peer)
-      throw error
-    }
   }
 }
 

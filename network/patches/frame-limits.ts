@@ -125,20 +125,14 @@ function createSendBacklogCheck(
   return () => behindMark > limits.MAX_UNSENT_FRAMES || unsent() > limits.MAX_UNSENT_BYTES
 }
 
-/**
- * Limits the work that a peer can cause in libp2p's protocol negotiation and ping handler. Applies to streams
- * that the peer opens.
- */
+/** Limits the work that a peer can cause in libp2p's protocol negotiation, on a stream that it opens. */
 function limitRemoteStream(stream: Stream): Stream {
   limitNegotiationReplies(stream, limits.MAX_STREAM_REPLIES, () => stream.protocol !== '')
-  // Limit ping streams, because libp2p's ping handler queues all bytes that it cannot send back yet.
-  return limitReceivedStreamBytes(stream, limits.MAX_PING_STREAM_BYTES, () =>
-    stream.protocol.endsWith('/ping/1.0.0'),
-  )
+  return stream
 }
 
-/** Cuts the connection if a stream receives more than `max` bytes while `applies` returns true. */
-function limitReceivedStreamBytes(stream: Stream, max: number, applies: () => boolean = () => true): Stream {
+/** Cuts the connection if a stream receives more than `max` bytes. */
+function limitReceivedStreamBytes(stream: Stream, max: number): Stream {
   const inside = requireLibp2pInternals<{ onData(data: Uint8ArrayList): void }>(stream, 'stream', {
     onData: 'function',
   })
@@ -146,7 +140,7 @@ function limitReceivedStreamBytes(stream: Stream, max: number, applies: () => bo
   let received = 0
   inside.onData = (data) => {
     received += data.byteLength
-    if (received > max && applies()) throw new NetworkError('too-large', 'a ping or an identity is too long')
+    if (received > max) throw new NetworkError('too-large', 'an identity is too long')
     onData(data)
   }
   return stream

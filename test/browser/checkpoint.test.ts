@@ -143,7 +143,7 @@ describe('a network that has grown from one validator to four', () => {
       const { page } = await aBrowser(scene)
       const paths: string[] = []
       page.on('request', (request) => {
-        // If an answer is slow, the page also asks the founder, and then tries the requests of older nodes there.
+        // If an answer is slow, the page also asks the founder, and then tries its fall-back there.
         if (!request.url().startsWith(scene.pages[0]!)) paths.push(new URL(request.url()).pathname)
       })
       await vote(page)

@@ -56,7 +56,7 @@ export async function runCrowd(
   signal: AbortSignal,
   onProgress: (due: number, done: number) => void,
 ): Promise<CrowdOutcome> {
-  const { ballots, networkId, nodes, olderNodes = [], rate, warmUp, seconds, settle } = crowd
+  const { ballots, networkId, nodes, rate, warmUp, seconds, settle } = crowd
   const atOnce = openFilesMax() / (nodes.length + 1)
   const start = performance.now()
   const schedule = scheduleEvenly(start, rate, Math.min(ballots.length, ballotsNeeded(crowd)))
@@ -64,7 +64,6 @@ export async function runCrowd(
   // The voters open the pages of all nodes in equal parts.
   const sites = nodes.map((_, i) => ({
     networkId,
-    olderNodes,
     nodes: [...nodes.slice(i), ...nodes.slice(0, i)],
   }))
 

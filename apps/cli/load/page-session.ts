@@ -34,8 +34,6 @@ export interface LoadSite {
   readonly networkId: Uint8Array
   /** The web addresses of the nodes. The first one serves the page. */
   readonly nodes: readonly URL[]
-  /** The addresses of the nodes that are too old to take requests as forms. */
-  readonly olderNodes?: readonly string[]
 }
 
 /** One voter's page, on a device of its own. */
@@ -55,7 +53,6 @@ export class PageSession {
 
   ask(node: URL, protocol: Protocol, request: Uint8Array): Promise<DeviceResponse> {
     const path = buildProtocolUrlPath(this.#site.networkId, protocol)
-    if (this.#site.olderNodes?.includes(node.href)) return this.#device.send(node, path, request)
     return this.#device.send(node, path, encodeForm(request), FORM_TYPE)
   }
 

@@ -35,13 +35,13 @@ export async function runLoadCrowd(
     return electionOf(record)!
   })
   const ballots = Array.from({ length: prepared.length }, (_, i) => prepareBallot(election, prepared.at(i)!))
-  const olderNodes = await findOlderNodes({ networkId, nodes }, ballots[0]!)
+  await requireAnswers({ networkId, nodes }, ballots[0]!)
 
   context.show(`load: ${ballots.length} voters, ${rate} a second, at ${count(nodes.length, 'node')}`)
   const vote: CrowdOptions['vote'] = (device, site, ballot) => new PageSession(device, site).vote(ballot)
   const unanswered = new Map<string, number>()
   const onFailure = ({ href }: URL): void => void unanswered.set(href, (unanswered.get(href) ?? 0) + 1)
-  const crowd = { ...load, networkId, nodes, olderNodes, ballots, vote, deviceOf: () => ({ onFailure }) }
+  const crowd = { ...load, networkId, nodes, ballots, vote, deviceOf: () => ({ onFailure }) }
   const outcome = await runCrowd(crowd, signal, (due, done) =>
     context.progress(`load: ${due} voters have come, ${done} are done`),
   )
@@ -89,19 +89,14 @@ function requireNodeUrl(text: string): URL {
   )
 }
 
-/** Returns the nodes that take no forms. Fails before the first ballot is cast if a node answers no voter. */
-async function findOlderNodes(site: LoadSite, ballot: ReadyBallot): Promise<readonly string[]> {
-  const olderNodes: string[] = []
+/** Fails before the first ballot is cast if a node answers no voter. */
+async function requireAnswers(site: LoadSite, ballot: ReadyBallot): Promise<void> {
   for (const node of site.nodes) {
     const device = new SimulatedBrowser()
     const timer = setTimeout(() => device.close(), LOAD_RESPONSE_MS)
     const { uuid, credential } = ballot
     const request = encodeVoterRequest({ uuid, credential, wantsOffices: false })
-    const read = (): Promise<boolean> =>
-      new PageSession(device, { ...site, olderNodes }).read(node, 'voter', request)
-    const takesForms = await read()
-    if (!takesForms) olderNodes.push(node.href)
-    const isAnswered = takesForms || (await read())
+    const isAnswered = await new PageSession(device, site).read(node, 'voter', request)
     clearTimeout(timer)
     device.close()
     if (!isAnswered)
@@ -110,5 +105,4 @@ async function findOlderNodes(site: LoadSite, ballot: ReadyBallot): Promise<read
         `${node.href} does not answer a voter; check that its node runs this release, and serves this network's voters' page there`,
       )
   }
-  return olderNodes
 }

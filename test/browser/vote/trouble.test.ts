@@ -176,7 +176,10 @@ describe("the voters' page in trouble", () => {
     const { page } = await aBrowser(stage)
     await toCheck(page, stage, stage.code())
     await loseProofs(page)
-    await Promise.all([page.waitForResponse(/\/submit\//), page.getByRole('button', CAST).click()])
+    await Promise.all([
+      page.waitForEvent('requestfailed', (request) => request.url().includes('/cast/')),
+      page.getByRole('button', CAST).click(),
+    ])
     await page.close()
     const next = await page.context().newPage()
     await next.goto(`${stage.town.pages[0]}#${stage.open.uuid}`)

@@ -159,8 +159,6 @@ export interface ListResponse {
 
 /** The ways in which a peer falsifies its honest answers. */
 export interface PeerLies {
-  /** Whether the peer runs a release without `voter` and `cast`. */
-  readonly isOlder?: boolean
   /** The clock on which the peer holds back its answer to `cast`, like a node. Without it, it answers at once. */
   readonly holds?: SleepClock
   readonly elections?: (answer: ListResponse, from: number) => ListResponse
@@ -305,7 +303,7 @@ export async function startPeer(
   transport.handle('submit', async function* (_from, request) {
     yield encodeOutcomes(await take(unwrap(decodeTransactionBatch(request))))
   })
-  if (!lies.isOlder) serveVoters(transport, view, lies, take)
+  serveVoters(transport, view, lies, take)
   await transport.start()
   const name = transport.self
   return { name, transport, submitted, address: transport.addresses()[0] ?? name }

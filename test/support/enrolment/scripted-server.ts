@@ -34,18 +34,10 @@ export interface ScriptedServer {
   close(): void
 }
 
-/** Without `readsForms`, the server refuses a form as those of earlier releases do. */
-export async function startScriptedServer(
-  answers: ScriptedResponses,
-  readsForms = true,
-): Promise<ScriptedServer> {
+export async function startScriptedServer(answers: ScriptedResponses): Promise<ScriptedServer> {
   const server = createServer(async (request, response) => {
     const sent = await buffer(request)
     const inForm = decodeForm(sent)
-    if (inForm !== undefined && !readsForms)
-      return void response
-        .writeHead(400)
-        .end(JSON.stringify({ code: 'malformed', message: 'the body is no JSON' }))
     const body = Buffer.from(inForm ?? sent).toString()
     const [status, json] = answers(request.url ?? '', body === '' ? undefined : (JSON.parse(body) as Entry))
     if (status === 303) response.setHeader('location', String(json))

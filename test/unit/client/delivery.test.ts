@@ -18,7 +18,6 @@ const says = (code: string): SlowPeer => ({ submit: () => [{ code, detail: 'so i
 const failsAtCast = (how: 'busy' | 'silent' | 'unreachable'): SlowPeer => ({
   fails: (protocol) => (protocol === 'cast' || protocol === 'submit' ? how : undefined),
 })
-const OLDER: SlowPeer = { isOlder: true }
 
 const SWALLOWERS: Readonly<Record<string, SlowPeer>> = {
   'says accepted, and holds its answer': says('accepted'),
@@ -28,7 +27,6 @@ const SWALLOWERS: Readonly<Record<string, SlowPeer>> = {
   'says nothing': failsAtCast('silent'),
   'cannot be reached': failsAtCast('unreachable'),
   'refuses without a reason': says('ballot-invalid'),
-  'is older, and says accepted': { ...says('accepted'), ...OLDER },
 }
 
 interface Scene {
@@ -131,38 +129,6 @@ describe('a peer that swallows ballots', () => {
     const { end, ms } = await cast(() => [says('accepted')], { timeoutMs: 3000 })
     assert.equal(end, 'not-final-in-time')
     assert.ok(ms >= 3000 && ms <= 3250, `${ms} ms`)
-  })
-})
-
-describe('casting at older nodes', () => {
-  it('submits to one peer and polls it', async () => {
-    const { end, ms, asked, steps } = await cast(() => [OLDER, OLDER, OLDER])
-    assert.equal(end, COUNTS)
-    assert.deepEqual(steps, ['sent', 'accepted', 'final'])
-    assert.deepEqual(
-      asked.map(({ protocol, peer }) => `${protocol} ${peer}`),
-      ['submit peer-1', 'ballot peer-1'],
-    )
-    assert.ok(ms <= HONEST_MS + 250, `${ms} ms`)
-  })
-
-  it('gets the proof of a slow ballot from older and newer nodes', async () => {
-    for (const peers of [
-      [OLDER, OLDER],
-      [OLDER, {}],
-      [says('accepted'), OLDER],
-    ]) {
-      const { end, ms } = await cast(() => peers, { finalAfterMs: 6000 })
-      assert.equal(end, COUNTS)
-      assert.ok(ms <= 10_000, `${ms} ms`)
-    }
-  })
-
-  it('works if a browser hides their status 404', async () => {
-    const hidden: SlowPeer = {
-      fails: (name) => (name === 'voter' || name === 'cast' ? 'unreachable' : undefined),
-    }
-    assert.equal((await cast(() => [hidden, hidden])).end, COUNTS)
   })
 })
 

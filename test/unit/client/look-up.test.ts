@@ -47,7 +47,7 @@ async function afterFirstScreen(
 
 const ONE = ['voter peer-1']
 const TWO = ['voter peer-1', 'voter peer-2']
-const OLDER: SlowPeer = { isOlder: true }
+const REFUSING: SlowPeer = { fails: (name) => (name === 'voter' ? 'refused' : undefined) }
 
 describe('looking a voter up', () => {
   it('takes one request, after which custody and the ballot need none', () =>
@@ -142,25 +142,15 @@ describe('looking a voter up', () => {
     })
   })
 
-  it('asks an older node with the older requests, and remembers that it is older', () =>
-    afterFirstScreen({ peers: [OLDER, OLDER] }, async ({ voter, vote, requests }) => {
-      assert.equal((await voter.lookUp(vote)).status.isOnRoll, true)
-      assert.deepEqual(requests(), [...ONE, 'ballot peer-1', 'election peer-1'])
-      await voter.lookUp({ ...vote, credential: BEN })
-      assert.deepEqual(requests(), ['ballot peer-1', 'election peer-1'])
-      assert.ok((await voter.custody(vote.election)).registrars.length > 0)
-    }))
-
-  it('uses the older requests if the nodes refuse the new one, as they do for a large election', () => {
-    const refusing: SlowPeer = { fails: (name) => (name === 'voter' ? 'refused' : undefined) }
-    return afterFirstScreen({ peers: [refusing, refusing] }, async ({ voter, vote }) => {
+  it('uses two requests if the nodes refuse the joint one, as they do for a large election', () => {
+    return afterFirstScreen({ peers: [REFUSING, REFUSING] }, async ({ voter, vote }) => {
       assert.equal(voter.verify((await voter.cast(vote)).receipt).counts, true)
     })
   })
 
-  it('T26 lets an older node correct a newer one', () => {
+  it('T26 lets a node that refuses the joint request correct one that is behind', () => {
     let lag = 0
-    return afterFirstScreen({ peers: [{ lag: () => lag }, OLDER] }, async ({ voter, vote, chain }) => {
+    return afterFirstScreen({ peers: [{ lag: () => lag }, REFUSING] }, async ({ voter, vote, chain }) => {
       replaceCode(chain, vote.election, ADA)
       lag = 1000
       assert.equal((await voter.lookUp({ ...vote, credential: SPARE })).status.isOnRoll, true)

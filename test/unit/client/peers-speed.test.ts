@@ -307,13 +307,13 @@ describe('the freshest head: a quick peer with an old head', () => {
   })
 
   for (const count of [1, MAX_PROVED_VOTERS])
-    it(`does not hide a ballot from a look-up of ${count} because the honest peer is an older node`, async () => {
+    it(`does not hide a ballot from a look-up of ${count} because the honest peer is slow`, async () => {
       const chain = aChain()
       const uuid = anOpenElection(chain)
       const old = viewOf(chain)
       const { hub, transport } = await aHub()
       const liar = await aPeer(hub, 'liar', () => old)
-      const honest = await aPeer(hub, 'honest', () => viewOf(chain), { isOlder: true })
+      const honest = await aPeer(hub, 'honest', () => viewOf(chain))
       const clock = createManualClock(0)
       const request = transport.request.bind(transport)
       transport.request = async function* (peer, protocol, bytes, signal) {

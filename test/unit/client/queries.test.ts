@@ -73,13 +73,11 @@ describe('a query of a client', () => {
     assert.ok(!wrong.ok && wrong.error.code === 'unknown-credential')
   })
 
-  it('about many voters is answered as for each of them, also by an older node', async () => {
+  it('about many voters is answered as for each of them', async () => {
     const credentials = aRoll(MAX_PROVED_VOTERS).map(({ credential }) => credential)
-    for (const isOlder of [false, true]) {
-      const client = await aClient(chain, viewOf(chain), { isOlder })
-      const each = await Promise.all(credentials.map((credential) => client.voter(uuid, credential)))
-      assert.deepEqual(await client.voters(uuid, credentials), each)
-    }
+    const client = await aClient(chain, viewOf(chain))
+    const each = await Promise.all(credentials.map((credential) => client.voter(uuid, credential)))
+    assert.deepEqual(await client.voters(uuid, credentials), each)
   })
 
   it('about many voters fails if the peers hide the ballot of one, or leave one out', async () => {
@@ -90,12 +88,11 @@ describe('a query of a client', () => {
     })
     const skipping: PeerLies['ballot'] = ({ counting, ...rest }) =>
       counting?.ballotId.some(Boolean) ? rest : { ...rest, counting: counting! }
-    for (const ballot of [hiding, skipping])
-      for (const isOlder of [false, true]) {
-        const client = await aClient(chain, viewOf(chain), { ballot, isOlder })
-        const answer = await asResult(client.voters(uuid, [idle!, voted!]))
-        assert.equal(!answer.ok && answer.error.code, 'untrusted-answer')
-      }
+    for (const ballot of [hiding, skipping]) {
+      const client = await aClient(chain, viewOf(chain), { ballot })
+      const answer = await asResult(client.voters(uuid, [idle!, voted!]))
+      assert.equal(!answer.ok && answer.error.code, 'untrusted-answer')
+    }
   })
 
   it('about a voter who voted on paper says so, and no ballot counts', async () => {

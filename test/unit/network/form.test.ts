@@ -1,11 +1,9 @@
 /** Requests as forms, and the way back to bare requests for nodes that know no forms. */
 import assert from 'node:assert/strict'
-import { fetchToken } from '../../../client/enrolment/requests.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import * as network from '../../../network/index.ts'
-import { startScriptedServer } from '../../support/enrolment/scripted-server.ts'
 
-const { RESPONSE_TYPE, createHttpTransport, decodeForm, encodeForm, FORM_TYPE, maxFormBytes } = network
+const { createHttpTransport, decodeForm, encodeForm, FORM_TYPE, maxFormBytes } = network
 const REQUESTS = [
   ...['-', '\r\n--psephos--\r\n', '\n---\n-.', '-'.repeat(999)].map((text) => utf8(text)),
   ...Array.from({ length: 300 }, (_, length) => Uint8Array.from({ length }, (_, i) => i)),
@@ -56,43 +54,6 @@ describe('a form', () => {
 })
 
 describe('a client over HTTP', () => {
-  /** Gives these answers in turn, and returns how the client has asked. `new` is a node that reads forms. */
-  async function sentFor(...answers: (number | 'new' | 'cut')[]): Promise<string> {
-    const sent: string[] = []
-    const transport = createHttpTransport(new Uint8Array(32), async (_, { headers }) => {
-      sent.push(headers === undefined ? 'bare' : 'form')
-      const status = answers.shift() ?? 'cut'
-      if (status === 'cut') throw new TypeError('Failed to fetch')
-      const head = status === 'new' ? { headers: { 'content-type': RESPONSE_TYPE } } : { status }
-      return new Response(Uint8Array.of(0, 0, 0, 1, 1), head)
-    })
-    while (answers.length > 0) {
-      const answer = transport.request('https://vote.example/', 'summary', Uint8Array.of(1))
-      sent.push(
-        await answer[Symbol.asyncIterator]()
-          .next()
-          .then(
-            () => 'ok,',
-            () => 'failed,',
-          ),
-      )
-    }
-    return sent.join(' ')
-  }
-
-  it('repeats a form as a bare request for an older node, and remembers that until its upgrade', async () => {
-    for (const refusal of [413, 200])
-      assert.equal(await sentFor(refusal, 200, 200, 'new', 'new'), 'form bare ok, bare ok, bare ok, form ok,')
-  })
-
-  it('repeats a form as plain text for an older enrolment server', async () => {
-    const { address, close } = await startScriptedServer(
-      (_, sent) => [200, { token: JSON.stringify(sent) }],
-      false,
-    )
-    assert.equal(await fetchToken({ desk: address, reference: 'a-b' }).finally(close), '{"reference":"a-b"}')
-  })
-
   it("tells a firewall's rate limit from a proxy's lost node, and both from a refusal", async () => {
     const reasons: unknown[] = []
     for (const status of [403, 429, 500, 502, 503, 504]) {
@@ -104,13 +65,5 @@ describe('a client over HTTP', () => {
       reasons.push(error.why)
     }
     assert.deepEqual(reasons, [undefined, 'busy', undefined, 'away', 'busy', 'away'])
-  })
-
-  it("does not take a proxy's trouble for an older node", async () => {
-    for (const trouble of [403, 502, 'cut'] as const) {
-      assert.equal(await sentFor(trouble, 'new'), 'form failed, form ok,')
-      assert.equal(await sentFor(413, trouble, 'new'), 'form bare failed, form ok,')
-      assert.equal(await sentFor(413, 200, trouble, 'new'), 'form bare ok, bare failed, form ok,')
-    }
   })
 })

@@ -1,18 +1,16 @@
 /** The limits on chunks, frames and turns of one connection. All nodes are local. */
 import '../../../network/hosts/polyfills.ts'
 import assert from 'node:assert/strict'
-import { once } from 'node:events'
 import type { Connection, MessageStream, Stream } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
 import { decode, encode } from 'it-length-prefixed'
 import { Uint8ArrayList } from 'uint8arraylist'
 import { STREAM_WINDOW_BYTES } from '../../../network/limits.ts'
 import { paceConnection, pacerOf } from '../../../network/patches/connection-pacing.ts'
-import { networkIdHexPrefix } from '../../../network/protocol-ids.ts'
 import { receiveBytes } from '../../../network/rpc/stream-bytes.ts'
 import { CONNECTIONS_PER_SLICE, SLICE_WORK } from '../../../network/wire-limits.ts'
 import { eventually } from '../../support/contract/transport-suite.ts'
-import { LOOPBACK, localNodes, NETWORK_ID } from '../../support/network/local-nodes.ts'
+import { LOOPBACK, localNodes } from '../../support/network/local-nodes.ts'
 
 const [DATA, WINDOW, PING] = [0, 1, 2]
 const SYN = 1
@@ -104,12 +102,6 @@ describe('a peer that sends small or empty frames', () => {
       // To our node, a corked socket looks like one whose peer does not read.
       ours.maConn.socket.cork()
       theirs.muxer.send(repeated(header(PING, SYN, 0, 1), 40_000))
-    },
-    'if it sends more than pings on a ping stream': async ({ theirs }) => {
-      const stream = await theirs.newStream(`/psephos/${networkIdHexPrefix(NETWORK_ID)}/ping/1.0.0`)
-      stream.send(new Uint8Array(32))
-      await once(stream, 'message')
-      stream.send(new Uint8Array(2000))
     },
   }
   for (const [when, send] of Object.entries(CUT))

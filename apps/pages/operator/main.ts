@@ -6,7 +6,7 @@ import { element, inOrder } from '../parts/element.ts'
 import { createGraphs } from './graphs.ts'
 import { fetchSnapshot, type NodeSnapshot } from './snapshot.ts'
 import { drawFacts, drawMembers, drawTasks } from './status.ts'
-import { ASKING, drawVerdict, judgeNoAnswer, readVerdict, type Verdict } from './verdict.ts'
+import { ASKING, drawVerdict, judgeNoAnswer, type Verdict, verdictOf } from './verdict.ts'
 
 /** How long the page waits between two requests. */
 const POLL_MS = 2000
@@ -63,7 +63,7 @@ async function watch(): Promise<never> {
     try {
       last = await fetchSnapshot(last)
       isAnswering = true
-      show(readVerdict(last.status), last)
+      show(verdictOf(last.status), last)
     } catch (error) {
       isAnswering = false
       show(judgeNoAnswer(error, last?.receivedAt))

@@ -14,7 +14,7 @@ const SIGNS = { ok: '✓', warn: '!', fail: '✕', unknown: '?' } as const
 export const ASKING: Verdict = { state: 'unknown', title: 'Asking the node…', reasons: [] }
 
 /** Shows the node's own story. */
-export function readVerdict({ story }: NodeStatus): Verdict {
+export function verdictOf({ story }: NodeStatus): Verdict {
   return { ...story, reasons: story.reasons.map(({ text }) => text) }
 }
 

@@ -69,6 +69,8 @@ export const READERS: Readonly<Record<string, string>> = {
   'node/system/log/writer.ts openStderrLogWriter': 'nothing: it only writes',
   'node/web/open-file-limit.ts readFileLimit': 'nothing foreign: one number from the kernel',
   'node/system/time/machine-time.ts parseNtpState': 'nothing foreign: two lines from timedatectl',
+  'node/system/process/usable-cores.ts readCpuQuota': 'nothing foreign: numbers from the kernel',
+  'node/system/process/usable-cores.ts readUsableCores': 'nothing foreign: numbers from the kernel',
   'apps/office/plans/changes/subjects.ts readGroupForActs': 'decodeElectionProof',
   'apps/desk/model/listing.ts readOutline': 'decodeElectionProof',
   'apps/desk/model/listing.ts readListedGroups': 'decodeElectionProof',

@@ -193,6 +193,32 @@ describe('psephos credentials generate', () => {
       }
     }))
 
+  it('tells voters in their letters if the weights are likely to show their votes', () =>
+    inTemporaryDirectory(async (directory) => {
+      const [voters, draft] = [join(directory, 'voters.csv'), join(directory, 'draft.json')]
+      const times = { opensAt: '2027-05-02T08:00:00Z', closesAt: '2027-05-09T08:00:00Z' }
+      writeFileSync(draft, JSON.stringify({ uuid: UUID, name: 'x', ...times }))
+
+      for (const largest of [100, 1]) {
+        const [out, letters] = [join(directory, `${largest}`), join(directory, `${largest}.html`)]
+        writeFileSync(voters, `name,weight\nAda,${largest}\nBo,1\nCy,1\n`)
+        await runCommand(['credentials', 'generate', '--voters', voters, '--election', UUID, '--out', out])
+        const run = await runCommand([
+          'credentials',
+          'letters',
+          out,
+          '--draft',
+          draft,
+          '--out',
+          letters,
+          '--page',
+          'https://vote.example.org',
+        ])
+        assert.equal(run.exitCode, 0, run.stderr)
+        assert.equal(readFileSync(letters, 'utf8').includes('can therefore show how some'), largest === 100)
+      }
+    }))
+
   it('names file and line of a voter who is there twice', () =>
     inTemporaryDirectory(async (directory) => {
       const voters = join(directory, 'voters.csv')

@@ -47,6 +47,7 @@ import { drawLetter, LETTERS_END, type LetterContent, lettersHead } from './page
 import { hasOverlongBlock, mayOverflow } from './pagination.ts'
 import { loadBack, type ReadyBack } from './sheets.ts'
 import {
+  addLineAtTimes,
   addPaperLine,
   columnsIn,
   dropEmptyLines,
@@ -118,14 +119,14 @@ export async function readLetters(
 
   const columns = Object.keys(voters[0]?.columns ?? {})
   const address = await loadAddressColumns(directory, columns)
-  const { acceptedRoll, assumedZone, digitsFor, votersPapers, ...content } = await readContent(
+  const { acceptedRoll, assumedZone, digitsFor, votersPapers, ...written } = await readContent(
     directory,
     options,
     columns,
     address,
     reporter,
   )
-  if (content.back && hasOverlongBlock(content))
+  if (written.back && hasOverlongBlock(written))
     throw usageError('a paragraph of the text is longer than a page; divide it with empty lines')
 
   const rollFile = join(directory, 'roll.json')
@@ -137,6 +138,11 @@ export async function readLetters(
       )
     return rollForLetters(text)
   })
+
+  const content =
+    roll.showsVotes && options.template === undefined
+      ? { ...written, template: addLineAtTimes(written.template, phrasesIn(written.language.tag).weights) }
+      : written
 
   if (options.spares) {
     if (roll.spareLetters === 0) throw usageError(`${directory} has no spare codes; leave out --spares`)

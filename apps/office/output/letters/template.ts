@@ -74,8 +74,12 @@ export function addPaperLine(
   language: string,
   place: string | undefined,
 ): readonly TemplateBlock[] {
-  if (place === undefined) return blocks
-  const line = [{ text: phrasesIn(language).paper({ place }).trim() }]
+  return place === undefined ? blocks : addLineAtTimes(blocks, phrasesIn(language).paper({ place }).trim())
+}
+
+/** Adds a line to the paragraph that has the closing time, or else at the end. */
+export function addLineAtTimes(blocks: readonly TemplateBlock[], text: string): readonly TemplateBlock[] {
+  const line = [{ text }]
   const at = blocks.findIndex((block) => block.kind === 'paragraph' && hasField([block], 'closes'))
   if (at < 0) return [...blocks, { kind: 'paragraph', lines: [line] }]
   return blocks.with(at, { kind: 'paragraph', lines: [...blocks[at]!.lines, line] })

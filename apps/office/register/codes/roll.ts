@@ -6,8 +6,11 @@ import {
   type FlatRoll,
   type HashedRoll,
   hashedRoll,
+  isTooReadable,
   parseRoll,
   payloadHash,
+  readableVotes,
+  weightGroups,
 } from '../../../../core/election/index.ts'
 import { type ElectionRecord, MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
 import { warn } from '../../diagnostics/message.ts'
@@ -59,11 +62,22 @@ export function letterCounts({ voters, spares = [] }: Pick<RollFile, 'voters' | 
   return { people: voters - spares.length, spareLetters: spares.length }
 }
 
-/** Returns the roll in the text of a roll file, with its numbers of letters. */
-export function rollForLetters(text: string): Result<FlatRoll & LetterCounts, CodedError<string>> {
+/** A roll, with what its letters need. */
+export interface LettersRoll extends FlatRoll, LetterCounts {
+  /** Whether the people's unequal weights are likely to show votes in the result. */
+  readonly showsVotes: boolean
+}
+
+/** Returns the roll in the text of a roll file, for its letters. */
+export function rollForLetters(text: string): Result<LettersRoll, CodedError<string>> {
   const { json, spares } = rollParts(text)
   const roll = parseRoll(json)
-  return roll.ok ? ok({ ...roll.value, ...letterCounts({ ...roll.value, spares }) }) : roll
+  if (!roll.ok) return roll
+
+  const unused = new Set(spares)
+  const groups = weightGroups(roll.value.weights.filter((_, index) => !unused.has(index)))
+  const showsVotes = groups.length > 1 && isTooReadable(readableVotes(groups))
+  return ok({ ...roll.value, ...letterCounts({ ...roll.value, spares }), showsVotes })
 }
 
 type ScaledRoll = FlatRoll & Pick<RollFile, 'weightScale'>

@@ -44,7 +44,7 @@ const ONLINE = Array.from({ length: 17 }, (_, i) => [
   i < 12 ? [0, 1, 0] : [0, 0, 1],
 ])
 const ON_PAPER = MEMBERS.slice(30, 34)
-const COUNTED = { ballots: '4', 'votes-2-2': '4', 'votes-3-2': '2', 'votes-3-3': '2' }
+const COUNTED = { ballots: '4', 'votes-2-2': '3', 'votes-2-3': '1', 'votes-3-2': '2', 'votes-3-3': '2' }
 const RANKINGS = '123--\n123--\n21-3-\n--1-2'
 
 describe("a co-operative's yearly vote", () => {
@@ -167,7 +167,7 @@ async function declare({ pat, sam }: TownScene): Promise<void> {
   await (await opened(pat, 'Open the declaration')).close()
   const report = await (await opened(pat, 'Open the report')).locator('body').innerText()
   assert.match(report, /Ida Frost, Leo Marsh, Una Pike Elected/)
-  assert.match(report, /21 of 40.*accounts.*is carried.*Yes\s+21\b.*rule 12.*is carried.*Yes\s+14\b/s)
+  assert.match(report, /21 of 40.*accounts.*is carried.*Yes\s+20\b.*rule 12.*is carried.*Yes\s+14\b/s)
   await saved(pat, 'Save the archive')
 }
 

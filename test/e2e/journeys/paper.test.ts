@@ -148,7 +148,9 @@ async function countPaper(
   clerk.computer.write('mayor.csv', [names, ...choices.map(ranking)].join('\n'))
   const count = { ballots: choices.length, result: [[]], invalid: [0], rankings: { 1: 'mayor.csv' } }
   clerk.computer.write('count.json', JSON.stringify(count))
-  await signByBoth(office, first, clerk.looksUp('paper', 'election paper'), AGREE)
+  const command = clerk.looksUp('paper', 'election paper')
+  await office.colleague.isRefused(command, 'reveals-votes')
+  await signByBoth(office, first, `${command} --accept-disclosure --reason "Every ballot must count"`, AGREE)
 }
 
 /** The sealed ballot could break the tie, so the registrars must accept that before they draw the lot. */

@@ -4,6 +4,7 @@ import { MOTION_CREDENTIALS_MAX, MOTION_REQUEST_MS } from '../../../apps/office/
 import { requireRoom } from '../../../apps/office/plans/meeting/rolls.ts'
 import { requestId } from '../../../apps/office/reading/chain/request-status.ts'
 import { attachCompanion } from '../../../apps/office/reading/drafts/translations.ts'
+import { mayHoldForWeights } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import {
   companionOf,
@@ -67,8 +68,13 @@ describe('psephos meeting', () => {
       )
       assert.match((await act(1, 'close', 1)).stderr, /needs 3 ballots/)
       vote(1, 1)
-      assert.match((await act(1, 'close', 1)).stdout, /Motion 1 is open/)
-      assert.match((await act(2, 'close', 1, '--timeout', '1')).stdout, /Motion 1 is being counted/)
+      // Member 3 has two votes, and the two others have one each.
+      assert.match((await act(1, 'close', 1)).stderr, /reveals-votes/)
+      const accept = '--accept-disclosure'
+      assert.match((await act(1, 'close', 1, accept, '--reason', 'Statutes')).stdout, /Motion 1 is open/)
+      assert.match((await act(2, 'close', 1)).stderr, /reveals-votes/)
+      assert.match((await act(2, 'close', 1, accept, '--timeout', '1')).stdout, /Motion 1 is being counted/)
+      assert.equal(mayHoldForWeights(record(1)), false)
       count(1)
       assert.equal(record(1).roll?.totalWeight, 5n)
       assert.match((await run('meeting', 'show', id)).stdout, /The motion is carried/)

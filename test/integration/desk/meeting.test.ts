@@ -188,6 +188,25 @@ describe('a meeting at the desk', () => {
   )
 
   it(
+    'closes a motion whose weights show a vote only after the clerk has accepted that',
+    atAMeeting(async (scene) => {
+      const { browser, press, sees, word, act, record, vote } = scene
+      await word('Raise the dues?')
+      for (const registrar of [1, 2, 1] as const) await act(registrar, 'open', 1)
+      for (const member of [0, 1, 3]) vote(1, member)
+      await act(1, 'close', 1, '--accept-disclosure', '--reason', 'Statutes')
+      await takeSeat(scene)
+      await sees(/For closing.*value="close"/s)
+
+      const fields = formFields((await press('close')).text)
+      assert.equal((await browser.send('meeting', fields)).status, 422)
+      assert.equal(record(1).course?.closesAt, undefined)
+      await browser.send('meeting', { ...fields, disclosure: 'yes' })
+      await until('the motion closes', async () => record(1).course?.closesAt)
+    }),
+  )
+
+  it(
     'signs nothing without the hash of the plan, or after a code was replaced',
     atAMeeting(async (scene) => {
       const { press, sees, word, record, replaceCode } = scene

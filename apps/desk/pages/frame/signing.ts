@@ -140,9 +140,7 @@ async function drawPlan<P extends ActPlan>(
     drawDisclosure(request, plan, errors, sent),
     await drawEffect(request, signing),
     await unlockField(request, plan.office, errors),
-    plan.disclosure
-      ? submitRow(request.texts.disclosure.sign, undefined, 'secondary')
-      : submitRow(signing.button),
+    submitRow(signing.button),
   ])
 
   return {

@@ -160,7 +160,7 @@ async function previewConsequences<P extends ActPlan>(
     body: postForm(path, [
       hiddenFields({ ...fields, [SEEN_FIELD]: hashOfPlan(plan) }),
       drawDisclosure(request, plan, taken.errors, isSeen ? form : undefined),
-      submitRow(plan.disclosure ? request.texts.disclosure.sign : title),
+      submitRow(title),
     ]),
   }
   return { screen }

@@ -54,6 +54,8 @@ interface Consequence {
   readonly ballots?: number
   readonly voters?: readonly string[]
   readonly isByWeight?: boolean
+  /** Whether a box has ballots without a strike. No figure would show that they are left out of the count. */
+  readonly hasSurplus?: boolean
 }
 
 interface DiscardedBallot {
@@ -127,6 +129,7 @@ function toProblem(code: Consequence['code'], consequences: readonly Consequence
       count: consequences.reduce((sum, { ballots = 0 }) => sum + ballots, 0),
       least: records.reduce((most, record) => Math.max(most, leastToDecrypt(record)), 0),
       isByWeight: consequences.some(({ isByWeight }) => isByWeight),
+      hasSurplus: consequences.some(({ hasSurplus }) => hasSurplus),
       isMovable: records.every(canMoveClosing),
     })
   return { code, message, isAdvisory: true, ...(voters.length > 0 && { field: voters }) }
@@ -284,11 +287,12 @@ async function fetchReadablePaperVotes(
   if (totals.ballots === 0) return []
   const { earlier, agreed, struck } = await fetchPaperHistory(client, record)
   const statement = { totals, struck }
+  const hasSurplus = totals.ballots > votersOnPaper(record)
   // Equal totals may be those of other ballots, or another registrar's guess.
-  if (totalsRevealVotes(statement)) return [{ code: 'totals-revealing', record }]
+  if (totalsRevealVotes(statement)) return [{ code: 'totals-revealing', record, hasSurplus }]
 
   // A copy may repeat the totals of its original, whose differences are public.
   if (agreed.some((other) => areSameTotals(other, totals))) return []
   const isReadable = earlier.some((other) => differenceRevealsVotes(other, statement, other.isRearranged))
-  return isReadable ? [{ code: 'difference-revealing', record }] : []
+  return isReadable ? [{ code: 'difference-revealing', record, hasSurplus }] : []
 }

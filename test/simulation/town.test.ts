@@ -22,7 +22,7 @@ function runAll(seeds: readonly number[], rules: TownRules): Promise<readonly To
 describe('a town whose clerks make mistakes', () => {
   it('gets the verdict of its people, or learns why there is none', async () => {
     const seeds = byDepth(
-      [1, 2, 3, 4, 9, 11, 17, 21, 28],
+      [1, 2, 3, 4, 9, 11, 17, 21, 25, 27, 28, 35],
       Array.from({ length: 40 }, (_, i) => i + 1),
     )
     const runs = await runAll(seeds, 'current')
@@ -47,12 +47,13 @@ describe('a town whose clerks make mistakes', () => {
     assert.equal(run!.end, 'the declaration differs from the counted ballots')
   })
 
-  it('finds that release 0.8 warns neither of a late letter nor of a weight', async () => {
-    const [letter, weight] = await runAll([25, 35], 'old-plans')
+  it('finds that release 0.9 shows a small box, a late letter and a weight', async () => {
+    const [letter, box, weight] = await runAll([25, 27, 35], 'old-plans')
 
-    assert.equal(letter!.end, 'unannounced: a vote is learned from a difference')
+    assert.equal(box!.end, 'revealed: a vote is learned from a unanimous count')
+    assert.equal(letter!.end, 'revealed: a vote is learned from a difference')
     assert.equal([...letter!.town.events].at(-1), 'a late letter')
-    assert.equal(weight!.end, 'unannounced: a vote is learned from a weight')
+    assert.equal(weight!.end, 'revealed: a vote is learned from a weight')
   })
 
   it('shows that a late list, a copy and a small ward each spoil a result without reconciliation', async () => {

@@ -4,8 +4,10 @@ import { strict as assert } from 'node:assert'
 import type { TaskId } from '../../../apps/desk/model/tasks/task.ts'
 import { isFailure, orFail } from '../../../apps/office/error.ts'
 import type { NetworkConnection } from '../../../apps/office/network/connection.ts'
+import { acceptDisclosure } from '../../../apps/office/plans/changes/disclosure.ts'
 import { type AnyPlan, planChange, signChange } from '../../../apps/office/plans/changes/plan.ts'
 import { withConsequences } from '../../../apps/office/plans/consequences/consequences.ts'
+import { fetchWeightFacts } from '../../../apps/office/plans/consequences/public-figures.ts'
 import { contestsOf, planDeclaration } from '../../../apps/office/plans/ending/declaration.ts'
 import { planRelease } from '../../../apps/office/plans/ending/release.ts'
 import { planSuccession, readDecisions } from '../../../apps/office/plans/ending/succession.ts'
@@ -20,7 +22,7 @@ import { singleRegister } from '../../../apps/office/register/codes/changes/adde
 import { loadVoterRegister } from '../../../apps/office/register/codes/voter-register.ts'
 import { type ActPlan, type ApprovedPlan, approve, hashOfPlan } from '../../../apps/office/signing/plan.ts'
 import { openSession, type SigningSession } from '../../../apps/office/signing/session.ts'
-import { readOriginals } from '../../../client/index.ts'
+import { isHeldForWeights, readOriginals } from '../../../client/index.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import {
   type ElectionRecord,
@@ -43,7 +45,7 @@ import {
   type Townsperson,
 } from './people.ts'
 import { credentialOf, type DraftingContext, marksOf, type TownWard } from './ward.ts'
-import { type ClerkSignature, findOldWarnings, type WarningChecker } from './warnings.ts'
+import type { ClerkSignature, WarningChecker } from './warnings.ts'
 
 export interface TownOffice extends DraftingContext {
   readonly connection: NetworkConnection
@@ -64,6 +66,9 @@ interface ActOptions {
   /** Runs after each signature. */
   readonly onSigned?: (signature: ClerkSignature, plan: ActPlan) => void
 }
+
+/** `refused` leaves no signature. `refused late` follows the first clerk's. */
+export type Refusal = 'refused' | 'refused late'
 
 const REASON = 'The board has decided so'
 const REPORTER = { progress: () => {}, warn: () => {}, signal: () => new AbortController().signal }
@@ -96,6 +101,10 @@ export class TownClerks {
   readonly #releases = new Map<string, readonly ClerkSignature[]>()
   /** The last plan that a clerk has seen. */
   #shown: ActPlan | undefined
+  /** Whether the clerks accept a disclosure by name, in their present act. */
+  #isAccepting = false
+  /** Set if psephos has refused the last act, because it would reveal a vote. */
+  #refusal: Refusal | undefined
   #names: readonly string[] = ['registrar 1', 'registrar 2']
 
   constructor(office: TownOffice) {
@@ -112,8 +121,13 @@ export class TownClerks {
   }
 
   /** Shows a plan with its consequences, as desk and terminal do. */
-  async #show<P extends ActPlan>(plan: P, { client }: SigningSession): Promise<P> {
-    const shown = this.#office.setting.hasOldPlans ? plan : await withConsequences(client, plan)
+  async #show<P extends ActPlan>(plan: P, { client, key }: SigningSession): Promise<P> {
+    const { hasOldPlans, hasOldRules } = this.#office.setting
+    const checked = await withConsequences(client, plan)
+    const shown =
+      hasOldPlans || hasOldRules
+        ? { ...checked, disclosure: undefined }
+        : acceptDisclosure(checked, { acceptDisclosure: this.#isAccepting, reason: REASON }, key)
     this.#shown = shown
     return shown
   }
@@ -129,7 +143,8 @@ export class TownClerks {
     { names = this.#names, listLosingWards, onSigned }: ActOptions = {},
   ): Promise<boolean> {
     const { tell, meanwhile, network, tasksOf, warnings } = this.#office
-    const learned: ClerkSignature['learned'] = []
+    let refusal: Refusal = 'refused'
+    this.#refusal = undefined
     const { ids = [], isDue } = TASKS[act.split(' ')[0]!] ?? {}
     try {
       for (const [index, name] of names.entries()) {
@@ -142,7 +157,9 @@ export class TownClerks {
           // A refused signature counts, too, because the cheat can send it again.
           if (network.overheard.length > sent) {
             const plan = this.#shown!
-            const signature = { act, problems: plan.problems, learned }
+            const accepted = plan.disclosure?.elections ?? []
+            const signature = { act, problems: plan.problems, accepted }
+            refusal = 'refused late'
             const discardsBallots = losing.some(({ uuid }) => plan.elections.includes(uuid))
             warnings.note(signature, discardsBallots)
             onSigned?.(signature, plan)
@@ -158,9 +175,18 @@ export class TownClerks {
       return true
     } catch (error) {
       if (!isFailure(error)) throw error
+      if (error.code === 'reveals-votes') this.#refusal = refusal
       tell(`The clerks cannot ${act}: ${error.message}`)
       return false
     }
+  }
+
+  /** Runs an act in which both clerks accept a disclosure by name. */
+  async accepting<T>(act: () => Promise<T>): Promise<T> {
+    this.#isAccepting = true
+    return act().finally(() => {
+      this.#isAccepting = false
+    })
   }
 
   #request(
@@ -229,7 +255,11 @@ export class TownClerks {
     return isSigned
   }
 
-  async stateTotals(ward: TownWard, votes: readonly PersonVote[], slip?: CountingSlip): Promise<void> {
+  async stateTotals(
+    ward: TownWard,
+    votes: readonly PersonVote[],
+    slip?: CountingSlip,
+  ): Promise<Refusal | undefined> {
     const { network, setting, warnings } = this.#office
     const totals = totalsOf(setting.contest, votes)
     const isSigned = await this.#each(
@@ -237,14 +267,12 @@ export class TownClerks {
       async (session) => {
         const record = network.record(ward.uuid)
         const plan = planTotals(record, session.key.publicKey, totals, network.time)
-        const shown = setting.hasOldPlans
-          ? { ...plan, problems: findOldWarnings(record.draft.name, totals) }
-          : plan
-        return signTotals(await this.#approve(shown, session), session)
+        return signTotals(await this.#approve(plan, session), session)
       },
       { onSigned: (signature) => warnings.readTotals(signature, ward, totals, slip) },
     )
-    if (isSigned) ward.stated = votes
+    if (isSigned) Object.assign(ward, { stated: votes, isHeldBack: false })
+    return this.#refusal
   }
 
   async #planRelease(wards: readonly TownWard[], { client, key }: SigningSession): Promise<AnyPlan> {
@@ -263,7 +291,24 @@ export class TownClerks {
     return problems.length > 0
   }
 
-  release(wards: readonly TownWard[]): Promise<boolean> {
+  /** Releases the counts. If the weights would show a vote, only an accepted disclosure gives a result. */
+  async release(wards: readonly TownWard[]): Promise<void> {
+    await this.#release(wards)
+    if (this.#refusal) await this.accepting(() => this.#release(wards))
+  }
+
+  /** Whether the trustee waits for its operator, by the rule of the real one. */
+  async isHeld({ uuid }: TownWard): Promise<boolean> {
+    const { setting, network, connection } = this.#office
+    if (setting.hasOldPlans || setting.hasOldRules || setting.weights === 'equal') return false
+    const record = network.record(uuid)
+    return (
+      record.phase === 'decrypting' &&
+      isHeldForWeights(record, await fetchWeightFacts(connection.client, record))
+    )
+  }
+
+  #release(wards: readonly TownWard[]): Promise<boolean> {
     const signatures: ClerkSignature[] = []
     const isSealed = (record: ElectionRecord): boolean =>
       statusOf(record) === 'closed' && record.voted > 0 && record.voted < MIN_ONLINE_BALLOTS

@@ -2,12 +2,14 @@
 import { strict as assert } from 'node:assert'
 import { isBeforeCount } from '../../../core/ledger/index.ts'
 import { choose as chooseSome } from '../simulate/dice.ts'
+import type { Refusal } from './clerks.ts'
 import { MINUTE_MS } from './network.ts'
 import type { CountingSlip } from './observer.ts'
-import { CHOICES, MIN_ONLINE_BALLOTS, type PersonVote } from './people.ts'
+import { CHOICES, MIN_ONLINE_BALLOTS, type PersonVote, type Townsperson } from './people.ts'
 import type { TownModel } from './types.ts'
 import { choose, repeat, vote, wronglyStruck } from './voting.ts'
 import { boxOf, RELEASE_MS, type TownWard } from './ward.ts'
+import { isAccepted } from './warnings.ts'
 
 /** Brings all wards to the end of their counts. Returns whether the clerks checked all before the count. */
 export async function count(town: TownModel): Promise<boolean> {
@@ -18,9 +20,9 @@ export async function count(town: TownModel): Promise<boolean> {
   if (setting.temper === 'hasty') await clerks.release(wards)
   for (const ward of wards) {
     const [votes, slip] = typedTotals(town, ward)
-    await clerks.stateTotals(ward, votes, slip)
+    await stateTotals(town, ward, votes, slip)
     // psephos refuses more votes than the roll has, as after counting a large holder twice.
-    if (slip && ward.stated === undefined) await clerks.stateTotals(ward, boxOf(ward))
+    if (slip && ward.stated === undefined) await stateTotals(town, ward, boxOf(ward))
   }
   if (!setting.hasOldRules) {
     for (const ward of wards) await addLateLetters(town, ward)
@@ -37,8 +39,46 @@ export async function count(town: TownModel): Promise<boolean> {
   network.block([])
   if (isWaiting()) network.runUntil(network.time + RELEASE_MS + MINUTE_MS)
   assert.ok(!isWaiting(), 'dead end: the count does not begin')
-  for (const ward of wards) decrypt(town, ward)
+  for (const ward of wards) await decrypt(town, ward)
   return isInTime
+}
+
+/** States totals. If psephos refuses them, the clerks do what its refusal says. */
+async function stateTotals(
+  town: TownModel,
+  ward: TownWard,
+  votes: readonly PersonVote[],
+  slip?: CountingSlip,
+): Promise<void> {
+  const { clerks, events } = town
+  const state = (): Promise<Refusal | undefined> => clerks.stateTotals(ward, votes, slip)
+  let refusal = await state()
+  if (refusal !== undefined && listUnstruck(ward).length > 0) {
+    await clerks.strike(ward, listUnstruck(ward))
+    refusal = await state()
+  }
+  if (refusal === undefined) return
+
+  // An uncounted ballot is uncertain only if it has its strike, and the earlier totals have no ballot too many.
+  const isRight = ward.stated === undefined || isPartOf(ward.stated, boxOf(ward))
+  if (refusal === 'refused late' || !isRight || boxOf(ward).length > ward.struck.size) {
+    await clerks.accepting(state)
+    return
+  }
+
+  events.add(ward.stated?.length ? 'paper ballots left out of public totals' : 'a box left uncounted')
+  if (ward.stated === undefined) await clerks.stateTotals(ward, [])
+  ward.isHeldBack = true
+}
+
+function isPartOf(votes: readonly PersonVote[], box: readonly PersonVote[]): boolean {
+  const count = (among: readonly PersonVote[], { choice, weight }: PersonVote): number =>
+    among.filter((other) => other.choice === choice && other.weight === weight).length
+  return votes.every((vote) => count(votes, vote) <= count(box, vote))
+}
+
+function listUnstruck({ people, struck }: TownWard): readonly Townsperson[] {
+  return people.filter((person) => person.paper !== undefined && !struck.has(person))
 }
 
 /** Returns the paper ballots as the clerks type them first, and their slip. */
@@ -74,7 +114,7 @@ async function addLateLetters(town: TownModel, ward: TownWard): Promise<void> {
       ward,
       senders.filter((person) => !ward.struck.has(person)),
     )
-    await town.clerks.stateTotals(ward, boxOf(ward))
+    await stateTotals(town, ward, boxOf(ward))
   }
 }
 
@@ -95,23 +135,25 @@ async function correctAfterTotals(town: TownModel): Promise<boolean> {
 }
 
 /** The clerks fetch the missing lists, compare all lines, and count the box again. */
-async function putRight({ clerks }: TownModel, ward: TownWard): Promise<void> {
+async function putRight(town: TownModel, ward: TownWard): Promise<void> {
+  const { clerks } = town
   await clerks.takeBack(ward, wronglyStruck(ward))
-  await clerks.strike(
-    ward,
-    ward.people.filter((person) => person.paper !== undefined && !ward.struck.has(person)),
-  )
+  await clerks.strike(ward, listUnstruck(ward))
   const votes = boxOf(ward)
-  if (JSON.stringify(votes) !== JSON.stringify(ward.stated)) await clerks.stateTotals(ward, votes)
+  if (JSON.stringify(votes) !== JSON.stringify(ward.stated)) await stateTotals(town, ward, votes)
 }
 
 /** Decrypts a ward, and fails if the result shows anything of too few people. */
-function decrypt({ network, clerks, warnings }: TownModel, ward: TownWard): void {
+async function decrypt({ network, clerks, warnings }: TownModel, ward: TownWard): Promise<void> {
   const { uuid, people, struck } = ward
+  const release = clerks.releaseOf(ward)
+  const isHeld = await clerks.isHeld(ward)
+  assert.ok(!isHeld || release.length === 0, 'dead end: the trustee waits although the clerks have released')
+  if (isHeld) warnings.noteAllowed()
   network.decrypt(uuid)
   const { result = [], mixing } = network.record(uuid)
   const online = people.filter((person) => person.online !== undefined && !struck.has(person)).length
   const showsVotes = result.flat().some((sum) => sum > 0n) || (mixing?.votes?.length ?? 0) > 0
   assert.ok(online >= MIN_ONLINE_BALLOTS || !showsVotes, `revealed: ${online} online ballots are decrypted`)
-  warnings.readResult(ward, clerks.releaseOf(ward))
+  warnings.readResult(ward, isHeld || isAccepted(release, uuid))
 }

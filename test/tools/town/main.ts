@@ -25,6 +25,7 @@ const rules = flag === 'old-rules' ? 'old' : (flag ?? 'current')
 const ends: string[] = []
 const events: string[] = []
 const findings: string[] = []
+const acceptances: (readonly string[])[] = []
 
 function print(line: string): void {
   process.stdout.write(`${line}\n`)
@@ -52,6 +53,7 @@ await inTemporaryDirectory(async (folder) => {
     ends.push(run.isFault ? `FAULT: ${run.end}` : run.end)
     events.push(...run.town.events)
     findings.push(...run.town.warnings.listFindings())
+    acceptances.push(run.town.warnings.listAcceptances())
     if (values.seed) printStory(run)
     if (seed % 100 === 0) print(`${seed} seeds`)
     if (!run.isFault) continue
@@ -61,5 +63,10 @@ await inTemporaryDirectory(async (folder) => {
   }
 })
 printCounts('Seeds with', events)
-printCounts('Warnings', findings)
+printCounts('Findings', findings)
+const accepting = acceptances.filter((kinds) => kinds.length > 0)
+printCounts(
+  `${accepting.length} of ${seeds.length} seeds needed an accepted disclosure, for`,
+  accepting.flat(),
+)
 printCounts('Ends', ends)

@@ -20,7 +20,7 @@ export interface TownSetting {
   readonly hasOldRules: boolean
   /** Whether a quorum counts strikes instead of paper ballots, as in release 0.7. The checks must find that. */
   readonly hasQuorumByStrikes: boolean
-  /** Whether the clerks get only release 0.8's warning about secrecy. The observer must find a leak. */
+  /** Whether plans only warn and the trustee does not wait, as in release 0.9. The observer must find a leak. */
   readonly hasOldPlans: boolean
   readonly contest: TownContest
   readonly wards: number

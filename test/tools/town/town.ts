@@ -21,7 +21,7 @@ import { CHOICES } from './people.ts'
 import { drawSetting, type TownRules } from './setting.ts'
 import type { TownModel } from './types.ts'
 import { repeat, vote } from './voting.ts'
-import { draftWards } from './ward.ts'
+import { boxOf, draftWards } from './ward.ts'
 import { WarningChecker } from './warnings.ts'
 
 export interface TownRun {
@@ -90,12 +90,21 @@ async function holdElection(town: TownModel): Promise<string> {
   const { wards, clerks, events } = town
   await vote(town)
   const hasChecked = await count(town)
+  // The verdict needs the ballots that the clerks have held back only if these could change it.
+  for (const ward of wards)
+    if (ward.isHeldBack && isUndecided(town))
+      await clerks.accepting(() => clerks.stateTotals(ward, boxOf(ward)))
+
   const decision = decisionOf(town)
   assert.ok(decision, 'lost votes: a ward has no result')
   const { surplus, missing, sealed } = visibleCauses(wards)
   const invisible = wards.map(invisibleError).find(Boolean)
   const offRoll = wards.flatMap((ward) => ward.offRoll).length
-  if (hasChecked) assert.ok(surplus + missing === offRoll && !invisible, 'a mistake cannot be put right')
+  const heldBack = wards.flatMap((ward) =>
+    ward.isHeldBack ? boxOf(ward).slice(ward.stated?.length) : [],
+  ).length
+  if (hasChecked)
+    assert.ok(surplus + missing === offRoll + heldBack && !invisible, 'a mistake cannot be put right')
   const isWithheld = verdictOf(decision) === 'withheld'
   const wasRight = verdictOf(decision) === peoplesVerdict(town)
   assert.ok(isWithheld || wasRight || invisible, 'wrong verdict')
@@ -117,6 +126,11 @@ async function holdElection(town: TownModel): Promise<string> {
   for (const { uuid } of wards) assert.ok(town.network.record(uuid).result, 'voided figures are not public')
   for (const index of wards.keys()) await repeat(town, index, false)
   return `withheld, voided, repeated: ${await holdElection(town)}`
+}
+
+function isUndecided(town: TownModel): boolean {
+  const decision = decisionOf(town)
+  return decision !== undefined && verdictOf(decision) === 'withheld'
 }
 
 /** Declares the result, with a lot if it needs one. Returns whether the verdict is that of the people. */

@@ -62,6 +62,8 @@ export interface TownWard {
   readonly offRoll: PersonVote[]
   /** The paper ballots in the totals that the clerks have signed. */
   stated?: readonly PersonVote[]
+  /** Whether `stated` lacks ballots, because psephos has refused to show their votes. */
+  isHeldBack?: boolean
 }
 
 /** The codes of the people and then of the spares, and the paths of their files. */

@@ -1,6 +1,6 @@
-/** Compares the warnings before each honest signature with what the signature has done. */
+/** Compares the warnings and acceptances of each honest signature with what the signature has done. */
 import { strict as assert } from 'node:assert'
-import { type Problem, problemLine } from '../../../apps/office/diagnostics/problem.ts'
+import type { Problem } from '../../../apps/office/diagnostics/problem.ts'
 import type { PaperTotals } from '../../../core/ledger/index.ts'
 import {
   type CountingSlip,
@@ -13,30 +13,28 @@ import { CHOICES, type PersonChoice, type PersonVote, type TownContest } from '.
 import type { TownSetting } from './setting.ts'
 import { type DraftingContext, marksOf, type TownWard } from './ward.ts'
 
-const REVEALING = ['totals-revealing', 'difference-revealing', 'count-revealing']
+/** From so many ballots on, a unanimous box is a result like any other. */
+const LARGE_BOX = 10
 const DISCARDING = ['ballots-struck', 'has-ballot', 'ballots-cancelled', 'ballots-too-few']
 
 export interface ClerkSignature {
   readonly act: string
   /** The problems that the clerk saw. */
   readonly problems: readonly Problem[]
-  /** The signatures of one act share this list of the votes that the act has revealed. */
-  readonly learned: LearnedVote[]
+  /** The elections in which the clerk has accepted a disclosure by name. */
+  readonly accepted: readonly string[]
 }
 
-/** The only warning about secrecy in release 0.8: totals of one ballot, or unanimous ones. */
-export function findOldWarnings(name: string, { ballots, counts, details }: PaperTotals): readonly Problem[] {
-  const piles = counts.flat().filter((sum) => sum > 0n).length + details!.numbers.flat().length
-  return ballots === 1 || piles === 1
-    ? [{ code: 'totals-revealing', message: () => `${name} reveals votes` }]
-    : []
+/** Whether there are signatures, and each has accepted a disclosure in this election. */
+export function isAccepted(signatures: readonly ClerkSignature[], uuid: string): boolean {
+  return signatures.length > 0 && signatures.every(({ accepted }) => accepted.includes(uuid))
 }
 
 export class WarningChecker {
   readonly #context: DraftingContext
   readonly #tell: (line: string) => void
   readonly #observer = new TownObserver()
-  readonly #signatures: ClerkSignature[] = []
+  readonly #acceptances = new Set<string>()
   readonly #findings: string[] = []
 
   constructor(context: DraftingContext, tell: (line: string) => void) {
@@ -46,11 +44,12 @@ export class WarningChecker {
 
   /** Notes a signature. Fails if it takes online ballots out of the count without a warning. */
   note(signature: ClerkSignature, discardsBallots: boolean): void {
-    const { act, problems } = signature
+    const { act, problems, accepted } = signature
     const codes = problems.map(({ code }) => code)
-    this.#signatures.push(signature)
+    if (accepted.length > 0) this.#acceptances.add(act.startsWith('release') ? 'a release' : 'paper totals')
+    if (accepted.length > 0) this.#tell('  accepted a disclosure')
     if (codes.length > 0) this.#tell(`  warned of ${codes.join(', ')}`)
-    if (!discardsBallots || this.#context.setting.hasOldPlans) return
+    if (!discardsBallots) return
 
     this.#findings.push('signatures that discard online ballots')
     const isWarned = codes.some((code) => DISCARDING.includes(code))
@@ -61,10 +60,11 @@ export class WarningChecker {
   readTotals(
     signature: ClerkSignature,
     { uuid, box, people, offRoll }: TownWard,
-    { counts, details }: PaperTotals,
+    { ballots: size, counts, details }: PaperTotals,
     slip: CountingSlip | undefined,
   ): void {
     const { setting } = this.#context
+    if (setting.hasOldRules || size === 0) return
     const ballots = [
       ...people.flatMap(({ name, weight, paper }) =>
         paper ? observe(setting, `${name}'s paper in ${box}`, { weight, choice: paper }) : [],
@@ -74,18 +74,19 @@ export class WarningChecker {
     const rankings = details!.numbers[0]!.flatMap(({ numbers, count }) => Array(count).fill(numbers))
     const sums = sumUp(setting.contest, counts[0]!, rankings)
     const learned = this.#observer.read({ ballots, sums, slip })
-    signature.learned.push(...learned)
-    this.#requireWarning(uuid, learned, [signature])
+    if (ballots.length >= LARGE_BOX && learned.some(({ source }) => source === 'a unanimous count'))
+      this.#noteLearned(learned, 'in a large box')
+    else this.#requireAcceptance(learned, isAccepted([signature], uuid))
   }
 
-  /** Shows the observer a decrypted result. `release` is empty if the count began at its deadline. */
-  readResult({ uuid, people, struck }: TownWard, release: readonly ClerkSignature[]): void {
+  /** Shows the observer a decrypted result. `isDisclosed` says that the clerks or the operator have accepted that. */
+  readResult({ uuid, people, struck }: TownWard, isDisclosed: boolean): void {
     const { setting, network } = this.#context
     const { result = [], mixing } = network.record(uuid)
     const marks = [...(mixing?.votes ?? [])]
     const rankings = Array.from({ length: marks.length / 3 }, (_, i) => marks.slice(3 * i, 3 * i + 3))
     const sums = sumUp(setting.contest, result[0] ?? [], rankings)
-    if (sums.every((sum) => sum === 0)) return
+    if (setting.hasOldRules || sums.every((sum) => sum === 0)) return
 
     const ballots = people
       .filter((person) => !struck.has(person))
@@ -93,28 +94,22 @@ export class WarningChecker {
         online ? observe(setting, `${name}'s online ballot in ${uuid}`, { weight, choice: online }) : [],
       )
     const learned = this.#observer.read({ ballots, sums })
-    release[0]?.learned.push(...learned)
 
     // No plan can foresee that encrypted ballots are unanimous.
-    if (learned.some(({ source }) => source === 'a unanimous count'))
+    if (!isDisclosed && learned.some(({ source }) => source === 'a unanimous count'))
       this.#noteLearned(learned, 'online, which no plan can foresee')
-    else if (release.length === 0) this.#noteLearned(learned, 'at a deadline, without a signature')
-    else this.#requireWarning(uuid, learned, release)
+    else this.#requireAcceptance(learned, isDisclosed)
   }
 
-  /** Fails unless each signature had a warning about this very ward, if a vote was learned. */
-  #requireWarning(
-    uuid: string,
-    learned: readonly LearnedVote[],
-    signatures: readonly ClerkSignature[],
-  ): void {
-    if (learned.length === 0) return
-    const { name } = this.#context.network.record(uuid).draft
-    const isWarning = (problem: Problem): boolean =>
-      REVEALING.includes(problem.code) && problemLine(problem).includes(name)
-    const isWarned = signatures.every(({ problems }) => problems.some(isWarning))
-    this.#noteLearned(learned, isWarned ? 'announced' : 'unannounced')
-    assert.ok(isWarned, `unannounced: a vote is learned from ${learned[0]!.source}`)
+  /** Notes that the trustee's operator allows a count that has begun without a signature. */
+  noteAllowed(): void {
+    this.#tell('The operator allows the count.')
+    this.#acceptances.add('a count that the operator allowed')
+  }
+
+  #requireAcceptance(learned: readonly LearnedVote[], isDisclosed: boolean): void {
+    this.#noteLearned(learned, isDisclosed ? 'after an accepted disclosure' : 'without an acceptance')
+    assert.ok(isDisclosed || learned.length === 0, `revealed: a vote is learned from ${learned[0]?.source}`)
   }
 
   #noteLearned(learned: readonly LearnedVote[], circumstance: string): void {
@@ -124,19 +119,14 @@ export class WarningChecker {
     }
   }
 
-  /** Returns a line for each thing to count. A warning is needless if its act revealed no further vote. */
+  /** Returns a line for each thing to count. */
   listFindings(): readonly string[] {
-    const warnings = this.#signatures.flatMap(({ problems, learned }) => {
-      const revealing = REVEALING.filter((code) => problems.some((problem) => problem.code === code))
-      const kinds =
-        revealing.length > 0 ? ['signatures warned', ...revealing.map((code) => `warned of ${code}`)] : []
-      return [
-        'signatures',
-        ...kinds,
-        ...(learned.length === 0 ? kinds.map((kind) => `${kind}, needlessly`) : []),
-      ]
-    })
-    return [...warnings, ...this.#findings]
+    return this.#findings
+  }
+
+  /** Lists the kinds of figures that needed an accepted disclosure. */
+  listAcceptances(): readonly string[] {
+    return [...this.#acceptances]
   }
 }
 

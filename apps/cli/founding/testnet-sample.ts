@@ -7,7 +7,7 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { letterLink } from '../../../client/index.ts'
-import { shell } from '../../../core/base/index.ts'
+import { optionArgs, shell } from '../../../core/base/index.ts'
 import { applies, type ElectionRecord, isUpcoming, takesBallots } from '../../../core/ledger/index.ts'
 import { pathExists } from '../../../node/home/index.ts'
 import { usageError } from '../../office/error.ts'
@@ -40,9 +40,14 @@ function sampleDraft({ genesis, nodes }: Testnet): string {
     earliestClosing: `+${opensInS + 1}s`,
     leastVoters: 3,
   }
-  const safe = { ...ruled, paper: false }
+  const safe = { ...ruled, paper: false, leastBallots: 3 }
   const draft = applies('endings', version) ? safe : applies('limits', version) ? ruled : plain
   return `${JSON.stringify(draft, undefined, 2)}\n`
+}
+
+/** Returns the option for the sample's codes on an older network, whose drafts get no default terms. */
+export function sampleSparesOf({ protocolVersion = 1 }: Testnet['genesis']): { readonly spares?: 0 } {
+  return applies('reconciliation', protocolVersion) ? {} : { spares: 0 }
 }
 
 function sampleFiles(testnet: Testnet): readonly (readonly [path: string, text: string])[] {
@@ -86,7 +91,7 @@ export async function invitationLines(
  * the options that open encrypted keys.
  */
 export async function sampleAdvice(
-  { directory }: Testnet,
+  { directory, genesis }: Testnet,
   unlock: readonly string[],
   record?: ElectionRecord,
 ): Promise<readonly string[]> {
@@ -108,7 +113,8 @@ export async function sampleAdvice(
       'To hold it again, start a network in a new directory.',
     ]
 
-  const generate = shell`psephos credentials generate --voters voters.csv --election ${SAMPLE_ID} --out letters`
+  const spares = optionArgs('--spares', sampleSparesOf(genesis).spares)
+  const generate = shell`psephos credentials generate --voters voters.csv --election ${SAMPLE_ID} --out letters ${spares}`
   return steps(
     'hold the sample election',
     ...((await pathExists(join(directory, 'letters/roll.json'))) ? [] : [generate]),

@@ -55,6 +55,9 @@ export async function sampleDraft(texts: Texts, directory: string): Promise<obje
     name: t.name,
     description: t.description,
     paper: false,
+    // The sample needs no spare letters and no later closing.
+    spares: 0,
+    latestClosing: false,
     questions: [
       { ...createQuestion('one', texts.draft, true), question: t.mayor, answers: await Promise.all(answers) },
       { ...createQuestion('yes-no', texts.draft, true), question: t.bridge },

@@ -51,8 +51,7 @@ try {
   const { files, codes } = await registrar.makeCodes(id, { voters, out: `codes-${id}` })
   console.log(`codes: ${codes.length}`)
   const roll = await registrar.planRoll(id, files, voters)
-  // With three voters, the result may show how each has voted. Do not accept that for real members.
-  const { isAccepted } = await roll.sign({ accept: ['weights'] })
+  const { isAccepted } = await roll.sign()
   if (!isAccepted) console.log(`further registrars must sign ${files.roll}`)
 
   let previous = ''

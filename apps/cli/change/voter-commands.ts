@@ -38,9 +38,12 @@ export function defineVoterChanges(change: Command): void {
     .option('--weight <n>', "the voter's number of votes, as on the list of voters (default: 1)")
     .option('--paper <name...>', 'for several ballot papers: the names of all that the voter gets')
     .runs(async () => (await import('./voters.ts')).runAdd)
-  addVoterCommand('remove', "revoke a voter's code with its ballot, for good", 'Ineligible').runs(
-    async () => (await import('./voters.ts')).runRemove,
-  )
+  addVoterCommand('remove', "revoke a voter's code with its ballot, for good", 'Ineligible')
+    .option(
+      '--motions <file>',
+      "while a meeting's motion is open: motions.json (default: beside the register)",
+    )
+    .runs(async () => (await import('./voters.ts')).runRemove)
 
   change
     .command('voters')

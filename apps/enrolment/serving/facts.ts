@@ -18,6 +18,7 @@ import {
 import { OfficeError } from '../../office/error.ts'
 import { readInput, replaceFile } from '../../office/files/read-write.ts'
 import { nameOf } from '../../office/network/party-names.ts'
+import { requireEligible } from '../../office/reading/drafts/eligible.ts'
 import { listPreparedExchanges } from '../entries/terms.ts'
 import { FACTS_BYTES_MAX } from '../limits.ts'
 
@@ -61,6 +62,7 @@ export async function readFacts(
       `election ${uuid} has spare codes or belongs to a series, so a registrar must make its codes. ` +
         'For log-ins, draft a single election with "logIn: true"',
     )
+  requireEligible(election.record)
 
   const genesis = await client.genesis()
   const exchanges = listPreparedExchanges(await client.exchanges(election))

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { readFileSync } from 'node:fs'
+import { readFileSync, renameSync } from 'node:fs'
 import type { DeskPageRequest } from '../../../apps/desk/pages/page.ts'
 import { electionSection } from '../../../apps/desk/pages/practice/overview.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
@@ -160,30 +160,41 @@ describe('a meeting at the desk', () => {
   )
 
   it(
-    'names the open motion in which a revoked code stays valid, and shows that before its closing',
+    'removes a member from the open motion with the same signatures, and replaces no code during it',
     atAMeeting(async (scene) => {
-      const { browser, roster, press, word, act, run, path, vote, record } = scene
+      const { roster, word, act, run, path, motions, vote, record } = scene
       await word('Raise the dues?')
       for (const registrar of [1, 2, 1] as const) await act(registrar, 'open', 1)
-      for (const member of [0, 1, 2]) vote(1, member)
-      await takeSeat(scene)
-      const removal = ['--register', path('letters/register.csv'), '--reason', 'Stolen', '--yes']
-      for (const key of ['registrar 1.key', 'registrar 2.key']) {
-        const { stderr } = await run('change', 'remove', roster, 'Member 0', ...removal, '--key', path(key))
-        assert.match(
-          stderr,
-          /warning: The revoked code stays valid in "1\. Raise the dues\?".*cancel that motion/,
+      for (const member of [0, 1]) vote(1, member)
+      const change = (kind: string, name: string, key: string, ...more: readonly string[]) =>
+        run(
+          'change',
+          kind,
+          roster,
+          name,
+          '--register',
+          path('letters/register.csv'),
+          '--key',
+          path(key),
+          '--reason',
+          'Stolen',
+          '--yes',
+          '--json',
+          ...more,
         )
+      const errorOf = async (...args: Parameters<typeof change>) =>
+        JSON.parse((await change(...args)).stdout).error?.code
+
+      assert.equal(await errorOf('replace', 'Member 0', 'registrar 1.key'), 'motion-open')
+      renameSync(motions, path('moved.json'))
+      assert.equal(await errorOf('remove', 'Member 0', 'registrar 1.key'), 'motions-unfit')
+      for (const key of ['registrar 1.key', 'registrar 2.key']) {
+        const { exitCode, stderr } = await change('remove', 'Member 0', key, '--motions', path('moved.json'))
+        assert.equal(exitCode, 0, stderr)
+        assert.doesNotMatch(stderr, /stays valid/)
       }
-
-      assert.match((await act(1, 'close', 1)).stderr, /warning: The revoked code stays valid/)
-      await scene.sees(/For closing.*value="close"/s)
-      const preview = await press('close')
-      assert.match(preview.text, /data-code="code-stays-valid"/)
-      assert.equal(record(1).course?.closesAt, undefined)
-
-      await browser.send('meeting', formFields(preview.text))
-      await until('the motion closes', async () => record(1).course?.closesAt)
+      assert.deepEqual([record(1).voted, vote(1, 0), vote(1, 2), vote(1, 3)], [1, false, true, true])
+      assert.doesNotMatch((await act(1, 'close', 1)).stderr, /stays valid/)
     }),
   )
 

@@ -20,8 +20,6 @@ const questions = [{ question: 'Chair?', answers: ['Ada', 'Ben', 2027], min: 1, 
 const TERMS = { name: 'Club', timeZone: 'UTC', opensAt: '+1h', closesAt: '+2h' }
 const DRAFT = { ...TERMS, questions }
 const voters = ['Zoe', 'Ada', 'Ben', 'Cy'].map((name, id) => ({ name, id, columns: { Ward: `${id % 2}` } }))
-/** A unanimous result of so few voters would show their votes. */
-const FEW = { accept: ['weights'] }
 
 interface Office extends OfficeTown {
   readonly administrator: Administrator
@@ -55,8 +53,8 @@ function inOffice(
 
 async function acceptRoll({ first, second, path }: Office, id: string): Promise<void> {
   const { files } = await first.makeCodes(id, { voters, out: path(id) })
-  assert.deepEqual(await (await first.planRoll(id, files, voters)).sign(FEW), { isAccepted: false })
-  assert.deepEqual(await (await second.planRollSignature(id, files, voters)).sign(FEW), { isAccepted: true })
+  assert.deepEqual(await (await first.planRoll(id, files, voters)).sign(), { isAccepted: false })
+  assert.deepEqual(await (await second.planRollSignature(id, files, voters)).sign(), { isAccepted: true })
 }
 
 describe('psephos/office', () => {
@@ -133,13 +131,13 @@ describe('psephos/office', () => {
         )
         assert.ok(link?.startsWith(making.page))
       }
-      await (await first.planRoll(id, files, voters)).sign(FEW)
+      await (await first.planRoll(id, files, voters)).sign()
       await assert.rejects(
         second.planRollSignature(id, files, [...voters.slice(1), { name: 'Eve', id: 9 }]),
         /Zoe/,
       )
       await assert.rejects(second.planRollSignature(id, { roll: files.roll }, voters), /files\.register/)
-      await (await second.planRollSignature(id, files, voters)).sign(FEW)
+      await (await second.planRollSignature(id, files, voters)).sign()
       assert.equal(b.recordOf(chain, id).changes?.unusedSpares.length, 2)
       assert.ok(readdirSync(path('.')).some((name) => /^registrar 2.*registers/.test(name)))
       await assert.rejects(first.makeCodes(id, { voters, out: path('late') }), /accepted its roll/)
@@ -341,7 +339,7 @@ describe('psephos/office', () => {
       await publish(copy)
       assert.equal(chain.blocks.length, length)
       await assert.rejects(publish(original), { code: 'election-exists', message: /is cancelled/ })
-      await assert.rejects(roll.sign(FEW), { code: 'refused' })
+      await assert.rejects(roll.sign(), { code: 'refused' })
       await assert.rejects(second.planRollSignature(original.uuid, files, voters), { code: 'refused' })
       await assert.rejects(
         first.makeCodes(original.uuid, { voters, out: path(original.uuid) }),

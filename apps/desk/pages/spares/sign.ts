@@ -1,9 +1,11 @@
 /** Shows the clerk what a change of one voter does, and signs exactly the change that was shown. */
 
 import { toHex } from '../../../../core/base/index.ts'
+import { type ElectionRecord, membershipOf } from '../../../../core/ledger/index.ts'
 import { ImpossibleError } from '../../../office/diagnostics/impossible-error.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
 import { mayHidePaperBallot } from '../../../office/output/text/code-change.ts'
+import type { MotionRolls } from '../../../office/plans/meeting/rolls.ts'
 import { planVoterChange, type VoterDecision } from '../../../office/plans/voters/code-change.ts'
 import { cleanName, voterNameError } from '../../../office/reading/voters/names.ts'
 import { weightIn } from '../../../office/reading/voters/weights.ts'
@@ -11,6 +13,7 @@ import { notePerson } from '../../../office/register/codes/changes/added.ts'
 import { givesCodes } from '../../../office/register/codes/validity.ts'
 import { loadVoterRegister, type VoterRegister } from '../../../office/register/codes/voter-register.ts'
 import type { DeskElection } from '../../model/load-election.ts'
+import { loadMotions } from '../../model/meeting.ts'
 import { loadPapersRegisters } from '../../model/paper/boxes.ts'
 import { findRegister } from '../../model/paper/people.ts'
 import { knownRegisters } from '../../model/spares.ts'
@@ -37,6 +40,14 @@ export async function loadSignersRegister(election: DeskElection): Promise<Voter
   return loadVoterRegister(
     await (election.papers ? loadPapersRegisters(election) : knownRegisters(election, all)),
   )
+}
+
+async function loadMotionRolls(
+  request: DeskPageRequest,
+  roster: ElectionRecord,
+): Promise<MotionRolls | undefined> {
+  const { value: meeting } = await request.network!.meeting(membershipOf(roster)!.id)
+  return meeting && (await loadMotions(request, meeting))?.rolls
 }
 
 /** Handles the form of a change. `refuse` draws the page with errors. */
@@ -69,7 +80,7 @@ export async function takeDecision(
     const plan = await planVoterChange(
       client,
       register,
-      { ...decision, newReason },
+      { ...decision, newReason, loadMotions: (roster) => loadMotionRolls(request, roster) },
       { publicKey: snapshot.registrar! },
     )
     if (plan.requests.length === 0) return goToPage('spares', uuid)

@@ -8,7 +8,6 @@
  */
 import {
   type Client,
-  currentRecords,
   guardsSecrecy,
   isDisclosureReason,
   leastToDecrypt,
@@ -24,8 +23,6 @@ import {
   findBallotShortage,
   isBeforeCount,
   isMeetingMotion,
-  isOpenOrAwaitingCount,
-  isRoster,
   isSameRegistrarAct,
   madeChanges,
   membershipOf,
@@ -207,21 +204,16 @@ function causesFault(
 
 /** Fetches the running votes in which a revoked code stays valid. */
 async function fetchValidRevokedCodes(client: Client, planned: PlannedAct): Promise<readonly Consequence[]> {
-  const { record, act, missedPapers = [] } = planned
-  if ('credential' in act && isRoster(record)) {
-    const motions = currentRecords(await client.wholeGroup(record.draft.uuid))
-      .filter((motion) => !isRoster(motion))
-      .filter(isOpenOrAwaitingCount)
-    return motions.map((motion) => ({ code: 'code-stays-valid', record: motion }))
-  }
-
+  const { record, missedPapers = [] } = planned
   const meeting = isMeetingMotion(record) && leadsToCount(planned) ? membershipOf(record) : undefined
   if (meeting !== undefined) {
-    // A motion opens only with the codes that are valid at that moment.
+    // A revocation misses a motion that opens between its signatures, or if an earlier release has signed it.
     const roster = await client.election(memberUuid(meeting.id, 0))
-    const isRevoked = madeChanges(roster.record).some(
-      ({ time, request }) => 'credential' in request.change && time >= openingOf(record),
-    )
+    const countRevocations = (election: ElectionRecord): number =>
+      madeChanges(election).filter(
+        ({ time, request }) => 'credential' in request.change && time >= openingOf(record),
+      ).length
+    const isRevoked = countRevocations(roster.record) > countRevocations(record)
     return isRevoked ? [{ code: 'code-stays-valid', record }] : []
   }
 

@@ -14,17 +14,16 @@ import { isKeyGapLong } from '../../diagnostics/key-gap.ts'
 import { someOf } from '../../diagnostics/message.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
 import { clockAt, isMidnight, isUtc } from '../../format/local-time.ts'
+import { hasCodes } from '../../reading/drafts/default-terms.ts'
 import type { ExchangePlan } from '../../reading/drafts/exchange-plan.ts'
 import { isFields } from '../../reading/drafts/rules.ts'
 import { isVacancy } from '../../reading/drafts/vacancy.ts'
 import { nameKey } from '../../reading/voters/names.ts'
-import { isShortElection } from './terms.ts'
 
-const DAY_MS = 86_400_000
-/** The number of days that the registrars, the printer and the postal service need before voting opens. */
-const PREPARATION_DAYS = 10
-/** Minimum number of days until a letter arrives: one to sign the roll, one to print, two to deliver. */
-const LETTER_DAYS = 4
+/** A closing before this hour is rarely meant. */
+const MORNING_HOUR = 6
+/** How long a short polling day lasts. */
+const POLLING_DAY_MS = 6 * 3_600_000
 
 /** Returns the other coming or open elections that voters could take for one of the drafts. */
 export function findNamesakes(
@@ -73,22 +72,18 @@ export function timeWarnings(
   now: number,
 ): Problem[] {
   const { opensAt, closesAt } = draft
-  const begin = partsAt(opensAt, timeZone)
-  const end = partsAt(closesAt, timeZone)
-  const days = (opensAt - now) / DAY_MS
-  const hasLetters = !isFields(json) || json.exchange === undefined
+  const enrols = isFields(json) && !hasCodes(json)
   // The plan has problems of their own for an early exchange, and for an end at midnight.
   const hasEarlyExchange = schedules.some(({ first }) => isKeyGapLong(first.opensAt, opensAt))
 
   const checks = [
-    ['letters-late', hasLetters && days < LETTER_DAYS],
-    ['short', isShortElection(draft)],
-    ['soon', hasLetters && days >= LETTER_DAYS && days < PREPARATION_DAYS],
+    ['short', closesAt - opensAt < POLLING_DAY_MS],
     // Voters can enrol as soon as the draft is published.
-    ['key-gap', !hasLetters && !hasEarlyExchange && isKeyGapLong(now, opensAt)],
-    ['weekend', begin.isWeekend || end.isWeekend],
-    ['night', begin.hour < 6 || (end.hour < 6 && !isMidnight(closesAt, timeZone))],
-    ['clock-change', begin.offset !== end.offset],
+    ['key-gap', enrols && !hasEarlyExchange && isKeyGapLong(now, opensAt)],
+    [
+      'night',
+      new Date(clockAt(closesAt, timeZone)).getUTCHours() < MORNING_HOUR && !isMidnight(closesAt, timeZone),
+    ],
   ] as const
 
   const doubts = checks.filter(([, isTrue]) => isTrue)
@@ -102,13 +97,4 @@ export function timeWarnings(
 export function zoneWarnings(timeZone: string, now: number): Problem[] {
   const old = !isUtc(timeZone) && listRuntimeWarnings(now).find(({ code }) => code === 'old-time-zones')
   return old ? [{ code: old.code, message: (t) => t.publish.oldTimeZones, advice: old.advice }] : []
-}
-
-/** Returns the kind of day, the hour and the UTC offset of a timestamp in a time zone. */
-function partsAt(
-  ms: number,
-  timeZone: string,
-): { readonly isWeekend: boolean; readonly hour: number; readonly offset: number } {
-  const clock = new Date(clockAt(ms, timeZone))
-  return { isWeekend: [0, 6].includes(clock.getUTCDay()), hour: clock.getUTCHours(), offset: +clock - ms }
 }

@@ -1,9 +1,12 @@
 /** Plans a change for one voter. The command gives the voter's name and the files of the registers. */
 
+import { dirname, join } from 'node:path'
 import type { Client, ElectionGroup } from '../../../../client/index.ts'
 import { optionArgs, shell } from '../../../../core/base/index.ts'
-import { isCorrectedElectionCopy, isRoster } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, isCorrectedElectionCopy, isRoster } from '../../../../core/ledger/index.ts'
+import { pathExists } from '../../../../node/home/index.ts'
 import { OfficeError, usageError } from '../../error.ts'
+import { readText } from '../../files/read-write.ts'
 import { oneLine } from '../../format/text.ts'
 import { fetchCodeGroup, isPaperGroup } from '../../reading/chain/papers.ts'
 import { type ListedPerson, PersonDirectory } from '../../reading/voters/directory.ts'
@@ -13,12 +16,16 @@ import { notePerson } from '../../register/codes/changes/added.ts'
 import { loadVoterRegister, type VoterRegister } from '../../register/codes/voter-register.ts'
 import { type PapersRegisters, withGroupRegisters } from '../../register/rolls/series/people.ts'
 import type { SigningSession } from '../../signing/session.ts'
+import { MOTIONS_BYTES_MAX } from '../meeting/limits.ts'
+import { MOTIONS_FILE, type MotionRolls, motionRollsIn } from '../meeting/rolls.ts'
 import { planVoterChange, type VoterDecision, type VoterPlan } from '../voters/code-change.ts'
 import { checkOwnRegisters } from './noted-registers.ts'
 
 export interface NamedVoterChange {
   readonly register: readonly string[]
   readonly reason?: string
+  /** The path of a meeting's `motions.json`. Default: beside the register. */
+  readonly motions?: string
   /** The number, weight and ballot papers of a new voter. */
   readonly number?: string
   readonly weight?: string
@@ -48,10 +55,25 @@ export async function planNamedVoterChange(
   const plan = await planVoterChange(
     client,
     voters,
-    { kind, person, reason: options.reason, ...addition },
+    {
+      kind,
+      person,
+      reason: options.reason,
+      loadMotions: (roster) => loadMotions(roster, options),
+      ...addition,
+    },
     key,
   )
   return { ...plan, person, group, warnings: [...doubts, ...(plan.warnings ?? [])] }
+}
+
+async function loadMotions(
+  roster: ElectionRecord,
+  { register, motions }: NamedVoterChange,
+): Promise<MotionRolls | undefined> {
+  const path = motions ?? join(dirname(register[0]!), MOTIONS_FILE)
+  if (motions === undefined && !(await pathExists(path))) return undefined
+  return motionRollsIn(await readText(path, MOTIONS_BYTES_MAX), roster, path)
 }
 
 /** Reads the elections whose voters change together. Fails if further elections have the same codes. */

@@ -7,6 +7,7 @@ import { exchangeIn } from '../../../../core/election/internal.ts'
 import { type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
 import type { Reporter } from '../../diagnostics/reporter.ts'
 import { OfficeError, usageError } from '../../error.ts'
+import { requireEligible } from '../../reading/drafts/eligible.ts'
 import { rescale } from '../../reading/voters/scale.ts'
 import type { VoterList } from '../../reading/voters/voter-list.ts'
 import type { VotersFile } from '../../reading/voters/voters-file.ts'
@@ -109,8 +110,10 @@ export async function compareWithList(
   if (mayOmit && files.length === 0)
     throw usageError('--missing omit names the voters who are left out: add --voters FILE --register FILE')
 
-  if (path === undefined || list === undefined)
+  if (path === undefined || list === undefined) {
+    requireEligibleUnlisted(roll, target)
     return { roll, compared: 'nothing', people: [], lines: [], registers: [] }
+  }
   if (files.length === 0) {
     compareNumbers(file, rollOfPeople(roll), path, list)
     return { roll, compared: 'numbers', people: [], lines: [], registers: [] }
@@ -129,6 +132,7 @@ export async function compareWithList(
   const { own: registers, given } = splitRegisters(peopleByFile, hash, others, list, signer)
   const spares = compareSpares(roll, loaded)
   const compared = comparePeople(entries, registers.flat(), list, exchange, mayOmit)
+  await requireAllEligible(target, compared, list)
   const proofs = loaded.map((register) => register.proven())
   const ownProofs = proofs.filter((_, i) => registers.includes(peopleByFile[i]!))
 
@@ -167,6 +171,26 @@ export async function compareWithList(
     registers: whole,
     groups: holders && { holders, comparedRolls },
   }
+}
+
+/** Fails if a roll leaves out listed people, or is that of an exchange, and a quorum would not count them all. */
+async function requireAllEligible(
+  target: RollTarget | undefined,
+  { omitted }: ComparedPeople,
+  list: VoterList['voters'],
+): Promise<void> {
+  const exchange = target && exchangeIn(target.record.draft.questions)
+  if (target === undefined || (exchange === undefined && omitted.length === 0)) return
+  const { record } = exchange ? await target.client.election(exchange.election) : target
+  requireEligible(
+    record,
+    list.map(({ weight }) => weight),
+  )
+}
+
+/** A registrar's codes come with the draft's spares. So a roll without any may have only those who enrolled. */
+function requireEligibleUnlisted({ spares = [] }: RollFile, target: RollTarget | undefined): void {
+  if (target && provisionsOf(target.record).spares && spares.length === 0) requireEligible(target.record)
 }
 
 /** Returns the registrar's list; for a corrected copy, after the changes of the cancelled election. */

@@ -38,7 +38,8 @@ import { type ElectionCodes, isLive, type VoterRegister } from '../../register/c
 import { exclusivePapers } from '../../register/rolls/series/allot.ts'
 import { fetchLoweredHurdles } from '../changes/lowered-hurdles.ts'
 import { type ChangePlan, changePlan } from '../changes/plan.ts'
-import { planRequests, type RequestSigner, registrarIndex } from '../changes/requests.ts'
+import { type ProposedChange, planRequests, type RequestSigner, registrarIndex } from '../changes/requests.ts'
+import { fetchAffectedMotions, fetchMotionRemovals, type LoadMotionRolls } from '../meeting/revocation.ts'
 
 export interface VoterDecision {
   readonly kind: VoterChange['kind']
@@ -50,6 +51,8 @@ export interface VoterDecision {
   /** Default: the reason of a waiting request for the same change, or else `newReason`. */
   readonly reason?: string | undefined
   readonly newReason?: string
+  /** For a meeting, whose running motions a removal must reach. */
+  readonly loadMotions?: LoadMotionRolls
 }
 
 export interface VoterPlan extends ChangePlan {
@@ -71,11 +74,13 @@ export async function planVoterChange(
   signer: RequestSigner,
 ): Promise<VoterPlan> {
   const { kind, person, weight = 1n, newReason } = decision
+  const motions = await fetchAffectedMotions(client, register.elections[0]!.record, kind)
   const { elections, spare, problems, removed } = await chooseCodes(client, register, decision, signer)
-  const wishes = elections.map((codes) => ({
+  const wishes: ProposedChange<VoterChange>[] = elections.map((codes) => ({
     record: codes.record,
     change: buildChange(register, codes, decision, spare ?? 0),
   }))
+  if (wishes[0]) wishes.push(...(await fetchMotionRemovals(client, wishes[0], motions, decision.loadMotions)))
 
   const [waiting] = wishes.flatMap(({ record, change }) =>
     waitingRequests([record]).filter(({ request }) => isSameChange(request.change, change)),
@@ -86,7 +91,7 @@ export async function planVoterChange(
   if (kind === 'add')
     summary.push((t) => t.spares.weight({ weight: votesText(weight, register.weightScale) }))
   if (removed !== undefined)
-    for (const { record } of elections) summary.push(...(await fetchLoweredHurdles(client, record, removed)))
+    for (const { record } of wishes) summary.push(...(await fetchLoweredHurdles(client, record, removed)))
   const hasReturnCodes =
     ['replace', 'proxy'].includes(kind) && wishes.some(({ record }) => provisionsOf(record).returnCodes)
 

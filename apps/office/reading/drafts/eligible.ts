@@ -6,6 +6,8 @@
 import { dependsOnEligible } from '../../../../client/rules/index.ts'
 import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import type { ElectionRules } from '../../../../core/election/rules/index.ts'
+import { companionOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
+import { ImpossibleError } from '../../diagnostics/impossible-error.ts'
 import type { ExchangeFields } from './exchange-field.ts'
 import { writtenVotes } from './shares.ts'
 
@@ -47,6 +49,21 @@ export function checkEligible(
       `the voters have weights, so state their sum: eligible: {people: ${eligible.people}, weight: SUM}`,
     )
   return ok(undefined)
+}
+
+/**
+ * Fails if a rule needs all eligible voters, and the draft has fewer than are known. Call it for a roll that leaves
+ * some out. `listed` has the weights on a list of voters in the election's scale, and is empty without a list.
+ */
+export function requireEligible(record: ElectionRecord, listed: readonly bigint[] = []): void {
+  const { rules } = companionOf(record)
+  if (record.roll !== undefined || rules === undefined || !dependsOnEligible(rules)) return
+  const { eligible } = rules
+  const weight = listed.reduce((sum, voterWeight) => sum + voterWeight, 0n)
+  const { questions, quorum } = rules
+  const countsWeight = dependsOnEligible({ questions, ...(quorum?.counts === 'weights' && { quorum }) })
+  if (eligible && eligible.people >= listed.length && (!countsWeight || eligible.weight >= weight)) return
+  throw new ImpossibleError((t) => t.eligibleUnstated, 'eligible-missing')
 }
 
 function hasWeights({ weights = [] }: ExchangeFields): boolean {

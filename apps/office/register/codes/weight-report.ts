@@ -88,9 +88,9 @@ export function weightWarning(
   { voters, distinctWeights, readableVotes, coarser }: WeightReport,
   scale?: bigint,
 ): TranslatableMessage | undefined {
-  if (!isTooReadable(readableVotes)) return undefined
+  // Equal weights show nothing. The draft's minimum of ballots guards a small count.
+  if (distinctWeights < 2 || !isTooReadable(readableVotes)) return undefined
   const text: TranslatableMessage = ({ weights: t }) => {
-    if (distinctWeights < 2) return t.unanimous({ voters })
     const found = t.found({
       about: Math.max(1, Math.round(readableVotes)),
       voters,

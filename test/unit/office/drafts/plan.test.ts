@@ -56,15 +56,15 @@ describe('the plan of a publication', () => {
         .map(problemLine)
         .join()
     assert.equal(await doubts('2027-05-03 08:00', '2027-05-07 18:00'), '')
-    for (const exchange of [false, true]) {
-      assert.match(await doubts('2027-05-03 08:00', '2027-05-07 18:00', { exchange }), /Safari/)
-      assert.equal(await doubts('2027-03-03 08:00', '2027-03-05 18:00', { exchange }), '')
+    for (const more of [{ logIn: true }, { exchange: true }]) {
+      assert.match(await doubts('2027-05-03 08:00', '2027-05-07 18:00', more), /Safari/)
+      assert.equal(await doubts('2027-03-03 08:00', '2027-03-05 18:00', more), '')
     }
-    assert.match(await doubts('2027-03-24 08:00', '2027-03-30 18:00'), /^The clocks change[^.]*\.$/)
-    assert.match(await doubts('2027-03-03 08:00', '2027-03-07 00:00'), /less than four days.*Sunday\.$/)
-    assert.match(await doubts('2027-05-03 08:00', '2027-05-03 18:00'), /^People have less than a day/)
-    assert.match(await doubts('2027-05-03 05:00', '2027-05-07 18:00'), /at night/)
-    assert.match(await doubts('2027-03-08 08:00', '2027-03-12 18:00'), /less than ten days/)
+    // A Sunday with a change of the clocks, a start in two days, and a start at midnight.
+    assert.equal(await doubts('2027-03-28 08:00', '2027-03-28 18:00'), '')
+    assert.equal(await doubts('2027-03-03 00:00', '2027-03-07 00:00'), '')
+    assert.match(await doubts('2027-05-03 08:00', '2027-05-03 13:59'), /^People have less than a day/)
+    assert.match(await doubts('2027-05-03 08:00', '2027-05-07 05:00'), /at night/)
   })
 
   it('warns of an electorate that one of two registrars can run alone', async () => {

@@ -17,12 +17,9 @@ describe('the warning about weights', () => {
     )
   })
 
-  it('says what a unanimous result shows where there are few voters', () => {
-    assert.match(warningFor(1n, 1n, 1n) ?? '', /^With 3 voters, the result may well be unanimous/)
-  })
-
   it('is not given without need', () => {
     assert.equal(warningFor(...Array.from({ length: 40 }, (_, i) => BigInt(1 + (i % 3)))), undefined)
+    assert.equal(warningFor(1n, 1n, 1n), undefined)
     assert.equal(warningFor(), undefined)
   })
 

@@ -167,9 +167,11 @@ function checkLogs(network: string): void {
   const homes = readdirSync(network).filter((name) => name.startsWith('node-'))
   const secrets = homes.flatMap((home) => {
     const keys = join(network, home, 'keys')
-    return readdirSync(keys).map((name) => readFileSync(join(keys, name), 'utf8').trim())
+    return readdirSync(keys).flatMap(
+      (name) => readFileSync(join(keys, name), 'utf8').match(/[0-9a-f]{64}/g) ?? [],
+    )
   })
-  assert.equal(secrets.length, 3 * homes.length)
+  assert.equal(secrets.length, 4 * homes.length, 'with the month key')
   for (const home of homes) {
     const log = readFileSync(join(network, home, 'log.jsonl'), 'utf8')
     assert.match(log, /"finalised"/)

@@ -10,6 +10,7 @@ import { asResult, openLightStore } from '../../client/index.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { auditArchive } from '../../core/election/index.ts'
 import { allTrustees } from '../../core/ledger/index.ts'
+import { deriveMonthKey, timeToMonthNumber } from '../../node/home/index.ts'
 import { loadHomeWithKeys, readHome } from '../../node/index.ts'
 import { openLevelDatabase } from '../../storage/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
@@ -185,15 +186,15 @@ async function killInCeremony(town: RunningTown, trustees: Trustees, uuid: strin
   town.nodes.set(MANDATORY, await startNode(town.homes[MANDATORY]!, [], HERE))
 }
 
-/** Checks that all key material of the ceremony comes from the seeds, also after trustees were killed. */
+/** Checks that all key material of the ceremony comes from the month keys, also after trustees were killed. */
 async function compareWithSeeds(town: RunningTown, { homes }: Trustees, uuid: string): Promise<void> {
   const { record, ceremony } = await town.client.election(uuid)
   const names = allTrustees(record.draft).map(({ name }) => name)
   const seeds = new Map<string, Uint8Array>()
   for (const name of names) {
     const home = name in homes ? homes[name as Name].home : town.homes[MANDATORY]!
-    const { trusteeSeed } = (await loadHomeWithKeys(home, async () => PASSPHRASE)).keys
-    seeds.set(name, trusteeSeed!)
+    const { trusteeMonths } = (await loadHomeWithKeys(home, async () => PASSPHRASE)).keys
+    seeds.set(name, deriveMonthKey(trusteeMonths!, timeToMonthNumber(record.draft.closesAt))!)
   }
   const members = ceremony.members.map(({ place }) => names[place] ?? '')
   const { draft } = record

@@ -124,7 +124,7 @@ async function assertReportFile(file: string, { directory, homes }: PagesTown): 
   const secrets = [directory, join(homes[0]!, 'keys')].flatMap((keys) =>
     readdirSync(keys)
       .filter((name) => /\.(?:key|seed)$/.test(name))
-      .map((name) => readFileSync(join(keys, name), 'utf8').trim()),
+      .flatMap((name) => readFileSync(join(keys, name), 'utf8').match(/[0-9a-f]{64}/g) ?? []),
   )
   assert.ok(secrets.length >= 5, `only ${secrets.length} keys were found`)
   assert.ok(!secrets.some((secret) => html.includes(secret)))

@@ -10,7 +10,7 @@ import { openLevelDatabase } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
 import { lastBlockOf } from '../../support/processes/last-block.ts'
-import { aStoredHome } from '../../support/storage/stored-home.ts'
+import { aStoredHome, aWorkingHome } from '../../support/storage/stored-home.ts'
 
 describe('psephos backup', () => {
   it('copies a home whose database is in use, and says of which height the copy is', () =>
@@ -100,8 +100,8 @@ describe('psephos restore', () => {
         join(directory, 'copy'),
         join(directory, 'new'),
       ]
-      await runCommand(['testnet', town, '--validators', '1'])
       const home = join(town, 'node-1')
+      await aWorkingHome(home, 1)
       const one = { network: 'aa', election: 'xVDErXArD7asnG', trustee: 'bb', kind: 'tally' } as const
       await openDecryptionRecords(home).recordDecryption({
         ...one,

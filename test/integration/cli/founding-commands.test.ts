@@ -121,9 +121,11 @@ describe('psephos init', () => {
         'registry.key',
       ]
       for (const path of secrets) {
-        const secret = readFileSync(at(path), 'utf8').trim()
-        assert.match(secret, /^[0-9a-f]{64}$/)
-        for (const { stdout, stderr } of runs) assert.ok(!`${stdout}${stderr}`.includes(secret), path)
+        // A trustee's file has its seed and its month key.
+        const keys = readFileSync(at(path), 'utf8').match(/[0-9a-f]{64}/g) ?? []
+        assert.equal(keys.length, path.endsWith('.seed') ? 2 : 1)
+        for (const { stdout, stderr } of runs)
+          assert.ok(!keys.some((key) => `${stdout}${stderr}`.includes(key)), path)
       }
     }))
 })

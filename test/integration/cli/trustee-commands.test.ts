@@ -82,7 +82,7 @@ describe('psephos trustee init', () => {
       const peer = '/dns4/vote.example.org/tcp/4001/p2p/12D3KooWGzBUMwHoFmPGhNDzUmZ1gTXFDVM3yBVzYmYAqHrwUZdR'
       const { card, encrypted } = await done(init(stage, '--peer', peer, ...stage.home))
       const home = await loadHomeWithKeys(stage.at('notary'), async () => HOME)
-      assert.deepEqual(Object.keys(home.keys).sort(), ['network', 'trusteeSeed'])
+      assert.deepEqual(Object.keys(home.keys).sort(), ['network', 'trusteeMonths', 'trusteeSeed'])
       assert.deepEqual(home.settings, { name: NAME, listen: [], peers: [peer], logLevel: 'info' })
       const publicKey = toHex(deriveTrusteePublicKey(home.keys.trusteeSeed ?? new Uint8Array(0)))
       assert.deepEqual(card, { name: NAME, publicKey })
@@ -154,7 +154,7 @@ describe('psephos trustee backup', () => {
       assert.ok(!existsSync(stage.at('file')))
       const person = aPerson(SAFE, SAFE)
       assert.equal((await runCommand(args, '', person)).exitCode, 0)
-      assert.match(readFileSync(stage.at('file'), 'utf8'), /^\{"version":1,"backup":"trustee"/)
+      assert.match(readFileSync(stage.at('file'), 'utf8'), /^\{"version":2,"backup":"trustee"/)
     }))
 
   it('needs a trustee', () =>

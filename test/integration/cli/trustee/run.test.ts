@@ -174,5 +174,5 @@ async function aLibp2pPeer(chain: TestChain): Promise<TestPeer> {
 }
 
 function seedIn(home: string): string {
-  return readFileSync(join(home, 'keys', 'trustee.seed'), 'utf8').trim()
+  return readFileSync(join(home, 'keys', 'trustee.seed'), 'utf8').slice(0, 64)
 }

@@ -167,6 +167,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/office/files/read-write.ts readBytesAs': 'each reader of a file',
   'apps/office/files/read-write.ts readAs': 'readText, then each reader of a file',
   'apps/cli/passphrase.ts readSecret': 'isCredential, decodeOrDecryptKeyFile',
+  'apps/cli/passphrase.ts readSecretText': 'readSecret, parseAnswers',
   'apps/cli/founding/genesis.ts readCard': 'decodeCard',
   'apps/office/register/codes/roll.ts readRoll': 'parsePublicCredentials',
   'apps/office/network/connection.ts readTrust': 'parseGenesis',

@@ -20,7 +20,6 @@ export {
   MAX_ROUND,
   MAX_ROUNDS_AHEAD,
   MAX_ROUNDS_BEHIND,
-  MAX_TIMEOUT_MS,
   MAX_VALIDATORS,
 } from './limits.ts'
 export {
@@ -39,7 +38,6 @@ export {
   decodeStatement,
   encodeStatement,
   isSameStatement,
-  STATEMENT_DOMAIN,
   statementBytes,
 } from './statement.ts'
 export { step } from './step.ts'

@@ -40,7 +40,6 @@ export {
 export { compareArchives } from './archive/compare.ts'
 export {
   followingEvent,
-  hasPayload,
   headAfterBallots,
   nextEvent,
   ownedDecryptionJson,
@@ -101,17 +100,16 @@ export {
   createMemberKey,
   decodeMemberKey,
   encodeMemberKey,
-  type MemberKeyPlace,
   verifyMemberKey,
 } from './dkg/member-key.ts'
-export { type CeremonyMember, thresholdParameters } from './dkg/messages.ts'
+export { thresholdParameters } from './dkg/messages.ts'
 export {
   createPublicPolynomial,
   decodePublicPolynomial,
   encodePublicPolynomial,
   verifyPublicPolynomial,
 } from './dkg/polynomial.ts'
-export { createShare, decodeShare, encodeShare, openShare, type ShareRefusal } from './dkg/share.ts'
+export { createShare, decodeShare, encodeShare, openShare } from './dkg/share.ts'
 export {
   createTrusteeKey,
   decodeTrusteeKey,
@@ -155,7 +153,7 @@ export { FACTOR_PROOF_BYTES, MAX_ARCHIVE_BALLOTS } from './limits.ts'
 export { proveFactors, verifyCheckedFactors, verifyFactors } from './proofs/factor-proof.ts'
 export * from './question-types.ts'
 export { createElection, createUuid, isUuid, parseElection } from './setup/election.ts'
-export { choiceCount, choiceNames, isForSeveral, parseQuestions, questionsJson } from './setup/questions.ts'
+export { choiceCount, choiceNames, parseQuestions, questionsJson } from './setup/questions.ts'
 export {
   addBallots,
   addToTally,
@@ -190,7 +188,7 @@ export {
   enrolmentTexts,
   verifyEnrolment,
 } from './voters/enrolment.ts'
-export { logInNonce, MAX_TICKETS, SALT_BYTES, type Ticket } from './voters/log-in.ts'
+export { logInNonce, MAX_TICKETS, SALT_BYTES } from './voters/log-in.ts'
 export {
   createPaperCode,
   isPaperCode,

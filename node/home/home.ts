@@ -80,7 +80,7 @@ export function homeKeyFiles(directory: string): Readonly<Record<keyof NodeKeys,
 export const BACKUP_MANIFEST = 'backup.json'
 
 /**
- * Paths of a node's stored data. `restored`, `goesFirst` and `keyInUse` mark a home that must recover
+ * Paths of a node's stored data. `restored` and `keyInUse` mark a home that must recover
  * (`safety/restored-home.ts`). `copyWait` and `consent` exist only during a start (`safety/consent.ts`), and
  * `scratch` only for a moment (`system/files/scratch.ts`). `keyLock` holds no data (`key-lock.ts`).
  */
@@ -91,7 +91,6 @@ export type DataPaths = Readonly<
     | 'journal'
     | 'lastSigned'
     | 'restored'
-    | 'goesFirst'
     | 'keyInUse'
     | 'copyWait'
     | 'consent'
@@ -111,7 +110,6 @@ export function dataPaths(directory: string): DataPaths {
     journal: join(data, 'journal'),
     lastSigned: join(data, 'last-signed'),
     restored: join(data, 'restored'),
-    goesFirst: join(data, 'goes-first'),
     keyInUse: join(data, 'key-in-use'),
     copyWait: join(data, 'copy-wait'),
     consent: join(data, 'consent'),

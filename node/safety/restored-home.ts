@@ -55,7 +55,6 @@ export class HomeGuards implements Guards {
   #inner: Guards | undefined
   #isLocked = true
   #hasSigned = false
-  #goesFirst = false
   #lastSignedSlotAtLock: SigningSlot | undefined
 
   private constructor(home: string, files: DurableFiles) {
@@ -79,7 +78,6 @@ export class HomeGuards implements Guards {
 
     guards.#isLocked = await hasMark(paths.restored)
     if (guards.#isLocked) {
-      guards.#goesFirst = await hasMark(paths.goesFirst)
       guards.#lastSignedSlotAtLock = (await readLastSigned(paths.lastSigned, files))?.recorded?.slot
     } else guards.#inner = await openDoubleSignGuards(paths, chainHeight, files)
     return guards
@@ -92,11 +90,6 @@ export class HomeGuards implements Guards {
   /** Whether the validator has begun to sign in this run. */
   get hasSigned(): boolean {
     return this.#hasSigned
-  }
-
-  /** Whether the operator has decided that this validator votes before the other restored validators. */
-  get isFirstToResumeVoting(): boolean {
-    return this.#goesFirst
   }
 
   /** The slot in the last-signed record on disk when the guards were locked. */
@@ -211,20 +204,10 @@ export function isHomeMarkedRestored({ restored }: DataPaths): Promise<boolean> 
   return pathExists(restored)
 }
 
-/** Durably records the operator's decision that this validator votes before the other restored validators. */
-export async function markFirstToResumeVoting(
-  { goesFirst }: DataPaths,
-  files: DurableFiles = systemFiles,
-): Promise<void> {
-  await files.replace(goesFirst, utf8('Goes first of the validators that were restored.\n'))
-}
-
 /**
- * Removes the files that mark a home as restored. Call it only when the WAL and the last-signed record
+ * Removes the file that marks a home as restored. Call it only when the WAL and the last-signed record
  * are on disk.
  */
 export async function unmarkHomeRestored(paths: DataPaths, files: DurableFiles = systemFiles): Promise<void> {
-  // This file goes first, because it must not outlast a crash and apply to a later recovery.
-  await files.remove(paths.goesFirst)
   await files.remove(paths.restored)
 }

@@ -57,9 +57,8 @@ export interface NodeFacts {
   readonly copies: readonly LiveCopy[]
   /** The addresses of the copies for which this or an earlier run has last waited. */
   readonly awaitedCopies: readonly string[]
-  /** Whether the operator has confirmed the last block, or has run `repair --first`. */
+  /** Whether the operator has confirmed the last block. */
   readonly hasConsent: boolean
-  readonly goesFirst: boolean
   /** Whether this run has marked the trustee, after any consent. */
   readonly isMarked: boolean
   /** Undefined if the node believes its clock. */

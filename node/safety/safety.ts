@@ -344,7 +344,6 @@ export class Safety {
       copies,
       awaitedCopies: this.#request?.copies ?? [],
       hasConsent: false,
-      goesFirst: guards?.isFirstToResumeVoting === true,
       isMarked: this.#isMarked,
       clock: clockCheck?.collectEvidence(known.flatMap(({ clockOffset }) => clockOffset ?? [])),
       diskTime: this.#diskTime,

@@ -34,8 +34,7 @@
  * names the block in its round changes [R6]. This assumes that it is honest, that a relay hides nothing, and
  * that no validator is confirmed during its silence after a proof.
  *
- * Of two validators, every quorum has both. So one answer replaces the consent there. The released
- * `repair --first` is a consent in advance for the case that one answer is missing.
+ * Of two validators, every quorum has both. So one answer replaces the consent there.
  */
 
 import {
@@ -93,7 +92,6 @@ export function planVotingAfterBlock(block: number, signed: readonly SigningSlot
 export function planVotingAfterProof(node: {
   readonly height: number
   readonly signed: readonly SigningSlot[]
-  readonly goesFirst: boolean
   readonly others: readonly { readonly height: number | undefined }[]
 }): VotingStart | undefined {
   const n = node.others.length + 1
@@ -101,7 +99,7 @@ export function planVotingAfterProof(node: {
   const highest = Math.max(node.height, ...heights)
   if (heights.length >= quorum(n)) return planVotingAfterSkippingHeight(createSigningBarrier(highest + 2))
 
-  const isEnough = (node.goesFirst || n === 2) && heights.length > 0 && heights.length === quorum(n) - 1
+  const isEnough = n === 2 && heights.length === 1
   const isAhead = node.signed.some(({ height, round }) => height + Number(round === MAX_ROUND) > highest + 1)
   return isEnough && !isAhead ? planVotingAfterBlock(highest, node.signed) : undefined
 }

@@ -113,14 +113,6 @@ export function choiceNames(question: AnyQuestion, blank: string): readonly stri
   return question.blank ? [blank, ...question.answers] : question.answers
 }
 
-/**
- * Whether one ballot can give votes to several answers. If so, the answers' percentages may add up to more
- * than 100.
- */
-export function isForSeveral(question: AnyQuestion): boolean {
-  return isLists(question) || (!isNumbers(question) && question.max > 1)
-}
-
 /** Checks that voters can answer the questions of a draft, and that the questions are within the limits. */
 export function checkQuestions(
   written: readonly WrittenQuestion[],

@@ -281,7 +281,6 @@ class World {
       })),
       awaitedCopies: [],
       hasConsent: machine.hasConsent,
-      goesFirst: false,
       isMarked: machine.isMarked,
       clock: machine.believesClock
         ? undefined

@@ -7,7 +7,6 @@ import { type DataPaths, dataPaths } from '../../../../node/home/home.ts'
 import {
   HomeGuards,
   isHomeMarkedRestored,
-  markFirstToResumeVoting,
   markHomeRestored,
   planVotingAfterSkippingHeight,
 } from '../../../../node/safety/restored-home.ts'
@@ -39,11 +38,9 @@ describe('the guards of a restored home', () => {
       await lastSigned.close()
     }))
 
-  it('T31 begin above a round, and forget the word to go first, where that was given', () =>
+  it('T31 begin above a round', () =>
     withMarked(async (paths) => {
-      await markFirstToResumeVoting(paths)
       const guards = await HomeGuards.open(dirname(paths.data), 0)
-      assert.equal(guards.isFirstToResumeVoting, true)
       const slot = { height: 42, round: 3, step: 0 }
       await guards.saveGuardsAndUnlockSigning({
         recorded: { slot, hash: new Uint8Array(32) },

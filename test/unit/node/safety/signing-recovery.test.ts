@@ -43,7 +43,7 @@ interface Scene {
   answer(answer: Answer): Promise<void>
 }
 
-async function aScene(goesFirst = false): Promise<Scene> {
+async function aScene(): Promise<Scene> {
   const hub = createMemoryHub({ now: () => 0 })
   const transport = hub.transport('restored')
   await transport.start()
@@ -61,7 +61,7 @@ async function aScene(goesFirst = false): Promise<Scene> {
   return {
     heights,
     plan: (...signed) =>
-      planVotingAfterProof({ height: 0, signed, goesFirst, others: heights().map((height) => ({ height })) }),
+      planVotingAfterProof({ height: 0, signed, others: heights().map((height) => ({ height })) }),
     transport,
     answer: async (answer) => {
       const peer = hub.transport(`peer ${peers++}`)
@@ -118,14 +118,13 @@ describe('the recovery of a restored validator', () => {
       assert.deepEqual(transport.peers(), [])
     })
 
-  it('T31 needs an answer less after --first, unless it has signed at a height that no other has reached', async () => {
-    const { plan, answer } = await aScene(true)
-    await answer({ validator: 0, height: 9 })
-    assert.equal(plan(), undefined)
-    await answer({ validator: 1, height: 7 })
-    assert.deepEqual(plan(), planVotingAfterBlock(9, []))
-    assert.equal(plan({ height: 11, round: 0, step: 1 }), undefined)
-    assert.equal(plan({ height: 10, round: MAX_ROUND, step: 3 }), undefined)
+  it('T31 needs one answer among two, unless it has signed at a height that the other has not reached', () => {
+    const plan = (height: number | undefined, ...signed: SigningSlot[]): VotingStart | undefined =>
+      planVotingAfterProof({ height: 0, signed, others: [{ height }] })
+    assert.equal(plan(undefined), undefined)
+    assert.deepEqual(plan(9), planVotingAfterBlock(9, []))
+    assert.equal(plan(9, { height: 11, round: 0, step: 1 }), undefined)
+    assert.equal(plan(9, { height: 10, round: MAX_ROUND, step: 3 }), undefined)
   })
 
   it('T31 resumes after a confirmed block, above every round in which it was heard', () => {

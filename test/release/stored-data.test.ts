@@ -18,10 +18,12 @@ import { statusOf } from '../support/processes/town.ts'
 import { program, skipWithout } from '../support/programs/needs.ts'
 import { withTpm } from '../support/programs/tpm.ts'
 import { unpackFixture } from '../support/releases/old-database.ts'
+import { DAEMONS, type FinishedTown, fetchResult, listElections } from './town/finished.ts'
 import { HOME, letterOf, PASSPHRASE, voting } from './town/plan.ts'
 import { ReleaseStage } from './town/stage.ts'
-import { untilReady } from './town/steps.ts'
+import { theDesk, untilReady } from './town/steps.ts'
 
+const GENESIS = '--genesis ./town/genesis.json'
 /** How far ahead an upgrade is proposed. The notice of ten blocks must remain after the approval. */
 const BLOCKS_AHEAD = 30
 
@@ -40,10 +42,45 @@ function inFixture(
 describe('a town of an older protocol version', () => {
   before(requireBuild)
 
+  const files = {
+    '0.5': [
+      `receipt verify ./ranked.receipt ${GENESIS}`,
+      'audit ./past.bel --hints ./past.hints',
+      'enrolment roll ./desk.evidence --voters ./voters.csv --out ./tickets-today',
+      'enrolment export --config ./enrolment.yaml --out ./today.evidence',
+    ],
+    '0.5-late': [
+      `receipt verify ./decided.receipt ${GENESIS}`,
+      'audit ./decided.bel --proofs ./decided.proofs',
+    ],
+    '0.6': [`receipt verify ./scaled.receipt ${GENESIS} --checkpoint ./checkpoint.json`],
+  }
+
+  for (const release of ['0.5', '0.5-late', '0.6'] as const)
+    it(`has the results that 0.9 has counted, and they verify: release ${release}`, () =>
+      inFixture(`finished-${release}`, async (stage, setHour) => {
+        const { hour, elections, results }: FinishedTown = JSON.parse(stage.read('results.json'))
+        setHour(hour + 1)
+        for (const line of [`db check ${HOME}`, ...files[release]]) await stage.run(line)
+        for (const line of DAEMONS[release]) await stage.start(line)
+
+        assert.deepEqual(await listElections(stage), elections)
+        assert.ok(Object.keys(results).length > 5)
+        for (const [uuid, result] of Object.entries(results)) {
+          assert.deepEqual(await fetchResult(stage, uuid), result, uuid)
+          await stage.run(`verify ${uuid} ${HOME}`)
+        }
+
+        const { plain, unpublished } = JSON.parse(stage.read('ids.json'))
+        const browser = await theDesk(stage)
+        assert.match((await browser.open(`result?election=${plain}`)).text, /Yes/)
+        assert.match((await browser.open(`draft?election=${unpublished}`)).text, /value="unpublished"/)
+      }))
+
   it('moves from version 4 to 6 while an election runs, and counts the ballots of before and after', () =>
     inFixture('released-0.5-late', async (stage, setHour) => {
       const { plain } = JSON.parse(stage.read('ids.json'))
-      for (const node of [1, 2]) await stage.start(`start --home ./town/node-${node}`)
+      for (const line of DAEMONS['0.5-late']) await stage.start(line)
       await untilReady(stage)
       await stage.run(voting(plain, letterOf('plain', 0), '[[1,0]]'))
       for (const version of [5, 6]) await upgrade(stage, version)
@@ -64,7 +101,8 @@ async function upgrade(stage: ReleaseStage, version: number): Promise<void> {
     `governance propose upgrade --protocol ${version} --at ${at} ${HOME}`,
   )
   await stage.run(`governance approve ${motion} --home ./town/node-2`)
-  await until('the version has begun', async () => (await status()).protocol.version === version || undefined)
+  await until('the version has begun', async () => (await status()).height > at || undefined)
+  assert.equal((await status()).protocol.version, version)
 }
 
 describe('the files of release 0.9', () => {

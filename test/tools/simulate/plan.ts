@@ -42,6 +42,8 @@ export type Event = { readonly atMs: number } & (
     }
   | { readonly type: 'cast'; readonly seat: string; readonly voter: number; readonly version: number }
   | { readonly type: 'arrive'; readonly seat: string }
+  /** The operator stops the node cleanly, and starts it again later. */
+  | { readonly type: 'stop'; readonly seat: string; readonly downMs: number }
   /**
    * The wall clocks of these seats are set ahead by so much, or back where it is negative, and set right
    * again later.
@@ -96,6 +98,8 @@ export interface SimulationPlan {
   /** Whether the roll comes from an exchange, and voters vote on paper. */
   readonly isOnPaper?: true
   readonly isResting?: true
+  /** Whether validators stop and die in a network that has no other faults. */
+  readonly hasAbsences?: true
 }
 
 /** The most that correct clocks are wrong, unless they were set so. */
@@ -174,6 +178,7 @@ export function createPlan(
     events: [
       ...eventsOf(dice, knobs, seats, safetyMs),
       ...lateBallots(dice, seats, closesAfterMs),
+      ...(knobs.stops ? deathBeforeClosing(dice.fork('last death'), seats, closesAfterMs) : []),
       ...wrongClocks(dice.fork('clocks'), seats, knobs, safetyMs),
       ...installations(dice.fork('installations'), old ?? [], safetyMs),
       ...strikes(dice.fork('paper'), seats, closesAfterMs, knobs),
@@ -185,6 +190,7 @@ export function createPlan(
     ...(knobs.changes && { isChanging: true }),
     ...(knobs.onPaper && { isOnPaper: true }),
     ...(knobs.isResting && { isResting: true }),
+    ...(knobs.stops && { hasAbsences: true }),
   }
 }
 
@@ -195,12 +201,10 @@ function faultyNewcomers(
   { adversaries, only }: SimulationProfile,
   kinds: Readonly<Record<string, AdversaryKind>>,
 ): ReadonlyMap<number, string> {
-  const names = Object.keys(kinds)
+  const names = namesOfKinds(only, kinds)
   const places = Array.from({ length: all - n }, (_, i) => n + i)
   if (names.length === 0 || adversaries[1] === 0) return new Map()
-  return new Map(
-    places.filter(() => dice.chance(FAULTY_NEWCOMER)).map((index) => [index, only ?? dice.pick(names)]),
-  )
+  return new Map(places.filter(() => dice.chance(FAULTY_NEWCOMER)).map((index) => [index, dice.pick(names)]))
 }
 
 /** Validators that have no seat at first come some time. */
@@ -241,6 +245,20 @@ function lateBallots(dice: Dice, seats: readonly Seat[], closesAfterMs: number):
     voter: own.between(0, ACTIVE_VOTERS - 1),
     version: own.between(0, VERSIONS - 1),
   }))
+}
+
+/** A validator dies so that its turn may last beyond the closing, and punctual ballots arrive meanwhile. */
+function deathBeforeClosing(dice: Dice, seats: readonly Seat[], closesAfterMs: number): readonly Event[] {
+  if (closesAfterMs === FAR_MS) return []
+  const correct = seats.filter(({ role }) => role === 'correct').map(({ name }) => name)
+  const [dying, reached] = choose(dice, correct, 2) as readonly [string, string]
+  const voter = dice.between(0, ACTIVE_VOTERS - 1)
+  const diesAtMs = closesAfterMs - dice.between(1200, 1800)
+  return [
+    { atMs: diesAtMs, type: 'kill', seat: dying, moments: 0, downMs: 4000 },
+    { atMs: closesAfterMs - 1100, type: 'cast', seat: reached, voter, version: 0 },
+    { atMs: closesAfterMs - 1050, type: 'cast', seat: reached, voter, version: 1 },
+  ]
 }
 
 /**
@@ -314,18 +332,25 @@ function pickProfile(dice: Dice): string {
   return dice.pick(names)
 }
 
+function namesOfKinds(
+  only: SimulationProfile['only'],
+  kinds: Readonly<Record<string, AdversaryKind>>,
+): readonly string[] {
+  return Object.keys(kinds).filter((name) => only?.includes(name) ?? true)
+}
+
 function placeAdversaries(
   dice: Dice,
   n: number,
   { adversaries, only }: SimulationProfile,
   kinds: Readonly<Record<string, AdversaryKind>>,
 ): ReadonlyMap<number, string> {
-  const names = Object.keys(kinds)
+  const names = namesOfKinds(only, kinds)
   if (names.length === 0) return new Map()
   const indices = Array.from({ length: n }, (_, index) => index)
   const places = choose(dice, indices, Math.min(maxFaulty(n), dice.between(...adversaries)))
   // Half of the conspiracies are of one kind.
-  const one = only ?? (dice.chance(0.5) ? dice.pick(names) : undefined)
+  const one = dice.chance(0.5) ? dice.pick(names) : undefined
   return new Map(places.map((index) => [index, one ?? dice.pick(names)]))
 }
 
@@ -403,6 +428,12 @@ function eventsOf(
     })),
     ...some('kills', knobs.kills, death('kill')),
     ...some('power cuts', knobs.powerCuts, death('powerCut')),
+    ...some('stops', knobs.stops ?? [0, 0], (own, atMs) => ({
+      atMs,
+      type: 'stop',
+      seat: own.pick(correct),
+      downMs: own.between(1, 3000),
+    })),
     ...some('ailments', knobs.diskFailures, (own, atMs) => ({
       atMs,
       type: 'ailment',

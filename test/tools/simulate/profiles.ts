@@ -31,8 +31,8 @@ export interface SimulationProfile {
   readonly diskFailures: InclusiveRange
   /** Adversaries: at most as many as n bears. */
   readonly adversaries: InclusiveRange
-  /** The one kind that there is, if there is only one. */
-  readonly only?: string
+  /** The kinds of adversaries, if not all. */
+  readonly only?: readonly string[]
   /** In a hundred: an observer comes late; the election closes before the end. */
   readonly observer: number
   readonly closing: number
@@ -57,6 +57,11 @@ export interface SimulationProfile {
   readonly onPaper?: InclusiveRange
   /** Whether the network has protocol version 4, and rests while nothing is due. */
   readonly isResting?: true
+  /**
+   * How often a node stops cleanly. A validator then also dies shortly before the closing, and a round lasts
+   * several heartbeats, as in a real network. Such a profile must not lose or hold up messages.
+   */
+  readonly stops?: InclusiveRange
 }
 
 const NONE: InclusiveRange = [0, 0]
@@ -145,7 +150,7 @@ export const PROFILES: Readonly<Record<string, SimulationProfile>> = {
     describe: 'adversaries that lie about prepared blocks, where rounds often change',
     weight: 0,
     deafness: [5, 9],
-    only: 'round-change-liar',
+    only: ['round-change-liar'],
   },
   clocks: {
     ...CALM,
@@ -165,7 +170,7 @@ export const PROFILES: Readonly<Record<string, SimulationProfile>> = {
     closing: 100,
     closesAfterMs: [3000, 4500],
     safetySeconds: [16, 18],
-    only: 'backdater',
+    only: ['backdater'],
   },
   upgrade: {
     ...CALM,
@@ -230,6 +235,19 @@ export const PROFILES: Readonly<Record<string, SimulationProfile>> = {
     ballots: [1, 4],
     isResting: true,
   },
+  absence: {
+    ...CALM,
+    describe: 'validators stop, die and return in a sound network, and adversaries try to get others skipped',
+    weight: 8,
+    delayMs: [5, 45],
+    kills: [0, 1],
+    stops: [1, 2],
+    adversaries: [0, 1],
+    only: ['non-proposer', 'intermittent', 'vote-hider'],
+    closing: 50,
+    closesAfterMs: [6000, 9000],
+    safetySeconds: [10, 14],
+  },
   storm: {
     ...CALM,
     describe: 'everything at once',
@@ -261,7 +279,7 @@ export function profileNamed(
   name: string,
   kinds: Readonly<Record<string, AdversaryKind>>,
 ): SimulationProfile {
-  const profile = PROFILES[name] ?? (Object.hasOwn(kinds, name) ? { ...BYZANTINE, only: name } : undefined)
+  const profile = PROFILES[name] ?? (Object.hasOwn(kinds, name) ? { ...BYZANTINE, only: [name] } : undefined)
   assert(profile !== undefined, `there is a profile ${name}`)
   return profile
 }

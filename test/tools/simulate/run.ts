@@ -165,7 +165,8 @@ export async function run(options: SimulationOptions): Promise<SimulationOutcome
   }
 }
 
-function prospectOf({ old, isChanging, isOnPaper, isResting }: SimulationPlan): Prospect {
+function prospectOf({ old, isChanging, isOnPaper, isResting, hasAbsences }: SimulationPlan): Prospect {
+  if (hasAbsences === true) return 'absences'
   if (isResting === true) return 'rests'
   if (isOnPaper === true) return 'paper'
   if (isChanging === true) return 'changes'
@@ -199,6 +200,8 @@ function factsOf(plan: SimulationPlan, ground: PreparedWorld): SimulationFacts {
     maxSkewMs: MAX_SKEW_MS,
     maxDelayMs: maxProposalAgeMs,
     livenessMs: livenessBound(plan.adversaries.size, plan.isOnPaper),
+    timing: ground.genesis.parameters,
+    hasSoundNetwork: plan.hasAbsences === true,
   }
 }
 

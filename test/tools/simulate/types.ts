@@ -71,6 +71,9 @@ export interface SimulationFacts {
   readonly maxDelayMs: (round: number) => number
   /** Milliseconds of virtual time after `heal` within which everything must have become final. */
   readonly livenessMs: number
+  readonly timing: { readonly heartbeatMs: number; readonly roundTimeoutMs: number }
+  /** Whether every message arrives promptly from the start, and not only after `healed`. */
+  readonly hasSoundNetwork: boolean
 }
 
 /** A ballot that a voter made: the world keeps the truth that the ledger must find out. */
@@ -100,6 +103,8 @@ export interface ObservedQueueFill {
  */
 export type Happening = { readonly atMs: number } & (
   | { readonly type: 'started'; readonly seat: string; readonly height: number }
+  /** Its operator stops it cleanly. `killed` follows when its process has ended. */
+  | { readonly type: 'stopping'; readonly seat: string }
   /** Killed, or its power cut. What was not durable is gone. */
   | { readonly type: 'killed'; readonly seat: string }
   /**

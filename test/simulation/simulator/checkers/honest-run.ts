@@ -73,6 +73,8 @@ export const facts: SimulationFacts = {
   maxSkewMs: 400,
   maxDelayMs: (round) => 2000 * 4 ** round,
   livenessMs: 10_000,
+  timing: { heartbeatMs: 300, roundTimeoutMs: 1500 },
+  hasSoundNetwork: false,
 }
 
 /** A valid ballot of a voter: the first answer or the second. */

@@ -5,13 +5,16 @@ import { censor } from './censor.ts'
 import { equivocator } from './equivocator.ts'
 import { flooder } from './flooder.ts'
 import { forger } from './forger.ts'
+import { intermittent } from './intermittent.ts'
 import { invalidBlocks } from './invalid-blocks.ts'
 import { late } from './late.ts'
+import { nonProposer } from './non-proposer.ts'
 import { replayer } from './replayer.ts'
 import { roundChangeLiar } from './round-change-liar.ts'
 import { silent } from './silent.ts'
 import { squatter } from './squatter.ts'
 import { twins } from './twins.ts'
+import { voteHider } from './vote-hider.ts'
 import { withholder } from './withholder.ts'
 
 export const ADVERSARIES: Readonly<Record<string, AdversaryKind>> = {
@@ -28,4 +31,7 @@ export const ADVERSARIES: Readonly<Record<string, AdversaryKind>> = {
   squatter,
   twins,
   backdater,
+  'non-proposer': nonProposer,
+  intermittent,
+  'vote-hider': voteHider,
 }

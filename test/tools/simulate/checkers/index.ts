@@ -11,8 +11,10 @@ import { justification } from './justification.ts'
 import { liveness } from './liveness.ts'
 import { membership } from './membership.ts'
 import { persistBeforeSpeak } from './persist-before-speak.ts'
+import { punctualBallots } from './punctual-ballots.ts'
 import { singleSigning } from './single-signing.ts'
 import { stateRoot } from './state-root.ts'
+import { turns } from './turns.ts'
 import { validity } from './validity.ts'
 
 export const CHECKERS: Readonly<Record<string, CreateSimulationChecker>> = {
@@ -28,4 +30,6 @@ export const CHECKERS: Readonly<Record<string, CreateSimulationChecker>> = {
   liveness,
   evidence,
   justification,
+  turns,
+  'punctual-ballots': punctualBallots,
 }

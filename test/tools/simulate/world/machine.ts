@@ -163,6 +163,21 @@ export class SimulatedMachine {
     if (this.seat.role !== 'puppet') tell({ type: 'killed', seat: this.seat.name })
   }
 
+  /** Stops a started node cleanly. Its process ends after `STOPPING_MS`. */
+  stop(): void {
+    const { clock, tell } = this.#around
+    const running = this.#running
+    const node = running?.node
+    if (running === undefined || node === undefined) return
+
+    running.node = undefined
+    tell({ type: 'stopping', seat: this.seat.name })
+    node.stop().catch((error: unknown) => this.#fail(running, error))
+    clock.after(STOPPING_MS, () => {
+      if (this.#running === running) this.kill('kill')
+    })
+  }
+
   /** The world ends: nothing happens here any more. */
   vanish(): void {
     if (this.#running !== undefined) this.#end(this.#running)

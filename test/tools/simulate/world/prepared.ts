@@ -83,13 +83,13 @@ const BLOCKS_BEFORE_UPGRADE = 10
 
 /**
  * What lies ahead: nothing; another version of the protocol, already decided; other validators; voters on
- * paper, whose roll comes from an exchange; or rests.
+ * paper, whose roll comes from an exchange; rests; or absent validators.
  */
-export type Prospect = 'nothing' | 'upgrade' | 'changes' | 'paper' | 'rests'
+export type Prospect = 'nothing' | 'upgrade' | 'changes' | 'paper' | 'rests' | 'absences'
 
 /**
  * Validators decide at short notice, and where they change, blocks come often, so that a run sees several
- * sets.
+ * sets. With absences, a round lasts several heartbeats, so that a timeout and a skip are far apart.
  */
 const PARAMETERS: Readonly<Record<Prospect, Parameters>> = {
   nothing: TIMING,
@@ -97,6 +97,7 @@ const PARAMETERS: Readonly<Record<Prospect, Parameters>> = {
   changes: { ...TIMING, heartbeatMs: 300, noticeBlocks: 2 },
   paper: TIMING,
   rests: TIMING,
+  absences: { ...TIMING, heartbeatMs: 300, roundTimeoutMs: 1500 },
 }
 
 const known = new Map<string, Promise<PreparedWorld>>()

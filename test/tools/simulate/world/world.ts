@@ -190,6 +190,10 @@ export class SimulatedWorld {
           this.#startLater(event.seat, event.downMs),
         )
         break
+      case 'stop':
+        this.#machine(event.seat).stop()
+        this.#startLater(event.seat, STOPPING_MS + event.downMs)
+        break
       case 'ailment':
         this.#ail(event)
         break

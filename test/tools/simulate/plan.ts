@@ -74,6 +74,8 @@ export interface NetworkPlan {
   readonly repeated: number
   readonly heldUp: number
   readonly failedRequests: number
+  /** A seat whose messages take so much longer that the others decide without them. */
+  readonly distant?: string
 }
 
 export interface SimulationPlan {
@@ -174,7 +176,7 @@ export function createPlan(
     adversaries,
     skewsMs: new Map(seats.map(({ name }) => [name, isSkewed ? skew.between(-MAX_SKEW_MS, MAX_SKEW_MS) : 0])),
     closesAfterMs,
-    network: networkOf(dice.fork('network'), knobs),
+    network: networkOf(dice.fork('network'), knobs, seats),
     events: [
       ...eventsOf(dice, knobs, seats, safetyMs),
       ...lateBallots(dice, seats, closesAfterMs),
@@ -372,7 +374,7 @@ function seatsOf(
   return [...validators.flat(), ...(dice.chance(knobs.observer / 100) ? [observer] : [])]
 }
 
-function networkOf(dice: Dice, knobs: SimulationProfile): NetworkPlan {
+function networkOf(dice: Dice, knobs: SimulationProfile, seats: readonly Seat[]): NetworkPlan {
   const thousandth = (range: InclusiveRange): number => dice.between(...range) / 1000
   return {
     delayMs: [dice.between(0, 5), dice.between(...knobs.delayMs) + 5],
@@ -380,6 +382,7 @@ function networkOf(dice: Dice, knobs: SimulationProfile): NetworkPlan {
     repeated: thousandth(knobs.repeated),
     heldUp: thousandth(knobs.heldUp),
     failedRequests: thousandth(knobs.failedRequests),
+    ...(knobs.stops && { distant: dice.pick(seats).name }),
   }
 }
 

@@ -58,8 +58,8 @@ export interface SimulationProfile {
   /** Whether the network has protocol version 4, and rests while nothing is due. */
   readonly isResting?: true
   /**
-   * How often a node stops cleanly. A validator then also dies shortly before the closing, and a round lasts
-   * several heartbeats, as in a real network. Such a profile must not lose or hold up messages.
+   * How often a node stops cleanly. A validator then also dies shortly before the closing, one node is distant,
+   * and a round lasts several heartbeats. Such a profile must not lose or hold up messages.
    */
   readonly stops?: InclusiveRange
 }

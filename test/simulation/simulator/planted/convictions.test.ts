@@ -31,6 +31,7 @@ const USUAL: readonly string[] = [
   'journal-not-replayed',
   'timeout-in-seconds',
   'late-block-prepared',
+  'absence-by-certificates',
 ]
 
 const usualBugs = PLANTED.filter(({ name }) => USUAL.includes(name))

@@ -5,7 +5,7 @@
 import type { Happening, SimulationFacts } from '../types.ts'
 
 /** Maximum time that a message needs in a sound network, with the writes before it. */
-export const SOUND_DELAY_MS = 100
+export const SOUND_DELAY_MS = 150
 
 /** When a node went down. `hasSaidFarewell`: it was voting, and stopped cleanly. */
 export interface Departure {

@@ -1,4 +1,5 @@
 /** The planted bugs, by what they break. */
+import { ABSENCE } from './absence.ts'
 import { AGREEMENT } from './agreement.ts'
 import { LEDGER } from './ledger.ts'
 import { MEMBERSHIP } from './membership.ts'
@@ -8,6 +9,7 @@ import { RESTS } from './rests.ts'
 import type { PlantedBug } from './types.ts'
 
 export const PLANTED: readonly PlantedBug[] = [
+  ...ABSENCE,
   ...AGREEMENT,
   ...MEMORY,
   ...LEDGER,

@@ -21,6 +21,8 @@ export const HEALED_DELAY_MS = 50
  * seen.
  */
 const HELD_UP_MS = [400, 20_000] as const
+/** How much longer the gossip of a distant node takes. */
+const DISTANT_MS = 60
 /** How much later a repetition comes. */
 const REPEATED_AFTER_MS = [1, 16_000] as const
 
@@ -64,7 +66,7 @@ export class SimulatedNetwork {
   /** The way of a gossip message: see `Carry` of the hub in memory. */
   carry(passing: GossipInFlight, arrive: () => boolean): void {
     const { dice, tally } = this.#parts
-    const { dropped, repeated, heldUp } = this.#plan
+    const { dropped, repeated, heldUp, distant } = this.#plan
     const { from, to } = passing
     if (this.#isHealed) {
       this.#arrive(passing, dice.between(1, HEALED_DELAY_MS), arrive)
@@ -76,7 +78,8 @@ export class SimulatedNetwork {
     }
     const isHeldUp = dice.chance(heldUp)
     if (isHeldUp) tally.faults.heldUp++
-    this.#arrive(passing, isHeldUp ? dice.between(...HELD_UP_MS) : this.#delay(), arrive)
+    const delayMs = isHeldUp ? dice.between(...HELD_UP_MS) : this.#delay()
+    this.#arrive(passing, delayMs + (from === distant ? DISTANT_MS : 0), arrive)
     if (!dice.chance(repeated)) return
     tally.faults.repeated++
     this.#arrive(passing, dice.between(...REPEATED_AFTER_MS), arrive)

@@ -68,6 +68,10 @@ describe('the simulator', () => {
     await passes({ from: 714, count: 1 }, '--profile', 'rests')
   })
 
+  it('violates nothing where validators stop, and one dies just before the closing', async () => {
+    await passes(byDepth({ from: 12, count: 1 }, { from: 1, count: 12 }), '--profile', 'absence')
+  })
+
   it('gives the same trace for the same seed, again and in another process', async () => {
     const once = await run({ seed: SEED, checkers: CHECKERS, adversaries: ADVERSARIES })
     const again = await run({ seed: SEED, checkers: {}, adversaries: ADVERSARIES })

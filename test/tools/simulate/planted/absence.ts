@@ -29,7 +29,7 @@ export const ABSENCE: readonly PlantedBug[] = [
     edits: [{ file: 'node/consensus/presence.ts', find: 'vote?.at ?? 0, ', replace: '' }],
     convictedBy: ['turns'],
     profile: 'absence',
-    seeds: { from: 1, count: 30 },
+    seeds: { from: 2, count: 30 },
   },
   {
     name: 'farewell-without-end',
@@ -48,7 +48,7 @@ export const ABSENCE: readonly PlantedBug[] = [
     ],
     convictedBy: ['turns'],
     profile: 'absence',
-    seeds: { from: 1, count: 30 },
+    seeds: { from: 2, count: 30 },
   },
   {
     name: 'farewell-ignored',
@@ -56,7 +56,7 @@ export const ABSENCE: readonly PlantedBug[] = [
     edits: [{ file: 'consensus/absence.ts', find: 'hasLeft || silentMs >', replace: 'silentMs >' }],
     convictedBy: ['turns'],
     profile: 'absence',
-    seeds: { from: 1, count: 30 },
+    seeds: { from: 2, count: 30 },
   },
   {
     name: 'last-ballots-left-out',
@@ -78,6 +78,6 @@ export const ABSENCE: readonly PlantedBug[] = [
     ],
     convictedBy: ['punctual-ballots'],
     profile: 'absence',
-    seeds: { from: 12, count: 30 },
+    seeds: { from: 13, count: 30 },
   },
 ]

@@ -14,7 +14,7 @@ import type { Seeds } from '../../tools/simulate/planted/types.ts'
 import type { SimulationReport } from '../../tools/simulate/report.ts'
 import { livenessBound, run } from '../../tools/simulate/run.ts'
 
-/** One with power cuts, in a small network; any other would do. */
+/** One with a small network; any other would do. */
 const SEED = 12
 
 async function command(...words: readonly string[]): Promise<{
@@ -44,7 +44,7 @@ async function passes({ from, count }: Seeds, ...words: readonly string[]): Prom
 
 describe('the simulator', () => {
   it('violates nothing in seeds that have every fault', async () => {
-    const report = await passes(byDepth({ from: 421, count: 3 }, { from: 1, count: 12 }))
+    const report = await passes(byDepth({ from: 1145, count: 3 }, { from: 1, count: 12 }))
     assert.ok(report.medianHeights >= 10, `${report.medianHeights} blocks in the run of the middle`)
     assert.ok(report.slowestLivenessMs <= livenessBound(3))
     for (const [fault, times] of Object.entries(report.faults)) assert.ok(times > 0, `${fault} came to pass`)

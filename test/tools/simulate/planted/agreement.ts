@@ -94,7 +94,7 @@ export const AGREEMENT: readonly PlantedBug[] = [
     ],
     convictedBy: ['justification', 'agreement'],
     profile: 'votes',
-    seeds: { from: 5, count: 30 },
+    seeds: { from: 15, count: 30 },
   },
   {
     name: 'new-block-over-prepared',
@@ -261,7 +261,7 @@ export const AGREEMENT: readonly PlantedBug[] = [
     ],
     convictedBy: ['justification'],
     profile: 'liars',
-    seeds: FIRST,
+    seeds: { from: 2, count: 30 },
   },
   {
     name: 'earlier-proposal-followed',

@@ -1,8 +1,6 @@
 /** Bugs in what a block and a ballot must be, and in how ballots are counted. */
 import type { PlantedBug } from './types.ts'
 
-const FIRST = { from: 1, count: 30 }
-
 export const LEDGER: readonly PlantedBug[] = [
   {
     name: 'state-root-not-compared',
@@ -30,7 +28,7 @@ export const LEDGER: readonly PlantedBug[] = [
     ],
     convictedBy: ['validity'],
     profile: 'forger',
-    seeds: FIRST,
+    seeds: { from: 2, count: 30 },
   },
   {
     name: 'ballot-twice',

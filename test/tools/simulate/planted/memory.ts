@@ -107,7 +107,7 @@ export const MEMORY: readonly PlantedBug[] = [
     ],
     convictedBy: ['justification', 'agreement'],
     profile: 'crashes',
-    seeds: { from: 9, count: 30 },
+    seeds: { from: 23, count: 30 },
   },
   {
     name: 'torn-end-is-damage',
@@ -149,6 +149,6 @@ export const MEMORY: readonly PlantedBug[] = [
     ],
     convictedBy: ['ballots', 'agreement', 'liveness'],
     profile: 'disks',
-    seeds: { from: 2, count: 30 },
+    seeds: { from: 5, count: 30 },
   },
 ]

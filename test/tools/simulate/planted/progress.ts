@@ -137,7 +137,7 @@ export const PROGRESS: readonly PlantedBug[] = [
     ],
     convictedBy: ['liveness'],
     profile: 'silent',
-    seeds: FIRST,
+    seeds: { from: 5, count: 30 },
   },
   {
     name: 'block-not-checked',

@@ -5,9 +5,7 @@
 
 import { join } from 'node:path'
 import { optionArgs, shell } from '../../core/base/index.ts'
-import { provisionsOf, type WithCompanion } from '../../core/ledger/index.ts'
 import type { ConnectionOptions } from '../office/network/connection.ts'
-import { wantedSpares } from '../office/register/codes/spare-lines.ts'
 
 /** The options that advice repeats. */
 export interface RepeatedOptions extends ConnectionOptions {
@@ -63,10 +61,4 @@ export function completeCommands(text: string, { network }: GivenArgs): string {
 /** Returns the command with which the maker of a roll publishes it. */
 export function publishCommand(election: string, roll: string, { key, network }: GivenArgs): string {
   return shell`psephos roll publish ${election} ${roll} ${key} ${network}`
-}
-
-/** Returns the option that `credentials generate` needs if an election has other spares than the default. */
-export function sparesArgs(election: WithCompanion): readonly string[] {
-  const spares = wantedSpares(provisionsOf(election).spares)
-  return spares === 'usual' ? [] : ['--spares', `${spares}`]
 }

@@ -35,7 +35,7 @@ import { forgetCredentials, planForgetting } from '../../office/register/codes/f
 import { MATCHES_SHOWN_MAX, matchRows } from '../../office/register/codes/matches.ts'
 import { requireRegisterUnneeded } from '../../office/register/codes/register-need.ts'
 import { loadReturnSecrets } from '../../office/register/codes/return-secret.ts'
-import { wantedSpares } from '../../office/register/codes/spare-lines.ts'
+import { wantedSpares } from '../../office/register/codes/wanted-spares.ts'
 import { type CollectOptions, collectRoll } from '../../office/register/rolls/collect.ts'
 import { requireAcceptedCodes } from '../../office/register/rolls/series/codes.ts'
 import { generateTickets, type TicketsOptions } from '../../office/register/rolls/tickets.ts'

@@ -271,7 +271,8 @@ the registrars (default: the first)
 These optional fields say how the election ends. They need protocol version 5; an older network ignores paper:
   paper                    true: voters can also vote on paper, so the result needs paper totals, and the count \
 waits for a release. false: registrars can neither strike off voters nor add paper totals
-  paperPlace               where and until when people vote on paper, for the letters. It includes paper: true
+  paperPlace               where and until when people vote on paper, for the letters. It includes paper: true, as \
+the deprecated votingOnPaper does
   release                  true: the count waits for \`psephos election release\` (default: as paper)
   reconcile                the release needs agreed paper totals, and no deadline begins the count \
 (default: true with paper, unless there is a releaseWithin)

@@ -21,7 +21,7 @@ import { openColumns, openColumnWarning } from '../reading/voters/open-columns.t
 import { requiredScale, rescaleList } from '../reading/voters/scale.ts'
 import { generateCredentials, linksFor, tableOf } from '../register/codes/credentials.ts'
 import { loadAllCodes } from '../register/codes/credentials-file.ts'
-import { wantedSpares } from '../register/codes/spare-lines.ts'
+import { wantedSpares } from '../register/codes/wanted-spares.ts'
 import { audienceColumns } from '../register/rolls/series/allot.ts'
 import { generatePapers } from '../register/rolls/series/codes.ts'
 import { REGISTERS_FILE } from '../register/rolls/series/registers.ts'

@@ -26,7 +26,7 @@ import {
   type RegisterFile,
   readRegisterFile,
 } from '../../register/codes/register.ts'
-import { type RollFile, rollOfPeople } from '../../register/codes/roll.ts'
+import { letterCounts, type RollFile, rollOfPeople } from '../../register/codes/roll.ts'
 import type { SealedFor } from '../../register/codes/seal.ts'
 import { compareSpares, requireSpares } from '../../register/codes/signed-roll.ts'
 import {
@@ -189,8 +189,9 @@ async function requireAllEligible(
 }
 
 /** A registrar's codes come with the draft's spares. So a roll without any may have only those who enrolled. */
-function requireEligibleUnlisted({ spares = [] }: RollFile, target: RollTarget | undefined): void {
-  if (target && provisionsOf(target.record).spares && spares.length === 0) requireEligible(target.record)
+function requireEligibleUnlisted(roll: RollFile, target: RollTarget | undefined): void {
+  if (target && provisionsOf(target.record).spares && letterCounts(roll).spareLetters === 0)
+    requireEligible(target.record)
 }
 
 /** Returns the registrar's list; for a corrected copy, after the changes of the cancelled election. */

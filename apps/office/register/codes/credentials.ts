@@ -44,8 +44,9 @@ import { writeReturnSecret } from './return-secret.ts'
 import { warnOfWeights } from './roll.ts'
 import { rollText } from './roll-forms.ts'
 import { SEAL_COLUMN, sealCell, sealedLine } from './seal.ts'
-import { countUsualSpares, isPerson, newSpares, SPARE_CODES_FILE, type WantedSpares } from './spare-lines.ts'
+import { countUsualSpares, isPerson, newSpares, SPARE_CODES_FILE } from './spare-lines.ts'
 import { readPages } from './voters-page.ts'
+import type { WantedSpares } from './wanted-spares.ts'
 import type { WeightReport } from './weight-report.ts'
 
 export interface CredentialsOptions extends VoterFileOptions {

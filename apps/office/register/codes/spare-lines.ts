@@ -62,14 +62,6 @@ export function fittingSpares<T extends Pick<ListedVoter, 'weight'>>(
   return fitting
 }
 
-/** A number of spares to make. `usual` leaves it to the size of the list. */
-export type WantedSpares = number | 'usual'
-
-/** Returns the spares to make for a draft's `spares`. The default of that field is only the ledger's limit. */
-export function wantedSpares(allowed = 0): WantedSpares {
-  return allowed === MAX_SPARES ? 'usual' : allowed
-}
-
 /** Counts the usual spares of a list: one for 20 voters, and one of each weight, so that any code can be replaced. */
 export function countUsualSpares(voters: readonly Pick<ListedVoter, 'weight'>[], isMeeting: boolean): number {
   const least = isMeeting ? MEETING_SPARES_MIN : SPARES_MIN

@@ -22,7 +22,7 @@ import {
 import { pointsFor } from '../../codes/issue.ts'
 import { warnOfWeights } from '../../codes/roll.ts'
 import { isRollOf } from '../../codes/roll-forms.ts'
-import { wantedSpares } from '../../codes/spare-lines.ts'
+import { wantedSpares } from '../../codes/wanted-spares.ts'
 import { limitedPaperName, requireAllotment } from './allot.ts'
 import { packRegisters, REGISTERS_FILE, type RollPaths } from './registers.ts'
 

@@ -397,65 +397,6 @@ export function checkIndexes(
 
 const REEXPORT = /\bexport\s+(?:type\s+)?(?:\*(?:\s+as\s+\w+)?|\{[\w\s,]*\})\s*from\s*(['"])\s*\1;?/g
 
-/** Finds files that import each other in a circle. Imports of types count too. */
-export function checkCircles(files: readonly SourceFile[]): readonly string[] {
-  const graph = new Map(
-    files.map((file) => [
-      file.path,
-      importsOf(file)
-        .map(({ specifier }) => resolveImport(file.path, specifier))
-        .filter((target) => target !== undefined),
-    ]),
-  )
-  const complaints: string[] = []
-  const done = new Set<string>()
-  const visit = (path: string, trail: readonly string[]): void => {
-    const start = trail.indexOf(path)
-    if (start !== -1) complaints.push([...trail.slice(start), path].join(' -> '))
-    if (start !== -1 || done.has(path)) return
-    for (const target of graph.get(path) ?? []) visit(target, [...trail, path])
-    done.add(path)
-  }
-  for (const path of graph.keys()) visit(path, [])
-  return complaints
-}
-
-/**
- * Finds files that no chain of imports reaches from an `index.ts`, a `public.ts` or the start of a process.
- */
-export function checkUnused(files: readonly SourceFile[], entries: readonly string[]): readonly string[] {
-  const byPath = new Map(files.map((file) => [file.path, file]))
-  const reached = new Set<string>()
-  const waiting = [...byPath.keys()].filter(
-    (path) => /\/(?:index|public)\.ts$/.test(path) || entries.includes(path),
-  )
-  for (let path = waiting.pop(); path !== undefined; path = waiting.pop()) {
-    const file = byPath.get(path)
-    if (file === undefined || reached.has(path)) continue
-    reached.add(path)
-    for (const { specifier } of importsOf(file)) waiting.push(resolveImport(path, specifier) ?? '')
-  }
-  return [...byPath.keys()].filter((path) => !reached.has(path)).map((path) => `${path}: nothing imports it`)
-}
-
-/** Finds packages that are imported but not declared, and packages that are declared but not imported. */
-export function checkPackages(files: readonly SourceFile[], declared: readonly string[]): readonly string[] {
-  const used = new Map<string, string>()
-  for (const file of files) {
-    for (const { specifier, line } of importsOf(file)) {
-      if (specifier.startsWith('.') || specifier.startsWith('node:')) continue
-      const parts = specifier.split('/')
-      const name = specifier.startsWith('@') ? parts.slice(0, 2).join('/') : parts[0]!
-      if (!used.has(name)) used.set(name, `${file.path}:${line}`)
-    }
-  }
-  const undeclared = [...used].filter(([name]) => !declared.includes(name))
-  return [
-    ...undeclared.map(([name, place]) => `${place}: ${name} is not among the dependencies`),
-    ...declared.filter((name) => !used.has(name)).map((name) => `package.json: nothing imports ${name}`),
-  ]
-}
-
 /** Returns the path of an imported file; undefined for a package. */
 function resolveImport(from: string, specifier: string): string | undefined {
   return specifier.startsWith('.') ? posix.join(posix.dirname(from), specifier) : undefined

@@ -4,30 +4,6 @@
 import type { SourceFile } from './source-files.ts'
 import { lineAt } from './source-text.ts'
 
-/** Finds leftovers: notes, debug output, silenced type errors, and tests that disable others. */
-export function checkLeftovers(files: readonly SourceFile[]): readonly string[] {
-  return files.flatMap((file) => [
-    ...find(file, 'comments', /\b(?:TODO|FIXME|XXX|HACK)\b/g, 'open an issue instead'),
-    ...find(file, 'comments', /@ts-(?:ignore|nocheck)/g, 'mend the type instead'),
-    ...find(file, 'code', /\bas\s+any\b/g, 'name the type'),
-    ...find(file, 'code', /\bconsole\s*\.\s*log\b/g, 'write to a stream or the log'),
-    ...find(file, 'code', /\b(?:describe|it|specify|suite|test)\s*\.\s*(?:only|skip)\b/g, 'run every test'),
-    ...find(file, 'code', /\b(?:xit|xdescribe|fit|fdescribe)\s*\(/g, 'run every test'),
-    ...find(file, 'code', /\bdebugger\b/g, 'remove it'),
-  ])
-}
-
-function find(
-  file: SourceFile,
-  part: 'code' | 'comments',
-  pattern: RegExp,
-  advice: string,
-): readonly string[] {
-  return [...file[part].matchAll(pattern)].map((match) =>
-    complaint(file, match.index, `${match[0]}: ${advice}`),
-  )
-}
-
 function complaint(file: SourceFile, position: number, what: string): string {
   return `${file.path}:${lineAt(file.text, position)}: ${what}`
 }

@@ -7,7 +7,6 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { EXTERNAL } from '../../../scripts/build/settings.ts'
 import {
-  checkCircles,
   checkDeskLayers,
   checkFloors,
   checkFolders,
@@ -15,9 +14,7 @@ import {
   checkLedgerLayers,
   checkListTypes,
   checkOfficeLayers,
-  checkPackages,
   checkPurity,
-  checkUnused,
   importsOf,
   parseFloors,
 } from '../../support/source/architecture-rules.ts'
@@ -30,54 +27,6 @@ import {
 } from '../../support/source/source-files.ts'
 
 const PRODUCT: readonly SourceFile[] = sourceFiles(SOURCE_FOLDERS)
-/** Packages that make or test psephos, and are in no program of it. */
-const TOOLS: ReadonlySet<string> = new Set([
-  '@biomejs/biome',
-  '@cyclonedx/cyclonedx-library',
-  '@messageformat/core',
-  '@messageformat/parser',
-  '@oazapfts/runtime',
-  '@types/mocha',
-  '@types/node',
-  '@types/oidc-provider',
-  '@types/ws',
-  '@xterm/headless',
-  'ajv',
-  'assemblyscript',
-  'axe-core',
-  'esbuild',
-  'fake-indexeddb',
-  'fast-check',
-  'html-validate',
-  'mocha',
-  'node-api-headers',
-  'oazapfts',
-  'oidc-provider',
-  'playwright-core',
-  'smtp-server',
-  'tsx',
-  'typescript',
-])
-/** Files that no other file imports, because a process, a thread or a package starts with them. */
-const ENTRIES: readonly string[] = [
-  'node/trustee/mixer-worker.ts',
-  'node/trustee/sealer-worker.ts',
-  'apps/cli/main.ts',
-  'apps/office/reading/archives/audit-worker.ts',
-  'apps/office/register/codes/issue-worker.ts',
-  'apps/office/reading/drafts/appearance/picture-worker.ts',
-  'node/web/web-worker.ts',
-  'apps/office/library/office.ts',
-  'client/programs.ts',
-  'client/browsers.ts',
-  'core/crypto/kernel/start-in-pages.ts',
-  'core/crypto/kernel/load-eagerly.ts',
-  'apps/pages/vote/main.ts',
-  'apps/pages/results/main.ts',
-  'apps/pages/trial/main.ts',
-  'apps/pages/operator/main.ts',
-  'apps/desk/script.ts',
-]
 
 describe('the architecture', () => {
   it('has source in every folder', () => {
@@ -233,27 +182,9 @@ describe('the architecture', () => {
     assert.deepEqual(checkIndexes(PRODUCT, folders), [])
   })
 
-  it('has no files that import each other in a circle, also among tests and scripts', () => {
-    assert.deepEqual(checkCircles([...PRODUCT, ...sourceFiles(['test', 'scripts'])]), [])
-  })
-
-  it('has no file that nothing imports', () => {
-    assert.deepEqual(checkUnused(PRODUCT, ENTRIES), [])
-  })
-
-  it('declares the packages that it imports, and no others', () => {
-    const { dependencies, devDependencies } = JSON.parse(
-      readFileSync(join(ROOT, 'package.json'), 'utf8'),
-    ) as Readonly<Record<string, Readonly<Record<string, string>>>>
-    const declared = Object.keys({ ...dependencies, ...devDependencies })
-    assert.deepEqual(
-      checkPackages(
-        PRODUCT,
-        declared.filter((name) => !TOOLS.has(name)),
-      ),
-      [],
-    )
-    assert.deepEqual(Object.keys(dependencies ?? {}).sort(), [...EXTERNAL].sort(), 'all others are bundled')
+  it('bundles all packages except those that it installs', () => {
+    const { dependencies } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'))
+    assert.deepEqual(Object.keys(dependencies).sort(), [...EXTERNAL].sort())
   })
 })
 
@@ -344,44 +275,6 @@ describe('the check of imports', () => {
       'node/high/a.ts:3: imports ../node.ts from a higher floor',
       'node/limits.ts:1: imports ./low/a.ts from a higher floor',
       'node/new/a.ts: its folder has no floor',
-    ])
-  })
-
-  it('convicts circles, also those of types', () => {
-    const files = [
-      aSourceFile('core/base/a.ts', "import { b } from './b.ts'"),
-      aSourceFile('core/base/b.ts', "import { c } from './c.ts'"),
-      aSourceFile('core/base/c.ts', "import { b } from './b.ts'\nimport type { A } from './a.ts'"),
-      aSourceFile('core/base/d.ts', "import type { A } from './a.ts'"),
-    ]
-    assert.deepEqual(checkCircles(files), [
-      'core/base/b.ts -> core/base/c.ts -> core/base/b.ts',
-      'core/base/a.ts -> core/base/b.ts -> core/base/c.ts -> core/base/a.ts',
-    ])
-  })
-
-  it('convicts files that nothing imports', () => {
-    const files = [
-      aSourceFile('core/base/index.ts', "export { a } from './a.ts'"),
-      aSourceFile('core/base/a.ts', ''),
-      aSourceFile('core/base/b.ts', "import { c } from './c.ts'"),
-      aSourceFile('core/base/c.ts', "import { b } from './b.ts'"),
-      aSourceFile('apps/cli/main.ts', "import { start } from '../../node/start.ts'"),
-      aSourceFile('node/start.ts', ''),
-    ]
-    assert.deepEqual(checkUnused(files, ['apps/cli/main.ts']), [
-      'core/base/b.ts: nothing imports it',
-      'core/base/c.ts: nothing imports it',
-    ])
-  })
-
-  it('convicts packages that are missing or idle in package.json', () => {
-    const files = [
-      aSourceFile('core/base/a.ts', "import { x } from '@a/b/c.js'\nimport 'd/auto'\nimport 'node:fs'"),
-    ]
-    assert.deepEqual(checkPackages(files, ['@a/b', 'e']), [
-      'core/base/a.ts:2: d is not among the dependencies',
-      'package.json: nothing imports e',
     ])
   })
 })

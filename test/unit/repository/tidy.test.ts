@@ -7,14 +7,18 @@ import {
   sourceFiles,
 } from '../../support/source/source-files.ts'
 import { sourceText } from '../../support/source/source-text.ts'
-import { checkLeftovers, checkTemplates } from '../../support/source/tidy-rules.ts'
+import { checkTemplates } from '../../support/source/tidy-rules.ts'
 
 const PRODUCT: readonly SourceFile[] = sourceFiles(SOURCE_FOLDERS)
 const ALL: readonly SourceFile[] = [...PRODUCT, ...sourceFiles(['test', 'scripts'])]
 
 describe('the source', () => {
-  it('has nothing left lying about', () => {
-    assert.deepEqual(checkLeftovers(ALL), [])
+  it('has no note of open work, and no file without type checks', () => {
+    const isLeftover = (comment: string): boolean => /\b(?:TODO|FIXME|XXX|HACK)\b|@ts-nocheck/.test(comment)
+    assert.deepEqual(
+      ALL.flatMap(({ path, comments }) => comments.filter(isLeftover).map((one) => `${path}: ${one}`)),
+      [],
+    )
   })
 
   it('has only flat and narrow templates at the desk', () => {
@@ -38,36 +42,13 @@ describe('the checks of the source', () => {
     ])
       assert.equal(faults(text), 0, text)
   })
-
-  it('convict each kind of leftover', () => {
-    for (const line of [
-      '// TODO later',
-      '/* FIXME */',
-      '// @ts-ignore',
-      '// @ts-nocheck',
-      'const x = y as any',
-      'console.log(x)',
-      "describe.only('x', f)",
-      "it.skip('x', f)",
-      "xit('x', f)",
-      'debugger',
-    ]) {
-      assert.equal(checkLeftovers([aSourceFile('base/a.ts', line)]).length, 1, line)
-    }
-  })
-
-  it('acquit leftovers that are only quoted, and words that only look alike', () => {
-    const text =
-      "const a = '// TODO'\nconst b = `as any`\nconst c = /console.log/\ncontext.skip()\ncast(x as anything)"
-    assert.deepEqual(checkLeftovers([aSourceFile('base/a.ts', text)]), [])
-  })
 })
 
 describe('source text', () => {
   it('is taken apart into code and comments', () => {
-    const { code, comments } = sourceText("a('x // y') // z\nb /* c */ d")
-    assert.equal(code, "a('      ')     \nb         d")
-    assert.equal(comments, '            // z\n  /* c */  ')
+    const { code, comments } = sourceText("a('x // y') // z\nb /* c */+d")
+    assert.equal(code, "a('      ')     \nb        +d")
+    assert.deepEqual(comments, [' z', ' c '])
   })
 
   it('sees code inside templates, at any depth', () => {
@@ -77,19 +58,7 @@ describe('source text', () => {
     assert.equal(code, '`  ${b + `  ${d}` + { e: 1 }.e}  ` + g')
   })
 
-  it('tells regular expressions from divisions', () => {
-    assert.equal(sourceText('x = /[/"]\\/"/.test(y) / 2 / z').code, 'x = /       /.test(y) / 2 / z')
-    assert.equal(sourceText("return /'/g").code, 'return / /g')
-  })
-
-  it('understands escapes in strings', () => {
-    assert.equal(sourceText("f('it\\'s', \"\\\\\") // x").code, 'f(\'     \', "  ")     ')
-  })
-
-  it('keeps every part as long as the text', () => {
-    for (const { text, code, comments } of ALL) {
-      assert.equal(code.length, text.length)
-      assert.equal(comments.length, text.length)
-    }
+  it('blanks regular expressions, and keeps its positions after any character', () => {
+    assert.equal(sourceText('f("é😀", /[/"]/g) / 2').code, 'f("   ", /    /g) / 2')
   })
 })

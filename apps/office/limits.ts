@@ -192,3 +192,8 @@ export const MAX_LEASE_DOUBLINGS = 7
 export const CLAIM_POLL_MS = 20
 /** How long a change of a file waits for other processes. It outlasts all leases of one slow writer. */
 export const FILE_BUSY_MS: number = 3 * CLAIM_LEASE_MS * 2 ** MAX_LEASE_DOUBLINGS
+
+/** Maximum number of a meeting's codes times its motions, such as 20,000 codes for 50 motions. */
+export const MOTION_CREDENTIALS_MAX = 1_000_000
+/** Maximum size of `motions.json`. With one motion, each credential has a line of about 140 bytes. */
+export const MOTIONS_BYTES_MAX: number = 160 * MOTION_CREDENTIALS_MAX

@@ -24,6 +24,7 @@ import {
 import { usageError } from '../../office/error.ts'
 import { readText } from '../../office/files/read-write.ts'
 import { count, oneLine, table } from '../../office/format/text.ts'
+import { MOTIONS_BYTES_MAX } from '../../office/limits.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { resultFields, resultText } from '../../office/output/text/result-text.ts'
 import { acceptDisclosure, type DisclosureOptions } from '../../office/plans/changes/disclosure.ts'
@@ -41,8 +42,7 @@ import {
   signWording,
 } from '../../office/plans/meeting/acts.ts'
 import { buildMotionDraft, type MotionWording } from '../../office/plans/meeting/drafts.ts'
-import { MOTIONS_BYTES_MAX } from '../../office/plans/meeting/limits.ts'
-import { motionRoll, motionRollsIn } from '../../office/plans/meeting/rolls.ts'
+import { motionRoll, motionRollsIn } from '../../office/register/codes/motion-rolls.ts'
 import type { SigningSession } from '../../office/signing/session.ts'
 import { requireApproval, requireUnchanged } from '../confirm.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'

@@ -8,16 +8,16 @@ import type { MeetingMotion, MeetingProceedings } from '../../../client/index.ts
 import { equalBytes, memoize, toHex } from '../../../core/base/index.ts'
 import { administratorOf, registrarsOf } from '../../../core/ledger/index.ts'
 import { readText } from '../../office/files/read-write.ts'
+import { MOTIONS_BYTES_MAX } from '../../office/limits.ts'
 import type { MotionWording } from '../../office/plans/meeting/drafts.ts'
-import { MOTIONS_BYTES_MAX } from '../../office/plans/meeting/limits.ts'
+import { credentialsIn } from '../../office/register/codes/credentials-file.ts'
 import {
   acceptedRoll,
   type MotionRolls,
   motionRoll,
   motionRollsIn,
   motionsText,
-} from '../../office/plans/meeting/rolls.ts'
-import { credentialsIn } from '../../office/register/codes/credentials-file.ts'
+} from '../../office/register/codes/motion-rolls.ts'
 import type { RollFile } from '../../office/register/codes/roll.ts'
 import type { SigningKey } from '../../office/signing/session.ts'
 import { UNLOCKED_MS } from '../limits.ts'

@@ -1,9 +1,10 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { MOTION_CREDENTIALS_MAX, MOTION_REQUEST_MS } from '../../../apps/office/plans/meeting/limits.ts'
-import { requireRoom } from '../../../apps/office/plans/meeting/rolls.ts'
+import { MOTION_CREDENTIALS_MAX } from '../../../apps/office/limits.ts'
+import { MOTION_REQUEST_MS } from '../../../apps/office/plans/meeting/limits.ts'
 import { requestId } from '../../../apps/office/reading/chain/request-status.ts'
 import { attachCompanion } from '../../../apps/office/reading/drafts/translations.ts'
+import { requireRoom } from '../../../apps/office/register/codes/motion-rolls.ts'
 import { mayHoldForWeights } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import {

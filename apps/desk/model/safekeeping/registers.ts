@@ -12,7 +12,6 @@ import { isFailure, OfficeError } from '../../../office/error.ts'
 import { changeFile } from '../../../office/files/change-file.ts'
 import { makePrivateDirectory, readInput, replaceFile } from '../../../office/files/read-write.ts'
 import { REGISTERS_BYTES_MAX } from '../../../office/limits.ts'
-import { MOTIONS_FILE, motionRollsIn } from '../../../office/plans/meeting/rolls.ts'
 import {
   type AcceptedRegister,
   checkAcceptedRegister,
@@ -20,6 +19,7 @@ import {
 } from '../../../office/plans/rolls/accepted.ts'
 import { ADDED_FILE, mergeNotes } from '../../../office/register/codes/changes/added.ts'
 import { deletePrivate } from '../../../office/register/codes/forget.ts'
+import { MOTIONS_FILE, motionRollsIn } from '../../../office/register/codes/motion-rolls.ts'
 import type { RollFile } from '../../../office/register/codes/roll.ts'
 import {
   REGISTERS_FILE,

@@ -25,6 +25,7 @@ import {
   outcomeOf,
   waitingRequests,
 } from '../../reading/chain/request-status.ts'
+import { acceptedRoll, MOTIONS_FILE } from '../../register/codes/motion-rolls.ts'
 import type { RollFile } from '../../register/codes/roll.ts'
 import type { ActPlan, ApprovedPlan } from '../../signing/plan.ts'
 import type { SigningSession } from '../../signing/session.ts'
@@ -35,7 +36,6 @@ import { sendDrafts } from '../drafts/send-drafts.ts'
 import { despiteCopies, publishRoll, rollStatusOf, signRoll } from '../rolls/roll-transactions.ts'
 import { buildMotionDraft, listUnusualTerms, type MotionWording } from './drafts.ts'
 import { MOTION_REQUEST_MS } from './limits.ts'
-import { acceptedRoll, MOTIONS_FILE } from './rolls.ts'
 
 export interface WordingPlan
   extends ActPlan<{ readonly number: number; readonly wording: MotionWording; readonly reason: string }> {

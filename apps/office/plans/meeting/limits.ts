@@ -10,7 +10,3 @@ export const MOTION_PREPARATION_MS: number = 10 * 60_000
 export const MOTION_REQUEST_MS: number = 3 * 60_000
 /** How long the count of a motion waits at most, if the motion was not closed by hand. */
 export const MOTION_RELEASE_MS: number = 5 * 60_000
-/** Maximum number of codes times motions, such as 20,000 codes for 50 motions. */
-export const MOTION_CREDENTIALS_MAX = 1_000_000
-/** Maximum size of `motions.json`. With one motion, each credential has a line of about 140 bytes. */
-export const MOTIONS_BYTES_MAX: number = 160 * MOTION_CREDENTIALS_MAX

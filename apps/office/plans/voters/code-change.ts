@@ -39,7 +39,7 @@ import { exclusivePapers } from '../../register/rolls/series/allot.ts'
 import { fetchLoweredHurdles } from '../changes/lowered-hurdles.ts'
 import { type ChangePlan, changePlan } from '../changes/plan.ts'
 import { type ProposedChange, planRequests, type RequestSigner, registrarIndex } from '../changes/requests.ts'
-import { fetchAffectedMotions, fetchMotionRemovals, type LoadMotionRolls } from '../meeting/revocation.ts'
+import { fetchAffectedMotions, fetchMotionRemovals, type LoadMotionRolls } from './motion-removals.ts'
 
 export interface VoterDecision {
   readonly kind: VoterChange['kind']

@@ -18,8 +18,8 @@ import {
 import { ImpossibleError } from '../../diagnostics/impossible-error.ts'
 import { oneLine } from '../../format/text.ts'
 import { pointAt } from '../../register/codes/credentials.ts'
+import type { MotionRolls } from '../../register/codes/motion-rolls.ts'
 import type { ProposedChange } from '../changes/requests.ts'
-import type { MotionRolls } from './rolls.ts'
 
 /** Loads a registrar's `motions.json` for this roster; undefined if the registrar lacks it. */
 export type LoadMotionRolls = (roster: ElectionRecord) => Promise<MotionRolls | undefined>

@@ -42,6 +42,8 @@ export async function carryOnVillage(stage: ReleaseStage): Promise<void> {
     'the clerk is admitted',
     async () => /You are admitted/.test((await browser.open('reply')).text) || undefined,
   )
-  await stage.run(`setup join --invitation ./invitation.json --id ${network} ${optionsOf('school')}`)
+  await stage.run(
+    `setup join --invitation ./invitation.json --id ${network} --backup none ${optionsOf('school')}`,
+  )
   assert.equal(stage.read('school/genesis.json'), stage.read('village/genesis.json'))
 }

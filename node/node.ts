@@ -496,11 +496,12 @@ async function startNodeComponents(parts: Parts): Promise<void> {
  * chain, or their trustees would count again when their patience ends (`safety/rules.ts`).
  */
 async function stopNodeComponents(parts: Parts, hasFailed: boolean, showsFork: boolean): Promise<void> {
+  // Consensus may be waiting for a damaged block, so those waits end first.
+  parts.blocks.stop()
   await parts.consensus.stop()
   if (!hasFailed) parts.rest.sendFarewell()
   parts.tolerance.links.stop()
   parts.rest.stop()
-  parts.blocks.stop()
   await parts.trustee?.stop()
   await parts.reviewer.stop()
   await parts.sync.stop()

@@ -43,7 +43,7 @@ export class TwinProbe {
     return this.#nonce !== undefined && equalBytes(nonce, this.#nonce)
   }
 
-  /** Returns whether a twin answers through this peer. Asks each peer once. */
+  /** Returns whether a twin answers through this peer. Asks each peer until it has answered or refused. */
   async findTwinThrough(peer: PeerName, signal: AbortSignal): Promise<boolean> {
     const { transport, random } = this.#dependencies
     const validator = this.#options.validatorSets.signer?.publicKey
@@ -58,6 +58,7 @@ export class TwinProbe {
         return this.#isSignedBy(validator, nonce, chunk)
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error
+      if (error.code !== 'refused') this.#asked.delete(peer)
     }
     return false
   }

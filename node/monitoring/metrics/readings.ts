@@ -137,8 +137,8 @@ const READINGS: Readonly<Record<string, Reading>> = {
     ({ silentMs }) => silentMs / 1000,
   ),
   consensus_validator_up: definePerValidatorGauge(
-    '1 for a validator that is heard, 0 for a missing one. Bad: 0 means that it is down, or cut off ' +
-      'from this node.',
+    '1 for a validator that is heard, 0 for a missing one. Bad: 0 means that it is down, too slow ' +
+      'to vote, or cut off from this node.',
     ({ isSilent }) => Number(!isSilent),
   ),
   consensus_validator_last_signed_height: definePerValidatorGauge(

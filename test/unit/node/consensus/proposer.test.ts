@@ -7,6 +7,23 @@ import { aNodeChain, ballotOn, openElectionOn } from '../../../support/node/node
 const TIMES = { roundTimeoutMs: 1000 }
 
 describe('a proposer', () => {
+  for (const [gapMs, isBackdated] of [
+    [1000, true],
+    [16_000, false],
+  ] as const)
+    it(`[T5] ${isBackdated ? 'dates a last ballot back' : 'shows an outage'} ${gapMs} ms after the block before a closing`, async () => {
+      const on = await aNodeChain()
+      const { uuid, closesAt } = await openElectionOn(on, 1)
+      await on.extend([], closesAt - gapMs)
+      await on.mempool.add(ballotOn(on, uuid, 0).bytes, undefined, true)
+
+      const now = closesAt + 7000
+      const parts = { ...on, clock: { ...on.clock, now: () => now } }
+      const proposer = new Proposer(() => TIMES, { ...parts, ownTransactions: { gossipPendingBatch() {} } })
+      const { header, transactions } = await proposer.buildBlock(1)
+      assert.deepEqual([header.time, transactions.length], isBackdated ? [closesAt - 100, 1] : [now, 0])
+    })
+
   it('proposes all that waits, and less when building the last block took a large part of a round', async () => {
     const voters = MIN_PROPOSED_TRANSACTIONS + 6
     const on = await aNodeChain()

@@ -9,7 +9,7 @@ const TIMES = { roundTimeoutMs: 1000 }
 describe('a proposer', () => {
   for (const [gapMs, isBackdated] of [
     [1000, true],
-    [16_000, false],
+    [9000, false],
   ] as const)
     it(`[T5] ${isBackdated ? 'dates a last ballot back' : 'shows an outage'} ${gapMs} ms after the block before a closing`, async () => {
       const on = await aNodeChain()
@@ -17,10 +17,10 @@ describe('a proposer', () => {
       await on.extend([], closesAt - gapMs)
       await on.mempool.add(ballotOn(on, uuid, 0).bytes, undefined, true)
 
-      const now = closesAt + 7000
+      const now = closesAt + 15_000
       const parts = { ...on, clock: { ...on.clock, now: () => now } }
       const proposer = new Proposer(() => TIMES, { ...parts, ownTransactions: { gossipPendingBatch() {} } })
-      const { header, transactions } = await proposer.buildBlock(1)
+      const { header, transactions } = await proposer.buildBlock(2)
       assert.deepEqual([header.time, transactions.length], isBackdated ? [closesAt - 100, 1] : [now, 0])
     })
 

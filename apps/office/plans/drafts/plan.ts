@@ -23,7 +23,7 @@ import { nameOf } from '../../network/party-names.ts'
 import { changesMaker, correctionRejection, mustCopyAwaitRelease } from '../../reading/drafts/copy.ts'
 import { defaultTermsOf, hasCodes, keptTermsOf, withTerms } from '../../reading/drafts/default-terms.ts'
 import { type DraftFileContext, readDraft, timeZoneOf } from '../../reading/drafts/draft-file.ts'
-import { checkEligible, checkQuorumUnit, eligibleOn } from '../../reading/drafts/eligible.ts'
+import { checkEligible, checkQuorumUnit, eligibleOn, writtenEligible } from '../../reading/drafts/eligible.ts'
 import {
   deriveUuid,
   exchangeDrafts,
@@ -95,6 +95,11 @@ export interface PlanContext extends DraftFileContext, SeriesOrigin {
   readonly findRecord: (uuid: string) => Promise<ElectionRecord | undefined>
 }
 
+/** A plan's context, with the draft file before it got any default. Ids follow from that file. */
+interface Reading extends PlanContext {
+  readonly written: unknown
+}
+
 type Planned<T = Elections> = Result<T, CodedError & Pick<ExchangePlanRejection, 'obstacle'>>
 
 /** Stands in for the uuid of an election with exchanges, until that is derived from its contents. */
@@ -110,9 +115,13 @@ export async function planPublication(
   const { corrects } = CORRECTS.safeParse(json).data ?? {}
   const original = corrects === undefined ? undefined : await context.findRecord(corrects)
   const file = withRelease(json, original, context)
-  const reading = { ...context, vacantSeats: listVacantSeats(original, context) }
+  const reading = { ...context, written: file, vacantSeats: listVacantSeats(original, context) }
   const read = await readElections(withDefaults(file, context, original), reading)
   let elections = await readEarlierRun(file, read, reading)
+  // An earlier run can have had another list of voters, or none.
+  const published = read.ok && !elections && (await context.findRecord(read.value.drafts[0]!.uuid))
+  if (published)
+    elections = await readEarlierRun(withDefaults(file, context, original, published), read, reading)
   // A poll's id covers its maker, whose default changes with the number of the network's registrars.
   for (const maker of isPollFile(file) ? [false, true] : [])
     elections ??= await readEarlierRun(withDefaults({ maker, ...(file as object) }, context), read, reading)
@@ -136,28 +145,36 @@ export async function planPublication(
   })
 }
 
-/** Adds the terms of `default-terms.ts` to a draft file. A copy gets those of its original instead. */
-export function withDefaults(json: unknown, context: PlanContext, original?: ElectionRecord): unknown {
+/**
+ * Adds the terms of `default-terms.ts` to a draft file. A copy gets those of its original instead. If an earlier run
+ * has `published` the file, that election stands in for the list of voters.
+ */
+export function withDefaults(
+  json: unknown,
+  context: PlanContext,
+  original?: ElectionRecord,
+  published?: ElectionRecord,
+): unknown {
   const { version, genesis, now, listed, listedScale } = context
   if (!isFields(json) || !applies('reconciliation', version)) return json
   const file = withTerms(json, original ? keptTermsOf(original) : defaultTermsOf(json, genesis), now)
 
-  // The roll will have only the people who enrol. The list of a poll can be that of one electorate.
-  const { questions, eligible } = file
+  // The list of a poll can be that of one electorate, and the ledger derives a poll's id from its terms.
+  if (isPollFile(file)) return file
+
+  // The roll will have only the people who enrol.
+  const { questions } = file
+  const eligible = published ? writtenEligible(published) : listed && eligibleOn(listed, listedScale)
   const isRuled = Array.isArray(questions) && statesRules({ ...file, questions })
-  const lacksEligible = listed && isRuled && eligible === undefined && !hasCodes(file) && !isPollFile(file)
-  return lacksEligible ? { ...file, eligible: eligibleOn(listed, listedScale) } : file
+  const lacksEligible = eligible && isRuled && file.eligible === undefined && !hasCodes(file)
+  return lacksEligible ? { ...file, eligible } : file
 }
 
 /**
  * Reads a file as it is, if an earlier run has published it or a part of it in that form. Releases up to 0.9
- * added no terms, and ids follow from the terms. So such a file would otherwise get a second election.
+ * added no terms. Their file would otherwise be refused as a changed draft, or get a second poll.
  */
-async function readEarlierRun(
-  json: unknown,
-  usual: Planned,
-  context: PlanContext,
-): Promise<Planned | undefined> {
+async function readEarlierRun(json: unknown, usual: Planned, context: Reading): Promise<Planned | undefined> {
   const first = usual.ok ? usual.value.drafts[0]!.uuid : UNNAMED
   const written = await readElections(json, { ...context, newUuid: () => first })
   if (!written.ok) return undefined
@@ -175,8 +192,9 @@ async function readEarlierRun(
   // Exchanges are published first. Only an id that follows from the content shows whose they are.
   if (schedules && draft.uuid !== first && (await findOwn(exchangeUuid(draft.uuid, 0)))) return written
   const live = new Set(context.liveElections?.map(({ uuid }) => uuid))
-  const earlier = await findOwn((drafts.find(({ uuid }) => live.has(uuid)) ?? draft).uuid)
-  if (draft.uuid === first ? isRecordOf(draft, earlier) : earlier) return written
+  const sent = drafts.find(({ uuid }) => live.has(uuid)) ?? draft
+  const earlier = await findOwn(sent.uuid)
+  if (draft.uuid === first ? isRecordOf(sent, earlier) : earlier) return written
 
   // An election with a random id is found only if its files are incomplete.
   const namesakes =
@@ -311,9 +329,9 @@ function findListProblems(
   ]
 }
 
-async function readElections(json: unknown, context: PlanContext): Promise<Planned> {
+async function readElections(json: unknown, context: Reading): Promise<Planned> {
   if (isPapersFile(json)) {
-    const papers = planPapers(json, context, context)
+    const papers = planPapers(json, context, context, context.written)
     return papers.ok ? ok({ json, drafts: papers.value.drafts, papers: papers.value }) : papers
   }
 
@@ -343,11 +361,19 @@ async function readElections(json: unknown, context: PlanContext): Promise<Plann
   )
 }
 
-function readSingle({ draft, exchange }: DividedFile, context: PlanContext): Planned {
-  const read = readDraft(draft, exchange ? { ...context, newUuid: () => UNNAMED } : context)
+function readSingle({ draft, exchange }: DividedFile, context: Reading): Planned {
+  const unnamed = { ...context, newUuid: () => UNNAMED }
+  const read = readDraft(draft, exchange ? unnamed : context)
   if (!read.ok) return read
   if (!exchange || read.value.uuid !== UNNAMED) return ok({ drafts: [read.value] })
-  return ok({ drafts: [{ ...read.value, uuid: deriveUuid(read.value, exchange, context) }] })
+
+  const file = splitExchange(context.written)
+  const written = file.ok ? readDraft(file.value.draft, unnamed) : file
+  // A file can be incomplete without its defaults. Its text then stands in for its terms and questions.
+  const content = written.ok
+    ? written.value
+    : { ...read.value, description: JSON.stringify(context.written), questions: [] }
+  return ok({ drafts: [{ ...read.value, uuid: deriveUuid(content, exchange, context) }] })
 }
 
 function readPoll({ draft, exchange }: DividedFile, context: PlanContext): Planned {

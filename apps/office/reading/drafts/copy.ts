@@ -34,6 +34,7 @@ import {
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
 import { DEFAULT_TERMS, keptTermsOf, withTerms } from './default-terms.ts'
+import { writtenEligible } from './eligible.ts'
 import { draftFeatures } from './features.ts'
 import { writtenDuration } from './provisions.ts'
 import { SWITCH_NAMES } from './schema.ts'
@@ -145,7 +146,7 @@ export function contentFields(record: ElectionRecord): Fields {
   const { spares, returnCodes, paper, release, releaseMs, countMs, leastBallots, reconcile, maker } =
     provisions
   const { description, telephone } = splitTelephone(readDescription(draft.description).text)
-  const { eligible, weightScale } = rules ?? {}
+  const { weightScale } = rules ?? {}
 
   return present({
     name: draft.name,
@@ -156,7 +157,7 @@ export function contentFields(record: ElectionRecord): Fields {
       ...ruleFields(question, rules?.questions[i], weightScale),
     })),
     quorum: rules?.quorum && quorumText(rules.quorum, weightScale),
-    eligible: eligible && { ...eligible, weight: writtenVotes(eligible.weight, weightScale) },
+    eligible: writtenEligible(record),
     weightScale,
     timeZone,
     opensAt: isoTime(draft.opensAt),

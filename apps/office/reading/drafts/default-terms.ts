@@ -2,7 +2,7 @@
  * The one table of the terms that a draft gets if it is silent, at the desk, from a file and from a program.
  * Each default is the safe value, so a draft must write down an unsafe one.
  *
- * No default depends on the size of the list of voters. So a file has the same id with and without its list.
+ * Ids follow from the file as it is written, so no default changes them. Only a poll's id covers its terms.
  */
 import { isoTime } from '../../../../core/base/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'

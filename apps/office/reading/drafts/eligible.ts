@@ -17,6 +17,12 @@ export function eligibleOn(listed: readonly bigint[], scale = 1n): { people: num
   return { people: listed.length, weight: writtenVotes(weight, Number(scale)) }
 }
 
+/** Returns an election's `eligible` as a draft file has it. */
+export function writtenEligible(record: ElectionRecord): ReturnType<typeof eligibleOn> | undefined {
+  const { eligible, weightScale } = companionOf(record).rules ?? {}
+  return eligible && { ...eligible, weight: writtenVotes(eligible.weight, weightScale) }
+}
+
 /**
  * Refuses rules whose `eligible` is missing although voters enrol, or is less than the draft's voters.
  * `exchanges` has an item for each electorate whose voters enrol. `listed` has the weights on the list of voters.

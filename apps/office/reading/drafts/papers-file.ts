@@ -29,6 +29,8 @@ const FILE = z.looseObject({
   logIn: absent(NEEDS_CODES),
 })
 
+type PapersFile = z.infer<typeof FILE>
+
 /** Ballot papers before they are drafted. */
 export interface PlannedPapers {
   readonly id: string
@@ -52,12 +54,13 @@ export function isPapersFile(json: unknown): boolean {
 
 /**
  * Turns the JSON of a draft file into a draft for each paper. The same file with the same times gives the
- * same uuids, so that an interrupted command can be repeated.
+ * same uuids, so that an interrupted command can be repeated. They follow from `written`, the file without defaults.
  */
 export function planPapers(
   json: unknown,
   origin: SeriesOrigin,
   context: DraftFileContext,
+  written: unknown = json,
 ): Planned<PlannedPapers> {
   const parsed = FILE.safeParse(json)
   if (!parsed.success) {
@@ -65,8 +68,8 @@ export function planPapers(
     return refuse('draft-invalid', `"${issue?.path.join('.') || 'papers'}": ${issue?.message}`)
   }
 
-  const { papers, translations, nonce: _, ...common } = parsed.data
-  const untranslated = papers.map(({ for: _, ...paper }) => ({ ...common, ...paper }))
+  const { name, papers, translations } = parsed.data
+  const untranslated = splitPapers(parsed.data)
   const alone = readPaperDrafts(untranslated, () => context)
   if (!alone.ok) return alone
 
@@ -84,13 +87,10 @@ export function planPapers(
   }))
 
   const first = alone.value[0]!
-  // The companions cover the contents of pictures and documents, of which the file has only the paths.
-  const companions = alone.value.filter((draft) => draft.files).map((draft) => draft.companion)
-  const content = JSON.stringify([parsed.data, first.opensAt, first.closesAt, ...companions])
   const series: PaperSeries = {
     kind: 'papers',
-    name: common.name,
-    nonce: base58Digits(bigEndian(sha256(utf8(content))), NONCE_LENGTH),
+    name,
+    nonce: deriveNonce(FILE.parse(written), first, context),
     papers: papers.map(({ name }) => name),
     audiences: papers.map((paper) => paper.for?.[0] ?? null),
   }
@@ -98,6 +98,19 @@ export function planPapers(
   const id = seriesId(origin.networkId, origin.administrator, first, series)
   const drafts = readPaperDrafts(files, (i) => ({ ...context, series, newUuid: () => memberUuid(id, i) }))
   return drafts.ok ? ok({ id, series, drafts: drafts.value, files }) : drafts
+}
+
+function splitPapers({ papers, translations: _translations, nonce: _nonce, ...common }: PapersFile) {
+  return papers.map(({ for: _, ...paper }) => ({ ...common, ...paper }))
+}
+
+function deriveNonce(file: PapersFile, first: AccompaniedDraft, context: DraftFileContext): string {
+  // The companions cover the contents of pictures and documents, of which the file has only the paths.
+  // A file that is incomplete without its defaults has no companions.
+  const read = readPaperDrafts(splitPapers(file), () => context)
+  const companions = read.ok ? read.value.filter((draft) => draft.files).map((draft) => draft.companion) : []
+  const content = JSON.stringify([file, first.opensAt, first.closesAt, ...companions])
+  return base58Digits(bigEndian(sha256(utf8(content))), NONCE_LENGTH)
 }
 
 function readPaperDrafts(

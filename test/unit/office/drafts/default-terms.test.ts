@@ -2,6 +2,8 @@
 import { strict as assert } from 'node:assert'
 import { type PlanContext, planPublication } from '../../../../apps/office/plans/drafts/plan.ts'
 import { pollCopyOf } from '../../../../apps/office/reading/drafts/copy.ts'
+import { readDraft } from '../../../../apps/office/reading/drafts/draft-file.ts'
+import { deriveUuid } from '../../../../apps/office/reading/drafts/exchange-drafts.ts'
 import { planPapers } from '../../../../apps/office/reading/drafts/papers-file.ts'
 import { countUsualSpares } from '../../../../apps/office/register/codes/spare-lines.ts'
 import { unwrap } from '../../../../core/base/index.ts'
@@ -127,6 +129,36 @@ describe('the default terms of a draft', () => {
       assert.notDeepEqual(await draftsOf(file), drafts)
       assert.deepEqual(await draftsOf(file, contextOf(chain, publish(chain, drafts.slice(0, 1)))), drafts)
     }
+  })
+
+  it('do not change the id of a file with an exchange, whatever its list of voters is', async () => {
+    const chain = aTown()
+    const file = { ...FILE, questions: [{ ...CHOICE, seats: 1 }], exchange: true }
+    const listing = (voters: number, records: readonly ElectionRecord[] = []): PlanContext => ({
+      ...contextOf(chain, records),
+      listed: voters > 0 ? Array.from({ length: voters }, () => 1n) : undefined,
+    })
+    const idsOf = async (json: object): Promise<ReadonlySet<string>> =>
+      new Set(await Promise.all([0, 240, 239].map(async (n) => (await draftsOf(json, listing(n)))[0]!.uuid)))
+
+    const { exchange: _, ...plain } = file
+    const asWritten = deriveUuid(unwrap(readDraft(plain, listing(0))), {}, listing(0))
+    assert.deepEqual(await idsOf(file), new Set([asWritten]))
+    // This file needs the default of `latestClosing`.
+    assert.equal((await idsOf({ ...file, reopenWithin: '2h' })).size, 1)
+
+    const drafts = await draftsOf(file, listing(240))
+    assert.notDeepEqual(await draftsOf(file, listing(239)), drafts)
+    const records = publish(chain, drafts)
+    for (const voters of [0, 239]) assert.deepEqual(await draftsOf(file, listing(voters, records)), drafts)
+  })
+
+  it('do not change the ids of ballot papers', async () => {
+    const context = contextOf(aTown())
+    const papers = [CHOICE, RANKING].map((asked) => ({ name: asked.question, questions: [asked] }))
+    const file = { name: 'Town day', papers, ...TIMES }
+    const { id } = unwrap(planPapers(file, context, context))
+    assert.equal(unwrap(await planPublication(file, context)).papers?.id, id)
   })
 
   it('leave a poll its id when the network gets a second registrar', async () => {

@@ -276,7 +276,7 @@ the deprecated votingOnPaper does
   release                  true: the count waits for \`psephos election release\` (default: as paper)
   reconcile                the release needs agreed paper totals, and no deadline begins the count \
 (default: true with paper, unless there is a releaseWithin)
-  releaseWithin            such as 3d: how long the count waits at most, while the network runs (default: 1d)
+  releaseWithin            such as 3d: how long the count waits at most, while the network runs (default: 1d; 7d with unequal weights)
   countWithin              how long the count may take before it fails (default: 30d)
   leastBallots             the trustees never decrypt fewer ballots, to keep them secret (default: 3)
 

@@ -8,6 +8,7 @@ import { toHex, utf8 } from '../../../core/base/index.ts'
 import { isFailure } from '../../office/error.ts'
 import { type PublicationPlan, planPublication } from '../../office/plans/drafts/plan.ts'
 import { signPublication, storeTranslations } from '../../office/plans/drafts/publish.ts'
+import { hasUnequalWeights } from '../../office/reading/drafts/default-terms.ts'
 import { eligibleOn } from '../../office/reading/drafts/eligible.ts'
 import { wholeIn } from '../../office/reading/drafts/shares.ts'
 import { readStructured } from '../../office/reading/tables/yaml-or-json.ts'
@@ -68,6 +69,7 @@ export async function planDraft(
     ...(await planContext(desk, draft, folder.path)),
     listed,
     listedScale,
+    hasUnequalWeights: list?.ok && hasUnequalWeights(list.value.voters),
     liveElections,
     list: isListChecked && list?.ok && !draft.electorates ? list.value : undefined,
   }

@@ -20,7 +20,6 @@ import { runCommand } from '../../support/processes/command-line.ts'
 
 const DAY_MS = 86_400_000
 const NAMES = ['Ada', 'Ben', 'Cy', 'Di', 'Eva', 'Finn']
-const LIST = `Name\n${NAMES.join('\n')}\n`
 const TIMES = { opensAt: `${dayIn(20)} 08:00`, closesAt: `${dayIn(30)} 18:00`, timeZone: 'Europe/Athens' }
 const MOTION = {
   question: 'Build it?',
@@ -40,10 +39,18 @@ interface Row {
   /** What the clerk types at the desk, beside the name, the times and the question. */
   readonly typed?: Readonly<Record<string, string>>
   readonly terms: object
+  /** Whether the voters have 1, 2, 3 and more votes. */
+  readonly isWeighted?: true
 }
 
 const ROWS: readonly Row[] = [
   { title: 'a plain vote', file: PLAIN, terms: USUAL },
+  {
+    title: 'unequal weights',
+    file: PLAIN,
+    isWeighted: true,
+    terms: { ...USUAL, release: true, releaseMs: 7 * DAY_MS },
+  },
   {
     title: 'rankings',
     file: { ...PLAIN, questions: [RANKING] },
@@ -70,6 +77,11 @@ const ROWS: readonly Row[] = [
   },
 ]
 
+const listOf = (isWeighted = false): string =>
+  isWeighted
+    ? `Name,Weight\n${NAMES.map((name, i) => `${name},${i + 1}\n`).join('')}`
+    : `Name\n${NAMES.join('\n')}\n`
+
 function termsOf(record: ElectionRecord): object {
   const { closing, ...provisions } = provisionsOf(record)
   const { questions, closesAt } = record.draft
@@ -82,11 +94,11 @@ function termsOf(record: ElectionRecord): object {
 }
 
 /** Returns the administrator's doors outside the desk. Both are given the list of voters. */
-async function openDoors({ folder, peer, chain }: DeskScene) {
+async function openDoors({ folder, peer, chain }: DeskScene, isWeighted = false) {
   const path = (name: string): string => join(dirname(folder), name)
   const [genesisFile, keyFile, name] = [join(folder, 'genesis.json'), path('chair.key'), 'administrator 1']
   await saveOfficeKey(keyFile, privateKeyOf(name), { office: 'administrator', name })
-  writeFileSync(path('voters.csv'), LIST)
+  writeFileSync(path('voters.csv'), listOf(isWeighted))
   extend(chain, [], Date.now())
 
   const command = async (file: object, kind = 'election'): Promise<void> => {
@@ -103,7 +115,7 @@ async function openDoors({ folder, peer, chain }: DeskScene) {
       onWarning: () => {},
     })
     try {
-      const voters = NAMES.map((voter) => ({ name: voter }))
+      const voters = NAMES.map((voter, i) => ({ name: voter, ...(isWeighted && { weight: i + 1 }) }))
       const plan = await administrator.planDraft(file as DraftFields, { voters })
       await plan.sign({ accept: plan.problems.map(({ code }) => code) })
     } finally {
@@ -114,15 +126,15 @@ async function openDoors({ folder, peer, chain }: DeskScene) {
 }
 
 describe('the default terms', () => {
-  for (const { title, file, typed, terms } of ROWS)
+  for (const { title, file, typed, terms, isWeighted } of ROWS)
     it(`are the same at all doors for ${title}`, () =>
       atADesk(async (scene) => {
-        const { command, library } = await openDoors(scene)
+        const { command, library } = await openDoors(scene, isWeighted)
         await command(file)
         await library({ ...file, name: 'Harbour' })
 
         const editor = await anEditor(scene, title === 'rankings' ? 'ranking' : 'yes-no')
-        await bringList(scene.browser, editor.election, LIST)
+        await bringList(scene.browser, editor.election, listOf(isWeighted))
         await editor.press('save', typed)
         await editor.publish()
 

@@ -21,7 +21,14 @@ import { risksText } from '../../diagnostics/protocol-risks.ts'
 import { isMidnight, machineTimeZone } from '../../format/local-time.ts'
 import { nameOf } from '../../network/party-names.ts'
 import { changesMaker, correctionRejection, mustCopyAwaitRelease } from '../../reading/drafts/copy.ts'
-import { defaultTermsOf, hasCodes, keptTermsOf, withTerms } from '../../reading/drafts/default-terms.ts'
+import {
+  defaultTermsOf,
+  hasCodes,
+  hasWeightedRelease,
+  keptTermsOf,
+  withTerms,
+  withWeightedRelease,
+} from '../../reading/drafts/default-terms.ts'
 import { type DraftFileContext, readDraft, timeZoneOf } from '../../reading/drafts/draft-file.ts'
 import { checkEligible, checkQuorumUnit, eligibleOn, writtenEligible } from '../../reading/drafts/eligible.ts'
 import {
@@ -88,6 +95,8 @@ export interface PlanContext extends DraftFileContext, SeriesOrigin {
   readonly offices: Parameters<typeof custodyOf>[1]
   /** The weights on the list of voters, if there is one. */
   readonly listed?: readonly bigint[] | undefined
+  /** Whether there is a list of voters, and its weights differ. */
+  readonly hasUnequalWeights?: boolean | undefined
   /** The list of voters, if the plan is to warn of its weights and of its values for ballot papers. */
   readonly list?: VoterList | undefined
   /** The elections with which voters could confuse a draft. Default: none. */
@@ -157,10 +166,14 @@ export function withDefaults(
 ): unknown {
   const { version, genesis, now, listed, listedScale } = context
   if (!isFields(json) || !applies('reconciliation', version)) return json
-  const file = withTerms(json, original ? keptTermsOf(original) : defaultTermsOf(json, genesis), now)
+  const termed = withTerms(json, original ? keptTermsOf(original) : defaultTermsOf(json, genesis), now)
 
   // The list of a poll can be that of one electorate, and the ledger derives a poll's id from its terms.
-  if (isPollFile(file)) return file
+  if (isPollFile(termed)) return termed
+
+  const model = published ?? original
+  const isWeighted = model ? hasWeightedRelease(model) : context.hasUnequalWeights
+  const file = isWeighted ? withWeightedRelease(termed) : termed
 
   // The roll will have only the people who enrol.
   const { questions } = file

@@ -28,6 +28,7 @@ import { systemRandom } from '../../../../node/system/index.ts'
 import { versionIn } from '../../diagnostics/protocol-risks.ts'
 import { OfficeError } from '../../error.ts'
 import { count } from '../../format/text.ts'
+import { hasUnequalWeights } from '../../reading/drafts/default-terms.ts'
 import { serialiseDraft } from '../../reading/drafts/exchange-drafts.ts'
 import { isFields } from '../../reading/drafts/rules.ts'
 import { saveTranslations } from '../../reading/drafts/translations.ts'
@@ -53,6 +54,7 @@ export async function fetchPlanContext(
     list,
     listed: list?.voters.map(({ weight }) => weight),
     listedScale: list?.weightScale,
+    hasUnequalWeights: list && hasUnequalWeights(list.voters),
     now: Date.now(),
     newUuid: () => createUuid(systemRandom),
     findRecord: async (uuid) => (await unlessUnknown(client.election(uuid)))?.record,

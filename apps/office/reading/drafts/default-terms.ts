@@ -11,8 +11,9 @@ import { MAX_SPARES } from '../../../../core/election/rules/index.ts'
 import { closingOf, type ElectionRecord, type Genesis, provisionsOf } from '../../../../core/ledger/index.ts'
 import { readTime } from '../tables/times.ts'
 import { timeZoneOf } from './draft-file.ts'
-import { isNo, isYes, paperLocationOf } from './provisions.ts'
+import { isNo, isYes, paperLocationOf, writtenDuration } from './provisions.ts'
 import { isFields, splitRule } from './rules.ts'
+import { wholeIn } from './shares.ts'
 import { isVacancy } from './vacancy.ts'
 
 type Fields = Readonly<Record<string, unknown>>
@@ -40,6 +41,30 @@ export const DEFAULT_TERMS: Omit<DefaultTerms, 'paper' | 'maker'> = {
   extensionMs: 86_400_000,
   lot: true,
   spares: MAX_SPARES,
+}
+
+/** How long a count of unequal weights waits for its release. A week outlasts a long weekend. */
+const WEIGHTED_RELEASE_MS = 7 * 86_400_000
+
+/** Whether the voters on a list have different weights. */
+export function hasUnequalWeights(voters: readonly { readonly weight: bigint }[]): boolean {
+  return voters.some(({ weight }) => weight !== voters[0]?.weight)
+}
+
+/**
+ * Lets the count of unequal weights wait, because registrars accept a disclosure in their release. Trustees do not
+ * ask for that if the draft lets a lone ballot be counted. `file` has its other defaults already.
+ */
+export function withWeightedRelease(file: Fields): Fields {
+  if (wholeIn(file.leastBallots) === 1 || isNo(file.release) || isYes(file.reconcile)) return file
+  const { release = true, releaseWithin = writtenDuration(WEIGHTED_RELEASE_MS) } = file
+  return { ...file, release, releaseWithin }
+}
+
+/** Whether an election has the terms that {@link withWeightedRelease} adds. */
+export function hasWeightedRelease(record: ElectionRecord): boolean {
+  const { release, releaseMs } = provisionsOf(record)
+  return release === true && releaseMs === WEIGHTED_RELEASE_MS
 }
 
 /** Returns the defaults of a new election. */

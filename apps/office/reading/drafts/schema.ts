@@ -306,8 +306,8 @@ export const PROVISIONS = {
   ),
   release: optional(
     typed(FLAG),
-    'The count waits until the registrars release it. Default: as `paper`, but true in the copy of a ballot ' +
-      'paper, or of an election with a revoked code.',
+    'The count waits until the registrars release it. Default: as `paper`, but true if the list of voters ' +
+      'has unequal weights, and in the copy of a ballot paper or of an election with a revoked code.',
   ),
   reconcile: optional(
     typed(FLAG),
@@ -316,7 +316,7 @@ export const PROVISIONS = {
   ),
   releaseWithin: optional(
     typed(z.string()),
-    'How long the count waits at most while the network runs: up to `90d`. Default: `1d`.',
+    'How long the count waits at most while the network runs: up to `90d`. Default: `1d`, or `7d` if the list of voters has unequal weights.',
   ),
   countWithin: optional(
     typed(z.string()),

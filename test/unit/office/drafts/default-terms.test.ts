@@ -72,6 +72,34 @@ describe('the default terms of a draft', () => {
     }
   })
 
+  it('let a count of unequal weights wait a week for its release, under the same ids', async () => {
+    const chain = aTown()
+    const weighted = { ...contextOf(chain), hasUnequalWeights: true }
+    const week = 7 * 86_400_000
+    const papers = [CHOICE, RANKING].map((asked) => ({ name: asked.question, questions: [asked] }))
+    const files = [
+      [FILE, true, week],
+      [{ ...FILE, exchange: true }, true, week],
+      [{ name: 'Town day', papers, ...TIMES }, true, week],
+      [{ ...FILE, releaseWithin: '2d' }, true, 2 * 86_400_000],
+      [{ ...FILE, paper: true }, true, undefined],
+      [{ ...FILE, release: false }, undefined, undefined],
+      [{ ...FILE, leastBallots: 1 }, undefined, undefined],
+      [{ ...FILE, electorates: ['North', 'South'] }, undefined, undefined],
+    ] as const
+    for (const [file, ...expected] of files) {
+      const [drafts, unlisted] = [await draftsOf(file, weighted), await draftsOf(file, contextOf(chain))]
+      const { release, releaseMs } = provisionsIn(drafts)
+      assert.deepEqual([release, releaseMs], expected, JSON.stringify(file))
+      if (file === files[1][0] || 'papers' in file) assert.equal(drafts[0]!.uuid, unlisted[0]!.uuid)
+    }
+
+    const [file] = files[2]
+    const drafts = await draftsOf(file, weighted)
+    assert.equal(provisionsIn(await draftsOf(file)).release, undefined)
+    assert.deepEqual(await draftsOf(file, contextOf(chain, publish(chain, drafts.slice(0, 1)))), drafts)
+  })
+
   it('have a lot on each ballot paper, but none beside an order for ties', async () => {
     const papers = [CHOICE, RANKING].map((asked) => ({ name: asked.question, questions: [asked] }))
     assert.ok(hasLot(await draftsOf({ name: 'Town day', papers, ...TIMES })))

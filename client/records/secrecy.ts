@@ -7,7 +7,13 @@
  * close early, and then remove ballots until the result shows how the remaining voters voted.
  */
 import { weightsEndangerVotes } from '../../core/election/index.ts'
-import { closingOf, type ElectionRecord, madeChanges, provisionsOf } from '../../core/ledger/index.ts'
+import {
+  closingOf,
+  type ElectionRecord,
+  madeChanges,
+  provisionsOf,
+  type WithCompanion,
+} from '../../core/ledger/index.ts'
 
 /** Begins the reason of a request whose signers accept that its figures can show a vote. */
 export const DISCLOSURE_ACCEPTED = 'Disclosure accepted: '
@@ -26,8 +32,8 @@ export function isDisclosureReason(reason = ''): boolean {
 }
 
 /** Whether the figures of an election must not show a vote. A draft that lets a lone ballot be counted waives that. */
-export function guardsSecrecy(record: ElectionRecord): boolean {
-  return provisionsOf(record).leastBallots !== undefined
+export function guardsSecrecy(election: WithCompanion): boolean {
+  return provisionsOf(election).leastBallots !== undefined
 }
 
 /** Whether the record alone leaves it open that the weights hold up the decryption. */

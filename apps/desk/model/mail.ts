@@ -4,12 +4,16 @@ import { splitTelephone } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { isUpcoming, takesBallots } from '../../../core/ledger/index.ts'
 import type { Problem } from '../../office/diagnostics/problem.ts'
+import { createReadCache } from '../../office/files/read-cache.ts'
+import { readAs } from '../../office/files/read-write.ts'
 import { oneLine } from '../../office/format/text.ts'
+import { ROLL_BYTES_MAX } from '../../office/limits.ts'
 import { areBallotsFinal } from '../../office/output/mail/cast.ts'
 import { COMPLAINT_DAYS } from '../../office/output/mail/limits.ts'
 import { loadRecipients, type MailRecipient, readRecipients } from '../../office/output/mail/recipients.ts'
 import type { MailRecord } from '../../office/output/mail/record.ts'
 import { MAILINGS, type Mailing, type RiskyMailing } from '../../office/output/mail/text.ts'
+import { rollForLetters } from '../../office/register/codes/roll.ts'
 import { findContact } from '../store/letters.ts'
 import { type DeskMailSettings, mailFile, mailLogOf, type ServerSettings, serverFile } from '../store/mail.ts'
 import { type Desk, presentSettings } from './desk.ts'
@@ -74,6 +78,18 @@ export async function loadMail(desk: Desk, election: DeskElection): Promise<Elec
     page: progress.letters?.page || (page[0] ?? ''),
     contact: findContact(folder, progress, telephone) ?? contact,
   }
+}
+
+const lastShowsVotes = createReadCache<boolean>()
+
+/** Whether the letters of an election say that its weights can show a vote. */
+export async function showsVotes({ folder, slowest }: DeskElection): Promise<boolean> {
+  const file = slowest?.record.roll?.isWeighted === false ? undefined : await folder.roll()
+  if (file === undefined) return false
+  return lastShowsVotes.read(
+    [file],
+    async () => (await readAs(file, ROLL_BYTES_MAX, rollForLetters)).showsVotes,
+  )
 }
 
 /** Whether this desk sends the mailing `cast`. It then has no codes, and sends no other mailing. */

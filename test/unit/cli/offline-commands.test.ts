@@ -193,15 +193,17 @@ describe('psephos credentials generate', () => {
       }
     }))
 
-  it('tells voters in their letters if the weights are likely to show their votes', () =>
+  it('tells voters in their letters if the weights can show a vote', () =>
     inTemporaryDirectory(async (directory) => {
       const [voters, draft] = [join(directory, 'voters.csv'), join(directory, 'draft.json')]
       const times = { opensAt: '2027-05-02T08:00:00Z', closesAt: '2027-05-09T08:00:00Z' }
       writeFileSync(draft, JSON.stringify({ uuid: UUID, name: 'x', ...times }))
 
-      for (const largest of [100, 1]) {
+      const others = Array.from({ length: 200 }, (_, i) => `Voter ${i},1\n`)
+
+      for (const largest of [15, 1]) {
         const [out, letters] = [join(directory, `${largest}`), join(directory, `${largest}.html`)]
-        writeFileSync(voters, `name,weight\nAda,${largest}\nBo,1\nCy,1\n`)
+        writeFileSync(voters, `name,weight\nAda,${largest}\n${others.join('')}`)
         await runCommand(['credentials', 'generate', '--voters', voters, '--election', UUID, '--out', out])
         const run = await runCommand([
           'credentials',
@@ -215,7 +217,7 @@ describe('psephos credentials generate', () => {
           'https://vote.example.org',
         ])
         assert.equal(run.exitCode, 0, run.stderr)
-        assert.equal(readFileSync(letters, 'utf8').includes('can therefore show how some'), largest === 100)
+        assert.equal(readFileSync(letters, 'utf8').includes('can therefore show how some'), largest === 15)
       }
     }))
 

@@ -7,7 +7,7 @@ import { phrasesIn } from '../../../office/output/letters/texts.ts'
 import { COMPLAINT_DAYS } from '../../../office/output/mail/limits.ts'
 import { disableFields, type Mailing, type MailText, quotedName } from '../../../office/output/mail/text.ts'
 import { votersTexts } from '../../languages.ts'
-import { type ElectionMail, isEarly, isInTime } from '../../model/mail.ts'
+import { type ElectionMail, isEarly, isInTime, showsVotes } from '../../model/mail.ts'
 import type { DeskPageRequest } from '../page.ts'
 
 /** Explains why nothing can be sent; undefined if sending is possible. */
@@ -27,8 +27,24 @@ export function notYetText(
   return isEarly(mails) ? texts.mail.notYet : undefined
 }
 
-/** Returns the text that the clerk wrote for a mailing, or else the default text in the voters' language. */
+/** Returns the text of a mailing. An invitation has the letters' notice about weights, whatever the clerk has written. */
 export async function loadMailText(
+  request: DeskPageRequest,
+  mails: ElectionMail,
+  mailing: Mailing,
+): Promise<MailText> {
+  const { subject, text } = await loadOwnText(request, mails, mailing)
+  if (!isInvitation(mailing) || !(await showsVotes(mails.election))) return { subject, text }
+  const notice = phrasesIn((await votersTexts(request, mails.election.progress.letters)).tag).weights
+  return { subject, text: text.includes(notice) ? text : `${text}\n\n${notice}` }
+}
+
+function isInvitation(mailing: Mailing): boolean {
+  return mailing === 'notice' || mailing === 'codes'
+}
+
+/** Returns the text that the clerk wrote for a mailing, or else the default text in the voters' language. */
+async function loadOwnText(
   request: DeskPageRequest,
   mails: ElectionMail,
   mailing: Mailing,
@@ -62,7 +78,6 @@ export async function loadMailText(
   }
 
   const { subject, text } = texts.mail.ready[mailing === 'absent' ? 'reminder' : mailing]
-  const isInvitation = mailing === 'notice' || mailing === 'codes'
   const about = [
     election.papers ? texts.mail.papers : '',
     // Braces would be taken for fields.
@@ -70,7 +85,9 @@ export async function loadMailText(
       .replaceAll('{', '(')
       .replaceAll('}', ')'),
   ]
-  const body = [text(facts), ...(isInvitation ? about : [])].filter((part) => part !== '').join('\n\n')
+  const body = [text(facts), ...(isInvitation(mailing) ? about : [])]
+    .filter((part) => part !== '')
+    .join('\n\n')
   return { subject: subject(facts), text: texts.mail.frame({ ...facts, body }) }
 }
 

@@ -14,7 +14,7 @@ import { findFinerScale, requiredScale, statedScale } from '../../../office/read
 import type { VoterList } from '../../../office/reading/voters/voter-list.ts'
 import { checkPostalAddresses, listWarnings } from '../../../office/reading/voters/warnings.ts'
 import { mayFixRegister } from '../../../office/register/codes/fixed-registers.ts'
-import { weightReport, weightWarning } from '../../../office/register/codes/weight-report.ts'
+import { weightWarning } from '../../../office/register/codes/weight-report.ts'
 import { votesWithoutExchange } from '../../../office/register/rolls/exchange/weights.ts'
 import { allot, audienceColumns } from '../../../office/register/rolls/series/allot.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -251,7 +251,8 @@ async function drawPreview(
 /** Returns the warnings about a list's people, addresses and votes. */
 function listDoubts(texts: Texts, { snapshot, slowest }: DeskElection, list: VoterList): readonly string[] {
   const { voters, isWeighted, weightScale } = list
-  const warning = isWeighted && weightWarning(weightReport(voters.map(({ weight }) => weight)), weightScale)
+  const weights = voters.map(({ weight }) => weight)
+  const warning = isWeighted && weightWarning(weights, { scale: weightScale, election: slowest?.record })
   const doubts = [
     ...listWarnings(list),
     ...checkPostalAddresses(list, true),

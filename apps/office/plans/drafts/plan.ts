@@ -58,7 +58,7 @@ import { isFields, statesRules } from '../../reading/drafts/rules.ts'
 import { DESCRIBED } from '../../reading/drafts/translations.ts'
 import { scaleOf } from '../../reading/voters/scale.ts'
 import type { VoterList } from '../../reading/voters/voter-list.ts'
-import { weightReport, weightWarning } from '../../register/codes/weight-report.ts'
+import { weightWarning } from '../../register/codes/weight-report.ts'
 import { allot } from '../../register/rolls/series/allot.ts'
 import type { ActPlan } from '../../signing/plan.ts'
 import { custodyProblems } from './custody.ts'
@@ -280,7 +280,7 @@ export function publicationOf({ drafts, ...more }: Elections, context: PlanConte
       ...byElectorate(names, ofEach, problemLine, named),
       ...labelProblems([{ kind: poll ? 'electorates' : 'papers', texts: names ?? [] }], translations),
       ...findCommonProblems(first, timeZone, context),
-      ...findListProblems(context.list, papers),
+      ...findListProblems(context.list, first, papers),
     ],
     warnings: [
       ...namesakeWarnings(namesakes, first),
@@ -331,10 +331,12 @@ function findCommonProblems(
 
 function findListProblems(
   list: VoterList | undefined,
+  draft: AccompaniedDraft,
   papers: PlannedPapers | undefined,
 ): readonly Problem[] {
   if (list === undefined) return []
-  const revealing = weightWarning(weightReport(list.voters.map(({ weight }) => weight)), scaleOf(list.voters))
+  const weights = list.voters.map(({ weight }) => weight)
+  const revealing = weightWarning(weights, { scale: scaleOf(list.voters), election: { ...draft, draft } })
   const doubts = papers ? allot(papers.series, list).doubts : []
   return [
     ...(revealing ? [{ code: 'weights', message: revealing }] : []),

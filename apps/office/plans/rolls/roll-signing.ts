@@ -303,6 +303,7 @@ async function checkMemberRoll(
     rollOfPeople(roll),
     isExchange ? { warn: () => {} } : collector.under('weights'),
     papers && limitedPaperName(papers.series, memberOf(papers, record)!.number),
+    record,
   )
   return { ...comparison, roll: fingerprinted, record, terms, weights, isExchanged }
 }

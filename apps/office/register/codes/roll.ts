@@ -6,11 +6,9 @@ import {
   type FlatRoll,
   type HashedRoll,
   hashedRoll,
-  isTooReadable,
   parseRoll,
   payloadHash,
-  readableVotes,
-  weightGroups,
+  weightsEndangerVotes,
 } from '../../../../core/election/index.ts'
 import { type ElectionRecord, MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
 import { warn } from '../../diagnostics/message.ts'
@@ -64,7 +62,7 @@ export function letterCounts({ voters, spares = [] }: Pick<RollFile, 'voters' | 
 
 /** A roll, with what its letters need. */
 export interface LettersRoll extends FlatRoll, LetterCounts {
-  /** Whether the people's unequal weights are likely to show votes in the result. */
+  /** Whether the people's unequal weights can show a vote in the result, by the trustees' rule. */
   readonly showsVotes: boolean
 }
 
@@ -75,8 +73,7 @@ export function rollForLetters(text: string): Result<LettersRoll, CodedError<str
   if (!roll.ok) return roll
 
   const unused = new Set(spares)
-  const groups = weightGroups(roll.value.weights.filter((_, index) => !unused.has(index)))
-  const showsVotes = groups.length > 1 && isTooReadable(readableVotes(groups))
+  const showsVotes = weightsEndangerVotes(roll.value.weights.filter((_, index) => !unused.has(index)))
   return ok({ ...roll.value, ...letterCounts({ ...roll.value, spares }), showsVotes })
 }
 
@@ -116,9 +113,12 @@ export function warnOfWeights(
   voters: readonly { readonly weight: bigint }[] | ScaledRoll,
   reporter: Pick<Reporter, 'warn'>,
   paper?: string,
+  election?: ElectionRecord,
 ): WeightReport {
-  const report = weightReport('weights' in voters ? voters.weights : voters.map(({ weight }) => weight))
-  const warning = weightWarning(report, 'weights' in voters ? voters.weightScale : scaleOf(voters))
+  const weights = 'weights' in voters ? voters.weights : voters.map(({ weight }) => weight)
+  const scale = 'weights' in voters ? voters.weightScale : scaleOf(voters)
+  const report = weightReport(weights)
+  const warning = weightWarning(weights, { scale, election, report })
   if (warning !== undefined)
     warn(reporter, paper === undefined ? warning : (t) => t.papers.about({ name: paper, text: warning(t) }))
   return report

@@ -4,12 +4,15 @@
  */
 
 import { votesText } from '../../../../client/format/index.ts'
+import { guardsSecrecy } from '../../../../client/index.ts'
 import {
   coarserWeights,
   isTooReadable,
   readableVotes,
   weightGroups,
+  weightsEndangerVotes,
 } from '../../../../core/election/index.ts'
+import { isRoster, provisionsOf, type WithCompanion } from '../../../../core/ledger/index.ts'
 import type { TranslatableMessage } from '../../diagnostics/message.ts'
 
 /** Maximum number of weights for which the report lists the effect of rounding. */
@@ -83,43 +86,66 @@ export function weightReport(weights: ArrayLike<bigint | number>): WeightReport 
   }
 }
 
-/** Returns the warning about these weights, if one is needed. */
+/** What a warning about weights can take into account. */
+export interface WeightContext {
+  /** The weight of one vote, unless it is 1. */
+  readonly scale?: bigint | undefined
+  /** The election or its draft, if it is known. */
+  readonly election?: WithCompanion | undefined
+  /** The report on the weights, if it is already computed. */
+  readonly report?: WeightReport
+}
+
+/** Warns if trustees would hold a count in which all these voters take part, and says what that count needs. */
 export function weightWarning(
-  { voters, distinctWeights, readableVotes, coarser }: WeightReport,
-  scale?: bigint,
+  weights: ArrayLike<bigint | number>,
+  { scale, election, report }: WeightContext = {},
 ): TranslatableMessage | undefined {
-  // Equal weights show nothing. The draft's minimum of ballots guards a small count.
-  if (distinctWeights < 2 || !isTooReadable(readableVotes)) return undefined
-  const text: TranslatableMessage = ({ weights: t }) => {
-    const found = t.found({
-      about: Math.max(1, Math.round(readableVotes)),
-      voters,
-      distinct: distinctWeights,
-    })
-    if (coarser === undefined) return t.noRemedy({ found })
+  if (!weightsEndangerVotes(weights)) return undefined
+  const figures = report ?? weightReport(weights)
+  const isHeld = election === undefined || guardsSecrecy(election)
+  // A meeting's closing carries the acceptance.
+  const canAccept = election === undefined || provisionsOf(election).release || isRoster(election)
 
-    const {
-      step,
-      distinctWeights: distinct,
-      changes: [most],
-    } = coarser
-    const readable = Math.round(coarser.readableVotes)
-    const rounded = t.rounded({
-      found,
-      step: votesText(step, scale),
-      isEqual: distinct === 1,
-      distinct,
-      readable,
-    })
-
-    if (most === undefined) return rounded
-    return t.largestChange({
-      rounded,
-      weight: votesText(most.weight, scale),
-      after: most.roundedPercent,
-      before: most.percent,
-    })
+  return ({ weights: t }) => {
+    const text = describeRisk(t, figures, scale)
+    if (!isHeld) return t.sentence({ text })
+    return t.sentence({ text: canAccept ? t.needsAcceptance({ text }) : t.needsOperators({ text }) })
   }
+}
 
-  return (t) => t.weights.sentence({ text: text(t) })
+function describeRisk(
+  t: Parameters<TranslatableMessage>[0]['weights'],
+  { voters, distinctWeights, readableVotes, coarser }: WeightReport,
+  scale: bigint | undefined,
+): string {
+  if (!isTooReadable(readableVotes)) return t.possible({ voters })
+  const found = t.found({
+    about: Math.max(1, Math.round(readableVotes)),
+    voters,
+    distinct: distinctWeights,
+  })
+  if (coarser === undefined) return t.noRemedy({ found })
+
+  const {
+    step,
+    distinctWeights: distinct,
+    changes: [most],
+  } = coarser
+  const readable = Math.round(coarser.readableVotes)
+  const rounded = t.rounded({
+    found,
+    step: votesText(step, scale),
+    isEqual: distinct === 1,
+    distinct,
+    readable,
+  })
+
+  if (most === undefined) return rounded
+  return t.largestChange({
+    rounded,
+    weight: votesText(most.weight, scale),
+    after: most.roundedPercent,
+    before: most.percent,
+  })
 }

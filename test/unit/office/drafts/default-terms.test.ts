@@ -1,12 +1,14 @@
 /** The table of default terms: how a draft departs from it, what a copy keeps, and which id a repeated file has. */
 import { strict as assert } from 'node:assert'
+import { textOf } from '../../../../apps/office/diagnostics/message.ts'
 import { type PlanContext, planPublication } from '../../../../apps/office/plans/drafts/plan.ts'
 import { pollCopyOf } from '../../../../apps/office/reading/drafts/copy.ts'
 import { readDraft } from '../../../../apps/office/reading/drafts/draft-file.ts'
 import { deriveUuid } from '../../../../apps/office/reading/drafts/exchange-drafts.ts'
 import { planPapers } from '../../../../apps/office/reading/drafts/papers-file.ts'
+import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
 import { countUsualSpares } from '../../../../apps/office/register/codes/spare-lines.ts'
-import { unwrap } from '../../../../core/base/index.ts'
+import { unwrap, utf8 } from '../../../../core/base/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
 import { MAX_SPARES, type Provisions } from '../../../../core/election/rules/index.ts'
@@ -98,6 +100,19 @@ describe('the default terms of a draft', () => {
     const drafts = await draftsOf(file, weighted)
     assert.equal(provisionsIn(await draftsOf(file)).release, undefined)
     assert.deepEqual(await draftsOf(file, contextOf(chain, publish(chain, drafts.slice(0, 1)))), drafts)
+  })
+
+  it('decide what the warning about weights says that the count needs', async () => {
+    const list = unwrap(readVoterList(utf8('name,weight\nAda,1\nBen,1\nCy,9\n')))
+    const context = { ...contextOf(aTown()), list, hasUnequalWeights: true }
+    const needs = async (more: object): Promise<readonly boolean[]> => {
+      const { problems } = unwrap(await planPublication({ ...FILE, ...more }, context))
+      const text = textOf(problems.find(({ code }) => code === 'weights')!.message)
+      return [/only if the registrars accept/.test(text), /psephos trustee allow/.test(text)]
+    }
+    assert.deepEqual(await needs({}), [true, false])
+    assert.deepEqual(await needs({ release: false }), [false, true])
+    assert.deepEqual(await needs({ leastBallots: 1 }), [false, false])
   })
 
   it('have a lot on each ballot paper, but none beside an order for ties', async () => {

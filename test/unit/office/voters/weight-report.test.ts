@@ -2,8 +2,11 @@ import { strict as assert } from 'node:assert'
 import { textOf } from '../../../../apps/office/diagnostics/message.ts'
 import { weightReport, weightWarning } from '../../../../apps/office/register/codes/weight-report.ts'
 
+const times = (count: number, weight: bigint): readonly bigint[] =>
+  Array.from({ length: count }, () => weight)
+
 function warningFor(...weights: readonly bigint[]): string | undefined {
-  const warning = weightWarning(weightReport(weights))
+  const warning = weightWarning(weights)
   return warning && textOf(warning)
 }
 
@@ -15,6 +18,15 @@ describe('the warning about weights', () => {
       warning,
       /Rounded to multiples of \d+, .*the largest change is that of weight \d+, whose voters/,
     )
+  })
+
+  it('is given for each roll that trustees would hold, and says what the count needs', () => {
+    for (const weights of [
+      [...times(10, 1n), ...times(2, 2n)],
+      [...times(200, 1n), 15n],
+      [...times(100, 10n), ...times(100, 20n), ...times(100, 30n), 15n],
+    ])
+      assert.match(warningFor(...weights) ?? '', /can show how a voter voted.*only if the registrars accept/)
   })
 
   it('is not given without need', () => {

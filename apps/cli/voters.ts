@@ -163,7 +163,7 @@ export async function confirmNewVoters(
   prompter: ListPrompter,
 ): Promise<VotersFile> {
   const list = await confirmVoters(options.voters, options, prompter)
-  const guess = list.layout.doubts.find(({ code }) => code === 'weight-guessed' || code === 'numbers-unused')
+  const guess = list.layout.doubts.find(({ code }) => code === 'weight-guessed')
   if (guess === undefined || prompter.ask !== undefined) return list
   throw new OfficeError('voters-invalid', `no codes were made. ${oneLine(problemLine(guess))}`)
 }

@@ -318,8 +318,9 @@ export class HeightRun {
   /** [R24] Lets the round time out now if it only waits for an absent proposer. */
   skipAbsentProposer(): void {
     const isTimed = this.#isActive && this.#signer !== undefined
-    if (isTimed && shouldSkipRound(this.#state, this.#dependencies.presence.findAbsent()))
-      this.#setRoundTimer(this.#state.round, 0)
+    if (!isTimed || !shouldSkipRound(this.#state, this.#dependencies.presence.findAbsent())) return
+    this.#logStep('timeout', ['R24'])
+    this.#setRoundTimer(this.#state.round, 0)
   }
 
   #setRoundTimer(round: number, afterMs: number): void {

@@ -5,6 +5,7 @@
  * machine does not wait. Each step is skipped if it is done, so a second start continues an interrupted one.
  */
 import { join } from 'node:path'
+import { Readable } from 'node:stream'
 import { type Client, unlessUnknown } from '../../../client/index.ts'
 import { MIN_EARLY_VOTERS } from '../../../core/election/rules/index.ts'
 import { type ElectionRecord, isUpcoming, statusOf, takesBallots } from '../../../core/ledger/index.ts'
@@ -77,7 +78,8 @@ export function openSample(
     context.progress('Ben and Cy are voting')
     for (const [voter, answers] of Object.entries(FIRST_BALLOTS).slice(opened.voted)) {
       const credential = join(letters, 'voters', `${voter}.txt`)
-      await runVote(SAMPLE_ID, { ...network, credential, answers, keep: join(letters, 'sent') }, quiet())
+      const options = { ...network, credential, answers: '-', keep: join(letters, 'sent') }
+      await runVote(SAMPLE_ID, options, { ...quiet(), stdin: Readable.from([Buffer.from(answers)]) })
     }
     return (await client.election(SAMPLE_ID)).record
   })

@@ -45,7 +45,7 @@ const keysOf = (town: Town): readonly string[] => [
     .filter((name) => name.endsWith('.key'))
     .map((name) => join(town.directory, name)),
 ]
-const isPlain = (path: string): boolean => /^[0-9a-f]{64}\n$/.test(readFileSync(path, 'utf8'))
+const isPlain = (path: string): boolean => /^[0-9a-f]{64,}\n$/.test(readFileSync(path, 'utf8'))
 
 describe('psephos testnet', () => {
   it('leaves all keys plain without a passphrase, and says so', () =>

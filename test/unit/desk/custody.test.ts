@@ -27,7 +27,7 @@ describe('what a registrar reads before signing', () => {
     const network = { knownOffices: async () => foundersOf(aChain()) }
     const visit = { texts: TEXTS, network } as unknown as DeskPageRequest
     const { text } = await custodySection(visit, { record: { draft: aDraft({ questions }) } })
-    assert.match(text, /first in this order wins: <bdi>B.<\/bdi>, <bdi>A<\/bdi>\./)
+    assert.match(text, /first in this order wins: <bdi>B<\/bdi>, <bdi>A<\/bdi>\./)
   })
 })
 

@@ -157,9 +157,10 @@ async function checkLetters(browser: DeskBrowser, codes: string): Promise<void> 
 describe('voting codes at the desk', () => {
   it('are made and published once, also after an interruption, and lead to letters', () =>
     atADesk(async (scene) => {
-      const { browser, chain, folder, restart } = scene
+      const { chain, folder, restart } = scene
       publish(scene)
-      await takeOver(browser, LIST)
+      await takeOver(scene.browser, LIST)
+      const browser = await restart()
       const make = { election, passphrase: PASSPHRASE }
       assert.match(
         (await browser.send('codes', { election, passphrase: 'wrong' })).text,

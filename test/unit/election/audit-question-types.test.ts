@@ -163,7 +163,7 @@ describe('the audit of lists, rankings and grades', () => {
         encryptNumbers(publicKey, `${fingerprint}|${toHex(credential)}`, point, seeded('any point')),
       ],
     })
-    assert.equal(failures(unpack(archive)), '')
+    assert.match(failures(unpack(archive)), /^A16 .*no honest device would have written: 1\./)
     // The text of the point without its last 14 bits, of which the last two bytes count.
     const numbers = BigInt(`0x${pointToHex(point)}`) >> 14n
     const expected = [Number((numbers >> 8n) & 255n), Number(numbers & 255n)]

@@ -46,6 +46,6 @@ for (const validators of [1, 3])
         `${OWN}  listen: 127.0.0.1:8081\n`,
         `\n# Mine\n  office: { name: Hall }\n${OWN}`,
       ])
-        assert.match(checkSettings(written + more).faults[0]?.reason ?? '', /unique/, more)
+        assert.match(checkSettings(written + more).faults[0]?.reason ?? '', /given twice/, more)
     })
   })

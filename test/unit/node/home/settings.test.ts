@@ -85,7 +85,7 @@ describe('node settings', () => {
   it('are refused with the line where they are no YAML', async () => {
     await refused('name: a\nlisten: [\n', /node\.yaml:3: not YAML: /)
     await refused('null')
-    await refused('name: a\nname: b\nlisten: []\n', /node\.yaml:2: .*unique/)
+    await refused('name: a\nname: b\nlisten: []\n', /node\.yaml:2: .*given twice/)
     await refused('name: &a x\nlisten: [*a]\n', /alias/i)
   })
 

@@ -65,7 +65,7 @@ describe('the fields that say how an election ends', () => {
         votingOnPaper: true,
         releaseWithin: '0s',
         countWithin: '91d',
-        leastBallots: 1,
+        leastBallots: 0,
       }),
       'paper paper-contradicts,releaseWithin wait-invalid,countWithin wait-invalid,leastBallots least-ballots-invalid',
     )

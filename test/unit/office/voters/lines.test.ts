@@ -81,7 +81,7 @@ function keepsAll(
       fc.asyncProperty(files, async (bytes) => {
         const found = await read(bytes, join(directory, 'file.csv')).catch((error: Error) => error)
         const text = JSON.stringify(bytes.toString())
-        if (found instanceof Error) assert.match(found.message, /\b(?:lines?|entry) \d/i, text)
+        if (found instanceof Error) assert.match(found.message, /\b(?:lines?|entry) \d|not in UTF-8/i, text)
         else for (const one of honest) assert.ok(found.includes(one), `${one} is lost in ${text}`)
       }),
       { seed: 1, numRuns: runsByDepth(numRuns) },

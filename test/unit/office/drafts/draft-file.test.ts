@@ -67,7 +67,7 @@ describe('the fields that say how an election ends', () => {
         countWithin: '91d',
         leastBallots: 0,
       }),
-      'paper paper-contradicts,releaseWithin wait-invalid,countWithin wait-invalid,leastBallots least-ballots-invalid',
+      'paper paper-contradicts,leastBallots least-ballots-invalid,releaseWithin wait-invalid,countWithin wait-invalid',
     )
   })
 

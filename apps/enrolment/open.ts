@@ -11,7 +11,7 @@ import { readKeyFile } from '../../node/home/index.ts'
 import type { Logger } from '../../node/system/index.ts'
 import { openLevelDatabase } from '../../storage/index.ts'
 import type { Reporter } from '../office/diagnostics/reporter.ts'
-import { interrupted, isFailure, OfficeError } from '../office/error.ts'
+import { interrupted, OfficeError } from '../office/error.ts'
 import { makePrivateDirectory } from '../office/files/read-write.ts'
 import type { VoterList } from '../office/index.ts'
 import { knownPeers, type NetworkConnection, readTrust, withClient } from '../office/network/connection.ts'
@@ -196,8 +196,9 @@ async function fetchFacts(
   const saved = await loadFacts(data, election)
   for (let isTold = false; ; isTold = true) {
     const facts = await ask().catch((error: unknown) => {
-      const isOver = isFailure(error, 'election-cancelled') || isFailure(error, 'election-abandoned')
-      if (saved === undefined || isOver) throw error
+      // The client's failures are no `OfficeError`. Saved facts never overrule a refusal of the present ones.
+      const isRefused = error instanceof OfficeError && error.code !== 'no-peer'
+      if (saved === undefined || isRefused) throw error
       logger.warn('no node of the network answers; the server opens with what it knew before')
       return saved
     })

@@ -11,7 +11,7 @@ import { viewOf } from '../../support/client/certified-peers.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { peersOfCommands } from '../../support/client/web-peers.ts'
 import { aRequest, aSignature } from '../../support/ledger/changes.ts'
-import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
+import { aDraftWith, COMPANION, draftBy } from '../../support/ledger/companions.ts'
 import { aChain, aDraft, extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
 
 const TIMES = { opensAt: Date.now() + 86_400_000, closesAt: Date.now() + 2 * 86_400_000 }
@@ -22,6 +22,7 @@ const TIMES = { opensAt: Date.now() + 86_400_000, closesAt: Date.now() + 2 * 86_
 function opening(
   draft: AccompaniedDraft,
   before?: (chain: TestChain, data: string) => Promise<void>,
+  isSilent = false,
 ): Promise<void> {
   const chain = aChain()
   extend(chain, [draftBy(chain, draft)], Date.now())
@@ -61,6 +62,7 @@ function opening(
         provider: { issuer: origin, name: 'Town', clientId: 'desk' },
       }
       const settings = parseSettings(JSON.stringify({ ...file, ...places }), path('enrolment.yaml'))
+      if (isSilent) await peers.stop()
       const { signal } = new AbortController()
       await openEnrolmentServer(
         { ...settings, peers: peers.options.slice(1) },
@@ -68,7 +70,7 @@ function opening(
         createLogger('silent', { write: () => {} }),
       )
     } finally {
-      await peers.stop()
+      if (!isSilent) await peers.stop()
     }
   })
 }
@@ -103,6 +105,29 @@ describe('opening an enrolment server', () => {
       extend(chain, [], draft.opensAt)
     }
     await assert.rejects(opening(draft, abandon), /was abandoned/)
+  })
+
+  it('fails for a quorum without the number of eligible voters, although an earlier release has opened', async () => {
+    const quorum = {
+      counts: 'people',
+      needs: { comparison: 'at-least', numerator: 1, denominator: 2 },
+    } as const
+    const draft = aDraftWith({ rules: { questions: COMPANION.rules.questions.slice(0, 1), quorum } }, TIMES)
+    const facts = { election: draft.uuid, electionName: '', ...TIMES, registrars: [], exchanges: [] }
+    await assert.rejects(
+      opening(draft, (_, data) => saveFacts(data, facts)),
+      { code: 'eligible-missing' },
+    )
+  })
+
+  it('goes by the saved facts if no node answers', async () => {
+    const draft = aDraft(TIMES)
+    const facts = { election: draft.uuid, electionName: '', ...TIMES, registrars: [], exchanges: [] }
+    // Only the saved facts lack the server's registrar.
+    await assert.rejects(
+      opening(draft, (_, data) => saveFacts(data, facts), true),
+      { code: 'unknown-registrar' },
+    )
   })
 
   it('fails for an election with spare codes', () =>

@@ -8,13 +8,16 @@ import { requireRoom } from '../../../apps/office/register/codes/motion-rolls.ts
 import { mayHoldForWeights } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import {
+  closingOf,
   companionOf,
+  madeChanges,
   memberUuid,
   NEWEST_VERSION,
   openRequests,
   provisionsOf,
   statusOf,
 } from '../../../core/ledger/index.ts'
+import { agreeOn } from '../../support/ledger/endings.ts'
 import {
   aChain,
   aGenesis,
@@ -149,6 +152,38 @@ describe('psephos meeting', () => {
         /a name that differs.*another closing.*other provisions.*number of eligible voters/s,
       )
       assert.deepEqual(record(2).rolls, [])
+    }),
+  )
+
+  it(
+    'keeps the ballot of a member who is removed after the motion has closed',
+    meeting(async ({ roster, word, act, run, path, vote, record }, chain) => {
+      const remove = async (name: string, registrar: number): Promise<void> => {
+        const files = [
+          '--register',
+          path('letters/register.csv'),
+          '--key',
+          path(`registrar ${registrar}.key`),
+        ]
+        const ran = await run('change', 'remove', roster, name, ...files, '--reason', 'Has left', '--yes')
+        assert.equal(ran.exitCode, 0, ran.stderr)
+      }
+      await word('Raise the dues?')
+      for (const registrar of [1, 2, 1] as const) await act(registrar, 'open', 1)
+      for (const member of [0, 1, 2]) vote(1, member)
+      await remove('Member 1', 1)
+      agreeOn(chain, record(1).draft.uuid, {
+        kind: 'move',
+        from: closingOf(record(1)),
+        to: chain.state.head.time + 120_000,
+      })
+      extend(chain, [], closingOf(record(1)))
+      assert.equal(statusOf(record(1)), 'closed')
+
+      // The first signature has named the motion, too, so it is given again.
+      for (const name of ['Member 1', 'Member 0'])
+        for (const registrar of [2, 1]) await remove(name, registrar)
+      assert.deepEqual([madeChanges(record(0)).length, record(1).voted], [2, 3])
     }),
   )
 

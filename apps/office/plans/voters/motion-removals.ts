@@ -1,5 +1,5 @@
 /**
- * Carries a revocation on a meeting's roster into the motions that have opened and are not being counted.
+ * Carries a revocation on a meeting's roster into the open motions. The ballots of a closed motion stand.
  *
  * A removal is one request for the roster and these motions. A motion has no spares, so a replacement or a proxy
  * could only take the member's vote away there, and lower the quorum. Both wait until the motion's voting has ended.
@@ -7,7 +7,6 @@
 import { type Client, followMeeting, type MeetingMotion } from '../../../../client/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
 import {
-  awaitsCount,
   type ElectionRecord,
   isRoster,
   membershipOf,
@@ -32,11 +31,11 @@ export async function fetchAffectedMotions(
 ): Promise<readonly MeetingMotion[]> {
   if (!isRoster(roster) || kind === 'add') return []
   const { motions } = await followMeeting(client, membershipOf(roster)!.id)
-  if (kind === 'remove') return motions.filter(({ record }) => takesBallots(record) || awaitsCount(record))
+  const open = motions.filter(({ record }) => takesBallots(record))
+  if (kind === 'remove' || open[0] === undefined) return open
 
-  const open = motions.find(({ record }) => takesBallots(record))
-  if (open === undefined) return []
-  throw new ImpossibleError((t) => t.spares.motionOpen({ name: nameOf(open) }), 'motion-open')
+  const name = nameOf(open[0])
+  throw new ImpossibleError((t) => t.spares.motionOpen({ name }), 'motion-open')
 }
 
 const nameOf = ({ record }: MeetingMotion): string => oneLine(record.draft.name)

@@ -47,9 +47,9 @@ import {
 } from './pages/page.ts'
 import { PRACTICE_PAGES, practiceTexts } from './pages/practice/pages.ts'
 import { cookieOf, createSession, type DeskSession, isAllowed, isForHost, isSecret } from './session.ts'
-import { keyKindOf } from './store/files.ts'
+import { isListOfNames, keyKindOf } from './store/files.ts'
 import { DeskFolder } from './store/folder.ts'
-import { heldOffices } from './store/keys.ts'
+import { findListKind, heldOffices } from './store/keys.ts'
 
 export interface DeskOptions {
   /** The desk's folder. Default: {@link defaultFolder}. */
@@ -145,7 +145,7 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
   const release = encryptBelow(
     join(folder.path, 'elections'),
     (kind) => keyring.fileKey(kind),
-    ([_uuid, ...segments]) => keyKindOf(segments),
+    ([_uuid, ...segments]) => (isListOfNames(segments) ? findListKind(folder) : keyKindOf(segments)),
   )
   const url = await takeLock(folder.path, listen, await loadClerkTexts(folder)).catch(
     async (error: unknown) => {
@@ -506,7 +506,7 @@ async function loadLayout(
     now,
     isPractice: network?.isPractice === true,
     unlockedUntil: keyring.until,
-    isRegisterOpen: keyring.fileKey('register') !== undefined,
+    isRegisterOpen: (keyring.fileKey('register') ?? keyring.fileKey('names')) !== undefined,
     silentSince: network?.silentSince,
     network: network && (network.trust.genesis.network || toHex(network.trust.networkId).slice(0, 8)),
     // Ignore a damaged key here, so that the "keys" page can still be drawn and can report the damage.

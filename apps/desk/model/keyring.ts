@@ -3,13 +3,13 @@
  * The registers and lists of names stay open until the clerk locks, because a polling desk needs them all day.
  */
 import { publicKeyOf } from '../../../core/crypto/index.ts'
-import { deriveFileKey, type SecretKind } from '../../office/files/encryption.ts'
+import { deriveFileKey, officeOf, type SecretKind } from '../../office/files/encryption.ts'
 import { clearReadCaches } from '../../office/files/read-cache.ts'
 import type { SigningKey } from '../../office/signing/session.ts'
 import { KEYS_OPEN_MS } from '../limits.ts'
 import type { DeskFolder } from '../store/folder.ts'
 import { type DeskOffice, OFFICES, openKey } from '../store/keys.ts'
-import { encryptPlainLists } from '../store/plain-lists.ts'
+import { encryptLists } from '../store/plain-lists.ts'
 
 export class Keyring {
   readonly #folder: DeskFolder
@@ -17,7 +17,8 @@ export class Keyring {
   readonly #open = new Map<DeskOffice, { readonly privateKey: Uint8Array; readonly until: number }>()
   readonly #separate: Keyring[] = []
   readonly #held = new Set<SigningKey>()
-  #registerKey: Uint8Array | undefined
+  /** The keys of the files that stay open until the clerk locks. */
+  readonly #lasting = new Map<SecretKind, Uint8Array>()
 
   constructor(folder: DeskFolder, openMs: number = KEYS_OPEN_MS) {
     this.#folder = folder
@@ -50,6 +51,7 @@ export class Keyring {
       this.#try(second, passphrase).catch(() => {}),
     )
     await Promise.all([this.#try(office, passphrase), ...others])
+    if (this.#lasting.size > 0) await encryptLists(this.#folder)
     return this.key(office)
   }
 
@@ -57,10 +59,8 @@ export class Keyring {
   fileKey(kind: SecretKind): Uint8Array | undefined {
     const open = this.until === undefined ? undefined : this.#open.get('registrar')
     const [key = open] = this.#held
-    if (key !== undefined) return deriveFileKey(key.privateKey, kind)
-    return kind === 'codes'
-      ? undefined
-      : [this, ...this.#separate].map((keyring) => keyring.#registerKey).find(Boolean)
+    if (key !== undefined && officeOf(kind) === 'registrar') return deriveFileKey(key.privateKey, kind)
+    return [this, ...this.#separate].map((keyring) => keyring.#lasting.get(kind)).find(Boolean)
   }
 
   /** Keeps the files open until `work` ends, even if the registrar's `key` locks meanwhile. */
@@ -78,7 +78,7 @@ export class Keyring {
 
   lock(): void {
     this.#open.clear()
-    this.#registerKey = undefined
+    this.#lasting.clear()
     clearReadCaches()
     for (const keyring of this.#separate) keyring.lock()
   }
@@ -87,13 +87,13 @@ export class Keyring {
     const privateKey = await openKey(this.#folder, office, passphrase)
     if (privateKey === undefined) return
 
-    if (office === 'registrar') this.#registerKey = deriveFileKey(privateKey, 'register')
+    const kind = office === 'registrar' ? 'register' : 'names'
+    this.#lasting.set(kind, deriveFileKey(privateKey, kind))
     const until = Date.now() + this.#openMs
     this.#open.set(office, { privateKey, until })
     setTimeout(
       () => this.#open.get(office)?.until === until && this.#open.delete(office),
       this.#openMs,
     ).unref()
-    if (office === 'registrar') await encryptPlainLists(this.#folder)
   }
 }

@@ -18,6 +18,7 @@ import {
 } from '../../../node/home/index.ts'
 import { createDirectoryAtomically } from '../../../node/system/index.ts'
 import { ofFile } from '../../office/error.ts'
+import type { SecretKind } from '../../office/files/encryption.ts'
 import { cardFileOf, createOfficeKey, saveOfficeKey } from '../../office/signing/keys.ts'
 import type { DeskFolder } from './folder.ts'
 import { readDeskFile } from './small-files.ts'
@@ -41,6 +42,12 @@ export interface StoredKey extends Omit<HeldOffice, 'isBackedUp'> {
 
 export function keyPath({ path }: DeskFolder, office: DeskOffice): string {
   return join(path, 'keys', office, `${office}.key`)
+}
+
+/** Returns the kind of new lists of names. It needs the registrar's key, or else the administrator's. */
+export function findListKind(folder: DeskFolder): SecretKind {
+  const hasKey = (office: DeskOffice): boolean => existsSync(keyPath(folder, office))
+  return hasKey('administrator') && !hasKey('registrar') ? 'names' : 'register'
 }
 
 /** Returns the offices whose keys are stored on this desk. */

@@ -1,5 +1,5 @@
 /**
- * Puts the codes, registers and lists of a replaced registrar's key aside, and brings them back. Meanwhile, the desk lacks
+ * Puts the codes, registers and lists of a replaced key aside, and brings them back. Meanwhile, the desk lacks
  * them as a lost desk does, and takes a colleague's register. They lie in `old-key-KEY-NUMBER/`, which has the layout
  * of the election's folder. Each step moves or replaces one file or directory, so interrupted work can be repeated.
  */
@@ -9,7 +9,7 @@ import { dirname, join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { moveDurably } from '../../../node/system/index.ts'
-import { isEncryptedFile, reencrypt } from '../../office/files/encryption.ts'
+import { loadKind, officeOf, reencrypt } from '../../office/files/encryption.ts'
 import { makePrivateDirectory, readInput, replaceFile } from '../../office/files/read-write.ts'
 import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
 import { ADDED_FILE, mergeNotes } from '../../office/register/codes/changes/added.ts'
@@ -18,6 +18,7 @@ import type { SigningKey } from '../../office/signing/session.ts'
 import { ElectionFolder, electionsIn } from './election.ts'
 import { fileIn, keyKindOf, listFilesBelow } from './files.ts'
 import type { DeskFolder } from './folder.ts'
+import type { DeskOffice } from './keys.ts'
 import { inCodesTurn } from './turns.ts'
 
 /** The key is shortened, because Windows limits the length of paths. */
@@ -42,18 +43,25 @@ export async function hasFilesAside(desk: DeskFolder, publicKey: Uint8Array): Pr
   return false
 }
 
-/** Moves the encrypted files of all elections. It needs no private key. */
-export async function putFilesAside(desk: DeskFolder, publicKey: Uint8Array): Promise<void> {
+/** Moves the files that an office's key has encrypted, in all elections. It needs no private key. */
+export async function putFilesAside(
+  desk: DeskFolder,
+  office: DeskOffice,
+  publicKey: Uint8Array,
+): Promise<void> {
   for (const folder of await listFolders(desk))
     await inCodesTurn(folder, async () => {
-      await forgetBackup(folder)
+      if (office === 'registrar') await forgetBackup(folder)
+      const names = await findEncrypted(folder.path, office)
+      if (names.length === 0) return
+
       // The page of voters cannot go on with an unfinished import whose file lies aside.
       const { offered } = (await folder.progress.read().catch(() => undefined)) ?? {}
       if (offered !== undefined) await folder.progress.set({ offered: undefined })
 
       const [last = 0] = await findNumbers(folder, publicKey)
       const aside = fileIn(folder.path, `${prefixOf(publicKey)}${last + 1}`)
-      for (const name of await findEncrypted(folder.path)) {
+      for (const name of names) {
         await makePrivateDirectory(dirname(join(aside, name)))
         await moveDurably(join(folder.path, name), join(aside, name))
       }
@@ -67,11 +75,14 @@ export async function forgetBackup({ progress }: ElectionFolder): Promise<void> 
   if (savedCodes !== undefined) await progress.set({ savedCodes: undefined })
 }
 
-/** Finds the encrypted files. A set of codes counts as one, with its roll, unless a release has left it plain. */
-async function findEncrypted(folder: string): Promise<readonly string[]> {
+/** Finds an office's encrypted files. A set of codes counts as one, with its roll, unless a release has left it plain. */
+async function findEncrypted(folder: string, office: DeskOffice): Promise<readonly string[]> {
   const files = (await listFilesBelow(folder)).filter((name) => keyKindOf(name.split('/')) !== 'plain')
   const encrypted = new Set<string>()
-  for (const name of files) if (await isEncryptedFile(join(folder, name))) encrypted.add(name)
+  for (const name of files) {
+    const kind = await loadKind(join(folder, name))
+    if (kind !== undefined && officeOf(kind) === office) encrypted.add(name)
+  }
 
   const topOf = (name: string): string => name.split('/')[0] ?? ''
   const partlyPlain = new Set(files.filter((name) => !encrypted.has(name)).map(topOf))
@@ -80,7 +91,7 @@ async function findEncrypted(folder: string): Promise<readonly string[]> {
 
 /**
  * Encrypts the files of an `old` key with the `present` one, and moves them back. Newer files stay. The
- * desk must hold the `present` key.
+ * desk must hold the `present` key if it is a registrar's.
  */
 export async function bringFilesBack(desk: DeskFolder, old: SigningKey, present: SigningKey): Promise<void> {
   const isOtherKey = !equalBytes(old.publicKey, present.publicKey)

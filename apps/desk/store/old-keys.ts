@@ -34,7 +34,7 @@ export async function putKeyAside(folder: DeskFolder, office: DeskOffice): Promi
   if (publicKey === undefined) return
 
   // The files go first, because a new key must never find files that it cannot open.
-  if (office === 'registrar') await putFilesAside(folder, publicKey)
+  await putFilesAside(folder, office, publicKey)
   await makePrivateDirectory(join(folder.path, OLD))
   await moveDurably(
     dirname(keyPath(folder, office)),

@@ -6,6 +6,7 @@
  *
  * Each kind has its own key, derived from the registrar's signing key. So a desk can keep the registers open
  * while the codes are locked, and can find and delete files without a key. The desk says which kind each file is.
+ * The kind `names` takes the administrator's key, for the lists of a desk that has no registrar's key.
  * Reading goes by a file's first line alone, so plain files of earlier releases are read as they are.
  */
 import { createCipheriv, createDecipheriv } from 'node:crypto'
@@ -16,8 +17,13 @@ import { deriveBytes } from '../../../core/crypto/index.ts'
 import { systemRandom } from '../../../node/system/index.ts'
 import { OfficeError } from '../error.ts'
 
-const KINDS = ['codes', 'register'] as const
+const KINDS = ['codes', 'register', 'names'] as const
 export type SecretKind = (typeof KINDS)[number]
+
+/** Returns the office whose signing key opens a kind of file. */
+export function officeOf(kind: SecretKind): 'administrator' | 'registrar' {
+  return kind === 'names' ? 'administrator' : 'registrar'
+}
 
 /** Returns the key of a kind of file; undefined while it is locked. */
 export type FileKeys = (kind: SecretKind) => Uint8Array | undefined
@@ -33,13 +39,10 @@ const TAG_BYTES = 16
 /** A key is locked. This is no `OfficeError`, so that no caller mistakes it for a damaged or missing file. */
 export class LockedError extends Error {
   readonly code: string = 'passphrase-missing'
-}
-
-/** Returns an error handler that answers a {@link LockedError} with `fallback`. */
-export function ifLocked<T>(fallback: T): (error: unknown) => T {
-  return (error) => {
-    if (error instanceof LockedError) return fallback
-    throw error
+  readonly kind: SecretKind
+  constructor(message: string, kind: SecretKind) {
+    super(message)
+    this.kind = kind
   }
 }
 
@@ -98,7 +101,7 @@ export function decryptStored(path: string, stored: Uint8Array): Uint8Array {
   throw new OfficeError('desk-damaged', `${path} is damaged, or is another registrar's file`)
 }
 
-/** Returns a file's bytes under another registrar's private key; undefined unless the `old` one opens them. */
+/** Returns a file's bytes under another private key of the same office; undefined unless the `old` one opens them. */
 export function reencrypt(
   stored: Uint8Array,
   old: Uint8Array,
@@ -128,11 +131,8 @@ export async function requireUnlocked(path: string): Promise<void> {
   if (kind !== undefined) requireKey(path, kind)
 }
 
-export async function isEncryptedFile(path: string): Promise<boolean> {
-  return (await loadKind(path)) !== undefined
-}
-
-async function loadKind(path: string): Promise<SecretKind | undefined> {
+/** Returns the kind that a file is stored as; undefined if it is plain or missing. */
+export async function loadKind(path: string): Promise<SecretKind | undefined> {
   const file = await open(path, 'r').catch(() => undefined)
   if (file === undefined) return undefined
   const head = new Uint8Array(firstLineOf('register').length)
@@ -150,7 +150,7 @@ function requireKey(path: string, kind: SecretKind): Uint8Array {
     )
 
   const key = mount.keys(kind)
-  if (key === undefined) throw new LockedError(`${path} opens only with the registrar's key`)
+  if (key === undefined) throw new LockedError(`${path} opens only with the ${officeOf(kind)}'s key`, kind)
   return key
 }
 

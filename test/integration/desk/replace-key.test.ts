@@ -1,16 +1,18 @@
 /** A clerk replaces a key whose passphrase is forgotten, or that the network has removed. */
 import { strict as assert } from 'node:assert'
-import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { FILE_GROUPS } from '../../../apps/desk/store/file-groups.ts'
 import { listFilesBelow } from '../../../apps/desk/store/files.ts'
+import type { DeskOffice } from '../../../apps/desk/store/keys.ts'
+import { loadKind } from '../../../apps/office/files/encryption.ts'
 import { saveOfficeKey } from '../../../apps/office/signing/keys.ts'
 import { MIN_SCRYPT_N } from '../../../node/home/keys/limits.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { type DeskBrowser, type DeskReply, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { allFields } from '../../support/desk/draft-editor.ts'
 import { duePages, replaceRegistrar } from '../../support/desk/ending.ts'
-import { filesWithSecrets, plainCodes } from '../../support/desk/plain-codes.ts'
+import { filesWithSecrets, filesWithText, plainCodes } from '../../support/desk/plain-codes.ts'
 import { bringList } from '../../support/desk/registrar.ts'
 import { codesIn, LIST, type SparesScene, withSpares } from '../../support/desk/spares.ts'
 import { agreeOn, succeeding } from '../../support/ledger/endings.ts'
@@ -47,11 +49,16 @@ async function putAside(browser: DeskBrowser, page = 'replace-key'): Promise<Des
   })
 }
 
-async function giveKey({ folder }: SparesScene, name: string): Promise<void> {
-  const path = join(folder, 'keys/registrar/registrar.key')
+async function giveKey(
+  { folder }: SparesScene,
+  name: string,
+  office: DeskOffice = 'registrar',
+  secret = NEW_PASSPHRASE,
+): Promise<void> {
+  const path = join(folder, `keys/${office}/${office}.key`)
   mkdirSync(dirname(path))
-  const protection = { passphrase: NEW_PASSPHRASE, scryptN: MIN_SCRYPT_N }
-  await saveOfficeKey(path, privateKeyOf(name), { office: 'registrar', name }, protection)
+  const protection = { passphrase: secret, scryptN: MIN_SCRYPT_N }
+  await saveOfficeKey(path, privateKeyOf(name), { office, name }, protection)
 }
 
 /** Gives the desk the key of registrar 3, who takes the first registrar's office and seat. */
@@ -125,6 +132,43 @@ describe('the page "Replace my key"', () => {
         /^old-key-\S+1\.csv,voters-2\.csv$/,
       )
     }))
+
+  it("keeps the list of a desk with only an administrator's key through a new and a further key", () =>
+    withSpares(
+      async (scene) => {
+        const { uuid: election, folder } = scene
+        const list = join(folder, 'elections', election, 'voters-1.csv')
+        const showList = async (browser: DeskBrowser): Promise<string> =>
+          (await browser.open(`voters?election=${election}`)).text
+        const restart = (): Promise<DeskBrowser> => scene.restart({ unlocks: false })
+        rmSync(join(folder, 'keys/registrar'), { recursive: true })
+        await bringList(await scene.restart(), election, 'Name\nZedekiah\nYan\nXia\n')
+        assert.deepEqual([await loadKind(list), filesWithText(folder, 'Zedekiah')], ['names', []])
+        assert.match(await showList(await restart()), /action="unlock"/)
+        assert.match(await showList(await scene.restart()), /Zedekiah/)
+
+        // The network knows the successor, so the desk keeps that key.
+        await putAside(await restart())
+        assert.equal(existsSync(list), false)
+        await giveKey(scene, 'administrator 2', 'administrator')
+        const reopening = { does: 'reopen', old: passphrase, passphrase: NEW_PASSPHRASE }
+        assert.match((await (await restart()).post('replace-key', reopening)).page, /done=1/)
+        let browser = await restart()
+        await browser.post('unlock', { passphrase: NEW_PASSPHRASE })
+        assert.match(await showList(browser), /Zedekiah/)
+
+        await giveKey(scene, 'registrar 1', 'registrar', passphrase)
+        browser = await restart()
+        await browser.post('unlock', { passphrase })
+        const asking = allFields(await showList(browser))
+        assert.equal(asking.office, 'administrator')
+        await browser.post('unlock', { ...asking, passphrase: NEW_PASSPHRASE })
+        assert.equal(await loadKind(list), 'register')
+        assert.match(await showList(await scene.restart()), /Zedekiah/)
+      },
+      {},
+      { administrators: 2 },
+    ))
 
   it("follows a removed key, lets the successor go on, and opens the old key's files from a backup", () =>
     withSpares(

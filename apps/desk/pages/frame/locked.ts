@@ -1,9 +1,9 @@
 /** Asks for the passphrase when a page needs encrypted codes or registers, and then repeats the request. */
 
 import { randomUUID } from 'node:crypto'
-import { ifLocked } from '../../../office/files/encryption.ts'
+import { LockedError, officeOf } from '../../../office/files/encryption.ts'
 import type { Keyring } from '../../model/keyring.ts'
-import { heldKey } from '../../store/keys.ts'
+import { type DeskOffice, findListKind, heldKey, OFFICES } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
   type DeskPage,
@@ -27,12 +27,14 @@ export const unlockPage: DeskPage = {
   path: 'unlock',
   show: async (request) => {
     const { next = 'elections' } = request.query
-    return (await request.keyring.key('registrar')) ? { goTo: next } : drawUnlockForm(request, { next })
+    const office = findUsualOffice(request)
+    return (await request.keyring.key(office)) ? { goTo: next } : drawUnlockForm(request, office, { next })
   },
   submit: async (request, form) => {
     const fields = { next: form.text('next'), form: form.text('form') }
-    const opened = await unlocked(request, 'registrar', form)
-    if ('errors' in opened) return drawUnlockForm(request, fields, opened.errors)
+    const office = OFFICES.find((name) => name === form.text('office')) ?? findUsualOffice(request)
+    const opened = await unlocked(request, office, form)
+    if ('errors' in opened) return drawUnlockForm(request, office, fields, opened.errors)
 
     const last = waiting.get(request.keyring)
     if (last?.id !== fields.form) return { goTo: fields.next }
@@ -41,47 +43,59 @@ export const unlockPage: DeskPage = {
   },
 }
 
+function findUsualOffice({ folder }: DeskPageRequest): DeskOffice {
+  return officeOf(findListKind(folder))
+}
+
+/** Answers a {@link LockedError} with the office whose key is needed. */
+function toLockedOffice(error: unknown): DeskOffice {
+  if (error instanceof LockedError) return officeOf(error.kind)
+  throw error
+}
+
 /** Shows the page at the address `next`, or asks for the passphrase that it needs. */
 export async function showUnlocked(
   request: DeskPageRequest,
   next: string,
   show: DeskPage['show'],
 ): Promise<PageResponse> {
-  return (await show(request).catch(ifLocked(undefined))) ?? drawUnlockForm(request, { next })
+  return show(request).catch((error: unknown) => drawUnlockForm(request, toLockedOffice(error), { next }))
 }
 
-/** Handles a form, or asks for the passphrase that it needs. Tries the form's own passphrase first. */
+/** Handles a form, or asks for each passphrase that it needs. Tries the form's own passphrase first. */
 export async function submitUnlocked(
   request: DeskPageRequest,
   form: SubmittedForm,
   submit: Submit,
 ): Promise<PageResponse> {
-  const answer = await submit(request).catch(ifLocked(undefined))
-  if (answer !== undefined) return answer
+  const answer = await submit(request).catch(toLockedOffice)
+  if (typeof answer !== 'string') return answer
 
-  const opened = await unlocked(request, 'registrar', form)
+  const opened = await unlocked(request, answer, form)
   if ('key' in opened) return submit(request)
 
   const id = randomUUID()
   const election = form.text('election')
-  waiting.set(request.keyring, { id, submit })
+  waiting.set(request.keyring, { id, submit: (later) => submitUnlocked(later, form, submit) })
   const next = election === '' ? 'elections' : linkTo('election', election)
-  return drawUnlockForm(request, { next, form: id }, form.exact('passphrase') === '' ? {} : opened.errors)
+  const errors = form.exact('passphrase') === '' ? {} : opened.errors
+  return drawUnlockForm(request, answer, { next, form: id }, errors)
 }
 
 async function drawUnlockForm(
   request: DeskPageRequest,
+  office: DeskOffice,
   fields: Readonly<Record<string, string>>,
   errors: FieldErrors = {},
 ): Promise<DeskScreen> {
   const { texts, folder } = request
   const { title, story } = texts.safekeeping.unlock
   const form = postForm('unlock', [
-    hiddenFields(fields),
-    await unlockField(request, 'registrar', errors),
+    hiddenFields({ ...fields, office }),
+    await unlockField(request, office, errors),
     submitRow(texts.continue),
   ])
-  const hasKey = (await heldKey(folder, 'registrar')) !== undefined
+  const hasKey = (await heldKey(folder, office)) !== undefined
   return {
     title,
     errors,

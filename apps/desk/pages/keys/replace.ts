@@ -7,7 +7,9 @@ import { equalBytes, toHex } from '../../../../core/base/index.ts'
 import { inTurn } from '../../../office/files/change-file.ts'
 import { html } from '../../../office/format/html.ts'
 import type { SigningKey } from '../../../office/signing/session.ts'
+import type { DeskFolder } from '../../store/folder.ts'
 import {
+  type DeskOffice,
   heldKey,
   heldOffices,
   isRemoved,
@@ -93,7 +95,7 @@ async function drawReplacement(request: DeskPageRequest, errors: FieldErrors = {
   const replacing = [
     paragraph(t.story),
     heading(t.lostTitle),
-    list([t.lostRights, isRegistrar && t.lostCodes, isRegistrar && t.lostRegisters]),
+    list([t.lostRights, isRegistrar && t.lostCodes, isRegistrar ? t.lostRegisters : t.lostLists]),
     heading(t.stepsTitle),
     list([t.stepKey, t.stepCard, t.stepSuccessor, isRegistrar && t.stepRegister], 'numbers'),
     postForm(PATH, [fieldGroup(html`${t.which}`, ticks), submitRow(t.putAside, 'aside')]),
@@ -112,26 +114,23 @@ async function drawReplacement(request: DeskPageRequest, errors: FieldErrors = {
 }
 
 async function drawReopening(request: DeskPageRequest, errors: FieldErrors): Promise<PageContent> {
-  const { texts, folder, network } = request
+  const { texts, folder, keyring, network } = request
   const t = texts.replaceKey
-  const registrarKey = await heldKey(folder, 'registrar')
   const offices = (await network?.offices())?.value
-  // While the old key holds its office, it comes back itself, and its files stay as they are.
-  const isLeft = ({ office, publicKey }: StoredKey): boolean =>
-    office === 'registrar' && !(offices && nameInNetwork(offices, office, publicKey))
-  const needsNewKey =
-    errors.passphrase !== undefined ||
-    (registrarKey !== undefined && (await listOldKeys(folder)).some(isLeft))
+  let locked: DeskOffice | undefined
+  for (const key of await listOldKeys(folder)) {
+    // While the old key holds its office, it comes back itself, and its files stay as they are.
+    const isLeft = !(offices && nameInNetwork(offices, key.office, key.publicKey))
+    const isLocked = (await heldKey(folder, key.office)) && !(await keyring.key(key.office))
+    if (isLocked && (isLeft || errors.passphrase !== undefined) && (await hasFilesToOpen(folder, key)))
+      locked = key.office
+  }
 
   return postForm(PATH, [
     paragraph(t.foundStory),
     field({ name: 'old', label: t.oldPassphrase, ...OTHER_PASSPHRASE }, errors),
-    needsNewKey &&
-      (await unlockField(
-        { ...request, texts: { ...texts, passphrase: t.newPassphrase } },
-        'registrar',
-        errors,
-      )),
+    locked &&
+      (await unlockField({ ...request, texts: { ...texts, passphrase: t.newPassphrase } }, locked, errors)),
     submitRow(t.reopen, 'reopen', 'secondary'),
   ])
 }
@@ -140,13 +139,16 @@ async function drawReopening(request: DeskPageRequest, errors: FieldErrors): Pro
 export async function findOldKeys({
   folder,
 }: Pick<DeskPageRequest, 'folder'>): Promise<readonly StoredKey[]> {
-  const registrar = (await heldOffices(folder)).find(({ office }) => office === 'registrar')
-  return [
-    ...(await listOldKeys(folder)),
-    ...(registrar && (await hasFilesAside(folder, registrar.publicKey))
-      ? [{ ...registrar, path: keyPath(folder, registrar.office) }]
-      : []),
-  ]
+  const keys = [...(await listOldKeys(folder))]
+  for (const held of await heldOffices(folder))
+    if (await hasFilesAside(folder, held.publicKey))
+      keys.push({ ...held, path: keyPath(folder, held.office) })
+  return keys
+}
+
+/** A registrar's key also opens the secrets of check numbers, which do not always lie aside. */
+async function hasFilesToOpen(folder: DeskFolder, { office, publicKey }: StoredKey): Promise<boolean> {
+  return office === 'registrar' || hasFilesAside(folder, publicKey)
 }
 
 async function putAside(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
@@ -185,13 +187,19 @@ async function reopen(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
     await useKeyAgain(folder, key)
   }
 
-  for (const key of opened.filter(({ office }) => office === 'registrar')) {
-    const currentKey = await heldKey(folder, 'registrar')
-    if (currentKey === undefined) return drawReplacement(request, { '': t.needsKey })
+  let needsKey = false
+  for (const key of opened) {
+    if (!(await hasFilesToOpen(folder, key))) continue
+    const currentKey = await heldKey(folder, key.office)
+    needsKey ||= currentKey === undefined
+    if (currentKey === undefined) continue
+
     const same = opened.find(({ publicKey }) => equalBytes(currentKey, publicKey))
-    const present = same ? { key: same } : await unlocked(request, 'registrar', form)
+    const present = same ? { key: same } : await unlocked(request, key.office, form)
     if ('errors' in present) return drawReplacement(request, present.errors)
-    await keyring.holding(present.key, () => bringFilesBack(folder, key, present.key))
+    const bringBack = (): Promise<void> => bringFilesBack(folder, key, present.key)
+    await (key.office === 'registrar' ? keyring.holding(present.key, bringBack) : bringBack())
   }
+  if (needsKey) return drawReplacement(request, { '': t.needsKey })
   return goToPage(PATH, { done: 1 })
 }

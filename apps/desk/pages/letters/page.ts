@@ -70,7 +70,7 @@ export const lettersFilePage: DeskPage = electionPage({
       return printable([...streamLetters(ready, { from, upTo, key }, work.reporter, isVoid)].join(''))
     } catch (error) {
       if (!isFailure(error, 'passphrase-missing')) throw error
-      throw new LockedError(error.message)
+      throw new LockedError(error.message, 'codes')
     }
   },
 })

@@ -10,7 +10,6 @@ import {
   deriveFileKey,
   encryptBelow,
   encryptLike,
-  ifLocked,
   LockedError,
   requireUnlocked,
   type SecretKind,
@@ -39,7 +38,7 @@ interface Desk {
 
 function atDesk(use: (desk: Desk) => Promise<void>): Promise<void> {
   return inTemporaryDirectory(async (root) => {
-    const keys = new Map(
+    const keys = new Map<SecretKind, Uint8Array>(
       (['codes', 'register'] as const).map((kind) => [kind, deriveFileKey(PRIVATE_KEY, kind)]),
     )
     const release = encryptBelow(join(root, 'desk'), (kind) => keys.get(kind), keyKindOf)
@@ -196,8 +195,8 @@ describe('the folder of a desk', () => {
       for (const file of [register, older, path('missing/credentials.csv')]) await requireUnlocked(file)
       assert.deepEqual([await read(register), await read(older)], [TEXT, TEXT])
 
-      assert.equal(await read(codes).catch(ifLocked('locked')), 'locked')
-      await assert.rejects(read(path('missing.csv')).catch(ifLocked('locked')), { code: 'file-not-found' })
+      await assert.rejects(read(codes), { code: 'passphrase-missing', kind: 'codes' })
+      await assert.rejects(read(path('missing.csv')), { code: 'file-not-found' })
       keys.delete('register')
       await assert.rejects(requireUnlocked(register), LockedError)
     }))

@@ -220,16 +220,26 @@ ${pairs(Object.entries(FIELDS).map(([name, what]) => [`  {${name}}`, what]))}`)
     .network()
     .description('delete the private credentials and letters in a directory, after the letters are posted')
     .argument('<dir>', 'the directory that `credentials generate` wrote')
-    .option('--election <uuid>', 'also delete the register, if this election, poll or series has ended')
+    .option(
+      '--election <uuid>',
+      'also delete the register and the spare codes, if this election, poll or series is declared',
+    )
+    .option(
+      '--without-correction',
+      'with --election: it is cancelled or has failed, and gets no corrected copy',
+    )
     .addOption(new Option('--keep-register').hideHelp())
     .yes()
     .explain(`
 The command first says what will be lost, and asks. It keeps the public roll and all files that psephos did
-not write. It also keeps the register, which you need to replace codes and to strike voters off. After the
-election, run the command again with --election, and name the network.
+not write. It also keeps the register, the spare codes and their letters, which you need to replace codes and to
+strike voters off. Once the result is declared, run the command again with --election, and name the network.
+
+For a meeting, run \`psephos meeting prepare\` first.
 
 With return codes, name the network with --home or --genesis. The command deletes nothing until the return key
-is on the chain (\`psephos roll return-key\`), or the election has ended.`)
+is on the chain (\`psephos roll return-key\`), or the election has ended. Write the spare letters into the
+directory first, because their check numbers cannot be computed afterwards.`)
     .examples(
       'psephos credentials forget ./letters',
       'psephos credentials forget ./letters --election UUID --home ./town/node-1',

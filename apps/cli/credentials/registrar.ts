@@ -33,7 +33,7 @@ import {
 } from '../../office/register/codes/credentials.ts'
 import { forgetCredentials, planForgetting } from '../../office/register/codes/forget.ts'
 import { MATCHES_SHOWN_MAX, matchRows } from '../../office/register/codes/matches.ts'
-import { requireRegisterUnneeded } from '../../office/register/codes/register-need.ts'
+import { requireMotionsFile, requireRegisterUnneeded } from '../../office/register/codes/register-need.ts'
 import { loadReturnSecrets } from '../../office/register/codes/return-secret.ts'
 import { wantedSpares } from '../../office/register/codes/wanted-spares.ts'
 import { type CollectOptions, collectRoll } from '../../office/register/rolls/collect.ts'
@@ -308,7 +308,11 @@ export function runTemplate(
 /** Deletes the private files in a directory. */
 export async function runForget(
   directory: string,
-  options: ConnectionOptions & { readonly election?: string; readonly keepRegister?: boolean },
+  options: ConnectionOptions & {
+    readonly election?: string
+    readonly keepRegister?: boolean
+    readonly withoutCorrection?: boolean
+  },
   context: CommandContext,
 ): Promise<void> {
   if ((await loadReturnSecrets(directory)).length > 0) {
@@ -321,10 +325,13 @@ export async function runForget(
   }
 
   const ended = options.keepRegister ? undefined : options.election
-  if (ended !== undefined)
-    await withNetwork(options, context, ({ client }) => requireRegisterUnneeded(client, ended, directory))
+  if (ended === undefined) await requireMotionsFile(directory)
+  else
+    await withNetwork(options, context, ({ client }) =>
+      requireRegisterUnneeded(client, ended, directory, options.withoutCorrection),
+    )
 
-  const plan = await planForgetting(directory, ended === undefined, wordingOf(context))
+  const plan = await planForgetting(directory, ended === undefined)
   const files = plan.files.length
   const done = await context.agrees(plan.text, `Delete ${count(files, 'file')} for good?`)
   if (done) await forgetCredentials(plan)

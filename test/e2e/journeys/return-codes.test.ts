@@ -19,6 +19,7 @@ describe('the guide to check numbers', () => {
       await colleague.follows('return-codes', 'roll publish')
       await clerk.follows('return-codes', 'roll return-key')
       await colleague.follows('return-codes', 'credentials letters')
+      await colleague.follows('return-codes', '--spares')
       const letters = clerk.computer.read('letters/letters.html').replace(/(?:<[^>]*>|\s)+/g, ' ')
       clerk.computer.write('letter.txt', /\w{5}-\w{6}-\w{5}-\w{6}/.exec(letters)?.[0] ?? assert.fail(letters))
       await town.opens()

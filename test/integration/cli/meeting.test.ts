@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { readFileSync } from 'node:fs'
+import { readFileSync, rmSync } from 'node:fs'
 import { MOTION_CREDENTIALS_MAX } from '../../../apps/office/limits.ts'
 import { MOTION_REQUEST_MS } from '../../../apps/office/plans/meeting/limits.ts'
 import { requestId } from '../../../apps/office/reading/chain/request-status.ts'
@@ -184,6 +184,17 @@ describe('psephos meeting', () => {
       for (const name of ['Member 1', 'Member 0'])
         for (const registrar of [2, 1]) await remove(name, registrar)
       assert.deepEqual([madeChanges(record(0)).length, record(1).voted], [2, 3])
+    }),
+  )
+
+  it(
+    'forgets the codes only once motions.json is there',
+    meeting(async ({ id, motions, run, path }) => {
+      const forget = ['credentials', 'forget', path('letters'), '--yes']
+      rmSync(motions)
+      assert.match((await runCommand(forget)).stderr, /^error: codes-needed: .*meeting prepare/s)
+      assert.equal((await run('meeting', 'prepare', id, path('letters'))).exitCode, 0)
+      assert.equal((await runCommand(forget)).exitCode, 0)
     }),
   )
 

@@ -80,7 +80,12 @@ function withScene(use: (scene: Scene) => Promise<void>, lies: PeerLies = WRONG_
       )
     const show: Scene['show'] = async (id) =>
       write('show.json', succeeded(await run('election', 'show', id, '--json')))
-    const voters = ['--voters', write('voters.csv', 'Name,Ward\nAda,1\nBen,2\nCy,2\n')]
+    const voters = [
+      '--voters',
+      write('voters.csv', 'Name,Ward\nAda,1\nBen,2\nCy,2\n'),
+      '--weight-column',
+      'none',
+    ]
     await use({
       ...commands,
       chain,
@@ -228,8 +233,19 @@ describe('return codes by commands', () => {
         }
       })
       assert.ok(isKeyOf(secretOf((await loadReturnSecrets(codes))[0]!), recordOf(chain, uuid).returnKey!))
+      assertRefused(await run('credentials', 'forget', codes, '--yes'), /codes-needed: .*--spares/)
+      const spares = ['--draft', await show(uuid), ...CONTACT, '--spares', '--out', path('codes/spares.html')]
+      succeeded(
+        await runCommand(['credentials', 'letters', codes, ...spares, '--page', 'https://vote.example/']),
+      )
       succeeded(await run('credentials', 'forget', codes, '--yes'))
-      assert.deepEqual(readdirSync(codes).sort(), ['mapping.json', 'register.csv', 'roll.json'])
+      assert.deepEqual(readdirSync(codes).sort(), [
+        'mapping.json',
+        'register.csv',
+        'roll.json',
+        'spare-codes.csv',
+        'spares.html',
+      ])
     }))
 
   it('have an encrypted secret if the key is encrypted, and a plain one as in earlier releases', () =>
@@ -238,7 +254,16 @@ describe('return codes by commands', () => {
       const changed = await locked('registrar 1', 'seven yellow pears')
       const other = await locked('registrar 2', 'nine black cherries')
       const uuid = await draft({ registrarThreshold: 1 })
-      const given = ['--voters', path('voters.csv'), '--election', uuid, '--draft', await show(uuid)]
+      const given = [
+        '--voters',
+        path('voters.csv'),
+        '--election',
+        uuid,
+        '--draft',
+        await show(uuid),
+        '--weight-column',
+        'none',
+      ]
       const generate = async (out: string, ...key: readonly string[]): Promise<string> =>
         succeeded(await runCommand(['credentials', 'generate', ...given, '--out', path(out), ...key]))
       const secretFile = (out: string): string => readFileSync(path(`${out}/return-secret.json`), 'utf8')
@@ -285,8 +310,9 @@ describe('return codes by commands', () => {
       assert.ok(isKeyOf(secret, recordOf(chain, uuid).returnKey!))
       succeeded(await print(...changed))
       assert.deepEqual(digitsIn(readFileSync(out, 'utf8')), expected('codes', secret))
+      succeeded(await print(...changed, '--spares', '--out', path('codes/spares.html')))
       succeeded(await run('credentials', 'forget', path('codes'), '--yes'))
-      assert.deepEqual(readdirSync(path('codes')).sort(), ['mapping.json', 'register.csv', 'roll.json'])
+      assert.ok(!readdirSync(path('codes')).includes('return-secret.json'))
     }))
 
   it('are not printed from a file in which the answers are swapped', () =>

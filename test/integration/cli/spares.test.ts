@@ -1,6 +1,6 @@
 /** Spare codes, by the commands of two registrars who each have their own files. */
 import { strict as assert } from 'node:assert'
-import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { newSpares } from '../../../apps/office/register/codes/spare-lines.ts'
 import { isoTime } from '../../../core/base/index.ts'
@@ -10,7 +10,15 @@ import { eligibleOf, memberUuid } from '../../../core/ledger/index.ts'
 import { generated, openPapers, succeeded, voteOn, withPapers } from '../../support/desk/ballot-papers.ts'
 import { sharedScene } from '../../support/desk/shared-scene.ts'
 import { codesIn, LIST, type SparesScene, withSpares } from '../../support/desk/spares.ts'
-import { aPreparation, aRoll, extend, QUESTIONS, recordOf } from '../../support/ledger/ledger-builders.ts'
+import { agreeOn, declaring, decryptBy } from '../../support/ledger/endings.ts'
+import {
+  aPreparation,
+  aRoll,
+  closeElection,
+  extend,
+  QUESTIONS,
+  recordOf,
+} from '../../support/ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
 
 const told = ({ stdout, stderr }: CommandRun): string => stdout + stderr
@@ -138,7 +146,10 @@ describe('spare codes by commands', () => {
         assert.doesNotMatch(letters, /vote again|>Ada</)
         assert.deepEqual(codesIn(path('spares.html')), codesIn(path('codes/spare-codes.csv')))
         succeeded(await runCommand(['credentials', 'forget', path('codes'), '--yes']))
-        assert.ok(!existsSync(path('codes/spare-codes.csv')))
+        assert.ok(!existsSync(path('codes/credentials.csv')))
+        rmSync(path('spares.html'))
+        succeeded(await runCommand(['credentials', 'letters', path('codes'), ...options]))
+        assert.equal(readFileSync(path('spares.html'), 'utf8'), letters)
       },
       { oneBallot: true, latestClosing: '+1h' },
     ))
@@ -157,22 +168,42 @@ describe('spare codes by commands', () => {
       assert.ok(existsSync(path('codes/credentials.csv')))
       succeeded(await forget('codes'))
       assert.deepEqual(
-        ['credentials', 'register'].map((name) => existsSync(path(`codes/${name}.csv`))),
-        [false, true],
+        ['credentials', 'register', 'spare-codes'].map((name) => existsSync(path(`codes/${name}.csv`))),
+        [false, true, true],
       )
 
       for (const name of ['registrar 1', 'registrar 2'])
         succeeded(await as(name, 'change', 'cancel', copy, '--reason', 'Off', '--yes'))
+      assert.match(
+        (await forget('codes', '--election', copy)).stderr,
+        /^error: register-needed: .*is cancelled/,
+      )
       writeFileSync(path('again/roll.json'), publicCredentialsJson(aRoll(3), false))
       assert.match(
-        (await forget('again', '--election', copy)).stderr,
+        (await forget('again', '--election', copy, '--without-correction')).stderr,
         /^error: register-needed: .*accepted no roll/,
       )
-      succeeded(await forget('codes', '--election', copy))
+      succeeded(await forget('codes', '--election', copy, '--without-correction'))
+      assert.ok(!existsSync(path('codes/spare-codes.csv')))
       assert.deepEqual(
         ['codes', 'again'].map((name) => existsSync(path(`${name}/register.csv`))),
         [false, true],
       )
+    }))
+
+  it('stay with their register until the result is declared', () =>
+    withSigned(async (scene) => {
+      const { as, path, uuid, chain } = scene
+      const forget = (...more: readonly string[]): Promise<CommandRun> =>
+        as('', 'credentials', 'forget', path('codes'), '--election', uuid, '--yes', ...more)
+      scene.vote(codesIn(path('codes/credentials.csv'))[0]!)
+      closeElection(chain, uuid)
+      decryptBy(chain, uuid, ['trustee 1'])
+      assert.match((await forget('--without-correction')).stderr, /^error: register-needed: .*is tallied/)
+
+      agreeOn(chain, uuid, declaring())
+      succeeded(await forget())
+      assert.deepEqual(readdirSync(path('codes')), ['roll.json'])
     }))
 
   it('are followed by strikes and by the list of those who voted', () =>

@@ -15,6 +15,7 @@ import {
   placeOnRoll,
   publicCredential,
 } from '../../../../core/election/index.ts'
+import { pathExists } from '../../../../node/home/index.ts'
 import { type TranslatableMessage, warn } from '../../diagnostics/message.ts'
 import type { Reporter } from '../../diagnostics/reporter.ts'
 import { OfficeError, orFail, usageError } from '../../error.ts'
@@ -111,11 +112,10 @@ export async function readLetters(
   options: Omit<LettersOptions, 'out'>,
   reporter?: Pick<Reporter, 'warn'>,
 ): Promise<ReadyLetters> {
-  const voters = await readBytesAs(
-    await credentialsIn(directory),
-    limits.CREDENTIALS_BYTES_MAX,
-    readCredentials,
-  )
+  const list = await credentialsIn(directory)
+  // The spare codes outlast the voters' codes (`forget.ts`).
+  const isForgotten = options.spares && !(await pathExists(list))
+  const voters = isForgotten ? [] : await readBytesAs(list, limits.CREDENTIALS_BYTES_MAX, readCredentials)
 
   const columns = Object.keys(voters[0]?.columns ?? {})
   const address = await loadAddressColumns(directory, columns)

@@ -1,21 +1,21 @@
 /**
  * Deletes the private files in a directory once the voters' letters have been mailed. The private files are
  * the letters themselves and the files that `credentials.ts` and `matches.ts` write. The public roll and all
- * other files are kept, and so is the register while it is needed (`register-need.ts`).
+ * other files are kept. The register, the spare codes and their letters stay while they are needed (`register-need.ts`).
  */
 
-import { open, readdir, rm, rmdir } from 'node:fs/promises'
+import { open, readdir, readFile, rm, rmdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { shell } from '../../../../core/base/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
 import { OfficeError } from '../../error.ts'
 import { unreadable } from '../../files/read-write.ts'
-import { FOR_SCRIPTS, type Wording } from '../../format/wording.ts'
 import { MAPPING_FILE } from '../../reading/voters/mapping.ts'
 import { ADDED_FILE } from './changes/added.ts'
 import { RETURN_SECRET_FILE } from './credentials-file.ts'
 import { MATCHES_FILES } from './matches.ts'
+import { readSpareCodes } from './register.ts'
 import { SPARE_CODES_FILE } from './spare-lines.ts'
 
 const CREDENTIALS: readonly string[] = [
@@ -35,7 +35,8 @@ const REGISTERS: readonly string[] = [
 ]
 /** The registers, and the file that is deleted with them. */
 export const REGISTER_FILES: readonly string[] = [...REGISTERS, MAPPING_FILE]
-const LOST_CODES = 'No letter can be printed again.'
+const CODE_FORM = /\b\w{5}-\w{6}-\w{5}-\w{6}\b/g
+const LOST_CODES = "No voter's letter can be printed again."
 const LOST_REGISTER =
   'Nobody can tell any more which entry of the roll is whose, as for a list of who has voted.'
 const KEPT =
@@ -80,14 +81,16 @@ interface Forgetting {
   readonly advice: readonly string[]
 }
 
-/** Finds the files to delete. Call `requireKeysSent` first, and for the register `requireRegisterUnneeded`. */
-export async function planForgetting(
-  directory: string,
-  keepRegister: boolean,
-  { stress }: Wording = FOR_SCRIPTS,
-): Promise<Forgetting> {
+/** Finds the files to delete. Call `requireKeysSent` first, and `requireRegisterUnneeded` or `requireMotionsFile`. */
+export async function planForgetting(directory: string, keepRegister: boolean): Promise<Forgetting> {
   const folders = await codeDirectories(directory)
-  const folderFiles = await Promise.all(folders.map((folder) => findPrivateFiles(folder, keepRegister)))
+  const folderFiles = await Promise.all(
+    folders.map(async (folder) => {
+      const { lists, single } = await findPrivateFiles(folder, keepRegister)
+      const spares = keepRegister ? await findSpareFiles(folder, lists) : []
+      return { lists: lists.filter((path) => !spares.includes(path)), single }
+    }),
+  )
   // Delete the per-voter files first and the lists last. If the deletion is interrupted, the next run finds
   // the remaining files.
   const files = [...folderFiles.flatMap(({ single }) => single), ...folderFiles.flatMap(({ lists }) => lists)]
@@ -105,10 +108,6 @@ export async function planForgetting(
       ? [`  ${join(folders[i]!, 'voters')}/  ${single.length} files, one per voter`]
       : []),
   ])
-  if (files.some((path) => basename(path) === SPARE_CODES_FILE))
-    names.push(
-      `${stress('Print the spare letters first')} (credentials letters --spares). Giving them out needs the register.`,
-    )
 
   const lost = keepRegister ? [LOST_CODES] : [LOST_CODES, LOST_REGISTER]
   const loss = ['What is lost for good:', ...lost.map((line) => `  ${line}`), KEPT]
@@ -116,10 +115,33 @@ export async function planForgetting(
   return { places: folders, files, text, advice }
 }
 
+/**
+ * Finds the spare codes and their letters among a folder's private files. Fails if the letters are missing, and
+ * need the secret of the check numbers. That secret cannot stay, because it gives all voters' numbers.
+ */
+async function findSpareFiles(folder: string, paths: readonly string[]): Promise<readonly string[]> {
+  const list = join(folder, SPARE_CODES_FILE)
+  if (!paths.includes(list)) return []
+
+  const codes = new Set((await readSpareCodes(folder)).map(({ credential }) => credential))
+  const letters: string[] = []
+  for (const path of paths.filter((name) => name.endsWith('.html'))) {
+    const words = (await readFile(path, 'latin1')).match(CODE_FORM) ?? []
+    if (words.some((word) => codes.has(word))) letters.push(path)
+  }
+
+  if (letters.length > 0 || !paths.includes(join(folder, RETURN_SECRET_FILE))) return [list, ...letters]
+  throw new OfficeError(
+    'codes-needed',
+    `nothing was deleted, because the spare letters need ${RETURN_SECRET_FILE} for their check numbers. Write them ` +
+      shell`first: repeat psephos credentials letters with --spares --out ${join(folder, 'spares.html')}`,
+  )
+}
+
 function adviseOnRegister(directory: string): string {
   return (
-    'The register stays, because it is needed to replace codes and to strike voters off. Once the election ' +
-    shell`has ended, delete it: psephos credentials forget ${directory} --election UUID --home DIR`
+    'The register and any spare codes stay, because they are needed to replace codes and to strike voters off. ' +
+    shell`Once the result is declared, delete them: psephos credentials forget ${directory} --election UUID --home DIR`
   )
 }
 

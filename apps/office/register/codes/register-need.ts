@@ -1,16 +1,53 @@
-/** Decides whether the register in a directory is still needed. It cannot be made again. */
+/** Decides whether the register or the codes in a directory are still needed. They cannot be made again. */
 import { join } from 'node:path'
-import { allRecords, type Client, currentRecords } from '../../../../client/index.ts'
-import { equalBytes } from '../../../../core/base/index.ts'
+import { allRecords, type Client, currentRecords, type ElectionGroup } from '../../../../client/index.ts'
+import { equalBytes, shell } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
-import { type ElectionRecord, hasEnded, statusOf } from '../../../../core/ledger/index.ts'
+import {
+  canElectionBeCopied,
+  type ElectionRecord,
+  hasEnded,
+  isRoster,
+  memberUuid,
+  seriesIdIn,
+  statusOf,
+} from '../../../../core/ledger/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
 import { OfficeError } from '../../error.ts'
+import { credentialsIn, registerIn } from './credentials-file.ts'
 import { codeDirectories } from './forget.ts'
+import { MOTIONS_FILE } from './motion-rolls.ts'
+import { readRegisterFile } from './register.ts'
 import { asAccepted, readRoll } from './roll.ts'
 
-/** Fails with `register-needed` unless the directory has a roll of this election, and all its parts have ended. */
-export async function requireRegisterUnneeded(client: Client, id: string, directory: string): Promise<void> {
+/** Fails with `codes-needed` if the directory has a meeting's codes, and lacks the file that is made from them. */
+export async function requireMotionsFile(directory: string): Promise<void> {
+  const register = await registerIn(directory)
+  const files = [register, await credentialsIn(directory), join(directory, MOTIONS_FILE)]
+  const [hasRegister, hasCodes, hasMotions] = await Promise.all(files.map(pathExists))
+  if (!hasRegister || !hasCodes || hasMotions) return
+
+  // The first ballot paper of a series has the same number as a roster, but its register lies in a subdirectory.
+  const { claimedUuid = '' } = await readRegisterFile('', register)
+  const meeting = seriesIdIn(claimedUuid)
+  if (meeting === undefined || claimedUuid !== memberUuid(meeting, 0)) return
+  throw new OfficeError(
+    'codes-needed',
+    `nothing was deleted, because no motion can be signed without ${MOTIONS_FILE}, which is made from these codes. ` +
+      shell`Once the roll is accepted, run: psephos meeting prepare ${meeting} ${directory} --home DIR`,
+  )
+}
+
+/**
+ * Fails with `register-needed` unless the directory has a roll of this election, and no part of the election can
+ * still be changed or corrected. `withoutCorrection` says that parts without a result get no corrected copy.
+ */
+export async function requireRegisterUnneeded(
+  client: Client,
+  id: string,
+  directory: string,
+  withoutCorrection = false,
+): Promise<void> {
   const named = await client.wholeGroup(id)
   // The register of an exchange serves the election that follows it.
   const served = exchangeIn(currentRecords(named)[0]?.draft.questions ?? [])?.election
@@ -24,6 +61,8 @@ export async function requireRegisterUnneeded(client: Client, id: string, direct
         'Its register is needed to replace codes and to strike voters off. To delete only the codes, leave out --election',
     )
 
+  await requireNoCorrection(client, group, withoutCorrection)
+
   const records = [...allRecords(group)]
   for (const election of group.members.flatMap(({ corrected, read }) => [...corrected, read]))
     records.push(...(await client.exchanges(election)).map(({ read }) => read.record))
@@ -33,6 +72,36 @@ export async function requireRegisterUnneeded(client: Client, id: string, direct
     `nothing was deleted, because ${id} has accepted no roll in ${directory}. Name the election of this ` +
       'directory. If its roll was never used, delete the directory yourself',
   )
+}
+
+async function requireNoCorrection(
+  client: Client,
+  group: ElectionGroup,
+  withoutCorrection: boolean,
+): Promise<void> {
+  const records = currentRecords(group)
+  // A meeting words a motion again without its register. No electorate of a declared poll can vote again.
+  if (
+    records.some((record) => isRoster(record) || (group.kind === 'poll' && statusOf(record) === 'declared'))
+  )
+    return
+
+  for (const record of records) {
+    const refuse = (advice: string): OfficeError =>
+      new OfficeError(
+        'register-needed',
+        `nothing was deleted, because election ${record.draft.uuid} is ${statusOf(record)}, and a corrected copy would need its register. ${advice}`,
+      )
+    // Before protocol version 5, a result is final without a declaration.
+    if (statusOf(record) === 'tallied' && record.ending !== undefined)
+      throw refuse('Declare the result first')
+    if (!canElectionBeCopied(record)) continue
+
+    const copy = record.course?.successor
+    if (copy !== undefined && !hasEnded((await client.election(copy)).record))
+      throw refuse(`Wait until its copy ${copy} is declared`)
+    if (!withoutCorrection) throw refuse('If it gets no such copy, add --without-correction')
+  }
 }
 
 async function hasAcceptedRoll(directory: string, records: readonly ElectionRecord[]): Promise<boolean> {

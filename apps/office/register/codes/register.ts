@@ -28,7 +28,7 @@ import {
   readCredentials,
 } from './credentials-file.ts'
 import { type EnrolmentEntry, isProven, readEnrolments } from './enrolments-file.ts'
-import { cellFingerprint, openSeal, SEAL_COLUMN, type SealedFor, sealedLine } from './seal.ts'
+import { cellFingerprint, openSeal, SEAL_COLUMN, type SealedFor, sealedLine, uuidInSeal } from './seal.ts'
 import { isPerson, SPARE_CODES_FILE, type SpareCode, spareIn } from './spare-lines.ts'
 
 /** A voter in a register. */
@@ -56,6 +56,8 @@ export interface RegisterFile {
   proven(): Partial<SealedFor> | undefined
   /** Whether the file has a seal, valid or not. */
   readonly hasSeal?: boolean
+  /** The election that the seal names, valid or not. */
+  readonly claimedUuid?: string
   /** Returns the fingerprint that signatures under a roll name; undefined without a valid seal. */
   fingerprint(rollHash: Uint8Array): Uint8Array | undefined
 }
@@ -142,7 +144,14 @@ function toRegisterFile(entries: readonly RegisterEntry[], seal: string | undefi
   const proven = (): SealedFor | undefined =>
     (sealed ??= seal === undefined ? undefined : openSeal(lines(), seal))
   const fingerprint: RegisterFile['fingerprint'] = (hash) => proven() && cellFingerprint(lines(), seal!, hash)
-  return { people: entries.filter(isPerson), spares, proven, fingerprint, hasSeal: seal !== undefined }
+  return {
+    people: entries.filter(isPerson),
+    spares,
+    proven,
+    fingerprint,
+    hasSeal: seal !== undefined,
+    claimedUuid: uuidInSeal(seal ?? ''),
+  }
 }
 
 export type RegisterReader = typeof readRegisterFile

@@ -55,6 +55,11 @@ export function openSeal(lines: readonly SealedLine[], cell: string): SealedFor 
   return seal !== undefined && verifySeal({ ...sealedFor, lines }, seal) ? sealedFor : undefined
 }
 
+/** Returns the election that a seal names, without verifying the seal. */
+export function uuidInSeal(cell: string): string {
+  return partsOf(cell).uuid
+}
+
 /** Returns the fingerprint that signatures name, for lines and a cell that have passed {@link openSeal}. */
 export function cellFingerprint(
   lines: readonly SealedLine[],

@@ -1,5 +1,6 @@
 /** Which files are deleted when a registrar forgets the codes. */
 import { strict as assert } from 'node:assert'
+import { randomBytes } from 'node:crypto'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { listFilesBelow } from '../../../../apps/desk/store/files.ts'
@@ -9,16 +10,13 @@ import {
   LETTERS_MARK,
   planForgetting,
 } from '../../../../apps/office/register/codes/forget.ts'
+import { createCredential } from '../../../../core/election/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
 const PAPER = 'TheBridgeVote27'
-const CODES = [
-  'credentials.csv',
-  'spare-codes.csv',
-  'letters.html',
-  'voters/1-Ada.txt',
-  `${PAPER}/credentials.xlsx`,
-]
+const SPARE = createCredential(randomBytes)
+const SPARES = ['spare-codes.csv', 'spares.html']
+const CODES = ['credentials.csv', ...SPARES, 'letters.html', 'voters/1-Ada.txt', `${PAPER}/credentials.xlsx`]
 const REGISTERS = [
   'register.csv',
   'register-for-mails.csv',
@@ -30,12 +28,14 @@ const OTHERS = ['roll.json', 'report.html', 'voters/notes.txt', 'old/credentials
 
 describe('forgetting the codes', () => {
   for (const keepsRegister of [false, true])
-    it(`deletes codes and letters, ${keepsRegister ? 'keeps' : 'deletes'} the registers, and keeps other files`, () =>
+    it(`deletes codes and letters, ${keepsRegister ? 'keeps' : 'deletes'} the registers and spares, and keeps other files`, () =>
       inTemporaryDirectory(async (directory) => {
         for (const name of [...CODES, ...REGISTERS, ...OTHERS]) {
           mkdirSync(dirname(join(directory, name)), { recursive: true })
           writeFileSync(join(directory, name), name === 'letters.html' ? `<html>${LETTERS_MARK}` : '<html>')
         }
+        writeFileSync(join(directory, 'spare-codes.csv'), `name,credential\nSpare,${SPARE}\n`)
+        writeFileSync(join(directory, 'spares.html'), `<html>${LETTERS_MARK}<p>${SPARE}</p>`)
         assert.deepEqual(
           [...(await codesIn(directory))].sort(),
           CODES.slice(0, -1)
@@ -45,7 +45,7 @@ describe('forgetting the codes', () => {
 
         await forgetCredentials(await planForgetting(directory, keepsRegister))
 
-        const kept = [...OTHERS, ...(keepsRegister ? REGISTERS : [])]
+        const kept = [...OTHERS, ...(keepsRegister ? [...REGISTERS, ...SPARES] : [])]
         assert.deepEqual([...(await listFilesBelow(directory))].sort(), kept.sort())
         await assert.rejects(planForgetting(directory, keepsRegister), { code: 'nothing-to-forget' })
       }))

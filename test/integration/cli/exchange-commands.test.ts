@@ -176,7 +176,7 @@ describe('psephos election draft with an exchange', () => {
         const shown = await commands.run('election', 'show', poll)
         assert.equal(shown.exitCode, 0, shown.stderr)
         const piraeus = await commands.run('election', 'show', electorates[1]!.election, '--json')
-        const list = commands.write('voters.csv', 'name,votes\nAda,1\nBen,5\n')
+        const list = commands.write('voters.csv', 'name,weight\nAda,1\nBen,5\n')
         const letters = ['--voters', list, '--out', commands.path('letters'), '--yes']
         const made = await runCommand([
           'credentials',
@@ -209,7 +209,7 @@ describe('psephos election draft with an exchange', () => {
   it('only shows the plan in a dry run, and takes the sizes from the list of voters', async () => {
     const chain = aTown()
     await withChainCommands(chain, async (commands) => {
-      const list = commands.write('voters.csv', 'name,votes\nAda,1\nBen,1\nCy,4\n')
+      const list = commands.write('voters.csv', 'name,weight\nAda,1\nBen,1\nCy,4\n')
       const shown = await draft(commands, aFile(true), '--voters', list, '--dry-run')
       assert.equal(shown.exitCode, 0, shown.stderr)
       assert.match(shown.stderr, /2 voters of weight 1: shuffled together\n +1 voter of weight 4/)

@@ -66,8 +66,9 @@ async function corrected(scene: SparesScene, uuid: string, from: string, to: str
   const copy: string = JSON.parse(succeeded(drafted)).election
   const options = ['--election', copy, '--voters', await save('again.csv', LIST), '--out', path(to)]
   succeeded(await as('', 'credentials', 'copy', path(from), ...options))
-  succeeded(await as('registrar 1', 'roll', 'publish', copy, path(`${to}/roll.json`)))
-  succeeded(await as('registrar 2', 'roll', 'sign', copy, path(`${to}/roll.json`)))
+  const roll = [copy, path(`${to}/roll.json`), '--earlier-paper', 'void']
+  succeeded(await as('registrar 1', 'roll', 'publish', ...roll))
+  succeeded(await as('registrar 2', 'roll', 'sign', ...roll))
   extend(chain, aPreparation(chain.networkId, recordOf(chain, copy).draft, aRoll(1)).keys)
   return copy
 }

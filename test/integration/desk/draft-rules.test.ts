@@ -19,6 +19,8 @@ import { recordOf } from '../../support/ledger/ledger-builders.ts'
 
 type Typed = Readonly<Record<string, string>>
 
+/** These tests send all steps at once, so they untick the spares that the step would not offer. */
+const LOG_IN = { access: 'log-in', 'has-spares': '' }
 const MOTION = { motion: { for: 'C', against: 'A' }, majority: 'at least 2/3 of valid votes' }
 const BUDGET = { budget: 90, currency: 'EUR', costs: { A: 30, B: 20, C: 10 }, tooCostly: 'stop' }
 
@@ -86,7 +88,8 @@ describe("the rules in a draft's form", () => {
   })
 
   it('are not added to a draft that has none', () => {
-    assert.equal(JSON.stringify(edited(draftWith({}))), JSON.stringify(draftWith({})))
+    const draft = draftWith({}, { latestClosing: false })
+    assert.equal(JSON.stringify(edited(draft)), JSON.stringify(draft))
   })
 
   it('follow their answers when one is renamed or removed', () => {
@@ -133,7 +136,7 @@ describe("the rules in a draft's form", () => {
       [{ seats: 1 }, { 'places-1': '1001' }, 'places-1'],
       [{ seats: 1 }, { 'ties-1': 'typed', 'ties-1-order': 'A\nB' }, 'ties-1-order'],
       [{}, { quorum: 'typedAtLeast', 'quorum-amount': '25' }, 'quorum'],
-      [{}, { quorum: 'half', access: 'log-in' }, 'eligible'],
+      [{}, { quorum: 'half', ...LOG_IN }, 'eligible'],
     ] as const) {
       const draft = edited(draftWith(rule), changes)
       assert.deepEqual(wrongFields(draft), [field])
@@ -147,7 +150,7 @@ describe("the rules in a draft's form", () => {
   ] as const)
     it(`are published with ${what}`, () =>
       atADesk(async ({ browser }) => {
-        const page = await published(browser, { quorum: 'half', ...changes })
+        const page = await published(browser, { quorum: 'half', 'has-spares': '', ...changes })
         assert.match(page, /is published.*motion needs more than half.*Quorum/s)
       }))
 
@@ -160,9 +163,8 @@ describe("the rules in a draft's form", () => {
       const checked = async (weight: string): Promise<string> => {
         const fields = allFields(await wholeForm(browser, election))
         const rule = { 'majority-1-1-base': 'of eligible voters', eligible: '2', 'eligible-weight': weight }
-        return (
-          await browser.send('draft', { ...fields, ...WRITTEN, ...rule, access: 'log-in', does: 'check' })
-        ).text
+        return (await browser.send('draft', { ...fields, ...WRITTEN, ...rule, ...LOG_IN, does: 'check' }))
+          .text
       }
       assert.match(await checked(''), /people: 2, weight: 7/)
       assert.match(await checked('7'), /name="passphrase"/)
@@ -171,7 +173,7 @@ describe("the rules in a draft's form", () => {
   it('get the eligible voters from the list if voters log in, and wait without either', () =>
     atADesk(async ({ browser, chain }) => {
       const { election = '' } = await beginDraft(browser)
-      const fields = { ...allFields(await wholeForm(browser, election)), ...WRITTEN, access: 'log-in' }
+      const fields = { ...allFields(await wholeForm(browser, election)), ...WRITTEN, ...LOG_IN }
       const { text } = await browser.send('draft', { ...fields, does: 'check' })
       assert.match(text, /Enter how many people may vote/)
       assert.doesNotMatch(text, /name="passphrase"/)

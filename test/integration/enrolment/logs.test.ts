@@ -9,11 +9,11 @@ import { anEnrolmentServer, type TestEnrolmentServer } from '../../support/enrol
 import { forbiddenIn, type LoggedVoter } from '../../support/enrolment/forbidden-in-logs.ts'
 import {
   anIdentityProvider,
-  fetchTokenOf,
   type IdentityProvider,
   logInByForm,
 } from '../../support/enrolment/identity-provider.ts'
 import { anOpenEntry } from '../../support/enrolment/log-in-entries.ts'
+import { fetchTokenOf } from '../../support/enrolment/tokens.ts'
 import { aMailServer, smtpRejection, type TestMailServer } from '../../support/office/mail-server.ts'
 
 const VOTERS = 'name,email\nAda Nguyen,ada@athens.example\nBo Lund,bo@athens.example\nCy Ortiz,\n'

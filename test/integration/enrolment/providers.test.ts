@@ -15,14 +15,10 @@ import type { EnrolmentSettings } from '../../../apps/enrolment/settings.ts'
 import { readVoterList } from '../../../apps/office/index.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
 import { anEnrolmentServer, type TestEnrolmentServer } from '../../support/enrolment/enrolment-server.ts'
-import {
-  anIdentityProvider,
-  CLIENT_SECRET,
-  fetchTokenOf,
-  logInByForm,
-} from '../../support/enrolment/identity-provider.ts'
+import { anIdentityProvider, CLIENT_SECRET, logInByForm } from '../../support/enrolment/identity-provider.ts'
 import { anOpenEntry } from '../../support/enrolment/log-in-entries.ts'
 import { aStandIn, type ProviderQuirks, SECRET } from '../../support/enrolment/provider-stand-in.ts'
+import { fetchTokenOf } from '../../support/enrolment/tokens.ts'
 import { SERVER_CERTIFICATE, SERVER_KEY } from '../../support/programs/pebble.ts'
 
 const CLIENT = { name: 'Town', clientId: 'desk-1', scopes: [], acr: [], claims: [] }

@@ -17,7 +17,6 @@ import {
   interactionPolicy,
   Provider,
 } from 'oidc-provider'
-import { fetchToken } from '../../../client/index.ts'
 
 /** The provider's claims about each person, by log-in name. `sub` defaults to that name. */
 export type ProviderAccounts = Readonly<Record<string, Readonly<Record<string, unknown>>>>
@@ -226,11 +225,6 @@ export async function logInByForm(address: string, login?: string, lastPath?: st
     else return url
   }
   throw new Error(`more than ${REDIRECTS_MAX} redirects, the last one to ${url.origin}${url.pathname}`)
-}
-
-/** Fetches the token whose reference an enrolment server has put into this fragment. */
-export function fetchTokenOf(desk: string, hash: string): Promise<string> {
-  return fetchToken({ desk, reference: hash.slice(hash.lastIndexOf('.') + 1) })
 }
 
 const REDIRECTS_MAX = 20

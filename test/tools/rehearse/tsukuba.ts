@@ -26,7 +26,7 @@ import { startChromium } from '../../support/browser/chromium.ts'
 import { type SkipPagesTo, skippingPages } from '../../support/browser/clock.ts'
 import { atHeading } from '../../support/browser/screen.ts'
 import { aTownWithPages, type PagesTown } from '../../support/browser/town.ts'
-import { fetchTokenOf, logInByForm } from '../../support/enrolment/identity-provider.ts'
+import { logInByForm } from '../../support/enrolment/identity-provider.ts'
 import {
   aLogInOffice,
   draftExchanged,
@@ -39,6 +39,7 @@ import {
   type SpawnedEnrolmentServer,
   signRoll,
 } from '../../support/enrolment/log-in-office.ts'
+import { fetchTokenOf } from '../../support/enrolment/tokens.ts'
 import { reservePorts } from '../../support/processes/ports.ts'
 import { psephosJson } from '../../support/processes/processes.ts'
 import { skipToOpening, skipToResult } from '../../support/processes/town.ts'

@@ -20,11 +20,11 @@ import {
 } from '../../support/enrolment/enrolment-server.ts'
 import {
   anIdentityProvider,
-  fetchTokenOf,
   type IdentityProvider,
   logInByForm,
 } from '../../support/enrolment/identity-provider.ts'
 import { anOpenEntry } from '../../support/enrolment/log-in-entries.ts'
+import { fetchTokenOf } from '../../support/enrolment/tokens.ts'
 
 const VOTERS = `name,email,number
 Ada Nguyen,ada@athens.example,1

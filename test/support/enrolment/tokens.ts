@@ -1,0 +1,6 @@
+import { fetchToken } from '../../../client/index.ts'
+
+/** Fetches the token whose reference an enrolment server has put into this fragment. */
+export function fetchTokenOf(desk: string, hash: string): Promise<string> {
+  return fetchToken({ desk, reference: hash.slice(hash.lastIndexOf('.') + 1) })
+}

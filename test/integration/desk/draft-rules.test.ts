@@ -19,8 +19,9 @@ import { recordOf } from '../../support/ledger/ledger-builders.ts'
 
 type Typed = Readonly<Record<string, string>>
 
-/** These tests send all steps at once, so they untick the spares that the step would not offer. */
-const LOG_IN = { access: 'log-in', 'has-spares': '' }
+/** These tests send all steps at once, so they untick the options that only codes have. */
+const NO_CODES = { 'has-spares': '', 'has-maker': '' }
+const LOG_IN = { ...NO_CODES, access: 'log-in' }
 const MOTION = { motion: { for: 'C', against: 'A' }, majority: 'at least 2/3 of valid votes' }
 const BUDGET = { budget: 90, currency: 'EUR', costs: { A: 30, B: 20, C: 10 }, tooCostly: 'stop' }
 
@@ -146,11 +147,11 @@ describe("the rules in a draft's form", () => {
 
   for (const [what, changes] of [
     ['an election', {}],
-    ['an election with an exchange', { access: 'hidden', eligible: '40' }],
+    ['an election with an exchange', { ...NO_CODES, access: 'hidden', eligible: '40' }],
   ] as const)
     it(`are published with ${what}`, () =>
       atADesk(async ({ browser }) => {
-        const page = await published(browser, { quorum: 'half', 'has-spares': '', ...changes })
+        const page = await published(browser, { quorum: 'half', ...changes })
         assert.match(page, /is published.*motion needs more than half.*Quorum/s)
       }))
 

@@ -104,13 +104,20 @@ async function fetchFirstReport(
 
   const why = reasons.join('; ') || 'no address is known'
   if (home === undefined) throw new OfficeError('no-peer', `no node answers: ${why}`)
+  const others = shell`What the others see: psephos status --genesis ${join(home, 'genesis.json')}`
+  // The system refuses a connection to a stopped node at once, but accepts one for a frozen node.
+  if (reasons.some((reason) => reason.includes('in time')))
+    throw new OfficeError(
+      'no-peer',
+      `the node of ${home} runs, but does not answer: ${why}. It may be overloaded or suspended. ` +
+        `Try again, and restart it if it stays silent. ${others}`,
+    )
   const start = `To start it: ${detectStartStopCommands(home).start}`
   if (isBrief && reasons.every((reason) => reason.includes('the port is closed')))
     throw new OfficeError('no-peer', `the node of ${home} is not running. ${start}`)
   throw new OfficeError(
     'no-peer',
-    `the node of ${home} does not answer: ${why}. ` +
-      shell`What the others see: psephos status --genesis ${join(home, 'genesis.json')}; ` +
+    `the node of ${home} does not answer: ${why}. ${others}; ` +
       `the last line of the log says why it stopped. ${start}`,
   )
 }

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict'
+import { once } from 'node:events'
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { type AddressInfo, createServer, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { completeCommands, repeatOptions } from '../../../apps/cli/advice.ts'
@@ -94,4 +96,20 @@ describe('PSEPHOS_HOME', () => {
     assert.match(stdout, /psephos backup --into FOLDER$/m)
     assert.match((await withHome('node-1', 'status')).stdout, /psephos backup --home \S+ --into FOLDER$/m)
   })
+
+  it('does not advise starting a node that takes connections, but is frozen', async () => {
+    const sockets: Socket[] = []
+    const frozen = createServer((socket) => sockets.push(socket)).listen(0, '127.0.0.1')
+    await once(frozen, 'listening')
+    try {
+      const { port } = frozen.address() as AddressInfo
+      writeFileSync(at('node-1/node.yaml'), `name: node-1\nlisten: [/ip4/127.0.0.1/tcp/${port}]\n`)
+      const { stderr } = await withHome('node-1', 'status')
+      assert.match(stderr, /no-peer: the node of \S+ runs, but does not answer/)
+      assert.doesNotMatch(stderr, /psephos start|why it stopped/)
+    } finally {
+      for (const socket of sockets) socket.destroy()
+      frozen.close()
+    }
+  }).timeout(60_000)
 })

@@ -26,7 +26,7 @@ import type { CertifiedElection } from '../types.ts'
 import type { PeerRejection } from './submit.ts'
 
 /** Returns why an election takes no ballots now; undefined if it takes them. */
-export function notOpenText(record: ElectionRecord): string | undefined {
+export function notOpenText(record: ElectionRecord, isBallotSent = false): string | undefined {
   const { draft, course, ending } = record
   const election = `election ${draft.uuid}`
   if (hasEndedWithoutResult(record)) return `${election} ${endText(record)}`
@@ -38,9 +38,10 @@ export function notOpenText(record: ElectionRecord): string | undefined {
   if (course?.heldUntil === undefined) return closed
   const wait = ending === undefined ? `is on hold until ${isoTime(course.heldUntil)}` : 'has not begun'
   const canReopen = (provisionsOf(record).closing?.latest ?? 0) > closingOf(record)
-  const late = canReopen
-    ? '. If the registrars reopen it, a ballot that was sent too late can still arrive'
-    : ''
+  const late =
+    canReopen && isBallotSent
+      ? '. If the registrars reopen it, a ballot that was sent too late can still arrive'
+      : ''
   return `${closed}, and its count ${wait}${late}`
 }
 
@@ -146,7 +147,7 @@ export async function fetchProvedRejection(
   const { height, time } = head.header
   // A waiting count proves nothing if it began after the proof about the ballot.
   const isHeld = time >= closingOf(read.record)
-  const closed = isHeld || hasEndedWithoutResult(read.record) ? notOpenText(read.record) : undefined
+  const closed = isHeld || hasEndedWithoutResult(read.record) ? notOpenText(read.record, true) : undefined
   if (closed !== undefined) return new PsephosError('not-open', closed)
   if (!isOpenOrAwaitingCount(election)) return undefined
 

@@ -154,7 +154,7 @@ describe('a voter whose election changes', () => {
         code: 'not-open',
         message: /has not begun\. If the registrars reopen/,
       })
-      await assert.rejects(voter.prepare(vote), /has not begun/)
+      await assert.rejects(voter.prepare(vote), /has not begun$/)
       change(chain, election, { kind: 'move', from: atSecond(20), to: atSecond(200) })
       const { receipt } = await voter.cast(vote)
       await assert.rejects(late.cast(), { code: 'other-ballot' })
@@ -182,7 +182,7 @@ describe('a voter whose election changes', () => {
     extend(chain, [], atSecond(100))
     const voter = await aVoterOn(chain)
     const prepared = voter.prepare({ election, credential: ADA, answers }).finally(voter.close)
-    await assert.rejects(prepared, /on hold until .* If the registrars reopen/)
+    await assert.rejects(prepared, /on hold until \S+$/)
   })
 
   it('finds a withdrawn candidate of a list among the answers', () =>

@@ -16,6 +16,7 @@ import type { CertifiedGenesis } from '../types.ts'
 import { requestPhrase } from './changes.ts'
 import { type ActPhrase, entriesPhrase, inAttempt, phrase, withPhraseText } from './phrases.ts'
 import { actFields, type SignatureTransaction, signatureIn } from './registrars.ts'
+import { isDisclosureReason } from './secrecy.ts'
 import type { ActAuthor, ActTransaction, RecordedAct } from './types.ts'
 
 /**
@@ -157,8 +158,13 @@ function describeRegistrarAct(transaction: SignatureTransaction, draft: Election
   const values = { elections, request: requestPhrase(act, reason, draft) }
 
   if (isRetraction) return [phrase('retraction', values), { kind: 'retraction', ...request }]
-  if (act.kind === 'totals')
-    return [phrase('paperTotals', { ballots: act.totals.ballots }), { kind: 'paperTotals', ...request }]
+  if (act.kind === 'totals') {
+    const stated = phrase('paperTotals', { ballots: act.totals.ballots })
+    const wording = isDisclosureReason(reason)
+      ? phrase('withReason', { request: stated, reason: { statedReason: reason } })
+      : stated
+    return [wording, { kind: 'paperTotals', ...request }]
+  }
   return [phrase('request', values), { kind: isPlanChange(act) ? 'change' : 'request', ...request }]
 }
 

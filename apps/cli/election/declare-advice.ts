@@ -16,11 +16,23 @@ export function declareAdvice(
 
   if (gaps.includes('paper'))
     return ['The registrars must agree on the paper totals before they declare the result.']
-  if (gaps.includes('uncertain'))
+  if (gaps.includes('uncertain')) {
+    const accepting = shell`  psephos election declare ${id} --accept-difference --reason TEXT --key REGISTRAR.key ${network}`
+    const lacksBallots = provisional.some(
+      ({ uncertain, questions }) => uncertain?.missing && questions.some(({ isUncertain }) => isUncertain),
+    )
+    if (!lacksBallots)
+      return [
+        'The registrars must correct any wrong paper totals, or else accept the difference in public:',
+        accepting,
+      ]
     return [
-      'The registrars must correct any wrong paper totals, or else accept the difference in public:',
-      shell`  psephos election declare ${id} --accept-difference --reason TEXT --key REGISTRAR.key ${network}`,
+      'The registrars must count the missing paper ballots, such as a late letter, and sign new totals:',
+      shell`  psephos election paper UUID FILE --accept-disclosure --reason TEXT --key REGISTRAR.key ${network}`,
+      'If the ballots cannot be found, the registrars can accept the difference in public:',
+      accepting,
     ]
+  }
   if (provisional.length === 0 || gaps.length > 0) return []
 
   const hasTie = provisional.some((decision) => openTies(decision).length > 0)

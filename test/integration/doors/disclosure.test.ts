@@ -193,14 +193,30 @@ describe('a late letter', () => {
       return withFrontEnds(desk, async (ends) => {
         assert.equal(await stateTotals(desk, ends, uuid, [1, 5]), 'reveals-votes')
         assert.equal(await countAndDeclare(desk, ends, uuid), 'signed')
+        await ends.browser.post('totals', { election: uuid, does: 'restart' })
+        assert.match((await typeAtDesk(ends, uuid, [1, 5])).text, /keep the earlier totals/)
       })
     }))
 
   it('withholds a verdict that it could decide, until both registrars accept its disclosure', () =>
     atADesk(async (desk) => {
       const uuid = withLateLetter(desk, 4)
+      const counting = /count the missing paper ballots.*--accept-disclosure.*--accept-difference/s
       await withFrontEnds(desk, async (ends) => {
         assert.equal(await countAndDeclare(desk, ends, uuid), 'difference-open')
+        assert.match((await ends.sign('election', 'declare', uuid, '--yes')).stderr, counting)
+        const { text } = await ends.browser.open(`declare?election=${uuid}`)
+        assert.match(text, /totals\?election=[^>]*>Count the missing ballots.*name="acceptance"/s)
+
+        await ends.browser.post('totals', { election: uuid, does: 'restart' })
+        const refusal = (await typeAtDesk(ends, uuid, [2, 4])).text
+        assert.match(refusal, /Count them all, and accept the disclosure/)
+        assert.doesNotMatch(refusal, /keep the earlier totals/)
+      })
+      await withReaders(desk, async ({ run }) =>
+        assert.match(succeeded(await run('election', 'result', uuid)), counting),
+      )
+      await withFrontEnds(desk, async (ends) => {
         assert.equal(
           await stateTotals(desk, ends, uuid, [2, 4], '--accept-disclosure', '--reason', REASON),
           'signed',
@@ -211,6 +227,11 @@ describe('a late letter', () => {
         await cosignAtDesk(ends, await typeAtDesk(ends, uuid, [2, 4]))
         assert.equal(agreedTotals(recordOf(desk.chain, uuid))?.ballots, 6)
         assert.equal(codeOf(await ends.sign('election', 'declare', uuid, '--yes', '--json')), 'signed')
+      })
+      await withReaders(desk, async ({ run }) => {
+        const records = succeeded(await run('records', uuid))
+        for (const seat of [1, 2])
+          assert.match(records, new RegExp(`registrar ${seat} .* stated the count of 6 paper.*${ACCEPTED}`))
       })
     }))
 })

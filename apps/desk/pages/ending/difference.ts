@@ -1,6 +1,6 @@
 /** The form in which a registrar accepts uncertain ballots that could change a verdict. */
-import { userText } from '../../../office/format/html.ts'
-import { type DeclaredContest, isVoidable } from '../../../office/plans/ending/declaration.ts'
+import { html, userText } from '../../../office/format/html.ts'
+import { type DeclaredContest, isVoidable, lackingBallots } from '../../../office/plans/ending/declaration.ts'
 import { actions, details, heading, lead, link, list, paragraph } from '../frame/components.ts'
 import { button, electionForm, field, hidden } from '../frame/fields.ts'
 import { type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
@@ -29,6 +29,10 @@ export async function drawAcceptance(
     )
   const voiding = links.length > 0 && (isSingle ? paragraph(links) : [heading(t.void), list(links)])
 
+  const counting = contests
+    .flatMap(lackingBallots)
+    .map(({ draft }) => link(linkTo('totals', draft.uuid), html`${t.count}: ${userText(draft.name)}`))
+
   const form = electionForm('declare', uuid, [
     hidden('drawn', ''),
     field({ name: 'acceptance', label: t.reason, hint: texts.plans.reasonHint, value: typed }, errors),
@@ -37,6 +41,7 @@ export async function drawAcceptance(
   const body = [
     overview,
     details(texts.ending.figures, await Promise.all(figures)),
+    counting.length > 0 && [paragraph(t.missing), list(counting)],
     paragraph(t.story),
     form,
     voiding,

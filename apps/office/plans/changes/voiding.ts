@@ -2,13 +2,13 @@
  * Decides whether registrars may void a result. The ledger asks only for an uncertain ballot, because it
  * knows no verdicts. Registrars have seen the figures by then, so plans also ask for a withheld verdict.
  */
-import { addFigures, haveSameQuestions, recordFigures } from '../../../../client/index.ts'
-import { decide } from '../../../../client/verdict/index.ts'
+import { haveSameQuestions } from '../../../../client/index.ts'
 import {
   canResultBeVoided,
   type ElectionRecord,
   hasEndedWithoutResult,
 } from '../../../../core/ledger/index.ts'
+import { isVerdictUncertain } from '../../reading/chain/uncertain-verdict.ts'
 import { rejectionError } from './requests.ts'
 
 /** Returns the elections whose verdict depends on uncertain ballots. Give all electorates of a poll. */
@@ -19,15 +19,10 @@ export function voidableAmong(records: readonly ElectionRecord[]): readonly Elec
       contest.every((record) => canResultBeVoided(record) || hasEndedWithoutResult(record)),
     )
     .filter(
-      (contest) => contest.some(canResultBeVoided) && haveSameQuestions(contest) && isUncertain(contest),
+      (contest) =>
+        contest.some(canResultBeVoided) && haveSameQuestions(contest) && isVerdictUncertain(contest),
     )
     .flatMap((contest) => contest.filter(canResultBeVoided))
-}
-
-function isUncertain(contest: readonly ElectionRecord[]): boolean {
-  const figures = contest.map(recordFigures)
-  const { questions } = decide(figures.length === 1 ? figures[0]! : addFigures(figures)!)
-  return questions.some(({ verdict }) => verdict.status === 'withheld' && verdict.gap === 'uncertain')
 }
 
 /** Fails if cancelling `cancelled` would void a verdict that stands. `poll` has all their electorates. */

@@ -8,7 +8,9 @@
  */
 import {
   type Client,
+  currentRecords,
   guardsSecrecy,
+  haveSameQuestions,
   isDisclosureReason,
   leastToDecrypt,
   revealsVotes,
@@ -19,6 +21,7 @@ import {
   agreedTotals,
   areSameTotals,
   awaitsCount,
+  countUnmatchedAndSealedBallots,
   type ElectionRecord,
   findBallotShortage,
   isBeforeCount,
@@ -30,6 +33,7 @@ import {
   openingOf,
   type PaperTotals,
   provisionsOf,
+  statusOf,
   votersOnPaper,
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/warnings.ts'
@@ -53,6 +57,8 @@ interface Consequence {
   readonly isByWeight?: boolean
   /** Whether a box has ballots without a strike. No figure would show that they are left out of the count. */
   readonly hasSurplus?: boolean
+  /** Whether the verdict is withheld, and the agreed totals lack ballots of struck-off voters. */
+  readonly isDecisive?: boolean
 }
 
 interface DiscardedBallot {
@@ -127,6 +133,7 @@ function toProblem(code: Consequence['code'], consequences: readonly Consequence
       least: records.reduce((most, record) => Math.max(most, leastToDecrypt(record)), 0),
       isByWeight: consequences.some(({ isByWeight }) => isByWeight),
       hasSurplus: consequences.some(({ hasSurplus }) => hasSurplus),
+      isDecisive: consequences.some(({ isDecisive }) => isDecisive),
       isMovable: records.every(canMoveClosing),
     })
   return { code, message, isAdvisory: true, ...(voters.length > 0 && { field: voters }) }
@@ -279,12 +286,26 @@ async function fetchReadablePaperVotes(
   if (totals.ballots === 0) return []
   const { earlier, agreed, struck } = await fetchPaperHistory(client, record)
   const statement = { totals, struck }
-  const hasSurplus = totals.ballots > votersOnPaper(record)
+  const refusal = async (code: Consequence['code']): Promise<Consequence> => ({
+    code,
+    record,
+    hasSurplus: totals.ballots > votersOnPaper(record),
+    isDecisive: await couldMissingBallotsDecide(client, record),
+  })
   // Equal totals may be those of other ballots, or another registrar's guess.
-  if (totalsRevealVotes(statement)) return [{ code: 'totals-revealing', record, hasSurplus }]
+  if (totalsRevealVotes(statement)) return [await refusal('totals-revealing')]
 
   // A copy may repeat the totals of its original, whose differences are public.
   if (agreed.some((other) => areSameTotals(other, totals))) return []
   const isReadable = earlier.some((other) => differenceRevealsVotes(other, statement, other.isRearranged))
-  return isReadable ? [{ code: 'difference-revealing', record, hasSurplus }] : []
+  return isReadable ? [await refusal('difference-revealing')] : []
+}
+
+async function couldMissingBallotsDecide(client: Client, record: ElectionRecord): Promise<boolean> {
+  if (statusOf(record) !== 'tallied' || countUnmatchedAndSealedBallots(record).missing === 0) return false
+  const group = await client.wholeGroup(record.draft.uuid)
+  // Most plans need no verdict, so its code loads only here.
+  const { isVerdictUncertain } = await import('../../reading/chain/uncertain-verdict.ts')
+  const contest = group.kind === 'poll' ? currentRecords(group) : [record]
+  return haveSameQuestions(contest) && isVerdictUncertain(contest)
 }

@@ -20,6 +20,7 @@ import { optionArgs, shell } from '../../../../core/base/index.ts'
 import {
   agreedTotals,
   canResultBeVoided,
+  countUnmatchedAndSealedBallots,
   type DeclarationAct,
   type ElectionRecord,
   hasEndedWithoutResult,
@@ -190,17 +191,28 @@ export function isVoidable({ records, isUncertain }: DeclaredContest): boolean {
   return isUncertain && records.every(canResultBeVoided)
 }
 
+/** Returns the elections of a contest that have more struck-off voters than counted paper ballots. */
+export function lackingBallots({ records }: DeclaredContest): readonly ElectionRecord[] {
+  return records.filter((record) => countUnmatchedAndSealedBallots(record).missing > 0)
+}
+
 function differenceError(contest: DeclaredContest, group: ElectionGroup): OfficeError {
   const { election, records, decision } = contest
   const isPoll = group.kind === 'poll'
   const id = isPoll ? group.id : election
+  const [lacking] = lackingBallots(contest)
   const voiding = shell`psephos change cancel ${id} --reason TEXT --key REGISTRAR.key --home DIR`
   return new OfficeError(
     'difference-open',
     `${isPoll ? `poll ${id}` : electionName(records[0]!)}: uncertain ballots could change the verdict. ` +
       `${uncertainLines(decision, ENGLISH_VERDICTS).join(' ')} ` +
       (records.some(agreedTotals) ? 'Correct any wrong paper totals. ' : '') +
-      'To declare the result as it was counted, add --accept-difference and a public --reason' +
+      (lacking === undefined
+        ? 'To declare'
+        : 'First count the missing paper ballots, such as a late letter, and sign new totals: ' +
+          shell`psephos election paper ${lacking.draft.uuid} FILE --accept-disclosure --reason TEXT --key REGISTRAR.key --home DIR` +
+          '. If the ballots cannot be found, and you want to declare') +
+      ' the result as it was counted, add --accept-difference and a public --reason' +
       (isVoidable(contest) ? `. To void it and vote again: ${voiding}` : ''),
   )
 }

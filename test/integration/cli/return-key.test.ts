@@ -80,12 +80,7 @@ function withScene(use: (scene: Scene) => Promise<void>, lies: PeerLies = WRONG_
       )
     const show: Scene['show'] = async (id) =>
       write('show.json', succeeded(await run('election', 'show', id, '--json')))
-    const voters = [
-      '--voters',
-      write('voters.csv', 'Name,Ward\nAda,1\nBen,2\nCy,2\n'),
-      '--weight-column',
-      'none',
-    ]
+    const voters = ['--voters', write('voters.csv', 'Name,Ward\nAda,1\nBen,2\nCy,2\n')]
     await use({
       ...commands,
       chain,
@@ -254,16 +249,7 @@ describe('return codes by commands', () => {
       const changed = await locked('registrar 1', 'seven yellow pears')
       const other = await locked('registrar 2', 'nine black cherries')
       const uuid = await draft({ registrarThreshold: 1 })
-      const given = [
-        '--voters',
-        path('voters.csv'),
-        '--election',
-        uuid,
-        '--draft',
-        await show(uuid),
-        '--weight-column',
-        'none',
-      ]
+      const given = ['--voters', path('voters.csv'), '--election', uuid, '--draft', await show(uuid)]
       const generate = async (out: string, ...key: readonly string[]): Promise<string> =>
         succeeded(await runCommand(['credentials', 'generate', ...given, '--out', path(out), ...key]))
       const secretFile = (out: string): string => readFileSync(path(`${out}/return-secret.json`), 'utf8')

@@ -37,7 +37,7 @@ describe('ballot papers whose figures all differ', () => {
       const { id: election, chain, folder, records, restart } = scene
       await bringList(scene.browser, election, WARD_LIST)
       const made = await scene.browser.send('codes', { election, passphrase: PASSPHRASE })
-      assert.match(shown(made), /"Class": With 3 voters/)
+      assert.match(shown(made), /You have signed the list/)
       openPapers(scene)
       const codes = dirname(plainCodes(folder, election, 'credentials.csv'))
       for (const paper of [1, 2]) await voteOn(scene, codes, 1, paper)

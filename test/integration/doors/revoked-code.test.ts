@@ -80,7 +80,7 @@ describe('the release of ballot papers on which a revoked code has voted', () =>
         const closing = await warningsOf(scene, 'change', 'closing', id, '--now')
         assert.match(
           closing.join('\n'),
-          /^"Mayor": the result can show.*\nCy.*revoked on another ballot paper.*\nThe quorum of "Mayor".*: 3\. After it: 2\.$/,
+          /^Cy.*revoked on another ballot paper.*\nThe quorum of "Mayor".*: 3\. After it: 2\.$/,
         )
 
         const planned = await libraryPreview(ends, ends.registrar.planChange(id, { kind: 'close' }))
@@ -121,6 +121,9 @@ describe('the release of ballot papers on which a revoked code has voted', () =>
           [false, [['remove', 'made']]],
         )
         assert.deepEqual(await registrar.requests(id), [])
+        // The removal leaves two ballots.
+        const warnings = await warningsOf(scene, 'election', 'release', id)
+        assert.match(warnings.join('\n'), /^"Mayor": the result can show/m)
         await (await registrar.planRelease(id)).sign()
         await clerk.sign(await clerk.open(`release?election=${id}`))
       })
@@ -274,7 +277,7 @@ describe('the release of ballot papers on which a revoked code has voted', () =>
       writeFileSync(notes, readFileSync(notes, 'utf8').replace(/\w+$/gm, 'other'))
       assert.match(await warnings(), /is not the register that you compared.*\n.*may have voted/)
       rmSync(notes)
-      assert.match(await warnings(), /\nCy.*\n.*\nNot checked: whether this is the register.*$/)
+      assert.match(await warnings(), /^Cy.*\n.*\nNot checked: whether this is the register.*$/)
     }))
 
   it('can be signed if the revoked code is that of the last voter, who cannot be removed', () =>

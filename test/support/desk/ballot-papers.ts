@@ -92,18 +92,7 @@ export async function generated({ id, as, save, folder }: PapersScene, name = 'l
   const out = join(dirname(folder), name)
   const shown = await save('papers.json', succeeded(await as('', 'election', 'show', id, '--json')))
   const files = ['--voters', await save('voters.csv', WARD_LIST), '--draft', shown, '--out', out]
-  succeeded(
-    await runCommand([
-      'credentials',
-      'generate',
-      '--election',
-      id,
-      ...files,
-      '--weight-column',
-      'none',
-      '--json',
-    ]),
-  )
+  succeeded(await runCommand(['credentials', 'generate', '--election', id, ...files, '--json']))
   return out
 }
 

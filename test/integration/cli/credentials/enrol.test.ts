@@ -122,10 +122,10 @@ describe('psephos credentials collect: a file that shows one voter and enrols an
     inTemporaryDirectory(async (directory) => {
       const [, credential, proof] = line('4321').split(',')
       const json = `{"name":"1234","credential":"${credential}","proof":"${proof}","\\u006eame":"4321"}`
-      assert.match((await collect(directory, json)).stdout, /^Cid +4321 +line 1 +\S+mal\ufffd$/m)
+      assert.match((await collect(directory, json)).stdout, /^Cid +4321 +line 1 +\S+mal$/m)
       const out = join(directory, 'roll')
       const table = readFileSync(join(out, 'entries-matched.csv'), 'utf8')
-      assert.match(table, /^Cid,4321,"line 1",.*mal\ufffd "$/m)
+      assert.match(table, /^Cid,4321,"line 1",.*mal "$/m)
       await runCommand(['credentials', 'forget', out, '--keep-register', '--yes'])
       assert.deepEqual(readdirSync(out), ['roll.json'])
     }))

@@ -38,7 +38,7 @@ function fileOf({ folder, id }: PapersScene, election: string, name = 'register.
   return plainCodes(folder, election, election === id ? 'registers.zip' : name)
 }
 
-/** Makes the codes at the desk, and signs them by a command. The paper ballots of `original` still count. */
+/** Makes the codes at the desk, and signs them by a command. Only the paper ballots of `original` still count. */
 async function signRoll(scene: PapersScene, election: string, list: string, original = ''): Promise<void> {
   const browser = await scene.restart()
   await bringList(browser, election, list)
@@ -46,6 +46,7 @@ async function signRoll(scene: PapersScene, election: string, list: string, orig
   const files = [fileOf(scene, election, 'roll.json'), '--voters', await scene.save('own.csv', list)]
   if (election !== scene.id) files.push('--register', fileOf(scene, election))
   if (original) files.push('--old-register', fileOf(scene, original), '--earlier-paper', 'count')
+  else if (election !== scene.id) files.push('--earlier-paper', 'void')
   succeeded(await scene.as('registrar 2', 'roll', 'sign', election, ...files))
 }
 

@@ -19,6 +19,7 @@ import { chooseFiles, isFinal } from '../../../enrolment/evidence/versions.ts'
 import { makeRolls } from '../../../enrolment/rolls/roll.ts'
 import type { Reporter } from '../../../office/diagnostics/reporter.ts'
 import { isFailure, OfficeError } from '../../../office/error.ts'
+import { LockedError } from '../../../office/files/encryption.ts'
 import { makePrivateDirectory, replaceFile } from '../../../office/files/read-write.ts'
 import { rescaleList, statedScale } from '../../../office/reading/voters/scale.ts'
 import type { ElectionFolder, StoredList } from '../../store/election.ts'
@@ -294,8 +295,8 @@ async function countAll(
  * blamed, because the cause might be a combination of files.
  */
 function withFiles(error: unknown, stored: readonly Stored[], { registrarName }: EvidenceInputs): unknown {
-  const isOfSystem = error instanceof Error && 'syscall' in error
-  if (isOfSystem || isFailure(error, 'interrupted') || isFailure(error, 'file-unwritable')) return error
+  const isOfDesk = error instanceof LockedError || (error instanceof Error && 'syscall' in error)
+  if (isOfDesk || isFailure(error, 'interrupted') || isFailure(error, 'file-unwritable')) return error
   const names = stored.map(({ registrar, fingerprint }) => `${fingerprint} of ${registrarName(registrar)}`)
   // Replace the error codes that would blame the newly imported file as invalid or too large. That file has
   // already been verified.

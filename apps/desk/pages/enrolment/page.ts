@@ -3,13 +3,16 @@
  * the rolls when enrolment is over.
  */
 
+import { join } from 'node:path'
 import { fromHex } from '../../../../core/base/index.ts'
 import { isBeforeCount } from '../../../../core/ledger/index.ts'
 import { finalFrom } from '../../../enrolment/evidence/completeness.ts'
 import type { MergeWarning } from '../../../enrolment/evidence/merge.ts'
 import { LATE_ENTRY_MS } from '../../../enrolment/limits.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import type { Reporter } from '../../../office/diagnostics/reporter.ts'
 import { OfficeError } from '../../../office/error.ts'
+import { requireUnlocked } from '../../../office/files/encryption.ts'
 import { type Html, html, listed, userText } from '../../../office/format/html.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
 import {
@@ -271,10 +274,9 @@ async function remove(request: DeskPageRequest, election: DeskElection, form: Su
   const key = form.text('registrar')
   if (key === '') return drawEnrolment(request, election, { registrar: request.texts.enrolment.noRegistrar })
 
-  await request.work.begin(linkTo('enrolment', election.uuid), (reporter) =>
+  return beginCount(request, election, expected, (reporter) =>
     removeEvidence(election.folder, key, expected, reporter),
   )
-  return undefined
 }
 
 async function bring(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
@@ -283,10 +285,20 @@ async function bring(request: DeskPageRequest, election: DeskElection, form: Sub
   const file = await form.file('evidence')
   if (file === undefined) return drawEnrolment(request, election, { evidence: request.texts.noFile })
 
-  await request.work.begin(linkTo('enrolment', election.uuid), (reporter) =>
+  return beginCount(request, election, expected, (reporter) =>
     importEvidence(election.folder, file.bytes, expected, reporter),
   )
-  return undefined
+}
+
+/** Starts work that reads the list of voters. Asks for the passphrase first, which that work cannot do. */
+async function beginCount(
+  { work }: DeskPageRequest,
+  { uuid, folder }: DeskElection,
+  { voters }: EvidenceInputs,
+  count: (reporter: Reporter) => Promise<void>,
+): Promise<undefined> {
+  await requireUnlocked(join(folder.path, voters.file))
+  await work.begin(linkTo('enrolment', uuid), count)
 }
 
 async function sign(

@@ -168,7 +168,7 @@ describe("the rules in a draft's form", () => {
           .text
       }
       assert.match(await checked(''), /people: 2, weight: 7/)
-      assert.match(await checked('7'), /name="passphrase"/)
+      assert.match(await checked('7'), /name="plan".*Publish this election/s)
     }))
 
   it('get the eligible voters from the list if voters log in, and wait without either', () =>

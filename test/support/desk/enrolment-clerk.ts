@@ -5,7 +5,6 @@ import type { DeskElection } from '../../../apps/desk/model/load-election.ts'
 import { singleMember } from '../../../apps/desk/model/members.ts'
 import { loadPaperPeople } from '../../../apps/desk/model/paper/people.ts'
 import { ElectionFolder } from '../../../apps/desk/store/election.ts'
-import { DeskFolder } from '../../../apps/desk/store/folder.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import {
@@ -51,11 +50,9 @@ export function withEnrolmentClerk(
 ): Promise<void> {
   const run = async (scene: DeskScene): Promise<void> => {
     const { browser, chain, folder } = scene
-    const election = await aDraftAtTheDesk(browser, { access })
+    // These tests have rolls of one voter.
+    const election = await aDraftAtTheDesk(browser, { access, leastBallots: '1' })
     await bringList(browser, election, list)
-    // These tests have rolls of one voter. A publication that an earlier desk began gets no minimum of ballots.
-    const { progress } = new ElectionFolder(await DeskFolder.open(folder), election)
-    await progress.change((before) => ({ ...before, isPublishing: true }))
     await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
     const record = (id: string) => recordOf(chain, id)
     const drafts = elections(chain.state).flatMap(({ draft }) => (exchangeIn(draft.questions) ? draft : []))

@@ -44,7 +44,10 @@ export function peoplesLists(): readonly FuzzTarget[] {
         Buffer.from(text, 'latin1'),
         Buffer.from(`\ufeff${text}`, 'utf16le'),
       ],
-      take: (input) => said(readVoterList(input)),
+      take: (input) => {
+        const read = readVoterList(input)
+        return said(read.ok ? read : readVoterList(input, { encoding: 'windows-1252' }))
+      },
     },
     {
       name: 'list of voters in a workbook',

@@ -25,10 +25,10 @@ import { backUp, printLetters, signRoll } from './town/before.ts'
 import { choose, opened, resume } from './town/clicks.ts'
 
 /**
- * Maximum effort: the clicks and visible words of the first registrar, and the signatures of the second. The words
- * have a margin, because the review warns of dates on a weekend.
+ * Maximum effort: the clicks and visible words of the first registrar, and the signatures of the second. One click
+ * unlocks the key that encrypts the list of voters. The words have a margin, because dates differ in length.
  */
-const MAX_EFFORT = { clicks: 41, words: 3220, signatures: 4 }
+const MAX_EFFORT = { clicks: 42, words: 3220, signatures: 4 }
 
 const GIVEN = ['Ada', 'Ben', 'Cy', 'Dev', 'Eva', 'Finn', 'Gita', 'Hugo', 'Iris', 'Jonas']
 const MEMBERS = ['Ashgrove', 'Birch', 'Cole', 'Dunn'].flatMap((family) =>

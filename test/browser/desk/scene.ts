@@ -88,10 +88,9 @@ export function withScene(
     } catch (cause) {
       const pages = browser.contexts().flatMap((context) => context.pages())
       const texts = await Promise.all(pages.map((page) => page.locator('body').innerText()))
-      throw new Error(
-        `a step failed while the windows showed:\n${[...texts, ...screens.faults].join('\n-----\n')}`,
-        { cause },
-      )
+      throw new Error(`${cause}\nThe windows showed:\n${[...texts, ...screens.faults].join('\n-----\n')}`, {
+        cause,
+      })
     } finally {
       await browser.close()
       for (const desk of desks) await desk.stop()

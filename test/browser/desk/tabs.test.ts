@@ -103,10 +103,13 @@ describe('a clerk who has the desk open twice', () => {
         )
         for (const tab of [one!, other!]) {
           await bringList(tab, 'Name\nAda\nBen\nCy\n')
+          if (tab === other) {
+            await tab.getByLabel('Passphrase of your key').fill(PASSPHRASE)
+            await press(tab, 'Continue')
+          }
           await press(tab, 'Import 3 voters')
           await tab.getByRole('link', { name: 'Next: Give each voter a voting code' }).click()
         }
-        await other!.getByLabel('Passphrase of your key').fill(PASSPHRASE)
         await press(one!, /^Make 3 codes/)
         await sees(one!, 'You have signed the list')
         await press(other!, /^Make 3 codes/)

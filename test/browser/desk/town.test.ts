@@ -57,10 +57,8 @@ async function hold(scene: TownScene): Promise<void> {
   await step('back up', backUp)
   const { codes, spares } = await step('print the letters', printLetters)
   secrets.push(...codes, ...spares)
-  assert.ok(
-    filesWith(folders[0]!, ['Quay Road']).some((name) => name.endsWith('.xlsx')),
-    'the search unpacks',
-  )
+  assert.ok(filesWith(town.directory, ['Quay Road']).includes('register.xlsx'), 'the search unpacks')
+  assert.deepEqual(filesWith(folders[0]!, ['Quay Road']), [], 'the list of voters is encrypted')
   await step('set up and send e-mails', sendMail)
   const sent = await step('correct the typo', correctTypo, TYPO_CLICKS_MAX)
   const backup = await step('back up again', backUp)

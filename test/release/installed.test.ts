@@ -44,7 +44,7 @@ const CONTENT = [
 ]
 /** What an installation may bring: psephos, and what has a binary for each platform. */
 const PACKAGES_MAX = 15
-const BYTES_MAX = 44_000_000
+const BYTES_MAX = 45_800_000
 
 const PROGRAM = `
 import { PsephosError, Voter } from 'psephos/client'

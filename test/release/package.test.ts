@@ -22,6 +22,9 @@ describe('the package', () => {
       'bom.cdx.json',
       'licences.txt',
       'pages/manifest.json',
+      'program/iconv-lite.cjs',
+      'program/jschardet.cjs',
+      'program/numfmt.cjs',
       'program/package.json',
       'program/wide-kernel.linux-x64.node',
     ])

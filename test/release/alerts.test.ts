@@ -51,8 +51,9 @@ interface Stage {
   close(): Promise<unknown>
 }
 
+/** The backup has no block, because a home that has not started yet would otherwise seem to have lost its data. */
 const saveGoodBackup = (home: string): Promise<void> =>
-  saveHomeNote(home, 'backup', { good: { at: Date.now(), height: 1, place: home } })
+  saveHomeNote(home, 'backup', { good: { at: Date.now(), height: 0, place: home } })
 
 const proposeUpgrade = (home: string): Promise<unknown> =>
   psephosJson([

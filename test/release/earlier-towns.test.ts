@@ -5,27 +5,19 @@
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { withShiftedClock } from '../support/basics/shifted-clock.ts'
-import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { MAIN, requireBuild } from '../support/processes/processes.ts'
+import { requireBuild } from '../support/processes/processes.ts'
 import { missingParts } from '../support/promises/responses.ts'
-import { releasedFiles } from '../support/releases/old-database.ts'
 import { NEWEST_RELEASE } from '../support/releases/released.ts'
-import { ReleaseStage, type StageObserver } from './town/stage.ts'
-import { AFTER } from './town/stories.ts'
+import { inFixture } from './town/fixture.ts'
+import type { StageObserver } from './town/stage.ts'
+import { AFTER, type StoryPart } from './town/stories.ts'
 
 function carryOn(release: keyof typeof AFTER, observe?: StageObserver): Promise<void> {
   const { hour, parts } = AFTER[release]
-  return inTemporaryDirectory((directory) =>
-    withShiftedClock(hour, async (setHour) => {
-      const stage = new ReleaseStage(releasedFiles(directory, release), MAIN, observe)
-      try {
-        for (const part of parts) await part(stage, setHour)
-      } finally {
-        await stage.stop()
-      }
-    }),
-  )
+  const play: StoryPart = async (stage, setHour) => {
+    for (const part of parts) await part(stage, setHour)
+  }
+  return inFixture(`released-${release}`, hour, play, observe)
 }
 
 describe('the town of an earlier release', () => {

@@ -11,33 +11,21 @@ import { loadHomeNote } from '../../node/home/notes.ts'
 import { hashAndCompareChainHistory } from '../../node/offline/verified-history.ts'
 import { loadCleanStopRecord } from '../../node/safety/clean-stop.ts'
 import { openChainStore, openLevelDatabase, systemFiles } from '../../storage/index.ts'
-import { type SetHour, withShiftedClock } from '../support/basics/shifted-clock.ts'
-import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { MAIN, requireBuild, until } from '../support/processes/processes.ts'
+import { requireBuild, until } from '../support/processes/processes.ts'
 import { statusOf } from '../support/processes/town.ts'
 import { program, skipWithout } from '../support/programs/needs.ts'
 import { withTpm } from '../support/programs/tpm.ts'
-import { unpackFixture } from '../support/releases/old-database.ts'
 import { DAEMONS, type FinishedTown, fetchResult, listElections } from './town/finished.ts'
+import { inFixture } from './town/fixture.ts'
 import { HOME, letterOf, PASSPHRASE, voting } from './town/plan.ts'
-import { ReleaseStage } from './town/stage.ts'
+import type { ReleaseStage } from './town/stage.ts'
 import { theDesk, untilReady } from './town/steps.ts'
 
 const GENESIS = '--genesis ./town/genesis.json'
+/** The hour at which the towns are opened. */
+const HOUR = 6
 /** How far ahead an upgrade is proposed. The notice of ten blocks must remain after the approval. */
 const BLOCKS_AHEAD = 30
-
-function inFixture(
-  name: string,
-  use: (stage: ReleaseStage, setHour: SetHour) => Promise<void>,
-): Promise<void> {
-  return inTemporaryDirectory((directory) =>
-    withShiftedClock(6, (setHour) => {
-      const stage = new ReleaseStage(unpackFixture(directory, name), MAIN)
-      return use(stage, setHour).finally(() => stage.stop())
-    }),
-  )
-}
 
 describe('a town of an older protocol version', () => {
   before(requireBuild)
@@ -58,7 +46,7 @@ describe('a town of an older protocol version', () => {
 
   for (const release of ['0.5', '0.5-late', '0.6'] as const)
     it(`has the results that 0.9 has counted, and they verify: release ${release}`, () =>
-      inFixture(`finished-${release}`, async (stage, setHour) => {
+      inFixture(`finished-${release}`, HOUR, async (stage, setHour) => {
         const { hour, elections, results }: FinishedTown = JSON.parse(stage.read('results.json'))
         setHour(hour + 1)
         for (const line of [`db check ${HOME}`, ...files[release]]) await stage.run(line)
@@ -78,7 +66,7 @@ describe('a town of an older protocol version', () => {
       }))
 
   it('moves from version 4 to 6 while an election runs, and counts the ballots of before and after', () =>
-    inFixture('released-0.5-late', async (stage, setHour) => {
+    inFixture('released-0.5-late', HOUR, async (stage, setHour) => {
       const { plain } = JSON.parse(stage.read('ids.json'))
       for (const line of DAEMONS['0.5-late']) await stage.start(line)
       await untilReady(stage)
@@ -107,7 +95,7 @@ async function upgrade(stage: ReleaseStage, version: number): Promise<void> {
 
 describe('the files of release 0.9', () => {
   const inTown = (use: (stage: ReleaseStage) => Promise<void>): Promise<void> =>
-    inFixture('released-0.9', use)
+    inFixture('released-0.9', HOUR, use)
 
   it('tell of the clean stop, the backup and the verified blocks of a home', () =>
     inTown(async (stage) => {

@@ -3,6 +3,7 @@ import { answersFile } from '../../support/basics/answers-file.ts'
 
 /** Fixed, because the files of the town name them. They are below the ports that other tests reserve. */
 export const PORTS = {
+  lock: 9367,
   http: 9371,
   pages: 9372,
   village: 9376,

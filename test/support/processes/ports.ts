@@ -6,6 +6,7 @@
  */
 import { strict as assert } from 'node:assert'
 import { createServer, type Server } from 'node:net'
+import { setTimeout as wait } from 'node:timers/promises'
 
 /** Above 10,080, the highest port that browsers and `fetch` refuse. */
 const FIRST_PORT = 10_100
@@ -25,6 +26,15 @@ export async function reservePorts(count: number): Promise<number> {
     next += count
     const ports = Array.from({ length: count }, (_, index) => first + index)
     if ((await Promise.all(ports.map(isFree))).every(Boolean)) return first
+  }
+}
+
+/** A lock between test processes: waits until the port is free, and listens on it while `use` runs. */
+export async function holdingPort<T>(port: number, use: () => Promise<T>): Promise<T> {
+  for (;;) {
+    const server = await listen(port)
+    if (server !== undefined) return use().finally(() => new Promise((done) => server.close(done)))
+    await wait(300)
   }
 }
 

@@ -392,7 +392,7 @@ describe('psephos credentials forget', () => {
         assert.deepEqual(readdirSync(dir), before)
       }
       const run = await runCommand(['credentials', 'forget', dir], '', aPerson('yes'))
-      assert.match(run.stdout, /5 files were deleted\.\nThe register stays/)
+      assert.match(run.stdout, /5 files were deleted\.\nThe register and any spare codes stay/)
       assert.deepEqual(readdirSync(dir).sort(), ['mapping.json', 'other.html', 'register.csv', 'roll.json'])
       const again = await runCommand(['credentials', 'forget', dir, '--yes'])
       assert.match(again.stderr, /^error: nothing-to-forget: /)

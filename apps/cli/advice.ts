@@ -5,7 +5,7 @@
 
 import { join } from 'node:path'
 import { optionArgs, shell } from '../../core/base/index.ts'
-import type { ConnectionOptions } from '../office/network/connection.ts'
+import type { ConnectionOptions } from '../office/network/index.ts'
 
 /** The options that advice repeats. */
 export interface RepeatedOptions extends ConnectionOptions {

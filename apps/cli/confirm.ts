@@ -1,17 +1,15 @@
 /** Shows a plan at the terminal, and gets the user's approval. */
 
 import { assert } from '../../core/base/index.ts'
-import { problemLine } from '../office/diagnostics/problem.ts'
-import { OfficeError } from '../office/error.ts'
-import { oneLine } from '../office/format/text.ts'
-import { isAboutCustody } from '../office/plans/drafts/custody.ts'
 import {
   type ActPlan,
   type ApprovedPlan,
   approve,
   hashOfPlan,
+  isAboutCustody,
   requireSecrecy,
-} from '../office/signing/plan.ts'
+} from '../office/acts/index.ts'
+import { OfficeError, oneLine, problemLine } from '../office/base/index.ts'
 import type { CommandContext } from './context.ts'
 import { inPipe } from './layout/layout.ts'
 import type { Prompter } from './prompter.ts'

@@ -5,16 +5,18 @@ import { shell } from '../../core/base/index.ts'
 import { isWebAddress } from '../../network/index.ts'
 import { isWebSocket, omitWebSocketsIfPossible } from '../../network/multiaddrs.ts'
 import { loadHomeWithKeys, loadKey, type PublicHome, readHome } from '../../node/home/index.ts'
-import { isFailure, OfficeError } from '../office/error.ts'
+import { isFailure, OfficeError } from '../office/base/index.ts'
 import {
   type ConnectionOptions,
+  findBypass,
   knownPeers,
   type NetworkConnection,
+  openSession,
+  type SigningOffice,
+  type SigningSession,
   trustOf,
   withClient,
-} from '../office/network/connection.ts'
-import { findBypass } from '../office/network/proxy.ts'
-import { openSession, type SigningOffice, type SigningSession } from '../office/signing/session.ts'
+} from '../office/network/index.ts'
 import { completeCommands, repeatOptions } from './advice.ts'
 import type { Prompter } from './prompter.ts'
 /**

@@ -1,7 +1,7 @@
 /** Reads a voter's private credential for the voters' commands. */
 import { parseLetterLink } from '../../client/index.ts'
 import { seriesIdIn } from '../../core/ledger/index.ts'
-import { OfficeError } from '../office/error.ts'
+import { OfficeError } from '../office/base/index.ts'
 import type { CommandContext } from './context.ts'
 import { readSecret } from './passphrase.ts'
 

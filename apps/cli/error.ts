@@ -1,6 +1,6 @@
 /** Converts any error into a one-line message, an error code and an exit code. */
 import { reasonOf } from '../../core/base/index.ts'
-import { hasStableCode } from '../office/error.ts'
+import { hasStableCode } from '../office/base/index.ts'
 
 /**
  * The exit code of a failed command:

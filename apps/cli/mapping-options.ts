@@ -1,6 +1,6 @@
-/** Defines the options that state the mapping of a table (`apps/office/reading/tables/mapping.ts`). */
+/** Defines the options that state the mapping of a table (`apps/office/importing/tables/mapping.ts`). */
 import { InvalidArgumentError, Option } from 'commander'
-import type { RowSelection } from '../office/reading/voters/mapping.ts'
+import type { RowSelection } from '../office/importing/index.ts'
 
 /** Maximum number of a row in a spreadsheet. */
 const ROW_MAX = 1 << 20

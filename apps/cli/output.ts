@@ -12,8 +12,7 @@
  * - Many short lines can push other text out of sight.
  */
 import { assert } from '../../core/base/index.ts'
-import type { Reporter } from '../office/diagnostics/reporter.ts'
-import { oneLine, toJson } from '../office/format/text.ts'
+import { oneLine, type Reporter, toJson } from '../office/base/index.ts'
 import {
   COLUMNS_USUAL,
   columnsOf,

@@ -2,7 +2,7 @@
 import { randomInt } from 'node:crypto'
 import { createServer, type Server } from 'node:net'
 import { networkInterfaces } from 'node:os'
-import { OfficeError } from '../office/error.ts'
+import { OfficeError } from '../office/base/index.ts'
 import { FREE_PORTS, MAX_PORT_TRIES } from './limits.ts'
 
 /**

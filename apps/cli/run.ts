@@ -3,7 +3,7 @@
  * the exit code.
  */
 import { CommanderError } from 'commander'
-import { OfficeError } from '../office/error.ts'
+import { OfficeError } from '../office/base/index.ts'
 import { repeatOptions } from './advice.ts'
 import { type Command, fullName, type Invocation, withInner } from './command.ts'
 import type { CommandContext, CommandEnvironment, PromptOptions, PromptTerminal } from './context.ts'

@@ -2,7 +2,7 @@
 import { createInterface } from 'node:readline'
 import { Writable } from 'node:stream'
 import { setImmediate } from 'node:timers/promises'
-import { OfficeError } from '../office/error.ts'
+import { OfficeError } from '../office/base/index.ts'
 import type { PromptTerminal } from './context.ts'
 import { COLUMNS_USUAL, columnsOf, layOut, plainText } from './layout/layout.ts'
 

@@ -10,7 +10,7 @@
  */
 import { spawnSync } from 'node:child_process'
 import { runAsRootIfPathNamed } from '../../node/home/index.ts'
-import { OfficeError } from '../office/error.ts'
+import { OfficeError } from '../office/base/index.ts'
 import { TPM_WAIT_MS } from './limits.ts'
 
 /** Ends the name of the encrypted file, after that of the plain one. */

@@ -3,40 +3,51 @@
 import type { Result } from '../../core/base/index.ts'
 import type { PaperSeries } from '../../core/election/rules/index.ts'
 import { keepHeapSmall } from '../../node/system/index.ts'
-import { textOf, warn } from '../office/diagnostics/message.ts'
-import { problemLine } from '../office/diagnostics/problem.ts'
-import { OfficeError, ofFile } from '../office/error.ts'
-import { readInput } from '../office/files/read-write.ts'
-import { count, indent, oneLine, table } from '../office/format/text.ts'
-import { VOTERS_BYTES_MAX } from '../office/limits.ts'
-import { saveMapping } from '../office/reading/tables/mapping-file.ts'
-import type { VoterListLayout } from '../office/reading/voters/layout.ts'
-import { describeLayout, listSummary } from '../office/reading/voters/list-summary.ts'
-import type { MappingOptions } from '../office/reading/voters/mapping.ts'
-import { openColumns, openColumnWarning } from '../office/reading/voters/open-columns.ts'
-import type { MappingWarning } from '../office/reading/voters/proposal/mapping-warning.ts'
-import { rescaleList } from '../office/reading/voters/scale.ts'
 import {
+  count,
+  indent,
+  OfficeError,
+  ofFile,
+  oneLine,
+  problemLine,
+  readInput,
+  table,
+  textOf,
+  VOTERS_BYTES_MAX,
+  warn,
+} from '../office/base/index.ts'
+import {
+  cellWarnings,
+  checkPostalAddresses,
+  describeLayout,
+  listSummary,
+  listWarnings,
+  loadVoterOptions,
+  type MappingOptions,
+  type MappingWarning,
   mapVoters,
+  openColumns,
+  openColumnWarning,
+  rescaleList,
+  saveMapping,
+  type VoterFileOptions,
   type VoterList,
+  type VoterListLayout,
   type VoterListRejection,
   type VoterOptions,
-} from '../office/reading/voters/voter-list.ts'
-import {
-  loadVoterOptions,
-  type VoterFileOptions,
   type VotersFile,
-} from '../office/reading/voters/voters-file.ts'
-import { cellWarnings, checkPostalAddresses, listWarnings } from '../office/reading/voters/warnings.ts'
-import { type CredentialsOptions, tableOf, type VoterTable } from '../office/register/codes/credentials.ts'
+} from '../office/importing/index.ts'
 import {
   allot,
   audienceColumns,
   audienceOf,
   audienceText,
+  type CredentialsOptions,
+  readForRegisters,
   requireAllotment,
-} from '../office/register/rolls/series/allot.ts'
-import { readForRegisters } from '../office/register/turnout/registered-list.ts'
+  tableOf,
+  type VoterTable,
+} from '../office/register/index.ts'
 import type { CommandContext } from './context.ts'
 import type { Prompter } from './prompter.ts'
 

@@ -1,5 +1,5 @@
 /** Chooses between the wording for a person and the wording for scripts. */
-import { FOR_PERSON, FOR_SCRIPTS, type Wording } from '../office/format/wording.ts'
+import { FOR_PERSON, FOR_SCRIPTS, type Wording } from '../office/base/index.ts'
 import type { CommandOutput } from './output.ts'
 
 export { FOR_PERSON, FOR_SCRIPTS, type Wording }

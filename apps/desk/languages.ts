@@ -5,7 +5,7 @@
 
 import { loadTexts, type Texts } from '../locales/compiled/desk.ts'
 import { bestLanguage, LANGUAGES } from '../locales/index.ts'
-import { type Html, html } from '../office/format/html.ts'
+import { type Html, html } from '../office/base/index.ts'
 import type { LocalTexts } from './pages/frame/format.ts'
 import type { DeskPageRequest } from './pages/page.ts'
 import type { LetterSettings } from './store/election.ts'

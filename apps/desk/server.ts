@@ -12,10 +12,13 @@ import { toHex } from '../../core/base/index.ts'
 import { systemRandom } from '../../node/system/index.ts'
 import { limitHttpSocketsAndRequests, ServerCloser } from '../../node/web/index.ts'
 import type { Texts } from '../locales/compiled/desk.ts'
-import { OfficeError } from '../office/error.ts'
-import { encryptBelow } from '../office/files/encryption.ts'
-import { html } from '../office/format/html.ts'
-import { HANDOVER_BYTES_MAX, VOTERS_BYTES_MAX } from '../office/limits.ts'
+import {
+  encryptBelow,
+  HANDOVER_BYTES_MAX,
+  html,
+  OfficeError,
+  VOTERS_BYTES_MAX,
+} from '../office/base/index.ts'
 import { FormAnswers } from './answers.ts'
 import { isAsset, readAsset } from './assets.ts'
 import { drawBarePage, drawForwarding, HTML_TYPE } from './bare-page.ts'

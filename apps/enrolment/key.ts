@@ -17,11 +17,8 @@ import {
 import { provisionsOf, registrarSeatOf } from '../../core/ledger/index.ts'
 import { readKeyFile } from '../../node/home/index.ts'
 import { systemRandom } from '../../node/system/index.ts'
-import { textOf } from '../office/diagnostics/message.ts'
-import { OfficeError, usageError } from '../office/error.ts'
-import { writeNewFile } from '../office/files/read-write.ts'
-import { nameOf } from '../office/network/party-names.ts'
-import type { SigningSession } from '../office/signing/session.ts'
+import { OfficeError, textOf, usageError, writeNewFile } from '../office/base/index.ts'
+import { nameOf, type SigningSession } from '../office/network/index.ts'
 import type { EnrolmentSigner } from './serving/enrolment-server.ts'
 
 const HEX = (bytes: number): z.ZodString => z.string().regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`))

@@ -20,7 +20,7 @@ import {
   type WatchedCertificate,
   watchTlsCertificateFiles,
 } from '../../node/web/index.ts'
-import { OfficeError } from '../office/error.ts'
+import { OfficeError } from '../office/base/index.ts'
 import { RejectedEntryError, STATUS } from './error.ts'
 import {
   CONNECTIONS_MAX,

@@ -5,7 +5,7 @@
  */
 import { randomBytes } from 'node:crypto'
 import { type CodedError, listText, type Result, refuse } from '../../core/base/index.ts'
-import { ownVotes } from '../office/reading/voters/scale.ts'
+import { ownVotes } from '../office/importing/index.ts'
 import { findPerson } from './entries/entry.ts'
 import { type IdentityClaims, type IndexedVoter, VoterIndex } from './entries/people.ts'
 import { buildTerms } from './entries/terms.ts'

@@ -1,7 +1,7 @@
 /**
  * Creates and verifies cards. A card is the public, signed description of a network's founder. A founder is
  * an administrator, a registrar, or an institution that runs a validator and a trustee. The genesis file is
- * made from the cards of all founders (`apps/office/plans/founding/founding.ts`).
+ * made from the cards of all founders (`apps/office/founding/founding.ts`).
  *
  *     {"office":"validator","name":TEXT,"publicKey":HEX,"trustee":HEX,"addresses":[MULTIADDR],"made":TIME,"signatures":[HEX,HEX]}
  *     {"office":"administrator" or "registrar","name":TEXT,"publicKey":HEX,"made":TIME,"signatures":[HEX]}

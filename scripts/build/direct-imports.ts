@@ -3,12 +3,15 @@
  * re-exports it. esbuild puts a module into a script if any chain of imports leads to it, even one that the
  * script does not use. So through `index.ts`, a voter or a command would load all rarely needed parts.
  *
+ * It also rewrites `const { name } = await import(…)` for a room of the office.
+ *
  * It relies on the formatter's layout of imports. An import that it does not recognise stays as it is.
  */
 import { readFileSync } from 'node:fs'
 import { dirname, join, relative, sep } from 'node:path'
 
 const NAMED = /^(import|export) \{([^}/]*)\} from '(\.[^']+\.ts)'/gm
+const LATE = /(?<=const \{([\w$,\s]*)\} = await import\(')\.[^']+\/office\/\w+\/index\.ts/g
 const STAR = /^export \* from '(\.[^']+\.ts)'/gm
 const DECLARED = /^export (?:async )?(?:function\*?|const|class) ([\w$]+)/gm
 
@@ -40,8 +43,14 @@ export function directImports(
     for (const [, name = ''] of source.matchAll(DECLARED)) origins.set(name, [path, name])
     return origins
   }
+  const pastLateEntries = (path: string, source: string): string =>
+    source.replace(LATE, (from, list: string) => {
+      const modules = new Set(valuesIn(list).map(([name]) => originOf(join(dirname(path), from), name)[0]))
+      if (modules.size > 1) throw new Error(`${path}: write one import() of ${from} for each of its files`)
+      return pathFrom(path, [...modules][0]!)
+    })
   return (path, source) =>
-    source.replace(NAMED, (_, keyword: string, list: string, from: string) =>
+    pastLateEntries(path, source).replace(NAMED, (_, keyword: string, list: string, from: string) =>
       valuesIn(list)
         .map(([name, alias]) => {
           const [module, defined] = originOf(join(dirname(path), from), name)

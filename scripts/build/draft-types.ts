@@ -6,7 +6,7 @@ import { draftSchema } from '../reference/drafts.ts'
 import type { JsonSchema } from '../reference/schema-tables.ts'
 
 /** The file of the compiler's output that {@link draftDeclarations} stands for. */
-export const DRAFT_TYPES = 'apps/office/reading/drafts/file-types.d.ts'
+export const DRAFT_TYPES = 'apps/office/importing/drafts/file-types.d.ts'
 
 /** Returns an interface for each definition of the schema. */
 export function draftDeclarations(): string {

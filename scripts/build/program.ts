@@ -19,9 +19,9 @@ const PROGRAMS = [
   'apps/cli/main.ts',
   // It needs the command's worker threads, and shares nearly all its code with the command.
   LIBRARY_ENTRIES.office,
-  'apps/office/reading/archives/audit-worker.ts',
+  'apps/office/audit/audit-worker.ts',
   'apps/office/register/codes/issue-worker.ts',
-  'apps/office/reading/drafts/appearance/picture-worker.ts',
+  'apps/office/importing/drafts/appearance/picture-worker.ts',
   'apps/cli/load/ballot-worker.ts',
   'node/trustee/mixer-worker.ts',
   'node/trustee/sealer-worker.ts',

@@ -1,6 +1,6 @@
 /** Generates `draft.schema.json` and `drafts.md` from the schema of draft files. */
 import * as z from 'zod'
-import { DRAFT_FILE } from '../../apps/office/reading/drafts/schema.ts'
+import { DRAFT_FILE } from '../../apps/office/importing/drafts/schema.ts'
 import { present } from '../../core/base/index.ts'
 import { page, paragraph } from './markdown.ts'
 import { definitionSections, editorAdvice, type JsonSchema, valueText } from './schema-tables.ts'

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { fingerprintOfCards } from '../../apps/office/plans/founding/reply.ts'
+import { fingerprintOfCards } from '../../apps/office/founding/reply.ts'
 import { noticeBlocks } from '../../core/ledger/index.ts'
 import { encodeCard } from '../../node/index.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'

@@ -16,8 +16,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, parse } from 'node:path'
 import { SaxesParser } from 'saxes'
-import { readList } from '../../apps/office/reading/tables/read.ts'
-import type { TableSheet } from '../../apps/office/reading/tables/table.ts'
+import { readList } from '../../apps/office/importing/tables/read.ts'
+import type { TableSheet } from '../../apps/office/importing/tables/table.ts'
 
 type Attributes = Readonly<Record<string, string>>
 

@@ -3,8 +3,8 @@
  * started.
  */
 
-import { type AuditOptions, auditFile } from '../../office/output/report/audit-file.ts'
-import { requireSound } from '../../office/reading/archives/require-sound.ts'
+import { requireSound } from '../../office/audit/index.ts'
+import { type AuditOptions, auditFile } from '../../office/documents/index.ts'
 import type { CommandContext } from '../context.ts'
 import { inPipe } from '../layout/layout.ts'
 import { wordingOf } from '../wording.ts'
@@ -14,7 +14,7 @@ export async function runAudit(file: string, options: AuditOptions, context: Com
   const audit = await auditFile(file, options, context)
   const { report, summary } = audit
 
-  const { auditText } = await import('../../office/reading/archives/timed-audit.ts')
+  const { auditText } = await import('../../office/audit/index.ts')
   const failed = report.checks.filter((check) => !check.ok)
   // If no election can be read, the error tells a person all that the table would.
   if (report.election !== '') context.say(auditText(audit, undefined, wordingOf(context)))

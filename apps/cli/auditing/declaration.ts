@@ -9,17 +9,22 @@ import {
 } from '../../../client/verdict/index.ts'
 import { isoTime, shell } from '../../../core/base/index.ts'
 import { hasResult } from '../../../core/ledger/index.ts'
-import { OfficeError } from '../../office/error.ts'
-import { readInput } from '../../office/files/read-write.ts'
-import { ENGLISH_VERDICTS } from '../../office/format/english.ts'
-import { oneLine } from '../../office/format/text.ts'
-import { DECLARATION_BYTES_MAX } from '../../office/limits.ts'
-import { type ConnectionOptions, trustOf } from '../../office/network/connection.ts'
-import { verifyDeclaration } from '../../office/output/report/declaration.ts'
-import { type DeclaredResult, declaredFigures } from '../../office/output/report/declaration-layout.ts'
-import { checkArchives } from '../../office/output/report/declared-archives.ts'
-import { soundDecision } from '../../office/output/text/records-text.ts'
-import { resultText } from '../../office/output/text/result-text.ts'
+import {
+  DECLARATION_BYTES_MAX,
+  ENGLISH_VERDICTS,
+  OfficeError,
+  oneLine,
+  readInput,
+  resultText,
+} from '../../office/base/index.ts'
+import {
+  checkArchives,
+  type DeclaredResult,
+  declaredFigures,
+  soundDecision,
+  verifyDeclaration,
+} from '../../office/documents/index.ts'
+import { type ConnectionOptions, trustOf } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
 import { describeSigners, requireKnownValidators } from './known-validators.ts'
 

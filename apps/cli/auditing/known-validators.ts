@@ -11,9 +11,8 @@ import {
 } from '../../../client/index.ts'
 import { listText } from '../../../core/base/index.ts'
 import type { Genesis } from '../../../core/ledger/index.ts'
-import { OfficeError } from '../../office/error.ts'
-import { oneLine } from '../../office/format/text.ts'
-import { hasOtherValidators } from '../../office/plans/founding/checkpoint.ts'
+import { OfficeError, oneLine } from '../../office/base/index.ts'
+import { hasOtherValidators } from '../../office/founding/index.ts'
 
 /** Fails with `checkpoint-needed` if validators have signed this height who are in none of the user's files. */
 export function requireKnownValidators(trust: TrustRoot, offices: CertifiedGenesis, height: number): void {

@@ -15,27 +15,31 @@ import {
 } from '../../../client/index.ts'
 import { optionArgs, shell } from '../../../core/base/index.ts'
 import { provisionsOf, statusOf } from '../../../core/ledger/index.ts'
-import { warn } from '../../office/diagnostics/message.ts'
-import { usageError } from '../../office/error.ts'
-import { requireFree, writeNewFile } from '../../office/files/read-write.ts'
-import { oneLine } from '../../office/format/text.ts'
-import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
-import { groupReport, reportElection } from '../../office/output/report/certified.ts'
-import { fetchDeclarationPage } from '../../office/output/report/declaration.ts'
-import type { Language } from '../../office/output/report/languages.ts'
-import { courseFields } from '../../office/output/text/course.ts'
-import { groupField } from '../../office/output/text/group-text.ts'
 import {
+  type ArchiveExportOptions,
+  auditFailure,
+  exportArchives,
+  writeHints,
+} from '../../office/audit/index.ts'
+import { oneLine, requireFree, usageError, warn, writeNewFile } from '../../office/base/index.ts'
+import {
+  courseFields,
+  fetchDeclarationPage,
+  groupField,
+  groupReport,
+  type Language,
   pollVerdictLines,
   recordsJson,
   recordsText,
+  reportElection,
   soundDecision,
-} from '../../office/output/text/records-text.ts'
-import { type ArchiveExportOptions, exportArchives } from '../../office/reading/archives/export.ts'
-import { writeHints } from '../../office/reading/archives/hints.ts'
-import { auditFailure } from '../../office/reading/archives/verify.ts'
-import { otherQuestionsMessage } from '../../office/reading/chain/other-questions.ts'
-import { statusText } from '../../office/reading/chain/request-status.ts'
+} from '../../office/documents/index.ts'
+import {
+  type ConnectionOptions,
+  type NetworkConnection,
+  otherQuestionsMessage,
+  statusText,
+} from '../../office/network/index.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'

@@ -23,18 +23,22 @@ import {
   provisionsOf,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import { warn } from '../../office/diagnostics/message.ts'
-import { OfficeError, orFail, usageError } from '../../office/error.ts'
-import { localTime } from '../../office/format/local-time.ts'
-import { count, oneLine } from '../../office/format/text.ts'
-import { changedLines, courseFields } from '../../office/output/text/course.ts'
-import { groupField } from '../../office/output/text/group-text.ts'
-import { pollVerdictLines, soundDecision } from '../../office/output/text/records-text.ts'
-import { withArchiveFile } from '../../office/reading/archives/file-source.ts'
-import { auditText } from '../../office/reading/archives/timed-audit.ts'
-import { auditFailure, type VerifyOptions, verifyElection } from '../../office/reading/archives/verify.ts'
-import { requireAddable } from '../../office/reading/chain/other-questions.ts'
-import { descriptionMessages } from '../../office/reading/chain/polls.ts'
+import {
+  auditFailure,
+  auditText,
+  type VerifyOptions,
+  verifyElection,
+  withArchiveFile,
+} from '../../office/audit/index.ts'
+import { count, localTime, OfficeError, oneLine, orFail, usageError, warn } from '../../office/base/index.ts'
+import {
+  changedLines,
+  courseFields,
+  groupField,
+  pollVerdictLines,
+  soundDecision,
+} from '../../office/documents/index.ts'
+import { descriptionMessages, requireAddable } from '../../office/network/index.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { wordingOf } from '../wording.ts'

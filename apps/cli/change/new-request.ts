@@ -2,10 +2,13 @@
 
 import { shell } from '../../../core/base/index.ts'
 import { provisionsOf } from '../../../core/ledger/index.ts'
-import { usageError } from '../../office/error.ts'
-import { notesOf } from '../../office/output/text/request-preview.ts'
-import type { DisclosureOptions } from '../../office/plans/changes/disclosure.ts'
-import { type NamedChange, planNamedChange } from '../../office/plans/requests/by-name.ts'
+import {
+  type DisclosureOptions,
+  type NamedChange,
+  notesOf,
+  planNamedChange,
+} from '../../office/acts/index.ts'
+import { usageError } from '../../office/base/index.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { releaseCounts } from '../election/ending.ts'

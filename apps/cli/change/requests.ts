@@ -4,27 +4,36 @@ import { madeText } from '../../../client/changes/index.ts'
 import type { CertifiedGenesis } from '../../../client/index.ts'
 import { isoTime, shell } from '../../../core/base/index.ts'
 import { type ElectionRecord, madeChanges } from '../../../core/ledger/index.ts'
-import { ENGLISH_CHANGES } from '../../office/format/english.ts'
-import { indent, oneLine } from '../../office/format/text.ts'
-import type { ConnectionOptions } from '../../office/network/connection.ts'
-import { outcomeJson, outcomeLines, requestLines } from '../../office/output/text/changes.ts'
-import { notesOf, retractionLines } from '../../office/output/text/request-preview.ts'
-import { requestJson, requestText } from '../../office/output/text/requests.ts'
-import type { DisclosureOptions } from '../../office/plans/changes/disclosure.ts'
-import { isRetractable } from '../../office/plans/changes/older-acts.ts'
-import { requireInTime, settledOutcomes, signChange } from '../../office/plans/changes/plan.ts'
-import { electionName } from '../../office/plans/changes/requests.ts'
-import { planRollRetraction, signRollRetraction } from '../../office/plans/changes/retract.ts'
-import { selectedRecords } from '../../office/plans/changes/subjects.ts'
-import { planNamedRetraction, planNamedSignature } from '../../office/plans/requests/by-name.ts'
+import {
+  type DisclosureOptions,
+  electionName,
+  isRetractable,
+  notesOf,
+  outcomeJson,
+  outcomeLines,
+  planNamedRetraction,
+  planNamedSignature,
+  planRollRetraction,
+  requestLines,
+  requireInTime,
+  retractionLines,
+  selectedRecords,
+  settledOutcomes,
+  signChange,
+  signRollRetraction,
+} from '../../office/acts/index.ts'
+import { ENGLISH_CHANGES, indent, oneLine } from '../../office/base/index.ts'
+import { requestJson, requestText } from '../../office/documents/index.ts'
 import {
   type AnyStatus,
+  type ConnectionOptions,
   dormantRequests,
   outcomeOf,
+  requestsOf,
+  type SignatureRequest,
+  type SigningSession,
   waitingActs,
-} from '../../office/reading/chain/request-status.ts'
-import { requestsOf, type SignatureRequest } from '../../office/reading/chain/requests.ts'
-import type { SigningSession } from '../../office/signing/session.ts'
+} from '../../office/network/index.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { wordingOf } from '../wording.ts'

@@ -3,21 +3,25 @@
 import { type CertifiedGenesis, isDisclosureReason } from '../../../client/index.ts'
 import { shell } from '../../../core/base/index.ts'
 import type { WholeAct } from '../../../core/ledger/index.ts'
-import { OfficeError } from '../../office/error.ts'
-import { outcomeJson, outcomeLines } from '../../office/output/text/changes.ts'
-import { byElection, leftOutLines, previewLines } from '../../office/output/text/request-preview.ts'
-import { acceptDisclosure, type DisclosureOptions } from '../../office/plans/changes/disclosure.ts'
 import {
+  type ActPlan,
   type AnyPlan,
+  type ApprovedPlan,
+  acceptDisclosure,
+  byElection,
+  type DisclosureOptions,
   isMade,
+  leftOutLines,
+  outcomeJson,
+  outcomeLines,
+  previewLines,
   requireInTime,
   settledOutcomes,
   signChange,
-} from '../../office/plans/changes/plan.ts'
-import { withConsequences } from '../../office/plans/consequences/consequences.ts'
-import { type AnyStatus, awaitedBy, idOf } from '../../office/reading/chain/request-status.ts'
-import type { ActPlan, ApprovedPlan } from '../../office/signing/plan.ts'
-import type { SigningSession } from '../../office/signing/session.ts'
+  withConsequences,
+} from '../../office/acts/index.ts'
+import { OfficeError } from '../../office/base/index.ts'
+import { type AnyStatus, awaitedBy, idOf, type SigningSession } from '../../office/network/index.ts'
 import { confirmPlan, warnOfProblems, yesAdvice } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal } from '../layout/layout.ts'

@@ -1,18 +1,17 @@
 /** Implements `psephos change successor`. */
 import { currentRecords } from '../../../client/index.ts'
 import { shell, toHex } from '../../../core/base/index.ts'
-import { OfficeError, usageError } from '../../office/error.ts'
-import { oneLine } from '../../office/format/text.ts'
-import { nameOf } from '../../office/network/party-names.ts'
-import { consequenceLines } from '../../office/output/text/changes.ts'
-import { changePlan } from '../../office/plans/changes/plan.ts'
-import { readGroupForActs } from '../../office/plans/changes/subjects.ts'
 import {
+  changePlan,
+  consequenceLines,
   planSuccession,
   readDecisions,
+  readGroupForActs,
   requireSuccessors,
   vacanciesOf,
-} from '../../office/plans/ending/succession.ts'
+} from '../../office/acts/index.ts'
+import { OfficeError, oneLine, usageError } from '../../office/base/index.ts'
+import { nameOf } from '../../office/network/index.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { confirmAndSign } from './signing.ts'

@@ -1,24 +1,21 @@
 /** Implements `psephos change replace`, `proxy`, `add`, `remove` and `voters`. */
 
 import { shell } from '../../../core/base/index.ts'
-import { textOf, warn } from '../../office/diagnostics/message.ts'
-import { oneLine } from '../../office/format/text.ts'
-import type { ConnectionOptions } from '../../office/network/connection.ts'
-import { entryText, mayHidePaperBallot } from '../../office/output/text/code-change.ts'
-import {
-  fetchVoterGroup,
-  type NamedVoterChange,
-  planNamedVoterChange,
-  withRegistersOf,
-} from '../../office/plans/requests/named-voter.ts'
 import {
   endedPaperWarnings,
+  entryText,
+  fetchVoterGroup,
+  mayHidePaperBallot,
+  type NamedVoterChange,
+  planNamedVoterChange,
   unseenProblems,
   type VoterDecision,
-} from '../../office/plans/voters/code-change.ts'
-import { personKey } from '../../office/reading/voters/directory.ts'
-import { labelOf } from '../../office/register/codes/compare.ts'
-import { loadVoterRegister, type VoterChangeRow } from '../../office/register/codes/voter-register.ts'
+  withRegistersOf,
+} from '../../office/acts/index.ts'
+import { oneLine, textOf, warn } from '../../office/base/index.ts'
+import { personKey } from '../../office/importing/index.ts'
+import type { ConnectionOptions } from '../../office/network/index.ts'
+import { labelOf, loadVoterRegister, type VoterChangeRow } from '../../office/register/index.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { inPipe } from '../layout/layout.ts'

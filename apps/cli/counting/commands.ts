@@ -1,7 +1,7 @@
 /** Defines the commands `count` and `print`. */
 import { InvalidArgumentError, Option } from 'commander'
 import { METHODS, MISTAKES } from '../../../core/election/counting/index.ts'
-import { FUNDINGS } from '../../office/reading/budgets/fundings.ts'
+import { FUNDINGS } from '../../office/counting/index.ts'
 import type { Command } from '../command.ts'
 import { mappingOptions } from '../mapping-options.ts'
 

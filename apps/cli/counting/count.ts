@@ -1,27 +1,34 @@
 /** Implements `psephos count FILE... --method NAME`. */
 import { extname } from 'node:path'
-import { OfficeError, usageError } from '../../office/error.ts'
-import { requireFree, writeNewFile } from '../../office/files/read-write.ts'
-import { count, oneLine } from '../../office/format/text.ts'
-import { budgetText, budgetView } from '../../office/output/text/budget-text.ts'
 import {
+  count,
+  OfficeError,
+  oneLine,
+  requireFree,
+  usageError,
+  writeNewFile,
+} from '../../office/base/index.ts'
+import {
+  BALLOT_MAPPING,
+  type BallotMapping,
+  type BudgetOptions,
+  budgetText,
+  budgetView,
   type CountedFile,
+  type CountOptions,
+  countBudgetFile,
   countFileBallots,
   countFiles,
+  countText,
   type FileCount,
-} from '../../office/reading/ballots/count-file.ts'
-import { countText, fileCountView } from '../../office/reading/ballots/count-text.ts'
-import { BALLOT_MAPPING, type BallotMapping, type MappedSheet } from '../../office/reading/ballots/mapping.ts'
-import type { CountOptions } from '../../office/reading/ballots/settings.ts'
-import { formatBallotsBlt, formatBallotsCsv } from '../../office/reading/ballots/write.ts'
-import {
-  type BudgetOptions,
-  countBudgetFile,
+  fileCountView,
+  formatBallotsBlt,
+  formatBallotsCsv,
+  formatCountedBudget,
   isBudgetFile,
-} from '../../office/reading/budgets/count-budget.ts'
-import { formatCountedBudget } from '../../office/reading/budgets/write.ts'
-import { loadMapping, saveMapping } from '../../office/reading/tables/mapping-file.ts'
-import { drawMappingTable } from '../../office/reading/tables/mapping-table.ts'
+  type MappedSheet,
+} from '../../office/counting/index.ts'
+import { drawMappingTable, loadMapping, saveMapping } from '../../office/importing/index.ts'
 import type { RepeatedOptions } from '../advice.ts'
 import type { CommandContext } from '../context.ts'
 import type { Prompter } from '../prompter.ts'

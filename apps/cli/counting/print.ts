@@ -1,8 +1,7 @@
 /** Implements `psephos print FILE.bel --out ballots.html`. */
 
-import { count, oneLine } from '../../office/format/text.ts'
-import { BALLOTS_IN_FILE_MAX } from '../../office/limits.ts'
-import { type PrintOptions, printBallots } from '../../office/output/report/print-ballots.ts'
+import { BALLOTS_IN_FILE_MAX, count, oneLine } from '../../office/base/index.ts'
+import { type PrintOptions, printBallots } from '../../office/documents/index.ts'
 import type { CommandContext } from '../context.ts'
 
 export async function runPrint(file: string, options: PrintOptions, context: CommandContext): Promise<void> {

@@ -4,9 +4,8 @@
  */
 
 import { Option } from 'commander'
-import { TABLE_FORMATS } from '../../office/files/table-format.ts'
-import { pairs } from '../../office/format/text.ts'
-import { FIELDS } from '../../office/output/letters/fields.ts'
+import { pairs, TABLE_FORMATS } from '../../office/base/index.ts'
+import { FIELDS } from '../../office/documents/index.ts'
 import type { Command } from '../command.ts'
 
 const LINKS =

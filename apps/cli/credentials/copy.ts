@@ -1,9 +1,7 @@
 /** Implements `psephos credentials copy`. */
 
-import type { ConnectionOptions } from '../../office/network/connection.ts'
-import { copyCodes } from '../../office/register/codes/changes/copy.ts'
-import type { CredentialsOptions } from '../../office/register/codes/credentials.ts'
-import { registerIn } from '../../office/register/codes/credentials-file.ts'
+import type { ConnectionOptions } from '../../office/network/index.ts'
+import { type CredentialsOptions, copyCodes, registerIn } from '../../office/register/index.ts'
 import { publishCommand } from '../advice.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'

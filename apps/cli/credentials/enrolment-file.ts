@@ -6,8 +6,7 @@ import { readdir } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import * as z from 'zod'
 import { type CodedError, jsonOf, ok, type Result, refuse } from '../../../core/base/index.ts'
-import { isFailure, ofFile } from '../../office/error.ts'
-import { readText, replaceFile } from '../../office/files/read-write.ts'
+import { isFailure, ofFile, readText, replaceFile } from '../../office/base/index.ts'
 
 const FILE_BYTES_MAX = 1024 * 1024
 const ENDING = '.enrolment.json'

@@ -4,12 +4,16 @@
  */
 
 import { shell } from '../../../core/base/index.ts'
-import { isFailure, OfficeError } from '../../office/error.ts'
-import { requireFree, writeNewFile } from '../../office/files/read-write.ts'
-import { localTime } from '../../office/format/local-time.ts'
-import { oneLine } from '../../office/format/text.ts'
-import type { ConnectionOptions } from '../../office/network/connection.ts'
-import { printCustody } from '../../office/plans/drafts/custody.ts'
+import { printCustody } from '../../office/acts/index.ts'
+import {
+  isFailure,
+  localTime,
+  OfficeError,
+  oneLine,
+  requireFree,
+  writeNewFile,
+} from '../../office/base/index.ts'
+import type { ConnectionOptions } from '../../office/network/index.ts'
 import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { readCredential } from '../credential.ts'

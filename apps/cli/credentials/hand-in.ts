@@ -5,8 +5,7 @@
 
 import { type HandedIn, registrarsIn } from '../../../client/index.ts'
 import { moveDurably } from '../../../node/system/index.ts'
-import { OfficeError } from '../../office/error.ts'
-import { count, oneLine } from '../../office/format/text.ts'
+import { count, OfficeError, oneLine } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
 import { type EnrolmentFile, enrolmentPath, readEnrolmentFile, writeEnrolmentFile } from './enrolment-file.ts'
 import { explainRejection } from './rejections.ts'

@@ -23,14 +23,22 @@ import {
   warningsIn,
 } from '../../../client/index.ts'
 import { reasonOf, shell, toHex } from '../../../core/base/index.ts'
-import { OfficeError, usageError } from '../../office/error.ts'
-import { requireFree, writeNewFile } from '../../office/files/read-write.ts'
-import { localTime } from '../../office/format/local-time.ts'
-import { count, oneLine } from '../../office/format/text.ts'
-import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
-import { fetchThroughProxy } from '../../office/network/proxy-fetch.ts'
-import { printCustody } from '../../office/plans/drafts/custody.ts'
-import { requireUuid } from '../../office/register/codes/credentials.ts'
+import { printCustody } from '../../office/acts/index.ts'
+import {
+  count,
+  localTime,
+  OfficeError,
+  oneLine,
+  requireFree,
+  usageError,
+  writeNewFile,
+} from '../../office/base/index.ts'
+import {
+  type ConnectionOptions,
+  fetchThroughProxy,
+  type NetworkConnection,
+} from '../../office/network/index.ts'
+import { requireUuid } from '../../office/register/index.ts'
 import { desktopOpener, openBrowser } from '../browser.ts'
 import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'

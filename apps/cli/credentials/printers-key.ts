@@ -1,8 +1,8 @@
 /** Loads the key of `--key` for the commands that write or read the secret of return codes. */
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import { decodeOrDecryptKeyFile, isKeystore, readKeyFile } from '../../../node/home/index.ts'
-import { isEncrypted, loadReturnSecrets } from '../../office/register/codes/return-secret.ts'
-import type { SigningKey } from '../../office/signing/session.ts'
+import type { SigningKey } from '../../office/network/index.ts'
+import { isEncrypted, loadReturnSecrets } from '../../office/register/index.ts'
 import type { Prompter } from '../prompter.ts'
 import type { Wording } from '../wording.ts'
 

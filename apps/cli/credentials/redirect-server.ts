@@ -8,7 +8,7 @@ import { once } from 'node:events'
 import { createServer, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { limitHttpSocketsAndRequests, ServerCloser } from '../../../node/web/index.ts'
-import { OfficeError } from '../../office/error.ts'
+import { OfficeError } from '../../office/base/index.ts'
 
 /** The result of a log-in: a reference to the identity provider's token, or the code of a refusal. */
 export type LogInResult = { readonly reference: string } | { readonly refused: string }

@@ -6,39 +6,49 @@
 import { join } from 'node:path'
 import { votesText } from '../../../client/format/index.ts'
 import { shell } from '../../../core/base/index.ts'
-import { OfficeError, usageError } from '../../office/error.ts'
-import { count, indent, pairs, table } from '../../office/format/text.ts'
-import { ENROLMENT_ERRORS_MAX, LETTERS_IN_FILE_MAX } from '../../office/limits.ts'
-import type { ConnectionOptions } from '../../office/network/connection.ts'
-import { loadElection } from '../../office/output/letters/election-file.ts'
-import { readLanguage } from '../../office/output/letters/language.ts'
+import { requireKeysSent, testTrustees } from '../../office/acts/index.ts'
 import {
+  count,
+  ENROLMENT_ERRORS_MAX,
+  indent,
+  LETTERS_IN_FILE_MAX,
+  OfficeError,
+  pairs,
+  table,
+  usageError,
+} from '../../office/base/index.ts'
+import {
+  hasField,
+  type LetterContent,
+  type LetterRules,
   type LettersOptions,
+  loadElection,
+  readLanguage,
   requireDefaultTemplate,
+  verifySheets,
   writeLetters,
-} from '../../office/output/letters/letters.ts'
-import type { LetterContent } from '../../office/output/letters/page.ts'
-import { verifySheets } from '../../office/output/letters/sheets.ts'
-import { hasField } from '../../office/output/letters/template.ts'
-import type { LetterRules } from '../../office/output/letters/texts.ts'
-import { requireKeysSent } from '../../office/plans/rolls/return-key.ts'
-import { testTrustees } from '../../office/plans/rolls/trustees-test.ts'
-import { mayNamePapers, mayNamePoll } from '../../office/reading/chain/papers.ts'
-import { scaleOf } from '../../office/reading/voters/scale.ts'
-import { requireNoCodes } from '../../office/register/codes/codes-folder.ts'
+} from '../../office/documents/index.ts'
+import { scaleOf } from '../../office/importing/index.ts'
+import { type ConnectionOptions, mayNamePapers, mayNamePoll } from '../../office/network/index.ts'
 import {
+  type CollectOptions,
   type CredentialsOptions,
+  collectRoll,
+  forgetCredentials,
   generateCredentials,
+  generateTickets,
   type IssuedFiles,
-} from '../../office/register/codes/credentials.ts'
-import { forgetCredentials, planForgetting } from '../../office/register/codes/forget.ts'
-import { MATCHES_SHOWN_MAX, matchRows } from '../../office/register/codes/matches.ts'
-import { requireMotionsFile, requireRegisterUnneeded } from '../../office/register/codes/register-need.ts'
-import { loadReturnSecrets } from '../../office/register/codes/return-secret.ts'
-import { wantedSpares } from '../../office/register/codes/wanted-spares.ts'
-import { type CollectOptions, collectRoll } from '../../office/register/rolls/collect.ts'
-import { requireAcceptedCodes } from '../../office/register/rolls/series/codes.ts'
-import { generateTickets, type TicketsOptions } from '../../office/register/rolls/tickets.ts'
+  loadReturnSecrets,
+  MATCHES_SHOWN_MAX,
+  matchRows,
+  planForgetting,
+  requireAcceptedCodes,
+  requireMotionsFile,
+  requireNoCodes,
+  requireRegisterUnneeded,
+  type TicketsOptions,
+  wantedSpares,
+} from '../../office/register/index.ts'
 import { publishCommand } from '../advice.ts'
 import { yesAdvice } from '../confirm.ts'
 import { withNetwork } from '../connect.ts'

@@ -1,6 +1,6 @@
 /** Advises the number of spare codes for an election. */
 import { provisionsOf, type WithCompanion } from '../../../core/ledger/index.ts'
-import { wantedSpares } from '../../office/register/codes/wanted-spares.ts'
+import { wantedSpares } from '../../office/register/index.ts'
 
 /** Returns the option that `credentials generate` needs if an election has other spares than the default. */
 export function sparesArgs(election: WithCompanion): readonly string[] {

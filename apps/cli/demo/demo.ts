@@ -20,16 +20,20 @@ import { compareArchives } from '../../../core/election/index.ts'
 import type { AnyResult } from '../../../core/election/internal.ts'
 import { type ElectionRecord, resultOf } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/system/index.ts'
-import { isFailure, OfficeError, ofFile } from '../../office/error.ts'
-import { makePrivateDirectory, readBytesAs, writeNewFile } from '../../office/files/read-write.ts'
-import { oneLine } from '../../office/format/text.ts'
-import { DRAFT_BYTES_MAX } from '../../office/limits.ts'
-import { withClient } from '../../office/network/connection.ts'
-import { resultText } from '../../office/output/text/result-text.ts'
-import { writeCompanion } from '../../office/reading/archives/companion.ts'
-import { writeProofs } from '../../office/reading/archives/proofs.ts'
-import { checksTable, runTimedAudit } from '../../office/reading/archives/timed-audit.ts'
-import { readStructured } from '../../office/reading/tables/yaml-or-json.ts'
+import { checksTable, runTimedAudit, writeCompanion, writeProofs } from '../../office/audit/index.ts'
+import {
+  DRAFT_BYTES_MAX,
+  isFailure,
+  makePrivateDirectory,
+  OfficeError,
+  ofFile,
+  oneLine,
+  readBytesAs,
+  resultText,
+  writeNewFile,
+} from '../../office/base/index.ts'
+import { readStructured } from '../../office/importing/index.ts'
+import { withClient } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
 import { startDaemons } from '../daemons.ts'
 import { createTestnet } from '../founding/testnet.ts'

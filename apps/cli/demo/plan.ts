@@ -14,7 +14,7 @@ import {
   verifyAnyBallots,
 } from '../../../core/election/index.ts'
 import { createAnyBallot, createAnyElection } from '../../../core/election/internal.ts'
-import type { RandomChoice } from '../../office/random-choice.ts'
+import type { RandomChoice } from '../../office/base/index.ts'
 
 /**
  * The processor time, in milliseconds, to create one ballot, to verify one ballot, and to multiply one curve

@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { type CodedError, ok, type Result, refuse } from '../../../core/base/index.ts'
 import { type AnyQuestion, isNumbers } from '../../../core/election/index.ts'
 import type { ElectionRules } from '../../../core/election/rules/index.ts'
-import { readRuled } from '../../office/reading/drafts/rules.ts'
+import { readRuled } from '../../office/importing/index.ts'
 
 export interface DemoElection {
   readonly name: string

@@ -4,8 +4,8 @@
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import { decodeStatus } from '../../../network/index.ts'
-import { interrupted, isFailure, OfficeError } from '../../office/error.ts'
-import type { NetworkConnection } from '../../office/network/connection.ts'
+import { interrupted, isFailure, OfficeError } from '../../office/base/index.ts'
+import type { NetworkConnection } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
 import type { Testnet } from '../founding/testnet.ts'
 import type { DemoElection } from './questions.ts'

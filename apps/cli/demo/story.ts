@@ -27,10 +27,9 @@ import {
   type TransactionOf,
 } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/system/index.ts'
-import { OfficeError } from '../../office/error.ts'
-import { send } from '../../office/network/transactions.ts'
-import type { IssuedCredential } from '../../office/register/codes/credentials.ts'
-import { loadPartyKey } from '../../office/signing/session.ts'
+import { OfficeError } from '../../office/base/index.ts'
+import { loadPartyKey, send } from '../../office/network/index.ts'
+import type { IssuedCredential } from '../../office/register/index.ts'
 import { type DemoStage, pause, STEP_TIMEOUT_S, seconds, withRetries } from './stage.ts'
 
 export interface DemoVoting {

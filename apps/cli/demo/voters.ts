@@ -6,8 +6,7 @@ import { compareBytes } from '../../../core/base/index.ts'
 import type { Random } from '../../../core/crypto/index.ts'
 import { type AnyQuestion, choiceCount, isNumbers } from '../../../core/election/index.ts'
 import type { AnyResult } from '../../../core/election/internal.ts'
-import { toInteger, toJson } from '../../office/format/text.ts'
-import { type RandomChoice, randomChoice } from '../../office/random-choice.ts'
+import { type RandomChoice, randomChoice, toInteger, toJson } from '../../office/base/index.ts'
 
 export interface DemoVoter {
   readonly weight: bigint

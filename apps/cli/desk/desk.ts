@@ -5,7 +5,7 @@ import { homedir } from 'node:os'
 import { resolve } from 'node:path'
 import { createInterface } from 'node:readline'
 import { lockFileOf, startDesk } from '../../desk/index.ts'
-import { OfficeError } from '../../office/error.ts'
+import { OfficeError } from '../../office/base/index.ts'
 import { openBrowser } from '../browser.ts'
 import type { CommandContext } from '../context.ts'
 

@@ -1,6 +1,6 @@
 /** Defines the results of `psephos doctor`, and writes them for people. */
 
-import { count, oneLine } from '../../office/format/text.ts'
+import { count, oneLine } from '../../office/base/index.ts'
 import type { OutputPassage } from '../layout/layout.ts'
 import { withoutPeerIds } from '../peer-names.ts'
 import { FOR_SCRIPTS, type Wording } from '../wording.ts'

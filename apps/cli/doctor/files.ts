@@ -12,7 +12,7 @@ import {
 } from '../../../node/offline/index.ts'
 import { NodeError } from '../../../node/system/index.ts'
 import { AcmeStore, hostnameOfUrl } from '../../../node/web/index.ts'
-import { throttleProgress } from '../../office/diagnostics/reporter.ts'
+import { throttleProgress } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
 import { type DoctorResult, resultMakers } from './check-results.ts'
 import { BACKUP_AGE_MS } from './limits.ts'

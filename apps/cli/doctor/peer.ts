@@ -10,7 +10,7 @@ import {
 import { MAX_CLOCK_LEAD_MS } from '../../../node/index.ts'
 import { formatShortDuration, HIGH_CLOCK_OFFSET_MS } from '../../../node/monitoring/index.ts'
 import { fetchNtpState, type NtpState } from '../../../node/system/index.ts'
-import { withClient } from '../../office/network/connection.ts'
+import { withClient } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
 import { fetchReport, type StatusReport } from '../operating/report.ts'
 import { type DoctorResult, resultMakers } from './check-results.ts'

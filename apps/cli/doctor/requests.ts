@@ -9,7 +9,7 @@ import {
   NetworkError,
   type Protocol,
 } from '../../../network/index.ts'
-import { fetchThroughProxy } from '../../office/network/proxy-fetch.ts'
+import { fetchThroughProxy } from '../../office/network/index.ts'
 import { type DoctorResult, resultMakers } from './check-results.ts'
 import { LARGE_BALLOT_BYTES, SMALL_BALLOT_BYTES } from './limits.ts'
 

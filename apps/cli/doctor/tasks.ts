@@ -1,6 +1,6 @@
 /** Shows the operator's tasks as results. */
 import type { OperatorTask, OperatorTaskCode } from '../../../node/monitoring/index.ts'
-import { oneLine } from '../../office/format/text.ts'
+import { oneLine } from '../../office/base/index.ts'
 import { type CheckBasis, type DoctorResult, resultMakers } from './check-results.ts'
 
 /** How the command knows of each task. The check `protocol` has its own results for `release`. */

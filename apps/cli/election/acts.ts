@@ -2,10 +2,8 @@
 
 import { isoTime, shell } from '../../../core/base/index.ts'
 import { allTrustees, companionOf, provisionsOf } from '../../../core/ledger/index.ts'
-import { briefTime, localTime, machineTimeZone } from '../../office/format/local-time.ts'
-import { oneLine, table } from '../../office/format/text.ts'
-import { codesFolder } from '../../office/register/codes/codes-folder.ts'
-import { draftedTable, listedExchanges } from '../../office/register/rolls/exchange/view.ts'
+import { briefTime, localTime, machineTimeZone, oneLine, table } from '../../office/base/index.ts'
+import { codesFolder, draftedTable, listedExchanges } from '../../office/register/index.ts'
 import type { CommandContext } from '../context.ts'
 import { sparesArgs } from '../credentials/spares-option.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'

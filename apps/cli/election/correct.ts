@@ -13,17 +13,31 @@ import {
   votersOnPaper,
   withdrawalsOf,
 } from '../../../core/ledger/index.ts'
-import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
-import { OfficeError, usageError } from '../../office/error.ts'
-import { requireFree, writeNewFile } from '../../office/files/read-write.ts'
-import { oneLine } from '../../office/format/text.ts'
-import type { ConnectionOptions } from '../../office/network/connection.ts'
-import { offersOf } from '../../office/plans/changes/older-acts.ts'
-import { planDraftWithdrawal, signChange } from '../../office/plans/changes/plan.ts'
-import { checkedReason, electionName } from '../../office/plans/changes/requests.ts'
-import { isPollWithoutCopies, selectedRecords } from '../../office/plans/changes/subjects.ts'
-import { copyWithFiles } from '../../office/reading/drafts/appearance/copy.ts'
-import { copyOf, originalOf, pollCopyOf, whyUncorrectable } from '../../office/reading/drafts/copy.ts'
+import {
+  checkedReason,
+  electionName,
+  isPollWithoutCopies,
+  offersOf,
+  planDraftWithdrawal,
+  selectedRecords,
+  signChange,
+} from '../../office/acts/index.ts'
+import {
+  OfficeError,
+  oneLine,
+  requireFree,
+  usageError,
+  versionIn,
+  writeNewFile,
+} from '../../office/base/index.ts'
+import {
+  copyOf,
+  copyWithFiles,
+  originalOf,
+  pollCopyOf,
+  whyUncorrectable,
+} from '../../office/importing/index.ts'
+import type { ConnectionOptions } from '../../office/network/index.ts'
 import { requireAgreement } from '../change/signing.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'

@@ -3,17 +3,16 @@
 import { reconciliationOf } from '../../../client/index.ts'
 import { isoTime, present, shell } from '../../../core/base/index.ts'
 import { type ElectionRecord, isRoster } from '../../../core/ledger/index.ts'
-import { isFailure, OfficeError } from '../../office/error.ts'
-import { notesOf } from '../../office/output/text/request-preview.ts'
-import { resultFields } from '../../office/output/text/result-text.ts'
-import type { DisclosureOptions } from '../../office/plans/changes/disclosure.ts'
 import {
+  type DisclosureOptions,
   type NamedDeclaration,
   type NamedRelease,
+  notesOf,
   planNamedDeclaration,
   planNamedRelease,
-} from '../../office/plans/requests/by-name.ts'
-import type { SigningSession } from '../../office/signing/session.ts'
+} from '../../office/acts/index.ts'
+import { isFailure, OfficeError, resultFields } from '../../office/base/index.ts'
+import type { SigningSession } from '../../office/network/index.ts'
 import { confirmAndSign, leftOutJson } from '../change/signing.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'

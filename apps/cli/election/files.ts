@@ -1,10 +1,8 @@
 /** `psephos election files`: saves an election's logo, pictures and documents, and shows its statements. */
 
-import { requireFree } from '../../office/files/read-write.ts'
-import { oneLine } from '../../office/format/text.ts'
-import type { ConnectionOptions } from '../../office/network/connection.ts'
-import { fetchPublished, savePublished } from '../../office/reading/drafts/appearance/published.ts'
-import { profileLines } from '../../office/reading/drafts/appearance/text.ts'
+import { oneLine, requireFree } from '../../office/base/index.ts'
+import { fetchPublished, profileLines, savePublished } from '../../office/importing/index.ts'
+import type { ConnectionOptions } from '../../office/network/index.ts'
 import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 

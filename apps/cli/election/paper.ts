@@ -9,25 +9,35 @@ import {
   registrarSeatOf,
   registrarsOf,
 } from '../../../core/ledger/index.ts'
-import { readBytesAs } from '../../office/files/read-write.ts'
-import { count, oneLine } from '../../office/format/text.ts'
-import { PAPER_COUNT_BYTES_MAX, PAPER_DIFFERENCES_MAX } from '../../office/limits.ts'
-import { nameOf } from '../../office/network/party-names.ts'
-import { countLines, figureText, valueText } from '../../office/output/text/paper-lines.ts'
-import { fateText, paperText, paperView } from '../../office/output/text/paper-text.ts'
-import { acceptDisclosure, type DisclosureOptions } from '../../office/plans/changes/disclosure.ts'
-import { timeAfter } from '../../office/plans/changes/send.ts'
-import { readGroupForActs } from '../../office/plans/changes/subjects.ts'
-import { withConsequences } from '../../office/plans/consequences/consequences.ts'
-import { planTotals, signTotals, type TotalsPlan } from '../../office/plans/paper/paper-count.ts'
+import {
+  acceptDisclosure,
+  countLines,
+  type DisclosureOptions,
+  figureText,
+  planTotals,
+  readGroupForActs,
+  signTotals,
+  type TotalsPlan,
+  timeAfter,
+  valueText,
+  withConsequences,
+} from '../../office/acts/index.ts'
+import {
+  count,
+  oneLine,
+  PAPER_COUNT_BYTES_MAX,
+  PAPER_DIFFERENCES_MAX,
+  readBytesAs,
+} from '../../office/base/index.ts'
 import {
   type CountingSheet,
   comparePaperTotals,
+  loadTotalsDetails,
+  readPaperCount,
   sheetOf,
-} from '../../office/reading/ballots/paper-figures.ts'
-import { loadTotalsDetails, readPaperCount } from '../../office/reading/ballots/paper-files.ts'
-import { totalsOutcome } from '../../office/reading/chain/totals-status.ts'
-import type { SigningSession } from '../../office/signing/session.ts'
+} from '../../office/counting/index.ts'
+import { fateText, paperText, paperView } from '../../office/documents/index.ts'
+import { nameOf, type SigningSession, totalsOutcome } from '../../office/network/index.ts'
 import { requireApproval } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'

@@ -3,26 +3,37 @@
 import { dirname } from 'node:path'
 import type { CertifiedElection } from '../../../client/index.ts'
 import type { PaperSeries } from '../../../core/election/rules/index.ts'
-import { ofFile } from '../../office/error.ts'
-import { readBytesAs } from '../../office/files/read-write.ts'
-import { machineTimeZone } from '../../office/format/local-time.ts'
-import { oneLine, table } from '../../office/format/text.ts'
-import { DRAFT_BYTES_MAX } from '../../office/limits.ts'
-import { planLines } from '../../office/output/text/publication.ts'
-import { type PublicationPlan, planPublication } from '../../office/plans/drafts/plan.ts'
 import {
   fetchPlanContext,
+  type PublicationPlan,
+  planLines,
+  planPublication,
   requireUnusedUuid,
   signPublication,
   storeTranslations,
-} from '../../office/plans/drafts/publish.ts'
-import { loadDraftFiles } from '../../office/reading/drafts/appearance/load.ts'
-import { timeZoneOf } from '../../office/reading/drafts/draft-file.ts'
-import { readStructured } from '../../office/reading/tables/yaml-or-json.ts'
-import type { VoterList } from '../../office/reading/voters/voter-list.ts'
-import type { VoterFileOptions } from '../../office/reading/voters/voters-file.ts'
-import { type WeightReport, weightReport } from '../../office/register/codes/weight-report.ts'
-import { audienceOf, audienceText, requireAllotment } from '../../office/register/rolls/series/allot.ts'
+} from '../../office/acts/index.ts'
+import {
+  DRAFT_BYTES_MAX,
+  machineTimeZone,
+  ofFile,
+  oneLine,
+  readBytesAs,
+  table,
+} from '../../office/base/index.ts'
+import {
+  loadDraftFiles,
+  readStructured,
+  timeZoneOf,
+  type VoterFileOptions,
+  type VoterList,
+} from '../../office/importing/index.ts'
+import {
+  audienceOf,
+  audienceText,
+  requireAllotment,
+  type WeightReport,
+  weightReport,
+} from '../../office/register/index.ts'
 import { requireApproval, warnOfProblems } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'

@@ -28,30 +28,37 @@ import {
   isRoster,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import { OfficeError, orFail, usageError } from '../../office/error.ts'
-import { oneLine, table, toIntegers } from '../../office/format/text.ts'
-import type { ConnectionOptions } from '../../office/network/connection.ts'
-import { fetchOrganiserField } from '../../office/output/letters/organiser.ts'
-import type { SaveOptions } from '../../office/output/results/result-file.ts'
-import { changedFields, changedLines, courseFields } from '../../office/output/text/course.ts'
+import { selectedRecords } from '../../office/acts/index.ts'
+import {
+  OfficeError,
+  oneLine,
+  orFail,
+  resultFields,
+  resultText,
+  table,
+  toIntegers,
+  usageError,
+} from '../../office/base/index.ts'
 import {
   ballotsText,
+  changedFields,
+  changedLines,
+  courseFields,
   electionJson,
   electionText,
-  whyNoResult,
-} from '../../office/output/text/election-text.ts'
-import {
+  fetchOrganiserField,
+  paperText,
+  paperView,
   pollJson,
   pollResultJson,
   pollResultText,
   pollText,
+  type SaveOptions,
   seriesText,
   talliedFigures,
-} from '../../office/output/text/group-text.ts'
-import { paperText, paperView } from '../../office/output/text/paper-text.ts'
-import { resultFields, resultText } from '../../office/output/text/result-text.ts'
-import { selectedRecords } from '../../office/plans/changes/subjects.ts'
-import { statusText } from '../../office/reading/chain/request-status.ts'
+  whyNoResult,
+} from '../../office/documents/index.ts'
+import { type ConnectionOptions, statusText } from '../../office/network/index.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal } from '../layout/layout.ts'
@@ -150,7 +157,7 @@ export async function runShow(
       fields = electionJson(read, genesis, exchanges)
     } else {
       const members = group.members.map((member) => electionJson(member.read, genesis))
-      const { papersJson, requirePapers } = await import('../../office/reading/chain/papers.ts')
+      const { papersJson, requirePapers } = await import('../../office/network/index.ts')
       fields =
         group.kind === 'papers'
           ? papersJson(requirePapers(group))
@@ -159,13 +166,11 @@ export async function runShow(
     }
 
     // The code for letters is large, and only the JSON has their texts.
-    const sheets = context.isJson ? await import('../../office/output/letters/sheets.ts') : undefined
-    context.end({
-      ok: true,
-      ...fields,
-      ...sheets?.sheetsField(trust.networkId, currentRecords(group)),
-      ...(await fetchOrganiserField(client, read.record, context)),
-    })
+    if (context.isJson) {
+      const { sheetsField } = await import('../../office/documents/index.ts')
+      fields = { ...fields, ...sheetsField(trust.networkId, currentRecords(group)) }
+    }
+    context.end({ ok: true, ...fields, ...(await fetchOrganiserField(client, read.record, context)) })
   })
 }
 
@@ -179,7 +184,7 @@ interface ShownResult {
 }
 
 export async function runResult(id: string, options: ResultOptions, context: CommandContext): Promise<void> {
-  const { resultFileOf, saveResult } = await import('../../office/output/results/result-file.ts')
+  const { resultFileOf, saveResult } = await import('../../office/documents/index.ts')
   const file = await resultFileOf(options)
   await withNetwork(options, context, async ({ client }) => {
     if (options.wait) await waitForEnd(client, id, context)

@@ -12,7 +12,7 @@ import {
   type Parameters,
   type Party,
 } from '../../../core/ledger/index.ts'
-import { idText, indent, pairs, table } from '../../office/format/text.ts'
+import { idText, indent, pairs, table } from '../../office/base/index.ts'
 import type { Wording } from '../wording.ts'
 
 export function genesisText(genesis: Genesis, networkId: Uint8Array, wording: Wording): string {

@@ -8,15 +8,25 @@ import { shell } from '../../../core/base/index.ts'
 import { genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
 import { type Card, decodeCard, MAX_CARD_BYTES, OTHER_LINE_ENDS } from '../../../node/home/index.ts'
 import { NodeError, requireNoEmptyDisk } from '../../../node/system/index.ts'
-import { risksText } from '../../office/diagnostics/protocol-risks.ts'
-import { OfficeError, ofFile, orFail } from '../../office/error.ts'
-import { readInput, writeNewFile } from '../../office/files/read-write.ts'
-import { idText, indent } from '../../office/format/text.ts'
-import { GENESIS_BYTES_MAX } from '../../office/limits.ts'
-import { readTrust } from '../../office/network/connection.ts'
-import { giveCheckpoint, presentIdLines } from '../../office/plans/founding/checkpoint.ts'
-import { createFounderHome, joinNetwork } from '../../office/plans/founding/founder-home.ts'
-import { foundNetwork } from '../../office/plans/founding/founding.ts'
+import {
+  GENESIS_BYTES_MAX,
+  idText,
+  indent,
+  OfficeError,
+  ofFile,
+  orFail,
+  readInput,
+  risksText,
+  writeNewFile,
+} from '../../office/base/index.ts'
+import {
+  createFounderHome,
+  foundNetwork,
+  giveCheckpoint,
+  joinNetwork,
+  presentIdLines,
+} from '../../office/founding/index.ts'
+import { readTrust } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
 import { chooseProtection, type ProtectionOptions } from '../passphrase.ts'

@@ -11,11 +11,8 @@ import {
   setHomeKeysPassphrase,
   setKeyFilePassphrase,
 } from '../../../node/home/index.ts'
-import { usageError } from '../../office/error.ts'
-import { requireFree } from '../../office/files/read-write.ts'
-import { indent } from '../../office/format/text.ts'
-import { fingerprintOfCards } from '../../office/plans/founding/reply.ts'
-import { cardFileOf, createOfficeKey } from '../../office/signing/keys.ts'
+import { indent, requireFree, usageError } from '../../office/base/index.ts'
+import { cardFileOf, createOfficeKey, fingerprintOfCards } from '../../office/founding/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
 import {

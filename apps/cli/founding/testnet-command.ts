@@ -10,9 +10,8 @@ import {
   pathExists,
   settingsPath,
 } from '../../../node/home/index.ts'
-import { isFailure, OfficeError, usageError } from '../../office/error.ts'
-import { count, table } from '../../office/format/text.ts'
-import { withClient } from '../../office/network/connection.ts'
+import { count, isFailure, OfficeError, table, usageError } from '../../office/base/index.ts'
+import { withClient } from '../../office/network/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { logOf, startDaemons } from '../daemons.ts'
 import { atTerminal, inPipe, type OutputPassage } from '../layout/layout.ts'

@@ -21,11 +21,15 @@ import {
 } from '../../../node/home/index.ts'
 import type { LogLevel } from '../../../node/system/index.ts'
 import type { PagesSettings } from '../../../node/web/index.ts'
-import { OfficeError, orFail, usageError } from '../../office/error.ts'
-import { makePrivateDirectory, requireFree, writeNewFile } from '../../office/files/read-write.ts'
-import { createFounderHome, joinNetwork } from '../../office/plans/founding/founder-home.ts'
-import { foundNetwork } from '../../office/plans/founding/founding.ts'
-import { createOfficeKey } from '../../office/signing/keys.ts'
+import {
+  makePrivateDirectory,
+  OfficeError,
+  orFail,
+  requireFree,
+  usageError,
+  writeNewFile,
+} from '../../office/base/index.ts'
+import { createFounderHome, createOfficeKey, foundNetwork, joinNetwork } from '../../office/founding/index.ts'
 import { TESTNET_NOTICE_BLOCKS } from '../limits.ts'
 import { findFreePorts } from '../ports.ts'
 

@@ -7,7 +7,7 @@ import { multiaddrToPageUrl } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import type { Genesis, Measure } from '../../../core/ledger/index.ts'
 import { requirePeerIdInAddress, selectDialableAddressesOfOnePeer } from '../../../network/multiaddrs.ts'
-import { OfficeError } from '../../office/error.ts'
+import { OfficeError } from '../../office/base/index.ts'
 
 /** Returns one line for each address in a measure. */
 export function addressLines(measure: Measure): readonly string[] {

@@ -37,11 +37,8 @@ import {
   RELEASE,
   SETTLED_AHEAD,
 } from '../../../core/ledger/index.ts'
-import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
-import { localTime } from '../../office/format/local-time.ts'
-import { indent } from '../../office/format/text.ts'
-import type { NetworkConnection } from '../../office/network/connection.ts'
-import { nameOf } from '../../office/network/party-names.ts'
+import { indent, localTime, versionIn } from '../../office/base/index.ts'
+import { type NetworkConnection, nameOf } from '../../office/network/index.ts'
 import { addressLines } from './addresses.ts'
 import { heightText, isSameChange } from './intent.ts'
 

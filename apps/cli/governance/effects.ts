@@ -10,10 +10,9 @@ import {
   type Measure,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
-import { OfficeError, orFail } from '../../office/error.ts'
-import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
-import { electionName } from '../../office/plans/changes/requests.ts'
+import { electionName } from '../../office/acts/index.ts'
+import { OfficeError, orFail, versionIn } from '../../office/base/index.ts'
+import type { ConnectionOptions, NetworkConnection } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
 import { type GovernanceState, noticeLines, overtakenLines } from './decisions.ts'
 import { listNeededKeys, previewTolerance } from './tolerance.ts'

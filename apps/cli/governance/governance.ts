@@ -16,12 +16,14 @@ import {
   type TransactionOf,
 } from '../../../core/ledger/index.ts'
 import { type Home, loadHomeWithKeys } from '../../../node/home/index.ts'
-import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
-import { OfficeError, usageError } from '../../office/error.ts'
-import { POLL_INTERVAL_MS } from '../../office/limits.ts'
-import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
-import { pollUntil, send } from '../../office/network/transactions.ts'
-import type { SigningKey } from '../../office/signing/session.ts'
+import { OfficeError, POLL_INTERVAL_MS, usageError, versionIn } from '../../office/base/index.ts'
+import {
+  type ConnectionOptions,
+  type NetworkConnection,
+  pollUntil,
+  type SigningKey,
+  send,
+} from '../../office/network/index.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { genesisJson, membersText } from '../founding/genesis-text.ts'

@@ -39,7 +39,7 @@ import {
   parametersFault,
 } from '../../../core/ledger/index.ts'
 import type { Card } from '../../../node/home/index.ts'
-import { isVacancy } from '../../office/reading/drafts/vacancy.ts'
+import { isVacancy } from '../../office/importing/index.ts'
 import { LONE_MOTION_BLOCKS, TESTNET_NOTICE_BLOCKS, UPGRADE_APPROVAL_MS } from '../limits.ts'
 
 /** A measure without the height at which it takes effect. */

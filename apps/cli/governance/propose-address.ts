@@ -9,10 +9,9 @@ import {
   MAX_MEASURE_BYTES,
 } from '../../../core/ledger/index.ts'
 import type { Home } from '../../../node/home/index.ts'
-import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
-import { OfficeError, usageError } from '../../office/error.ts'
-import type { NetworkConnection } from '../../office/network/connection.ts'
-import { withPeerId } from '../../office/plans/founding/founder-home.ts'
+import { OfficeError, usageError, versionIn } from '../../office/base/index.ts'
+import { withPeerId } from '../../office/founding/index.ts'
+import type { NetworkConnection } from '../../office/network/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { requireReachable } from '../founding/genesis.ts'
 import { requireAgreement } from '../setup/prompts.ts'

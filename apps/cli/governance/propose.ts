@@ -16,12 +16,9 @@ import {
   signTransaction,
   transactionId,
 } from '../../../core/ledger/index.ts'
-import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
-import { isFailure, OfficeError, orFail, usageError } from '../../office/error.ts'
-import type { NetworkConnection } from '../../office/network/connection.ts'
-import { pollUntil } from '../../office/network/transactions.ts'
-import { checkAge } from '../../office/plans/founding/founding.ts'
-import type { SigningKey } from '../../office/signing/session.ts'
+import { isFailure, OfficeError, orFail, usageError, versionIn } from '../../office/base/index.ts'
+import { checkAge } from '../../office/founding/index.ts'
+import { type NetworkConnection, pollUntil, type SigningKey } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
 import { readCard } from '../founding/genesis.ts'
 import { requireUsableAddresses } from './addresses.ts'

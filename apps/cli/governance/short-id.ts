@@ -10,7 +10,7 @@
 import type { Client } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import type { OpenMotion } from '../../../core/ledger/index.ts'
-import { OfficeError } from '../../office/error.ts'
+import { OfficeError } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
 import { type GovernanceState, proposalLines } from './decisions.ts'
 

@@ -9,9 +9,8 @@ import {
   type SurveyedServer,
   summariseTolerance,
 } from '../../../node/monitoring/index.ts'
-import { oneLine } from '../../office/format/text.ts'
-import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
-import { nameOf } from '../../office/network/party-names.ts'
+import { oneLine } from '../../office/base/index.ts'
+import { type ConnectionOptions, type NetworkConnection, nameOf } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
 import { withNode } from '../operating/ask-node.ts'
 import { fetchCheckedReport } from '../operating/report.ts'

@@ -2,7 +2,7 @@
  * Lays out text for a terminal or a pipe. Every string loses its control characters here. Colour comes only
  * from a {@link MarkedText}, so no string of another party can cause it.
  */
-import { oneLine, printable, table } from '../../office/format/text.ts'
+import { oneLine, printable, table } from '../../office/base/index.ts'
 import { drawTable, findTable } from './tables.ts'
 import { blanksBefore, wrapLine } from './wrap.ts'
 

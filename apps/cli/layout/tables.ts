@@ -19,7 +19,7 @@ const HANG = 1
 const WRAPPED_WIDTH_MIN = 16
 
 /**
- * Reads the table whose heading is `lines[at]`, if `table` of `apps/office/format/text.ts` has written one
+ * Reads the table whose heading is `lines[at]`, if `table` of `apps/office/base/format/text.ts` has written one
  * there.
  */
 export function findTable(lines: readonly string[], at: number): readonly TerminalColumn[] | undefined {

@@ -25,12 +25,26 @@ import { durationText, isoTime, shell, toHex } from '../../../core/base/index.ts
 import { longestRestMs } from '../../../core/ledger/index.ts'
 import { type BlockDetails, buildBlockJson } from '../../../node/web/index.ts'
 import { openLevelDatabase, StorageError } from '../../../storage/index.ts'
-import { interrupted, isFailure, OfficeError, ofFile, orFail } from '../../office/error.ts'
-import { makePrivateDirectory, readText, writeNewFile } from '../../office/files/read-write.ts'
-import { clockTime } from '../../office/format/local-time.ts'
-import { pairs, table } from '../../office/format/text.ts'
-import { type ConnectionOptions, trustOf, withClient } from '../../office/network/connection.ts'
-import { foundersOf, namesOf } from '../../office/network/party-names.ts'
+import {
+  clockTime,
+  interrupted,
+  isFailure,
+  makePrivateDirectory,
+  OfficeError,
+  ofFile,
+  orFail,
+  pairs,
+  readText,
+  table,
+  writeNewFile,
+} from '../../office/base/index.ts'
+import {
+  type ConnectionOptions,
+  foundersOf,
+  namesOf,
+  trustOf,
+  withClient,
+} from '../../office/network/index.ts'
 import { loadNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'

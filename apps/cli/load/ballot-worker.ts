@@ -9,7 +9,7 @@ import { createAnyBallot } from '../../../core/election/internal.ts'
 import { decodeRecord, electionOf, encodeTransaction } from '../../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
 import { systemRandom } from '../../../node/system/index.ts'
-import { randomChoice } from '../../office/random-choice.ts'
+import { randomChoice } from '../../office/base/index.ts'
 
 export type CredentialBatch = readonly string[]
 /**

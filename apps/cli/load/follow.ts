@@ -3,7 +3,7 @@ import { asResult, type Client, type FinalisedBlock } from '../../../client/inde
 import type { PeerName } from '../../../network/index.ts'
 import { computeBlockIntervalMs } from '../../../node/index.ts'
 import { type Clock, sleep } from '../../../node/system/index.ts'
-import { OfficeError } from '../../office/error.ts'
+import { OfficeError } from '../../office/base/index.ts'
 import { LOAD_QUIET_MS, LOAD_RESPONSE_MS } from '../limits.ts'
 
 export interface FollowOptions {

@@ -11,7 +11,7 @@ import {
   type Transport,
 } from '../../../network/index.ts'
 import { type Clock, sleep } from '../../../node/system/index.ts'
-import { OfficeError, orFail } from '../../office/error.ts'
+import { OfficeError, orFail } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
 import {
   LOAD_BATCH_BALLOTS,

@@ -21,29 +21,38 @@ import {
   supportersOf,
   type WithCompanion,
 } from '../../../core/ledger/index.ts'
-import { usageError } from '../../office/error.ts'
-import { readText } from '../../office/files/read-write.ts'
-import { count, oneLine, table } from '../../office/format/text.ts'
-import { MOTIONS_BYTES_MAX } from '../../office/limits.ts'
-import type { ConnectionOptions } from '../../office/network/connection.ts'
-import { resultFields, resultText } from '../../office/output/text/result-text.ts'
-import { acceptDisclosure, type DisclosureOptions } from '../../office/plans/changes/disclosure.ts'
-import { withConsequences } from '../../office/plans/consequences/consequences.ts'
-import { answerLines, quorumPreview, rulePreview, ruleText } from '../../office/plans/drafts/preview.ts'
 import {
+  acceptDisclosure,
+  answerLines,
+  buildMotionDraft,
+  type DisclosureOptions,
   type MotionAct,
   type MotionPlan,
+  type MotionWording,
   motionOnFloor,
   planMotion,
   planWording,
+  quorumPreview,
   requestsFor,
   requireMotionAllowed,
+  rulePreview,
+  ruleText,
   signMotion,
   signWording,
-} from '../../office/plans/meeting/acts.ts'
-import { buildMotionDraft, type MotionWording } from '../../office/plans/meeting/drafts.ts'
-import { motionRoll, motionRollsIn } from '../../office/register/codes/motion-rolls.ts'
-import type { SigningSession } from '../../office/signing/session.ts'
+  withConsequences,
+} from '../../office/acts/index.ts'
+import {
+  count,
+  MOTIONS_BYTES_MAX,
+  oneLine,
+  readText,
+  resultFields,
+  resultText,
+  table,
+  usageError,
+} from '../../office/base/index.ts'
+import type { ConnectionOptions, SigningSession } from '../../office/network/index.ts'
+import { motionRoll, motionRollsIn } from '../../office/register/index.ts'
 import { requireApproval, requireUnchanged } from '../confirm.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'

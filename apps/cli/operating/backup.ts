@@ -15,9 +15,7 @@ import {
   STOP_THE_OLD,
 } from '../../../node/offline/index.ts'
 import { systemClock } from '../../../node/system/index.ts'
-import { throttleProgress } from '../../office/diagnostics/reporter.ts'
-import { usageError } from '../../office/error.ts'
-import { count } from '../../office/format/text.ts'
+import { count, throttleProgress, usageError } from '../../office/base/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { sayAdvice } from '../say-advice.ts'
 import { isPassphraseLacking, OLD_PASSPHRASE, withHomePassphrase } from '../setup/stored-passphrase.ts'

@@ -1,8 +1,7 @@
 /** `psephos status --can-stop`: succeeds only if the node says that nothing needs it now. */
 import { readHome } from '../../../node/home/index.ts'
-import { OfficeError, usageError } from '../../office/error.ts'
-import { oneLine } from '../../office/format/text.ts'
-import type { ConnectionOptions } from '../../office/network/connection.ts'
+import { OfficeError, oneLine, usageError } from '../../office/base/index.ts'
+import type { ConnectionOptions } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
 import { withNode } from './ask-node.ts'
 import { fetchCheckedReport, type StatusReport } from './report.ts'

@@ -14,9 +14,7 @@ import {
 } from '../../../node/home/index.ts'
 import { NodeError } from '../../../node/system/index.ts'
 import { loadAcmeRootCertificates, readAndCheckTlsCertificate } from '../../../node/web/index.ts'
-import { OfficeError, usageError } from '../../office/error.ts'
-import { readInput } from '../../office/files/read-write.ts'
-import { indent, oneLine } from '../../office/format/text.ts'
+import { indent, OfficeError, oneLine, readInput, usageError } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
 
 /** Maximum size of a settings file. A character of UTF-8 has up to four bytes. */

@@ -1,6 +1,6 @@
 /** `psephos confirm-clock --home DIR`: tells the running node that this machine's clock is right. */
 import { readHome, saveHomeNote } from '../../../node/home/index.ts'
-import { clockTime, machineTimeZone } from '../../office/format/local-time.ts'
+import { clockTime, machineTimeZone } from '../../office/base/index.ts'
 import { yesAdvice } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
 

@@ -12,9 +12,7 @@ import {
   loadDatabaseStats,
 } from '../../../node/offline/index.ts'
 import { rethrowAsNodeError } from '../../../node/system/index.ts'
-import { throttleProgress } from '../../office/diagnostics/reporter.ts'
-import { OfficeError } from '../../office/error.ts'
-import { pairs } from '../../office/format/text.ts'
+import { OfficeError, pairs, throttleProgress } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
 
 export interface DbOptions {

@@ -15,11 +15,9 @@ import {
   settingsPath,
 } from '../../../node/home/index.ts'
 import { NodeError, systemRandom } from '../../../node/system/index.ts'
-import { OfficeError, ofFile, usageError } from '../../office/error.ts'
-import { readInput } from '../../office/files/read-write.ts'
-import { GENESIS_BYTES_MAX } from '../../office/limits.ts'
-import { trustOf } from '../../office/network/connection.ts'
-import { giveCheckpoint } from '../../office/plans/founding/checkpoint.ts'
+import { GENESIS_BYTES_MAX, OfficeError, ofFile, readInput, usageError } from '../../office/base/index.ts'
+import { giveCheckpoint } from '../../office/founding/index.ts'
+import { trustOf } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
 import { findFreePorts, wildcardAddresses } from '../ports.ts'
 

@@ -12,7 +12,7 @@ import {
   SERVICE_HOMES,
   settingsPath,
 } from '../../../node/home/index.ts'
-import { OfficeError } from '../../office/error.ts'
+import { OfficeError } from '../../office/base/index.ts'
 import { passphraseFiles } from '../setup/stored-passphrase.ts'
 
 /** The options with which root names its own files. */

@@ -12,8 +12,7 @@ import {
   tellStory,
   URGENCIES,
 } from '../../../node/monitoring/index.ts'
-import { risksText } from '../../office/diagnostics/protocol-risks.ts'
-import { count, oneLine, pairs, table } from '../../office/format/text.ts'
+import { count, oneLine, pairs, risksText, table } from '../../office/base/index.ts'
 import { FOR_SCRIPTS, type Wording } from '../wording.ts'
 import type { StatusReport } from './report.ts'
 

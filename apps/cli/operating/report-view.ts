@@ -1,7 +1,7 @@
 /** Shows a node's status report at a terminal: in 80 columns, with the names of peers and coloured states. */
 
 import { type OperatorTask, type Story, tellStory } from '../../../node/monitoring/index.ts'
-import { oneLine, pairs } from '../../office/format/text.ts'
+import { oneLine, pairs } from '../../office/base/index.ts'
 import type { MarkedText, OutputPassage, TextSpan } from '../layout/layout.ts'
 import { withoutPeerIds } from '../peer-names.ts'
 import { FOR_PERSON } from '../wording.ts'

@@ -7,8 +7,7 @@ import type { HeightReport } from '../../../consensus/index.ts'
 import { fromJson } from '../../../core/base/index.ts'
 import { encodeLinksRequest, type Transport } from '../../../network/index.ts'
 import type { Diagnostics } from '../../../node/monitoring/index.ts'
-import { listOf, recordOf } from '../../office/files/list-schemas.ts'
-import { readAtMost } from '../../office/files/read-write.ts'
+import { listOf, readAtMost, recordOf } from '../../office/base/index.ts'
 
 export type StatusReport = Diagnostics
 

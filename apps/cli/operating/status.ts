@@ -15,8 +15,8 @@ import {
   tellStory,
 } from '../../../node/monitoring/index.ts'
 import { parseListenAddress } from '../../../node/system/index.ts'
-import { risksOf } from '../../office/diagnostics/protocol-risks.ts'
-import type { ConnectionOptions } from '../../office/network/connection.ts'
+import { risksOf } from '../../office/base/index.ts'
+import type { ConnectionOptions } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
 import { arePeersNamed, peerName } from '../peer-names.ts'
 import { sayAdvice } from '../say-advice.ts'

@@ -1,7 +1,7 @@
 /** Formats one update of `psephos top`, for a terminal or for a pipe. */
 import widthOf from 'fast-string-width'
 import { type OperatorTask, tellStory } from '../../../node/monitoring/index.ts'
-import { count, printable, table } from '../../office/format/text.ts'
+import { count, printable, table } from '../../office/base/index.ts'
 import { type DisplayOptions, layOut, type OutputPassage } from '../layout/layout.ts'
 import { TOP_COLUMNS } from '../limits.ts'
 import type { StatusReport } from './report.ts'

@@ -4,7 +4,7 @@
  */
 
 import { setTimeout as wait } from 'node:timers/promises'
-import type { ConnectionOptions } from '../../office/network/connection.ts'
+import type { ConnectionOptions } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
 import { TOP_INTERVAL_MS } from '../limits.ts'
 import { sayAdvice } from '../say-advice.ts'

@@ -1,17 +1,15 @@
 /** `psephos pages check URL...`: compares the pages that web servers send to this command with this release. */
 
 import { fromHex } from '../../../core/base/index.ts'
-import { throttleProgress } from '../../office/diagnostics/reporter.ts'
-import { OfficeError } from '../../office/error.ts'
-import { count, idText, indent } from '../../office/format/text.ts'
+import { count, idText, indent, OfficeError, throttleProgress } from '../../office/base/index.ts'
 import {
   checkServer,
+  compareCheckpoints,
   findContradictions,
+  loadOwnRelease,
   type ServerReport,
   serverAddress,
-} from '../../office/output/pages/check.ts'
-import { compareCheckpoints } from '../../office/output/pages/checkpoints.ts'
-import { loadOwnRelease } from '../../office/output/pages/release.ts'
+} from '../../office/hosting/index.ts'
 import type { CommandContext } from '../context.ts'
 import { type Wording, wordingOf } from '../wording.ts'
 

@@ -1,8 +1,8 @@
 /** `psephos pages export DIR`: writes the web pages to a directory, so that any web server can serve them. */
 import { resolve } from 'node:path'
 import { shell } from '../../../core/base/index.ts'
-import { count } from '../../office/format/text.ts'
-import { exportPages, type PagesExportOptions, planExport } from '../../office/output/pages/export.ts'
+import { count } from '../../office/base/index.ts'
+import { exportPages, type PagesExportOptions, planExport } from '../../office/hosting/index.ts'
 import { yesAdvice } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
 

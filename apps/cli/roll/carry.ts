@@ -1,15 +1,16 @@
 /** Implements `psephos roll carry`. */
 
-import { count, oneLine } from '../../office/format/text.ts'
-import { electionName } from '../../office/plans/changes/requests.ts'
-import { noteCarried } from '../../office/plans/ending/carried-notes.ts'
-import { type CarriedStrikes, fetchCarriedStrikes } from '../../office/plans/voters/carried-strikes.ts'
 import {
+  type CarriedStrikes,
   checkRegisters,
+  electionName,
+  fetchCarriedStrikes,
+  noteCarried,
   planStrikes,
   requireAllStruck,
   sendStrikePlan,
-} from '../../office/plans/voters/strike.ts'
+} from '../../office/acts/index.ts'
+import { count, oneLine } from '../../office/base/index.ts'
 import { requireAgreement } from '../change/signing.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'

@@ -3,16 +3,22 @@ import { dirname } from 'node:path'
 import { readOriginals } from '../../../client/index.ts'
 import { shell } from '../../../core/base/index.ts'
 import { canStrikeVotersOff, type ElectionRecord } from '../../../core/ledger/index.ts'
-import { usageError } from '../../office/error.ts'
-import { count } from '../../office/format/text.ts'
-import { noteCarried } from '../../office/plans/ending/carried-notes.ts'
-import { earlierPaperVoters } from '../../office/plans/ending/release.ts'
-import type { CheckedRoll, RollInput } from '../../office/plans/rolls/roll-signing.ts'
-import { fetchCarriedStrikes } from '../../office/plans/voters/carried-strikes.ts'
-import { planStrikes, requireAllStruck, sendStrikePlan } from '../../office/plans/voters/strike.ts'
-import { registerIn } from '../../office/register/codes/credentials-file.ts'
-import { type ActPlan, type ApprovedPlan, coveredBy } from '../../office/signing/plan.ts'
-import type { SigningSession } from '../../office/signing/session.ts'
+import {
+  type ActPlan,
+  type ApprovedPlan,
+  type CheckedRoll,
+  coveredBy,
+  earlierPaperVoters,
+  fetchCarriedStrikes,
+  noteCarried,
+  planStrikes,
+  type RollInput,
+  requireAllStruck,
+  sendStrikePlan,
+} from '../../office/acts/index.ts'
+import { count, usageError } from '../../office/base/index.ts'
+import type { SigningSession } from '../../office/network/index.ts'
+import { registerIn } from '../../office/register/index.ts'
 import type { CommandContext } from '../context.ts'
 import { carriedLines, warnOfAbsent } from './carry.ts'
 import { reportElection } from './strike.ts'

@@ -3,10 +3,14 @@
  * `roll.json`.
  */
 import { shell, toHex } from '../../../core/base/index.ts'
-import { table } from '../../office/format/text.ts'
-import type { ConnectionOptions } from '../../office/network/connection.ts'
-import { sizesText, sizesView } from '../../office/register/rolls/exchange/credentials.ts'
-import { type ExchangeRollOptions, writeExchangedRoll } from '../../office/register/rolls/exchange/roll.ts'
+import { table } from '../../office/base/index.ts'
+import type { ConnectionOptions } from '../../office/network/index.ts'
+import {
+  type ExchangeRollOptions,
+  sizesText,
+  sizesView,
+  writeExchangedRoll,
+} from '../../office/register/index.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { inPipe } from '../layout/layout.ts'

@@ -1,26 +1,22 @@
 /** Settles which rows of a polling station's list are meant, before any voter is struck off. */
 
 import { ok } from '../../../core/base/index.ts'
-import { textOf } from '../../office/diagnostics/message.ts'
-import { oneLine, table } from '../../office/format/text.ts'
+import { type MarkedList, requireNoOpenMarks, unclearRowsError } from '../../office/acts/index.ts'
+import { oneLine, table, textOf } from '../../office/base/index.ts'
 import {
-  type MarkedList,
-  requireNoOpenMarks,
-  unclearRowsError,
-} from '../../office/plans/voters/marked-list.ts'
-import type { VoterListLayout } from '../../office/reading/voters/layout.ts'
-import type { MappingOptions } from '../../office/reading/voters/mapping.ts'
-import {
+  columnsText,
+  type MappingOptions,
+  mapVoters,
   openColumns,
   openColumnWarning,
   toRowSelection,
   type ValueColumn,
-} from '../../office/reading/voters/open-columns.ts'
-import { columnsText } from '../../office/reading/voters/proposal/mapping-warning.ts'
-import { valueKey } from '../../office/reading/voters/values.ts'
-import { mapVoters, type VoterList } from '../../office/reading/voters/voter-list.ts'
-import type { VotersFile } from '../../office/reading/voters/voters-file.ts'
-import { readForRegisters } from '../../office/register/turnout/registered-list.ts'
+  type VoterList,
+  type VoterListLayout,
+  type VotersFile,
+  valueKey,
+} from '../../office/importing/index.ts'
+import { readForRegisters } from '../../office/register/index.ts'
 import type { CommandContext } from '../context.ts'
 import { confirmReading, type ListPrompter, type ListSource, type VoterListOption } from '../voters.ts'
 

@@ -2,9 +2,8 @@
 
 import { shell } from '../../../core/base/index.ts'
 import { type AccompaniedDraft, provisionsOf } from '../../../core/ledger/index.ts'
-import { OfficeError } from '../../office/error.ts'
-import { oneLine } from '../../office/format/text.ts'
-import { planReturnKeys, type ReturnKeyStatus, signReturnKeys } from '../../office/plans/rolls/return-key.ts'
+import { planReturnKeys, type ReturnKeyStatus, signReturnKeys } from '../../office/acts/index.ts'
+import { OfficeError, oneLine } from '../../office/base/index.ts'
 import { confirmWarnings } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'

@@ -6,25 +6,27 @@ import type { Client } from '../../../client/index.ts'
 import { shell, toHex } from '../../../core/base/index.ts'
 import { openingOf, provisionsOf } from '../../../core/ledger/index.ts'
 import { keepHeapSmall } from '../../../node/system/index.ts'
-import { OfficeError, usageError } from '../../office/error.ts'
-import { count } from '../../office/format/text.ts'
-import type { ConnectionOptions } from '../../office/network/connection.ts'
-import { namesOf } from '../../office/network/party-names.ts'
-import { custodyText } from '../../office/plans/drafts/custody.ts'
-import { awaitsReturnKey } from '../../office/plans/rolls/return-key.ts'
 import {
+  type ApprovedPlan,
+  awaitsReturnKey,
   type CheckedRoll,
   checkRoll,
+  custodyText,
   planRolls,
   type RollInput,
   type RollPlan,
+  rollStatusOf,
   signRolls,
-} from '../../office/plans/rolls/roll-signing.ts'
-import { rollStatusOf } from '../../office/plans/rolls/roll-transactions.ts'
-import { fetchCodeGroup, isPaperGroup, mayNamePapers } from '../../office/reading/chain/papers.ts'
-import { letterCounts, readRoll, rollOfPeople } from '../../office/register/codes/roll.ts'
-import { isReserveWithPaper } from '../../office/register/rolls/exchange/compare.ts'
-import type { ApprovedPlan } from '../../office/signing/plan.ts'
+} from '../../office/acts/index.ts'
+import { count, OfficeError, usageError } from '../../office/base/index.ts'
+import {
+  type ConnectionOptions,
+  fetchCodeGroup,
+  isPaperGroup,
+  mayNamePapers,
+  namesOf,
+} from '../../office/network/index.ts'
+import { isReserveWithPaper, letterCounts, readRoll, rollOfPeople } from '../../office/register/index.ts'
 import { completeCommands } from '../advice.ts'
 import { confirmWarnings, warnOfProblems } from '../confirm.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'

@@ -2,41 +2,36 @@
 
 import { votesText } from '../../../client/format/index.ts'
 import { MIN_BATCH_TICKETS, undecidedStrikes } from '../../../core/ledger/index.ts'
-import { OfficeError, ofFile } from '../../office/error.ts'
-import { count, oneLine, table } from '../../office/format/text.ts'
-import { consequenceLines } from '../../office/output/text/changes.ts'
-import { rankingsText, votersAre, withdrawnOnPaper } from '../../office/output/text/paper-text.ts'
-import { withConsequences } from '../../office/plans/consequences/consequences.ts'
-import { requireNameless } from '../../office/plans/requests/named-voter.ts'
 import {
+  consequenceLines,
   findListedVoters,
   type ListedVoters,
   type PaperFile,
   planListStrikes,
-  type RegisterOptions,
-} from '../../office/plans/voters/list-strikes.ts'
-import {
   planStrikeRetraction,
+  planUnstrike,
+  type RegisterOptions,
   requireAllStruck,
+  requireNameless,
   type StrikeOutcome,
   type StrikePlan,
   sendStrikePlan,
-} from '../../office/plans/voters/strike.ts'
-import { planUnstrike } from '../../office/plans/voters/unstrike.ts'
-import { statedScale } from '../../office/reading/voters/scale.ts'
-import { mapVoters } from '../../office/reading/voters/voter-list.ts'
-import type { VoterFileOptions } from '../../office/reading/voters/voters-file.ts'
-import { canStrikesLapse } from '../../office/register/codes/older-elections.ts'
-import { matchColumns } from '../../office/register/turnout/matched-columns.ts'
+  withConsequences,
+} from '../../office/acts/index.ts'
+import { count, OfficeError, ofFile, oneLine, table } from '../../office/base/index.ts'
+import { rankingsText, votersAre, withdrawnOnPaper } from '../../office/documents/index.ts'
+import { mapVoters, statedScale, type VoterFileOptions } from '../../office/importing/index.ts'
+import type { SigningSession } from '../../office/network/index.ts'
 import {
+  canStrikesLapse,
   findPaperVoters,
   loadKnownVoters,
+  matchColumns,
   type PaperOptions,
   type PaperVoter,
+  readScans,
   scannedVoters,
-} from '../../office/register/turnout/paper-voters.ts'
-import { readScans } from '../../office/register/turnout/scans.ts'
-import type { SigningSession } from '../../office/signing/session.ts'
+} from '../../office/register/index.ts'
 import { confirmAndSign, requireAgreement } from '../change/signing.ts'
 import { confirmPlan, yesAdvice } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'

@@ -1,10 +1,10 @@
 /** `psephos roll voted`: writes a list of who has voted, and whether they voted on paper. */
 
-import { warn } from '../../office/diagnostics/message.ts'
-import type { ConnectionOptions } from '../../office/network/connection.ts'
-import { writeCastList } from '../../office/output/mail/cast.ts'
-import { checkRegisters } from '../../office/plans/voters/strike.ts'
-import { type AttendanceOptions, writeAttendance } from '../../office/register/turnout/attendance.ts'
+import { checkRegisters } from '../../office/acts/index.ts'
+import { warn } from '../../office/base/index.ts'
+import { writeCastList } from '../../office/mail/index.ts'
+import type { ConnectionOptions } from '../../office/network/index.ts'
+import { type AttendanceOptions, writeAttendance } from '../../office/register/index.ts'
 import { withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 

@@ -1,10 +1,9 @@
 /** Reports the ballot papers that `psephos election draft` has drafted. */
 
 import { isoTime, shell } from '../../../core/base/index.ts'
-import { localTime } from '../../office/format/local-time.ts'
-import { table } from '../../office/format/text.ts'
-import type { PlannedPapers } from '../../office/reading/drafts/papers-file.ts'
-import { codesFolder } from '../../office/register/codes/codes-folder.ts'
+import { localTime, table } from '../../office/base/index.ts'
+import type { PlannedPapers } from '../../office/importing/index.ts'
+import { codesFolder } from '../../office/register/index.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
 import { printerAdvice } from '../roll/return-key.ts'

@@ -4,13 +4,17 @@ import { lastCheckpointChangeOf, type TrustRoot } from '../../../client/index.ts
 import { shell, toHex } from '../../../core/base/index.ts'
 import type { Genesis } from '../../../core/ledger/index.ts'
 import { genesisPath, readSettings } from '../../../node/home/index.ts'
-import { readInput, writeNewFile } from '../../office/files/read-write.ts'
-import { localTime } from '../../office/format/local-time.ts'
-import { idText, indent } from '../../office/format/text.ts'
-import { GENESIS_BYTES_MAX, INVITATION_PEERS_MAX } from '../../office/limits.ts'
-import { genesisPeers } from '../../office/network/connection.ts'
-import { presentId } from '../../office/plans/founding/checkpoint.ts'
-import { encodeInvitation } from '../../office/plans/founding/invitation.ts'
+import {
+  GENESIS_BYTES_MAX,
+  INVITATION_PEERS_MAX,
+  idText,
+  indent,
+  localTime,
+  readInput,
+  writeNewFile,
+} from '../../office/base/index.ts'
+import { encodeInvitation, presentId } from '../../office/founding/index.ts'
+import { genesisPeers } from '../../office/network/index.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { sayAdvice } from '../say-advice.ts'

@@ -11,8 +11,8 @@ import {
   systemdUnitNameOf,
 } from '../../../node/home/index.ts'
 import { hostnameOfUrl } from '../../../node/web/index.ts'
-import { fingerprintOfCards } from '../../office/plans/founding/reply.ts'
-import { hasVacancy } from '../../office/reading/drafts/vacancy.ts'
+import { fingerprintOfCards } from '../../office/founding/index.ts'
+import { hasVacancy } from '../../office/importing/index.ts'
 import { heightText } from '../governance/intent.ts'
 import { keepersLines } from '../watching.ts'
 import { invitationLines } from './invite.ts'

@@ -2,8 +2,7 @@
 import * as z from 'zod'
 import { unicodeJson } from '../../../core/base/index.ts'
 import { pathExists, setupChoicesPath } from '../../../node/home/index.ts'
-import { OfficeError } from '../../office/error.ts'
-import { readInput, replaceFile } from '../../office/files/read-write.ts'
+import { OfficeError, readInput, replaceFile } from '../../office/base/index.ts'
 import type { PromptOptions } from '../context.ts'
 import { SETUP_BYTES_MAX } from '../limits.ts'
 

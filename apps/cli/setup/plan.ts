@@ -24,14 +24,24 @@ import {
   type PagesSettings,
   readAndCheckTlsCertificate,
 } from '../../../node/web/index.ts'
-import { OfficeError, orFail, usageError } from '../../office/error.ts'
-import { readBytesAs } from '../../office/files/read-write.ts'
-import { indent, pairs } from '../../office/format/text.ts'
-import { INVITATION_BYTES_MAX } from '../../office/limits.ts'
-import { trustOf } from '../../office/network/connection.ts'
-import { fetchDictatedTrust, presentIds } from '../../office/plans/founding/checkpoint.ts'
-import { digitsOf } from '../../office/plans/founding/dictation.ts'
-import { decodeInvitation, type Invitation, invitationPeers } from '../../office/plans/founding/invitation.ts'
+import {
+  INVITATION_BYTES_MAX,
+  indent,
+  OfficeError,
+  orFail,
+  pairs,
+  readBytesAs,
+  usageError,
+} from '../../office/base/index.ts'
+import {
+  decodeInvitation,
+  digitsOf,
+  fetchDictatedTrust,
+  type Invitation,
+  invitationPeers,
+  presentIds,
+} from '../../office/founding/index.ts'
+import { trustOf } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
 import { isFree } from '../ports.ts'
 import { type BackupPlan, backupText, promptBackup } from './daily-backup.ts'

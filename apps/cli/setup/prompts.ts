@@ -1,7 +1,6 @@
 /** Asks for a missing option at the terminal. Without a terminal, the error names the option. */
-import { OfficeError, usageError } from '../../office/error.ts'
-import { indent, pairs } from '../../office/format/text.ts'
-import { type DictationMismatch, mismatchOf } from '../../office/plans/founding/dictation.ts'
+import { indent, OfficeError, pairs, usageError } from '../../office/base/index.ts'
+import { type DictationMismatch, mismatchOf } from '../../office/founding/index.ts'
 import type { CommandContext } from '../context.ts'
 
 export interface SetupPrompt {

@@ -15,7 +15,7 @@ import {
   LETS_ENCRYPT,
   type PagesSettings,
 } from '../../../node/web/index.ts'
-import { OfficeError, usageError } from '../../office/error.ts'
+import { OfficeError, usageError } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
 import { wildcardAddresses } from '../ports.ts'
 import type { SetupChoices, SetupOptions, TlsMode } from './options.ts'

@@ -21,14 +21,16 @@ import {
   type ValidatorCard,
 } from '../../../node/home/index.ts'
 import { createDirectoryAtomically, systemRandom } from '../../../node/system/index.ts'
-import { OfficeError, orFail, usageError } from '../../office/error.ts'
-import { replaceFile } from '../../office/files/read-write.ts'
-import { trustOf, withClient } from '../../office/network/connection.ts'
-import { pollUntil } from '../../office/network/transactions.ts'
-import { giveCheckpoint } from '../../office/plans/founding/checkpoint.ts'
-import { createFounderHome, joinNetwork, loadOwnCard } from '../../office/plans/founding/founder-home.ts'
-import { foundNetwork } from '../../office/plans/founding/founding.ts'
-import { fingerprintOfCards } from '../../office/plans/founding/reply.ts'
+import { OfficeError, orFail, replaceFile, usageError } from '../../office/base/index.ts'
+import {
+  createFounderHome,
+  fingerprintOfCards,
+  foundNetwork,
+  giveCheckpoint,
+  joinNetwork,
+  loadOwnCard,
+} from '../../office/founding/index.ts'
+import { pollUntil, trustOf, withClient } from '../../office/network/index.ts'
 import { loadNetwork, withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { readCard } from '../founding/genesis.ts'

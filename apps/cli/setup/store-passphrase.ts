@@ -15,8 +15,13 @@ import {
   normalisePassphrase,
   pathExists,
 } from '../../../node/home/index.ts'
-import { OfficeError, usageError } from '../../office/error.ts'
-import { makePrivateDirectory, replaceFile, writeNewFile } from '../../office/files/read-write.ts'
+import {
+  makePrivateDirectory,
+  OfficeError,
+  replaceFile,
+  usageError,
+  writeNewFile,
+} from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
 import { loadNewPassphrase, loadPresentPassphrase } from '../passphrase.ts'
 import { encryptWithTpm, isTpmFile, TPM_SUFFIX } from '../tpm.ts'

@@ -12,8 +12,7 @@ import {
   runAsRootIfPathNamed,
 } from '../../../node/home/index.ts'
 import { NodeError } from '../../../node/system/index.ts'
-import { OfficeError } from '../../office/error.ts'
-import { replaceFile } from '../../office/files/read-write.ts'
+import { OfficeError, replaceFile } from '../../office/base/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { loadPresentPassphrase } from '../passphrase.ts'
 import { encryptWithTpm, isTpmFile, TPM_SUFFIX } from '../tpm.ts'

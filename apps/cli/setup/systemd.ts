@@ -13,8 +13,7 @@ import {
   systemdUnitNameOf,
 } from '../../../node/home/index.ts'
 import { hasSystemd } from '../../../node/system/index.ts'
-import { OfficeError, usageError } from '../../office/error.ts'
-import { replaceFile } from '../../office/files/read-write.ts'
+import { OfficeError, replaceFile, usageError } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
 import { handOver } from '../operating/owner.ts'
 import { loadAsService } from '../tpm.ts'

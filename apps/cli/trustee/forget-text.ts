@@ -2,8 +2,8 @@
 
 import { shell } from '../../../core/base/index.ts'
 import { type ForgettingRecord, formatMonth } from '../../../node/home/index.ts'
-import { oneLine } from '../../office/format/text.ts'
-import type { ForgetPlan, PlannedElection, ShareOutcome } from '../../office/plans/trustee/forget-plan.ts'
+import { oneLine } from '../../office/base/index.ts'
+import type { ForgetPlan, PlannedElection, ShareOutcome } from '../../office/trustee/index.ts'
 import type { Wording } from '../wording.ts'
 
 const HEADINGS: Readonly<Record<ShareOutcome, string>> = {

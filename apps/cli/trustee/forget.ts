@@ -19,16 +19,19 @@ import {
 import { openDecryptionRecords } from '../../../node/safety/index.ts'
 import { systemClock, toNodeErrorWithAdvice } from '../../../node/system/index.ts'
 import { type Database, openLevelDatabase } from '../../../storage/index.ts'
-import { OfficeError, usageError } from '../../office/error.ts'
-import { type ChainView, fetchChainView, loadChainView } from '../../office/plans/trustee/chain-view.ts'
+import { OfficeError, usageError } from '../../office/base/index.ts'
 import {
   type BackupTarget,
   beginMonthKeys,
+  type ChainView,
+  type ForgetPlan,
+  fetchChainView,
   forget,
+  loadChainView,
+  planForgetting,
+  requireSeed,
   withStoppedHome,
-} from '../../office/plans/trustee/forget.ts'
-import { type ForgetPlan, planForgetting } from '../../office/plans/trustee/forget-plan.ts'
-import { requireSeed } from '../../office/plans/trustee/trustee-home.ts'
+} from '../../office/trustee/index.ts'
 import { yesAdvice } from '../confirm.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'

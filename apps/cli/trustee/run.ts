@@ -14,10 +14,9 @@ import {
   WEIGHTS_WARNING,
 } from '../../../node/safety/index.ts'
 import { systemClock } from '../../../node/system/index.ts'
-import { OfficeError } from '../../office/error.ts'
-import { oneLine } from '../../office/format/text.ts'
-import { knownPeers, trustOf } from '../../office/network/connection.ts'
-import { startTrustee } from '../../office/plans/trustee/standalone.ts'
+import { OfficeError, oneLine } from '../../office/base/index.ts'
+import { knownPeers, trustOf } from '../../office/network/index.ts'
+import { startTrustee } from '../../office/trustee/index.ts'
 import { yesAdvice } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
 import { type DaemonOptions, prepareDaemon } from '../operating/start.ts'

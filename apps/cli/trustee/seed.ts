@@ -12,11 +12,16 @@ import {
   type TrusteeBackup,
   type TrusteeCard,
 } from '../../../node/home/index.ts'
-import { OfficeError, ofFile, usageError } from '../../office/error.ts'
-import { readInput, writeNewFile } from '../../office/files/read-write.ts'
-import { GENESIS_BYTES_MAX } from '../../office/limits.ts'
-import { readTrust } from '../../office/network/connection.ts'
-import { giveCheckpoint, presentIdLines } from '../../office/plans/founding/checkpoint.ts'
+import {
+  GENESIS_BYTES_MAX,
+  OfficeError,
+  ofFile,
+  readInput,
+  usageError,
+  writeNewFile,
+} from '../../office/base/index.ts'
+import { giveCheckpoint, presentIdLines } from '../../office/founding/index.ts'
+import { readTrust } from '../../office/network/index.ts'
 import {
   backupTrustee,
   createTrusteeHome,
@@ -24,7 +29,7 @@ import {
   type RestoreTarget,
   requirePassphraseOf,
   restoreTrustee,
-} from '../../office/plans/trustee/trustee-home.ts'
+} from '../../office/trustee/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { atTerminal, inPipe, type OutputPassage } from '../layout/layout.ts'
 import {

@@ -8,8 +8,7 @@ import { readdir, readFile, unlink } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
 import type { BallotStore } from '../../../client/index.ts'
-import { OfficeError } from '../../office/error.ts'
-import { makePrivateDirectory, replaceFile } from '../../office/files/read-write.ts'
+import { makePrivateDirectory, OfficeError, replaceFile } from '../../office/base/index.ts'
 
 /**
  * The extension of a complete ballot file. If a command is killed, {@link replaceFile} may leave a temporary

@@ -10,8 +10,8 @@ import {
 } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { pathExists } from '../../../node/home/index.ts'
-import { OfficeError, orFail, usageError } from '../../office/error.ts'
-import type { NetworkConnection } from '../../office/network/connection.ts'
+import { OfficeError, orFail, usageError } from '../../office/base/index.ts'
+import type { NetworkConnection } from '../../office/network/index.ts'
 
 export type FoundBallot = Pick<BallotName, 'uuid' | 'ballotId'>
 

@@ -15,11 +15,8 @@ import {
   takesBallots,
   withdrawalsOf,
 } from '../../../core/ledger/index.ts'
-import { ENGLISH_CHANGES } from '../../office/format/english.ts'
-import { briefTime, machineTimeZone } from '../../office/format/local-time.ts'
-import { oneLine } from '../../office/format/text.ts'
-import { unusualFacts } from '../../office/plans/drafts/card.ts'
-import { custodyText } from '../../office/plans/drafts/custody.ts'
+import { custodyText, unusualFacts } from '../../office/acts/index.ts'
+import { briefTime, ENGLISH_CHANGES, machineTimeZone, oneLine } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe, type TextSpan } from '../layout/layout.ts'
 

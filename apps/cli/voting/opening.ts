@@ -1,7 +1,7 @@
 /** Lets a voter at a terminal wait for an election that is about to open. */
 import type { CertifiedElection, Client } from '../../../client/index.ts'
 import { isUpcoming, openingOf } from '../../../core/ledger/index.ts'
-import { count } from '../../office/format/text.ts'
+import { count } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
 import { FINALITY_TIMEOUT_S, OPENING_WAIT_MS } from '../limits.ts'
 

@@ -9,9 +9,9 @@ import {
   type ElectionRules,
   type QuestionRule,
 } from '../../../core/election/rules/index.ts'
-import { oneLine } from '../../office/format/text.ts'
-import { rulePreview, ruleText, tieLines, withCosts } from '../../office/plans/drafts/preview.ts'
-import { profileLines } from '../../office/reading/drafts/appearance/text.ts'
+import { rulePreview, ruleText, tieLines, withCosts } from '../../office/acts/index.ts'
+import { oneLine } from '../../office/base/index.ts'
+import { profileLines } from '../../office/importing/index.ts'
 import type { CommandContext, PromptTerminal } from '../context.ts'
 import {
   answerLabels,

@@ -24,12 +24,17 @@ import {
   provisionsOf,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import { isFailure, OfficeError, ofFile, orFail } from '../../office/error.ts'
-import { readText } from '../../office/files/read-write.ts'
-import { ENGLISH_CHANGES } from '../../office/format/english.ts'
-import { localTime } from '../../office/format/local-time.ts'
-import { oneLine } from '../../office/format/text.ts'
-import { type ConnectionOptions, type NetworkConnection, readTrust } from '../../office/network/connection.ts'
+import {
+  ENGLISH_CHANGES,
+  isFailure,
+  localTime,
+  OfficeError,
+  ofFile,
+  oneLine,
+  orFail,
+  readText,
+} from '../../office/base/index.ts'
+import { type ConnectionOptions, type NetworkConnection, readTrust } from '../../office/network/index.ts'
 import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'

@@ -1,7 +1,7 @@
 /** Handles `--replaces`, with which a voter names the ballot that a new one replaces. */
 import { type CastOptions, PsephosError } from '../../../client/index.ts'
 import { fromBase64, shell } from '../../../core/base/index.ts'
-import { usageError } from '../../office/error.ts'
+import { usageError } from '../../office/base/index.ts'
 
 export interface ReplacesOption {
   /** A tracker, or `none`. */

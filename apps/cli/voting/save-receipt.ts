@@ -3,8 +3,7 @@
  * the voter votes again. So only the voter's account can read the file, and the command always names it.
  */
 import { shell } from '../../../core/base/index.ts'
-import { isFailure, OfficeError } from '../../office/error.ts'
-import { writeNewFile } from '../../office/files/read-write.ts'
+import { isFailure, OfficeError, writeNewFile } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
 

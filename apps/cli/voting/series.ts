@@ -1,8 +1,7 @@
 /** `psephos vote SERIES`: lists a voter's ballot papers or motions, and leads through the open ones. */
 import { type Client, invalidText, type OwnPaper } from '../../../client/index.ts'
 import { hasEndedWithoutResult, isUpcoming, takesBallots } from '../../../core/ledger/index.ts'
-import { OfficeError, usageError } from '../../office/error.ts'
-import { oneLine } from '../../office/format/text.ts'
+import { OfficeError, oneLine, usageError } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
 import { askYesOrNo } from '../prompter.ts'
 

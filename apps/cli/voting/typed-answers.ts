@@ -5,9 +5,8 @@
 import { arePositions, gradeLabels, labelled, letterAt } from '../../../client/counting/index.ts'
 import type { QuestionMethod } from '../../../client/index.ts'
 import type { ListsQuestion, Question } from '../../../core/election/index.ts'
-import { ruleText } from '../../office/plans/drafts/preview.ts'
-import { namesOn } from '../../office/reading/drafts/labels.ts'
-import { nameKey } from '../../office/reading/voters/names.ts'
+import { ruleText } from '../../office/acts/index.ts'
+import { nameKey, namesOn } from '../../office/importing/index.ts'
 
 export type TypedChoice = readonly number[]
 

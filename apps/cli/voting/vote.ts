@@ -34,12 +34,18 @@ import {
   provisionsOf,
 } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/system/index.ts'
-import { isFailure, OfficeError, orFail, usageError } from '../../office/error.ts'
-import { requireFree, writeNewFile } from '../../office/files/read-write.ts'
-import { oneLine } from '../../office/format/text.ts'
-import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
-import { quorumPreview } from '../../office/plans/drafts/preview.ts'
-import { questionNotes } from '../../office/reading/drafts/appearance/text.ts'
+import { quorumPreview } from '../../office/acts/index.ts'
+import {
+  isFailure,
+  OfficeError,
+  oneLine,
+  orFail,
+  requireFree,
+  usageError,
+  writeNewFile,
+} from '../../office/base/index.ts'
+import { questionNotes } from '../../office/importing/index.ts'
+import type { ConnectionOptions, NetworkConnection } from '../../office/network/index.ts'
 import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { readCredential } from '../credential.ts'

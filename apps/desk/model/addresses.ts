@@ -11,8 +11,7 @@ import {
 } from '../../../client/index.ts'
 import type { GenesisValidator } from '../../../core/ledger/index.ts'
 import { isWebAddress } from '../../../network/index.ts'
-import { genesisPeers } from '../../office/network/connection.ts'
-import { type AddressedValidators, addWebAddresses } from '../../office/network/validator-routes.ts'
+import { type AddressedValidators, addWebAddresses, genesisPeers } from '../../office/network/index.ts'
 import type { DeskSettings } from '../store/folder.ts'
 
 export type StoredAddresses = Pick<DeskSettings, 'peers'> &

@@ -3,8 +3,7 @@
  * on the chain, so it can be run again after an interruption.
  */
 import { setTimeout as wait } from 'node:timers/promises'
-import type { TranslatableMessage } from '../../office/diagnostics/message.ts'
-import type { Reporter } from '../../office/diagnostics/reporter.ts'
+import type { Reporter, TranslatableMessage } from '../../office/base/index.ts'
 import { QUICK_WORK_MS } from '../limits.ts'
 
 /** A warning for the clerk: a translatable message, or a string that exists only in English. */

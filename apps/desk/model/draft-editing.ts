@@ -1,10 +1,9 @@
 /** Changes the desk's drafts: keeps their times together, saves and deletes them. */
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import { fieldTime } from '../../office/format/local-time.ts'
-import { DEFAULT_TERMS } from '../../office/reading/drafts/default-terms.ts'
-import { readTime } from '../../office/reading/tables/times.ts'
-import { deletePrivate } from '../../office/register/codes/forget.ts'
+import { fieldTime } from '../../office/base/index.ts'
+import { DEFAULT_TERMS, readTime } from '../../office/importing/index.ts'
+import { deletePrivate } from '../../office/register/index.ts'
 import type { DraftContent } from '../store/draft.ts'
 import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder } from '../store/folder.ts'

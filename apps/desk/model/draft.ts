@@ -12,16 +12,21 @@ import {
   MAX_STATEMENT_LENGTH,
 } from '../../../core/election/rules/index.ts'
 import { type Genesis, MAX_ELECTORATES, pollFault } from '../../../core/ledger/index.ts'
-import type { Problem } from '../../office/diagnostics/problem.ts'
-import { DEFAULT_TERMS, hasCodes } from '../../office/reading/drafts/default-terms.ts'
-import { collectProblems, type DraftField } from '../../office/reading/drafts/draft-field.ts'
-import { checkContent } from '../../office/reading/drafts/draft-file.ts'
-import { readTrustees } from '../../office/reading/drafts/draft-trustees.ts'
-import { findLookalike } from '../../office/reading/drafts/labels.ts'
-import { checkWithoutLetters } from '../../office/reading/drafts/provisions.ts'
-import { questionsError, trusteesError } from '../../office/reading/drafts/return-codes.ts'
-import { isVacancy } from '../../office/reading/drafts/vacancy.ts'
-import { nameKey } from '../../office/reading/voters/names.ts'
+import type { Problem } from '../../office/base/index.ts'
+import {
+  checkContent,
+  checkWithoutLetters,
+  collectProblems,
+  DEFAULT_TERMS,
+  type DraftField,
+  findLookalike,
+  hasCodes,
+  isVacancy,
+  nameKey,
+  questionsError,
+  readTrustees,
+  trusteesError,
+} from '../../office/importing/index.ts'
 import {
   accessOf,
   answersOf,

@@ -2,10 +2,14 @@
 
 import { currentRecords, type ElectionGroup, haveSameQuestions } from '../../../client/index.ts'
 import { type ElectionRecord, statusOf } from '../../../core/ledger/index.ts'
-import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
-import { narrowGroup, readGroupForActs } from '../../office/plans/changes/subjects.ts'
-import { contestsOf, isDeclarable } from '../../office/plans/ending/declaration.ts'
-import type { ValidatorDecisions } from '../../office/plans/ending/succession.ts'
+import {
+  contestsOf,
+  isDeclarable,
+  narrowGroup,
+  readGroupForActs,
+  type ValidatorDecisions,
+} from '../../office/acts/index.ts'
+import { versionIn } from '../../office/base/index.ts'
 import type { Desk } from './desk.ts'
 import { type PublishedElection, uuidsOf } from './members.ts'
 import type { NetworkCache } from './network-cache.ts'

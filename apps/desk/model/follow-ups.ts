@@ -1,8 +1,8 @@
 /** Keeps track of what clerks must do after an act: hand out a spare letter, or tell the voters. */
 
 import { type ElectionRecord, isBeforeCount } from '../../../core/ledger/index.ts'
-import { lastSpareLetters, requestsOf } from '../../office/reading/chain/requests.ts'
-import { keepsCodes } from '../../office/register/codes/changes/copy.ts'
+import { lastSpareLetters, requestsOf } from '../../office/network/index.ts'
+import { keepsCodes } from '../../office/register/index.ts'
 import { ElectionFolder } from '../store/election.ts'
 import { followUpsFile } from '../store/follow-ups.ts'
 import type { Desk } from './desk.ts'

@@ -3,9 +3,8 @@
  * The registers and lists of names stay open until the clerk locks, because a polling desk needs them all day.
  */
 import { publicKeyOf } from '../../../core/crypto/index.ts'
-import { deriveFileKey, officeOf, type SecretKind } from '../../office/files/encryption.ts'
-import { clearReadCaches } from '../../office/files/read-cache.ts'
-import type { SigningKey } from '../../office/signing/session.ts'
+import { clearReadCaches, deriveFileKey, officeOf, type SecretKind } from '../../office/base/index.ts'
+import type { SigningKey } from '../../office/network/index.ts'
 import { KEYS_OPEN_MS } from '../limits.ts'
 import type { DeskFolder } from '../store/folder.ts'
 import { type DeskOffice, OFFICES, openKey } from '../store/keys.ts'

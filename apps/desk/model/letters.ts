@@ -4,14 +4,16 @@
  */
 import { join } from 'node:path'
 import { madeChanges, statusOf } from '../../../core/ledger/index.ts'
-import { createReadCache } from '../../office/files/read-cache.ts'
-import { type LettersOptions, type ReadyLetters, readLetters } from '../../office/output/letters/letters.ts'
+import { createReadCache } from '../../office/base/index.ts'
 import {
+  type LettersOptions,
   type NamedPaper,
+  type ReadyLetters,
+  readLetters,
   readVotersPapers,
   type VotersPapers,
-} from '../../office/output/letters/voters-papers.ts'
-import { credentialsIn } from '../../office/register/codes/credentials-file.ts'
+} from '../../office/documents/index.ts'
+import { credentialsIn } from '../../office/register/index.ts'
 import { beginsCorrection } from './changes/reason.ts'
 import { type PublishedElection, recordsOf } from './members.ts'
 

@@ -3,17 +3,19 @@
 import { splitTelephone } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { isUpcoming, takesBallots } from '../../../core/ledger/index.ts'
-import type { Problem } from '../../office/diagnostics/problem.ts'
-import { createReadCache } from '../../office/files/read-cache.ts'
-import { readAs } from '../../office/files/read-write.ts'
-import { oneLine } from '../../office/format/text.ts'
-import { ROLL_BYTES_MAX } from '../../office/limits.ts'
-import { areBallotsFinal } from '../../office/output/mail/cast.ts'
-import { COMPLAINT_DAYS } from '../../office/output/mail/limits.ts'
-import { loadRecipients, type MailRecipient, readRecipients } from '../../office/output/mail/recipients.ts'
-import type { MailRecord } from '../../office/output/mail/record.ts'
-import { MAILINGS, type Mailing, type RiskyMailing } from '../../office/output/mail/text.ts'
-import { rollForLetters } from '../../office/register/codes/roll.ts'
+import { createReadCache, oneLine, type Problem, ROLL_BYTES_MAX, readAs } from '../../office/base/index.ts'
+import {
+  areBallotsFinal,
+  COMPLAINT_DAYS,
+  loadRecipients,
+  MAILINGS,
+  type Mailing,
+  type MailRecipient,
+  type MailRecord,
+  type RiskyMailing,
+  readRecipients,
+} from '../../office/mail/index.ts'
+import { rollForLetters } from '../../office/register/index.ts'
 import { findContact } from '../store/letters.ts'
 import { type DeskMailSettings, mailFile, mailLogOf, type ServerSettings, serverFile } from '../store/mail.ts'
 import { type Desk, presentSettings } from './desk.ts'

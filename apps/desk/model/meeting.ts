@@ -7,19 +7,18 @@ import { existsSync } from 'node:fs'
 import type { MeetingMotion, MeetingProceedings } from '../../../client/index.ts'
 import { equalBytes, memoize, toHex } from '../../../core/base/index.ts'
 import { administratorOf, registrarsOf } from '../../../core/ledger/index.ts'
-import { readText } from '../../office/files/read-write.ts'
-import { MOTIONS_BYTES_MAX } from '../../office/limits.ts'
-import type { MotionWording } from '../../office/plans/meeting/drafts.ts'
-import { credentialsIn } from '../../office/register/codes/credentials-file.ts'
+import type { MotionWording } from '../../office/acts/index.ts'
+import { MOTIONS_BYTES_MAX, readText } from '../../office/base/index.ts'
+import type { SigningKey } from '../../office/network/index.ts'
 import {
   acceptedRoll,
+  credentialsIn,
   type MotionRolls,
   motionRoll,
   motionRollsIn,
   motionsText,
-} from '../../office/register/codes/motion-rolls.ts'
-import type { RollFile } from '../../office/register/codes/roll.ts'
-import type { SigningKey } from '../../office/signing/session.ts'
+  type RollFile,
+} from '../../office/register/index.ts'
 import { UNLOCKED_MS } from '../limits.ts'
 import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder } from '../store/folder.ts'

@@ -21,9 +21,9 @@ import {
   registrarsOf,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import { OfficeError } from '../../office/error.ts'
-import { isPollWithoutCopies } from '../../office/plans/changes/subjects.ts'
-import { isPaperGroup, type PaperGroup } from '../../office/reading/chain/papers.ts'
+import { isPollWithoutCopies } from '../../office/acts/index.ts'
+import { OfficeError } from '../../office/base/index.ts'
+import { isPaperGroup, type PaperGroup } from '../../office/network/index.ts'
 import type { ElectionFolder } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'
 import { fileSchema, JsonFile, STRINGS_BY_NAME } from '../store/json-file.ts'

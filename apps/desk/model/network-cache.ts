@@ -26,15 +26,15 @@ import {
 } from '../../../client/index.ts'
 import { type CodedError, present, reasonOf, toHex } from '../../../core/base/index.ts'
 import type { ElectionRecord, ElectionSummary, Genesis } from '../../../core/ledger/index.ts'
-import type { Reporter } from '../../office/diagnostics/reporter.ts'
+import type { Reporter } from '../../office/base/index.ts'
+import { hasOtherValidators, newerCheckpoint } from '../../office/founding/index.ts'
 import {
+  foundersOf,
   type MoreOptions,
   type NetworkConnection,
   openClient,
   withClient,
-} from '../../office/network/connection.ts'
-import { foundersOf } from '../../office/network/party-names.ts'
-import { hasOtherValidators, newerCheckpoint } from '../../office/plans/founding/checkpoint.ts'
+} from '../../office/network/index.ts'
 import {
   MEETING_FRESH_MS,
   PEERS_RETAINED_MS,

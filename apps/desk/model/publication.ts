@@ -5,16 +5,22 @@
 
 import { asResult } from '../../../client/index.ts'
 import { toHex, utf8 } from '../../../core/base/index.ts'
-import { isFailure } from '../../office/error.ts'
-import { type PublicationPlan, planPublication } from '../../office/plans/drafts/plan.ts'
-import { signPublication, storeTranslations } from '../../office/plans/drafts/publish.ts'
-import { hasUnequalWeights } from '../../office/reading/drafts/default-terms.ts'
-import { eligibleOn } from '../../office/reading/drafts/eligible.ts'
-import { wholeIn } from '../../office/reading/drafts/shares.ts'
-import { readStructured } from '../../office/reading/tables/yaml-or-json.ts'
-import { findFinerScale } from '../../office/reading/voters/scale.ts'
-import type { ApprovedPlan } from '../../office/signing/plan.ts'
-import type { SigningSession } from '../../office/signing/session.ts'
+import {
+  type ApprovedPlan,
+  type PublicationPlan,
+  planPublication,
+  signPublication,
+  storeTranslations,
+} from '../../office/acts/index.ts'
+import { isFailure } from '../../office/base/index.ts'
+import {
+  eligibleOn,
+  findFinerScale,
+  hasUnequalWeights,
+  readStructured,
+  wholeIn,
+} from '../../office/importing/index.ts'
+import type { SigningSession } from '../../office/network/index.ts'
 import { accessOf, type DraftContent, papersFile } from '../store/draft.ts'
 import { ElectionFolder } from '../store/election.ts'
 import { groupsFile } from '../store/groups.ts'

@@ -5,12 +5,15 @@ import { stat } from 'node:fs/promises'
 import { allRecords } from '../../../client/index.ts'
 import { statusOf } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
-import { partOf, type Reporter } from '../../office/diagnostics/reporter.ts'
-import { makePrivateDirectory, replaceFile } from '../../office/files/read-write.ts'
-import type { NetworkConnection } from '../../office/network/connection.ts'
-import { type CertifiedContent, groupReport, savePublicRecord } from '../../office/output/report/certified.ts'
-import { fetchDeclarationPage } from '../../office/output/report/declaration.ts'
-import { auditFailure } from '../../office/reading/archives/verify.ts'
+import { auditFailure } from '../../office/audit/index.ts'
+import { makePrivateDirectory, partOf, type Reporter, replaceFile } from '../../office/base/index.ts'
+import {
+  type CertifiedContent,
+  fetchDeclarationPage,
+  groupReport,
+  savePublicRecord,
+} from '../../office/documents/index.ts'
+import type { NetworkConnection } from '../../office/network/index.ts'
 import { afterwardsFile, isCurrent, stateOf } from '../store/afterwards.ts'
 import { ElectionFolder } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'

@@ -13,21 +13,21 @@ import {
   openRequests,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import { OfficeError } from '../../office/error.ts'
-import { createReadCache } from '../../office/files/read-cache.ts'
-import { cancelledWithSpares, isFirstPaper } from '../../office/reading/chain/papers.ts'
-import { requestId } from '../../office/reading/chain/request-status.ts'
-import { changesMaker } from '../../office/reading/drafts/copy.ts'
-import type { PaperRegister, SharedRegisters } from '../../office/register/codes/changes/added.ts'
-import { ADDED_FILE } from '../../office/register/codes/changes/added.ts'
-import { type CopyOptions, keepsCodes } from '../../office/register/codes/changes/copy.ts'
-import { labelOf } from '../../office/register/codes/compare.ts'
-import { registersIn } from '../../office/register/codes/forget.ts'
+import { createReadCache, OfficeError } from '../../office/base/index.ts'
+import { changesMaker } from '../../office/importing/index.ts'
+import { cancelledWithSpares, isFirstPaper, requestId } from '../../office/network/index.ts'
 import {
+  ADDED_FILE,
+  type CopyOptions,
+  keepsCodes,
+  labelOf,
   loadVoterRegister,
+  type PaperRegister,
+  registersIn,
+  type SharedRegisters,
   type VoterChangeRow,
   type VoterRegister,
-} from '../../office/register/codes/voter-register.ts'
+} from '../../office/register/index.ts'
 import { ElectionFolder, storedRegisterPath } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'
 import type { DeskFolder } from '../store/folder.ts'

@@ -12,8 +12,8 @@ import {
   statusOf,
   votersOnPaper,
 } from '../../../core/ledger/index.ts'
-import { takesAcceptance } from '../../office/plans/changes/older-acts.ts'
-import { deletePrivate } from '../../office/register/codes/forget.ts'
+import { takesAcceptance } from '../../office/acts/index.ts'
+import { deletePrivate } from '../../office/register/index.ts'
 import { CONTEST_MS } from '../limits.ts'
 import { ElectionFolder } from './election.ts'
 import { FILE_GROUPS } from './file-groups.ts'

@@ -4,9 +4,8 @@
  */
 import { extname, join, resolve } from 'node:path'
 import { present, sha256Hex } from '../../../core/base/index.ts'
-import { makePrivateDirectory, readInput, replaceFile } from '../../office/files/read-write.ts'
-import { PICTURE_FILE_BYTES_MAX } from '../../office/reading/drafts/appearance/limits.ts'
-import { type DraftFiles, loadDraftFiles } from '../../office/reading/drafts/appearance/load.ts'
+import { makePrivateDirectory, readInput, replaceFile } from '../../office/base/index.ts'
+import { type DraftFiles, loadDraftFiles, PICTURE_FILE_BYTES_MAX } from '../../office/importing/index.ts'
 import {
   answersOf,
   type DraftAnswer,

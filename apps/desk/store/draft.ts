@@ -7,12 +7,22 @@ import { parse } from 'node:path'
 import * as z from 'zod'
 import type { Question } from '../../../core/election/index.ts'
 import { APPORTIONMENTS } from '../../../core/election/rules/index.ts'
-import { machineTimeZone } from '../../office/format/local-time.ts'
-import { isYes } from '../../office/reading/drafts/provisions.ts'
-import { type RuledQuestions, readRuled } from '../../office/reading/drafts/rules.ts'
-import * as schema from '../../office/reading/drafts/schema.ts'
-import { wholeIn } from '../../office/reading/drafts/shares.ts'
-import { DESCRIBED } from '../../office/reading/drafts/translations.ts'
+import { machineTimeZone } from '../../office/base/index.ts'
+import {
+  CHOICE,
+  DESCRIBED,
+  DOCUMENT as DOCUMENT_IN_FILE,
+  ELECTION,
+  isYes,
+  ORGANISER as ORGANISER_IN_FILE,
+  PROFILE as PROFILE_IN_FILE,
+  PROVISIONS,
+  RANKED,
+  RULE,
+  type RuledQuestions,
+  readRuled,
+  wholeIn,
+} from '../../office/importing/index.ts'
 import { STRINGS, STRINGS_BY_NAME } from './json-file.ts'
 
 /** A question in which voters rank or grade the answers. */
@@ -28,7 +38,7 @@ export interface CountedQuestion extends Typed<'mistakes' | 'tieOrder' | 'lot'> 
 /** Fields that hold what the clerk has typed, even if it is wrong. */
 type Typed<Name extends string> = { readonly [Key in Name]?: unknown }
 
-export type RuleFields = Typed<keyof typeof schema.RULE>
+export type RuleFields = Typed<keyof typeof RULE>
 
 /** A question in which voters choose answers. */
 export type PlainQuestion = Question & RuleFields
@@ -46,7 +56,7 @@ export function drawsLot({ lot, tieOrder }: CountedQuestion, { corrects }: Draft
 }
 
 /** An answer with what voters see beside it. Paths of files count from the draft's folder. */
-export interface DraftProfile extends Readonly<z.infer<typeof schema.PROFILE>> {
+export interface DraftProfile extends Readonly<z.infer<typeof PROFILE_IN_FILE>> {
   /** Only a party list has candidates. */
   readonly candidates?: readonly DraftAnswer[]
 }
@@ -115,11 +125,9 @@ export function bareOf(question: DraftQuestion): BareQuestion {
   return { ...others, answers: namesOf(lists), blank: false, min: 1, max: 1 }
 }
 
-export type DraftOrganiser = Readonly<z.infer<typeof schema.ORGANISER>>
+export type DraftOrganiser = Readonly<z.infer<typeof ORGANISER_IN_FILE>>
 
-export type TypedFields = Typed<
-  keyof typeof schema.PROVISIONS | 'quorum' | 'eligible' | 'weightScale' | 'printer'
->
+export type TypedFields = Typed<keyof typeof PROVISIONS | 'quorum' | 'eligible' | 'weightScale' | 'printer'>
 
 /**
  * The ways in which voters get onto the roll: with a voting code (`letters`), by logging in (`log-in`), or by
@@ -140,16 +148,16 @@ export function paperSetting({ paper, votingOnPaper }: TypedFields): boolean | u
 }
 
 export const ORGANISER: z.ZodType<DraftOrganiser> = z.union([
-  schema.ORGANISER.loose(),
+  ORGANISER_IN_FILE.loose(),
   z.string().transform((name) => ({ name })),
 ])
 
-const PROFILE = schema.PROFILE.loose()
+const PROFILE = PROFILE_IN_FILE.loose()
 
 const DOCUMENT = z
   .preprocess(
     (written) => (typeof written === 'string' ? { file: written } : written),
-    schema.DOCUMENT.strip(),
+    DOCUMENT_IN_FILE.strip(),
   )
   .transform(({ file, name = parse(file).name }) => ({ file, name }))
 
@@ -162,15 +170,15 @@ const WORDING = {
 const QUESTION = z.looseObject({
   ...WORDING,
   blank: z.boolean().default(false),
-  min: schema.CHOICE.shape.min,
-  max: schema.CHOICE.shape.max,
+  min: CHOICE.shape.min,
+  max: CHOICE.shape.max,
 })
 
 const COUNTED = z.looseObject({
   ...WORDING,
   method: z.string(),
   seats: z.int().optional(),
-  grades: schema.RANKED.shape.grades,
+  grades: RANKED.shape.grades,
 })
 
 const LISTS = z.looseObject({
@@ -190,7 +198,7 @@ const PAPER_HEAD = z.object({
 })
 export type PaperHead = z.infer<typeof PAPER_HEAD>
 
-const FILE = schema.ELECTION.shape
+const FILE = ELECTION.shape
 
 /** The fields that the desk reads. A draft's version and the ids of its papers depend on their order. */
 const DRAFT = z.object({

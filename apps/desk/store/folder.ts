@@ -18,11 +18,15 @@ import { encodeCheckpointFile, type TrustRoot } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import type { Genesis } from '../../../core/ledger/index.ts'
 import { checkpointPath, parseGenesisOrThrow, pathExists } from '../../../node/home/index.ts'
-import { OfficeError } from '../../office/error.ts'
-import { changeFile } from '../../office/files/change-file.ts'
-import { makePrivateDirectory, readInput, replaceFile } from '../../office/files/read-write.ts'
-import { GENESIS_BYTES_MAX } from '../../office/limits.ts'
-import { readTrust } from '../../office/network/connection.ts'
+import {
+  changeFile,
+  GENESIS_BYTES_MAX,
+  makePrivateDirectory,
+  OfficeError,
+  readInput,
+  replaceFile,
+} from '../../office/base/index.ts'
+import { readTrust } from '../../office/network/index.ts'
 import { fileSchema, JsonFile, STRINGS, STRINGS_BY_NAME } from './json-file.ts'
 import { readDeskFile } from './small-files.ts'
 

@@ -17,9 +17,8 @@ import {
   type OfficeCard,
 } from '../../../node/home/index.ts'
 import { createDirectoryAtomically } from '../../../node/system/index.ts'
-import { ofFile } from '../../office/error.ts'
-import type { SecretKind } from '../../office/files/encryption.ts'
-import { cardFileOf, createOfficeKey, saveOfficeKey } from '../../office/signing/keys.ts'
+import { ofFile, type SecretKind } from '../../office/base/index.ts'
+import { cardFileOf, createOfficeKey, saveOfficeKey } from '../../office/founding/index.ts'
 import type { DeskFolder } from './folder.ts'
 import { readDeskFile } from './small-files.ts'
 

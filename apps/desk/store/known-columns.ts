@@ -1,8 +1,7 @@
 /** Remembers in `columns.json` what the columns of imported lists meant. The file has no text of any list. */
 import { join } from 'node:path'
 import * as z from 'zod'
-import type { RoleColumns } from '../../office/reading/tables/mapping.ts'
-import { VOTER_ROLES, type VoterRole } from '../../office/reading/voters/mapping.ts'
+import { type RoleColumns, VOTER_ROLES, type VoterRole } from '../../office/importing/index.ts'
 import type { DeskFolder } from './folder.ts'
 import { JsonFile } from './json-file.ts'
 

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs'
 import { toHex } from '../../../core/base/index.ts'
-import { changeFile } from '../../office/files/change-file.ts'
+import { changeFile } from '../../office/base/index.ts'
 import type { ElectionFolder } from './election.ts'
 import { fileIn } from './files.ts'
 

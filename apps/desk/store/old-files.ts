@@ -9,12 +9,17 @@ import { dirname, join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { moveDurably } from '../../../node/system/index.ts'
-import { loadKind, officeOf, reencrypt } from '../../office/files/encryption.ts'
-import { makePrivateDirectory, readInput, replaceFile } from '../../office/files/read-write.ts'
-import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
-import { ADDED_FILE, mergeNotes } from '../../office/register/codes/changes/added.ts'
-import { reencryptSecrets } from '../../office/register/codes/return-secret.ts'
-import type { SigningKey } from '../../office/signing/session.ts'
+import {
+  loadKind,
+  makePrivateDirectory,
+  officeOf,
+  readInput,
+  reencrypt,
+  replaceFile,
+  VOTERS_BYTES_MAX,
+} from '../../office/base/index.ts'
+import type { SigningKey } from '../../office/network/index.ts'
+import { ADDED_FILE, mergeNotes, reencryptSecrets } from '../../office/register/index.ts'
 import { ElectionFolder, electionsIn } from './election.ts'
 import { fileIn, keyKindOf, listFilesBelow } from './files.ts'
 import type { DeskFolder } from './folder.ts'

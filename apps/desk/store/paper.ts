@@ -1,7 +1,7 @@
 /** Declares `paper.json`, which lists the people that a registrar has ticked off as having voted on paper. */
 
 import * as z from 'zod'
-import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
+import { VOTERS_BYTES_MAX } from '../../office/base/index.ts'
 import { type ElectionFolder, OFFERED_LIST } from './election.ts'
 import { fileIn } from './files.ts'
 import { fileSchema, JsonFile, STRINGS } from './json-file.ts'

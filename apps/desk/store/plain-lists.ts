@@ -4,11 +4,14 @@
  * all forms. So a desk that is killed loses nothing, and goes on at the next unlocking.
  */
 import { join } from 'node:path'
-import { isFailure } from '../../office/error.ts'
-import { changeFile } from '../../office/files/change-file.ts'
-import { LockedError, loadKind } from '../../office/files/encryption.ts'
-import { readInput } from '../../office/files/read-write.ts'
-import { HANDOVER_BYTES_MAX } from '../../office/limits.ts'
+import {
+  changeFile,
+  HANDOVER_BYTES_MAX,
+  isFailure,
+  LockedError,
+  loadKind,
+  readInput,
+} from '../../office/base/index.ts'
 import { electionsIn } from './election.ts'
 import { isListOfNames, listFilesBelow } from './files.ts'
 import type { DeskFolder } from './folder.ts'

@@ -1,9 +1,8 @@
 /** Hashes the desk's roll files. */
 
 import { statSync } from 'node:fs'
-import { readText } from '../../office/files/read-write.ts'
-import { ROLL_BYTES_MAX } from '../../office/limits.ts'
-import { formHash } from '../../office/register/codes/roll-forms.ts'
+import { ROLL_BYTES_MAX, readText } from '../../office/base/index.ts'
+import { formHash } from '../../office/register/index.ts'
 
 const hashes = new Map<string, { readonly version: string; readonly hash: string }>()
 

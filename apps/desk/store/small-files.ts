@@ -3,8 +3,7 @@
  * which costs far more than the step itself. So the desk reads small files synchronously, and uses `existsSync`.
  */
 import { readdirSync, readFileSync, statSync } from 'node:fs'
-import { decryptStored } from '../../office/files/encryption.ts'
-import { readInput } from '../../office/files/read-write.ts'
+import { decryptStored, readInput } from '../../office/base/index.ts'
 import { SMALL_FILE_BYTES_MAX } from '../limits.ts'
 
 /** Reads a file of the desk's folder like {@link readInput}, but sooner if it is small. */

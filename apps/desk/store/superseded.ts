@@ -5,8 +5,8 @@
 import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import type { TrustRoot } from '../../../client/index.ts'
-import { replaceFile } from '../../office/files/read-write.ts'
-import { verifyDeclaration } from '../../office/output/report/declaration.ts'
+import { replaceFile } from '../../office/base/index.ts'
+import { verifyDeclaration } from '../../office/documents/index.ts'
 import type { ElectionFolder } from './election.ts'
 import { fileIn } from './files.ts'
 

@@ -9,9 +9,7 @@
  *
  * `assignsAddresses` also applies to stored entries, once the server has restarted and exported them again.
  */
-import type { ListedVoter, VoterList } from '../../office/index.ts'
-import { headingKey } from '../../office/reading/tables/headings.ts'
-import { cleanName } from '../../office/reading/voters/names.ts'
+import { cleanName, headingKey, type ListedVoter, type VoterList } from '../../office/importing/index.ts'
 import { CLAIM_LENGTH_MAX } from '../limits.ts'
 
 /** The identity provider's statements about a person, such as `name` and `email`. */

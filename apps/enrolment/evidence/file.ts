@@ -11,9 +11,14 @@ import * as z from 'zod'
 import { isSigned, serverKeyBytes } from '../../../client/index.ts'
 import { reasonOf, toHex, utf8 } from '../../../core/base/index.ts'
 import { sign } from '../../../core/crypto/index.ts'
-import { isFailure, OfficeError } from '../../office/error.ts'
-import { listOf, recordOf } from '../../office/files/list-schemas.ts'
-import { unreadable, writeNewFileOf } from '../../office/files/read-write.ts'
+import {
+  isFailure,
+  listOf,
+  OfficeError,
+  recordOf,
+  unreadable,
+  writeNewFileOf,
+} from '../../office/base/index.ts'
 import { readEntry } from '../entries/entry.ts'
 import type { EntryStore, StoredEntry } from '../entries/entry-store.ts'
 import { type EnrolmentTerms, parseExchange } from '../entries/terms.ts'

@@ -20,8 +20,8 @@
 
 import type { HandedTicket } from '../../../client/index.ts'
 import { fromHex } from '../../../core/base/index.ts'
-import { OfficeError } from '../../office/error.ts'
-import type { VoterList } from '../../office/index.ts'
+import { OfficeError } from '../../office/base/index.ts'
+import type { VoterList } from '../../office/importing/index.ts'
 import { EntryCheck } from '../entries/entry.ts'
 import { findMissingColumn, type IndexedVoter, VoterIndex } from '../entries/people.ts'
 import { type EnrolmentTerms, encodeTerms, indexExchanges } from '../entries/terms.ts'

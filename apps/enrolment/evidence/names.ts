@@ -2,7 +2,7 @@
  * Chooses the names by which a report refers to the enrolment servers. The name in an evidence file cannot be
  * trusted: each server writes its own file, and could claim another registrar's name.
  */
-import { printable } from '../../office/format/text.ts'
+import { printable } from '../../office/base/index.ts'
 import { QUOTE_LENGTH_MAX } from '../limits.ts'
 import type { EvidenceHead } from './file.ts'
 

@@ -2,7 +2,7 @@
 import { createPrivateKey } from 'node:crypto'
 import { importPKCS8 } from 'jose'
 import * as oidc from 'openid-client'
-import { OfficeError } from '../../office/error.ts'
+import { OfficeError } from '../../office/base/index.ts'
 
 export const AUTHENTICATIONS = ['client_secret_basic', 'client_secret_post', 'private_key_jwt'] as const
 

@@ -5,8 +5,8 @@
 import { randomUUID } from 'node:crypto'
 import type { JWK } from 'jose'
 import * as oidc from 'openid-client'
-import { fetchThroughProxy } from '../../office/network/proxy-fetch.ts'
-import { isThisMachine } from '../../office/output/mail/server.ts'
+import { isThisMachine } from '../../office/mail/index.ts'
+import { fetchThroughProxy } from '../../office/network/index.ts'
 import {
   PROVIDER_KEYS_BYTES_MAX,
   PROVIDER_KEYS_MAX,

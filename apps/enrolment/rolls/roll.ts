@@ -6,20 +6,23 @@ import { join } from 'node:path'
 import { votesText } from '../../../client/format/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { publicCredentialsJson, type RollEntry } from '../../../core/election/index.ts'
-import { type Reporter, throttleProgress } from '../../office/diagnostics/reporter.ts'
-import { OfficeError } from '../../office/error.ts'
-import { makePrivateDirectory, requireFree } from '../../office/files/read-write.ts'
-import { writeTable } from '../../office/files/spreadsheet.ts'
-import type { TableFormat } from '../../office/files/table-format.ts'
-import { nameColumns } from '../../office/reading/tables/mapping.ts'
-import { saveMapping } from '../../office/reading/tables/mapping-file.ts'
-import { scaleOf } from '../../office/reading/voters/scale.ts'
-import type { VoterList } from '../../office/reading/voters/voter-list.ts'
-import { mappingBeside } from '../../office/reading/voters/voters-file.ts'
-import { writeRoll } from '../../office/register/codes/credentials.ts'
-import { warnOfWeights } from '../../office/register/codes/roll.ts'
-import { formHash } from '../../office/register/codes/roll-forms.ts'
-import type { WeightReport } from '../../office/register/codes/weight-report.ts'
+import {
+  makePrivateDirectory,
+  OfficeError,
+  type Reporter,
+  requireFree,
+  type TableFormat,
+  throttleProgress,
+  writeTable,
+} from '../../office/base/index.ts'
+import {
+  mappingBeside,
+  nameColumns,
+  saveMapping,
+  scaleOf,
+  type VoterList,
+} from '../../office/importing/index.ts'
+import { formHash, type WeightReport, warnOfWeights, writeRoll } from '../../office/register/index.ts'
 import type { IndexedVoter } from '../entries/people.ts'
 import { indexExchanges } from '../entries/terms.ts'
 import { checkCompleteness } from '../evidence/completeness.ts'

@@ -5,12 +5,16 @@
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Logger } from '../../../node/system/index.ts'
-import { isFailure, OfficeError } from '../../office/error.ts'
-import { REFUSED_IN_A_ROW_MAX } from '../../office/output/mail/limits.ts'
-import { MailPacer } from '../../office/output/mail/pacer.ts'
-import type { DeliveryResult, MailConnection, MailServer } from '../../office/output/mail/server.ts'
-import type { MailText } from '../../office/output/mail/text.ts'
-import { extractAddress } from '../../office/reading/voters/addresses/mail-addresses.ts'
+import { isFailure, OfficeError } from '../../office/base/index.ts'
+import { extractAddress } from '../../office/importing/index.ts'
+import {
+  type DeliveryResult,
+  type MailConnection,
+  MailPacer,
+  type MailServer,
+  type MailText,
+  REFUSED_IN_A_ROW_MAX,
+} from '../../office/mail/index.ts'
 import type { EntryStore } from '../entries/entry-store.ts'
 import { MAIL_LATER_MS, MAIL_TRIES_MAX } from '../limits.ts'
 

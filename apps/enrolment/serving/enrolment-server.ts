@@ -19,7 +19,7 @@ import {
 import { LruMap, RateLimiter, toHex } from '../../../core/base/index.ts'
 import { sign } from '../../../core/crypto/index.ts'
 import { RequestQueue } from '../../../node/web/index.ts'
-import { ownVotes } from '../../office/reading/voters/scale.ts'
+import { ownVotes } from '../../office/importing/index.ts'
 import { type EntryCheck, type IdentifiedEntry, readEntry } from '../entries/entry.ts'
 import { type EntryStore, entryId, type StoreOutcome } from '../entries/entry-store.ts'
 import { RejectedEntryError } from '../error.ts'

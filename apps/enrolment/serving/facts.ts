@@ -15,10 +15,9 @@ import {
   registrarsOf,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import { OfficeError } from '../../office/error.ts'
-import { readInput, replaceFile } from '../../office/files/read-write.ts'
-import { nameOf } from '../../office/network/party-names.ts'
-import { requireEligible } from '../../office/reading/drafts/eligible.ts'
+import { OfficeError, readInput, replaceFile } from '../../office/base/index.ts'
+import { requireEligible } from '../../office/importing/index.ts'
+import { nameOf } from '../../office/network/index.ts'
 import { listPreparedExchanges } from '../entries/terms.ts'
 import { FACTS_BYTES_MAX } from '../limits.ts'
 

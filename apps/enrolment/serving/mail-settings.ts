@@ -1,9 +1,12 @@
 /** Defines the mail server in the setting `confirmation` of `enrolment.yaml`. */
 import * as z from 'zod'
-import { OAUTH } from '../../office/output/mail/grants.ts'
-import { SUBJECT_LENGTH_MAX, TEXT_LENGTH_MAX } from '../../office/output/mail/limits.ts'
-import { exposesToken } from '../../office/output/mail/server.ts'
-import { listFields } from '../../office/output/mail/text.ts'
+import {
+  exposesToken,
+  listFields,
+  OAUTH,
+  SUBJECT_LENGTH_MAX,
+  TEXT_LENGTH_MAX,
+} from '../../office/mail/index.ts'
 
 const TEXT = z.string().trim().min(1).max(300)
 

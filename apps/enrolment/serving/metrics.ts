@@ -6,7 +6,7 @@
 
 import { type HttpServer, Instruments, startOperatorHttpServer } from '../../../node/monitoring/index.ts'
 import { parseListenAddress } from '../../../node/web/index.ts'
-import { OfficeError } from '../../office/error.ts'
+import { OfficeError } from '../../office/base/index.ts'
 import type { EnrolmentTerms } from '../entries/terms.ts'
 import { FAILURE_LOG_MS } from '../limits.ts'
 import type { CastStates } from './ballot-submitter.ts'

@@ -1,7 +1,7 @@
 /** Checks the arguments of programs. Plain JavaScript has no types, so a misspelt option would do nothing. */
 import * as z from 'zod'
 import { toDotPath } from 'zod/v4/core'
-import { usageError } from '../error.ts'
+import { usageError } from '../base/error.ts'
 
 const NO_TIME = 'give a text, a valid Date, or whole milliseconds since 1970'
 

@@ -1,5 +1,5 @@
 /** The types of `psephos/office` for drafts. They follow from the schema of draft files. */
-import type { ElectionFile, PapersFile, PollFile } from '../reading/drafts/file-types.ts'
+import type { ElectionFile, PapersFile, PollFile } from '../importing/drafts/file-types.ts'
 import type { Plan, VoterRecord } from './api.ts'
 
 /**

@@ -4,10 +4,10 @@
  */
 import * as z from 'zod'
 import { assert, utf8 } from '../../../core/base/index.ts'
-import { ofFile, usageError } from '../error.ts'
-import type { VoterMapping } from '../reading/voters/mapping.ts'
-import { readVoterList } from '../reading/voters/voter-list.ts'
-import type { VotersFile } from '../reading/voters/voters-file.ts'
+import { ofFile, usageError } from '../base/error.ts'
+import type { VoterMapping } from '../importing/voters/mapping.ts'
+import { readVoterList } from '../importing/voters/voter-list.ts'
+import type { VotersFile } from '../importing/voters/voters-file.ts'
 import { checkArgument } from './arguments.ts'
 
 const FIELDS = ['name', 'id', 'email', 'weight'] as const

@@ -24,10 +24,10 @@ import {
   runAsRootIfPathNamed,
   stripTrustRootToGenesis,
 } from '../../../node/home/index.ts'
-import type { Reporter } from '../diagnostics/reporter.ts'
-import { interrupted, isFailure, OfficeError, usageError } from '../error.ts'
-import { readInput } from '../files/read-write.ts'
-import { GENESIS_BYTES_MAX } from '../limits.ts'
+import type { Reporter } from '../base/diagnostics/reporter.ts'
+import { interrupted, isFailure, OfficeError, usageError } from '../base/error.ts'
+import { readInput } from '../base/files/read-write.ts'
+import { GENESIS_BYTES_MAX } from '../base/limits.ts'
 import { fetchThroughProxy } from './proxy-fetch.ts'
 import { type AddressedValidators, addWebAddresses, ValidatorRoutes } from './validator-routes.ts'
 

@@ -5,7 +5,7 @@
 import querystring from 'node:querystring'
 import type * as Undici from 'undici'
 import { FAMILY_ATTEMPT_MS } from '../../../network/index.ts'
-import { TLS_CONNECT_MS } from '../limits.ts'
+import { TLS_CONNECT_MS } from '../base/limits.ts'
 import { ProxyError, proxyFor } from './proxy.ts'
 import { loadSecureContext } from './tls.ts'
 

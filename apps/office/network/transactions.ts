@@ -2,8 +2,8 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { asResult, type CertifiedElection, summariseSubmission } from '../../../client/index.ts'
 import type { ElectionRecord, Transaction } from '../../../core/ledger/index.ts'
-import { OfficeError, orFail } from '../error.ts'
-import { POLL_INTERVAL_MS, PROPAGATION_MS } from '../limits.ts'
+import { OfficeError, orFail } from '../base/error.ts'
+import { POLL_INTERVAL_MS, PROPAGATION_MS } from '../base/limits.ts'
 import type { NetworkConnection } from './connection.ts'
 
 /**

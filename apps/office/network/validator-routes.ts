@@ -15,7 +15,7 @@ import {
   raceStaggered,
   type Transport,
 } from '../../../network/index.ts'
-import { ADDRESS_HEAD_START_MS } from '../limits.ts'
+import { ADDRESS_HEAD_START_MS } from '../base/limits.ts'
 
 export type AddressedValidators = readonly Pick<GenesisValidator, 'addresses'>[]
 

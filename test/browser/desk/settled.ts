@@ -2,7 +2,7 @@
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { type RunningDesk, startDesk } from '../../../apps/desk/index.ts'
-import { saveOfficeKey } from '../../../apps/office/signing/keys.ts'
+import { saveOfficeKey } from '../../../apps/office/founding/officer-keys.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { publicKeyOf, sha256 } from '../../../core/crypto/index.ts'
 import { loadKey } from '../../../node/home/keys/keys.ts'

@@ -1,8 +1,8 @@
 /** How a home gets and keeps its checkpoint, and what its present id stands for. */
 import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
+import { giveCheckpoint, presentId } from '../../../apps/office/founding/checkpoint.ts'
 import { trustOf } from '../../../apps/office/network/connection.ts'
-import { giveCheckpoint, presentId } from '../../../apps/office/plans/founding/checkpoint.ts'
 import { type Checkpoint, encodeCheckpointFile, parseAndVerifyCheckpoint } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { checkpointPath, saveCheckpoint } from '../../../node/home/checkpoint.ts'

@@ -2,7 +2,7 @@
 
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { contentFields } from '../../../apps/office/reading/drafts/copy.ts'
+import { contentFields } from '../../../apps/office/importing/drafts/copy.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { createBallot, credentialSecret } from '../../../core/election/index.ts'
 import { companionOf, eligibleOf, memberUuid } from '../../../core/ledger/index.ts'

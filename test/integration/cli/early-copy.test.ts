@@ -2,9 +2,9 @@
 
 import { strict as assert } from 'node:assert'
 import { hasOpenTie } from '../../../apps/desk/model/ending.ts'
+import { candidatesOf } from '../../../apps/office/acts/requests/subjects.ts'
+import { verifyDeclaration } from '../../../apps/office/documents/report/declaration.ts'
 import { withClient } from '../../../apps/office/network/connection.ts'
-import { verifyDeclaration } from '../../../apps/office/output/report/declaration.ts'
-import { candidatesOf } from '../../../apps/office/plans/changes/subjects.ts'
 import { drawGroup } from '../../../apps/pages/results/group.ts'
 import { DECLARATION_PROOF } from '../../../client/index.ts'
 import { pollRows } from '../../../client/records/index.ts'

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
-import { readDraft } from '../../../apps/office/reading/drafts/draft-file.ts'
+import { readDraft } from '../../../apps/office/importing/drafts/draft-file.ts'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import { NEWEST_VERSION, networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'

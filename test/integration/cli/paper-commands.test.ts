@@ -4,7 +4,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { readList } from '../../../apps/office/reading/tables/read.ts'
+import { readList } from '../../../apps/office/importing/tables/read.ts'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import {
   checkTransaction,

@@ -1,8 +1,8 @@
 /** The one report, export and verification of several ballot papers and of a meeting. */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { html } from '../../../apps/office/format/html.ts'
-import { dropStatements, sharedStatements } from '../../../apps/office/output/report/statements.ts'
+import { html } from '../../../apps/office/base/format/html.ts'
+import { dropStatements, sharedStatements } from '../../../apps/office/documents/report/statements.ts'
 import { memberUuid } from '../../../core/ledger/index.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import {

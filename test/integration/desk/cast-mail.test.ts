@@ -3,9 +3,9 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { replaceFile } from '../../../apps/office/files/read-write.ts'
-import { isOtherThanMaker } from '../../../apps/office/output/mail/cast.ts'
-import { COMPLAINT_DAYS } from '../../../apps/office/output/mail/limits.ts'
+import { replaceFile } from '../../../apps/office/base/files/read-write.ts'
+import { isOtherThanMaker } from '../../../apps/office/mail/cast.ts'
+import { COMPLAINT_DAYS } from '../../../apps/office/mail/limits.ts'
 import {
   countPapers,
   openPapers,

@@ -5,7 +5,7 @@ import { storeRegister } from '../../../apps/desk/model/voters/stored-register.t
 import { ElectionFolder, storedRegisterPath } from '../../../apps/desk/store/election.ts'
 import { DeskFolder } from '../../../apps/desk/store/folder.ts'
 import { mailLogOf, serverFile } from '../../../apps/desk/store/mail.ts'
-import { makePrivateDirectory } from '../../../apps/office/files/read-write.ts'
+import { makePrivateDirectory } from '../../../apps/office/base/files/read-write.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { atADesk, type DeskBrowser, PASSPHRASE } from '../../support/desk/desk.ts'
 import { soon, voted } from '../../support/desk/ending.ts'

@@ -1,8 +1,8 @@
 /** Changes of plans at the desk: the options of a draft, requests, and corrected copies. */
 
 import { strict as assert } from 'node:assert'
-import { readGroupForActs } from '../../../apps/office/plans/changes/subjects.ts'
-import { requestId } from '../../../apps/office/reading/chain/request-status.ts'
+import { readGroupForActs } from '../../../apps/office/acts/requests/subjects.ts'
+import { requestId } from '../../../apps/office/network/queries/request-status.ts'
 import { currentRecords, type ElectionGroup, PsephosError, readWholeGroup } from '../../../client/index.ts'
 import {
   type ChangeRequest,

@@ -5,7 +5,7 @@ import { cp, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { withReachableOpening } from '../../../apps/desk/model/changes/correction.ts'
 import { correctionReason } from '../../../apps/desk/model/changes/reason.ts'
-import { reasonError } from '../../../apps/office/plans/changes/requests.ts'
+import { reasonError } from '../../../apps/office/acts/requests/requests.ts'
 import {
   type ElectionRecord,
   elections,

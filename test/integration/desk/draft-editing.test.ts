@@ -12,7 +12,7 @@ import { type DraftContent, draftContent, NO_HEAD } from '../../../apps/desk/sto
 import { ElectionFolder } from '../../../apps/desk/store/election.ts'
 import { DeskFolder } from '../../../apps/desk/store/folder.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
-import { planPublication } from '../../../apps/office/plans/drafts/plan.ts'
+import { planPublication } from '../../../apps/office/acts/draft/plan.ts'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { DRAFT, formFields, WRITTEN, wholeForm } from '../../support/desk/desk-drafts.ts'

@@ -1,7 +1,7 @@
 /** The end of an election at the desk: the release, the lot, the declaration, and successors. */
 import { strict as assert } from 'node:assert'
 import { unzipSync } from 'fflate'
-import { verifyDeclaration } from '../../../apps/office/output/report/declaration.ts'
+import { verifyDeclaration } from '../../../apps/office/documents/report/declaration.ts'
 import { toHex } from '../../../core/base/index.ts'
 import {
   buildDraftWithCurrentOfficers,

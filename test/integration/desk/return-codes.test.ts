@@ -4,8 +4,8 @@ import { strict as assert } from 'node:assert'
 import { readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { DraftContent } from '../../../apps/desk/store/draft.ts'
+import { saveOfficeKey } from '../../../apps/office/founding/officer-keys.ts'
 import { loadReturnSecrets, secretOf } from '../../../apps/office/register/codes/return-secret.ts'
-import { saveOfficeKey } from '../../../apps/office/signing/keys.ts'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import {
   createBallot,

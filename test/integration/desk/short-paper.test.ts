@@ -1,8 +1,8 @@
 /** Registrars decide on a ballot paper that has too few ballots. */
 import { strict as assert } from 'node:assert'
 import { dirname, join } from 'node:path'
-import { idOf, waitingActs } from '../../../apps/office/reading/chain/request-status.ts'
-import { requestsOf } from '../../../apps/office/reading/chain/requests.ts'
+import { idOf, waitingActs } from '../../../apps/office/network/queries/request-status.ts'
+import { requestsOf } from '../../../apps/office/network/queries/requests.ts'
 import { closingOf, statusOf, wholeRequest } from '../../../core/ledger/index.ts'
 import { saveKey } from '../../../node/home/index.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'

@@ -2,7 +2,7 @@
 
 import { strict as assert } from 'node:assert'
 import { unzipSync } from 'fflate'
-import { verifyDeclaration } from '../../../apps/office/output/report/declaration.ts'
+import { verifyDeclaration } from '../../../apps/office/documents/report/declaration.ts'
 import { aClosedTown, aCountedTown, declareTown } from '../../support/client/town-night.ts'
 import { atADesk, type DeskReply } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'

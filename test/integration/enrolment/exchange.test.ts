@@ -6,7 +6,7 @@ import { writeEvidence } from '../../../apps/enrolment/evidence/file.ts'
 import type { MergedEvidence } from '../../../apps/enrolment/evidence/merge.ts'
 import { type CastState, readCastStates } from '../../../apps/enrolment/serving/ballot-submitter.ts'
 import { readFacts } from '../../../apps/enrolment/serving/facts.ts'
-import { readVoterList } from '../../../apps/office/index.ts'
+import { readVoterList } from '../../../apps/office/importing/voters/voter-list.ts'
 import type { Client, Entry, PreparedLogIn } from '../../../client/index.ts'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import {

@@ -14,7 +14,7 @@ import { ProviderKeys, verifyToken } from '../../../apps/enrolment/log-in/token.
 import { MAIL } from '../../../apps/enrolment/serving/mail-settings.ts'
 import { buildMailerOptions } from '../../../apps/enrolment/serving/notice-text.ts'
 import { voterIndexOf } from '../../../apps/enrolment/start.ts'
-import { readVoterList } from '../../../apps/office/index.ts'
+import { readVoterList } from '../../../apps/office/importing/voters/voter-list.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
 import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'

@@ -12,7 +12,7 @@ import { findImposture, findObstacle } from '../../../apps/enrolment/log-in/kind
 import { OidcProvider } from '../../../apps/enrolment/log-in/provider.ts'
 import { logInTime } from '../../../apps/enrolment/log-in/token.ts'
 import type { EnrolmentSettings } from '../../../apps/enrolment/settings.ts'
-import { readVoterList } from '../../../apps/office/index.ts'
+import { readVoterList } from '../../../apps/office/importing/voters/voter-list.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
 import { anEnrolmentServer, type TestEnrolmentServer } from '../../support/enrolment/enrolment-server.ts'
 import { anIdentityProvider, CLIENT_SECRET, logInByForm } from '../../support/enrolment/identity-provider.ts'

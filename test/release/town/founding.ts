@@ -4,8 +4,8 @@
  */
 import { strict as assert } from 'node:assert'
 import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { openHandover } from '../../../apps/office/acts/handover.ts'
 import { trustOf } from '../../../apps/office/network/connection.ts'
-import { openHandover } from '../../../apps/office/signing/handover.ts'
 import { loadKey } from '../../../node/home/keys/keys.ts'
 import { atHour, type SetHour } from '../../support/basics/shifted-clock.ts'
 import type { DeskBrowser } from '../../support/desk/desk.ts'

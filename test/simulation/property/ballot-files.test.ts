@@ -1,8 +1,8 @@
 /** Written ballots are read back as they were, and the order of rows or columns changes no winner. */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { readRankings } from '../../../apps/office/reading/ballots/read.ts'
-import { formatBallotsBlt, formatBallotsCsv } from '../../../apps/office/reading/ballots/write.ts'
+import { readRankings } from '../../../apps/office/counting/ballots/read.ts'
+import { formatBallotsBlt, formatBallotsCsv } from '../../../apps/office/counting/ballots/write.ts'
 import { csvLine, unwrap, utf8 } from '../../../core/base/index.ts'
 import { countBallots, MISTAKES } from '../../../core/election/counting/index.ts'
 

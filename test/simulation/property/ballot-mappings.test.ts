@@ -1,8 +1,8 @@
 /** A mapping gives the right ballots under any headings, and a saved mapping repeats the guess. */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { BALLOT_MAPPING, type BallotMapping } from '../../../apps/office/reading/ballots/mapping.ts'
-import { readRankings } from '../../../apps/office/reading/ballots/read.ts'
+import { BALLOT_MAPPING, type BallotMapping } from '../../../apps/office/counting/ballots/mapping.ts'
+import { readRankings } from '../../../apps/office/counting/ballots/read.ts'
 import { csvLine, unwrap, utf8 } from '../../../core/base/index.ts'
 import { runsByDepth } from '../../support/basics/depth.ts'
 

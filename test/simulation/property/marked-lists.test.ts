@@ -4,8 +4,8 @@
  */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { openColumns } from '../../../apps/office/reading/voters/open-columns.ts'
-import { readVoterList, type VoterList } from '../../../apps/office/reading/voters/voter-list.ts'
+import { openColumns } from '../../../apps/office/importing/voters/open-columns.ts'
+import { readVoterList, type VoterList } from '../../../apps/office/importing/voters/voter-list.ts'
 import { matchColumns } from '../../../apps/office/register/turnout/matched-columns.ts'
 import { electorateOf, matchPaperList } from '../../../apps/office/register/turnout/paper-list.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'

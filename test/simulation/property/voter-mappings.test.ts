@@ -2,8 +2,8 @@
 import { strict as assert } from 'node:assert'
 import { isDeepStrictEqual } from 'node:util'
 import fc from 'fast-check'
-import type { VoterMapping } from '../../../apps/office/reading/voters/mapping.ts'
-import { readVoterList, type VoterList } from '../../../apps/office/reading/voters/voter-list.ts'
+import type { VoterMapping } from '../../../apps/office/importing/voters/mapping.ts'
+import { readVoterList, type VoterList } from '../../../apps/office/importing/voters/voter-list.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
 
 const RUNS = { numRuns: 400 }

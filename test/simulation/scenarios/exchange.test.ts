@@ -4,7 +4,7 @@
  */
 
 import { strict as assert } from 'node:assert'
-import { exchangeDrafts } from '../../../apps/office/reading/drafts/exchange-drafts.ts'
+import { exchangeDrafts } from '../../../apps/office/importing/drafts/exchange-drafts.ts'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import {
   type AnyBallot,

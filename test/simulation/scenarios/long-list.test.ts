@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { createClientBoard } from '../../../apps/office/plans/trustee/client-board.ts'
+import { createClientBoard } from '../../../apps/office/trustee/client-board.ts'
 import type { Client } from '../../../client/index.ts'
 import { ELECTIONS_PAGE_MIN } from '../../../client/limits.ts'
 import { NetworkError } from '../../../network/index.ts'

@@ -1,7 +1,7 @@
 /** The trustees of a meeting's motions, if one of them is down or some homes were restored. */
 
 import { strict as assert } from 'node:assert'
-import { buildMotionDraft } from '../../../apps/office/plans/meeting/drafts.ts'
+import { buildMotionDraft } from '../../../apps/office/acts/meeting/drafts.ts'
 import type { MeetingProceedings } from '../../../client/index.ts'
 import {
   type AccompaniedDraft,

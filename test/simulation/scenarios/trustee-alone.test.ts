@@ -3,7 +3,7 @@
  * and a clock in memory.
  */
 import { strict as assert } from 'node:assert'
-import { createClientBoard } from '../../../apps/office/plans/trustee/client-board.ts'
+import { createClientBoard } from '../../../apps/office/trustee/client-board.ts'
 import { createRecount, trusteeViews } from '../../../client/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { type Ceremony, electionCeremony, type Party } from '../../../core/ledger/index.ts'

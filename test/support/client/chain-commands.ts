@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { PromptTerminal } from '../../../apps/cli/context.ts'
-import { saveOfficeKey } from '../../../apps/office/signing/keys.ts'
+import { saveOfficeKey } from '../../../apps/office/founding/officer-keys.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { checkTransaction, genesisFile, type Transaction, transactionId } from '../../../core/ledger/index.ts'
 import type { SubmitOutcome } from '../../../network/index.ts'

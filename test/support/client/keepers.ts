@@ -3,7 +3,6 @@ import type { Client } from '../../../client/index.ts'
 import { quorum } from '../../../consensus/index.ts'
 import { genesisAt } from '../../../core/ledger/index.ts'
 import { keyOf } from '../basics/parties.ts'
-import { createClient } from '../client/client.ts'
 import { aChange, aMotionFor, anAcceptance, anApproval } from '../ledger/governance-builders.ts'
 import {
   aBallot,
@@ -25,6 +24,7 @@ import {
   type PeerView,
   viewOf,
 } from './certified-peers.ts'
+import { createClient } from './client.ts'
 
 /** Adds empty blocks, one second apart unless `stepMs` is given. */
 export function addEmptyBlocks(chain: TestChain, count: number, stepMs = 1000): void {

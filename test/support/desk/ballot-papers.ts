@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { readFile, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { saveOfficeKey } from '../../../apps/office/signing/keys.ts'
+import { saveOfficeKey } from '../../../apps/office/founding/officer-keys.ts'
 import { isoTime, unwrap } from '../../../core/base/index.ts'
 import { createBallot, credentialSecret } from '../../../core/election/index.ts'
 import { type ElectionRecord, memberUuid } from '../../../core/ledger/index.ts'

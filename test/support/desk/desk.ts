@@ -8,7 +8,7 @@ import { type IncomingHttpHeaders, type OutgoingHttpHeaders, request } from 'nod
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { type DeskOptions, type RunningDesk, startDesk } from '../../../apps/desk/index.ts'
-import { saveOfficeKey } from '../../../apps/office/signing/keys.ts'
+import { saveOfficeKey } from '../../../apps/office/founding/officer-keys.ts'
 import { checkTransaction, genesisFile, type Transaction } from '../../../core/ledger/index.ts'
 import { MIN_SCRYPT_N } from '../../../node/home/keys/limits.ts'
 import { inTemporaryDirectory } from '../basics/temporary-directory.ts'

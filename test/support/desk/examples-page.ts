@@ -3,7 +3,7 @@ import { textsFor } from '../../../apps/desk/languages.ts'
 import * as components from '../../../apps/desk/pages/frame/components.ts'
 import { drawDocument } from '../../../apps/desk/pages/frame/document.ts'
 import * as fields from '../../../apps/desk/pages/frame/fields.ts'
-import { type Html, html } from '../../../apps/office/format/html.ts'
+import { type Html, html } from '../../../apps/office/base/format/html.ts'
 
 const { facts, list, paragraph, stack } = components
 

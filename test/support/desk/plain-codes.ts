@@ -3,7 +3,7 @@ import { createDecipheriv } from 'node:crypto'
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { unzipSync } from 'fflate'
-import { cardFileOf } from '../../../apps/office/signing/keys.ts'
+import { cardFileOf } from '../../../apps/office/founding/officer-keys.ts'
 import { deriveBytes } from '../../../core/crypto/index.ts'
 import { privateKeyOf } from '../ledger/ledger-builders.ts'
 

@@ -1,8 +1,8 @@
 /** Opens every door of one network: a desk, the commands, both libraries, the HTTP API and the observers' client. */
 import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { saveOfficeKey } from '../../../apps/office/founding/officer-keys.ts'
 import { Registrar } from '../../../apps/office/library/office.ts'
-import { saveOfficeKey } from '../../../apps/office/signing/keys.ts'
 import type { ObserverNetwork } from '../../../apps/pages/results/network.ts'
 import type { Voter } from '../../../client/api.ts'
 import { genesisFile } from '../../../core/ledger/index.ts'

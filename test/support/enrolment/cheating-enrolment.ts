@@ -20,7 +20,7 @@ import {
 import { ProviderKeys } from '../../../apps/enrolment/log-in/token.ts'
 import { withAcceptedRolls } from '../../../apps/enrolment/rolls/accepted.ts'
 import { EnrolmentServer, type EnrolmentSigner } from '../../../apps/enrolment/serving/enrolment-server.ts'
-import { readVoterList, type VoterList } from '../../../apps/office/index.ts'
+import { readVoterList, type VoterList } from '../../../apps/office/importing/voters/voter-list.ts'
 import type { Entry, HandedTicket } from '../../../client/index.ts'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import { createCredential, credentialSecret, publicCredential } from '../../../core/election/index.ts'

@@ -12,7 +12,7 @@ import {
   type RunningEnrolmentServer,
   startEnrolmentServer,
 } from '../../../apps/enrolment/start.ts'
-import { readVoterList } from '../../../apps/office/index.ts'
+import { readVoterList } from '../../../apps/office/importing/voters/voter-list.ts'
 import { serverKeyBytes } from '../../../client/index.ts'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import { publicKeyOf, sign } from '../../../core/crypto/index.ts'

@@ -1,7 +1,7 @@
 /** Runs exchanges of tickets for credentials on a test chain, from the drafts to the resulting roll. */
 
-import { exchangeDrafts } from '../../../apps/office/reading/drafts/exchange-drafts.ts'
-import type { PlannedExchangeSize } from '../../../apps/office/reading/drafts/exchange-plan.ts'
+import { exchangeDrafts } from '../../../apps/office/importing/drafts/exchange-drafts.ts'
+import type { PlannedExchangeSize } from '../../../apps/office/importing/drafts/exchange-plan.ts'
 import { publicCredential } from '../../../core/election/index.ts'
 import { createExchangeBallot, exchangeIn, groupOf } from '../../../core/election/internal.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'

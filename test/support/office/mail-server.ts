@@ -2,7 +2,7 @@
 import { once } from 'node:events'
 import type { AddressInfo, Socket } from 'node:net'
 import { SMTPServer, type SMTPServerOptions } from 'smtp-server'
-import type { MailServer } from '../../../apps/office/output/mail/server.ts'
+import type { MailServer } from '../../../apps/office/mail/server.ts'
 
 /** An e-mail as the server got it. */
 export interface ReceivedMail {

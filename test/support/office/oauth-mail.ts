@@ -10,7 +10,7 @@ import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { jwtVerify } from 'jose'
 import type { SMTPServerOptions } from 'smtp-server'
-import type { OAuth } from '../../../apps/office/output/mail/grants.ts'
+import type { OAuth } from '../../../apps/office/mail/grants.ts'
 import { smtpRejection } from './mail-server.ts'
 
 export const MAILBOX = 'vote@athens.example'

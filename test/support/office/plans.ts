@@ -1,6 +1,6 @@
 /** Lets the test's registrars sign the office's plans, without a network. */
-import type { AnyPlan } from '../../../apps/office/plans/changes/plan.ts'
-import type { RequestSigner } from '../../../apps/office/plans/changes/requests.ts'
+import type { AnyPlan } from '../../../apps/office/acts/requests/plan.ts'
+import type { RequestSigner } from '../../../apps/office/acts/requests/requests.ts'
 import { aRequestSignature, extend, keyOf, type TestChain } from '../ledger/ledger-builders.ts'
 
 export function registrar(number: number): RequestSigner {

@@ -1,6 +1,6 @@
 /** Plans publications on a test's chain. */
 
-import type { PlanContext } from '../../../apps/office/plans/drafts/plan.ts'
+import type { PlanContext } from '../../../apps/office/acts/draft/plan.ts'
 import { certifiedGenesis } from '../../../client/index.ts'
 import { NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import { aDraft, keyOf, type TestChain } from '../ledger/ledger-builders.ts'

@@ -3,10 +3,10 @@
  * (`make-readings.ts`). An outcome has what decides an election, and no wording.
  */
 import { join } from 'node:path'
-import type { readRankings } from '../../../apps/office/reading/ballots/read.ts'
-import type { readPabulib } from '../../../apps/office/reading/budgets/read.ts'
-import type { readList } from '../../../apps/office/reading/tables/read.ts'
-import type { readVoterList } from '../../../apps/office/reading/voters/voter-list.ts'
+import type { readRankings } from '../../../apps/office/counting/ballots/read.ts'
+import type { readPabulib } from '../../../apps/office/counting/budgets/read.ts'
+import type { readList } from '../../../apps/office/importing/tables/read.ts'
+import type { readVoterList } from '../../../apps/office/importing/voters/voter-list.ts'
 import type { readHolders } from '../../../apps/office/register/codes/credentials-file.ts'
 import type { readEnrolments } from '../../../apps/office/register/codes/enrolments-file.ts'
 import type { CodedError, Result } from '../../../core/base/index.ts'

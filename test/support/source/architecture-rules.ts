@@ -33,7 +33,10 @@ export const ALLOWED_IMPORTS: Readonly<Record<SourceFolder, readonly SourceFolde
 }
 
 /** Folders whose single files an app may import, so that a command loads no more than it needs. */
-const OPEN_FOLDERS: readonly SourceFolder[] = ['apps/locales', 'apps/office', 'apps/enrolment']
+const OPEN_FOLDERS: readonly SourceFolder[] = ['apps/locales', 'apps/enrolment']
+
+/** The entry of a room of the office. */
+const ROOM_ENTRY = /^apps\/office\/\w+\/index\.ts$/
 
 /** Folders whose functions depend only on their arguments, so that every validator computes the same. */
 export const PURE_FOLDERS: readonly SourceFolder[] = [...CORE, 'consensus']
@@ -171,7 +174,8 @@ export function checkFolders(files: readonly SourceFile[]): readonly string[] {
       if (target === OPERATOR_TYPES && file.path.startsWith('apps/pages/operator/')) return []
       if (!ALLOWED_IMPORTS[own].includes(folder)) return [`${place}: ${own} may not import ${folder}`]
       if (mayEnter(file.path, folder, target)) return []
-      return [`${place}: imports ${target} past ${folder}/index.ts`]
+      const entered = /^apps\/office\/\w+/.exec(target)?.[0] ?? folder
+      return [`${place}: imports ${target} past ${entered}/index.ts`]
     })
   })
 }
@@ -179,7 +183,8 @@ export function checkFolders(files: readonly SourceFile[]): readonly string[] {
 /** Whether the file at `path` may enter another folder at `target`. */
 function mayEnter(path: string, folder: NonNullable<ReturnType<typeof folderOf>>, target: string): boolean {
   const isPage = folderOf(path) === 'apps/pages'
-  if (target === `${folder}/index.ts` || FURTHER_ENTRIES.includes(target)) return true
+  if (target === `${folder}/index.ts` || FURTHER_ENTRIES.includes(target) || ROOM_ENTRY.test(target))
+    return true
   if (target === `${folder}/${BROWSER_ENTRY}` && (path === FOR_PAGES || isPage)) return true
   return OPEN_FOLDERS.includes(folder) || (target === FOR_PAGES && isPage)
 }
@@ -249,48 +254,6 @@ export function checkFloors(
       return importsOf(file)
         .filter(({ specifier }) => (floorOf(resolveImport(file.path, specifier) ?? '') ?? -1) > own)
         .map(({ specifier, line }) => `${file.path}:${line}: imports ${specifier} from a higher floor`)
-    })
-}
-
-/** The folders of the office, from the lowest up. */
-const OFFICE_FOLDERS: readonly string[] = Object.entries({
-  reading: ['tables', 'voters', 'drafts', 'chain', 'archives', 'ballots', 'budgets'],
-  register: ['codes', 'rolls', 'turnout'],
-  plans: [
-    'founding',
-    'consequences',
-    'changes',
-    'drafts',
-    'paper',
-    'ending',
-    'voters',
-    'requests',
-    'rolls',
-    'meeting',
-    'trustee',
-  ],
-  output: ['text', 'results', 'report', 'letters', 'mail', 'pages'],
-})
-  .flatMap(([layer, folders]) => folders.map((folder) => `${layer}/${folder}/`))
-  .concat('library/', 'index.ts')
-/** The files that all layers may import. `library/api.ts` has only the released types. */
-const OFFICE_COMMON =
-  /^apps\/office\/(?:(?!index)[^/]+$|(?:diagnostics|files|format|network|signing|terminal)\/|library\/api\.ts)/
-
-/** Finds files of the office that import from a higher folder, even types, or that have no layer. */
-export function checkOfficeLayers(files: readonly SourceFile[]): readonly string[] {
-  const rankOf = (path: string): number =>
-    OFFICE_COMMON.test(path)
-      ? -1
-      : OFFICE_FOLDERS.findIndex((folder) => path.startsWith(`apps/office/${folder}`))
-  return files
-    .filter(({ path }) => path.startsWith('apps/office/'))
-    .flatMap((file) => {
-      if (rankOf(file.path) < 0 && !OFFICE_COMMON.test(file.path))
-        return [`${file.path}: its folder has no layer`]
-      return importsOf(file)
-        .filter(({ specifier }) => rankOf(resolveImport(file.path, specifier) ?? '') > rankOf(file.path))
-        .map(({ specifier, line }) => `${file.path}:${line}: imports ${specifier} from a higher layer`)
     })
 }
 
@@ -373,10 +336,7 @@ function usesOfChance(file: SourceFile): string[] {
  * Finds folders without an `index.ts`, and statements other than re-exports in this file or in a folder's
  * browser entry.
  */
-export function checkIndexes(
-  files: readonly SourceFile[],
-  folders: readonly SourceFolder[],
-): readonly string[] {
+export function checkIndexes(files: readonly SourceFile[], folders: readonly string[]): readonly string[] {
   return folders.flatMap((folder) => {
     const index = files.filter(({ path }) => path === `${folder}/index.ts`)
     if (index.length === 0) return [`${folder}/: has no index.ts`]

@@ -3,8 +3,8 @@
  */
 
 import { strict as assert } from 'node:assert'
-import { fetchWeightFacts } from '../../../apps/office/plans/consequences/public-figures.ts'
-import { createClientBoard } from '../../../apps/office/plans/trustee/client-board.ts'
+import { fetchWeightFacts } from '../../../apps/office/acts/consequences/public-figures.ts'
+import { createClientBoard } from '../../../apps/office/trustee/client-board.ts'
 import { createRecount, type ElectionWithCeremony } from '../../../client/index.ts'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { computeResult, decodePartialDecryption, decodeTally } from '../../../core/election/index.ts'

@@ -25,7 +25,7 @@ export const AREAS: readonly MutatedArea[] = [
   },
   {
     name: 'office',
-    targets: ['apps/office/files/encryption.ts', 'apps/office/plans', 'apps/office/register'],
+    targets: ['apps/office/base/files/encryption.ts', 'apps/office/acts', 'apps/office/register'],
     share: 1 / 4,
     rounds: [/^test\/unit\/office\//, /^test\/(?:unit\/cli|integration\/(?:office|cli))\//],
   },

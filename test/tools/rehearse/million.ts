@@ -5,8 +5,8 @@
  */
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { AuditSummary } from '../../../apps/office/audit/timed-audit.ts'
 import { send } from '../../../apps/office/network/transactions.ts'
-import type { AuditSummary } from '../../../apps/office/reading/archives/timed-audit.ts'
 import { createUuid } from '../../../core/election/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'

@@ -2,7 +2,7 @@
  * What a newspaper would print after an election: who could vote, who did, the result, the times, and whether
  * every check passed.
  */
-import { pairs } from '../../../apps/office/format/text.ts'
+import { pairs } from '../../../apps/office/base/format/text.ts'
 import { officialRejections } from '../../support/processes/official-tool.ts'
 import { beleniosTool } from '../../support/programs/belenios-tool.ts'
 

@@ -1,7 +1,7 @@
 /** Drafts the wards' elections, makes their codes, and casts ballots. Seeds share codes and ballots. */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
-import type { ListedVoter } from '../../../apps/office/reading/voters/voter-list.ts'
+import type { ListedVoter } from '../../../apps/office/importing/voters/voter-list.ts'
 import { entriesOf, writeCodeSet } from '../../../apps/office/register/codes/credentials.ts'
 import { pointsFor } from '../../../apps/office/register/codes/issue.ts'
 import { readRoll } from '../../../apps/office/register/codes/roll.ts'

@@ -1,6 +1,6 @@
 /** Compares the warnings and acceptances of each honest signature with what the signature has done. */
 import { strict as assert } from 'node:assert'
-import type { Problem } from '../../../apps/office/diagnostics/problem.ts'
+import type { Problem } from '../../../apps/office/base/diagnostics/problem.ts'
 import type { PaperTotals } from '../../../core/ledger/index.ts'
 import {
   type CountingSlip,

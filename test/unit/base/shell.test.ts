@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { Command } from 'commander'
 import fc from 'fast-check'
 import { wrapLine } from '../../../apps/cli/layout/wrap.ts'
-import { oneLine } from '../../../apps/office/format/text.ts'
+import { oneLine } from '../../../apps/office/base/format/text.ts'
 import { lastArgument, optionArgs, shell } from '../../../core/base/index.ts'
 import { program, skipWithout } from '../../support/programs/needs.ts'
 

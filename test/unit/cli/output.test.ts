@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { atTerminal, inPipe } from '../../../apps/cli/layout/layout.ts'
 import { createOutput } from '../../../apps/cli/output.ts'
-import { printable, table, toJson } from '../../../apps/office/format/text.ts'
+import { printable, table, toJson } from '../../../apps/office/base/format/text.ts'
 
 function aSink() {
   let text = ''

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { proseHtml } from '../../../apps/office/output/report/drawing.ts'
+import { proseHtml } from '../../../apps/office/documents/report/drawing.ts'
 import { accentsOf, drawProse, plainProse } from '../../../client/drawing/index.ts'
 import { MAX_TRANSACTION_BYTES } from '../../../core/ledger/index.ts'
 

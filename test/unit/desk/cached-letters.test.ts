@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { cachedLetters } from '../../../apps/desk/model/letters.ts'
-import { readVoterList } from '../../../apps/office/reading/voters/voter-list.ts'
+import { readVoterList } from '../../../apps/office/importing/voters/voter-list.ts'
 import {
   entriesOf,
   tableOf,

@@ -1,7 +1,7 @@
 /** Which birth dates of a list fit a log-in. */
 import { strict as assert } from 'node:assert'
 import { findUnusualDates, VoterIndex } from '../../../apps/enrolment/entries/people.ts'
-import { readVoterList, type VoterList } from '../../../apps/office/index.ts'
+import { readVoterList, type VoterList } from '../../../apps/office/importing/voters/voter-list.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
 
 const RULE = { name: 'name', birthdate: 'birthday' }

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type PersonRule, VoterIndex } from '../../../apps/enrolment/entries/people.ts'
 import { parseSettings } from '../../../apps/enrolment/settings.ts'
-import { readVoterList } from '../../../apps/office/index.ts'
+import { readVoterList } from '../../../apps/office/importing/voters/voter-list.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 

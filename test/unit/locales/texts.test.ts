@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { LANGUAGES, rangeValues } from '../../../apps/locales/index.ts'
-import { printable } from '../../../apps/office/format/text.ts'
+import { printable } from '../../../apps/office/base/format/text.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 
 const PARTS = readdirSync(join(ROOT, 'apps/locales/en')).map((name) => name.replace('.json', ''))

@@ -1,6 +1,6 @@
 /** Fixed quorums in drafts whose voters have decimal weights. */
 import { strict as assert } from 'node:assert'
-import { requireQuorum, writtenVotes } from '../../../apps/office/reading/drafts/shares.ts'
+import { requireQuorum, writtenVotes } from '../../../apps/office/importing/drafts/shares.ts'
 import * as b from '../../support/ledger/ledger-builders.ts'
 import { inTown } from '../../support/office/town.ts'
 

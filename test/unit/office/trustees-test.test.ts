@@ -1,7 +1,7 @@
 /** The test of whether the trustees can give voters their check numbers. */
 import { strict as assert } from 'node:assert'
+import { testTrustees } from '../../../apps/office/acts/roll/trustees-test.ts'
 import { withClient } from '../../../apps/office/network/connection.ts'
-import { testTrustees } from '../../../apps/office/plans/rolls/trustees-test.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { openReturnShare, proveShare } from '../../../core/election/return-codes/index.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'

@@ -13,7 +13,6 @@ import {
   checkIndexes,
   checkLedgerLayers,
   checkListTypes,
-  checkOfficeLayers,
   checkPurity,
   importsOf,
   parseFloors,
@@ -67,7 +66,7 @@ describe('the architecture', () => {
     )
   })
 
-  for (const top of ['node', 'client', 'network'] as const) {
+  for (const top of ['node', 'client', 'network', 'apps/office'] as const) {
     it(`keeps the folders of ${top}/ on the floors that its README shows`, () => {
       const floors = parseFloors(readFileSync(join(ROOT, top, 'README.md'), 'utf8'))
       assert.deepEqual(checkFloors(PRODUCT, top, floors), [])
@@ -97,16 +96,6 @@ describe('the architecture', () => {
     ])
   })
 
-  it('keeps the office in layers: reading, register, plans, output', () => {
-    const planted = [
-      aSourceFile('apps/office/register/codes/a.ts', "import type { B } from '../../plans/rolls/b.ts'"),
-      aSourceFile('apps/office/a.ts', "import { b } from './reading/tables/b.ts'"),
-      aSourceFile('apps/office/new/a.ts', ''),
-    ]
-    assert.deepEqual(checkOfficeLayers(PRODUCT), [])
-    assert.equal(checkOfficeLayers(planted).length, planted.length)
-  })
-
   it('lets only the signing frames, and the practice, approve a plan', () => {
     const approving = PRODUCT.filter(({ text }) => /import \{[^}]*\bapprove\b|as ApprovedPlan</.test(text))
     assert.deepEqual(
@@ -119,15 +108,15 @@ describe('the architecture', () => {
         'apps/desk/model/practice/sample.ts',
         'apps/desk/pages/frame/signing.ts',
         'apps/desk/pages/meeting/meeting-page.ts',
+        'apps/office/acts/plan.ts',
         'apps/office/library/officer.ts',
-        'apps/office/signing/plan.ts',
       ],
     )
   })
 
   it('lets only the register know how spare codes work', () => {
     const internals = [
-      /\/spare-lines\.ts'/,
+      /\/spare-lines\.ts'|\bspareIn\b/,
       /import (?:type )?\{[^}]*\b(?:SpareLine|rollParts|numberOn|isUnusedOn|tagOf)\b[^}]*\} from '.*\/register\//,
       /import \{[^}]*\b(?:isUnusedSpare|issueOf|hasMakerSignedRegister)\b/,
       /\bunusedSpares\b|\b(?:roll|register|codes)\.spares\b/,
@@ -178,8 +167,11 @@ describe('the architecture', () => {
 
   it('has an index.ts in every folder that re-exports and does nothing else', () => {
     // Nothing imports the command line, and other apps import the enrolment server's files directly.
-    const folders = SOURCE_FOLDERS.filter((folder) => !['apps/cli', 'apps/enrolment'].includes(folder))
-    assert.deepEqual(checkIndexes(PRODUCT, folders), [])
+    const folders = SOURCE_FOLDERS.filter((folder) => !/^apps\/(?:cli|enrolment|office)/.test(folder))
+    const rooms = parseFloors(readFileSync(join(ROOT, 'apps/office/README.md'), 'utf8'))
+      .filter((room) => room !== 'library')
+      .map((room) => `apps/office/${room}`)
+    assert.deepEqual(checkIndexes(PRODUCT, [...folders, ...rooms]), [])
   })
 
   it('bundles all packages except those that it installs', () => {
@@ -250,12 +242,17 @@ describe('the check of imports', () => {
       aSourceFile('client/pages.ts', "import { x } from '../network/browser.ts'"),
       aSourceFile('core/ledger/c.ts', "import { x } from '../base/ssz/index.ts'"),
       aSourceFile('apps/cli/b.ts', "import { x } from '../../node/home/index.ts'"),
+      aSourceFile(
+        'apps/cli/c.ts',
+        "import '../office/mail/index.ts'\nawait import('../office/mail/send.ts')",
+      ),
     ])
     assert.deepEqual(found, [
       'core/ledger/a.ts:1: imports core/election/ballots/tracker.ts past core/election/index.ts',
       'apps/cli/a.ts:1: imports client/voter.ts past client/index.ts',
       'apps/cli/a.ts:2: imports node/daemon.ts past node/index.ts',
       'client/b.ts:1: imports network/browser.ts past network/index.ts',
+      'apps/cli/c.ts:2: imports apps/office/mail/send.ts past apps/office/mail/index.ts',
     ])
   })
 

@@ -4,7 +4,7 @@ import { unquotedValues } from '../../support/source/command-rules.ts'
 import { aSourceFile, SOURCE_FOLDERS, sourceFiles } from '../../support/source/source-files.ts'
 
 /** The help has only constants, and the layout of a declaration must never change. */
-const EXEMPT = /^apps\/cli\/.*commands\.ts$|^apps\/office\/output\/report\/layout-\d+\//
+const EXEMPT = /^apps\/cli\/.*commands\.ts$|^apps\/office\/documents\/report\/layout-\d+\//
 
 describe('printed commands', () => {
   it('get their values through the tag shell', () => {

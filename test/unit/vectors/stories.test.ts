@@ -1,6 +1,6 @@
 /** Tells the history of every election in the recorded chains, in English and in other scripts. */
 import assert from 'node:assert/strict'
-import { loadReportLocale } from '../../../apps/office/output/report/locale.ts'
+import { loadReportLocale } from '../../../apps/office/documents/report/locale.ts'
 import { causeText, storedCause, storedCauseText } from '../../../client/causes/index.ts'
 import { actSentence, type CertifiedElection, type RecordedAct } from '../../../client/index.ts'
 import { certifiedGenesis } from '../../../client/queries/offices.ts'

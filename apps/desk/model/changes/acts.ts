@@ -13,16 +13,16 @@ import {
   isRoster,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
-import { registrarIndex } from '../../../office/plans/changes/requests.ts'
 import {
   affectedBy,
   candidatesOf,
   isChangeable,
+  registrarIndex,
   selectedRecords,
+  voidableAmong,
   type WithdrawableCandidate,
-} from '../../../office/plans/changes/subjects.ts'
-import { voidableAmong } from '../../../office/plans/changes/voiding.ts'
-import type { AnyRequested } from '../../../office/reading/chain/request-status.ts'
+} from '../../../office/acts/index.ts'
+import type { AnyRequested } from '../../../office/network/index.ts'
 import type { ElectionSnapshot } from '../tasks/task.ts'
 import { beginsCorrection } from './reason.ts'
 

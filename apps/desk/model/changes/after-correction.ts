@@ -6,7 +6,7 @@ import {
   isCorrectedElectionCopy,
   openingOf,
 } from '../../../../core/ledger/index.ts'
-import { requestId, waitingRequests } from '../../../office/reading/chain/request-status.ts'
+import { requestId, waitingRequests } from '../../../office/network/index.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import type { Desk } from '../desk.ts'
 import { originalsIn, type PublishedElection, recordsOf } from '../members.ts'

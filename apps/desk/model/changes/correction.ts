@@ -10,19 +10,20 @@ import {
   printerOf,
   registrarsOf,
 } from '../../../../core/ledger/index.ts'
-import { fieldTime } from '../../../office/format/local-time.ts'
 import {
+  type ActPlan,
+  type ApprovedPlan,
   type ChangePlan,
+  coveredBy,
+  hashOfPlan,
+  type PublicationPlan,
   planChange,
   planDraftWithdrawal,
   requireInTime,
   signChange,
-} from '../../../office/plans/changes/plan.ts'
-import type { PublicationPlan } from '../../../office/plans/drafts/plan.ts'
-import { awaits } from '../../../office/reading/chain/requests.ts'
-import { signaturesUnder } from '../../../office/reading/chain/signatures.ts'
-import { type ActPlan, type ApprovedPlan, coveredBy, hashOfPlan } from '../../../office/signing/plan.ts'
-import { openSession, type SigningSession } from '../../../office/signing/session.ts'
+} from '../../../office/acts/index.ts'
+import { fieldTime } from '../../../office/base/index.ts'
+import { awaits, openSession, type SigningSession, signaturesUnder } from '../../../office/network/index.ts'
 import { COPY_LEAD_MIN_MS, COPY_LEAD_MS } from '../../limits.ts'
 import { accessOf, type DraftContent } from '../../store/draft.ts'
 import { type DeskOffice, keyPath } from '../../store/keys.ts'

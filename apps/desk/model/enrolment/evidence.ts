@@ -17,11 +17,15 @@ import { type MergeWarning, verifyEvidence } from '../../../enrolment/evidence/m
 import { quoted } from '../../../enrolment/evidence/names.ts'
 import { chooseFiles, isFinal } from '../../../enrolment/evidence/versions.ts'
 import { makeRolls } from '../../../enrolment/rolls/roll.ts'
-import type { Reporter } from '../../../office/diagnostics/reporter.ts'
-import { isFailure, OfficeError } from '../../../office/error.ts'
-import { LockedError } from '../../../office/files/encryption.ts'
-import { makePrivateDirectory, replaceFile } from '../../../office/files/read-write.ts'
-import { rescaleList, statedScale } from '../../../office/reading/voters/scale.ts'
+import {
+  isFailure,
+  LockedError,
+  makePrivateDirectory,
+  OfficeError,
+  type Reporter,
+  replaceFile,
+} from '../../../office/base/index.ts'
+import { rescaleList, statedScale } from '../../../office/importing/index.ts'
 import type { ElectionFolder, StoredList } from '../../store/election.ts'
 import {
   COUNTED,

@@ -8,8 +8,8 @@ import { existsSync } from 'node:fs'
 import { toHex } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { type ElectionRecord, hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
-import { nameKey } from '../../../office/reading/voters/names.ts'
-import { type RegisterEntry, readRegister } from '../../../office/register/codes/register.ts'
+import { nameKey } from '../../../office/importing/index.ts'
+import { type RegisterEntry, readRegister } from '../../../office/register/index.ts'
 import { storedRegisterPath } from '../../store/election.ts'
 import {
   type CountedEvidence,

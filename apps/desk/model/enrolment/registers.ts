@@ -11,10 +11,8 @@ import { cp, mkdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { equalBytes, fromHex } from '../../../../core/base/index.ts'
 import { createDirectoryAtomically, replaceFileAtomically } from '../../../../node/system/index.ts'
-import { readInput } from '../../../office/files/read-write.ts'
-import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
-import { codesIn } from '../../../office/register/codes/forget.ts'
-import { readRoll } from '../../../office/register/codes/roll.ts'
+import { CREDENTIALS_BYTES_MAX, readInput } from '../../../office/base/index.ts'
+import { codesIn, readRoll } from '../../../office/register/index.ts'
 import { type ElectionFolder, storedRegisterPath } from '../../store/election.ts'
 import {
   type CountedEvidence,

@@ -1,15 +1,16 @@
 /** Follows a voter from the register of all voters to the voter's ballot papers. */
 import type { CertifiedElection, Client } from '../../../../client/index.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
-import type { Reporter } from '../../../office/diagnostics/reporter.ts'
-import { OfficeError } from '../../../office/error.ts'
-import { loadVoterRegister, type RegisterElection } from '../../../office/register/codes/voter-register.ts'
-import type { PapersRegisters, RegisteredPaper } from '../../../office/register/rolls/series/people.ts'
+import { OfficeError, type Reporter } from '../../../office/base/index.ts'
 import {
+  loadVoterRegister,
+  type PapersRegisters,
   type Participant,
   participationOnPapers,
+  type RegisterElection,
+  type RegisteredPaper,
   readParticipation,
-} from '../../../office/register/turnout/participation.ts'
+} from '../../../office/register/index.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { cancelledIn, knownRegisters } from '../spares.ts'
 import { findRegister } from './people.ts'

@@ -4,15 +4,11 @@ import { type ElectionRecord, isCorrectedElectionCopy } from '../../../../core/l
 import {
   type CarryComparison,
   checkCarried,
+  fetchCarriedStrikes,
   fetchUncarried,
-} from '../../../office/plans/ending/carried-notes.ts'
-import type { Registers } from '../../../office/plans/ending/release.ts'
-import { fetchCarriedStrikes } from '../../../office/plans/voters/carried-strikes.ts'
-import {
-  fetchMissedRevocations,
-  type MissedRevocation,
-} from '../../../office/register/codes/changes/later-changes.ts'
-import { finderOf } from '../../../office/register/codes/compare.ts'
+  type Registers,
+} from '../../../office/acts/index.ts'
+import { fetchMissedRevocations, finderOf, type MissedRevocation } from '../../../office/register/index.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'

@@ -10,9 +10,8 @@
 
 import { toHex } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { ListedPerson } from '../../../office/reading/voters/directory.ts'
-import { nameKey } from '../../../office/reading/voters/names.ts'
-import { readPaperCode } from '../../../office/register/turnout/paper-codes.ts'
+import { type ListedPerson, nameKey } from '../../../office/importing/index.ts'
+import { readPaperCode } from '../../../office/register/index.ts'
 import type { KnownVoter } from '../../store/paper.ts'
 import { earlierAboutOf } from './search.ts'
 

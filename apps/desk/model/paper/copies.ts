@@ -8,7 +8,7 @@ import {
   isCorrectedElectionCopy,
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
-import { canStrikesLapse } from '../../../office/register/codes/older-elections.ts'
+import { canStrikesLapse } from '../../../office/register/index.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'

@@ -1,9 +1,9 @@
 /** Reads how far this registrar is with the paper totals of each ballot paper of a vote. */
 
 import { type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
-import { planTotals } from '../../../office/plans/paper/paper-count.ts'
-import { type CountingSheet, sheetOf } from '../../../office/reading/ballots/paper-figures.ts'
-import { lastTotals, totalsOutcome } from '../../../office/reading/chain/totals-status.ts'
+import { planTotals } from '../../../office/acts/index.ts'
+import { type CountingSheet, sheetOf } from '../../../office/counting/index.ts'
+import { lastTotals, totalsOutcome } from '../../../office/network/index.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import type { DeskFolder } from '../../store/folder.ts'
 import { type JsonFile, versionOf } from '../../store/json-file.ts'

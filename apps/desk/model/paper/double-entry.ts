@@ -16,9 +16,8 @@ import {
   listTotalsRows,
   rowScale,
   type TotalsRow,
-} from '../../../office/reading/ballots/paper-figures.ts'
-import { normaliseSigns, wholeNumberIn } from '../../../office/reading/tables/numbers.ts'
-import { totalIn } from '../../../office/reading/voters/weights.ts'
+} from '../../../office/counting/index.ts'
+import { normaliseSigns, totalIn, wholeNumberIn } from '../../../office/importing/index.ts'
 import { versionOf } from '../../store/json-file.ts'
 import type { TotalsFields, TypedTotals } from '../../store/totals.ts'
 import { lineDifferences, pilesIn, storedLines } from './typed-lines.ts'

@@ -2,8 +2,7 @@
 
 import { readOriginals } from '../../../../client/index.ts'
 import { canStrikeVotersOff, isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
-import { planStrikes } from '../../../office/plans/voters/strike.ts'
-import { type ApprovedSession, coveredBy } from '../../../office/signing/plan.ts'
+import { type ApprovedSession, coveredBy, planStrikes } from '../../../office/acts/index.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { type DeskElection, loadElection } from '../load-election.ts'

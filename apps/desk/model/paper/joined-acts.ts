@@ -17,9 +17,7 @@ import {
   undecidedStrikes,
   votersOnPaper,
 } from '../../../../core/ledger/index.ts'
-import type { AnyPlan } from '../../../office/plans/changes/plan.ts'
-import { withConsequences } from '../../../office/plans/consequences/consequences.ts'
-import type { ActPlan } from '../../../office/signing/plan.ts'
+import { type ActPlan, type AnyPlan, withConsequences } from '../../../office/acts/index.ts'
 import { paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../load-election.ts'

@@ -2,10 +2,15 @@
 
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { canStrikeVotersOff, type ElectionRecord } from '../../../../core/ledger/index.ts'
-import type { Reporter } from '../../../office/diagnostics/reporter.ts'
-import { canStrikesLapse } from '../../../office/register/codes/older-elections.ts'
-import { credentialIn, type RegisterElection } from '../../../office/register/codes/voter-register.ts'
-import { type StruckKeys, struckKeys, votedTwice } from '../../../office/register/turnout/double-votes.ts'
+import type { Reporter } from '../../../office/base/index.ts'
+import {
+  canStrikesLapse,
+  credentialIn,
+  type RegisterElection,
+  type StruckKeys,
+  struckKeys,
+  votedTwice,
+} from '../../../office/register/index.ts'
 import { type DoubleVoter, type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../desk-election.ts'

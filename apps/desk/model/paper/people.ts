@@ -4,17 +4,17 @@
  */
 
 import { present, toHex } from '../../../../core/base/index.ts'
-import { createReadCache } from '../../../office/files/read-cache.ts'
-import { personKey } from '../../../office/reading/voters/directory.ts'
-import type { ListedVoter } from '../../../office/reading/voters/voter-list.ts'
-import { registersIn } from '../../../office/register/codes/forget.ts'
-import { readRegister } from '../../../office/register/codes/register.ts'
-import { loadEnrolledVoters, loadMissingVoters } from '../../../office/register/turnout/missing.ts'
+import { createReadCache } from '../../../office/base/index.ts'
+import { type ListedVoter, personKey } from '../../../office/importing/index.ts'
 import {
   electorateOf,
   electorateWithMissing,
+  loadEnrolledVoters,
+  loadMissingVoters,
   type PaperElectorate,
-} from '../../../office/register/turnout/paper-list.ts'
+  readRegister,
+  registersIn,
+} from '../../../office/register/index.ts'
 import { loadCounted, registerPath } from '../../store/enrolment.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { findAcceptedRegisters } from '../enrolment/registers.ts'

@@ -1,7 +1,7 @@
 /** Brings a restored desk's ticks back from the network, so that it gives no voter a second paper ballot. */
 
 import { canStrikeVotersOff } from '../../../../core/ledger/index.ts'
-import { struckKeys } from '../../../office/register/turnout/double-votes.ts'
+import { struckKeys } from '../../../office/register/index.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { type DeskElection, loadElection } from '../load-election.ts'

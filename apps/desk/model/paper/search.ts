@@ -1,9 +1,13 @@
 /** Searches for voters by name, voter number or address. */
-import { headingsOf } from '../../../office/reading/voters/addresses/address.ts'
-import { ADDRESS_PARTS, STREET_PARTS } from '../../../office/reading/voters/addresses/address-roles.ts'
-import { nameKey } from '../../../office/reading/voters/names.ts'
-import type { ListedVoter, VoterList } from '../../../office/reading/voters/voter-list.ts'
-import type { RegisteredPerson } from '../../../office/register/turnout/paper-list.ts'
+import {
+  ADDRESS_PARTS,
+  headingsOf,
+  type ListedVoter,
+  nameKey,
+  STREET_PARTS,
+  type VoterList,
+} from '../../../office/importing/index.ts'
+import type { RegisteredPerson } from '../../../office/register/index.ts'
 import type { KnownVoter } from '../../store/paper.ts'
 
 /** A voter in the register of this desk. */

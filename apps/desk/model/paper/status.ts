@@ -13,8 +13,8 @@ import {
   type Requests,
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
-import { requestDeadline, requestsOf } from '../../../office/reading/chain/requests.ts'
-import { canStrikesLapse } from '../../../office/register/codes/older-elections.ts'
+import { requestDeadline, requestsOf } from '../../../office/network/index.ts'
+import { canStrikesLapse } from '../../../office/register/index.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'

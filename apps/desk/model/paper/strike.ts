@@ -3,8 +3,8 @@
 import { reconciliationOf } from '../../../../client/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { canStrikeVotersOff, type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
-import { OfficeError } from '../../../office/error.ts'
 import {
+  type ApprovedPlan,
   isDraftOfCopy,
   planStrikeRetraction,
   planStrikes,
@@ -12,11 +12,10 @@ import {
   type StrikeOutcome,
   type StrikePlan,
   sendStrikePlan,
-} from '../../../office/plans/voters/strike.ts'
-import { takesPaperCodes } from '../../../office/register/turnout/paper-codes.ts'
-import type { PaperVoter } from '../../../office/register/turnout/paper-voters.ts'
-import type { ApprovedPlan } from '../../../office/signing/plan.ts'
-import type { SigningSession } from '../../../office/signing/session.ts'
+} from '../../../office/acts/index.ts'
+import { OfficeError } from '../../../office/base/index.ts'
+import type { SigningSession } from '../../../office/network/index.ts'
+import { type PaperVoter, takesPaperCodes } from '../../../office/register/index.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../load-election.ts'

@@ -14,8 +14,7 @@ import { gradeLabels, labelled } from '../../../../client/counting/index.ts'
 import type { NumbersQuestion } from '../../../../core/election/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
 import { type PaperPile, pilesOf } from '../../../../core/ledger/index.ts'
-import { countPiledBallots, kindOf } from '../../../office/reading/ballots/paper-figures.ts'
-import { PAPER_NUMBER_MAX } from '../../../office/reading/ballots/paper-files.ts'
+import { countPiledBallots, kindOf, PAPER_NUMBER_MAX } from '../../../office/counting/index.ts'
 
 /** A line that is not empty. `line` counts from 1. */
 export interface TypedLine {

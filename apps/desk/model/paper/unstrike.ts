@@ -7,14 +7,10 @@ import {
   type MadeUnstrike,
   type Unstrike,
 } from '../../../../core/ledger/index.ts'
-import { isFailure } from '../../../office/error.ts'
-import { LockedError } from '../../../office/files/encryption.ts'
-import { type AnyPlan, requireInTime, signChange } from '../../../office/plans/changes/plan.ts'
-import type { AnyRequested } from '../../../office/reading/chain/request-status.ts'
-import { credentialIn } from '../../../office/register/codes/voter-register.ts'
-import { takenBackKeys } from '../../../office/register/turnout/double-votes.ts'
-import type { ApprovedPlan } from '../../../office/signing/plan.ts'
-import type { SigningSession } from '../../../office/signing/session.ts'
+import { type AnyPlan, type ApprovedPlan, requireInTime, signChange } from '../../../office/acts/index.ts'
+import { isFailure, LockedError } from '../../../office/base/index.ts'
+import type { AnyRequested, SigningSession } from '../../../office/network/index.ts'
+import { credentialIn, takenBackKeys } from '../../../office/register/index.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../desk-election.ts'

@@ -11,15 +11,9 @@ import {
   takesBallots,
 } from '../../../../core/ledger/index.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
-import { readBytesAs } from '../../../office/files/read-write.ts'
-import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
-import { sendAndWait } from '../../../office/network/transactions.ts'
-import { randomChoice } from '../../../office/random-choice.ts'
-import {
-  type CredentialHolder,
-  credentialsIn,
-  readCredentials,
-} from '../../../office/register/codes/credentials-file.ts'
+import { CREDENTIALS_BYTES_MAX, randomChoice, readBytesAs } from '../../../office/base/index.ts'
+import { sendAndWait } from '../../../office/network/index.ts'
+import { type CredentialHolder, credentialsIn, readCredentials } from '../../../office/register/index.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import type { Desk } from '../desk.ts'

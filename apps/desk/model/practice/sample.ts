@@ -6,18 +6,23 @@ import { createUuid } from '../../../../core/election/index.ts'
 import { awaitsCount, hasEndedWithoutResult, hasResult, takesBallots } from '../../../../core/ledger/index.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Reporter } from '../../../office/diagnostics/reporter.ts'
-import { OfficeError, orFail } from '../../../office/error.ts'
-import { replaceFile } from '../../../office/files/read-write.ts'
-import { machineTimeZone } from '../../../office/format/local-time.ts'
-import { fetchOrganiserField } from '../../../office/output/letters/organiser.ts'
-import { electionJson } from '../../../office/output/text/election-text.ts'
-import { planRequests } from '../../../office/plans/changes/requests.ts'
-import { sendRequests } from '../../../office/plans/changes/send.ts'
-import { planPublication } from '../../../office/plans/drafts/plan.ts'
-import { signPublication } from '../../../office/plans/drafts/publish.ts'
-import { approve, hashOfPlan } from '../../../office/signing/plan.ts'
-import { openSession, type SigningSession } from '../../../office/signing/session.ts'
+import {
+  approve,
+  hashOfPlan,
+  planPublication,
+  planRequests,
+  sendRequests,
+  signPublication,
+} from '../../../office/acts/index.ts'
+import {
+  machineTimeZone,
+  OfficeError,
+  orFail,
+  type Reporter,
+  replaceFile,
+} from '../../../office/base/index.ts'
+import { electionJson, fetchOrganiserField } from '../../../office/documents/index.ts'
+import { openSession, type SigningSession } from '../../../office/network/index.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { ElectionFolder, type StoredList } from '../../store/election.ts'
 import { type DeskOffice, keyPath } from '../../store/keys.ts'

@@ -8,17 +8,23 @@ import { readFile } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { equalBytes, toHex } from '../../../../core/base/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
-import { isFailure, OfficeError } from '../../../office/error.ts'
-import { changeFile } from '../../../office/files/change-file.ts'
-import { readInput } from '../../../office/files/read-write.ts'
-import { HANDOVER_BYTES_MAX } from '../../../office/limits.ts'
-import { ADDED_FILE, mergeNotes } from '../../../office/register/codes/changes/added.ts'
-import { CODE_FILES } from '../../../office/register/codes/codes-folder.ts'
-import { RETURN_SECRET_FILE } from '../../../office/register/codes/credentials-file.ts'
-import { deletePrivate } from '../../../office/register/codes/forget.ts'
-import { isRollOf } from '../../../office/register/codes/roll-forms.ts'
-import { claimsOf, encryptHandover, type HandoverFiles } from '../../../office/signing/handover.ts'
-import type { SigningKey } from '../../../office/signing/session.ts'
+import { claimsOf, encryptHandover, type HandoverFiles } from '../../../office/acts/index.ts'
+import {
+  changeFile,
+  HANDOVER_BYTES_MAX,
+  isFailure,
+  OfficeError,
+  readInput,
+} from '../../../office/base/index.ts'
+import type { SigningKey } from '../../../office/network/index.ts'
+import {
+  ADDED_FILE,
+  CODE_FILES,
+  deletePrivate,
+  isRollOf,
+  mergeNotes,
+  RETURN_SECRET_FILE,
+} from '../../../office/register/index.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { groupOfFile, listFilesBelow } from '../../store/files.ts'
 import { forgetBackup, takeOverSecrets } from '../../store/old-files.ts'

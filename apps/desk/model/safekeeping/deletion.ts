@@ -1,8 +1,7 @@
 /** Deletes private files in all folders of a vote. */
 
 import { isBeforeCount } from '../../../../core/ledger/index.ts'
-import { holdsSpareLetters } from '../../../office/register/codes/codes-folder.ts'
-import { codesIn, deletePrivate } from '../../../office/register/codes/forget.ts'
+import { codesIn, deletePrivate, holdsSpareLetters } from '../../../office/register/index.ts'
 import { findFileGroups } from '../../store/afterwards.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import type { FileGroupId } from '../../store/files.ts'

@@ -8,9 +8,8 @@ import {
   isCorrectedElectionCopy,
   isRoster,
 } from '../../../../core/ledger/index.ts'
-import { readInput } from '../../../office/files/read-write.ts'
-import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
-import { ADDED_FILE } from '../../../office/register/codes/changes/added.ts'
+import { readInput, VOTERS_BYTES_MAX } from '../../../office/base/index.ts'
+import { ADDED_FILE } from '../../../office/register/index.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { rollHash } from '../../store/roll-hash.ts'
 import type { Desk } from '../desk.ts'

@@ -1,10 +1,8 @@
 /** Gives the commands a vote's files without encryption, as a zip with a directory for each edition. */
 
 import { join } from 'node:path'
-import { readInput } from '../../../office/files/read-write.ts'
-import { streamZip, type ZippedFile } from '../../../office/files/zip.ts'
-import { REGISTERS_BYTES_MAX } from '../../../office/limits.ts'
-import { ADDED_FILE } from '../../../office/register/codes/changes/added.ts'
+import { REGISTERS_BYTES_MAX, readInput, streamZip, type ZippedFile } from '../../../office/base/index.ts'
+import { ADDED_FILE } from '../../../office/register/index.ts'
 import { FILE_GROUPS } from '../../store/file-groups.ts'
 import { listFilesBelow } from '../../store/files.ts'
 import type { Desk } from '../desk.ts'

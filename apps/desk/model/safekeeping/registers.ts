@@ -8,25 +8,32 @@ import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { equalBytes, fromHex, toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, isRoster } from '../../../../core/ledger/index.ts'
-import { isFailure, OfficeError } from '../../../office/error.ts'
-import { changeFile } from '../../../office/files/change-file.ts'
-import { makePrivateDirectory, readInput, replaceFile } from '../../../office/files/read-write.ts'
-import { REGISTERS_BYTES_MAX } from '../../../office/limits.ts'
 import {
   type AcceptedRegister,
   checkAcceptedRegister,
   checkJointRegister,
-} from '../../../office/plans/rolls/accepted.ts'
-import { ADDED_FILE, mergeNotes } from '../../../office/register/codes/changes/added.ts'
-import { deletePrivate } from '../../../office/register/codes/forget.ts'
-import { MOTIONS_FILE, motionRollsIn } from '../../../office/register/codes/motion-rolls.ts'
-import type { RollFile } from '../../../office/register/codes/roll.ts'
+  type HandoverFiles,
+} from '../../../office/acts/index.ts'
 import {
+  changeFile,
+  isFailure,
+  makePrivateDirectory,
+  OfficeError,
+  REGISTERS_BYTES_MAX,
+  readInput,
+  replaceFile,
+} from '../../../office/base/index.ts'
+import {
+  ADDED_FILE,
+  deletePrivate,
+  MOTIONS_FILE,
+  mergeNotes,
+  motionRollsIn,
   REGISTERS_FILE,
+  type RollFile,
   type RollPaths,
   withRegisters,
-} from '../../../office/register/rolls/series/registers.ts'
-import type { HandoverFiles } from '../../../office/signing/handover.ts'
+} from '../../../office/register/index.ts'
 import { receivedPath } from '../../store/election.ts'
 import { fileIn } from '../../store/files.ts'
 import { findMotions, saveMotions } from '../../store/motions.ts'

@@ -23,8 +23,7 @@ import {
   statusOf,
   votersOnPaper,
 } from '../../../../core/ledger/index.ts'
-import { isDeclarable } from '../../../office/plans/ending/declaration.ts'
-import { hasTooFewBallots } from '../../../office/plans/ending/release.ts'
+import { hasTooFewBallots, isDeclarable } from '../../../office/acts/index.ts'
 import { CONTEST_MS } from '../../limits.ts'
 import { recordsOf } from '../members.ts'
 import { declare, lacksDeclaration, print, release } from './ending.ts'

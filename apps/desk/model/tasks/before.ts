@@ -9,10 +9,9 @@ import {
   isDraft,
   missingPieces,
 } from '../../../../core/ledger/index.ts'
-import { rollsLeft } from '../../../office/plans/rolls/maker.ts'
-import { keepsCosignedRolls } from '../../../office/register/codes/older-elections.ts'
-import type { SignedRoll } from '../members.ts'
-import { recordsOf } from '../members.ts'
+import { rollsLeft } from '../../../office/acts/index.ts'
+import { keepsCosignedRolls } from '../../../office/register/index.ts'
+import { recordsOf, type SignedRoll } from '../members.ts'
 import { hasOtherMaker, isOffered, makerOf, namesMaker } from '../voters/maker.ts'
 import { ENROLMENT, logsIn, mayPublishRoll, onlyWithCodes } from './enrolment.ts'
 import { hasDigits, isReturnKeyDue, printsDigits, withoutReturnKey } from './return-codes.ts'

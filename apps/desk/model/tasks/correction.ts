@@ -14,8 +14,8 @@ import {
   madeChanges,
   registrarsOf,
 } from '../../../../core/ledger/index.ts'
-import { isChangeable } from '../../../office/plans/changes/subjects.ts'
-import { requestsOf, type SignatureRequest } from '../../../office/reading/chain/requests.ts'
+import { isChangeable } from '../../../office/acts/index.ts'
+import { requestsOf, type SignatureRequest } from '../../../office/network/index.ts'
 import { CONTEST_MS } from '../../limits.ts'
 import { beginsCorrection } from '../changes/reason.ts'
 import type { DeskElection } from '../desk-election.ts'

@@ -9,7 +9,7 @@ import {
   openingOf,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
-import { requestDeadline } from '../../../office/reading/chain/requests.ts'
+import { requestDeadline } from '../../../office/network/index.ts'
 import { liveAmong, recordsOf } from '../members.ts'
 import { reopeningUntil } from './during.ts'
 import { enrolledIn } from './enrolment.ts'

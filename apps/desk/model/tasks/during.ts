@@ -14,8 +14,7 @@ import {
   statusOf,
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
-import { reopenableAmong } from '../../../office/plans/changes/reopening.ts'
-import { hasTooFewBallots } from '../../../office/plans/ending/release.ts'
+import { hasTooFewBallots, reopenableAmong } from '../../../office/acts/index.ts'
 import { recordsOf } from '../members.ts'
 import { mayLackStrikes } from '../paper/status.ts'
 import { hasDigits } from './return-codes.ts'

@@ -14,10 +14,14 @@ import {
   provisionsOf,
   statusOf,
 } from '../../../../core/ledger/index.ts'
-import { isDeclarable } from '../../../office/plans/ending/declaration.ts'
-import { awaitsTotals, hasTooFewBallots } from '../../../office/plans/ending/release.ts'
-import { findHeldUpPapers } from '../../../office/plans/ending/short-papers.ts'
-import { awaitsAdministrator, type VacantSeat } from '../../../office/plans/ending/succession.ts'
+import {
+  awaitsAdministrator,
+  awaitsTotals,
+  findHeldUpPapers,
+  hasTooFewBallots,
+  isDeclarable,
+  type VacantSeat,
+} from '../../../office/acts/index.ts'
 import { declaredAt } from '../ending.ts'
 import { liveAmong, recordsOf } from '../members.ts'
 import { needsOwnSignature } from '../paper/status.ts'

@@ -14,7 +14,7 @@ import {
   hasResult,
   isDraft,
 } from '../../../../core/ledger/index.ts'
-import { requestsOf } from '../../../office/reading/chain/requests.ts'
+import { requestsOf } from '../../../office/network/index.ts'
 import { recordsIn, recordsOf } from '../members.ts'
 import { namesMaker } from '../voters/maker.ts'
 import { awaitedForResult } from './after.ts'

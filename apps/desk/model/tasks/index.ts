@@ -5,7 +5,7 @@
  */
 
 import { hasEndedWithoutResult, isRoster } from '../../../../core/ledger/index.ts'
-import { awaitsAdministrator } from '../../../office/plans/ending/succession.ts'
+import { awaitsAdministrator } from '../../../office/acts/index.ts'
 import { AFTER, BEFORE_RESULT } from './after.ts'
 import { BEFORE } from './before.ts'
 import { deadlineOf } from './deadlines.ts'

@@ -13,7 +13,7 @@ import {
   openingOf,
   takesBallots,
 } from '../../../../core/ledger/index.ts'
-import { areBallotsFinal, isOtherThanMaker } from '../../../office/output/mail/cast.ts'
+import { areBallotsFinal, isOtherThanMaker } from '../../../office/mail/index.ts'
 import { recordsOf } from '../members.ts'
 import { letters } from './before.ts'
 import { onlyWithCodes } from './enrolment.ts'

@@ -6,9 +6,8 @@ import {
   type MadeChange,
   madeChanges,
 } from '../../../../core/ledger/index.ts'
-import { findHeldUpPapers } from '../../../office/plans/ending/short-papers.ts'
-import { requestId } from '../../../office/reading/chain/request-status.ts'
-import { type SignatureRequest, unfinishedMove } from '../../../office/reading/chain/requests.ts'
+import { findHeldUpPapers } from '../../../office/acts/index.ts'
+import { requestId, type SignatureRequest, unfinishedMove } from '../../../office/network/index.ts'
 import { beginsCorrection } from '../changes/reason.ts'
 import { recordsOf } from '../members.ts'
 import {

@@ -1,7 +1,7 @@
 /** What the tasks need to know about return codes, which clerks and voters call check numbers. */
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
 import { isCorrectedElectionCopy, provisionsOf } from '../../../../core/ledger/index.ts'
-import { awaitsReturnKey, isPrinter } from '../../../office/plans/rolls/return-key.ts'
+import { awaitsReturnKey, isPrinter } from '../../../office/acts/index.ts'
 import type { ElectionSnapshot } from './task.ts'
 
 /** Whether the published election has return codes. */

@@ -7,13 +7,13 @@ import { currentRecords, type ElectionGroup, type ElectionWithCeremony } from '.
 import { equalBytes } from '../../../../core/base/index.ts'
 import { type ElectionRecord, registrarSeatOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { VacantSeat } from '../../../office/plans/ending/succession.ts'
+import type { VacantSeat } from '../../../office/acts/index.ts'
 import {
   awaits,
   requestsOf,
   type SignatureRequest,
   type SignatureRequestKind,
-} from '../../../office/reading/chain/requests.ts'
+} from '../../../office/network/index.ts'
 import type { MailsSent } from '../../store/mail.ts'
 import { type GroupSelection, recordsOf } from '../members.ts'
 import type { PaperStatus } from '../paper/status.ts'

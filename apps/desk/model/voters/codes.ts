@@ -7,21 +7,23 @@ import { toHex } from '../../../../core/base/index.ts'
 import { sha256Hex } from '../../../../core/crypto/index.ts'
 import { isRoster, provisionsOf } from '../../../../core/ledger/index.ts'
 import { createDirectoryAtomically } from '../../../../node/system/index.ts'
-import { warn } from '../../../office/diagnostics/message.ts'
-import { isFirstPaper, papersPlan } from '../../../office/reading/chain/papers.ts'
-import { personKey } from '../../../office/reading/voters/directory.ts'
-import { requiredScale, rescaleList } from '../../../office/reading/voters/scale.ts'
-import type { VotersFile } from '../../../office/reading/voters/voters-file.ts'
-import { copyCodes, correctList, loadOriginalRegister } from '../../../office/register/codes/changes/copy.ts'
-import { generateCredentials, tableOf } from '../../../office/register/codes/credentials.ts'
-import { motionsText } from '../../../office/register/codes/motion-rolls.ts'
-import { readRoll } from '../../../office/register/codes/roll.ts'
-import { wantedSpares } from '../../../office/register/codes/wanted-spares.ts'
-import { withProblems } from '../../../office/register/rolls/problem-collector.ts'
-import { generatePapers } from '../../../office/register/rolls/series/codes.ts'
-import { REGISTERS_FILE } from '../../../office/register/rolls/series/registers.ts'
-import type { ActPlan, ApprovedSession } from '../../../office/signing/plan.ts'
-import type { SigningSession } from '../../../office/signing/session.ts'
+import type { ActPlan, ApprovedSession } from '../../../office/acts/index.ts'
+import { warn } from '../../../office/base/index.ts'
+import { personKey, requiredScale, rescaleList, type VotersFile } from '../../../office/importing/index.ts'
+import { isFirstPaper, papersPlan, type SigningSession } from '../../../office/network/index.ts'
+import {
+  copyCodes,
+  correctList,
+  generateCredentials,
+  generatePapers,
+  loadOriginalRegister,
+  motionsText,
+  REGISTERS_FILE,
+  readRoll,
+  tableOf,
+  wantedSpares,
+  withProblems,
+} from '../../../office/register/index.ts'
 import { ElectionFolder, type StoredList } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { summariseMails } from '../../store/mail.ts'

@@ -2,16 +2,18 @@ import { join } from 'node:path'
 import { utf8 } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { isRoster } from '../../../../core/ledger/index.ts'
-import { warn } from '../../../office/diagnostics/message.ts'
-import type { Reporter } from '../../../office/diagnostics/reporter.ts'
-import { readInput } from '../../../office/files/read-write.ts'
-import { REGISTERS_BYTES_MAX } from '../../../office/limits.ts'
-import { planRolls, type RollPlan, signRolls } from '../../../office/plans/rolls/roll-signing.ts'
-import { mayFixRegister } from '../../../office/register/codes/fixed-registers.ts'
-import { MOTIONS_FILE, motionsText } from '../../../office/register/codes/motion-rolls.ts'
-import type { HandoverFiles } from '../../../office/signing/handover.ts'
-import { type ActPlan, type ApprovedPlan, coveredBy } from '../../../office/signing/plan.ts'
-import type { SigningKey, SigningSession } from '../../../office/signing/session.ts'
+import {
+  type ActPlan,
+  type ApprovedPlan,
+  coveredBy,
+  type HandoverFiles,
+  planRolls,
+  type RollPlan,
+  signRolls,
+} from '../../../office/acts/index.ts'
+import { REGISTERS_BYTES_MAX, type Reporter, readInput, warn } from '../../../office/base/index.ts'
+import type { SigningKey, SigningSession } from '../../../office/network/index.ts'
+import { MOTIONS_FILE, mayFixRegister, motionsText } from '../../../office/register/index.ts'
 import type { StoredList } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { keyPath } from '../../store/keys.ts'

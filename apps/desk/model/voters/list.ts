@@ -4,25 +4,31 @@ import { basename, join } from 'node:path'
 import { present, type Result, toHex } from '../../../../core/base/index.ts'
 import { sha256, sha256Hex } from '../../../../core/crypto/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
-import { ofFile } from '../../../office/error.ts'
-import { ambiguousListError } from '../../../office/files/ambiguous-list.ts'
-import { hasCodePage, listSpellings, type Spelling } from '../../../office/files/decode-text.ts'
-import { createReadCache } from '../../../office/files/read-cache.ts'
-import { makePrivateDirectory, readInput, writeNewFile } from '../../../office/files/read-write.ts'
-import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
-import { readList } from '../../../office/reading/tables/read.ts'
-import type { VoterListLayout } from '../../../office/reading/voters/layout.ts'
-import { nameKey } from '../../../office/reading/voters/names.ts'
-import { haveSameVotes } from '../../../office/reading/voters/scale.ts'
 import {
+  ambiguousListError,
+  createReadCache,
+  hasCodePage,
+  listSpellings,
+  makePrivateDirectory,
+  ofFile,
+  readInput,
+  type Spelling,
+  VOTERS_BYTES_MAX,
+  writeNewFile,
+} from '../../../office/base/index.ts'
+import {
+  haveSameVotes,
   type ListedVoter,
   mapVoters,
+  nameKey,
+  readList,
   readVoterList,
   type VoterList,
+  type VoterListLayout,
   type VoterListRejection,
   type VoterOptions,
-} from '../../../office/reading/voters/voter-list.ts'
-import type { VotersFile } from '../../../office/reading/voters/voters-file.ts'
+  type VotersFile,
+} from '../../../office/importing/index.ts'
 import type { ElectionFolder, ElectionProgress, OfferedList, StoredList } from '../../store/election.ts'
 import { listFilesBelow } from '../../store/files.ts'
 import type { ListKind } from '../../store/known-columns.ts'

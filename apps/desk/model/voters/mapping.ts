@@ -3,11 +3,14 @@
  * examines the rows that the clerk has not decided on, because a sum may show only once the votes have a column.
  */
 import { present } from '../../../../core/base/index.ts'
-import { listHeadings, type RoleColumns } from '../../../office/reading/tables/mapping.ts'
-import type { TableRow } from '../../../office/reading/tables/table.ts'
-import type { VoterListLayout } from '../../../office/reading/voters/layout.ts'
-import type { VoterRole } from '../../../office/reading/voters/mapping.ts'
-import type { VoterOptions } from '../../../office/reading/voters/voter-list.ts'
+import {
+  listHeadings,
+  type RoleColumns,
+  type TableRow,
+  type VoterListLayout,
+  type VoterOptions,
+  type VoterRole,
+} from '../../../office/importing/index.ts'
 import { HEADING_ROWS_MAX, KNOWN_LISTS_MAX } from '../../limits.ts'
 import type { OfferedList } from '../../store/election.ts'
 import type { DeskFolder } from '../../store/folder.ts'

@@ -1,25 +1,21 @@
 /** Copies the addresses from a newer list of voters to the voting codes that were made from an older list. */
 import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { changeFile } from '../../../office/files/change-file.ts'
-import { readBytesAs } from '../../../office/files/read-write.ts'
-import { csvChunks } from '../../../office/files/spreadsheet.ts'
-import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
-import { loadAddressColumns, saveAddress } from '../../../office/output/letters/address-file.ts'
-import { readRecipients } from '../../../office/output/mail/recipients.ts'
-import { kindOf } from '../../../office/reading/tables/headings.ts'
+import { CREDENTIALS_BYTES_MAX, changeFile, csvChunks, readBytesAs } from '../../../office/base/index.ts'
+import { loadAddressColumns, saveAddress } from '../../../office/documents/index.ts'
 import {
+  ADDRESS_ROLES,
+  type AddressColumns,
   type CellsByHeading,
   headingsOf,
   isDeliverable,
-} from '../../../office/reading/voters/addresses/address.ts'
-import { ADDRESS_ROLES, type AddressColumns } from '../../../office/reading/voters/addresses/address-roles.ts'
-import { personKey } from '../../../office/reading/voters/directory.ts'
-import { nameKey } from '../../../office/reading/voters/names.ts'
-import type { ListedVoter } from '../../../office/reading/voters/voter-list.ts'
-import { tableOf, type VoterTable } from '../../../office/register/codes/credentials.ts'
-import { readHolders } from '../../../office/register/codes/credentials-file.ts'
-import { readRegister } from '../../../office/register/codes/register.ts'
+  kindOf,
+  type ListedVoter,
+  nameKey,
+  personKey,
+} from '../../../office/importing/index.ts'
+import { readRecipients } from '../../../office/mail/index.ts'
+import { readHolders, readRegister, tableOf, type VoterTable } from '../../../office/register/index.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import { mailLogOf } from '../../store/mail.ts'
 import { loadVoters } from './list.ts'

@@ -4,11 +4,16 @@
  */
 import { custodyOf } from '../../../../client/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
-import { warn } from '../../../office/diagnostics/message.ts'
-import { OfficeError } from '../../../office/error.ts'
-import { custodyProblems } from '../../../office/plans/drafts/custody.ts'
-import { planRolls, type RollInput, signRolls } from '../../../office/plans/rolls/roll-signing.ts'
-import { type ActPlan, type ApprovedSession, coveredBy } from '../../../office/signing/plan.ts'
+import {
+  type ActPlan,
+  type ApprovedSession,
+  coveredBy,
+  custodyProblems,
+  planRolls,
+  type RollInput,
+  signRolls,
+} from '../../../office/acts/index.ts'
+import { OfficeError, warn } from '../../../office/base/index.ts'
 import { keyPath } from '../../store/keys.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../load-election.ts'

@@ -5,7 +5,7 @@
 
 import { equalBytes, toHex } from '../../../../core/base/index.ts'
 import { isDraft, registrarsOf } from '../../../../core/ledger/index.ts'
-import { isFirstPaper, memberOf } from '../../../office/reading/chain/papers.ts'
+import { isFirstPaper, memberOf } from '../../../office/network/index.ts'
 import { ElectionFolder, type ElectionProgress } from '../../store/election.ts'
 import { lettersForCopy } from '../../store/letters.ts'
 import type { Desk } from '../desk.ts'

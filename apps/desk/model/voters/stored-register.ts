@@ -6,13 +6,16 @@
 
 import { existsSync } from 'node:fs'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
-import { OfficeError } from '../../../office/error.ts'
-import { changeFile } from '../../../office/files/change-file.ts'
-import { csvChunks } from '../../../office/files/spreadsheet.ts'
-import { readingsOf } from '../../../office/reading/voters/directory.ts'
-import type { ListedVoter } from '../../../office/reading/voters/voter-list.ts'
-import { type ComparedVoter, finderOf, labelOf, quotedNames } from '../../../office/register/codes/compare.ts'
-import { type RegisterEntry, readRegister } from '../../../office/register/codes/register.ts'
+import { changeFile, csvChunks, OfficeError } from '../../../office/base/index.ts'
+import { type ListedVoter, readingsOf } from '../../../office/importing/index.ts'
+import {
+  type ComparedVoter,
+  finderOf,
+  labelOf,
+  quotedNames,
+  type RegisterEntry,
+  readRegister,
+} from '../../../office/register/index.ts'
 import { type ElectionFolder, type StoredList, storedRegisterPath } from '../../store/election.ts'
 import type { PublishedElection } from '../members.ts'
 

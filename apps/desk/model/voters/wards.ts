@@ -1,8 +1,6 @@
 /** Finds the columns of a list of voters that can say who gets which ballot paper. */
 import { MAX_SERIES } from '../../../../core/election/rules/index.ts'
-import { headingsOf } from '../../../office/reading/voters/addresses/address.ts'
-import { groupValues } from '../../../office/reading/voters/values.ts'
-import type { VoterList } from '../../../office/reading/voters/voter-list.ts'
+import { groupValues, headingsOf, type VoterList } from '../../../office/importing/index.ts'
 
 /** Maximum number of values that a draft offers from a column that the mapping names for ballot papers. */
 const MAPPED_VALUES_MAX = 1000

@@ -3,7 +3,7 @@
  * this is background work.
  */
 import { parse } from 'node:path'
-import { nameKey } from '../../../office/reading/voters/names.ts'
+import { nameKey } from '../../../office/importing/index.ts'
 import {
   answersOf,
   type DraftAnswer,

@@ -3,8 +3,7 @@ import { accentsOf } from '../../../../client/drawing/index.ts'
 import { decodePicture, type Picture, pictureUrl } from '../../../../core/election/files/index.ts'
 import type { ElectionOrganiser } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, userText } from '../../../office/format/html.ts'
-import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
+import { type Html, html, userText, VOTERS_BYTES_MAX } from '../../../office/base/index.ts'
 import { paragraph, type TagAttributes } from '../frame/components.ts'
 
 export const PICTURE_FILE = { type: 'file', more: { accept: 'image/jpeg,image/png,image/webp' } } as const

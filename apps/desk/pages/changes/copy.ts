@@ -13,12 +13,16 @@ import {
   type Withdrawal,
   withdrawalsOf,
 } from '../../../../core/ledger/index.ts'
-import { type Html, userText } from '../../../office/format/html.ts'
-import { lineHtml } from '../../../office/output/report/custody.ts'
-import { offersOf } from '../../../office/plans/changes/older-acts.ts'
-import { isChangeable, isPollWithoutCopies } from '../../../office/plans/changes/subjects.ts'
-import { copyOf, originalOf, whyUncorrectable } from '../../../office/reading/drafts/copy.ts'
-import { keptTermsOf, withTerms } from '../../../office/reading/drafts/default-terms.ts'
+import { isChangeable, isPollWithoutCopies, offersOf } from '../../../office/acts/index.ts'
+import { type Html, userText } from '../../../office/base/index.ts'
+import { lineHtml } from '../../../office/documents/index.ts'
+import {
+  copyOf,
+  keptTermsOf,
+  originalOf,
+  whyUncorrectable,
+  withTerms,
+} from '../../../office/importing/index.ts'
 import { loadOwnCopies } from '../../model/changes/copies.ts'
 import { withReachableOpening } from '../../model/changes/correction.ts'
 import { asIfCancelled, fetchDraftContext } from '../../model/draft-context.ts'
@@ -27,8 +31,7 @@ import type { DeskElection } from '../../model/load-election.ts'
 import { ownRecord } from '../../model/members.ts'
 import { isAdministratorOf, isCorrectable } from '../../model/tasks/correction.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
-import type { ElectionSnapshot } from '../../model/tasks/task.ts'
-import { isRegistrar } from '../../model/tasks/task.ts'
+import { type ElectionSnapshot, isRegistrar } from '../../model/tasks/task.ts'
 import { copyVoters } from '../../model/voters/copy-voters.ts'
 import { type DraftContent, draftContent } from '../../store/draft.ts'
 import { ElectionFolder } from '../../store/election.ts'

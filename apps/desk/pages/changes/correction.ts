@@ -1,11 +1,10 @@
 /** The page on which a clerk reviews an edit, and signs all steps of the correction that this desk can take. */
 
 import { type ElectionRecord, hasEndedWithoutResult, openingOf } from '../../../../core/ledger/index.ts'
-import { userText } from '../../../office/format/html.ts'
-import { byElectorate, type PublicationPlan } from '../../../office/plans/drafts/plan.ts'
-import { earlierPaperVoters } from '../../../office/plans/ending/release.ts'
-import { signaturesUnder } from '../../../office/reading/chain/signatures.ts'
-import { allot } from '../../../office/register/rolls/series/allot.ts'
+import { byElectorate, earlierPaperVoters, type PublicationPlan } from '../../../office/acts/index.ts'
+import { userText } from '../../../office/base/index.ts'
+import { signaturesUnder } from '../../../office/network/index.ts'
+import { allot } from '../../../office/register/index.ts'
 import { correctedBy } from '../../model/changes/copies.ts'
 import {
   type CorrectionPlan,

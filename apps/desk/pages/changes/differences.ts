@@ -8,13 +8,8 @@ import {
   type ElectionRecord,
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
-import { html, userText } from '../../../office/format/html.ts'
-import { briefTime } from '../../../office/format/local-time.ts'
-import {
-  compareWithOriginal,
-  type DraftDifference,
-  TIME_PATH,
-} from '../../../office/reading/drafts/differences.ts'
+import { briefTime, html, userText } from '../../../office/base/index.ts'
+import { compareWithOriginal, type DraftDifference, TIME_PATH } from '../../../office/importing/index.ts'
 import { type DraftLocale, describeRule, loadDraftLocale } from '../draft/preview.ts'
 import { facts, heading, type LabelledValue, type PageContent } from '../frame/components.ts'
 import { type LocalTexts, previewFormatOf } from '../frame/format.ts'

@@ -2,13 +2,16 @@
 
 import { withdrawnName } from '../../../../client/changes/index.ts'
 import { closingOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
-import { isFailure } from '../../../office/error.ts'
-import { userText } from '../../../office/format/html.ts'
-import { fieldTime } from '../../../office/format/local-time.ts'
-import { type AnyPlan, planChange, planDraftWithdrawal } from '../../../office/plans/changes/plan.ts'
-import { reasonError } from '../../../office/plans/changes/requests.ts'
-import type { ChangeIntent, WithdrawableCandidate } from '../../../office/plans/changes/subjects.ts'
-import { readTime } from '../../../office/reading/tables/times.ts'
+import {
+  type AnyPlan,
+  type ChangeIntent,
+  planChange,
+  planDraftWithdrawal,
+  reasonError,
+  type WithdrawableCandidate,
+} from '../../../office/acts/index.ts'
+import { fieldTime, isFailure, userText } from '../../../office/base/index.ts'
+import { readTime } from '../../../office/importing/index.ts'
 import {
   ACTS,
   type ChangeAct,

@@ -14,14 +14,16 @@ import {
   madeChanges,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
-import { type Html, userText } from '../../../office/format/html.ts'
-import { lineHtml } from '../../../office/output/report/custody.ts'
-import { reopeningProblems } from '../../../office/plans/changes/reopening.ts'
-import { affectedBy, selectedRecords } from '../../../office/plans/changes/subjects.ts'
-import { awaitsTotals } from '../../../office/plans/ending/release.ts'
-import { takesVoterChanges } from '../../../office/plans/voters/code-change.ts'
-import { registrarNames } from '../../../office/reading/chain/request-status.ts'
-import { requestsOf } from '../../../office/reading/chain/requests.ts'
+import {
+  affectedBy,
+  awaitsTotals,
+  reopeningProblems,
+  selectedRecords,
+  takesVoterChanges,
+} from '../../../office/acts/index.ts'
+import { type Html, userText } from '../../../office/base/index.ts'
+import { lineHtml } from '../../../office/documents/index.ts'
+import { registrarNames, requestsOf } from '../../../office/network/index.ts'
 import { ACTS, type ChangeAct, chooseEnding, selectSubjects } from '../../model/changes/acts.ts'
 import { readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'

@@ -1,13 +1,11 @@
 /** Prepares the texts about an election's changes. */
 
-import type { ChangeLocale } from '../../../../client/changes/index.ts'
-import { courseLines } from '../../../../client/changes/index.ts'
+import { type ChangeLocale, courseLines } from '../../../../client/changes/index.ts'
 import { companionOf, type ElectionRecord, type WithCompanion } from '../../../../core/ledger/index.ts'
 import { loadTexts } from '../../../locales/compiled/changes.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/format/html.ts'
-import { canShowTimesIn, machineTimeZone } from '../../../office/format/local-time.ts'
-import { isolated } from '../../../office/output/report/locale.ts'
+import { canShowTimesIn, type Html, machineTimeZone } from '../../../office/base/index.ts'
+import { isolated } from '../../../office/documents/index.ts'
 import { stack } from '../frame/components.ts'
 import { previewFormatOf } from '../frame/format.ts'
 import { isolatedParagraphs } from '../frame/patterns.ts'

@@ -10,21 +10,24 @@ import {
   isVoterChange,
   registrarsOf,
 } from '../../../../core/ledger/index.ts'
-import { isFailure } from '../../../office/error.ts'
-import { type Html, html, listed } from '../../../office/format/html.ts'
-import { lineHtml } from '../../../office/output/report/custody.ts'
-import { type AnyPlan, planCosigning, planRetraction } from '../../../office/plans/changes/plan.ts'
-import { registrarIndex } from '../../../office/plans/changes/requests.ts'
-import { narrowToRequest } from '../../../office/plans/requests/cosign.ts'
-import { describeDecisions } from '../../../office/reading/chain/later-decisions.ts'
+import {
+  type AnyPlan,
+  narrowToRequest,
+  planCosigning,
+  planRetraction,
+  registrarIndex,
+} from '../../../office/acts/index.ts'
+import { type Html, html, isFailure, listed } from '../../../office/base/index.ts'
+import { lineHtml } from '../../../office/documents/index.ts'
 import {
   type AnyStatus,
   awaitedBy,
+  describeDecisions,
   dormantRequests,
   idOf,
   lapsesAt,
   waitingActs,
-} from '../../../office/reading/chain/request-status.ts'
+} from '../../../office/network/index.ts'
 import { readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { findMissedRevocations } from '../../model/paper/carried.ts'

@@ -1,11 +1,16 @@
 /** Shows any change, or the retraction from any request, on the signing page. */
 
 import { changeText } from '../../../../client/changes/index.ts'
-import { listed, userText } from '../../../office/format/html.ts'
-import { lineHtml } from '../../../office/output/report/custody.ts'
-import { type AnyPlan, requireInTime, signChange } from '../../../office/plans/changes/plan.ts'
-import { affectedBy, isChangeable } from '../../../office/plans/changes/subjects.ts'
-import { signaturesUnder } from '../../../office/reading/chain/signatures.ts'
+import {
+  type AnyPlan,
+  affectedBy,
+  isChangeable,
+  requireInTime,
+  signChange,
+} from '../../../office/acts/index.ts'
+import { listed, userText } from '../../../office/base/index.ts'
+import { lineHtml } from '../../../office/documents/index.ts'
+import { signaturesUnder } from '../../../office/network/index.ts'
 import { actOf } from '../../model/changes/acts.ts'
 import { readGroupAt } from '../../model/ending.ts'
 import type { DeskElection } from '../../model/load-election.ts'

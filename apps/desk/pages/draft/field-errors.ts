@@ -1,8 +1,7 @@
 /** Says at which form field, and in which step, a problem of a draft is shown. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { textOf } from '../../../office/diagnostics/message.ts'
-import type { Problem } from '../../../office/diagnostics/problem.ts'
+import { type Problem, textOf } from '../../../office/base/index.ts'
 import { type DraftContent, textIn } from '../../store/draft.ts'
 import { partsOf } from '../frame/time-fields.ts'
 import type { FieldErrors } from '../page.ts'

@@ -2,7 +2,7 @@
 
 import { type ElectionRecord, isRoster } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/format/html.ts'
+import type { Html } from '../../../office/base/index.ts'
 import { actions, link } from '../frame/components.ts'
 import { linkToPage } from '../frame/patterns.ts'
 import { linkTo } from '../page.ts'

@@ -2,8 +2,7 @@
 
 import { unicodeJson, utf8 } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/format/html.ts'
-import { machineTimeZone } from '../../../office/format/local-time.ts'
+import { type Html, machineTimeZone } from '../../../office/base/index.ts'
 import {
   ACCESSES,
   accessOf,

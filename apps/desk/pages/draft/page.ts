@@ -4,8 +4,8 @@
  */
 
 import { LANGUAGES } from '../../../locales/index.ts'
-import { userText } from '../../../office/format/html.ts'
-import { isChangeable } from '../../../office/plans/changes/subjects.ts'
+import { isChangeable } from '../../../office/acts/index.ts'
+import { userText } from '../../../office/base/index.ts'
 import { draftProblems } from '../../model/draft.ts'
 import { fetchDraftContext, takesEndings, takesLots, takesRules } from '../../model/draft-context.ts'
 import { isSent, saveDraft } from '../../model/draft-editing.ts'
@@ -44,8 +44,7 @@ import { applyDraftForm, type DraftView, drawDraftForm, formLocationOf } from '.
 import { chooseFocus } from './order.ts'
 import { type AmendedForm, addPastedAnswers } from './paste.ts'
 import { loadPrinters } from './provision-fields.ts'
-import type { FormStep } from './steps.ts'
-import { type DraftStep, drawSteps, STEPS, stepLink } from './steps.ts'
+import { type DraftStep, drawSteps, type FormStep, STEPS, stepLink } from './steps.ts'
 
 export const draftPage: DeskPage = electionPage({
   path: 'draft',

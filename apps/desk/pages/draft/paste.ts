@@ -5,9 +5,8 @@
 
 import { MAX_ANSWERS } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { textOf } from '../../../office/diagnostics/message.ts'
-import type { Html } from '../../../office/format/html.ts'
-import { readDelimited } from '../../../office/reading/tables/delimited.ts'
+import { type Html, textOf } from '../../../office/base/index.ts'
+import { readDelimited } from '../../../office/importing/index.ts'
 import { type SubmittedForm, withFields } from '../forms.ts'
 import { details } from '../frame/components.ts'
 import { field, selectField } from '../frame/fields.ts'

@@ -4,13 +4,17 @@ import { joinSentences } from '../../../../client/format/index.ts'
 import { equalBytes, toHex } from '../../../../core/base/index.ts'
 import { MAX_REOPEN_MS, MIN_EARLY_VOTERS } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/format/html.ts'
-import { CONTACT_LENGTH_MAX } from '../../../office/limits.ts'
-import { DEFAULT_TERMS, hasCodes } from '../../../office/reading/drafts/default-terms.ts'
-import { findParty } from '../../../office/reading/drafts/draft-trustees.ts'
-import { DEFAULT_MIN_VOTERS, isYes, makerNameOf } from '../../../office/reading/drafts/provisions.ts'
-import { SWITCH_NAMES } from '../../../office/reading/drafts/schema.ts'
-import { isVacancy } from '../../../office/reading/drafts/vacancy.ts'
+import { CONTACT_LENGTH_MAX, type Html } from '../../../office/base/index.ts'
+import {
+  DEFAULT_MIN_VOTERS,
+  DEFAULT_TERMS,
+  findParty,
+  hasCodes,
+  isVacancy,
+  isYes,
+  makerNameOf,
+  SWITCH_NAMES,
+} from '../../../office/importing/index.ts'
 import { fetchDraftContext } from '../../model/draft-context.ts'
 import { usualLimitsOf } from '../../model/draft-editing.ts'
 import { type DraftContent, paperSetting, storedNumber, textIn } from '../../store/draft.ts'

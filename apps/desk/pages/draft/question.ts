@@ -3,8 +3,7 @@
 import { present, unicodeJson, utf8 } from '../../../../core/base/index.ts'
 import { MISTAKES } from '../../../../core/election/counting/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { textOf } from '../../../office/diagnostics/message.ts'
-import { type Html, html, typed } from '../../../office/format/html.ts'
+import { type Html, html, textOf, typed } from '../../../office/base/index.ts'
 import {
   answersOf,
   type BareQuestion,

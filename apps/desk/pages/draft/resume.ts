@@ -1,8 +1,7 @@
 /** Finishes an interrupted publication, whose draft is final but whose files are not all on the network. */
 
 import { isRoster } from '../../../../core/ledger/index.ts'
-import { type PublicationPlan, publicationOf } from '../../../office/plans/drafts/plan.ts'
-import { signPublication } from '../../../office/plans/drafts/publish.ts'
+import { type PublicationPlan, publicationOf, signPublication } from '../../../office/acts/index.ts'
 import { planContext } from '../../model/draft-context.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { planDraft } from '../../model/publication.ts'

@@ -7,8 +7,8 @@ import { present } from '../../../../core/base/index.ts'
 import { MISTAKES } from '../../../../core/election/counting/index.ts'
 import { APPORTIONMENTS, BASES } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/format/html.ts'
-import { RULE } from '../../../office/reading/drafts/schema.ts'
+import type { Html } from '../../../office/base/index.ts'
+import { RULE } from '../../../office/importing/index.ts'
 import {
   type CountedQuestion,
   fieldsIn,

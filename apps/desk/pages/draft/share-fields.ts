@@ -2,14 +2,14 @@
 
 import { BASE_PARTS } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/format/html.ts'
+import type { Html } from '../../../office/base/index.ts'
 import {
   BASE_WORDS,
   PART_WORDS,
   QUORUM_WORDS,
   splitPhrase,
   wholeIn,
-} from '../../../office/reading/drafts/shares.ts'
+} from '../../../office/importing/index.ts'
 import { type DraftContent, fieldsIn, storedNumber, textIn } from '../../store/draft.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { block, type PageContent } from '../frame/components.ts'

@@ -5,8 +5,7 @@
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { LANGUAGES, type Language } from '../../../locales/index.ts'
-import { textOf } from '../../../office/diagnostics/message.ts'
-import { userText } from '../../../office/format/html.ts'
+import { textOf, userText } from '../../../office/base/index.ts'
 import { outdatedTexts, translatableTexts } from '../../model/draft.ts'
 import type { DraftContent } from '../../store/draft.ts'
 import type { SubmittedForm } from '../forms.ts'

@@ -9,9 +9,8 @@ import {
   isUpcoming,
   takesBallots,
 } from '../../../../core/ledger/index.ts'
-import { type Html, html, userText } from '../../../office/format/html.ts'
-import { nameOf } from '../../../office/network/party-names.ts'
-import { requestsOf } from '../../../office/reading/chain/requests.ts'
+import { type Html, html, userText } from '../../../office/base/index.ts'
+import { nameOf, requestsOf } from '../../../office/network/index.ts'
 import { LIST_LENGTHS, REQUESTS_READ_MAX } from '../../limits.ts'
 import { withLatestCopies } from '../../model/changes/listed.ts'
 import { fetchPublishedPoll } from '../../model/groups.ts'

@@ -5,7 +5,7 @@ import {
   hasEndedWithoutResult,
   isCorrectedElectionCopy,
 } from '../../../../core/ledger/index.ts'
-import { userText } from '../../../office/format/html.ts'
+import { userText } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import type { PendingCorrection } from '../../model/tasks/correction.ts'

@@ -13,7 +13,7 @@ import {
   takesBallots,
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, userText } from '../../../office/format/html.ts'
+import { type Html, userText } from '../../../office/base/index.ts'
 import { voteTasks } from '../../model/tasks/vote.ts'
 import { loadVote } from '../../model/vote.ts'
 import { drawCopyLink } from '../draft/links.ts'

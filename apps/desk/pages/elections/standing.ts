@@ -21,11 +21,9 @@ import {
   latestCountStartOf,
   takesBallots,
 } from '../../../../core/ledger/index.ts'
-import { type Html, html, userText } from '../../../office/format/html.ts'
-import { lineHtml } from '../../../office/output/report/custody.ts'
-import { isolated } from '../../../office/output/report/locale.ts'
-import { hasTooFewBallots } from '../../../office/plans/ending/release.ts'
-import { findHeldUpPapers } from '../../../office/plans/ending/short-papers.ts'
+import { findHeldUpPapers, hasTooFewBallots } from '../../../office/acts/index.ts'
+import { type Html, html, userText } from '../../../office/base/index.ts'
+import { isolated, lineHtml } from '../../../office/documents/index.ts'
 import { selectSubjects } from '../../model/changes/acts.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'

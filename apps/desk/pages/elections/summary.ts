@@ -1,7 +1,7 @@
 /** Shows a published election to a registrar who is about to sign its list of voters. */
 
-import { userText } from '../../../office/format/html.ts'
-import { nameOf } from '../../../office/network/party-names.ts'
+import { userText } from '../../../office/base/index.ts'
+import { nameOf } from '../../../office/network/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { originalsIn, recordsIn } from '../../model/members.ts'
 import { hasOwnKey } from '../../model/tasks/task.ts'

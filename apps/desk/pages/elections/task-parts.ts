@@ -2,7 +2,7 @@
 
 import { joinSentences } from '../../../../client/format/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/format/html.ts'
+import type { Html } from '../../../office/base/index.ts'
 import { actOf } from '../../model/changes/acts.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import type { CachedRead } from '../../model/network-cache.ts'

@@ -12,10 +12,9 @@ import {
   statusOf,
 } from '../../../../core/ledger/index.ts'
 import { loadTexts as loadCauses } from '../../../locales/compiled/causes.ts'
-import { type Html, html } from '../../../office/format/html.ts'
-import { lineHtml } from '../../../office/output/report/custody.ts'
-import { isolated } from '../../../office/output/report/locale.ts'
-import { isChangeable } from '../../../office/plans/changes/subjects.ts'
+import { isChangeable } from '../../../office/acts/index.ts'
+import { type Html, html } from '../../../office/base/index.ts'
+import { isolated, lineHtml } from '../../../office/documents/index.ts'
 import { READING_FRESH_MS } from '../../limits.ts'
 import { finishFollowUp } from '../../model/follow-ups.ts'
 import { type DeskElection, findTakenId, loadElection } from '../../model/load-election.ts'

@@ -2,8 +2,7 @@
 
 import { readDescription } from '../../../../client/index.ts'
 import { groupBy } from '../../../../core/base/index.ts'
-import type { PaperSeries } from '../../../../core/election/rules/index.ts'
-import { MAX_SPARES } from '../../../../core/election/rules/index.ts'
+import { MAX_SPARES, type PaperSeries } from '../../../../core/election/rules/index.ts'
 import {
   closingOf,
   companionOf,
@@ -14,9 +13,8 @@ import {
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, userText } from '../../../office/format/html.ts'
-import { mayBeElectorate } from '../../../office/plans/drafts/preview.ts'
-import { isShortElection } from '../../../office/plans/drafts/terms.ts'
+import { isShortElection, mayBeElectorate } from '../../../office/acts/index.ts'
+import { type Html, html, userText } from '../../../office/base/index.ts'
 import type { DeskAppearance } from '../appearance/shown.ts'
 import { type DraftLocale, drawBallotTitle, drawQuestionPreviews } from '../draft/preview.ts'
 import {

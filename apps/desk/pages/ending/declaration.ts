@@ -1,6 +1,6 @@
 /** The page from which the clerk prints the declaration, and the file itself. */
 
-import { fetchDeclarationPage as declarationFile } from '../../../office/output/report/declaration.ts'
+import { fetchDeclarationPage as declarationFile } from '../../../office/documents/index.ts'
 import { declaredAt, folderIdsOf } from '../../model/ending.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { isToDo } from '../../model/tasks/index.ts'

@@ -2,20 +2,17 @@
 
 import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
 import { lacksRequiredPaperTotals, registrarSeatOf, statusOf } from '../../../../core/ledger/index.ts'
-import type { Problem } from '../../../office/diagnostics/problem.ts'
-import { isFailure } from '../../../office/error.ts'
-import { userText } from '../../../office/format/html.ts'
-import type { AnyPlan } from '../../../office/plans/changes/plan.ts'
-import { reasonError } from '../../../office/plans/changes/requests.ts'
-import { narrowGroup } from '../../../office/plans/changes/subjects.ts'
 import {
+  type AnyPlan,
   contestsOf,
   type DeclaredContest,
+  narrowGroup,
   planDeclaration,
-} from '../../../office/plans/ending/declaration.ts'
-import { planSignature } from '../../../office/plans/requests/cosign.ts'
-import { idOf } from '../../../office/reading/chain/request-status.ts'
-import { requestsOf } from '../../../office/reading/chain/requests.ts'
+  planSignature,
+  reasonError,
+} from '../../../office/acts/index.ts'
+import { isFailure, type Problem, userText } from '../../../office/base/index.ts'
+import { idOf, requestsOf } from '../../../office/network/index.ts'
 import { declaredAt, folderIdsOf, readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection, whyNoRecord } from '../../model/load-election.ts'
 import { castMailWarning } from '../../model/mail.ts'

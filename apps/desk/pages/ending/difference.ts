@@ -1,6 +1,7 @@
 /** The form in which a registrar accepts uncertain ballots that could change a verdict. */
-import { html, userText } from '../../../office/format/html.ts'
-import { type DeclaredContest, isVoidable, lackingBallots } from '../../../office/plans/ending/declaration.ts'
+
+import { type DeclaredContest, isVoidable, lackingBallots } from '../../../office/acts/index.ts'
+import { html, userText } from '../../../office/base/index.ts'
 import { actions, details, heading, lead, link, list, paragraph } from '../frame/components.ts'
 import { button, electionForm, field, hidden } from '../frame/fields.ts'
 import { type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'

@@ -2,8 +2,8 @@
 
 import * as z from 'zod'
 import { type OpenTie, withLot } from '../../../../client/verdict/index.ts'
-import { html, listed, userText } from '../../../office/format/html.ts'
-import type { DeclaredContest, DrawnLots } from '../../../office/plans/ending/declaration.ts'
+import type { DeclaredContest, DrawnLots } from '../../../office/acts/index.ts'
+import { html, listed, userText } from '../../../office/base/index.ts'
 import { STRINGS } from '../../store/json-file.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, details, type PageContent, paragraph } from '../frame/components.ts'

@@ -4,10 +4,14 @@ import { currentRecords, type ElectionGroup, reconciliationOf } from '../../../.
 import { answerNames } from '../../../../client/rules/index.ts'
 import { caveatLines, type OverviewPaper } from '../../../../client/verdict/index.ts'
 import { type ElectionRecord, isRoster } from '../../../../core/ledger/index.ts'
-import type { Html } from '../../../office/format/html.ts'
-import { isolated } from '../../../office/output/report/locale.ts'
-import { type OverviewLocale, overviewHtml, overviewPaper } from '../../../office/output/report/overview.ts'
-import type { DeclaredContest } from '../../../office/plans/ending/declaration.ts'
+import type { DeclaredContest } from '../../../office/acts/index.ts'
+import type { Html } from '../../../office/base/index.ts'
+import {
+  isolated,
+  type OverviewLocale,
+  overviewHtml,
+  overviewPaper,
+} from '../../../office/documents/index.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import type { DeskPageRequest } from '../page.ts'
 import { loadTableLocale } from '../results/tables.ts'

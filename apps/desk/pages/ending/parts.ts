@@ -2,9 +2,14 @@
 
 import { groupBy } from '../../../../core/base/index.ts'
 import { type ElectionRecord, registrarSeatOf, type WholeAct } from '../../../../core/ledger/index.ts'
-import { type AnyPlan, requireInTime, signChange } from '../../../office/plans/changes/plan.ts'
-import { type AnyStatus, awaitedBy, idOf, waitingActs } from '../../../office/reading/chain/request-status.ts'
-import { signaturesUnder } from '../../../office/reading/chain/signatures.ts'
+import { type AnyPlan, requireInTime, signChange } from '../../../office/acts/index.ts'
+import {
+  type AnyStatus,
+  awaitedBy,
+  idOf,
+  signaturesUnder,
+  waitingActs,
+} from '../../../office/network/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { requestHtml } from '../changes/request.ts'

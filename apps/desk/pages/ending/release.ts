@@ -12,30 +12,25 @@ import {
   latestCountStartOf,
   registrarSeatOf,
 } from '../../../../core/ledger/index.ts'
-import { mergeProblems } from '../../../office/diagnostics/problem.ts'
-import { html, userText } from '../../../office/format/html.ts'
-import { lineHtml } from '../../../office/output/report/custody.ts'
-import type { AnyPlan } from '../../../office/plans/changes/plan.ts'
-import { reasonError } from '../../../office/plans/changes/requests.ts'
-import { narrowGroup } from '../../../office/plans/changes/subjects.ts'
 import {
+  type AnyPlan,
   awaitsTotals,
-  loadReleaseFacts,
-  planRelease,
-  type ReleaseFacts,
-  type ReleasePlan,
-} from '../../../office/plans/ending/release.ts'
-import {
   findHeldUpPapers,
   findPriorCancellation,
+  hashOfPlan,
+  loadReleaseFacts,
+  narrowGroup,
   planCountOfOthers,
-} from '../../../office/plans/ending/short-papers.ts'
-import { planSignature } from '../../../office/plans/requests/cosign.ts'
-import { takesUnstrikes } from '../../../office/plans/voters/unstrike.ts'
-import { idOf } from '../../../office/reading/chain/request-status.ts'
-import { requestsOf } from '../../../office/reading/chain/requests.ts'
-import { signaturesUnder } from '../../../office/reading/chain/signatures.ts'
-import { hashOfPlan } from '../../../office/signing/plan.ts'
+  planRelease,
+  planSignature,
+  type ReleaseFacts,
+  type ReleasePlan,
+  reasonError,
+  takesUnstrikes,
+} from '../../../office/acts/index.ts'
+import { html, mergeProblems, userText } from '../../../office/base/index.ts'
+import { lineHtml } from '../../../office/documents/index.ts'
+import { idOf, requestsOf, signaturesUnder } from '../../../office/network/index.ts'
 import { announcingNothing } from '../../model/changes/reason.ts'
 import { readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection, whyNoRecord } from '../../model/load-election.ts'

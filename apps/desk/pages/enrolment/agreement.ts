@@ -5,9 +5,7 @@
 
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, hasEndedWithoutResult, registrarsOf } from '../../../../core/ledger/index.ts'
-import { readInput } from '../../../office/files/read-write.ts'
-import { type Html, userText } from '../../../office/format/html.ts'
-import { ENROLMENTS_BYTES_MAX } from '../../../office/limits.ts'
+import { ENROLMENTS_BYTES_MAX, type Html, readInput, userText } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { acceptedRolls, enrolledIn } from '../../model/tasks/enrolment.ts'
 import { hasOwnKey, isOwnKey } from '../../model/tasks/task.ts'

@@ -5,8 +5,8 @@
 
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
-import type { Problem } from '../../../office/diagnostics/problem.ts'
-import { isShortExchange } from '../../../office/register/rolls/exchange/compare.ts'
+import type { Problem } from '../../../office/base/index.ts'
+import { isShortExchange } from '../../../office/register/index.ts'
 import { signExchanged } from '../../model/enrolment/signing.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsIn } from '../../model/members.ts'

@@ -6,13 +6,9 @@
 import { votesText } from '../../../../client/format/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Problem } from '../../../office/diagnostics/problem.ts'
-import { EXCHANGE_VOTERS_MIN } from '../../../office/limits.ts'
-import { statedScale } from '../../../office/reading/voters/scale.ts'
-import {
-  groupsWithoutExchange,
-  votesWithoutExchange,
-} from '../../../office/register/rolls/exchange/weights.ts'
+import { EXCHANGE_VOTERS_MIN, type Problem } from '../../../office/base/index.ts'
+import { statedScale } from '../../../office/importing/index.ts'
+import { groupsWithoutExchange, votesWithoutExchange } from '../../../office/register/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { viewList } from '../../model/voters/list.ts'
 import type { MadeRoll } from '../../store/enrolment.ts'

@@ -10,11 +10,16 @@ import { finalFrom } from '../../../enrolment/evidence/completeness.ts'
 import type { MergeWarning } from '../../../enrolment/evidence/merge.ts'
 import { LATE_ENTRY_MS } from '../../../enrolment/limits.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Reporter } from '../../../office/diagnostics/reporter.ts'
-import { OfficeError } from '../../../office/error.ts'
-import { requireUnlocked } from '../../../office/files/encryption.ts'
-import { type Html, html, listed, userText } from '../../../office/format/html.ts'
-import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
+import {
+  type Html,
+  html,
+  listed,
+  OfficeError,
+  type Reporter,
+  requireUnlocked,
+  userText,
+  VOTERS_BYTES_MAX,
+} from '../../../office/base/index.ts'
 import {
   confirmCount,
   countAgain,

@@ -1,10 +1,12 @@
 /** The control with which a clerk accepts by name that a plan shows how somebody voted. */
 
-import { userText } from '../../../office/format/html.ts'
-import type { DisclosureOptions } from '../../../office/plans/changes/disclosure.ts'
-import { disclosureReason } from '../../../office/plans/changes/disclosure.ts'
-import { reasonError } from '../../../office/plans/changes/requests.ts'
-import type { ActPlan } from '../../../office/signing/plan.ts'
+import {
+  type ActPlan,
+  type DisclosureOptions,
+  disclosureReason,
+  reasonError,
+} from '../../../office/acts/index.ts'
+import { userText } from '../../../office/base/index.ts'
 import type { SubmittedForm } from '../forms.ts'
 import type { DeskPageRequest, FieldErrors } from '../page.ts'
 import { facts, type PageContent, paragraph } from './components.ts'

@@ -2,7 +2,7 @@
 
 import { joinSentences, sortNotices } from '../../../../client/format/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, userText } from '../../../office/format/html.ts'
+import { type Html, html, userText } from '../../../office/base/index.ts'
 import { drawBarePage } from '../../bare-page.ts'
 import type { HeldOffice } from '../../store/keys.ts'
 import { type DeskScreen, hasErrors, linkTo, type ScreenNotice } from '../page.ts'

@@ -1,9 +1,7 @@
 /** Explains errors to the clerk. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { ImpossibleError } from '../../../office/diagnostics/impossible-error.ts'
-import { textOf } from '../../../office/diagnostics/message.ts'
-import { type Html, html } from '../../../office/format/html.ts'
+import { type Html, html, ImpossibleError, textOf } from '../../../office/base/index.ts'
 import { details, IN_ENGLISH, paragraph, stack } from './components.ts'
 
 /**

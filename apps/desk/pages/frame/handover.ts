@@ -2,15 +2,14 @@
 
 import { equalBytes } from '../../../../core/base/index.ts'
 import { registrarsOf } from '../../../../core/ledger/index.ts'
-import { isFailure } from '../../../office/error.ts'
-import type { Html } from '../../../office/format/html.ts'
-import { nameOf } from '../../../office/network/party-names.ts'
 import {
   encryptHandover,
   type HandoverFiles,
   type HandoverStep,
   openHandover,
-} from '../../../office/signing/handover.ts'
+} from '../../../office/acts/index.ts'
+import { type Html, isFailure } from '../../../office/base/index.ts'
+import { nameOf } from '../../../office/network/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { heldKey } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'

@@ -2,7 +2,7 @@
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { LANGUAGES } from '../../../locales/index.ts'
-import { type Html, html } from '../../../office/format/html.ts'
+import { type Html, html } from '../../../office/base/index.ts'
 import { type DeskPage, linkTo } from '../page.ts'
 import { stack } from './components.ts'
 import { button, hidden, hiddenFields, postForm, select } from './fields.ts'

@@ -4,19 +4,17 @@
  */
 
 import { equalBytes, toHex } from '../../../../core/base/index.ts'
-import { mergeProblems } from '../../../office/diagnostics/problem.ts'
-import { type HtmlPart, userText } from '../../../office/format/html.ts'
-import { acceptDisclosure } from '../../../office/plans/changes/disclosure.ts'
-import { withConsequences } from '../../../office/plans/consequences/consequences.ts'
-import type { SignatureProgress } from '../../../office/reading/chain/signatures.ts'
 import {
   type ActPlan,
   type ApprovedPlan,
   type ApprovedSession,
+  acceptDisclosure,
   approve,
   hashOfPlan,
-} from '../../../office/signing/plan.ts'
-import { openSession } from '../../../office/signing/session.ts'
+  withConsequences,
+} from '../../../office/acts/index.ts'
+import { type HtmlPart, mergeProblems, userText } from '../../../office/base/index.ts'
+import { openSession, type SignatureProgress } from '../../../office/network/index.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { heldKey, isRemoved, keyPath } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'

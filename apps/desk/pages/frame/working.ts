@@ -1,10 +1,7 @@
 /** Shows the progress of background work, and its errors and warnings. */
 
-import { textOf } from '../../../office/diagnostics/message.ts'
-import { LockedError } from '../../../office/files/encryption.ts'
-import { type Html, html } from '../../../office/format/html.ts'
-import type { DeskPageRequest, DeskScreen, ScreenNotice } from '../page.ts'
-import { linkTo } from '../page.ts'
+import { type Html, html, LockedError, textOf } from '../../../office/base/index.ts'
+import { type DeskPageRequest, type DeskScreen, linkTo, type ScreenNotice } from '../page.ts'
 import { attributesOf, heading, IN_ENGLISH, linkButton, paragraph, section } from './components.ts'
 import { errorHtml } from './errors.ts'
 import { formatOf } from './format.ts'

@@ -3,15 +3,14 @@
 import { asResult, listValidatorPageUrls, type TrustRoot } from '../../../../client/index.ts'
 import { normaliseWebAddress } from '../../../../network/index.ts'
 import { parseGenesisOrThrow } from '../../../../node/home/index.ts'
-import { SITE_TIMEOUT_MS } from '../../../office/limits.ts'
-import { genesisPeers, withClient } from '../../../office/network/connection.ts'
-import { readSite } from '../../../office/network/site.ts'
-import { fetchDictatedTrust } from '../../../office/plans/founding/checkpoint.ts'
+import { SITE_TIMEOUT_MS } from '../../../office/base/index.ts'
 import {
   decodeInvitation,
+  fetchDictatedTrust,
   type Invitation,
   invitationPeers,
-} from '../../../office/plans/founding/invitation.ts'
+} from '../../../office/founding/index.ts'
+import { genesisPeers, readSite, withClient } from '../../../office/network/index.ts'
 import type { DeskSettings } from '../../store/folder.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { paragraph } from '../frame/components.ts'

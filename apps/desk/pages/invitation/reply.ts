@@ -4,11 +4,9 @@
  */
 
 import { type Card, decodeCard, MAX_CARD_BYTES } from '../../../../node/home/index.ts'
-import { readBytesAs } from '../../../office/files/read-write.ts'
-import { html } from '../../../office/format/html.ts'
-import { encodeReply, fingerprintOfCards } from '../../../office/plans/founding/reply.ts'
-import { hasVacancy } from '../../../office/reading/drafts/vacancy.ts'
-import { cardFileOf } from '../../../office/signing/keys.ts'
+import { html, readBytesAs } from '../../../office/base/index.ts'
+import { cardFileOf, encodeReply, fingerprintOfCards } from '../../../office/founding/index.ts'
+import { hasVacancy } from '../../../office/importing/index.ts'
 import { type HeldOffice, heldOffices, keyPath, nameInNetwork, OFFICES } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { link, linkButton, type PageContent, paragraph } from '../frame/components.ts'

@@ -10,8 +10,8 @@ import {
   MAX_NAME_LENGTH,
   normalisePassphrase,
 } from '../../../../node/home/index.ts'
-import type { Html } from '../../../office/format/html.ts'
-import { cardFileOf } from '../../../office/signing/keys.ts'
+import type { Html } from '../../../office/base/index.ts'
+import { cardFileOf } from '../../../office/founding/index.ts'
 import {
   createKey,
   type DeskOffice,

@@ -4,9 +4,8 @@
  */
 
 import { equalBytes, toHex } from '../../../../core/base/index.ts'
-import { inTurn } from '../../../office/files/change-file.ts'
-import { html } from '../../../office/format/html.ts'
-import type { SigningKey } from '../../../office/signing/session.ts'
+import { html, inTurn } from '../../../office/base/index.ts'
+import type { SigningKey } from '../../../office/network/index.ts'
 import type { DeskFolder } from '../../store/folder.ts'
 import {
   type DeskOffice,

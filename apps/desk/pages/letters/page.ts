@@ -5,12 +5,14 @@
 
 import { join } from 'node:path'
 import { pathExists } from '../../../../node/home/index.ts'
-import { textOf as messageText } from '../../../office/diagnostics/message.ts'
-import { isFailure } from '../../../office/error.ts'
-import { LockedError } from '../../../office/files/encryption.ts'
-import type { Html } from '../../../office/format/html.ts'
-import { LETTERS_IN_FILE_MAX } from '../../../office/limits.ts'
-import { streamLetters } from '../../../office/output/letters/letters.ts'
+import {
+  type Html,
+  isFailure,
+  LETTERS_IN_FILE_MAX,
+  LockedError,
+  textOf as messageText,
+} from '../../../office/base/index.ts'
+import { streamLetters } from '../../../office/documents/index.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { loadPeople } from '../../model/paper/people.ts'
 import { hasNoPaper } from '../../model/paper/strike.ts'

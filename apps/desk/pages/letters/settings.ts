@@ -2,14 +2,15 @@
 
 import { parsePageAddress, splitTelephone } from '../../../../client/index.ts'
 import { LANGUAGES } from '../../../locales/index.ts'
-import { type Html, html } from '../../../office/format/html.ts'
-import { CONTACT_LENGTH_MAX, SENDER_LENGTH_MAX } from '../../../office/limits.ts'
-import { hasTelephone } from '../../../office/output/letters/back.ts'
-import { isDay } from '../../../office/output/letters/language.ts'
-import { fetchOrganiserField } from '../../../office/output/letters/organiser.ts'
-import { sheetsField } from '../../../office/output/letters/sheets.ts'
-import { electionJson } from '../../../office/output/text/election-text.ts'
-import { papersJson } from '../../../office/reading/chain/papers.ts'
+import { CONTACT_LENGTH_MAX, type Html, html, SENDER_LENGTH_MAX } from '../../../office/base/index.ts'
+import {
+  electionJson,
+  fetchOrganiserField,
+  hasTelephone,
+  isDay,
+  sheetsField,
+} from '../../../office/documents/index.ts'
+import { papersJson } from '../../../office/network/index.ts'
 import { presentSettings } from '../../model/desk.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { originalsIn, recordsOf } from '../../model/members.ts'

@@ -1,15 +1,20 @@
 /** The page on which the clerk edits the text of the letters, with a sample that has an invented code. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { textOf } from '../../../office/diagnostics/message.ts'
-import { html } from '../../../office/format/html.ts'
-import { LETTER_TEXT_LENGTH_MAX } from '../../../office/limits.ts'
-import type { LetterField } from '../../../office/output/letters/fields.ts'
-import { readLanguage } from '../../../office/output/letters/language.ts'
-import { type ReadyLetters, requireDefaultTemplate } from '../../../office/output/letters/letters.ts'
-import { drawLetter, LETTERS_END, lettersHead } from '../../../office/output/letters/page.ts'
-import { dropLinesOf, hasField, readTemplate } from '../../../office/output/letters/template.ts'
-import { OWN_COLUMNS } from '../../../office/reading/voters/addresses/address-warnings.ts'
+import { html, LETTER_TEXT_LENGTH_MAX, textOf } from '../../../office/base/index.ts'
+import {
+  drawLetter,
+  dropLinesOf,
+  hasField,
+  LETTERS_END,
+  type LetterField,
+  lettersHead,
+  type ReadyLetters,
+  readLanguage,
+  readTemplate,
+  requireDefaultTemplate,
+} from '../../../office/documents/index.ts'
+import { OWN_COLUMNS } from '../../../office/importing/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { electionPage } from '../elections/election-page.ts'

@@ -3,10 +3,14 @@
  * sees which of them failed. If the mailing is risky, the clerk must first accept a warning.
  */
 
-import { type Html, html, userText } from '../../../office/format/html.ts'
-import type { MailRecipient } from '../../../office/output/mail/recipients.ts'
-import { waitingAmong } from '../../../office/output/mail/send.ts'
-import { type Mailing, type MailText, mailTextErrors } from '../../../office/output/mail/text.ts'
+import { type Html, html, userText } from '../../../office/base/index.ts'
+import {
+  type Mailing,
+  type MailRecipient,
+  type MailText,
+  mailTextErrors,
+  waitingAmong,
+} from '../../../office/mail/index.ts'
 import { votersTexts } from '../../languages.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import {

@@ -3,20 +3,21 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { parsePageAddress } from '../../../../client/index.ts'
-import { warn } from '../../../office/diagnostics/message.ts'
-import type { Reporter } from '../../../office/diagnostics/reporter.ts'
-import { html } from '../../../office/format/html.ts'
-import { selectCounted } from '../../../office/output/mail/cast.ts'
-import { BUSY_FIRST_WAIT_MS, BUSY_WAIT_MS } from '../../../office/output/mail/limits.ts'
-import { type MailRecipient, RecipientCodes } from '../../../office/output/mail/recipients.ts'
-import { type StopSignals, sendMailing } from '../../../office/output/mail/send.ts'
+import { html, type Reporter, warn } from '../../../office/base/index.ts'
 import {
+  BUSY_FIRST_WAIT_MS,
+  BUSY_WAIT_MS,
   type MailFields,
   type Mailing,
+  type MailRecipient,
   type MailText,
   quotedName,
+  RecipientCodes,
+  type StopSignals,
+  selectCounted,
+  sendMailing,
   writeMail,
-} from '../../../office/output/mail/text.ts'
+} from '../../../office/mail/index.ts'
 import type { BackgroundWork } from '../../model/background-work.ts'
 import { loadVotersPapers } from '../../model/letters.ts'
 import { loadElection } from '../../model/load-election.ts'

@@ -4,13 +4,16 @@
  */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { OfficeError } from '../../../office/error.ts'
-import type { Html } from '../../../office/format/html.ts'
-import { isTenant } from '../../../office/output/mail/grants.ts'
-import { MAILS_PER_MINUTE_MAX } from '../../../office/output/mail/limits.ts'
-import { exposesToken, MailConnection, type MailServer } from '../../../office/output/mail/server.ts'
-import { classifyReply } from '../../../office/output/mail/smtp-errors.ts'
-import { extractAddress } from '../../../office/reading/voters/addresses/mail-addresses.ts'
+import { type Html, OfficeError } from '../../../office/base/index.ts'
+import { extractAddress } from '../../../office/importing/index.ts'
+import {
+  classifyReply,
+  exposesToken,
+  isTenant,
+  MAILS_PER_MINUTE_MAX,
+  MailConnection,
+  type MailServer,
+} from '../../../office/mail/index.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { type ServerSettings, serverFile } from '../../store/mail.ts'
 import { isOutdated, type SubmittedForm } from '../forms.ts'

@@ -1,11 +1,14 @@
 /** Words the e-mails of a mailing. */
 import { closingOf, openingOf, provisionsOf } from '../../../../core/ledger/index.ts'
-import { announcedEnd } from '../../../office/format/local-time.ts'
-import { shortenDescription } from '../../../office/output/letters/description.ts'
-import { createTimeWriter } from '../../../office/output/letters/language.ts'
-import { phrasesIn } from '../../../office/output/letters/texts.ts'
-import { COMPLAINT_DAYS } from '../../../office/output/mail/limits.ts'
-import { disableFields, type Mailing, type MailText, quotedName } from '../../../office/output/mail/text.ts'
+import { announcedEnd } from '../../../office/base/index.ts'
+import { createTimeWriter, phrasesIn, shortenDescription } from '../../../office/documents/index.ts'
+import {
+  COMPLAINT_DAYS,
+  disableFields,
+  type Mailing,
+  type MailText,
+  quotedName,
+} from '../../../office/mail/index.ts'
 import { votersTexts } from '../../languages.ts'
 import { type ElectionMail, isEarly, isInTime, showsVotes } from '../../model/mail.ts'
 import type { DeskPageRequest } from '../page.ts'

@@ -3,10 +3,9 @@
  * new address. It answers only forms, so that no address names a voter.
  */
 
-import { userText } from '../../../office/format/html.ts'
-import type { MailRecipient } from '../../../office/output/mail/recipients.ts'
-import type { Mailing } from '../../../office/output/mail/text.ts'
-import { extractAddress } from '../../../office/reading/voters/addresses/mail-addresses.ts'
+import { userText } from '../../../office/base/index.ts'
+import { extractAddress } from '../../../office/importing/index.ts'
+import type { Mailing, MailRecipient } from '../../../office/mail/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { type ElectionMail, isReady, loadMail, mailingOf } from '../../model/mail.ts'
 import { mailLogOf } from '../../store/mail.ts'

@@ -27,15 +27,19 @@ import {
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
-import { html, userText } from '../../../office/format/html.ts'
-import { namesOf } from '../../../office/network/party-names.ts'
-import { proseHtml } from '../../../office/output/report/drawing.ts'
-import { hasTooFewBallots } from '../../../office/plans/ending/release.ts'
-import { type MotionAct, planMotion, requestsFor } from '../../../office/plans/meeting/acts.ts'
-import { listUnusualTerms } from '../../../office/plans/meeting/drafts.ts'
-import { rollStatusOf } from '../../../office/plans/rolls/roll-transactions.ts'
-import type { RollFile } from '../../../office/register/codes/roll.ts'
-import { hashOfPlan } from '../../../office/signing/plan.ts'
+import {
+  hashOfPlan,
+  hasTooFewBallots,
+  listUnusualTerms,
+  type MotionAct,
+  planMotion,
+  requestsFor,
+  rollStatusOf,
+} from '../../../office/acts/index.ts'
+import { html, userText } from '../../../office/base/index.ts'
+import { proseHtml } from '../../../office/documents/index.ts'
+import { namesOf } from '../../../office/network/index.ts'
+import type { RollFile } from '../../../office/register/index.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { drawQuestionPreviews, loadDraftLocale } from '../draft/preview.ts'
 import {

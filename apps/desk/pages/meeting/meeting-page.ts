@@ -3,10 +3,16 @@
 import { followMeeting, type MeetingProceedings } from '../../../../client/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import { closingOf } from '../../../../core/ledger/index.ts'
-import { isFailure } from '../../../office/error.ts'
-import { acceptDisclosure, type DisclosureOptions } from '../../../office/plans/changes/disclosure.ts'
-import { type ActPlan, type ApprovedPlan, approve, hashOfPlan } from '../../../office/signing/plan.ts'
-import { openSession, type SigningSession } from '../../../office/signing/session.ts'
+import {
+  type ActPlan,
+  type ApprovedPlan,
+  acceptDisclosure,
+  approve,
+  type DisclosureOptions,
+  hashOfPlan,
+} from '../../../office/acts/index.ts'
+import { isFailure } from '../../../office/base/index.ts'
+import { openSession, type SigningSession } from '../../../office/network/index.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { electionZone } from '../../model/load-election.ts'
 import { meetingKeys, readMeetingId } from '../../model/meeting.ts'

@@ -4,25 +4,23 @@ import { isOnFloor, type MeetingProceedings } from '../../../../client/index.ts'
 import { companionOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
-import { textOf } from '../../../office/diagnostics/message.ts'
 import {
+  type ApprovedPlan,
+  buildMotionDraft,
+  coveredBy,
+  hashOfPlan,
   type MotionPlan,
+  type MotionWording,
   planMotion,
   planWording,
   signMotion,
   signWording,
   type WordingPlan,
-} from '../../../office/plans/meeting/acts.ts'
-import {
-  buildMotionDraft,
-  type MotionWording,
   writtenQuestion,
-} from '../../../office/plans/meeting/drafts.ts'
-import { readRuled } from '../../../office/reading/drafts/rules.ts'
-import { wholeIn } from '../../../office/reading/drafts/shares.ts'
-import { nameKey } from '../../../office/reading/voters/names.ts'
-import { type ApprovedPlan, coveredBy, hashOfPlan } from '../../../office/signing/plan.ts'
-import type { SigningSession } from '../../../office/signing/session.ts'
+} from '../../../office/acts/index.ts'
+import { textOf } from '../../../office/base/index.ts'
+import { nameKey, readRuled, wholeIn } from '../../../office/importing/index.ts'
+import type { SigningSession } from '../../../office/network/index.ts'
 import { loadMotionRoll, meetingKeys, seatIn } from '../../model/meeting.ts'
 import { linesOf } from '../../store/draft.ts'
 import { toFieldErrors } from '../draft/field-errors.ts'

@@ -11,14 +11,14 @@ import {
   MIN_EARLY_VOTERS,
 } from '../../../../core/election/rules/index.ts'
 import { companionOf, MAX_VOTERS } from '../../../../core/ledger/index.ts'
-import { machineTimeZone } from '../../../office/format/local-time.ts'
-import type { PublicationPlan } from '../../../office/plans/drafts/plan.ts'
-import { signPublication } from '../../../office/plans/drafts/publish.ts'
-import { planMeeting } from '../../../office/plans/meeting/drafts.ts'
-import { USUAL_MOTIONS } from '../../../office/plans/meeting/limits.ts'
-import { DEFAULT_TERMS } from '../../../office/reading/drafts/default-terms.ts'
-import { wholeIn } from '../../../office/reading/drafts/shares.ts'
-import { findFinerScale } from '../../../office/reading/voters/scale.ts'
+import {
+  type PublicationPlan,
+  planMeeting,
+  signPublication,
+  USUAL_MOTIONS,
+} from '../../../office/acts/index.ts'
+import { machineTimeZone } from '../../../office/base/index.ts'
+import { DEFAULT_TERMS, findFinerScale, wholeIn } from '../../../office/importing/index.ts'
 import { draftProblems } from '../../model/draft.ts'
 import { planContext, takesEndings, takesRules } from '../../model/draft-context.ts'
 import { deleteDraft } from '../../model/draft-editing.ts'

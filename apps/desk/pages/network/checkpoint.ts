@@ -3,7 +3,7 @@
  * deceived or stopped, because the desk by itself only extends its checkpoint.
  */
 
-import { fetchDictatedTrust } from '../../../office/plans/founding/checkpoint.ts'
+import { fetchDictatedTrust } from '../../../office/founding/index.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { details, type PageContent, paragraph } from '../frame/components.ts'
 import { DICTATED, field, postForm } from '../frame/fields.ts'

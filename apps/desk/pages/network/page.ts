@@ -5,15 +5,9 @@
 
 import { lastCheckpointChangeOf, parsePageAddress } from '../../../../client/index.ts'
 import { networkIdOf, parseGenesis } from '../../../../core/ledger/index.ts'
-import { type Html, html } from '../../../office/format/html.ts'
-import { idText } from '../../../office/format/text.ts'
-import { knownPeers } from '../../../office/network/connection.ts'
-import { readSite } from '../../../office/network/site.ts'
-import {
-  fetchDictatedTrust,
-  hasOtherValidators,
-  presentId,
-} from '../../../office/plans/founding/checkpoint.ts'
+import { type Html, html, idText } from '../../../office/base/index.ts'
+import { fetchDictatedTrust, hasOtherValidators, presentId } from '../../../office/founding/index.ts'
+import { knownPeers, readSite } from '../../../office/network/index.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
   actions,

@@ -2,8 +2,7 @@
 
 import { NEWEST_VERSION } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { risksOf, versionIn } from '../../../office/diagnostics/protocol-risks.ts'
-import type { Html } from '../../../office/format/html.ts'
+import { type Html, risksOf, versionIn } from '../../../office/base/index.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
 import { heading, largePanel, list, paragraph } from '../frame/components.ts'
 

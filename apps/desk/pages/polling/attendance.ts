@@ -5,10 +5,9 @@
  */
 
 import { hasCountBegun } from '../../../../core/ledger/index.ts'
-import { type Html, userText } from '../../../office/format/html.ts'
-import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
-import { readList } from '../../../office/reading/tables/read.ts'
-import { attendanceWorkbook } from '../../../office/register/turnout/attendance.ts'
+import { type Html, userText, VOTERS_BYTES_MAX } from '../../../office/base/index.ts'
+import { readList } from '../../../office/importing/index.ts'
+import { attendanceWorkbook } from '../../../office/register/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { fetchParticipation } from '../../model/paper/boxes.ts'
 import { registerOf } from '../../model/paper/people.ts'
@@ -21,11 +20,19 @@ import {
   loadDeletionDay,
   makeAttendance,
 } from '../../store/attendance.ts'
-import type { FormOutcome } from '../elections/election-page.ts'
-import { electionPage, unknownElection } from '../elections/election-page.ts'
+import { electionPage, type FormOutcome, unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import type { PageContent } from '../frame/components.ts'
-import { actions, block, facts, heading, lead, linkButton, paragraph, table } from '../frame/components.ts'
+import {
+  actions,
+  block,
+  facts,
+  heading,
+  lead,
+  linkButton,
+  type PageContent,
+  paragraph,
+  table,
+} from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { electionForm, field } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'

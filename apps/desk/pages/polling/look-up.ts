@@ -9,13 +9,14 @@
 import type { CertifiedVoter } from '../../../../client/index.ts'
 import { fromHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
-import { type Html, userText } from '../../../office/format/html.ts'
-import { hasLettersLeft, isFromSpareLetter } from '../../../office/register/codes/validity.ts'
+import { type Html, userText } from '../../../office/base/index.ts'
 import {
   credentialIn,
   currentCodeIn,
+  hasLettersLeft,
+  isFromSpareLetter,
   type RegisterElection,
-} from '../../../office/register/codes/voter-register.ts'
+} from '../../../office/register/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { loadBoxes } from '../../model/paper/boxes.ts'

@@ -3,17 +3,16 @@
  * voter, and which are unclear. If a correction has ruled out paper ballots, it asks when the voters voted.
  */
 
-import type { TranslatableMessage } from '../../../office/diagnostics/message.ts'
-import type { Html } from '../../../office/format/html.ts'
-import type { VoterList } from '../../../office/reading/voters/voter-list.ts'
-import { labelOf } from '../../../office/register/codes/compare.ts'
-import { matchColumns } from '../../../office/register/turnout/matched-columns.ts'
+import type { Html, TranslatableMessage } from '../../../office/base/index.ts'
+import type { VoterList } from '../../../office/importing/index.ts'
 import {
+  labelOf,
   type MatchOptions,
+  matchColumns,
   matchPaperList,
   readingWarnings,
   type UnmatchedReason,
-} from '../../../office/register/turnout/paper-list.ts'
+} from '../../../office/register/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { copiesAmong } from '../../model/paper/copies.ts'
@@ -26,8 +25,7 @@ import type { OfferedList } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { SubmittedForm } from '../forms.ts'
-import type { PageContent } from '../frame/components.ts'
-import { countedLines, details, facts, heading, paragraph } from '../frame/components.ts'
+import { countedLines, details, facts, heading, type PageContent, paragraph } from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
 import { electionFileForm, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'

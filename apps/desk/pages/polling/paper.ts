@@ -18,9 +18,9 @@ import {
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, listed, userText } from '../../../office/format/html.ts'
-import { takesUnstrikes } from '../../../office/plans/voters/unstrike.ts'
-import { nameKey } from '../../../office/reading/voters/names.ts'
+import { takesUnstrikes } from '../../../office/acts/index.ts'
+import { type Html, html, listed, userText } from '../../../office/base/index.ts'
+import { nameKey } from '../../../office/importing/index.ts'
 import { unlessFailed } from '../../model/failures.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
@@ -37,8 +37,7 @@ import { sourcesIn, ticked, tickOf, unticked, waitingIn, withoutSource } from '.
 import { logsIn } from '../../model/tasks/enrolment.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { type PaperFile, paperFileOf } from '../../store/paper.ts'
-import type { FormOutcome } from '../elections/election-page.ts'
-import { electionPage } from '../elections/election-page.ts'
+import { electionPage, type FormOutcome } from '../elections/election-page.ts'
 import { drawOtherRoll } from '../enrolment/agreement.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
@@ -76,7 +75,6 @@ import { drawSource, drawSources, drawTakeOver, saveFile, takeOver } from './oth
 import { hasNamelessCodes } from './paper-codes.ts'
 import { drawImportForm, showPreview, submitList } from './paper-list.ts'
 import { canRetract, drawLapsed } from './retract.ts'
-import type { SearchResult } from './search.ts'
 import {
   checkSearch,
   drawCheckedName,
@@ -86,6 +84,7 @@ import {
   drawSearchForm,
   drawVoterChoice,
   loadTicks,
+  type SearchResult,
 } from './search.ts'
 import { warnOfRankings } from './strike.ts'
 import { drawUnclearNames, showUnclearSearch } from './unclear.ts'

@@ -1,8 +1,7 @@
 /** The search for a voter, and the ways to draw a voter's name. Searches are posted, to keep names out of the history. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/format/html.ts'
-import { html, userText } from '../../../office/format/html.ts'
+import { type Html, html, userText } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { copiesAmong } from '../../model/paper/copies.ts'
@@ -10,8 +9,7 @@ import { looksLikeCode } from '../../model/paper/search.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import { list, type PageContent, paragraph, quiet, strong, withDetail } from '../frame/components.ts'
-import type { FormField } from '../frame/fields.ts'
-import { button, electionForm, field } from '../frame/fields.ts'
+import { button, electionForm, type FormField, field } from '../frame/fields.ts'
 import { submitRow } from '../frame/patterns.ts'
 import type { FieldErrors } from '../page.ts'
 

@@ -10,10 +10,9 @@
 import { isNumbers } from '../../../../core/election/index.ts'
 import { type ElectionRecord, registrarsOf, undecidedStrikes } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, userText } from '../../../office/format/html.ts'
-import { takesPaperRankings } from '../../../office/reading/ballots/paper-figures.ts'
-import { requestDeadline } from '../../../office/reading/chain/requests.ts'
-import { signaturesOf } from '../../../office/reading/chain/signatures.ts'
+import { type Html, userText } from '../../../office/base/index.ts'
+import { takesPaperRankings } from '../../../office/counting/index.ts'
+import { requestDeadline, signaturesOf } from '../../../office/network/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import {
   planStrikesOfTicks,

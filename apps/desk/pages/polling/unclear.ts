@@ -1,14 +1,12 @@
 /** Lets the clerk find the voter for each unclear name of an imported list. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { userText } from '../../../office/format/html.ts'
+import { userText } from '../../../office/base/index.ts'
 import type { PaperFile } from '../../store/paper.ts'
-import type { PageContent } from '../frame/components.ts'
-import { heading, list } from '../frame/components.ts'
+import { heading, list, type PageContent } from '../frame/components.ts'
 import { electionForm, hidden, hiddenFields, rowButton } from '../frame/fields.ts'
 import { type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
-import type { SearchResult } from './search.ts'
-import { drawSearchForm } from './search.ts'
+import { drawSearchForm, type SearchResult } from './search.ts'
 
 /** Lists the unclear names. A search leaves out the details, so that it finds all people with the name. */
 export function drawUnclearNames(

@@ -1,11 +1,8 @@
 /** The page on which registrars take back a strike that is made. Each finds the voter in its own register. */
 
-import { ImpossibleError } from '../../../office/diagnostics/impossible-error.ts'
-import { textOf } from '../../../office/diagnostics/message.ts'
-import { listed } from '../../../office/format/html.ts'
-import { type AnyPlan, changePlan } from '../../../office/plans/changes/plan.ts'
-import { planUnstrike, takesUnstrikes } from '../../../office/plans/voters/unstrike.ts'
-import { type AnyStatus, idOf } from '../../../office/reading/chain/request-status.ts'
+import { type AnyPlan, changePlan, planUnstrike, takesUnstrikes } from '../../../office/acts/index.ts'
+import { ImpossibleError, listed, textOf } from '../../../office/base/index.ts'
+import { type AnyStatus, idOf } from '../../../office/network/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { loadBoxes } from '../../model/paper/boxes.ts'

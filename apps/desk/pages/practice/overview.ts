@@ -10,7 +10,7 @@ import {
   statusOf,
   takesBallots,
 } from '../../../../core/ledger/index.ts'
-import { type Html, userText } from '../../../office/format/html.ts'
+import { type Html, userText } from '../../../office/base/index.ts'
 import { loadElection } from '../../model/load-election.ts'
 import { liveAmong } from '../../model/members.ts'
 import { NEIGHBOURS_MAX } from '../../model/practice/limits.ts'

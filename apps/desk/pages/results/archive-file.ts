@@ -2,7 +2,7 @@
 
 import { isoTime } from '../../../../core/base/index.ts'
 import { closingOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
-import { userText } from '../../../office/format/html.ts'
+import { userText } from '../../../office/base/index.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { ownRecord, recordsOf } from '../../model/members.ts'
 import {

@@ -10,7 +10,7 @@ import {
   hasEndedWithoutResult,
   isBeforeCount,
 } from '../../../../core/ledger/index.ts'
-import type { Html } from '../../../office/format/html.ts'
+import type { Html } from '../../../office/base/index.ts'
 import { declaredAt } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { ownRecord, recordsOf } from '../../model/members.ts'

@@ -2,7 +2,7 @@
 
 import { shell } from '../../../../core/base/index.ts'
 import { formatMonth, timeToMonthNumber } from '../../../../node/home/index.ts'
-import type { Html } from '../../../office/format/html.ts'
+import type { Html } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'

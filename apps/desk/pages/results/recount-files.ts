@@ -2,8 +2,7 @@
 import type { ElectionFigures } from '../../../../client/index.ts'
 import { type DecidedQuestion, decide } from '../../../../client/verdict/index.ts'
 import { utf8 } from '../../../../core/base/index.ts'
-import { createBallotWriters } from '../../../office/output/results/ballots-file.ts'
-import { formatBudgetFile, isBudget } from '../../../office/output/results/budget-file.ts'
+import { createBallotWriters, formatBudgetFile, isBudget } from '../../../office/documents/index.ts'
 import type { PublicFile } from '../../model/public-files.ts'
 
 /** Writes each question's files, such as `question-1.blt`. */

@@ -19,9 +19,8 @@ import {
   votersOnPaper,
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { textOf } from '../../../office/diagnostics/message.ts'
-import { type Html, html, userText } from '../../../office/format/html.ts'
-import { overviewPaper } from '../../../office/output/report/overview.ts'
+import { type Html, html, textOf, userText } from '../../../office/base/index.ts'
+import { overviewPaper } from '../../../office/documents/index.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import { presentSettings } from '../../model/desk.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'

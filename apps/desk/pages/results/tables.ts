@@ -23,12 +23,14 @@ import {
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { loadTexts as loadResultTexts } from '../../../locales/compiled/results.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
-import { encodeWorkbook } from '../../../office/files/spreadsheet.ts'
-import { type Html, html, userText } from '../../../office/format/html.ts'
-import { drawingHtml } from '../../../office/output/report/drawing.ts'
-import { isolated } from '../../../office/output/report/locale.ts'
-import { type OverviewLocale, overviewHtml } from '../../../office/output/report/overview.ts'
-import { resultSheet } from '../../../office/output/results/result-sheet.ts'
+import { encodeWorkbook, type Html, html, userText } from '../../../office/base/index.ts'
+import {
+  drawingHtml,
+  isolated,
+  type OverviewLocale,
+  overviewHtml,
+  resultSheet,
+} from '../../../office/documents/index.ts'
 import { details, heading, paragraph, stack, strong } from '../frame/components.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
 

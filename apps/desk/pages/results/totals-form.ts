@@ -5,9 +5,7 @@ import { votesText } from '../../../../client/format/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { textOf } from '../../../office/diagnostics/message.ts'
-import { type Html, listed, userText } from '../../../office/format/html.ts'
-import { PAPER_ERRORS_MAX } from '../../../office/limits.ts'
+import { type Html, listed, PAPER_ERRORS_MAX, textOf, userText } from '../../../office/base/index.ts'
 import {
   ballotParts,
   countPiledBallots,
@@ -15,8 +13,8 @@ import {
   labelParts,
   rowScale,
   type TotalsRow,
-} from '../../../office/reading/ballots/paper-figures.ts'
-import { isRefused, totalsWarnings } from '../../../office/reading/chain/totals-status.ts'
+} from '../../../office/counting/index.ts'
+import { isRefused, totalsWarnings } from '../../../office/network/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { formVersions, type TotalsProgress } from '../../model/paper/counting.ts'
 import {

@@ -2,24 +2,23 @@
 
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { warn } from '../../../office/diagnostics/message.ts'
-import { html, listed } from '../../../office/format/html.ts'
-import { type AnyPlan, requireInTime, signChange } from '../../../office/plans/changes/plan.ts'
-import {
-  type JointTotalsPlan,
-  joinTotals,
-  planTotals,
-  signJointTotals,
-  type TotalsPlan,
-} from '../../../office/plans/paper/paper-count.ts'
-import { signaturesUnder } from '../../../office/reading/chain/signatures.ts'
 import {
   type ActPlan,
+  type AnyPlan,
   type ApprovedPlan,
   type ApprovedSession,
   coveredBy,
   hashOfPlan,
-} from '../../../office/signing/plan.ts'
+  type JointTotalsPlan,
+  joinTotals,
+  planTotals,
+  requireInTime,
+  signChange,
+  signJointTotals,
+  type TotalsPlan,
+} from '../../../office/acts/index.ts'
+import { html, listed, warn } from '../../../office/base/index.ts'
+import { signaturesUnder } from '../../../office/network/index.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { recordsIn } from '../../model/members.ts'
 import type { TotalsProgress } from '../../model/paper/counting.ts'

@@ -3,8 +3,14 @@
 import { votesText } from '../../../../client/format/index.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, type HtmlPart, html, listed, userText } from '../../../office/format/html.ts'
-import { PAPER_DIFFERENCES_MAX } from '../../../office/limits.ts'
+import {
+  type Html,
+  type HtmlPart,
+  html,
+  listed,
+  PAPER_DIFFERENCES_MAX,
+  userText,
+} from '../../../office/base/index.ts'
 import {
   type CountingSheet,
   comparePaperTotals,
@@ -12,7 +18,7 @@ import {
   listPaperFigures,
   rowScale,
   type TotalsRow,
-} from '../../../office/reading/ballots/paper-figures.ts'
+} from '../../../office/counting/index.ts'
 import { putBlankLast } from '../../model/paper/double-entry.ts'
 import { paragraph, stack, strong } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'

@@ -6,9 +6,9 @@
  */
 
 import { agreedTotals, statusOf } from '../../../../core/ledger/index.ts'
-import { inTurn } from '../../../office/files/change-file.ts'
-import { readPaperRankings } from '../../../office/reading/ballots/paper-files.ts'
-import { lastTotals } from '../../../office/reading/chain/totals-status.ts'
+import { inTurn } from '../../../office/base/index.ts'
+import { readPaperRankings } from '../../../office/counting/index.ts'
+import { lastTotals } from '../../../office/network/index.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { formVersions, loadCountings, papersToType, type TotalsProgress } from '../../model/paper/counting.ts'
 import {

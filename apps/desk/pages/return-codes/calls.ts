@@ -8,8 +8,8 @@
 
 import { closingOf, type ElectionRecord, isBeforeClosing } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/format/html.ts'
-import { hasLettersLeft } from '../../../office/register/codes/validity.ts'
+import type { Html } from '../../../office/base/index.ts'
+import { hasLettersLeft } from '../../../office/register/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { findTask } from '../../model/tasks/index.ts'

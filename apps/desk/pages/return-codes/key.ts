@@ -4,8 +4,7 @@
  */
 
 import { hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
-import { planReturnKeys, signReturnKeys } from '../../../office/plans/rolls/return-key.ts'
-import { testTrustees } from '../../../office/plans/rolls/trustees-test.ts'
+import { planReturnKeys, signReturnKeys, testTrustees } from '../../../office/acts/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { electionPage } from '../elections/election-page.ts'

@@ -10,11 +10,10 @@ import {
   findPassphraseError,
   normalisePassphrase,
 } from '../../../../node/home/index.ts'
-import { isFailure } from '../../../office/error.ts'
-import { knownPeers } from '../../../office/network/connection.ts'
-import { fetchDictatedTrust } from '../../../office/plans/founding/checkpoint.ts'
-import { claimsOf, openHandover } from '../../../office/signing/handover.ts'
-import type { SigningKey } from '../../../office/signing/session.ts'
+import { claimsOf, openHandover } from '../../../office/acts/index.ts'
+import { isFailure } from '../../../office/base/index.ts'
+import { fetchDictatedTrust } from '../../../office/founding/index.ts'
+import { knownPeers, type SigningKey } from '../../../office/network/index.ts'
 import { resolveElection } from '../../model/members.ts'
 import { NetworkCache } from '../../model/network-cache.ts'
 import { type CarriedNetwork, networkIn } from '../../model/safekeeping/network-parts.ts'

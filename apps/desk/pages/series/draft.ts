@@ -4,10 +4,8 @@
  */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, typed, userText } from '../../../office/format/html.ts'
-import { FEW_VALUES_MAX } from '../../../office/limits.ts'
-import { nameKey } from '../../../office/reading/voters/names.ts'
-import { valueKey } from '../../../office/reading/voters/values.ts'
+import { FEW_VALUES_MAX, type Html, html, typed, userText } from '../../../office/base/index.ts'
+import { nameKey, valueKey } from '../../../office/importing/index.ts'
 import type { WardColumn } from '../../model/voters/wards.ts'
 import { beginsPaper, type DraftContent, linesOf, NEW_HEAD, type PaperHead } from '../../store/draft.ts'
 import type { SubmittedForm } from '../forms.ts'

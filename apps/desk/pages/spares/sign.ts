@@ -2,16 +2,16 @@
 
 import { toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, membershipOf } from '../../../../core/ledger/index.ts'
-import { ImpossibleError } from '../../../office/diagnostics/impossible-error.ts'
-import { textOf } from '../../../office/diagnostics/message.ts'
-import { mayHidePaperBallot } from '../../../office/output/text/code-change.ts'
-import { planVoterChange, type VoterDecision } from '../../../office/plans/voters/code-change.ts'
-import { cleanName, voterNameError } from '../../../office/reading/voters/names.ts'
-import { weightIn } from '../../../office/reading/voters/weights.ts'
-import { notePerson } from '../../../office/register/codes/changes/added.ts'
-import type { MotionRolls } from '../../../office/register/codes/motion-rolls.ts'
-import { givesCodes } from '../../../office/register/codes/validity.ts'
-import { loadVoterRegister, type VoterRegister } from '../../../office/register/codes/voter-register.ts'
+import { mayHidePaperBallot, planVoterChange, type VoterDecision } from '../../../office/acts/index.ts'
+import { ImpossibleError, textOf } from '../../../office/base/index.ts'
+import { cleanName, voterNameError, weightIn } from '../../../office/importing/index.ts'
+import {
+  givesCodes,
+  loadVoterRegister,
+  type MotionRolls,
+  notePerson,
+  type VoterRegister,
+} from '../../../office/register/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { loadMotions } from '../../model/meeting.ts'
 import { loadPapersRegisters } from '../../model/paper/boxes.ts'

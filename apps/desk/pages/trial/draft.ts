@@ -6,9 +6,7 @@ import { methodOf, toApiQuestion } from '../../../../client/index.ts'
 import type { AnyQuestion } from '../../../../core/election/index.ts'
 import { returnLinesError } from '../../../../core/election/return-codes/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { isYes } from '../../../office/reading/drafts/provisions.ts'
-import { type RuledQuestions, splitRule } from '../../../office/reading/drafts/rules.ts'
-import { readTime } from '../../../office/reading/tables/times.ts'
+import { isYes, type RuledQuestions, readTime, splitRule } from '../../../office/importing/index.ts'
 import type { TrialElection, TrialQuestion } from '../../../pages/index.ts'
 import {
   accessOf,

@@ -4,21 +4,25 @@
  */
 
 import type { Question } from '../../../../core/election/index.ts'
-import { orFail } from '../../../office/error.ts'
-import { announcedEnd } from '../../../office/format/local-time.ts'
-import { shortenDescription } from '../../../office/output/letters/description.ts'
-import { createTimeWriter, letterDate, readLanguage } from '../../../office/output/letters/language.ts'
-import { requireDefaultTemplate } from '../../../office/output/letters/letters.ts'
-import { loadOrganiser, ORGANISER } from '../../../office/output/letters/organiser.ts'
+import { announcedEnd, orFail } from '../../../office/base/index.ts'
 import {
+  addPaperLine,
+  createTimeWriter,
   drawLetter,
+  dropLinesOf,
   LETTERS_END,
   type LetterContent,
+  letterDate,
   lettersHead,
-} from '../../../office/output/letters/page.ts'
-import { addPaperLine, dropLinesOf, readTemplate } from '../../../office/output/letters/template.ts'
-import { paperLocationOf } from '../../../office/reading/drafts/provisions.ts'
-import { readPages } from '../../../office/register/codes/voters-page.ts'
+  loadOrganiser,
+  ORGANISER,
+  readLanguage,
+  readTemplate,
+  requireDefaultTemplate,
+  shortenDescription,
+} from '../../../office/documents/index.ts'
+import { paperLocationOf } from '../../../office/importing/index.ts'
+import { readPages } from '../../../office/register/index.ts'
 import { votersTexts } from '../../languages.ts'
 import type { DraftContent } from '../../store/draft.ts'
 import type { ElectionProgress } from '../../store/election.ts'

@@ -4,7 +4,7 @@
  */
 
 import { letterLink } from '../../../../client/index.ts'
-import { html } from '../../../office/format/html.ts'
+import { html } from '../../../office/base/index.ts'
 import { votersTexts } from '../../languages.ts'
 import { draftProblems } from '../../model/draft.ts'
 import { markTried } from '../../store/checks.ts'

@@ -5,7 +5,7 @@
 
 import { findFile } from '../../../../core/election/files/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html } from '../../../office/format/html.ts'
+import { type Html, html } from '../../../office/base/index.ts'
 import type { TrialFile } from '../../../pages/index.ts'
 import { drawBarePage, HTML_TYPE } from '../../bare-page.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'

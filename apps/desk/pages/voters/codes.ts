@@ -4,8 +4,7 @@
  */
 
 import { isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
-import { replacementProblems } from '../../../office/plans/rolls/maker.ts'
-import type { ApprovedSession } from '../../../office/signing/plan.ts'
+import { type ApprovedSession, replacementProblems } from '../../../office/acts/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { ownRecord } from '../../model/members.ts'
 import { partNames } from '../../model/safekeeping/registers.ts'

@@ -4,10 +4,9 @@
  */
 
 import { registrarSeatOf } from '../../../../core/ledger/index.ts'
-import { type Html, userText } from '../../../office/format/html.ts'
-import { rollStatusOf } from '../../../office/plans/rolls/roll-transactions.ts'
-import { PeopleDiffer } from '../../../office/register/codes/compare.ts'
-import { hashOfPlan } from '../../../office/signing/plan.ts'
+import { hashOfPlan, rollStatusOf } from '../../../office/acts/index.ts'
+import { type Html, userText } from '../../../office/base/index.ts'
+import { PeopleDiffer } from '../../../office/register/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { NEW_LETTERS } from '../../model/safekeeping/registers.ts'
 import { hasSignedOthersRoll, othersRolls } from '../../model/tasks/index.ts'

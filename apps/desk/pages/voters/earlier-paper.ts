@@ -1,7 +1,6 @@
 /** Asks whether the paper ballots of a copy's original still count, before a registrar signs the roll. */
 
-import { earlierPaperVoters } from '../../../office/plans/ending/release.ts'
-import type { ActPlan } from '../../../office/signing/plan.ts'
+import { type ActPlan, earlierPaperVoters } from '../../../office/acts/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { ownRecord } from '../../model/members.ts'
 import { settleEarlierPaper } from '../../model/paper/earlier-paper.ts'

@@ -5,15 +5,12 @@
 
 import { provisionsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/format/html.ts'
-import { nameKey } from '../../../office/reading/voters/names.ts'
-import { haveSameVotes } from '../../../office/reading/voters/scale.ts'
-import type { ListedVoter, VoterList } from '../../../office/reading/voters/voter-list.ts'
+import type { Html } from '../../../office/base/index.ts'
+import { haveSameVotes, type ListedVoter, nameKey, type VoterList } from '../../../office/importing/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { loadAcceptedList } from '../../model/voters/list.ts'
 import { keepsOldAddresses, matchByName } from '../../model/voters/newer-addresses.ts'
-import type { LabelledValue } from '../frame/components.ts'
-import { block, facts, largePanel, paragraph } from '../frame/components.ts'
+import { block, facts, type LabelledValue, largePanel, paragraph } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'
 import { linkLine, paragraphs } from '../frame/patterns.ts'
 

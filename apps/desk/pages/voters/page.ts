@@ -6,17 +6,25 @@
 import { votesText } from '../../../../client/format/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { textOf } from '../../../office/diagnostics/message.ts'
-import { type Html, html, userText } from '../../../office/format/html.ts'
-import { formatAddressLines, isPrinted } from '../../../office/reading/voters/addresses/address.ts'
-import { VOTER_MAPPING } from '../../../office/reading/voters/mapping.ts'
-import { findFinerScale, requiredScale, statedScale } from '../../../office/reading/voters/scale.ts'
-import type { VoterList } from '../../../office/reading/voters/voter-list.ts'
-import { checkPostalAddresses, listWarnings } from '../../../office/reading/voters/warnings.ts'
-import { mayFixRegister } from '../../../office/register/codes/fixed-registers.ts'
-import { weightWarning } from '../../../office/register/codes/weight-report.ts'
-import { votesWithoutExchange } from '../../../office/register/rolls/exchange/weights.ts'
-import { allot, audienceColumns } from '../../../office/register/rolls/series/allot.ts'
+import { type Html, html, textOf, userText } from '../../../office/base/index.ts'
+import {
+  checkPostalAddresses,
+  findFinerScale,
+  formatAddressLines,
+  isPrinted,
+  listWarnings,
+  requiredScale,
+  statedScale,
+  VOTER_MAPPING,
+  type VoterList,
+} from '../../../office/importing/index.ts'
+import {
+  allot,
+  audienceColumns,
+  mayFixRegister,
+  votesWithoutExchange,
+  weightWarning,
+} from '../../../office/register/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { isCosigned, isToDo, mayReplaceRoll } from '../../model/tasks/index.ts'
 import { useList } from '../../model/voters/code-sets.ts'
@@ -26,10 +34,8 @@ import { offerList } from '../../model/voters/offer.ts'
 import { adoptIfFitting } from '../../model/voters/stored-register.ts'
 import { wardColumns } from '../../model/voters/wards.ts'
 import { stepLink } from '../draft/steps.ts'
-import type { FormOutcome } from '../elections/election-page.ts'
-import { electionPage, type FormAction } from '../elections/election-page.ts'
+import { electionPage, type FormAction, type FormOutcome } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import type { PageContent } from '../frame/components.ts'
 import {
   actions,
   countedLines,
@@ -37,6 +43,7 @@ import {
   heading,
   lead,
   linkButton,
+  type PageContent,
   panelOf,
   paragraph,
 } from '../frame/components.ts'

@@ -4,9 +4,9 @@
  */
 
 import { isBeforeClosing, isDraft } from '../../../../core/ledger/index.ts'
-import { type Html, html } from '../../../office/format/html.ts'
-import { takesVoterChanges } from '../../../office/plans/voters/code-change.ts'
-import { givesCodes } from '../../../office/register/codes/validity.ts'
+import { takesVoterChanges } from '../../../office/acts/index.ts'
+import { type Html, html } from '../../../office/base/index.ts'
+import { givesCodes } from '../../../office/register/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { mailingsOf } from '../../model/mail.ts'
 import { recordsOf } from '../../model/members.ts'
@@ -16,7 +16,6 @@ import { loadChangedRegister } from '../../model/spares.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { mailLogOf } from '../../store/mail.ts'
-import type { TagAttributes } from '../frame/components.ts'
 import {
   actions,
   heading,
@@ -26,6 +25,7 @@ import {
   paragraph,
   remark,
   section,
+  type TagAttributes,
 } from '../frame/components.ts'
 import { button, choices, electionForm, hidden, hiddenFields } from '../frame/fields.ts'
 import { submitRow, toOptions } from '../frame/patterns.ts'

@@ -1,5 +1,5 @@
-import type { Html } from '../../../office/format/html.ts'
-import type { HandoverFiles } from '../../../office/signing/handover.ts'
+import type { HandoverFiles } from '../../../office/acts/index.ts'
+import type { Html } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/desk-election.ts'
 import { partNames } from '../../model/safekeeping/registers.ts'
 import type { SubmittedForm } from '../forms.ts'

@@ -1,10 +1,9 @@
 /** The parts that all pages share on which a registrar signs a roll. */
 
 import { type ElectionRecord, isDraft, registrarSeatOf } from '../../../../core/ledger/index.ts'
-import type { Problem } from '../../../office/diagnostics/problem.ts'
-import { requestDeadline } from '../../../office/reading/chain/requests.ts'
-import { signaturesOf } from '../../../office/reading/chain/signatures.ts'
-import type { ActPlan } from '../../../office/signing/plan.ts'
+import type { ActPlan } from '../../../office/acts/index.ts'
+import type { Problem } from '../../../office/base/index.ts'
+import { requestDeadline, signaturesOf } from '../../../office/network/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsIn, singleMember } from '../../model/members.ts'
 import { hasOwnKey } from '../../model/tasks/task.ts'

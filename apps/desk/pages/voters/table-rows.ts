@@ -4,10 +4,14 @@
  * No state shows who has voted electronically: that list needs a stated reason (`polling/attendance.ts`).
  * Reminders are left out too, because one of them goes only to people who have not voted.
  */
-import { LETTERS_IN_FILE_MAX } from '../../../office/limits.ts'
-import type { MailRecord } from '../../../office/output/mail/record.ts'
-import type { ListedVoter, VoterList } from '../../../office/reading/voters/voter-list.ts'
-import { type VoterWarning, warningsByVoter } from '../../../office/reading/voters/warnings.ts'
+import { LETTERS_IN_FILE_MAX } from '../../../office/base/index.ts'
+import {
+  type ListedVoter,
+  type VoterList,
+  type VoterWarning,
+  warningsByVoter,
+} from '../../../office/importing/index.ts'
+import type { MailRecord } from '../../../office/mail/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { loadPaperElectorate, registerOf } from '../../model/paper/people.ts'
 import { type RegisteredVoter, searchKey } from '../../model/paper/search.ts'

@@ -3,7 +3,7 @@ import { createReadStream } from 'node:fs'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { pathExists } from '../../../../node/home/index.ts'
-import { requireFree } from '../../files/read-write.ts'
+import { requireFree } from '../../base/files/read-write.ts'
 import { credentialsIn, registerIn } from './credentials-file.ts'
 import { SPARE_CODES_FILE } from './spare-lines.ts'
 

@@ -9,17 +9,17 @@
 import { toHex } from '../../../../core/base/index.ts'
 import type { FlatRoll, RollEntry } from '../../../../core/election/index.ts'
 import type { ExchangeTerms } from '../../../../core/election/internal.ts'
-import { OfficeError } from '../../error.ts'
-import { PAPER_ERRORS_MAX } from '../../limits.ts'
+import { OfficeError } from '../../base/error.ts'
+import { PAPER_ERRORS_MAX } from '../../base/limits.ts'
 import {
   indexByReadings,
   type ListedPerson,
   PersonDirectory,
   personKey,
   readingsOf,
-} from '../../reading/voters/directory.ts'
-import { nameKey } from '../../reading/voters/names.ts'
-import type { ListedVoter } from '../../reading/voters/voter-list.ts'
+} from '../../importing/voters/directory.ts'
+import { nameKey } from '../../importing/voters/names.ts'
+import type { ListedVoter } from '../../importing/voters/voter-list.ts'
 import type { RegisterEntry } from './register.ts'
 
 /** The differences between a register and a list of voters, as lists of names. */

@@ -24,11 +24,11 @@ import {
   isCredential,
   verifyEnrolment,
 } from '../../../../core/election/index.ts'
-import { readTextBytes } from '../../files/decode-text.ts'
-import { headingKey, kindOf } from '../../reading/tables/headings.ts'
-import { readList } from '../../reading/tables/read.ts'
-import { rowsAs } from '../../reading/tables/table.ts'
-import { cleanName, voterNameError } from '../../reading/voters/names.ts'
+import { readTextBytes } from '../../base/files/decode-text.ts'
+import { headingKey, kindOf } from '../../importing/tables/headings.ts'
+import { readList } from '../../importing/tables/read.ts'
+import { rowsAs } from '../../importing/tables/table.ts'
+import { cleanName, voterNameError } from '../../importing/voters/names.ts'
 import { credentialsOf, unreadLineError } from './unread.ts'
 
 /** An entry and its position in the file. `enrolment` is undefined if the entry is malformed. */

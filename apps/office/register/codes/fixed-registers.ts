@@ -20,14 +20,14 @@ import {
   type WithStatus,
 } from '../../../../core/ledger/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
-import { warn } from '../../diagnostics/message.ts'
-import type { Reporter } from '../../diagnostics/reporter.ts'
-import { OfficeError } from '../../error.ts'
-import { changeFile } from '../../files/change-file.ts'
-import { readText } from '../../files/read-write.ts'
-import { ROLL_BYTES_MAX } from '../../limits.ts'
-import { personKey } from '../../reading/voters/directory.ts'
-import type { SigningKey } from '../../signing/session.ts'
+import { warn } from '../../base/diagnostics/message.ts'
+import type { Reporter } from '../../base/diagnostics/reporter.ts'
+import { OfficeError } from '../../base/error.ts'
+import { changeFile } from '../../base/files/change-file.ts'
+import { readText } from '../../base/files/read-write.ts'
+import { ROLL_BYTES_MAX } from '../../base/limits.ts'
+import { personKey } from '../../importing/voters/directory.ts'
+import type { SigningKey } from '../../network/session.ts'
 import type { RegisterEntry } from './register.ts'
 
 /**

@@ -7,11 +7,11 @@
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { groupBy } from '../../../../core/base/index.ts'
-import type { Reporter } from '../../diagnostics/reporter.ts'
-import { writeTable } from '../../files/spreadsheet.ts'
-import { TABLE_FORMATS, type TableFormat } from '../../files/table-format.ts'
-import { printable } from '../../format/text.ts'
-import type { ListedPerson } from '../../reading/voters/directory.ts'
+import type { Reporter } from '../../base/diagnostics/reporter.ts'
+import { writeTable } from '../../base/files/spreadsheet.ts'
+import { TABLE_FORMATS, type TableFormat } from '../../base/files/table-format.ts'
+import { printable } from '../../base/format/text.ts'
+import type { ListedPerson } from '../../importing/voters/directory.ts'
 
 /** A voter on the registrar's list, with the file and position of the entry that matches this voter. */
 export interface EnrolmentMatch extends ListedPerson {

@@ -27,8 +27,8 @@ import {
   type SealedLine,
 } from '../../../../core/election/index.ts'
 import { type ElectionRecord, membershipOf, memberUuid } from '../../../../core/ledger/index.ts'
-import { OfficeError } from '../../error.ts'
-import { MOTION_CREDENTIALS_MAX } from '../../limits.ts'
+import { OfficeError } from '../../base/error.ts'
+import { MOTION_CREDENTIALS_MAX } from '../../base/limits.ts'
 import { pointAt } from './credentials.ts'
 import { loadAllCodes } from './credentials-file.ts'
 import { POINT_BYTES, pointsFor } from './issue.ts'

@@ -13,7 +13,7 @@ import {
   statusOf,
 } from '../../../../core/ledger/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
-import { OfficeError } from '../../error.ts'
+import { OfficeError } from '../../base/error.ts'
 import { credentialsIn, registerIn } from './credentials-file.ts'
 import { codeDirectories } from './forget.ts'
 import { MOTIONS_FILE } from './motion-rolls.ts'

@@ -14,12 +14,12 @@ import {
   type SealedLine,
 } from '../../../../core/election/index.ts'
 import { collectGarbageIfCountLarge } from '../../../../node/system/index.ts'
-import { OfficeError, ofFile } from '../../error.ts'
-import { readTextBytes } from '../../files/decode-text.ts'
-import { readBytesAs, readInput } from '../../files/read-write.ts'
-import { CREDENTIALS_BYTES_MAX } from '../../limits.ts'
-import { readList } from '../../reading/tables/read.ts'
-import type { ListedPerson } from '../../reading/voters/directory.ts'
+import { OfficeError, ofFile } from '../../base/error.ts'
+import { readTextBytes } from '../../base/files/decode-text.ts'
+import { readBytesAs, readInput } from '../../base/files/read-write.ts'
+import { CREDENTIALS_BYTES_MAX } from '../../base/limits.ts'
+import { readList } from '../../importing/tables/read.ts'
+import type { ListedPerson } from '../../importing/voters/directory.ts'
 import {
   type CredentialHolder,
   convertHolders,

@@ -11,12 +11,12 @@ import {
   weightsEndangerVotes,
 } from '../../../../core/election/index.ts'
 import { type ElectionRecord, MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
-import { warn } from '../../diagnostics/message.ts'
-import type { Reporter } from '../../diagnostics/reporter.ts'
-import { OfficeError, ofFile } from '../../error.ts'
-import { readText } from '../../files/read-write.ts'
-import { ROLL_BYTES_MAX } from '../../limits.ts'
-import { scaleOf } from '../../reading/voters/scale.ts'
+import { warn } from '../../base/diagnostics/message.ts'
+import type { Reporter } from '../../base/diagnostics/reporter.ts'
+import { OfficeError, ofFile } from '../../base/error.ts'
+import { readText } from '../../base/files/read-write.ts'
+import { ROLL_BYTES_MAX } from '../../base/limits.ts'
+import { scaleOf } from '../../importing/voters/scale.ts'
 import { rollParts } from './roll-forms.ts'
 import { type WeightReport, weightReport, weightWarning } from './weight-report.ts'
 

@@ -20,7 +20,7 @@ import {
   verifySeal,
 } from '../../../../core/election/index.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
-import { type ListedPerson, personKey } from '../../reading/voters/directory.ts'
+import { type ListedPerson, personKey } from '../../importing/voters/directory.ts'
 
 /** The heading of the register column that holds the seal. */
 export const SEAL_COLUMN = 'seal'

@@ -11,10 +11,10 @@ import {
   madeChanges,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
-import { warn } from '../../diagnostics/message.ts'
-import type { Reporter } from '../../diagnostics/reporter.ts'
-import { OfficeError } from '../../error.ts'
-import { oneLine } from '../../format/text.ts'
+import { warn } from '../../base/diagnostics/message.ts'
+import type { Reporter } from '../../base/diagnostics/reporter.ts'
+import { OfficeError } from '../../base/error.ts'
+import { oneLine } from '../../base/format/text.ts'
 import type { ComparedVoter } from './compare.ts'
 import type { RegisterFile } from './register.ts'
 import type { RollFile } from './roll.ts'

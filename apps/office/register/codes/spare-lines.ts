@@ -6,10 +6,10 @@ import { toHex } from '../../../../core/base/index.ts'
 import { MAX_SPARES } from '../../../../core/election/rules/index.ts'
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
-import { usageError } from '../../error.ts'
-import type { ListedPerson } from '../../reading/voters/directory.ts'
-import { scaleOf } from '../../reading/voters/scale.ts'
-import type { ListedVoter } from '../../reading/voters/voter-list.ts'
+import { usageError } from '../../base/error.ts'
+import type { ListedPerson } from '../../importing/voters/directory.ts'
+import { scaleOf } from '../../importing/voters/scale.ts'
+import type { ListedVoter } from '../../importing/voters/voter-list.ts'
 
 export interface SpareCode {
   readonly number: number

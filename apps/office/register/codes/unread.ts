@@ -1,5 +1,5 @@
 /** Checks that no voter was missed when a register or a file of entries was parsed. */
-import { findUnreadLine, splitRawLines } from '../../reading/tables/raw-lines.ts'
+import { findUnreadLine, splitRawLines } from '../../importing/tables/raw-lines.ts'
 
 /** The credential and proof that the parser found in one entry or row, in hexadecimal. */
 export interface ReadEntry {

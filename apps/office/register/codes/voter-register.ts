@@ -15,10 +15,10 @@ import {
   statusOf,
   type VoterChange,
 } from '../../../../core/ledger/index.ts'
-import { OfficeError, usageError } from '../../error.ts'
-import { requestId, waitingRequests } from '../../reading/chain/request-status.ts'
-import { type ListedPerson, personKey } from '../../reading/voters/directory.ts'
-import { scaleOf } from '../../reading/voters/scale.ts'
+import { OfficeError, usageError } from '../../base/error.ts'
+import { type ListedPerson, personKey } from '../../importing/voters/directory.ts'
+import { scaleOf } from '../../importing/voters/scale.ts'
+import { requestId, waitingRequests } from '../../network/queries/request-status.ts'
 import {
   type AddedVoter,
   loadAddedVoters,

@@ -4,8 +4,8 @@
  */
 import { domainToUnicode } from 'node:url'
 import { parsePageAddress } from '../../../../client/index.ts'
-import { usageError } from '../../error.ts'
-import { PAGE_LENGTH_MAX, PAGES_MAX } from '../../limits.ts'
+import { usageError } from '../../base/error.ts'
+import { PAGE_LENGTH_MAX, PAGES_MAX } from '../../base/limits.ts'
 
 export interface VotersPages {
   /** The first address, from which {@link letterLink} builds links and QR codes. */

@@ -13,7 +13,7 @@ import {
   weightsEndangerVotes,
 } from '../../../../core/election/index.ts'
 import { isRoster, provisionsOf, type WithCompanion } from '../../../../core/ledger/index.ts'
-import type { TranslatableMessage } from '../../diagnostics/message.ts'
+import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
 
 /** Maximum number of weights for which the report lists the effect of rounding. */
 const CHANGES_NAMED = 100

@@ -8,13 +8,13 @@
  */
 import { equalBytes, shell, toHex } from '../../../../core/base/index.ts'
 import type { Enrolment, RollEntry } from '../../../../core/election/index.ts'
-import type { Reporter } from '../../diagnostics/reporter.ts'
-import { OfficeError } from '../../error.ts'
-import { readBytesAs } from '../../files/read-write.ts'
-import { ENROLMENTS_BYTES_MAX } from '../../limits.ts'
-import { PersonDirectory } from '../../reading/voters/directory.ts'
-import { hasReversedText } from '../../reading/voters/names.ts'
-import type { ListedVoter, VoterList } from '../../reading/voters/voter-list.ts'
+import type { Reporter } from '../../base/diagnostics/reporter.ts'
+import { OfficeError } from '../../base/error.ts'
+import { readBytesAs } from '../../base/files/read-write.ts'
+import { ENROLMENTS_BYTES_MAX } from '../../base/limits.ts'
+import { PersonDirectory } from '../../importing/voters/directory.ts'
+import { hasReversedText } from '../../importing/voters/names.ts'
+import type { ListedVoter, VoterList } from '../../importing/voters/voter-list.ts'
 import {
   type CredentialsOptions,
   entriesOf,

@@ -1,7 +1,7 @@
 /** Collects the warnings that the checks of a roll raise, as the problems of its plan. */
-import { type TranslatableMessage, textOf, warn } from '../../diagnostics/message.ts'
-import type { Problem } from '../../diagnostics/problem.ts'
-import type { Reporter } from '../../diagnostics/reporter.ts'
+import { type TranslatableMessage, textOf, warn } from '../../base/diagnostics/message.ts'
+import type { Problem } from '../../base/diagnostics/problem.ts'
+import type { Reporter } from '../../base/diagnostics/reporter.ts'
 
 export interface ProblemCollector {
   add(code: string, message: TranslatableMessage): void

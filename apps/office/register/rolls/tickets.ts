@@ -16,12 +16,12 @@ import { bigEndian, fromJson, listText, utf8 } from '../../../../core/base/index
 import { isUuid, type RollEntry } from '../../../../core/election/index.ts'
 import { exchangeQuestion, isReserveOf } from '../../../../core/election/internal.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
-import { type Reporter, throttleProgress } from '../../diagnostics/reporter.ts'
-import { interrupted, OfficeError, usageError } from '../../error.ts'
-import { readText, writeNewFile } from '../../files/read-write.ts'
-import { DRAFT_BYTES_MAX } from '../../limits.ts'
-import { rescaleList } from '../../reading/voters/scale.ts'
-import type { VoterList } from '../../reading/voters/voter-list.ts'
+import { type Reporter, throttleProgress } from '../../base/diagnostics/reporter.ts'
+import { interrupted, OfficeError, usageError } from '../../base/error.ts'
+import { readText, writeNewFile } from '../../base/files/read-write.ts'
+import { DRAFT_BYTES_MAX } from '../../base/limits.ts'
+import { rescaleList } from '../../importing/voters/scale.ts'
+import type { VoterList } from '../../importing/voters/voter-list.ts'
 import {
   type CredentialsOptions,
   entriesOf,

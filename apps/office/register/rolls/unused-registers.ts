@@ -2,7 +2,7 @@
 
 import type { Client } from '../../../../client/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
-import type { Reporter } from '../../diagnostics/reporter.ts'
+import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { heldExchanges } from '../codes/fixed-registers.ts'
 import { readRegister } from '../codes/register.ts'
 import { hashesOf, rollOfRegister } from './exchange/groups.ts'

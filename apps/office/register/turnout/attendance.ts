@@ -5,10 +5,10 @@
  */
 
 import type { Client } from '../../../../client/index.ts'
-import type { Reporter } from '../../diagnostics/reporter.ts'
-import { requireFree } from '../../files/read-write.ts'
-import { encodeWorkbook, writeTable } from '../../files/spreadsheet.ts'
-import { tableFormatOf } from '../../files/table-format.ts'
+import type { Reporter } from '../../base/diagnostics/reporter.ts'
+import { requireFree } from '../../base/files/read-write.ts'
+import { encodeWorkbook, writeTable } from '../../base/files/spreadsheet.ts'
+import { tableFormatOf } from '../../base/files/table-format.ts'
 import { type Participant, readParticipation } from './participation.ts'
 
 export interface AttendanceOptions {

@@ -13,8 +13,8 @@ import {
   MAX_PROVED_VOTERS,
   type MadeUnstrike,
 } from '../../../../core/ledger/index.ts'
-import { type Reporter, throttleProgress } from '../../diagnostics/reporter.ts'
-import { interrupted, OfficeError } from '../../error.ts'
+import { type Reporter, throttleProgress } from '../../base/diagnostics/reporter.ts'
+import { interrupted, OfficeError } from '../../base/error.ts'
 import type { PaperVoter } from './paper-voters.ts'
 
 export interface StruckKeys {

@@ -1,16 +1,16 @@
 /**
  * Compares the columns of a polling station's list with what is known of its voters. Only a column that
  * matches identifies voters. Any other column may say who came, whatever its heading
- * (`reading/voters/open-columns.ts`).
+ * (`importing/voters/open-columns.ts`).
  */
 import { fromHex } from '../../../../core/base/index.ts'
 import { isPaperCode } from '../../../../core/election/index.ts'
-import { ADDRESS_ROLES } from '../../reading/voters/addresses/address-roles.ts'
-import { joinName } from '../../reading/voters/columns.ts'
-import type { ColumnMatch, VoterListLayout } from '../../reading/voters/layout.ts'
-import { unorderedKey } from '../../reading/voters/names.ts'
-import { isFilled, valueKey } from '../../reading/voters/values.ts'
-import type { VoterList } from '../../reading/voters/voter-list.ts'
+import { ADDRESS_ROLES } from '../../importing/voters/addresses/address-roles.ts'
+import { joinName } from '../../importing/voters/columns.ts'
+import type { ColumnMatch, VoterListLayout } from '../../importing/voters/layout.ts'
+import { unorderedKey } from '../../importing/voters/names.ts'
+import { isFilled, valueKey } from '../../importing/voters/values.ts'
+import type { VoterList } from '../../importing/voters/voter-list.ts'
 import { cellsOf } from '../codes/compare.ts'
 import { CREDENTIAL_BYTES } from '../codes/register.ts'
 import {

@@ -6,9 +6,9 @@ import { readdir } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { isUuid } from '../../../../core/election/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
-import { personKey } from '../../reading/voters/directory.ts'
-import type { ListedVoter } from '../../reading/voters/voter-list.ts'
-import { readVoters } from '../../reading/voters/voters-file.ts'
+import { personKey } from '../../importing/voters/directory.ts'
+import type { ListedVoter } from '../../importing/voters/voter-list.ts'
+import { readVoters } from '../../importing/voters/voters-file.ts'
 import { readRegister } from '../codes/register.ts'
 
 /**

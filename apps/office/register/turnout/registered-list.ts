@@ -2,20 +2,20 @@
 import { dirname, join } from 'node:path'
 import type { Result } from '../../../../core/base/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
-import { isFailure, ofFile } from '../../error.ts'
-import { optionOf } from '../../files/ambiguous-list.ts'
-import { readInput } from '../../files/read-write.ts'
-import { VOTERS_BYTES_MAX } from '../../limits.ts'
-import { loadMapping } from '../../reading/tables/mapping-file.ts'
-import { MAPPING_FILE, VOTER_MAPPING } from '../../reading/voters/mapping.ts'
-import { nameKey } from '../../reading/voters/names.ts'
+import { isFailure, ofFile } from '../../base/error.ts'
+import { optionOf } from '../../base/files/ambiguous-list.ts'
+import { readInput } from '../../base/files/read-write.ts'
+import { VOTERS_BYTES_MAX } from '../../base/limits.ts'
+import { loadMapping } from '../../importing/tables/mapping-file.ts'
+import { MAPPING_FILE, VOTER_MAPPING } from '../../importing/voters/mapping.ts'
+import { nameKey } from '../../importing/voters/names.ts'
 import {
   readVoterList,
   type VoterList,
   type VoterListRejection,
   type VoterOptions,
-} from '../../reading/voters/voter-list.ts'
-import { readVoters } from '../../reading/voters/voters-file.ts'
+} from '../../importing/voters/voter-list.ts'
+import { readVoters } from '../../importing/voters/voters-file.ts'
 import { readRegister } from '../codes/register.ts'
 
 /**

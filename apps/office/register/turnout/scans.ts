@@ -4,13 +4,13 @@
  * line can be a heading.
  */
 import { isPaperCode } from '../../../../core/election/index.ts'
-import { OfficeError, ofFile } from '../../error.ts'
-import { readInput } from '../../files/read-write.ts'
-import { VOTERS_BYTES_MAX } from '../../limits.ts'
-import { kindOf } from '../../reading/tables/headings.ts'
-import { splitRawLines } from '../../reading/tables/raw-lines.ts'
-import { unclearText } from '../../reading/tables/table.ts'
-import { isZip, readWorkbook } from '../../reading/tables/workbook.ts'
+import { OfficeError, ofFile } from '../../base/error.ts'
+import { readInput } from '../../base/files/read-write.ts'
+import { VOTERS_BYTES_MAX } from '../../base/limits.ts'
+import { kindOf } from '../../importing/tables/headings.ts'
+import { splitRawLines } from '../../importing/tables/raw-lines.ts'
+import { unclearText } from '../../importing/tables/table.ts'
+import { isZip, readWorkbook } from '../../importing/tables/workbook.ts'
 import { type PaperCodeScope, type ReadCode, readPaperCode } from './paper-codes.ts'
 
 const NO_CODE =

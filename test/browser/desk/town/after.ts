@@ -1,7 +1,7 @@
 /** The clerks' work after the closing, and what the public sees. */
 
 import assert from 'node:assert/strict'
-import { verifyDeclaration } from '../../../../apps/office/output/report/declaration.ts'
+import { verifyDeclaration } from '../../../../apps/office/documents/report/declaration.ts'
 import { axeViolations } from '../../../support/browser/screen.ts'
 import { reloadUntil } from '../../../tools/rehearse/steps.ts'
 import { scan, type TownScene } from '../scene.ts'

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { idText } from '../../../../apps/office/format/text.ts'
+import { idText } from '../../../../apps/office/base/format/text.ts'
 import { letterLink, splitReceipts } from '../../../../client/index.ts'
 import { MAX_WAIT_MS } from '../../../support/basics/max-wait.ts'
 import { atTasks, type BrowserClerk, PASSPHRASE } from '../../../support/browser/clerk.ts'

@@ -6,7 +6,7 @@ import { DEFAULT_DEMO_ELECTION, readDemoElection } from '../../../../apps/cli/de
 import { type DemoStage, withRetries } from '../../../../apps/cli/demo/stage.ts'
 import { castBallots } from '../../../../apps/cli/demo/story.ts'
 import { countInTheClear, createVoters, isSameResult } from '../../../../apps/cli/demo/voters.ts'
-import { OfficeError } from '../../../../apps/office/error.ts'
+import { OfficeError } from '../../../../apps/office/base/error.ts'
 import type { IssuedCredential } from '../../../../apps/office/register/codes/credentials.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { electionCeremony, faultText } from '../../../../core/ledger/index.ts'

@@ -8,8 +8,8 @@ import {
   encodeBallotFile,
 } from '../../../../apps/cli/load/ballot-file.ts'
 import { makeBallots, requireBallotTarget } from '../../../../apps/cli/load/prepare.ts'
-import { writeNewFileOf } from '../../../../apps/office/files/read-write.ts'
-import { randomChoice } from '../../../../apps/office/random-choice.ts'
+import { writeNewFileOf } from '../../../../apps/office/base/files/read-write.ts'
+import { randomChoice } from '../../../../apps/office/base/random-choice.ts'
 import { uncountableIn } from '../../../../client/queries/counting-method.ts'
 import { concat, concatAll, toHex, unwrap } from '../../../../core/base/index.ts'
 import { METHODS } from '../../../../core/election/counting/index.ts'

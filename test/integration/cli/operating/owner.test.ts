@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { chownSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { readInput } from '../../../../apps/office/files/read-write.ts'
+import { readInput } from '../../../../apps/office/base/files/read-write.ts'
 import { runAsHomeOwner } from '../../../../node/home/owner.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { runCommand } from '../../../support/processes/command-line.ts'

@@ -2,7 +2,7 @@
 
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { exchangeDrafts } from '../../../../apps/office/reading/drafts/exchange-drafts.ts'
+import { exchangeDrafts } from '../../../../apps/office/importing/drafts/exchange-drafts.ts'
 import { writeRoll } from '../../../../apps/office/register/codes/credentials.ts'
 import { asResult } from '../../../../client/index.ts'
 import { toHex, unwrap } from '../../../../core/base/index.ts'

@@ -5,7 +5,7 @@ import { appendFile, readdir, readFile, rename, writeFile } from 'node:fs/promis
 import { join } from 'node:path'
 import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { LATE_ENTRY_MS } from '../../../../apps/enrolment/limits.ts'
-import { exchangeDrafts } from '../../../../apps/office/reading/drafts/exchange-drafts.ts'
+import { exchangeDrafts } from '../../../../apps/office/importing/drafts/exchange-drafts.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { electionCeremony, preparedElection } from '../../../../core/ledger/index.ts'

@@ -8,7 +8,7 @@ import { EntryStore } from '../../../../apps/enrolment/entries/entry-store.ts'
 import { indexExchanges } from '../../../../apps/enrolment/entries/terms.ts'
 import { writeEvidence } from '../../../../apps/enrolment/evidence/file.ts'
 import type { MergedEvidence } from '../../../../apps/enrolment/evidence/merge.ts'
-import { readVoterList } from '../../../../apps/office/index.ts'
+import { readVoterList } from '../../../../apps/office/importing/voters/voter-list.ts'
 import type { Entry } from '../../../../client/index.ts'
 import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
 import {

@@ -1,6 +1,6 @@
 /** Which addresses a returned e-mail names as failed. */
 import { strict as assert } from 'node:assert'
-import { findFailedAddresses, findInnocentAddresses } from '../../../../apps/office/output/mail/bounces.ts'
+import { findFailedAddresses, findInnocentAddresses } from '../../../../apps/office/mail/bounces.ts'
 
 const failedIn = (text: string): readonly string[] => [
   ...findFailedAddresses(text, 'Ask clerk@club.example.'),

@@ -1,10 +1,10 @@
 /** Signing in to a mail server by XOAUTH2, at stand-ins for Microsoft 365 and Google Workspace. */
 import { strict as assert } from 'node:assert'
 import { inspect } from 'node:util'
-import { buildGrant, isTenant } from '../../../../apps/office/output/mail/grants.ts'
-import { TOKEN_MARGIN_MS, TOKEN_RESPONSE_BYTES_MAX } from '../../../../apps/office/output/mail/limits.ts'
-import { MailConnection, type MailServer } from '../../../../apps/office/output/mail/server.ts'
-import { AccessToken } from '../../../../apps/office/output/mail/token.ts'
+import { buildGrant, isTenant } from '../../../../apps/office/mail/grants.ts'
+import { TOKEN_MARGIN_MS, TOKEN_RESPONSE_BYTES_MAX } from '../../../../apps/office/mail/limits.ts'
+import { MailConnection, type MailServer } from '../../../../apps/office/mail/server.ts'
+import { AccessToken } from '../../../../apps/office/mail/token.ts'
 import { aMailServer, smtpRejection, type TestMailServer } from '../../../support/office/mail-server.ts'
 import { MAILBOX, type TokenIssuer, WAYS, withTokenIssuer } from '../../../support/office/oauth-mail.ts'
 

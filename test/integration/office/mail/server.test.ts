@@ -2,15 +2,15 @@
 import { strict as assert } from 'node:assert'
 import { hostname } from 'node:os'
 import {
+  addressKey,
+  extractAddresses,
+} from '../../../../apps/office/importing/voters/addresses/mail-addresses.ts'
+import {
   connectionOptions,
   greetingName,
   MailConnection,
   type MailServer,
-} from '../../../../apps/office/output/mail/server.ts'
-import {
-  addressKey,
-  extractAddresses,
-} from '../../../../apps/office/reading/voters/addresses/mail-addresses.ts'
+} from '../../../../apps/office/mail/server.ts'
 import { aMailServer, smtpRejection, type TestMailServer } from '../../../support/office/mail-server.ts'
 
 const MAIL = { subject: 'Vote', text: 'Good day' }

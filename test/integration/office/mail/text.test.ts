@@ -1,10 +1,10 @@
 /** The texts of e-mails, and the addresses in lists and returned messages. */
 import { strict as assert } from 'node:assert'
-import { mailTextErrors, quotedName, writeMail } from '../../../../apps/office/output/mail/text.ts'
 import {
   extractAddress,
   extractAddresses,
-} from '../../../../apps/office/reading/voters/addresses/mail-addresses.ts'
+} from '../../../../apps/office/importing/voters/addresses/mail-addresses.ts'
+import { mailTextErrors, quotedName, writeMail } from '../../../../apps/office/mail/text.ts'
 import { ELECTION as election, settingsOf, withMail } from '../../../support/desk/mail-desk.ts'
 import { seenIn } from '../../../support/desk/registrar.ts'
 

@@ -6,20 +6,20 @@ import {
   readGrade,
   readRanking,
 } from '../../../../apps/cli/voting/typed-answers.ts'
-import { readKnownBallots } from '../../../../apps/office/reading/ballots/known.ts'
-import { readRankings } from '../../../../apps/office/reading/ballots/read.ts'
-import { readPabulib } from '../../../../apps/office/reading/budgets/read.ts'
-import { readTime } from '../../../../apps/office/reading/tables/times.ts'
-import { readStructured } from '../../../../apps/office/reading/tables/yaml-or-json.ts'
-import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
-import { readWeights, weightIn } from '../../../../apps/office/reading/voters/weights.ts'
+import { readKnownBallots } from '../../../../apps/office/counting/ballots/known.ts'
+import { readRankings } from '../../../../apps/office/counting/ballots/read.ts'
+import { readPabulib } from '../../../../apps/office/counting/budgets/read.ts'
+import { readTime } from '../../../../apps/office/importing/tables/times.ts'
+import { readStructured } from '../../../../apps/office/importing/tables/yaml-or-json.ts'
+import { readVoterList } from '../../../../apps/office/importing/voters/voter-list.ts'
+import { readWeights, weightIn } from '../../../../apps/office/importing/voters/weights.ts'
 import { ok, type Result, refuse } from '../../../../core/base/index.ts'
 import { aRankedArchive } from '../../../support/counting/ranked-archive.ts'
 import { anOds, anXlsx } from '../../../support/office/workbooks.ts'
 import { ofText } from '../target.ts'
 import type { DecodeOutcome, FuzzTarget } from '../types.ts'
 
-/** The readers of `apps/office/reading` and what makes voters of their cells. */
+/** The readers of `apps/office/importing` and what makes voters of their cells. */
 export function peoplesLists(): readonly FuzzTarget[] {
   const said = (read: Result<unknown, { readonly code: string; readonly detail: string }>): DecodeOutcome =>
     read.ok ? { isTaken: true } : { isTaken: false, why: read.error.detail }
@@ -33,10 +33,10 @@ export function peoplesLists(): readonly FuzzTarget[] {
     {
       name: 'list of voters in a text',
       covers: [
-        'apps/office/reading/tables/read.ts readList',
-        'apps/office/files/decode-text.ts readTextBytes',
-        'apps/office/reading/tables/delimited.ts readDelimited',
-        'apps/office/reading/voters/voter-list.ts readVoterList',
+        'apps/office/importing/tables/read.ts readList',
+        'apps/office/base/files/decode-text.ts readTextBytes',
+        'apps/office/importing/tables/delimited.ts readDelimited',
+        'apps/office/importing/voters/voter-list.ts readVoterList',
       ],
       form: 'text',
       samples: [
@@ -52,10 +52,10 @@ export function peoplesLists(): readonly FuzzTarget[] {
     {
       name: 'list of voters in a workbook',
       covers: [
-        'apps/office/reading/tables/workbook.ts readWorkbook',
-        'apps/office/reading/tables/xlsx.ts readXlsx',
-        'apps/office/reading/tables/ods.ts readOds',
-        'apps/office/reading/tables/xml.ts readXml',
+        'apps/office/importing/tables/workbook.ts readWorkbook',
+        'apps/office/importing/tables/xlsx.ts readXlsx',
+        'apps/office/importing/tables/ods.ts readOds',
+        'apps/office/importing/tables/xml.ts readXml',
       ],
       form: 'bytes',
       samples: [anXlsx([{ name: 'A', rows }]), anOds(rows)],
@@ -64,17 +64,17 @@ export function peoplesLists(): readonly FuzzTarget[] {
     {
       name: 'list of ballots',
       covers: [
-        'apps/office/reading/ballots/read.ts readRankings',
-        'apps/office/reading/ballots/known.ts readKnownBallots',
-        'apps/office/reading/ballots/blt.ts readBlt',
-        'apps/office/reading/ballots/by-answer.ts readByAnswer',
-        'apps/office/reading/ballots/by-rank.ts readByRank',
-        'apps/office/reading/ballots/counted-lines.ts readCountedLines',
-        'apps/office/reading/ballots/plain-lists.ts readJsonBallots',
-        'apps/office/reading/ballots/plain-lists.ts readTallySheet',
-        'apps/office/reading/ballots/preflib.ts readPrefLib',
-        'apps/office/reading/ballots/sheet.ts readBallotSheet',
-        'apps/office/reading/ballots/table.ts readMappedBallots',
+        'apps/office/counting/ballots/read.ts readRankings',
+        'apps/office/counting/ballots/known.ts readKnownBallots',
+        'apps/office/counting/ballots/blt.ts readBlt',
+        'apps/office/counting/ballots/by-answer.ts readByAnswer',
+        'apps/office/counting/ballots/by-rank.ts readByRank',
+        'apps/office/counting/ballots/counted-lines.ts readCountedLines',
+        'apps/office/counting/ballots/plain-lists.ts readJsonBallots',
+        'apps/office/counting/ballots/plain-lists.ts readTallySheet',
+        'apps/office/counting/ballots/preflib.ts readPrefLib',
+        'apps/office/counting/ballots/sheet.ts readBallotSheet',
+        'apps/office/counting/ballots/table.ts readMappedBallots',
       ],
       form: 'text',
       samples: [
@@ -94,7 +94,7 @@ export function peoplesLists(): readonly FuzzTarget[] {
     },
     {
       name: 'ranked question of an archive',
-      covers: ['apps/office/reading/ballots/archive.ts readArchivedRankings'],
+      covers: ['apps/office/counting/ballots/archive.ts readArchivedRankings'],
       form: 'bytes',
       samples: [aRankedArchive({ question: 'Who?', answers: ['Ann', 'Bob'], rows: [[1, 2]] })],
       take: (input) => said(readRankings(input)),
@@ -102,7 +102,7 @@ export function peoplesLists(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'budget of Pabulib',
-        covers: 'apps/office/reading/budgets/read.ts readPabulib',
+        covers: 'apps/office/counting/budgets/read.ts readPabulib',
         form: 'text',
         samples: [
           'META\nkey;value\nbudget;9.5\nvote_type;cumulative\nmax_length;2\n' +
@@ -153,7 +153,7 @@ export function peoplesLists(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'number of votes',
-        covers: 'apps/office/reading/voters/weights.ts weightIn',
+        covers: 'apps/office/importing/voters/weights.ts weightIn',
         form: 'text',
         samples: ['1', '1 204', '2,0', '１２', '2E+00'],
       },
@@ -162,7 +162,7 @@ export function peoplesLists(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'column of weights',
-        covers: 'apps/office/reading/voters/weights.ts readWeights',
+        covers: 'apps/office/importing/voters/weights.ts readWeights',
         form: 'text',
         samples: ['125,50;1.204,5', '0.333;2', '1/3;2/3', '12.5%;87.5%'],
       },
@@ -170,7 +170,7 @@ export function peoplesLists(): readonly FuzzTarget[] {
     ),
     {
       name: 'fields that a person writes',
-      covers: ['apps/office/reading/tables/yaml-or-json.ts readStructured'],
+      covers: ['apps/office/importing/tables/yaml-or-json.ts readStructured'],
       form: 'text',
       samples: ['{“name”: “Pool”}', 'name: Pool\nanswers: [Yes, 2027]\n'].map((text) =>
         new TextEncoder().encode(text),
@@ -180,7 +180,7 @@ export function peoplesLists(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'time that a person types',
-        covers: 'apps/office/reading/tables/times.ts readTime',
+        covers: 'apps/office/importing/tables/times.ts readTime',
         form: 'text',
         samples: ['2 May 2027, 8 am', '2.5.2027 18:00', '2027年5月2日 8時', '+10m'],
       },

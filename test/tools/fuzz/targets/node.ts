@@ -12,17 +12,17 @@ import {
 import { readReport } from '../../../../apps/cli/operating/report.ts'
 import { reportText } from '../../../../apps/cli/operating/report-text.ts'
 import { parseAnswers } from '../../../../apps/cli/voting/vote.ts'
-import { OfficeError } from '../../../../apps/office/error.ts'
-import { readLanguage } from '../../../../apps/office/output/letters/language.ts'
-import { readTemplate } from '../../../../apps/office/output/letters/template.ts'
-import { decodeInvitation, encodeInvitation } from '../../../../apps/office/plans/founding/invitation.ts'
-import { decodeReply, encodeReply } from '../../../../apps/office/plans/founding/reply.ts'
-import { readPaperCount, readPaperRankings } from '../../../../apps/office/reading/ballots/paper-files.ts'
-import { readDraft, readTime } from '../../../../apps/office/reading/drafts/draft-file.ts'
-import { readTrustees, type TrusteeFields } from '../../../../apps/office/reading/drafts/draft-trustees.ts'
-import { splitExchange } from '../../../../apps/office/reading/drafts/exchange-field.ts'
-import { planExchanges } from '../../../../apps/office/reading/drafts/exchange-plan.ts'
-import { identifyDrafts, readPollDraft } from '../../../../apps/office/reading/drafts/poll-file.ts'
+import { OfficeError } from '../../../../apps/office/base/error.ts'
+import { readPaperCount, readPaperRankings } from '../../../../apps/office/counting/ballots/paper-files.ts'
+import { readLanguage } from '../../../../apps/office/documents/letters/language.ts'
+import { readTemplate } from '../../../../apps/office/documents/letters/template.ts'
+import { decodeInvitation, encodeInvitation } from '../../../../apps/office/founding/invitation.ts'
+import { decodeReply, encodeReply } from '../../../../apps/office/founding/reply.ts'
+import { readDraft, readTimeField } from '../../../../apps/office/importing/drafts/draft-file.ts'
+import { readTrustees, type TrusteeFields } from '../../../../apps/office/importing/drafts/draft-trustees.ts'
+import { splitExchange } from '../../../../apps/office/importing/drafts/exchange-field.ts'
+import { planExchanges } from '../../../../apps/office/importing/drafts/exchange-plan.ts'
+import { identifyDrafts, readPollDraft } from '../../../../apps/office/importing/drafts/poll-file.ts'
 import { readCredentials } from '../../../../apps/office/register/codes/credentials-file.ts'
 import { enrolmentLine, readEnrolments } from '../../../../apps/office/register/codes/enrolments-file.ts'
 import { openSeal, sealCell } from '../../../../apps/office/register/codes/seal.ts'
@@ -185,7 +185,7 @@ export function homeFiles(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'reply',
-        covers: 'apps/office/plans/founding/reply.ts decodeReply',
+        covers: 'apps/office/founding/reply.ts decodeReply',
         form: 'json',
         samples: [encodeReply([anOffice('registrar', 'Registry')])],
       },
@@ -194,7 +194,7 @@ export function homeFiles(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'invitation',
-        covers: 'apps/office/plans/founding/invitation.ts decodeInvitation',
+        covers: 'apps/office/founding/invitation.ts decodeInvitation',
         form: 'json',
         samples: [
           encodeInvitation({ genesis: genesisFile(aGenesis()), page: 'https://a.example/', peers: [] }),
@@ -326,7 +326,7 @@ export function commandFiles(): readonly FuzzTarget[] {
     ofJson(
       {
         name: 'draft file',
-        covers: 'apps/office/reading/drafts/draft-file.ts readDraft',
+        covers: 'apps/office/importing/drafts/draft-file.ts readDraft',
         samples: [draft, full, ruled],
       },
       (json) => readDraft(json, surroundings),
@@ -334,7 +334,7 @@ export function commandFiles(): readonly FuzzTarget[] {
     ofJson(
       {
         name: 'draft file of a poll',
-        covers: 'apps/office/reading/drafts/poll-file.ts readPollDraft',
+        covers: 'apps/office/importing/drafts/poll-file.ts readPollDraft',
         samples: [
           { ...draft, electorates: ['Athens', 'Piraeus'] },
           { ...draft, electorates: ['Athens', { name: 'Piraeus', trusteeThreshold: 1 }] },
@@ -349,7 +349,7 @@ export function commandFiles(): readonly FuzzTarget[] {
     ofJson(
       {
         name: 'draft file with an exchange',
-        covers: 'apps/office/reading/drafts/exchange-plan.ts planExchanges',
+        covers: 'apps/office/importing/drafts/exchange-plan.ts planExchanges',
         samples: [
           { exchange: true },
           { exchange: { opensAt: '+2d', closesAt: '+3d', voters: 240, reserve: { opensAt: '+4d' } } },
@@ -371,7 +371,7 @@ export function commandFiles(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'count of the paper ballots',
-        covers: 'apps/office/reading/ballots/paper-files.ts readPaperCount',
+        covers: 'apps/office/counting/ballots/paper-files.ts readPaperCount',
         form: 'json',
         samples: [
           '{"ballots":7,"result":[[4,2],[0,0,7]]}',
@@ -383,7 +383,7 @@ export function commandFiles(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'rankings on paper',
-        covers: 'apps/office/reading/ballots/paper-files.ts readPaperRankings',
+        covers: 'apps/office/counting/ballots/paper-files.ts readPaperRankings',
         form: 'text',
         samples: [MAYOR_CSV],
       },
@@ -392,16 +392,16 @@ export function commandFiles(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'time of a draft',
-        covers: 'apps/office/reading/drafts/draft-file.ts readTime',
+        covers: 'apps/office/importing/drafts/draft-file.ts readTimeField',
         form: 'text',
         samples: ['+10m', draft.closesAt],
       },
-      (text) => readTime('opensAt', text, surroundings.now),
+      (text) => readTimeField('opensAt', text, surroundings.now),
     ),
     ofJson(
       {
         name: 'trustees of a draft',
-        covers: 'apps/office/reading/drafts/draft-trustees.ts readTrustees',
+        covers: 'apps/office/importing/drafts/draft-trustees.ts readTrustees',
         samples: fields,
       },
       (json) =>
@@ -462,7 +462,7 @@ export function commandFiles(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'template of a letter',
-        covers: 'apps/office/output/letters/template.ts readTemplate',
+        covers: 'apps/office/documents/letters/template.ts readTemplate',
         samples: ['# {election}\r\n\n{voter}\n{code} {credential}\n', '{credential} {where}'],
       },
       readTemplate,
@@ -470,7 +470,7 @@ export function commandFiles(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'language of a letter',
-        covers: 'apps/office/output/letters/language.ts readLanguage',
+        covers: 'apps/office/documents/letters/language.ts readLanguage',
         samples: ['de', 'fr-CA', 'zh-Hant-TW-u-nu-hanidec'],
       },
       (text) => declared(OfficeError, () => readLanguage(text)),

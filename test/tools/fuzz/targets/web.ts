@@ -1,8 +1,8 @@
 /** What voters and clerks bring to web pages: links, addresses, forms, and files from web servers. */
 
 import { readForm } from '../../../../apps/desk/pages/forms.ts'
-import { OfficeError } from '../../../../apps/office/error.ts'
-import { encryptHandover, openHandover } from '../../../../apps/office/signing/handover.ts'
+import { encryptHandover, openHandover } from '../../../../apps/office/acts/handover.ts'
+import { OfficeError } from '../../../../apps/office/base/error.ts'
 import { openKeys } from '../../../../apps/pages/vote/enrolment/keys.ts'
 import { readArrival } from '../../../../apps/pages/vote/enrolment/log-in.ts'
 import { readDescription, readTranslations } from '../../../../client/queries/translations.ts'
@@ -107,7 +107,7 @@ function handoverTarget(): FuzzTarget {
   const step = { networkId: sha256('network'), election: 'bridge', step: 'roll', registrars: [key.publicKey] }
   return {
     name: 'handover file',
-    covers: ['apps/office/signing/handover.ts openHandover'],
+    covers: ['apps/office/acts/handover.ts openHandover'],
     form: 'text',
     samples: [encryptHandover({ 'roll.json': utf8('[]') }, step, key, seededRandom('handover'))],
     take: (file) => declaredLater(OfficeError, async () => void openHandover(file, step, key)),

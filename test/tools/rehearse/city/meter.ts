@@ -1,5 +1,5 @@
 /** Measures the time, processor time and memory of running processes, step by step. Linux only. */
-import { table } from '../../../../apps/office/format/text.ts'
+import { table } from '../../../../apps/office/base/format/text.ts'
 import { cpuMsOf, residentMemory } from '../../bench/daemons.ts'
 import { say } from '../steps.ts'
 

@@ -1,8 +1,8 @@
 /** Opens and closes elections by hand, so that no date depends on the machine's speed. */
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { saveOfficeKey } from '../../../../apps/office/founding/officer-keys.ts'
 import { send, sendAndWait } from '../../../../apps/office/network/transactions.ts'
-import { saveOfficeKey } from '../../../../apps/office/signing/keys.ts'
 import { type AnyQuestion, publicCredentialsJson } from '../../../../core/election/index.ts'
 import { MIN_EARLY_VOTERS } from '../../../../core/election/rules/limits.ts'
 import { type AccompaniedDraft, draftBody, type ElectionRecord } from '../../../../core/ledger/index.ts'

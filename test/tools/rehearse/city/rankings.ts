@@ -1,8 +1,8 @@
 /** Reads or invents the rankings of a city, and counts them without the product's counting methods. */
 import { readFileSync } from 'node:fs'
-import { ofFile } from '../../../../apps/office/error.ts'
-import { prepareKnownBallots } from '../../../../apps/office/reading/ballots/known.ts'
-import { readRankings } from '../../../../apps/office/reading/ballots/read.ts'
+import { ofFile } from '../../../../apps/office/base/error.ts'
+import { prepareKnownBallots } from '../../../../apps/office/counting/ballots/known.ts'
+import { readRankings } from '../../../../apps/office/counting/ballots/read.ts'
 import { listPreferences } from '../../../../core/election/counting/index.ts'
 import { seededRandom } from '../../../support/basics/parties.ts'
 import { say } from '../steps.ts'

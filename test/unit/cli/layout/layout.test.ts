@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { layOut } from '../../../../apps/cli/layout/layout.ts'
-import { indent, table } from '../../../../apps/office/format/text.ts'
+import { indent, table } from '../../../../apps/office/base/format/text.ts'
 import { shell } from '../../../../core/base/index.ts'
 
 const at = (columns: number, ...texts: readonly string[]): readonly string[] => layOut(texts, { columns })

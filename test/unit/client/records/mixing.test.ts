@@ -2,9 +2,9 @@
  * What the records, the figures and the reports say of an election whose ballots were shuffled on the ledger.
  */
 import { strict as assert } from 'node:assert'
+import { resultText } from '../../../../apps/office/base/terminal/result-text.ts'
+import { electionText } from '../../../../apps/office/documents/text/election-text.ts'
 import { foundersOf } from '../../../../apps/office/network/party-names.ts'
-import { electionText } from '../../../../apps/office/output/text/election-text.ts'
-import { resultText } from '../../../../apps/office/output/text/result-text.ts'
 import { countNumbers } from '../../../../client/counting/index.ts'
 import {
   addFigures,

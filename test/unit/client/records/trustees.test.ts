@@ -1,6 +1,10 @@
 import { strict as assert } from 'node:assert'
+import {
+  electionJson,
+  electionText,
+  whyNoResult,
+} from '../../../../apps/office/documents/text/election-text.ts'
 import { foundersOf } from '../../../../apps/office/network/party-names.ts'
-import { electionJson, electionText, whyNoResult } from '../../../../apps/office/output/text/election-text.ts'
 import {
   type CertifiedElection,
   ceremonyText,

@@ -1,8 +1,8 @@
 /** The rows of the table of a vote. */
 import assert from 'node:assert/strict'
 import { TEXTS } from '../../../../apps/locales/compiled/results.ts'
-import { layoutLocale } from '../../../../apps/office/output/report/layout-1/locale.ts'
-import { figuresOf } from '../../../../apps/office/output/report/layout-2/figures.ts'
+import { layoutLocale } from '../../../../apps/office/documents/report/layout-1/locale.ts'
+import { figuresOf } from '../../../../apps/office/documents/report/layout-2/figures.ts'
 import { type ElectionFigures, recordFigures } from '../../../../client/index.ts'
 import { decide, ENGLISH_VERDICTS, type OverviewRow, overviewRows } from '../../../../client/verdict/index.ts'
 import { aRunoff, figuresWith, SAMPLES } from '../../../support/client/sample-results.ts'

@@ -1,8 +1,8 @@
 /** Each number of a turnout counts the voters that its label names. */
 import assert from 'node:assert/strict'
+import { resultSections } from '../../../../apps/office/documents/report/result.ts'
+import { electionText } from '../../../../apps/office/documents/text/election-text.ts'
 import { foundersOf } from '../../../../apps/office/network/party-names.ts'
-import { resultSections } from '../../../../apps/office/output/report/result.ts'
-import { electionText } from '../../../../apps/office/output/text/election-text.ts'
 import { drawGroup } from '../../../../apps/pages/results/group.ts'
 import type { CertifiedElection, CertifiedGenesis } from '../../../../client/index.ts'
 import { countGroup } from '../../../../client/queries/results.ts'

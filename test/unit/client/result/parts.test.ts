@@ -1,6 +1,6 @@
 /** Figures that are only a part of a vote, and searches that psephos gives up. */
 import { strict as assert } from 'node:assert'
-import { printedDecision } from '../../../../apps/office/output/report/declaration-layout.ts'
+import { printedDecision } from '../../../../apps/office/documents/report/declaration-layout.ts'
 import { markArchived } from '../../../../client/archive/audit-figures.ts'
 import { addFigures, type ElectionFigures, recordFigures } from '../../../../client/index.ts'
 import { resultRows } from '../../../../client/records/index.ts'

@@ -1,7 +1,7 @@
 /** A code is revoked in one election of a series, and stays valid in another. */
 import { strict as assert } from 'node:assert'
-import { planSignature } from '../../../../apps/office/plans/requests/cosign.ts'
-import { idOf, pendingIn } from '../../../../apps/office/reading/chain/request-status.ts'
+import { planSignature } from '../../../../apps/office/acts/cosign.ts'
+import { idOf, pendingIn } from '../../../../apps/office/network/queries/request-status.ts'
 import { recordFigures } from '../../../../client/index.ts'
 import { addRevokedBallots } from '../../../../client/queries/revoked-codes.ts'
 import { decide } from '../../../../client/verdict/index.ts'

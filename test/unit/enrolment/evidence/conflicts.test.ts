@@ -8,7 +8,7 @@ import { resolveConflicts, type VerifiedEntry } from '../../../../apps/enrolment
 import { readEntries, writeEvidence } from '../../../../apps/enrolment/evidence/file.ts'
 import type { MergedEvidence } from '../../../../apps/enrolment/evidence/merge.ts'
 import { withFewKeyNotes } from '../../../../apps/enrolment/rolls/roll.ts'
-import { readVoterList } from '../../../../apps/office/index.ts'
+import { readVoterList } from '../../../../apps/office/importing/voters/voter-list.ts'
 import type { Entry, HandedTicket } from '../../../../client/index.ts'
 import { fromHex, toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
 import { logInNonce } from '../../../../core/election/index.ts'

@@ -10,7 +10,7 @@ import {
   PERSON_ENTRIES_MAX,
   STRANGERS_MAX,
 } from '../../../../apps/enrolment/limits.ts'
-import { readVoterList } from '../../../../apps/office/index.ts'
+import { readVoterList } from '../../../../apps/office/importing/voters/voter-list.ts'
 import type { Entry } from '../../../../client/index.ts'
 import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
 import { systemRandom } from '../../../../node/system/random.ts'

@@ -9,7 +9,7 @@ import type { VerifiedEntry } from '../../../../apps/enrolment/evidence/conflict
 import { capGroups } from '../../../../apps/enrolment/evidence/overfull.ts'
 import { type MadeRolls, type MakeRollOptions, makeRolls } from '../../../../apps/enrolment/rolls/roll.ts'
 import { BallotSubmitter } from '../../../../apps/enrolment/serving/ballot-submitter.ts'
-import { readVoters } from '../../../../apps/office/reading/voters/voters-file.ts'
+import { readVoters } from '../../../../apps/office/importing/voters/voters-file.ts'
 import type { Entry } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { payloadHash } from '../../../../core/election/index.ts'

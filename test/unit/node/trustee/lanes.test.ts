@@ -1,7 +1,7 @@
 /** A trustee's work for one administrator does not hold up the elections of another. */
 
 import { strict as assert } from 'node:assert'
-import { createClientBoard } from '../../../../apps/office/plans/trustee/client-board.ts'
+import { createClientBoard } from '../../../../apps/office/trustee/client-board.ts'
 import type { Client } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { base58Digits, createUuid } from '../../../../core/election/index.ts'

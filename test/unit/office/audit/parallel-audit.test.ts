@@ -2,13 +2,10 @@
 import { strict as assert } from 'node:assert'
 import { closeSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { claimBallots } from '../../../../apps/office/reading/archives/audit-task.ts'
-import {
-  type AuditThreads,
-  startAuditThreads,
-} from '../../../../apps/office/reading/archives/audit-threads.ts'
-import { openShared } from '../../../../apps/office/reading/archives/file-source.ts'
-import { auditWith } from '../../../../apps/office/reading/archives/parallel-audit.ts'
+import { claimBallots } from '../../../../apps/office/audit/audit-task.ts'
+import { type AuditThreads, startAuditThreads } from '../../../../apps/office/audit/audit-threads.ts'
+import { openShared } from '../../../../apps/office/audit/file-source.ts'
+import { auditWith } from '../../../../apps/office/audit/parallel-audit.ts'
 import { auditArchive, BALLOTS_AT_ONCE } from '../../../../core/election/audit/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { pack, rehashed, unpack } from '../../../support/election/archive-files.ts'

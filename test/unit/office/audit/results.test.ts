@@ -1,9 +1,9 @@
 /** What an audit says about the votes for lists, rankings and grades. */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { loadArchiveFacts } from '../../../../apps/office/output/report/archive.ts'
-import { reportPage } from '../../../../apps/office/output/report/page.ts'
-import { decideAudited } from '../../../../apps/office/reading/archives/results.ts'
+import { decideAudited } from '../../../../apps/office/audit/results.ts'
+import { loadArchiveFacts } from '../../../../apps/office/documents/report/archive.ts'
+import { reportPage } from '../../../../apps/office/documents/report/page.ts'
 import { auditArchive } from '../../../../core/election/index.ts'
 import type { NumbersQuestion } from '../../../../core/election/internal.ts'
 import { htmlErrors } from '../../../support/desk/html.ts'

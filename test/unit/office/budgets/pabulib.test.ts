@@ -1,18 +1,18 @@
 import { strict as assert } from 'node:assert'
-import { orFail } from '../../../../apps/office/error.ts'
-import { budgetText, budgetView } from '../../../../apps/office/output/text/budget-text.ts'
+import { orFail } from '../../../../apps/office/base/error.ts'
+import { budgetText, budgetView } from '../../../../apps/office/counting/budgets/budget-text.ts'
 import {
   type BudgetCount,
   type BudgetOptions,
   countBudget,
-} from '../../../../apps/office/reading/budgets/count-budget.ts'
-import { NUMBER_MAX, PROJECTS_MAX } from '../../../../apps/office/reading/budgets/limits.ts'
-import { type PabulibBudget, readPabulib } from '../../../../apps/office/reading/budgets/read.ts'
+} from '../../../../apps/office/counting/budgets/count-budget.ts'
+import { NUMBER_MAX, PROJECTS_MAX } from '../../../../apps/office/counting/budgets/limits.ts'
+import { type PabulibBudget, readPabulib } from '../../../../apps/office/counting/budgets/read.ts'
 import {
   type ElectionBudget,
   formatCountedBudget,
   formatElectionBudget,
-} from '../../../../apps/office/reading/budgets/write.ts'
+} from '../../../../apps/office/counting/budgets/write.ts'
 import { fundProjects } from '../../../../core/election/verdict/index.ts'
 
 const TOWN = `META

@@ -1,8 +1,8 @@
 /** What a signature will do, as a client reads it from a real chain. */
 import { strict as assert } from 'node:assert'
-import { problemLine } from '../../../../apps/office/diagnostics/problem.ts'
-import { withConsequences } from '../../../../apps/office/plans/consequences/consequences.ts'
-import { type ActPlan, hashOfPlan, type PlannedAct } from '../../../../apps/office/signing/plan.ts'
+import { withConsequences } from '../../../../apps/office/acts/consequences/consequences.ts'
+import { type ActPlan, hashOfPlan, type PlannedAct } from '../../../../apps/office/acts/plan.ts'
+import { problemLine } from '../../../../apps/office/base/diagnostics/problem.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import { aClientOn, type EndingScene } from '../../../support/client/ending-scenes.ts'
 import { anElection, EQUAL_WEIGHTS, range } from '../../../support/client/secrecy-scenes.ts'

@@ -5,7 +5,7 @@ import {
   differenceRevealsVotes,
   type PaperStatement,
   totalsRevealVotes,
-} from '../../../../apps/office/plans/consequences/secrecy.ts'
+} from '../../../../apps/office/acts/consequences/secrecy.ts'
 import { weightsEndangerVotes } from '../../../../core/election/index.ts'
 import { pilesOf } from '../../../../core/ledger/index.ts'
 

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { readRankings } from '../../../../apps/office/reading/ballots/read.ts'
+import { readRankings } from '../../../../apps/office/counting/ballots/read.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { aRankedArchive } from '../../../support/counting/ranked-archive.ts'
 

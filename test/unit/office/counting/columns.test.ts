@@ -2,9 +2,9 @@
 import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { orFail } from '../../../../apps/office/error.ts'
-import { loadFiles } from '../../../../apps/office/reading/ballots/load-files.ts'
-import { type ReadRankingsOptions, readRankings } from '../../../../apps/office/reading/ballots/read.ts'
+import { orFail } from '../../../../apps/office/base/error.ts'
+import { loadFiles } from '../../../../apps/office/counting/ballots/load-files.ts'
+import { type ReadRankingsOptions, readRankings } from '../../../../apps/office/counting/ballots/read.ts'
 import { utf8 } from '../../../../core/base/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import type { FileRankings } from '../../../../apps/office/reading/ballots/rankings.ts'
-import { type ReadRankingsOptions, readRankings } from '../../../../apps/office/reading/ballots/read.ts'
+import type { FileRankings } from '../../../../apps/office/counting/ballots/rankings.ts'
+import { type ReadRankingsOptions, readRankings } from '../../../../apps/office/counting/ballots/read.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { anOds, anXlsx } from '../../../support/office/workbooks.ts'
 

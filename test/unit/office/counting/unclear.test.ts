@@ -4,9 +4,9 @@ import {
   type KnownOptions,
   prepareKnownBallots,
   readKnownBallots,
-} from '../../../../apps/office/reading/ballots/known.ts'
-import { catchRejection } from '../../../../apps/office/reading/ballots/rankings.ts'
-import { type ReadRankingsOptions, readRankings } from '../../../../apps/office/reading/ballots/read.ts'
+} from '../../../../apps/office/counting/ballots/known.ts'
+import { catchRejection } from '../../../../apps/office/counting/ballots/rankings.ts'
+import { type ReadRankingsOptions, readRankings } from '../../../../apps/office/counting/ballots/read.ts'
 import { unwrap, utf8 } from '../../../../core/base/index.ts'
 
 type Options = Partial<KnownOptions> & ReadRankingsOptions

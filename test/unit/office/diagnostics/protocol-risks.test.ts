@@ -2,7 +2,7 @@
  * What is at risk in a network with an older protocol version: the draft command and the clerk's desk say it.
  */
 import { strict as assert } from 'node:assert'
-import { risksOf, risksText } from '../../../../apps/office/diagnostics/protocol-risks.ts'
+import { risksOf, risksText } from '../../../../apps/office/base/diagnostics/protocol-risks.ts'
 import { NEWEST_VERSION } from '../../../../core/ledger/index.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
 import { atADesk } from '../../../support/desk/desk.ts'

@@ -1,10 +1,10 @@
 /** Bases, answers that cannot win and cents, from a draft file to its verdict. */
 import { strict as assert } from 'node:assert'
-import { draftPreview } from '../../../../apps/office/plans/drafts/preview.ts'
-import { collectProblems } from '../../../../apps/office/reading/drafts/draft-field.ts'
-import { readDraft } from '../../../../apps/office/reading/drafts/draft-file.ts'
-import { checkRulesFor } from '../../../../apps/office/reading/drafts/features.ts'
-import { checkRuled } from '../../../../apps/office/reading/drafts/rules.ts'
+import { draftPreview } from '../../../../apps/office/acts/draft/preview.ts'
+import { collectProblems } from '../../../../apps/office/importing/drafts/draft-field.ts'
+import { readDraft } from '../../../../apps/office/importing/drafts/draft-file.ts'
+import { checkRulesFor } from '../../../../apps/office/importing/drafts/features.ts'
+import { checkRuled } from '../../../../apps/office/importing/drafts/rules.ts'
 import { decide, ENGLISH_VERDICTS, resultView } from '../../../../client/verdict/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import {

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { draftPreview } from '../../../../apps/office/plans/drafts/preview.ts'
-import { readDraft, readTime } from '../../../../apps/office/reading/drafts/draft-file.ts'
+import { draftPreview } from '../../../../apps/office/acts/draft/preview.ts'
+import { readDraft, readTimeField } from '../../../../apps/office/importing/drafts/draft-file.ts'
 import { toHex, unwrap } from '../../../../core/base/index.ts'
 import { isStrictPublicKey } from '../../../../core/crypto/index.ts'
 import { provisionsOf } from '../../../../core/ledger/index.ts'
@@ -333,8 +333,8 @@ describe('the file of a draft', () => {
       ['+2h', 7_200_000],
       ['+3d', 259_200_000],
     ] as const)
-      assert.equal(unwrap(readTime('opensAt', text, NOW)), NOW + ms)
+      assert.equal(unwrap(readTimeField('opensAt', text, NOW)), NOW + ms)
     for (const text of ['10m', '+10', '+10y', '+-1m', '', '2027-13-01T00:00:00Z', 'tomorrow'])
-      assert.ok(!readTime('opensAt', text, NOW).ok, text)
+      assert.ok(!readTimeField('opensAt', text, NOW).ok, text)
   })
 })

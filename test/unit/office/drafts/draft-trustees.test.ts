@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { readTrustees } from '../../../../apps/office/reading/drafts/draft-trustees.ts'
+import { readTrustees } from '../../../../apps/office/importing/drafts/draft-trustees.ts'
 import { maxFaulty, quorum } from '../../../../consensus/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { aGenesis, aTrustee } from '../../../support/ledger/ledger-builders.ts'

@@ -1,18 +1,18 @@
 import { strict as assert } from 'node:assert'
-import { problemLine } from '../../../../apps/office/diagnostics/problem.ts'
-import { readDraft } from '../../../../apps/office/reading/drafts/draft-file.ts'
+import { problemLine } from '../../../../apps/office/base/diagnostics/problem.ts'
+import { readDraft } from '../../../../apps/office/importing/drafts/draft-file.ts'
 import {
   deriveUuid,
   exchangeDrafts,
   exchangeProblems,
   serialiseDraft,
-} from '../../../../apps/office/reading/drafts/exchange-drafts.ts'
-import { splitExchange } from '../../../../apps/office/reading/drafts/exchange-field.ts'
+} from '../../../../apps/office/importing/drafts/exchange-drafts.ts'
+import { splitExchange } from '../../../../apps/office/importing/drafts/exchange-field.ts'
 import {
   type ExchangePlan,
   type ExchangePlanContext,
   planExchanges,
-} from '../../../../apps/office/reading/drafts/exchange-plan.ts'
+} from '../../../../apps/office/importing/drafts/exchange-plan.ts'
 import { ok, toHex, unwrap } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import { exchangeIn, exchangeUuid } from '../../../../core/election/internal.ts'

@@ -1,11 +1,11 @@
 /** The times of an exchange leave room for trustees that miss their turns. */
 
 import { strict as assert } from 'node:assert'
-import { textOf } from '../../../../apps/office/diagnostics/message.ts'
-import { problemLine } from '../../../../apps/office/diagnostics/problem.ts'
-import { exchangeProblems } from '../../../../apps/office/reading/drafts/exchange-drafts.ts'
-import type { ExchangeFields } from '../../../../apps/office/reading/drafts/exchange-field.ts'
-import * as plans from '../../../../apps/office/reading/drafts/exchange-plan.ts'
+import { textOf } from '../../../../apps/office/base/diagnostics/message.ts'
+import { problemLine } from '../../../../apps/office/base/diagnostics/problem.ts'
+import { exchangeProblems } from '../../../../apps/office/importing/drafts/exchange-drafts.ts'
+import type { ExchangeFields } from '../../../../apps/office/importing/drafts/exchange-field.ts'
+import * as plans from '../../../../apps/office/importing/drafts/exchange-plan.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { type ElectionDraft, mixingTurnMs } from '../../../../core/ledger/index.ts'
 import { aDraft, aGenesis, aTrustee } from '../../../support/ledger/ledger-builders.ts'

@@ -1,6 +1,6 @@
 /** The fields that an electorate of a poll sets for itself. */
 import { strict as assert } from 'node:assert'
-import { readPollDraft } from '../../../../apps/office/reading/drafts/poll-file.ts'
+import { readPollDraft } from '../../../../apps/office/importing/drafts/poll-file.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { aGenesis, aTrustee, keyOf } from '../../../support/ledger/ledger-builders.ts'
 import { YES_NO } from '../../../support/office/check-numbers.ts'

@@ -1,7 +1,7 @@
 /** Commands and the desk report a draft as published only if the chain has that very draft. */
 
 import { strict as assert } from 'node:assert'
-import { readDraft } from '../../../../apps/office/reading/drafts/draft-file.ts'
+import { readDraft } from '../../../../apps/office/importing/drafts/draft-file.ts'
 import { toHex, unwrap } from '../../../../core/base/index.ts'
 import { exchangeIn, exchangeUuid } from '../../../../core/election/internal.ts'
 import {

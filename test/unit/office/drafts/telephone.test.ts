@@ -1,9 +1,9 @@
 /** The telephone number of a draft, from its file to the voters' page and to a copy. */
 import { strict as assert } from 'node:assert'
 import { basename } from 'node:path'
-import { contentFields } from '../../../../apps/office/reading/drafts/copy.ts'
-import { readDraft } from '../../../../apps/office/reading/drafts/draft-file.ts'
-import { saveTranslations } from '../../../../apps/office/reading/drafts/translations.ts'
+import { contentFields } from '../../../../apps/office/importing/drafts/copy.ts'
+import { readDraft } from '../../../../apps/office/importing/drafts/draft-file.ts'
+import { saveTranslations } from '../../../../apps/office/importing/drafts/translations.ts'
 import { readDescription, splitTelephone, withoutTelephone, withTelephone } from '../../../../client/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { companionOf, type ElectionRecord } from '../../../../core/ledger/index.ts'

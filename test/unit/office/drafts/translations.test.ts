@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { readFile, writeFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { attachCompanion, saveTranslations } from '../../../../apps/office/reading/drafts/translations.ts'
+import { attachCompanion, saveTranslations } from '../../../../apps/office/importing/drafts/translations.ts'
 import { readDescription, readTranslations } from '../../../../client/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import {

@@ -11,7 +11,7 @@ import {
 import { basename, join } from 'node:path'
 import { FILE_GROUPS } from '../../../../apps/desk/store/file-groups.ts'
 import { listFilesBelow } from '../../../../apps/desk/store/files.ts'
-import { changeFile } from '../../../../apps/office/files/change-file.ts'
+import { changeFile } from '../../../../apps/office/base/files/change-file.ts'
 import { TEMPORARY_NAME } from '../../../../node/system/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 

@@ -4,7 +4,7 @@ import { createDecipheriv, hkdfSync } from 'node:crypto'
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { keyKindOf } from '../../../../apps/desk/store/files.ts'
-import { changeFile } from '../../../../apps/office/files/change-file.ts'
+import { changeFile } from '../../../../apps/office/base/files/change-file.ts'
 import {
   decryptStored,
   deriveFileKey,
@@ -13,13 +13,13 @@ import {
   LockedError,
   requireUnlocked,
   type SecretKind,
-} from '../../../../apps/office/files/encryption.ts'
+} from '../../../../apps/office/base/files/encryption.ts'
 import {
   readText,
   replaceFile,
   replaceFileBy,
   writeNewFileOf,
-} from '../../../../apps/office/files/read-write.ts'
+} from '../../../../apps/office/base/files/read-write.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 

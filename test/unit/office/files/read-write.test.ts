@@ -2,14 +2,14 @@ import { strict as assert } from 'node:assert'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readSecret } from '../../../../apps/cli/passphrase.ts'
-import { OfficeError } from '../../../../apps/office/error.ts'
+import { OfficeError } from '../../../../apps/office/base/error.ts'
 import {
   readInput,
   readText,
   replaceFile,
   replaceFileBy,
   writeNewFile,
-} from '../../../../apps/office/files/read-write.ts'
+} from '../../../../apps/office/base/files/read-write.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
 const codeOf = async (work: Promise<unknown>): Promise<string> => {

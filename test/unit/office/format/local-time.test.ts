@@ -1,10 +1,10 @@
 /** Morocco, British Columbia and Alberta changed their clocks in 2026, after the data of Node.js 20 was made. */
 import { strict as assert } from 'node:assert'
 import { formatOf, type LocalTexts, previewFormatOf } from '../../../../apps/desk/pages/frame/format.ts'
-import { ENGLISH_CHANGES } from '../../../../apps/office/format/english.ts'
-import { fieldTime, localTimeText } from '../../../../apps/office/format/local-time.ts'
-import { createTimeWriter } from '../../../../apps/office/output/letters/language.ts'
-import { readTime } from '../../../../apps/office/reading/tables/times.ts'
+import { ENGLISH_CHANGES } from '../../../../apps/office/base/format/english.ts'
+import { fieldTime, localTimeText } from '../../../../apps/office/base/format/local-time.ts'
+import { createTimeWriter } from '../../../../apps/office/documents/letters/language.ts'
+import { readTime } from '../../../../apps/office/importing/tables/times.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { computeIntlZoneOffset } from '../../../../node/system/time/time-zones.ts'
 import { sourceFiles } from '../../../support/source/source-files.ts'
@@ -62,9 +62,9 @@ describe('commands, desk and letters', () => {
       files.flatMap(({ path, text }) => (byOldData.test(text) ? [path] : [])),
       // An audit uses the client's words only for an archive, which has no times.
       [
-        'apps/office/format/english.ts',
-        'apps/office/format/local-time.ts',
-        'apps/office/reading/archives/results.ts',
+        'apps/office/audit/results.ts',
+        'apps/office/base/format/english.ts',
+        'apps/office/base/format/local-time.ts',
       ],
     )
   })

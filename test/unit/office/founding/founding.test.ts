@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { differenceTo, foundNetwork } from '../../../../apps/office/plans/founding/founding.ts'
+import { differenceTo, foundNetwork } from '../../../../apps/office/founding/founding.ts'
 import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import { genesisFile, MAX_VALIDATORS, networkIdOf } from '../../../../core/ledger/index.ts'

@@ -2,8 +2,8 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { formatAddressLines } from '../../../../apps/office/reading/voters/addresses/address.ts'
-import { ADDRESS_PARTS } from '../../../../apps/office/reading/voters/addresses/address-roles.ts'
+import { formatAddressLines } from '../../../../apps/office/importing/voters/addresses/address.ts'
+import { ADDRESS_PARTS } from '../../../../apps/office/importing/voters/addresses/address-roles.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { runCommand } from '../../../support/processes/command-line.ts'
 

@@ -2,9 +2,9 @@
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { toJson } from '../../../../apps/office/format/text.ts'
-import { loadElection } from '../../../../apps/office/output/letters/election-file.ts'
-import { loadBack, sheetsField } from '../../../../apps/office/output/letters/sheets.ts'
+import { toJson } from '../../../../apps/office/base/format/text.ts'
+import { loadElection } from '../../../../apps/office/documents/letters/election-file.ts'
+import { loadBack, sheetsField } from '../../../../apps/office/documents/letters/sheets.ts'
 import {
   loadReturnSecrets,
   secretOf,

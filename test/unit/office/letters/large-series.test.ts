@@ -2,10 +2,10 @@
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { toJson } from '../../../../apps/office/format/text.ts'
-import { DRAFT_BYTES_MAX } from '../../../../apps/office/limits.ts'
-import { loadElection } from '../../../../apps/office/output/letters/election-file.ts'
-import { loadPapers } from '../../../../apps/office/reading/chain/papers.ts'
+import { toJson } from '../../../../apps/office/base/format/text.ts'
+import { DRAFT_BYTES_MAX } from '../../../../apps/office/base/limits.ts'
+import { loadElection } from '../../../../apps/office/documents/letters/election-file.ts'
+import { loadPapers } from '../../../../apps/office/network/queries/papers.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
 function aLargeSeries() {

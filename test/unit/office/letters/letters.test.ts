@@ -11,11 +11,11 @@ import {
   LETTERS_IN_FILE_MAX,
   TEMPLATE_BYTES_MAX,
   WHERE_LENGTH_MAX,
-} from '../../../../apps/office/limits.ts'
-import { createTimeWriter, readLanguage } from '../../../../apps/office/output/letters/language.ts'
-import { drawLetter, LETTERS_END, lettersHead } from '../../../../apps/office/output/letters/page.ts'
-import { readTemplate } from '../../../../apps/office/output/letters/template.ts'
-import { buildTemplates } from '../../../../apps/office/output/letters/texts.ts'
+} from '../../../../apps/office/base/limits.ts'
+import { createTimeWriter, readLanguage } from '../../../../apps/office/documents/letters/language.ts'
+import { drawLetter, LETTERS_END, lettersHead } from '../../../../apps/office/documents/letters/page.ts'
+import { readTemplate } from '../../../../apps/office/documents/letters/template.ts'
+import { buildTemplates } from '../../../../apps/office/documents/letters/texts.ts'
 import { issueCredentials } from '../../../../apps/office/register/codes/credentials.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { publicCredentialsJson } from '../../../../core/election/index.ts'

@@ -1,8 +1,8 @@
 /** Registrars refuse the texts that a letter cannot print clearly. */
 import { strict as assert } from 'node:assert'
-import { textOf } from '../../../../apps/office/diagnostics/message.ts'
-import { drawPagedLetter } from '../../../../apps/office/output/letters/back.ts'
-import { questionsError, returnCodesError } from '../../../../apps/office/reading/drafts/return-codes.ts'
+import { textOf } from '../../../../apps/office/base/diagnostics/message.ts'
+import { drawPagedLetter } from '../../../../apps/office/documents/letters/back.ts'
+import { questionsError, returnCodesError } from '../../../../apps/office/importing/drafts/return-codes.ts'
 
 const asking = (answers: readonly string[]) => [{ question: 'Who?', answers, blank: false, min: 1, max: 1 }]
 const flag = (region: string): string =>

@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { createServer, type RequestListener } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import zlib from 'node:zlib'
-import { fetchPageFile, type PageFileResponse } from '../../../../apps/office/output/pages/fetch.ts'
+import { fetchPageFile, type PageFileResponse } from '../../../../apps/office/hosting/fetch.ts'
 import { utf8 } from '../../../../core/base/index.ts'
 
 const PAGE = utf8('a page')

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { findHeaderErrors } from '../../../../apps/office/output/pages/headers.ts'
+import { findHeaderErrors } from '../../../../apps/office/hosting/headers.ts'
 
 const POLICY =
   "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; connect-src 'self' https://a.example"

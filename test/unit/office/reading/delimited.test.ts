@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { readDelimited } from '../../../../apps/office/reading/tables/delimited.ts'
+import { readDelimited } from '../../../../apps/office/importing/tables/delimited.ts'
 import { plainCell, unwrap } from '../../../../core/base/index.ts'
 import { byDepth } from '../../../support/basics/depth.ts'
 

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { findPerson } from '../../../../apps/enrolment/entries/entry.ts'
 import { VoterIndex } from '../../../../apps/enrolment/entries/people.ts'
-import { type ListedVoter, readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
+import { type ListedVoter, readVoterList } from '../../../../apps/office/importing/voters/voter-list.ts'
 import { electorateOf, matchPaperList } from '../../../../apps/office/register/turnout/paper-list.ts'
 import { unwrap, utf8 } from '../../../../core/base/index.ts'
 import { anOds, anXlsx, edited, type TestCell } from '../../../support/office/workbooks.ts'

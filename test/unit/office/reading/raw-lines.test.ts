@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { findUnreadLine } from '../../../../apps/office/reading/tables/raw-lines.ts'
+import { findUnreadLine } from '../../../../apps/office/importing/tables/raw-lines.ts'
 
 describe('the raw lines of a file', () => {
   it('show a value that the parser has missed, in whatever order it has read the others', () => {

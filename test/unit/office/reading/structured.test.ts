@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { readStructured } from '../../../../apps/office/reading/tables/yaml-or-json.ts'
+import { readStructured } from '../../../../apps/office/importing/tables/yaml-or-json.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 
 const read = (text: string, encoding: 'utf8' | 'utf16le' = 'utf8') =>

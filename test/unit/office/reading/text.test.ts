@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { strToU8, zipSync } from 'fflate'
-import { listSpellings, readTextBytes } from '../../../../apps/office/files/decode-text.ts'
-import { describeLayout } from '../../../../apps/office/reading/voters/list-summary.ts'
-import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
+import { listSpellings, readTextBytes } from '../../../../apps/office/base/files/decode-text.ts'
+import { describeLayout } from '../../../../apps/office/importing/voters/list-summary.ts'
+import { readVoterList } from '../../../../apps/office/importing/voters/voter-list.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 
 interface NameList {

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { TIME_LENGTH_MAX } from '../../../../apps/office/limits.ts'
-import { readTime } from '../../../../apps/office/reading/tables/times.ts'
+import { TIME_LENGTH_MAX } from '../../../../apps/office/base/limits.ts'
+import { readTime } from '../../../../apps/office/importing/tables/times.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 
 const NOW = Date.UTC(2027, 0, 1)

@@ -1,8 +1,8 @@
 /** No reader takes the digits of a fraction, or of two numbers, for one whole number. */
 import { strict as assert } from 'node:assert'
 import { numberIn } from '../../../../apps/desk/model/paper/double-entry.ts'
-import { readRankings } from '../../../../apps/office/reading/ballots/read.ts'
-import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
+import { readRankings } from '../../../../apps/office/counting/ballots/read.ts'
+import { readVoterList } from '../../../../apps/office/importing/voters/voter-list.ts'
 import { utf8 } from '../../../../core/base/index.ts'
 import { anXlsx } from '../../../support/office/workbooks.ts'
 

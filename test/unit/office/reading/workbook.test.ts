@@ -1,9 +1,14 @@
 import { strict as assert } from 'node:assert'
 import { strToU8, zipSync } from 'fflate'
-import { CELLS_MAX, COLUMNS_MAX, FORMATS_MAX, UNPACKED_BYTES_MAX } from '../../../../apps/office/limits.ts'
-import { readList } from '../../../../apps/office/reading/tables/read.ts'
-import { SheetBuilder } from '../../../../apps/office/reading/tables/table.ts'
-import { readWorkbook } from '../../../../apps/office/reading/tables/workbook.ts'
+import {
+  CELLS_MAX,
+  COLUMNS_MAX,
+  FORMATS_MAX,
+  UNPACKED_BYTES_MAX,
+} from '../../../../apps/office/base/limits.ts'
+import { readList } from '../../../../apps/office/importing/tables/read.ts'
+import { SheetBuilder } from '../../../../apps/office/importing/tables/table.ts'
+import { readWorkbook } from '../../../../apps/office/importing/tables/workbook.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { anOds, anXlsx, edited, FORMULA } from '../../../support/office/workbooks.ts'
 

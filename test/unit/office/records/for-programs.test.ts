@@ -1,6 +1,6 @@
 /** What programs rely on in the CSV rows and in the JSON of records. */
 import { strict as assert } from 'node:assert'
-import { recordsJson } from '../../../../apps/office/output/text/records-text.ts'
+import { recordsJson } from '../../../../apps/office/documents/text/records-text.ts'
 import type { ElectionRecords } from '../../../../client/index.ts'
 import { resultRows } from '../../../../client/records/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'

@@ -1,8 +1,8 @@
 /** Slips of the hand in paper totals. */
 import { strict as assert } from 'node:assert'
-import { problemLine } from '../../../../apps/office/diagnostics/problem.ts'
-import { planTotals } from '../../../../apps/office/plans/paper/paper-count.ts'
-import { loadTotalsDetails } from '../../../../apps/office/reading/ballots/paper-files.ts'
+import { planTotals } from '../../../../apps/office/acts/paper/paper-count.ts'
+import { problemLine } from '../../../../apps/office/base/diagnostics/problem.ts'
+import { loadTotalsDetails } from '../../../../apps/office/counting/ballots/paper-files.ts'
 import { ONE_SEAT } from '../../../support/desk/ending.ts'
 import { aDraftWith, draftBy } from '../../../support/ledger/companions.ts'
 import {

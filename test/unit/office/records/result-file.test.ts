@@ -2,15 +2,15 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { countFiles } from '../../../../apps/office/counting/ballots/count-file.ts'
+import { countBudget } from '../../../../apps/office/counting/budgets/count-budget.ts'
+import { readPabulib } from '../../../../apps/office/counting/budgets/read.ts'
 import {
   resultFileOf,
   type SaveOptions,
   saveResult,
-} from '../../../../apps/office/output/results/result-file.ts'
-import { countFiles } from '../../../../apps/office/reading/ballots/count-file.ts'
-import { countBudget } from '../../../../apps/office/reading/budgets/count-budget.ts'
-import { readPabulib } from '../../../../apps/office/reading/budgets/read.ts'
-import { readList } from '../../../../apps/office/reading/tables/read.ts'
+} from '../../../../apps/office/documents/results/result-file.ts'
+import { readList } from '../../../../apps/office/importing/tables/read.ts'
 import type { ElectionFigures } from '../../../../client/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'

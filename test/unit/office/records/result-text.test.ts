@@ -1,8 +1,8 @@
 /** A result in a terminal and in `--json`. */
 import { strict as assert } from 'node:assert'
-import { ballotsText } from '../../../../apps/office/output/text/election-text.ts'
-import { resultFields, resultText } from '../../../../apps/office/output/text/result-text.ts'
-import { barText } from '../../../../apps/office/terminal/result-drawing.ts'
+import { barText } from '../../../../apps/office/base/terminal/result-drawing.ts'
+import { resultFields, resultText } from '../../../../apps/office/base/terminal/result-text.ts'
+import { ballotsText } from '../../../../apps/office/documents/text/election-text.ts'
 import { decide, decisionJson } from '../../../../client/verdict/index.ts'
 import { figuresWithoutPaper, ruledFigures } from '../../../support/client/ruled-figures.ts'
 import { aTalliedStage, stageRecord } from '../../../support/ledger/ceremony-stage.ts'

@@ -1,7 +1,7 @@
 /** What may be wrong with totals of paper ballots, and how far the registrars are with them. */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { totalsStatus, totalsWarnings } from '../../../../apps/office/reading/chain/totals-status.ts'
+import { totalsStatus, totalsWarnings } from '../../../../apps/office/network/queries/totals-status.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import { checkTransaction } from '../../../../core/ledger/index.ts'
 import {

@@ -1,12 +1,12 @@
 /** When a plan that a program signs again counts as done by an earlier run. */
 
 import { strict as assert } from 'node:assert'
-import { type AnyPlan, planChange, planRetraction } from '../../../../apps/office/plans/changes/plan.ts'
-import { planDeclaration } from '../../../../apps/office/plans/ending/declaration.ts'
-import { planRelease } from '../../../../apps/office/plans/ending/release.ts'
-import { fetchEarlierOutcomes } from '../../../../apps/office/plans/requests/earlier-run.ts'
-import { idOf } from '../../../../apps/office/reading/chain/request-status.ts'
-import type { SigningSession } from '../../../../apps/office/signing/session.ts'
+import { planDeclaration } from '../../../../apps/office/acts/declaration/declaration.ts'
+import { fetchEarlierOutcomes } from '../../../../apps/office/acts/earlier-run.ts'
+import { planRelease } from '../../../../apps/office/acts/release/release.ts'
+import { type AnyPlan, planChange, planRetraction } from '../../../../apps/office/acts/requests/plan.ts'
+import { idOf } from '../../../../apps/office/network/queries/request-status.ts'
+import type { SigningSession } from '../../../../apps/office/network/session.ts'
 import { aCopy } from '../../../support/client/certified-peers.ts'
 import { aClosedMayor, countMayor, declareAll } from '../../../support/client/declared.ts'
 import {

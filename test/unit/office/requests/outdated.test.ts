@@ -1,17 +1,17 @@
 /** A request waits while the registrars decide something else. */
 
 import { strict as assert } from 'node:assert'
-import { REQUEST_MS } from '../../../../apps/office/limits.ts'
 import {
   changePlan,
   planChange,
   planCosigning,
   planRetraction,
-} from '../../../../apps/office/plans/changes/plan.ts'
-import { newRequest, planRequests } from '../../../../apps/office/plans/changes/requests.ts'
-import { dormantRequests, idOf, waitingActs } from '../../../../apps/office/reading/chain/request-status.ts'
-import { requestsOf } from '../../../../apps/office/reading/chain/requests.ts'
-import { statedTotals } from '../../../../apps/office/reading/chain/totals-status.ts'
+} from '../../../../apps/office/acts/requests/plan.ts'
+import { newRequest, planRequests } from '../../../../apps/office/acts/requests/requests.ts'
+import { REQUEST_MS } from '../../../../apps/office/base/limits.ts'
+import { dormantRequests, idOf, waitingActs } from '../../../../apps/office/network/queries/request-status.ts'
+import { requestsOf } from '../../../../apps/office/network/queries/requests.ts'
+import { statedTotals } from '../../../../apps/office/network/queries/totals-status.ts'
 import { closingOf, type WholeAct } from '../../../../core/ledger/index.ts'
 import { aCouncilVote, castCouncilBallots } from '../../../support/desk/short-paper.ts'
 import { aGroup } from '../../../support/groups.ts'

@@ -1,6 +1,11 @@
 /** The plans of requests, judged without a front end. The ledger must take what they plan. */
 
 import { strict as assert } from 'node:assert'
+import { planSignature } from '../../../../apps/office/acts/cosign.ts'
+import { planDeclaration } from '../../../../apps/office/acts/declaration/declaration.ts'
+import { lotsFrom, requireDeclaredLot } from '../../../../apps/office/acts/declaration/named-lots.ts'
+import { planTotals } from '../../../../apps/office/acts/paper/paper-count.ts'
+import { planRelease } from '../../../../apps/office/acts/release/release.ts'
 import {
   type AnyPlan,
   planChange,
@@ -8,14 +13,9 @@ import {
   planDraftWithdrawal,
   planRetraction,
   settledOutcomes,
-} from '../../../../apps/office/plans/changes/plan.ts'
-import { checkedReason } from '../../../../apps/office/plans/changes/requests.ts'
-import { planDeclaration } from '../../../../apps/office/plans/ending/declaration.ts'
-import { lotsFrom, requireDeclaredLot } from '../../../../apps/office/plans/ending/named-lots.ts'
-import { planRelease } from '../../../../apps/office/plans/ending/release.ts'
-import { planTotals } from '../../../../apps/office/plans/paper/paper-count.ts'
-import { planSignature } from '../../../../apps/office/plans/requests/cosign.ts'
-import { idOf, waitingActs } from '../../../../apps/office/reading/chain/request-status.ts'
+} from '../../../../apps/office/acts/requests/plan.ts'
+import { checkedReason } from '../../../../apps/office/acts/requests/requests.ts'
+import { idOf, waitingActs } from '../../../../apps/office/network/queries/request-status.ts'
 import { MAX_CHANGE_REASON_BYTES, statusOf } from '../../../../core/ledger/index.ts'
 import { aClosedMayor, countMayor } from '../../../support/client/declared.ts'
 import {

@@ -4,8 +4,8 @@ import {
   type HandoverStep,
   isHandover,
   openHandover,
-} from '../../../../apps/office/signing/handover.ts'
-import type { SigningKey } from '../../../../apps/office/signing/session.ts'
+} from '../../../../apps/office/acts/handover.ts'
+import type { SigningKey } from '../../../../apps/office/network/session.ts'
 import { concat, toHex, utf8 } from '../../../../core/base/index.ts'
 import { SIGNATURE_BYTES, sha256, sign } from '../../../../core/crypto/index.ts'
 import { keyOf, privateKeyOf } from '../../../support/ledger/ledger-builders.ts'

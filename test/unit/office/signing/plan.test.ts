@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { type ActPlan, approve, hashOfPlan } from '../../../../apps/office/signing/plan.ts'
+import { type ActPlan, approve, hashOfPlan } from '../../../../apps/office/acts/plan.ts'
 
 describe('a plan', () => {
   const content = {

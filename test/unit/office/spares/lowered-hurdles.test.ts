@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { textOf } from '../../../../apps/office/diagnostics/message.ts'
-import { fetchLoweredHurdles } from '../../../../apps/office/plans/changes/lowered-hurdles.ts'
+import { fetchLoweredHurdles } from '../../../../apps/office/acts/requests/lowered-hurdles.ts'
+import { textOf } from '../../../../apps/office/base/diagnostics/message.ts'
 import { aClientOn, MOTION } from '../../../support/client/ending-scenes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
 import { aChain, recordOf } from '../../../support/ledger/ledger-builders.ts'

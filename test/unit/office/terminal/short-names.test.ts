@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { oneLine } from '../../../../apps/office/format/text.ts'
-import { shortenNames } from '../../../../apps/office/terminal/short-names.ts'
+import { oneLine } from '../../../../apps/office/base/format/text.ts'
+import { shortenNames } from '../../../../apps/office/base/terminal/short-names.ts'
 
 const POOL = 'Rebuild the swimming pool at the harbour'
 

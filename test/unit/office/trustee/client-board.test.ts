@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { createClientBoard } from '../../../../apps/office/plans/trustee/client-board.ts'
+import { createClientBoard } from '../../../../apps/office/trustee/client-board.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
 import { createUuid } from '../../../../core/election/index.ts'
 import {

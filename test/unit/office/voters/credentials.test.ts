@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
+import { readVoterList } from '../../../../apps/office/importing/voters/voter-list.ts'
 import {
   entriesOf,
   tableOf,

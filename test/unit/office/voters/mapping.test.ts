@@ -3,7 +3,7 @@ import {
   readVoterList,
   type VoterList,
   type VoterOptions,
-} from '../../../../apps/office/reading/voters/voter-list.ts'
+} from '../../../../apps/office/importing/voters/voter-list.ts'
 import { allot } from '../../../../apps/office/register/rolls/series/allot.ts'
 import { unwrap, utf8 } from '../../../../core/base/index.ts'
 import type { PaperSeries } from '../../../../core/election/rules/index.ts'

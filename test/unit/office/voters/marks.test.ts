@@ -4,10 +4,10 @@ import {
   openColumns,
   openColumnWarning,
   toRowSelection,
-} from '../../../../apps/office/reading/voters/open-columns.ts'
-import { areMarks } from '../../../../apps/office/reading/voters/proposal/marks.ts'
-import { groupValues } from '../../../../apps/office/reading/voters/values.ts'
-import { mapVoters } from '../../../../apps/office/reading/voters/voter-list.ts'
+} from '../../../../apps/office/importing/voters/open-columns.ts'
+import { areMarks } from '../../../../apps/office/importing/voters/proposal/marks.ts'
+import { groupValues } from '../../../../apps/office/importing/voters/values.ts'
+import { mapVoters } from '../../../../apps/office/importing/voters/voter-list.ts'
 import { unwrap, utf8 } from '../../../../core/base/index.ts'
 import { anXlsx } from '../../../support/office/workbooks.ts'
 

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { publishRoll } from '../../../../apps/office/plans/rolls/roll-transactions.ts'
+import { publishRoll } from '../../../../apps/office/acts/roll/roll-transactions.ts'
 import { rollOfPeople } from '../../../../apps/office/register/codes/roll.ts'
 import { sha256 } from '../../../../core/base/index.ts'
 import { flatRoll, hashedRoll, type RollEntry, rollEntries } from '../../../../core/election/index.ts'

@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { readVoters } from '../../../../apps/office/reading/voters/voters-file.ts'
+import { readVoters } from '../../../../apps/office/importing/voters/voters-file.ts'
 import { generateTickets } from '../../../../apps/office/register/rolls/tickets.ts'
 import { createUuid } from '../../../../core/election/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'

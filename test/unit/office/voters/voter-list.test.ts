@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { describeLayout, listSummary } from '../../../../apps/office/reading/voters/list-summary.ts'
-import { readVoterList, type VoterOptions } from '../../../../apps/office/reading/voters/voter-list.ts'
+import { describeLayout, listSummary } from '../../../../apps/office/importing/voters/list-summary.ts'
+import { readVoterList, type VoterOptions } from '../../../../apps/office/importing/voters/voter-list.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { anXlsx } from '../../../support/office/workbooks.ts'
 

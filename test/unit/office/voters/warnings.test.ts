@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert'
-import { textOf } from '../../../../apps/office/diagnostics/message.ts'
-import { NAMED_IN_WARNING_MAX } from '../../../../apps/office/limits.ts'
-import { extractAddresses } from '../../../../apps/office/reading/voters/addresses/mail-addresses.ts'
-import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
-import { checkPostalAddresses, listWarnings } from '../../../../apps/office/reading/voters/warnings.ts'
+import { textOf } from '../../../../apps/office/base/diagnostics/message.ts'
+import { NAMED_IN_WARNING_MAX } from '../../../../apps/office/base/limits.ts'
+import { extractAddresses } from '../../../../apps/office/importing/voters/addresses/mail-addresses.ts'
+import { readVoterList } from '../../../../apps/office/importing/voters/voter-list.ts'
+import { checkPostalAddresses, listWarnings } from '../../../../apps/office/importing/voters/warnings.ts'
 import { unwrap, utf8 } from '../../../../core/base/index.ts'
 
 function warningsOf(text: string): string {

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { textOf } from '../../../../apps/office/diagnostics/message.ts'
+import { textOf } from '../../../../apps/office/base/diagnostics/message.ts'
 import { weightReport, weightWarning } from '../../../../apps/office/register/codes/weight-report.ts'
 
 const times = (count: number, weight: bigint): readonly bigint[] =>

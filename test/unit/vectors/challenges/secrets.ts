@@ -1,10 +1,10 @@
 /** Derived secrets, commitments and identifiers. */
 
 import { LogInStates } from '../../../../apps/enrolment/log-in/log-in-state.ts'
-import { deriveUuid } from '../../../../apps/office/reading/drafts/exchange-drafts.ts'
+import { deriveUuid } from '../../../../apps/office/importing/drafts/exchange-drafts.ts'
+import type { SigningKey } from '../../../../apps/office/network/session.ts'
 import { fingerprintOf } from '../../../../apps/office/register/codes/fixed-registers.ts'
 import type { RegisterEntry } from '../../../../apps/office/register/codes/register.ts'
-import type { SigningKey } from '../../../../apps/office/signing/session.ts'
 import { ticketsHash } from '../../../../client/enrolment/receipts.ts'
 import { GENERATOR } from '../../../../core/crypto/index.ts'
 import { ceremonyKeys } from '../../../../core/election/dkg/certificate.ts'

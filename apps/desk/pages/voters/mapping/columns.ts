@@ -1,13 +1,16 @@
 /** The form in which a clerk says what each column of a list means, and which lines are no voters. */
 import { isDeepStrictEqual } from 'node:util'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { type Html, html, listed, userText } from '../../../../office/format/html.ts'
-import { takeEndRows } from '../../../../office/reading/tables/mapping.ts'
-import { wholeNumberIn } from '../../../../office/reading/tables/numbers.ts'
-import { columnLetter } from '../../../../office/reading/tables/table.ts'
-import type { VoterListLayout } from '../../../../office/reading/voters/layout.ts'
-import { columnsText, rowText } from '../../../../office/reading/voters/proposal/mapping-warning.ts'
-import type { VoterOptions } from '../../../../office/reading/voters/voter-list.ts'
+import { type Html, html, listed, userText } from '../../../../office/base/index.ts'
+import {
+  columnLetter,
+  columnsText,
+  rowText,
+  takeEndRows,
+  type VoterListLayout,
+  type VoterOptions,
+  wholeNumberIn,
+} from '../../../../office/importing/index.ts'
 import { CELL_LENGTH_MAX, HEADING_ROWS_MAX, TABLE_ROWS_MAX } from '../../../limits.ts'
 import { fileOptionsOf, withRoles, withRows } from '../../../model/voters/mapping.ts'
 import type { SubmittedForm } from '../../forms.ts'

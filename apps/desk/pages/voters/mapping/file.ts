@@ -2,10 +2,8 @@
 
 import { present } from '../../../../../core/base/index.ts'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { listed, userText } from '../../../../office/format/html.ts'
-import { SEPARATORS } from '../../../../office/reading/tables/delimited.ts'
-import { takeEndRows } from '../../../../office/reading/tables/mapping.ts'
-import type { VoterOptions } from '../../../../office/reading/voters/voter-list.ts'
+import { listed, userText } from '../../../../office/base/index.ts'
+import { SEPARATORS, takeEndRows, type VoterOptions } from '../../../../office/importing/index.ts'
 import type { FileChoices, ListView } from '../../../model/voters/list.ts'
 import { fileOptionsOf } from '../../../model/voters/mapping.ts'
 import type { SubmittedForm } from '../../forms.ts'

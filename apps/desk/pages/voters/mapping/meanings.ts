@@ -1,8 +1,6 @@
 /** The meanings that a clerk can choose above a column. A meaning is a role, or a place within a role. */
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import type { RoleColumns } from '../../../../office/reading/tables/mapping.ts'
-import { ADDRESS_PARTS } from '../../../../office/reading/voters/addresses/address-roles.ts'
-import type { VoterRole } from '../../../../office/reading/voters/mapping.ts'
+import { ADDRESS_PARTS, type RoleColumns, type VoterRole } from '../../../../office/importing/index.ts'
 
 type Label = keyof Texts['columns']['meanings']
 

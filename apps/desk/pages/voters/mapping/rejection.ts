@@ -1,10 +1,13 @@
 /** Explains why a list cannot be read. */
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { type Html, userText } from '../../../../office/format/html.ts'
-import { ADDRESS_PARTS } from '../../../../office/reading/voters/addresses/address-roles.ts'
-import type { VoterListLayout } from '../../../../office/reading/voters/layout.ts'
-import { nameKey } from '../../../../office/reading/voters/names.ts'
-import type { LineError, VoterListRejection } from '../../../../office/reading/voters/voter-list.ts'
+import { type Html, userText } from '../../../../office/base/index.ts'
+import {
+  ADDRESS_PARTS,
+  type LineError,
+  nameKey,
+  type VoterListLayout,
+  type VoterListRejection,
+} from '../../../../office/importing/index.ts'
 import type { ListView } from '../../../model/voters/list.ts'
 import { details, facts, IN_ENGLISH, largePanel, panelOf, paragraph } from '../../frame/components.ts'
 import { reasonHtml } from '../../frame/reason.ts'

@@ -1,19 +1,18 @@
 /** The question which lines of a list are meant, if a column such as "Voted on paper" may say so. */
 
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { textOf } from '../../../../office/diagnostics/message.ts'
-import { userText } from '../../../../office/format/html.ts'
-import type { VoterListLayout } from '../../../../office/reading/voters/layout.ts'
-import type { MappingOptions } from '../../../../office/reading/voters/mapping.ts'
+import { textOf, userText } from '../../../../office/base/index.ts'
 import {
+  columnsText,
   findValueColumns,
+  type MappingOptions,
   openColumns,
   openColumnWarning,
+  selectionMessage,
   toRowSelection,
-} from '../../../../office/reading/voters/open-columns.ts'
-import { columnsText } from '../../../../office/reading/voters/proposal/mapping-warning.ts'
-import { selectionMessage } from '../../../../office/reading/voters/selection.ts'
-import { valueKey } from '../../../../office/reading/voters/values.ts'
+  type VoterListLayout,
+  valueKey,
+} from '../../../../office/importing/index.ts'
 import type { SubmittedForm } from '../../forms.ts'
 import { actions, type PageContent, paragraph } from '../../frame/components.ts'
 import { button, checkbox, fieldGroup } from '../../frame/fields.ts'

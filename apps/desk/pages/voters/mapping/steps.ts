@@ -8,11 +8,13 @@
 import { isDeepStrictEqual } from 'node:util'
 import { ok, utf8 } from '../../../../../core/base/index.ts'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { optionOf } from '../../../../office/files/ambiguous-list.ts'
-import type { Html } from '../../../../office/format/html.ts'
-import type { VoterListLayout } from '../../../../office/reading/voters/layout.ts'
-import { findValueColumns, openColumns } from '../../../../office/reading/voters/open-columns.ts'
-import type { VoterList } from '../../../../office/reading/voters/voter-list.ts'
+import { type Html, optionOf } from '../../../../office/base/index.ts'
+import {
+  findValueColumns,
+  openColumns,
+  type VoterList,
+  type VoterListLayout,
+} from '../../../../office/importing/index.ts'
 import type { DeskElection } from '../../../model/load-election.ts'
 import { hashList, type ListView, loadFileChoices, storeList, viewList } from '../../../model/voters/list.ts'
 import { proposeColumns, withRoles, withRows } from '../../../model/voters/mapping.ts'

@@ -1,9 +1,8 @@
 /** The questions whether voters have different numbers of votes, and how these numbers are written. */
 
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { userText } from '../../../../office/format/html.ts'
-import { columnLetter } from '../../../../office/reading/tables/table.ts'
-import type { VoterListLayout } from '../../../../office/reading/voters/layout.ts'
+import { userText } from '../../../../office/base/index.ts'
+import { columnLetter, type VoterListLayout } from '../../../../office/importing/index.ts'
 import type { SubmittedForm } from '../../forms.ts'
 import { block, type PageContent } from '../../frame/components.ts'
 import { choices, selectField } from '../../frame/fields.ts'

@@ -2,12 +2,13 @@
  * The warnings about a list. A warning about who is a voter becomes a question without a preselected answer.
  */
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { textOf } from '../../../../office/diagnostics/message.ts'
-import { userText } from '../../../../office/format/html.ts'
-import { joinName } from '../../../../office/reading/voters/columns.ts'
-import type { VoterListLayout } from '../../../../office/reading/voters/layout.ts'
-import type { MappingWarning } from '../../../../office/reading/voters/proposal/mapping-warning.ts'
-import type { VoterOptions } from '../../../../office/reading/voters/voter-list.ts'
+import { textOf, userText } from '../../../../office/base/index.ts'
+import {
+  joinName,
+  type MappingWarning,
+  type VoterListLayout,
+  type VoterOptions,
+} from '../../../../office/importing/index.ts'
 import { TABLE_ROWS_MAX } from '../../../limits.ts'
 import type { SubmittedForm } from '../../forms.ts'
 import type { PageContent } from '../../frame/components.ts'

@@ -14,13 +14,13 @@ import {
   isCorrectedElectionCopy,
   provisionsOf,
 } from '../../../../../core/ledger/index.ts'
-import { warn } from '../../../diagnostics/message.ts'
-import type { Reporter } from '../../../diagnostics/reporter.ts'
-import { OfficeError, usageError } from '../../../error.ts'
-import { type ListedPerson, personKey } from '../../../reading/voters/directory.ts'
-import { requiredScale, rescale, scaleOf } from '../../../reading/voters/scale.ts'
-import type { ListedVoter } from '../../../reading/voters/voter-list.ts'
-import type { VotersFile } from '../../../reading/voters/voters-file.ts'
+import { warn } from '../../../base/diagnostics/message.ts'
+import type { Reporter } from '../../../base/diagnostics/reporter.ts'
+import { OfficeError, usageError } from '../../../base/error.ts'
+import { type ListedPerson, personKey } from '../../../importing/voters/directory.ts'
+import { requiredScale, rescale, scaleOf } from '../../../importing/voters/scale.ts'
+import type { ListedVoter } from '../../../importing/voters/voter-list.ts'
+import type { VotersFile } from '../../../importing/voters/voters-file.ts'
 import { finderOf, labelOf } from '../compare.ts'
 import {
   type CredentialsOptions,

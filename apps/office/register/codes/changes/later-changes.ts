@@ -18,10 +18,10 @@ import {
   type Removal,
   type Replacement,
 } from '../../../../../core/ledger/index.ts'
-import { OfficeError } from '../../../error.ts'
-import { oneLine } from '../../../format/text.ts'
-import { fetchPapersAround, memberOf } from '../../../reading/chain/papers.ts'
-import { type ListedPerson, personKey } from '../../../reading/voters/directory.ts'
+import { OfficeError } from '../../../base/error.ts'
+import { oneLine } from '../../../base/format/text.ts'
+import { type ListedPerson, personKey } from '../../../importing/voters/directory.ts'
+import { fetchPapersAround, memberOf } from '../../../network/queries/papers.ts'
 import { registersIn } from '../forget.ts'
 import { readRegisterFile } from '../register.ts'
 import { isUnusedOn, loadVoterRegister, numberOn, type VoterRegister } from '../voter-register.ts'

@@ -1,8 +1,8 @@
 /** Chooses the spare letter that a person gets. All of the person's ballot papers give out the same one. */
 import type { Client } from '../../../../../client/index.ts'
 import type { ElectionRecord, VoterChange } from '../../../../../core/ledger/index.ts'
-import { waitingRequests } from '../../../reading/chain/request-status.ts'
-import { type ListedPerson, personKey } from '../../../reading/voters/directory.ts'
+import { type ListedPerson, personKey } from '../../../importing/voters/directory.ts'
+import { waitingRequests } from '../../../network/queries/request-status.ts'
 import type { SpareLine } from '../register.ts'
 import { type ElectionCodes, isLive, isUnusedOn, numberOn, type VoterRegister } from '../voter-register.ts'
 

@@ -16,12 +16,12 @@ import {
   hasEndedWithoutResult,
   provisionsOf,
 } from '../../../../../core/ledger/index.ts'
-import { warn } from '../../../diagnostics/message.ts'
-import { type Reporter, reportFact } from '../../../diagnostics/reporter.ts'
-import { OfficeError } from '../../../error.ts'
-import { localTime } from '../../../format/local-time.ts'
-import { count } from '../../../format/text.ts'
-import { EXCHANGE_FAIR_MS, EXCHANGE_VOTERS_MIN } from '../../../limits.ts'
+import { warn } from '../../../base/diagnostics/message.ts'
+import { type Reporter, reportFact } from '../../../base/diagnostics/reporter.ts'
+import { OfficeError } from '../../../base/error.ts'
+import { localTime } from '../../../base/format/local-time.ts'
+import { count } from '../../../base/format/text.ts'
+import { EXCHANGE_FAIR_MS, EXCHANGE_VOTERS_MIN } from '../../../base/limits.ts'
 import { heldExchanges } from '../../codes/fixed-registers.ts'
 import { takesDividedReserves } from '../../codes/older-elections.ts'
 import type { ProblemCollector } from '../problem-collector.ts'

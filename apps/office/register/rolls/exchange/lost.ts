@@ -8,7 +8,7 @@ import type { CertifiedExchange } from '../../../../../client/index.ts'
 import { isReserveOf } from '../../../../../core/election/internal.ts'
 import { hasEndedWithoutResult } from '../../../../../core/ledger/index.ts'
 import { ALL_TEXTS as CAUSES } from '../../../../locales/compiled/causes-eager.ts'
-import type { TranslatableMessage } from '../../../diagnostics/message.ts'
+import type { TranslatableMessage } from '../../../base/diagnostics/message.ts'
 import { groupsWithoutExchange, weightsWithoutExchange } from './weights.ts'
 
 /** The people on a registrar's own list of voters. */

@@ -1,10 +1,10 @@
 /** Writes the roll that an election's exchanges produce. */
 
 import type { Client } from '../../../../../client/index.ts'
-import type { Reporter } from '../../../diagnostics/reporter.ts'
-import { OfficeError } from '../../../error.ts'
-import { rescale, statedScale } from '../../../reading/voters/scale.ts'
-import type { VotersFile } from '../../../reading/voters/voters-file.ts'
+import type { Reporter } from '../../../base/diagnostics/reporter.ts'
+import { OfficeError } from '../../../base/error.ts'
+import { rescale, statedScale } from '../../../importing/voters/scale.ts'
+import type { VotersFile } from '../../../importing/voters/voters-file.ts'
 import { writeRoll } from '../../codes/credentials.ts'
 import { type ExchangedRoll, type ExchangedRollOptions, exchangedRoll, rollHash } from './credentials.ts'
 

@@ -9,8 +9,8 @@ import {
   hasResult,
   statusOf,
 } from '../../../../../core/ledger/index.ts'
-import { clockTime } from '../../../format/local-time.ts'
-import { table, toInteger } from '../../../format/text.ts'
+import { clockTime } from '../../../base/format/local-time.ts'
+import { table, toInteger } from '../../../base/format/text.ts'
 
 /** An exchange in the output of `--json`. */
 export interface ExchangeView {

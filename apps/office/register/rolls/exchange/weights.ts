@@ -2,8 +2,8 @@
 
 import { votesText } from '../../../../../client/format/index.ts'
 import type { ExchangeTerms } from '../../../../../core/election/internal.ts'
-import { rescale, scaleOf } from '../../../reading/voters/scale.ts'
-import type { ListedVoter } from '../../../reading/voters/voter-list.ts'
+import { rescale, scaleOf } from '../../../importing/voters/scale.ts'
+import type { ListedVoter } from '../../../importing/voters/voter-list.ts'
 
 /**
  * Returns the voters' weights that have no exchange, smallest first. Returns an empty list if the election

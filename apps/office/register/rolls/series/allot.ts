@@ -4,12 +4,12 @@
  * A voter has one value in each column, so a list cannot put a voter in two wards.
  */
 import type { PaperAudience, PaperSeries } from '../../../../../core/election/rules/index.ts'
-import { someOf, type TranslatableMessage, textOf } from '../../../diagnostics/message.ts'
-import { OfficeError } from '../../../error.ts'
-import { oneLine } from '../../../format/text.ts'
-import { nameKey } from '../../../reading/voters/names.ts'
-import { groupValues, valueKey, valuesMessage } from '../../../reading/voters/values.ts'
-import type { ListedVoter, VoterList } from '../../../reading/voters/voter-list.ts'
+import { someOf, type TranslatableMessage, textOf } from '../../../base/diagnostics/message.ts'
+import { OfficeError } from '../../../base/error.ts'
+import { oneLine } from '../../../base/format/text.ts'
+import { nameKey } from '../../../importing/voters/names.ts'
+import { groupValues, valueKey, valuesMessage } from '../../../importing/voters/values.ts'
+import type { ListedVoter, VoterList } from '../../../importing/voters/voter-list.ts'
 import { labelOf } from '../../codes/compare.ts'
 
 type List = Pick<VoterList, 'voters' | 'otherColumns'> & Partial<Pick<VoterList, 'paperColumns'>>

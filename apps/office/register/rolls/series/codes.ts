@@ -5,11 +5,11 @@
  */
 import { join } from 'node:path'
 import { memberUuids } from '../../../../../core/ledger/index.ts'
-import type { Reporter } from '../../../diagnostics/reporter.ts'
-import { OfficeError } from '../../../error.ts'
-import { readText } from '../../../files/read-write.ts'
-import { ROLL_BYTES_MAX } from '../../../limits.ts'
-import { loadPapers, type PapersPlan } from '../../../reading/chain/papers.ts'
+import type { Reporter } from '../../../base/diagnostics/reporter.ts'
+import { OfficeError } from '../../../base/error.ts'
+import { readText } from '../../../base/files/read-write.ts'
+import { ROLL_BYTES_MAX } from '../../../base/limits.ts'
+import { loadPapers, type PapersPlan } from '../../../network/queries/papers.ts'
 import {
   type CredentialsOptions,
   type IssuedFiles,

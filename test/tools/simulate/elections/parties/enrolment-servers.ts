@@ -8,7 +8,7 @@ import { EntryStore } from '../../../../../apps/enrolment/entries/entry-store.ts
 import type { EnrolmentTerms } from '../../../../../apps/enrolment/entries/terms.ts'
 import { writeEvidence } from '../../../../../apps/enrolment/evidence/file.ts'
 import { makeRolls } from '../../../../../apps/enrolment/rolls/roll.ts'
-import { readVoters } from '../../../../../apps/office/reading/voters/voters-file.ts'
+import { readVoters } from '../../../../../apps/office/importing/voters/voters-file.ts'
 import { writeRoll } from '../../../../../apps/office/register/codes/credentials.ts'
 import { type RollFile, readRoll } from '../../../../../apps/office/register/codes/roll.ts'
 import type { Entry, HandedTicket } from '../../../../../client/index.ts'

@@ -1,6 +1,6 @@
 /** The trustees run the product's `Trustee`: in a node, or as a client if they have no validator. */
 
-import { createClientBoard } from '../../../../../apps/office/plans/trustee/client-board.ts'
+import { createClientBoard } from '../../../../../apps/office/trustee/client-board.ts'
 import { createRecount, type ElectionWithCeremony } from '../../../../../client/index.ts'
 import { toHex, unwrap } from '../../../../../core/base/index.ts'
 import { decodeTransaction, type TransactionOf } from '../../../../../core/ledger/index.ts'

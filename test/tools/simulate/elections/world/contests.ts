@@ -1,6 +1,6 @@
 /** The elections of a run, their voters, and how these want to vote. */
 
-import { exchangeDrafts } from '../../../../../apps/office/reading/drafts/exchange-drafts.ts'
+import { exchangeDrafts } from '../../../../../apps/office/importing/drafts/exchange-drafts.ts'
 import {
   type AnyQuestion,
   choiceCount,

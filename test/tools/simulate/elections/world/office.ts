@@ -6,7 +6,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Prompter } from '../../../../../apps/cli/prompter.ts'
-import { isFailure } from '../../../../../apps/office/error.ts'
+import { isFailure } from '../../../../../apps/office/base/error.ts'
 import type { ConnectionOptions } from '../../../../../apps/office/network/connection.ts'
 import { concatAll } from '../../../../../core/base/index.ts'
 import { genesisFile } from '../../../../../core/ledger/index.ts'

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { taskLines } from '../../../../../apps/cli/operating/report-text.ts'
-import { risksOf } from '../../../../../apps/office/diagnostics/protocol-risks.ts'
+import { risksOf } from '../../../../../apps/office/base/diagnostics/protocol-risks.ts'
 import { NEWEST_VERSION } from '../../../../../core/ledger/index.ts'
 import { buildPackageInstallCommand } from '../../../../../node/home/service.ts'
 import {

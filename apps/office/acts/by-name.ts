@@ -1,0 +1,229 @@
+/**
+ * Plans the requests of commands and programs, which give elections and requests by their ids, and candidates
+ * by their names. `id` is always that of an election, a poll or a series.
+ */
+
+import { withdrawnName } from '../../../client/changes/index.ts'
+import { type Client, currentRecords, type ElectionGroup } from '../../../client/index.ts'
+import { lastArgument, shell } from '../../../core/base/index.ts'
+import {
+  companionOf,
+  type ElectionRecord,
+  isBeforeClosing,
+  isRoster,
+  statusOf,
+} from '../../../core/ledger/index.ts'
+import { problemLine } from '../base/diagnostics/problem.ts'
+import { OfficeError, usageError } from '../base/error.ts'
+import { machineTimeZone } from '../base/format/local-time.ts'
+import { readTime } from '../importing/tables/times.ts'
+import { nameKey } from '../importing/voters/names.ts'
+import type { SigningSession } from '../network/session.ts'
+import { type CosigningPlan, isOfAllElectorates, narrowToRequest, planSignature } from './cosign.ts'
+import { type DeclarationPlan, planDeclaration } from './declaration/declaration.ts'
+import { lotsFrom, requireDeclaredLot } from './declaration/named-lots.ts'
+import { notedRegisters } from './release/noted-registers.ts'
+import { loadReleaseFacts, planRelease, type ReleasePlan } from './release/release.ts'
+import { findPriorCancellation } from './release/short-papers.ts'
+import { type AnyPlan, type ChangePlan, planChange, planRetraction } from './requests/plan.ts'
+import { electionName } from './requests/requests.ts'
+import {
+  type ChangeIntent,
+  candidatesOf,
+  groupForActs,
+  readGroupForActs,
+  selectedRecords,
+  type WithdrawableCandidate,
+} from './requests/subjects.ts'
+
+interface NamedCandidate {
+  readonly name: string
+  /** Counts from 1. */
+  readonly question?: number | undefined
+}
+
+export type NamedChange =
+  | { readonly kind: 'cancel' | 'close' }
+  | { readonly kind: 'move'; readonly to: string; readonly now?: number }
+  | ({ readonly kind: 'withdraw' } & NamedCandidate)
+
+export interface NamedRelease extends ReleasePlan {
+  /** All elections of the id, also those that need no release. */
+  readonly records: readonly ElectionRecord[]
+  /** Plans the step that follows the signature, if the plan is a revocation and the registrar can go on. */
+  planNext(isMade: boolean): ((session: SigningSession) => Promise<NamedRelease>) | undefined
+}
+
+/** Plans a change of plans. If all voting has ended, `close` releases the count, if `mayRelease`. */
+export async function planNamedChange(
+  session: SigningSession,
+  id: string,
+  change: NamedChange,
+  reason: string | undefined,
+  mayRelease = true,
+): Promise<ChangePlan | NamedRelease> {
+  const { client, key } = session
+  const named = groupForActs(await client.group(id))
+  const group = isOfAllElectorates(change.kind, named) ? await readWithPoll(client, named) : named
+
+  const records = currentRecords(group)
+  if (change.kind === 'close' && mayRelease && isOnlyCountLeft(records))
+    return planNamedRelease(session, id, reason)
+  return planChange(records, resolveIntent(group, id, change), reason, key)
+}
+
+/** Plans the release of the counts that wait. `files` stand in for the registers that are noted beside the key. */
+export async function planNamedRelease(
+  session: SigningSession,
+  id: string,
+  reason: string | undefined,
+  files?: readonly string[],
+): Promise<NamedRelease> {
+  const whole = await session.client.wholeGroup(id)
+  const group = groupForActs(whole)
+  const records = selectedRecords(group)
+  if (files && whole.kind !== 'papers')
+    throw usageError('--register is only for several ballot papers; give the id of their series')
+
+  const facts = await loadReleaseFacts(session.client, group, notedRegisters(session, files))
+  const plan = planRelease(records, session.key, { reason, ...facts })
+  requireCancellationFirst(plan, group, session)
+  const planNext: NamedRelease['planNext'] = (isMade) =>
+    plan.revocation && (isMade || plan.revocation.hasNext)
+      ? (later) => planNamedRelease(later, id, reason, files)
+      : undefined
+  return { ...plan, records, planNext }
+}
+
+export interface NamedDeclaration {
+  readonly reason?: string | undefined
+  readonly lot?: readonly string[] | undefined
+  readonly leaveTie?: boolean | undefined
+  readonly acceptDifference?: boolean | undefined
+}
+
+/** Plans the declaration of the provisional results. */
+export async function planNamedDeclaration(
+  { client, key }: SigningSession,
+  id: string,
+  {
+    reason,
+    lot = [],
+    leaveTie: leavesTies = false,
+    acceptDifference: acceptsDifference = false,
+  }: NamedDeclaration,
+): Promise<DeclarationPlan> {
+  const group = await readWithPoll(client, await client.group(id))
+  const plan = planDeclaration(group, key, {
+    lots: lotsFrom(group, lot),
+    leavesTies,
+    acceptsDifference,
+    reason,
+  })
+
+  if (plan.requests.length === 0 && lot.length > 0) requireDeclaredLot(group, lot)
+  return plan
+}
+
+/** Plans a further signature under a request. Refuses a release while a ballot must be removed first. */
+export async function planNamedSignature(
+  session: SigningSession,
+  id: string,
+  request: string,
+): Promise<CosigningPlan> {
+  const group = await readGroupForActs(session.client, id)
+  const asked = narrowToRequest(group, request)
+  const facts = await loadReleaseFacts(session.client, group, notedRegisters(session))
+  const plan = planSignature(asked, request, session.key, facts)
+  requireCancellationFirst(plan, group, session)
+  if (!plan.revocation) return plan
+
+  // The signer has named this request, which does not ask for the removal.
+  const [first, ...others] = currentRecords(asked)
+  const released = first && others.length === 0 ? first.draft.uuid : id
+  throw new OfficeError(
+    'change-invalid',
+    `nothing was signed. ${problemLine(plan.problems[0]!)} To do that, use planRelease in a program, or run ` +
+      shell`psephos election release ${released} --key REGISTRAR.key --home DIR`,
+  )
+}
+
+/** Refuses a release that a waiting cancellation would undo. */
+function requireCancellationFirst(plan: AnyPlan, group: ElectionGroup, { key }: SigningSession): void {
+  const isRelease = plan.requests.some(({ request }) => request.change.kind === 'release')
+  const prior = isRelease && findPriorCancellation(group, key)
+  if (!prior) return
+  throw new OfficeError(
+    'change-invalid',
+    `nothing was signed, because the waiting cancellation of ${electionName(prior.record)} would undo this release. ` +
+      shell`Sign it first: psephos change sign ${group.id} ${prior.id} --key REGISTRAR.key --home DIR`,
+  )
+}
+
+/** Plans to take back a signature under a request. */
+export async function planNamedRetraction(
+  session: SigningSession,
+  id: string,
+  request: string,
+): Promise<AnyPlan> {
+  const asked = narrowToRequest(await readGroupForActs(session.client, id), request)
+  return planRetraction(currentRecords(asked), request, session.key)
+}
+
+/** Reads the poll of a group that is one of its electorates. Any other group stays as it is. */
+async function readWithPoll(client: Client, named: ElectionGroup): Promise<ElectionGroup> {
+  const around = named.kind === 'election' ? await readGroupForActs(client, named.id) : named
+  return groupForActs(around.kind === 'poll' ? around : named)
+}
+
+/** Whether all voting has ended, and a count of protocol version 5 waits. */
+function isOnlyCountLeft(records: readonly ElectionRecord[]): boolean {
+  const isVoting = records.some((record) => isBeforeClosing(record) && !isRoster(record))
+  return !isVoting && records.some((record) => statusOf(record) === 'closed')
+}
+
+function resolveIntent(group: ElectionGroup, id: string, change: NamedChange): ChangeIntent {
+  if (change.kind === 'withdraw') return { kind: 'withdraw', candidate: findCandidate(group, id, change) }
+  if (change.kind !== 'move') return { kind: change.kind }
+  const to = readTime(
+    change.to,
+    change.now ?? Date.now(),
+    companionOf(currentRecords(group)[0]!).timeZone ?? machineTimeZone(),
+  )
+  if (!to.ok) throw usageError(`--to: ${to.error.detail}`)
+  return { kind: 'move', to: to.value }
+}
+
+function findCandidate(
+  group: ElectionGroup,
+  id: string,
+  { name, question }: NamedCandidate,
+): WithdrawableCandidate {
+  // A candidate on a list is also called "Name (List)".
+  const matches = candidatesOf(currentRecords(group), group.kind).filter((candidate) => {
+    const { record, change } = candidate.wishes[0]!
+    const isAsked = question === undefined || question === change.question + 1
+    return (
+      isAsked && [candidate.name, withdrawnName(change, record.draft)].map(nameKey).includes(nameKey(name))
+    )
+  })
+  if (matches.length === 0)
+    throw usageError(
+      `no candidate or list is called "${name}"; for the names, run ` +
+        shell`psephos election show ${id} --home DIR`,
+    )
+  if (matches.length === 1) return matches[0]!
+
+  // A list has no longer name, so only the question tells it from a candidate who has its name.
+  const lists = matches.filter(({ wishes }) => wishes[0]!.change.candidate === undefined)
+  const papers = new Set(matches.map(({ wishes }) => wishes[0]!.record))
+  if (question !== undefined && lists.length === 1 && papers.size === 1) return lists[0]!
+
+  const choices = matches
+    .flatMap(({ wishes }) => wishes)
+    .map(({ record: { draft }, change }) => {
+      const called = lastArgument(withdrawnName(change, draft))
+      return shell`${group.series ? draft.uuid : id} --question ${change.question + 1} "${called}"`
+    })
+  throw usageError(`several have this name; give one of these: ${[...new Set(choices)].join(' or ')}`)
+}

@@ -1,0 +1,280 @@
+/**
+ * Turns a registrar's decision about one person into a change for each of that person's elections. All of
+ * them give out the same spare letter. If an earlier attempt reached only some, the plan completes it.
+ *
+ * A removed person cannot be added again. So a person who was added to the wrong ballot papers must be
+ * removed, and then added under another name and number. If simultaneous requests assign one spare to two
+ * voters, the letter's number is not shown, and the registrars must replace one voter's code again.
+ */
+
+import { votesText } from '../../../../client/format/index.ts'
+import { type Client, currentRecords, type ElectionGroup } from '../../../../client/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
+import { exchangeIn } from '../../../../core/election/internal.ts'
+import {
+  awaitsCount,
+  canElectionBeCopied,
+  type ElectionRecord,
+  isBeforeClosing,
+  isSameChange,
+  madeChanges,
+  maxVoterRemovals,
+  provisionsOf,
+  statusOf,
+  type VoterChange,
+} from '../../../../core/ledger/index.ts'
+import { ImpossibleError } from '../../base/diagnostics/impossible-error.ts'
+import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
+import type { Problem } from '../../base/diagnostics/problem.ts'
+import { oneLine } from '../../base/format/text.ts'
+import { type ListedPerson, personKey } from '../../importing/voters/directory.ts'
+import { fetchPapersAround, memberOf, type PaperGroup } from '../../network/queries/papers.ts'
+import { waitingRequests } from '../../network/queries/request-status.ts'
+import { lookalikesIn } from '../../register/codes/changes/added.ts'
+import { buildChange, chooseLetter, progressOf } from '../../register/codes/changes/next-letter.ts'
+import { labelOf } from '../../register/codes/compare.ts'
+import { givesCodes } from '../../register/codes/validity.ts'
+import { type ElectionCodes, isLive, type VoterRegister } from '../../register/codes/voter-register.ts'
+import { exclusivePapers } from '../../register/rolls/series/allot.ts'
+import { fetchLoweredHurdles } from '../requests/lowered-hurdles.ts'
+import { type ChangePlan, changePlan } from '../requests/plan.ts'
+import {
+  type ProposedChange,
+  planRequests,
+  type RequestSigner,
+  registrarIndex,
+} from '../requests/requests.ts'
+import { fetchAffectedMotions, fetchMotionRemovals, type LoadMotionRolls } from './motion-removals.ts'
+
+export interface VoterDecision {
+  readonly kind: VoterChange['kind']
+  readonly person: ListedPerson
+  /** The weight of a new voter, in the scale of the spares. */
+  readonly weight?: bigint
+  /** The uuids of a new voter's ballot papers. Default: all. */
+  readonly papers?: readonly string[]
+  /** Default: the reason of a waiting request for the same change, or else `newReason`. */
+  readonly reason?: string | undefined
+  readonly newReason?: string
+  /** For a meeting, whose running motions a removal must reach. */
+  readonly loadMotions?: LoadMotionRolls
+}
+
+export interface VoterPlan extends ChangePlan {
+  /** Says which person changes, and how. */
+  readonly summary: readonly TranslatableMessage[]
+  readonly spare: number | undefined
+  /** Whether the old letter has check numbers, which a cheating page may have seen. */
+  readonly hasReturnCodes: boolean
+}
+
+/**
+ * Plans a change. It has no requests if the person is added already. A new voter must be noted (`notePerson`)
+ * before the register is loaded.
+ */
+export async function planVoterChange(
+  client: Client,
+  register: VoterRegister,
+  decision: VoterDecision,
+  signer: RequestSigner,
+): Promise<VoterPlan> {
+  const { kind, person, weight = 1n, newReason } = decision
+  const motions = await fetchAffectedMotions(client, register.elections[0]!.record, kind)
+  const { elections, spare, problems, removed } = await chooseCodes(client, register, decision, signer)
+  const wishes: ProposedChange<VoterChange>[] = elections.map((codes) => ({
+    record: codes.record,
+    change: buildChange(register, codes, decision, spare ?? 0),
+  }))
+  if (wishes[0]) wishes.push(...(await fetchMotionRemovals(client, wishes[0], motions, decision.loadMotions)))
+
+  const [waiting] = wishes.flatMap(({ record, change }) =>
+    waitingRequests([record]).filter(({ request }) => isSameChange(request.change, change)),
+  )
+  const reason = decision.reason ?? (newReason && (waiting?.request.reason ?? newReason))
+
+  const summary: TranslatableMessage[] = [(t) => t.spares.acts[kind]({ name: labelOf(person) })]
+  if (kind === 'add')
+    summary.push((t) => t.spares.weight({ weight: votesText(weight, register.weightScale) }))
+  if (removed !== undefined)
+    for (const { record } of wishes) summary.push(...(await fetchLoweredHurdles(client, record, removed)))
+  const hasReturnCodes =
+    ['replace', 'proxy'].includes(kind) && wishes.some(({ record }) => provisionsOf(record).returnCodes)
+
+  const missedPapers = register.elections
+    .filter(
+      (codes) => awaitsCount(codes.record) && !isLive(codes, kind) && register.currentCode(person, codes),
+    )
+    .map(({ record }) => record)
+  const acts = wishes.map(({ record, change }) => ({ record, act: change, missedPapers }))
+  return {
+    ...changePlan(planRequests(wishes, reason, signer)),
+    acts,
+    problems,
+    summary,
+    spare,
+    hasReturnCodes,
+  }
+}
+
+/** Chooses the elections that lack a person's change, and the spare that they give out. */
+async function chooseCodes(
+  client: Pick<Client, 'voter' | 'election' | 'group'>,
+  register: VoterRegister,
+  decision: VoterDecision,
+  signer: RequestSigner,
+): Promise<{
+  elections: readonly ElectionCodes[]
+  spare?: number | undefined
+  problems: readonly Problem[]
+  /** The weight of a removed voter. */
+  removed?: bigint
+}> {
+  const { kind, person, papers } = decision
+  const name = labelOf(person)
+  const problems = kind === 'add' ? [...unseenProblems(register)] : []
+  const isNoted = register.added.some((added) => personKey(added) === personKey(person))
+  const live = register.elections.filter((codes) => isLive(codes, kind))
+  if (kind === 'add' && isNoted && live.length === 0) return { elections: [], problems }
+  if (!live.some(({ record }) => takesVoterChanges(record) && (kind === 'remove' || givesCodes(record))))
+    throw new ImpossibleError((t) => t.spares.fixed)
+
+  const group = await fetchPapersAround(client, register.elections[0]!.record)
+  if (group !== undefined) requireAllPapers(group, register)
+  const missed = group ? endedPaperWarnings(group) : []
+
+  const withCode = live.filter((codes) => register.currentCode(person, codes))
+  if (kind === 'add') requireNew(register, person, withCode.length > 0)
+  else if (withCode.length === 0)
+    throw new ImpossibleError((t) =>
+      [t.spares.noCode({ name }), ...missed.map((warning) => warning(t))].join(' '),
+    )
+
+  const isChosen = (codes: ElectionCodes): boolean =>
+    !codes.firsts.has(personKey(person)) && (papers?.includes(codes.record.draft.uuid) ?? true)
+  const targets = kind === 'add' ? live.filter(isChosen) : withCode
+  const { held, begun, elections } = progressOf(register, decision, targets)
+  if (elections.length === 0) return { elections, spare: held, problems }
+
+  // Protocol version 5 would void the ballot, and give out a code that cannot vote.
+  if (kind !== 'remove' && !targets.some(({ record }) => givesCodes(record)))
+    throw new ImpossibleError((t) => t.spares.fixed)
+  if (kind === 'add') {
+    requireSamePapers(register, elections, person, signer)
+    if (group !== undefined) requireCompatible(group, register, elections, person)
+  }
+
+  let { weight = 1n } = decision
+  for (const codes of kind === 'add' ? [] : elections) {
+    const standing = await client.voter(codes.record.draft.uuid, register.currentCode(person, codes)!)
+    if (!standing.isOnRoll) throw new ImpossibleError((t) => t.spares.noCode({ name }))
+    if (standing.isStruckOff) throw new ImpossibleError((t) => t.spares.onPaper({ name }))
+    weight = standing.weight
+  }
+
+  for (const message of missed) problems.push({ code: 'missed-paper', message })
+  if (held !== undefined)
+    problems.push({ code: 'has-spare', message: (t) => t.spares.held({ number: held }) })
+  if (kind === 'remove') return { elections, problems, removed: weight }
+
+  const seatIn = (record: ElectionRecord): number => registrarIndex(record, signer)
+  const spare = await chooseLetter(client, register, { person, weight, begun, elections, seatIn })
+  if (spare === undefined)
+    throw new ImpossibleError((t) => t.spares.usedUp({ weight: votesText(weight, register.weightScale) }))
+
+  for (const { record } of elections.filter(({ hasOwnLetters }) => hasOwnLetters))
+    problems.push({
+      code: 'own-letters',
+      message: (t) => t.spares.ownLetters({ paper: oneLine(record.draft.name) }),
+    })
+  return { elections, spare, problems }
+}
+
+/** Whether the registrars can at least remove a voter. */
+export function takesVoterChanges(record: ElectionRecord): boolean {
+  return (
+    record.roll !== undefined &&
+    maxVoterRemovals(record) > 0 &&
+    exchangeIn(record.draft.questions) === undefined &&
+    (isBeforeClosing(record) || statusOf(record) === 'closed')
+  )
+}
+
+export function unseenProblems({ unseenAdditions: count }: VoterRegister): readonly Problem[] {
+  return count > 0 ? [{ code: 'unseen-additions', message: (t) => t.spares.unseen({ count }) }] : []
+}
+
+/**
+ * Returns a warning for each ballot paper that has ended and can still get a corrected copy. That copy takes
+ * over the replacements and removals that are made before its codes, but no added voters.
+ */
+export function endedPaperWarnings(group: ElectionGroup): readonly TranslatableMessage[] {
+  const ended = group.kind === 'papers' ? currentRecords(group).filter(canElectionBeCopied) : []
+  return ended.map(
+    ({ draft }) =>
+      (t) =>
+        t.spares.missed({ paper: oneLine(draft.name) }),
+  )
+}
+
+/** Fails for one ballot paper alone, also for its copy. It cannot see which spares the others gave out. */
+function requireAllPapers({ id, name }: PaperGroup, { registers }: VoterRegister): void {
+  if (registers.papers.some(({ register }) => register === registers.all))
+    throw new ImpossibleError((t) => t.spares.ofSeries({ name: oneLine(name), id }))
+}
+
+/** Fails if a new voter's papers, held or chosen, exclude each other, like those of two wards. */
+function requireCompatible(
+  group: PaperGroup,
+  { registers, tagOf }: VoterRegister,
+  chosen: readonly ElectionCodes[],
+  person: ListedPerson,
+): void {
+  const tag = toHex(tagOf(person))
+  // A cancelled paper counts, because its copy takes over its voters.
+  const held = [...registers.papers, ...(registers.cancelled ?? [])]
+    .map(({ read }) => read)
+    .filter(({ record }) =>
+      madeChanges(record).some(
+        ({ request: { change } }) => change.kind === 'add' && toHex(change.person) === tag,
+      ),
+    )
+
+  const numbers = [...held, ...chosen].flatMap(({ record }) => memberOf(group, record)?.number ?? [])
+  const names = exclusivePapers(group.series, numbers)
+  if (names.length > 0)
+    throw new ImpossibleError((t) => t.spares.exclusive({ papers: oneLine(names.join(', ')) }))
+}
+
+/**
+ * Fails if requests wait to add the person to other papers than the chosen ones: only the papers that both
+ * have in common would get the voter. A registrar may complete its own interrupted attempt.
+ */
+function requireSamePapers(
+  register: VoterRegister,
+  chosen: readonly ElectionCodes[],
+  person: ListedPerson,
+  signer: RequestSigner,
+): void {
+  const tag = toHex(register.tagOf(person))
+  const requests = register.elections
+    .filter((codes) => !codes.firsts.has(personKey(person)))
+    .flatMap((codes) =>
+      waitingRequests([codes.record])
+        .filter(({ request: { change } }) => change.kind === 'add' && toHex(change.person) === tag)
+        .map(({ signers }) => ({ codes, isOwn: signers.includes(registrarIndex(codes.record, signer)) })),
+    )
+
+  const asked = [...new Set(requests.map(({ codes }) => codes))]
+  const coversAll = asked.every((codes) => chosen.includes(codes))
+  if (coversAll && (asked.length === chosen.length || requests.every(({ isOwn }) => isOwn))) return
+  const papers = asked.map(({ record }) => oneLine(record.draft.name)).join(', ')
+  throw new ImpossibleError((t) => t.spares.otherPapers({ name: labelOf(person), papers }))
+}
+
+/** Fails if the person may be a voter, or was one. A removed voter may have voted on paper before. */
+function requireNew({ people, added, tagOf }: VoterRegister, person: ListedPerson, hasCode: boolean): void {
+  const tag = toHex(tagOf(person))
+  if (hasCode && added.some((added) => toHex(tagOf(added)) === tag)) return
+  const known = lookalikesIn(people)(person)
+  if (known !== undefined) throw new ImpossibleError((t) => t.spares.onList({ name: labelOf(known) }))
+}

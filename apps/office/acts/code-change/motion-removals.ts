@@ -1,0 +1,66 @@
+/**
+ * Carries a revocation on a meeting's roster into the open motions. The ballots of a closed motion stand.
+ *
+ * A removal is one request for the roster and these motions. A motion has no spares, so a replacement or a proxy
+ * could only take the member's vote away there, and lower the quorum. Both wait until the motion's voting has ended.
+ */
+import { type Client, followMeeting, type MeetingMotion } from '../../../../client/index.ts'
+import { equalBytes } from '../../../../core/base/index.ts'
+import {
+  type ElectionRecord,
+  isRoster,
+  membershipOf,
+  revocationOf,
+  takesBallots,
+  type VoterChange,
+} from '../../../../core/ledger/index.ts'
+import { ImpossibleError } from '../../base/diagnostics/impossible-error.ts'
+import { oneLine } from '../../base/format/text.ts'
+import { pointAt } from '../../register/codes/credentials.ts'
+import type { MotionRolls } from '../../register/codes/motion-rolls.ts'
+import type { ProposedChange } from '../requests/requests.ts'
+
+/** Loads a registrar's `motions.json` for this roster; undefined if the registrar lacks it. */
+export type LoadMotionRolls = (roster: ElectionRecord) => Promise<MotionRolls | undefined>
+
+/** Returns the motions that a change of a roster's voter must reach. Fails if it cannot reach one. */
+export async function fetchAffectedMotions(
+  client: Client,
+  roster: ElectionRecord,
+  kind: VoterChange['kind'],
+): Promise<readonly MeetingMotion[]> {
+  if (!isRoster(roster) || kind === 'add') return []
+  const { motions } = await followMeeting(client, membershipOf(roster)!.id)
+  const open = motions.filter(({ record }) => takesBallots(record))
+  if (kind === 'remove' || open[0] === undefined) return open
+
+  const name = nameOf(open[0])
+  throw new ImpossibleError((t) => t.spares.motionOpen({ name }), 'motion-open')
+}
+
+const nameOf = ({ record }: MeetingMotion): string => oneLine(record.draft.name)
+
+/** Returns the removals in these motions that go with a removal from their roster. */
+export async function fetchMotionRemovals(
+  client: Client,
+  { record: roster, change }: ProposedChange<VoterChange>,
+  motions: readonly MeetingMotion[],
+  loadRolls?: LoadMotionRolls,
+): Promise<readonly ProposedChange<VoterChange>[]> {
+  if (motions[0] === undefined || change.kind !== 'remove') return []
+  const name = nameOf(motions[0])
+  const line = (await loadRolls?.(roster))?.find(({ credential }) =>
+    equalBytes(credential, change.credential),
+  )
+  if (line === undefined) throw new ImpossibleError((t) => t.spares.needsMotions({ name }), 'motions-unfit')
+
+  const removals: ProposedChange<VoterChange>[] = []
+  for (const { record, number } of motions) {
+    const credential = pointAt(line.inMotions, number - 1)
+    // A spare is missing on the roll of a motion that was signed before the spare was given out.
+    const { isOnRoll } = await client.voter(record.draft.uuid, credential)
+    if (isOnRoll && revocationOf(record, credential) === undefined)
+      removals.push({ record, change: { kind: 'remove', credential } })
+  }
+  return removals
+}

@@ -1,0 +1,154 @@
+/** Plans a change for one voter. The command gives the voter's name and the files of the registers. */
+
+import { dirname, join } from 'node:path'
+import type { Client, ElectionGroup } from '../../../../client/index.ts'
+import { optionArgs, shell } from '../../../../core/base/index.ts'
+import { type ElectionRecord, isCorrectedElectionCopy, isRoster } from '../../../../core/ledger/index.ts'
+import { pathExists } from '../../../../node/home/index.ts'
+import { OfficeError, usageError } from '../../base/error.ts'
+import { readText } from '../../base/files/read-write.ts'
+import { oneLine } from '../../base/format/text.ts'
+import { MOTIONS_BYTES_MAX } from '../../base/limits.ts'
+import { type ListedPerson, PersonDirectory } from '../../importing/voters/directory.ts'
+import { cleanName, nameKey, voterNameError } from '../../importing/voters/names.ts'
+import { weightIn } from '../../importing/voters/weights.ts'
+import { fetchCodeGroup, isPaperGroup } from '../../network/queries/papers.ts'
+import type { SigningSession } from '../../network/session.ts'
+import { notePerson } from '../../register/codes/changes/added.ts'
+import { MOTIONS_FILE, type MotionRolls, motionRollsIn } from '../../register/codes/motion-rolls.ts'
+import { loadVoterRegister, type VoterRegister } from '../../register/codes/voter-register.ts'
+import { type PapersRegisters, withGroupRegisters } from '../../register/rolls/series/people.ts'
+import { checkOwnRegisters } from '../release/noted-registers.ts'
+import { planVoterChange, type VoterDecision, type VoterPlan } from './code-change.ts'
+
+export interface NamedVoterChange {
+  readonly register: readonly string[]
+  readonly reason?: string
+  /** The path of a meeting's `motions.json`. Default: beside the register. */
+  readonly motions?: string
+  /** The number, weight and ballot papers of a new voter. */
+  readonly number?: string
+  readonly weight?: string
+  readonly paper?: readonly string[]
+}
+
+/** Plans a change. Fails if a register is not the signed one, or if the public reason names the voter. */
+export async function planNamedVoterChange(
+  session: SigningSession,
+  id: string,
+  { kind, voter }: { readonly kind: VoterDecision['kind']; readonly voter: string },
+  options: NamedVoterChange,
+): Promise<VoterPlan & { readonly person: ListedPerson }> {
+  const { client, key } = session
+  const typed = kind === 'add' ? checkNewVoter(voter, options) : undefined
+  const group = await fetchVoterGroup(client, id)
+  const { voters, doubts } = await withRegistersOf(group, options.register, async (registers) => {
+    const papers = [...registers.papers, ...(registers.cancelled ?? [])]
+    const doubts = await checkOwnRegisters(session, papers, 'so nothing was signed. Give that one')
+    if (typed !== undefined) await notePerson(registers, typed)
+    return { voters: await loadVoterRegister(registers), doubts }
+  })
+
+  const person = typed ?? findVoter(voters, voter)
+  requireNameless(options.reason, person)
+  const addition = typed && { weight: chooseWeight(voters, options), papers: choosePapers(voters, options) }
+  const plan = await planVoterChange(
+    client,
+    voters,
+    {
+      kind,
+      person,
+      reason: options.reason,
+      loadMotions: (roster) => loadMotions(roster, options),
+      ...addition,
+    },
+    key,
+  )
+  return { ...plan, person, group, warnings: [...doubts, ...(plan.warnings ?? [])] }
+}
+
+async function loadMotions(
+  roster: ElectionRecord,
+  { register, motions }: NamedVoterChange,
+): Promise<MotionRolls | undefined> {
+  const path = motions ?? join(dirname(register[0]!), MOTIONS_FILE)
+  if (motions === undefined && !(await pathExists(path))) return undefined
+  return motionRollsIn(await readText(path, MOTIONS_BYTES_MAX), roster, path)
+}
+
+/** Reads the elections whose voters change together. Fails if further elections have the same codes. */
+export async function fetchVoterGroup(client: Client, id: string): Promise<ElectionGroup> {
+  const group = await fetchCodeGroup(client, id)
+  const record = group.selected[0]?.record
+  if (
+    group.kind !== 'election' ||
+    record === undefined ||
+    isRoster(record) ||
+    isCorrectedElectionCopy(record)
+  )
+    return group
+
+  const whole = await client.wholeGroup(id)
+  if (whole.series === undefined) return group
+  throw usageError(`other elections have the same codes; give the id of all, ${whole.id}`)
+}
+
+/** Runs `use` with the registers of a plain election, of a meeting's roster, or of all ballot papers. */
+export async function withRegistersOf<T>(
+  group: ElectionGroup,
+  files: readonly string[],
+  use: (registers: PapersRegisters) => Promise<T>,
+): Promise<T> {
+  if (isPaperGroup(group)) return withGroupRegisters(group, files, use)
+
+  const [register, ...others] = files
+  if (register === undefined || others.length > 0)
+    throw usageError('give only the register that was made with the codes')
+  return use({ all: register, papers: group.selected.map((read) => ({ read, register })) })
+}
+
+function checkNewVoter(typed: string, { number = '' }: NamedVoterChange): ListedPerson {
+  const name = cleanName(typed)
+  const id = cleanName(number)
+  const fault = voterNameError(name) ?? (id === '' ? undefined : voterNameError(id))
+  if (fault !== undefined) throw usageError(`correct the name or number of the new voter: ${fault}`)
+  return { name, id }
+}
+
+function findVoter({ people }: VoterRegister, name: string): ListedPerson {
+  const match = new PersonDirectory(people).find({ name })
+  if (typeof match === 'object') return match
+  const who = match === undefined ? 'no voter in the register is' : 'several voters are'
+  throw new OfficeError(
+    'voters-unknown',
+    `${who} "${oneLine(name)}"; give the voter's number or e-mail address`,
+  )
+}
+
+/** Fails if a public reason has all parts of a voter's name. */
+export function requireNameless(reason: string | undefined, { name }: ListedPerson): void {
+  const words = (text = ''): readonly string[] =>
+    text
+      .split(/[^\p{L}\p{M}\p{N}]+/u)
+      .filter(Boolean)
+      .map(nameKey)
+  if (reason !== undefined && words(name).every((word) => words(reason).includes(word)))
+    throw usageError("the reason stays public for ever; leave the voter's name out of it")
+}
+
+function choosePapers({ elections }: VoterRegister, { paper = [] }: NamedVoterChange): readonly string[] {
+  const drafts = elections.map(({ record }) => record.draft)
+  if (drafts.length === 1 && paper.length === 0) return [drafts[0]!.uuid]
+  const chosen = drafts.filter(({ name }) => paper.includes(name))
+  if (chosen.length > 0 && chosen.length === paper.length) return chosen.map(({ uuid }) => uuid)
+
+  const names = drafts.map(({ name }) => name)
+  const option = shell`"${optionArgs('--paper', names)}"`
+  throw usageError(`name the voter's ballot papers; for all of them, add ${option}`)
+}
+
+function chooseWeight({ weightScale }: VoterRegister, { weight: typed = '1' }: NamedVoterChange): bigint {
+  const weight = weightIn(typed, weightScale)
+  if (weight) return BigInt(weight)
+  throw usageError(`--weight: no spare code has ${typed} votes; give a number as on the list of voters`)
+}

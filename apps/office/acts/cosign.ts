@@ -1,0 +1,105 @@
+/** Plans a further signature under a waiting request for any act, with the checks that its first signer had. */
+
+import { currentRecords, type ElectionGroup } from '../../../client/index.ts'
+import {
+  canResultBeVoided,
+  type ElectionRecord,
+  hasUnmatchedOrSealedBallots,
+  isDeclarationAcceptingDifference,
+  type WholeAct,
+} from '../../../core/ledger/index.ts'
+import { usageError } from '../base/error.ts'
+import { isChange } from '../network/queries/request-status.ts'
+import {
+  contestsOf,
+  type DeclarationInput,
+  type DeclaredContest,
+  declarationProblems,
+} from './declaration/declaration.ts'
+import { planTotals } from './paper/paper-count.ts'
+import { checkRelease, planRevocation, type ReleaseOptions, type ReleasePlan } from './release/release.ts'
+import { takesAcceptance } from './requests/older-acts.ts'
+import { changePlan, planCosigning, requestsCalled, signable } from './requests/plan.ts'
+import type { RequestSigner } from './requests/requests.ts'
+import { narrowGroup, selectedRecords } from './requests/subjects.ts'
+
+export interface CosigningPlan extends ReleasePlan {
+  /** The results that a declaration fixes, with its lots. */
+  readonly contests?: readonly DeclaredContest[]
+}
+
+/** Plans to sign the request with this id. Fails if a declaration has a lot that does not fit its tie. */
+export function planSignature(
+  group: ElectionGroup,
+  id: string,
+  signer: RequestSigner,
+  options: Omit<ReleaseOptions, 'reason'> & Pick<DeclarationInput, 'castMail'> = {},
+): CosigningPlan {
+  const current = currentRecords(group)
+  const { missed = [], now = Date.now() } = options
+  const statuses = requestsCalled(id, current, now)
+  if (statuses.some(isChange)) return planCosigning(group, id, signer)
+
+  const parts = signable(statuses, signer)
+  const plan = changePlan(parts)
+  const records = parts.map(({ record }) => record)
+  const act = parts[0]!.request.change
+  if (act.kind === 'unstrike')
+    throw usageError(
+      'this request is about voters, who must be found in your own register. ' +
+        'Sign it with psephos roll unstrike',
+    )
+  if (act.kind === 'release')
+    return missed.length > 0 ? planRevocation(signer, options) : checkRelease(plan, options)
+
+  if (act.kind === 'totals') {
+    const { problems, warnings = [] } = planTotals(
+      records[0]!,
+      signer.publicKey,
+      act.totals,
+      now,
+      options.group ?? current,
+    )
+    return { ...plan, problems, warnings }
+  }
+
+  if (act.kind !== 'declare') return plan
+  const lots = parts.map(({ record, request: { change } }) => [
+    record.draft.uuid,
+    'lots' in change ? change.lots : [],
+  ])
+  // The declaration itself accepts the ballots of revoked codes, and before protocol version 6 all others, too.
+  const needsAcceptance = (record: ElectionRecord): boolean =>
+    takesAcceptance(record) && (group.kind === 'poll' || hasUnmatchedOrSealedBallots(record))
+  const accepted = parts.flatMap(({ record, request }) =>
+    isDeclarationAcceptingDifference(request.change) || !needsAcceptance(record) ? [record] : [],
+  )
+
+  const declared = group.kind === 'poll' ? group : narrowGroup(group, records)
+  const contests = contestsOf(declared, Object.fromEntries(lots), accepted)
+  return { ...plan, contests, problems: declarationProblems(contests, options) }
+}
+
+/** A poll has one verdict, so its electorates need the same candidates and lots, and are voided together. */
+export function isOfAllElectorates(kind: WholeAct['kind'], named: ElectionGroup): boolean {
+  return (
+    kind === 'withdraw' ||
+    kind === 'declare' ||
+    (kind === 'cancel' && selectedRecords(named).some(canResultBeVoided))
+  )
+}
+
+/** Keeps the members that have a request, and those that must follow it. A selected election must have it. */
+export function narrowToRequest(group: ElectionGroup, id: string): ElectionGroup {
+  const selected = selectedRecords(group)
+  const { whole, request } = requestsCalled(id, selected)[0]!
+  const { kind } = request.change
+  const isJoint = whole !== undefined
+  if (group.kind === 'poll' && (isJoint || kind === 'withdraw') && isOfAllElectorates(kind, group))
+    return group
+  if (!isJoint) return narrowGroup(group, selected)
+  return narrowGroup(
+    group,
+    requestsCalled(id, currentRecords(group)).map(({ record }) => record),
+  )
+}

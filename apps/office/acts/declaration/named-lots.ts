@@ -1,0 +1,68 @@
+/** Reads a lot that a registrar gives as names, in the order in which they win. */
+
+import { contestsIn, currentRecords, type ElectionGroup } from '../../../../client/index.ts'
+import { type OpenTie, withLot } from '../../../../client/verdict/index.ts'
+import { optionArgs, shell } from '../../../../core/base/index.ts'
+import { OfficeError } from '../../base/error.ts'
+import { nameKey } from '../../importing/voters/names.ts'
+import { contestsOf, type DrawnLots } from './declaration.ts'
+
+/** Reads the names of `--lot`. They order one tie after the other. */
+export function lotsFrom(group: ElectionGroup, names: readonly string[], lots: DrawnLots = {}): DrawnLots {
+  if (names.length === 0) return lots
+  const contests = contestsOf(group, lots, currentRecords(group))
+  // A repeated command finds the result declared.
+  if (contests.length === 0) return lots
+
+  for (const { election, ties } of contests)
+    for (const tie of ties) {
+      const order = findOrder(tie, names)
+      if (order === undefined) continue
+      const drawn = withLot(lots[election] ?? [], { question: tie.question, order })
+      return lotsFrom(group, names.slice(order.length), { ...lots, [election]: drawn })
+    }
+
+  const open = contests.flatMap(({ ties }) => ties.map((tie) => lotOption(tie.names)))
+  throw new OfficeError(
+    'lot-unfit',
+    'the names of --lot fit no tie. ' +
+      (open.length === 0
+        ? 'No tie is open; leave these names out'
+        : `Give all names of a tie: ${open.join(' or ')}`),
+  )
+}
+
+/** Returns the tied answers in the order of the first names; undefined if these are not exactly their names. */
+function findOrder(
+  { answers, names: tied }: OpenTie,
+  names: readonly string[],
+): readonly number[] | undefined {
+  const indexes = names.slice(0, tied.length).map((name) => {
+    const exact = tied.indexOf(name)
+    return exact >= 0 ? exact : tied.map(nameKey).indexOf(nameKey(name))
+  })
+  const isWhole = new Set(indexes).size === tied.length && !indexes.includes(-1)
+  return isWhole ? indexes.map((index) => answers[index]!) : undefined
+}
+
+/** Fails if a command that comes after the declaration names another lot than the declared one. */
+export function requireDeclaredLot(group: ElectionGroup, names: readonly string[]): void {
+  // Each electorate of a poll has the same lots.
+  const members = contestsIn(group).flatMap((contest) => contest.slice(0, 1))
+  const drawn = currentRecords({ members }).flatMap(({ draft, ending }) =>
+    (ending?.declaration?.lots ?? []).flatMap(({ question, order }) =>
+      order.map((answer) => [draft.questions[question]!.answers[answer]!].flat()[0]!),
+    ),
+  )
+  if (drawn.map(nameKey).join('\n') === names.map(nameKey).join('\n')) return
+
+  const how = drawn.length === 0 ? 'without a lot' : `with ${lotOption(drawn)}`
+  throw new OfficeError(
+    'lot-unfit',
+    `the result is declared already, and can never change. It is declared ${how}`,
+  )
+}
+
+function lotOption(names: readonly string[]): string {
+  return shell`"${optionArgs('--lot', names)}"`
+}

@@ -1,0 +1,70 @@
+/** Draws an election's card for a terminal: its ballot, its times, its trustees and its registrars. */
+import { custodyLines, ENGLISH_CUSTODY, holderText } from '../../../../client/custody/index.ts'
+import type { Custody } from '../../../../client/index.ts'
+import type { Booklet } from '../../../../core/election/files/index.ts'
+import type { AccompaniedDraft } from '../../../../core/ledger/index.ts'
+import { briefTime } from '../../base/format/local-time.ts'
+import { durationText, oneLine, pairs } from '../../base/format/text.ts'
+import { ballotPreview, provisionsPreview } from './preview.ts'
+
+export interface CardOptions {
+  readonly timeZone: string
+  readonly booklet?: Booklet | undefined
+  /** Rows that replace the card's row of the same name, or follow its rows. */
+  readonly rows?: readonly (readonly [name: string, value: string])[]
+}
+
+/** Returns the card's lines. Times and trust come after the texts, so that no long text pushes them away. */
+export function electionCard(
+  draft: AccompaniedDraft,
+  custody: Custody,
+  { timeZone, booklet, rows = [] }: CardOptions,
+): readonly string[] {
+  const { opensAt, closesAt } = draft
+  const named = new Map([
+    ['opens', briefTime(opensAt, timeZone)],
+    ['closes', `${briefTime(closesAt, timeZone)}, ${durationText(closesAt - opensAt)} later`],
+    ['trustees', trusteesText(custody)],
+    ['registrars', registrarsText(custody)],
+    ...rows,
+  ])
+  return [
+    ...ballotPreview(draft, oneLine, booklet),
+    '',
+    ...pairs([...named]).split('\n'),
+    ...provisionsPreview({ ...draft, draft }, timeZone),
+    ...unusualFacts(custody),
+    ...custodyLines(custody).dangers.map((danger) => `warning: ${danger}`),
+  ]
+}
+
+/** Returns the sentences on trust that go beyond who could read ballots and who decides on the roll. */
+export function unusualFacts(custody: Custody): readonly string[] {
+  const { mandatory, members, threshold, alone, outsideSuffice, registrars, registrarThreshold } = custody
+  const usual = custodyLines({
+    mandatory,
+    members,
+    threshold,
+    alone,
+    outsideSuffice,
+    registrars,
+    registrarThreshold,
+  })
+  return custodyLines(custody).facts.filter(
+    (fact) => fact === ENGLISH_CUSTODY.texts.someOutside || !usual.facts.includes(fact),
+  )
+}
+
+function trusteesText({ mandatory, members, threshold }: Custody): string {
+  const names = (holders: Custody['members']): string =>
+    holders.map((holder) => holderText(holder)).join(', ')
+  const some = threshold >= members.length ? names(members) : `any ${threshold} of ${names(members)}`
+  const needed = [names(mandatory), some].filter((text) => text !== '').join(' and ')
+  return `${needed} could read ballots${mandatory.length + threshold > 1 ? ' together' : ''}`
+}
+
+function registrarsText({ registrars, registrarThreshold }: Custody): string {
+  const names = registrars.join(', ')
+  const some = registrarThreshold < registrars.length ? `any ${registrarThreshold} of ${names}` : names
+  return `${some} ${registrarThreshold === 1 ? 'alone decides' : 'decide'} who may vote, and the paper totals`
+}

@@ -1,0 +1,38 @@
+/** Tells a person at a terminal who can decrypt an election's ballots. */
+import { custodyLines } from '../../../../client/custody/index.ts'
+import { asResult, type Client, type Custody } from '../../../../client/index.ts'
+import type { Problem } from '../../base/diagnostics/problem.ts'
+import { type Reporter, reportFact } from '../../base/diagnostics/reporter.ts'
+import { oneLine } from '../../base/format/text.ts'
+
+/** Returns the sentences that say who can decrypt, with the warnings first. */
+export function custodyText(custody: Custody): readonly string[] {
+  const { dangers, facts } = custodyLines(custody)
+  return [...dangers, ...facts]
+}
+
+/** Returns the ways in which one party could read every ballot, or control the record. */
+export function custodyProblems({ alone, outsideSuffice, loneValidator }: Custody): readonly Problem[] {
+  const names = alone.map(({ name }) => oneLine(name)).join(', ')
+  const problems: readonly (Problem | false)[] = [
+    alone.length > 0 && { code: 'lone-trustee', message: (t) => t.custody.alone({ names }) },
+    outsideSuffice && { code: 'outside-trustees', message: (t) => t.custody.outside },
+    loneValidator !== undefined && {
+      code: 'lone-validator',
+      message: (t) => t.custody.lone({ name: oneLine(loneValidator) }),
+    },
+  ]
+  return problems.filter((problem) => problem !== false)
+}
+
+/** Whether {@link custodyText} describes this problem. */
+export function isAboutCustody({ code }: Problem): boolean {
+  return ['lone-trustee', 'outside-trustees', 'lone-validator'].includes(code)
+}
+
+/** Tells a voter who can decrypt. If the network does not answer, says so and lets the voter continue. */
+export async function printCustody(client: Client, uuid: string, reporter: Reporter): Promise<void> {
+  const custody = await asResult(client.custody(uuid))
+  if (custody.ok) for (const line of custodyText(custody.value)) reportFact(reporter, line)
+  else reportFact(reporter, `could not find out who can decrypt: ${custody.error.detail}`)
+}

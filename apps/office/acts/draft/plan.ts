@@ -1,0 +1,451 @@
+/** Turns a draft file into the elections to publish. Commands and the desk show and sign the same plan. */
+
+import * as z from 'zod'
+import { type Custody, custodyOf } from '../../../../client/index.ts'
+import { type CodedError, equalBytes, ok, type Result, refuse } from '../../../../core/base/index.ts'
+import { isUuid } from '../../../../core/election/index.ts'
+import { exchangeIn, exchangeUuid } from '../../../../core/election/internal.ts'
+import {
+  type AccompaniedDraft,
+  applies,
+  type ElectionDraft,
+  type ElectionRecord,
+  type ElectionSummary,
+  isRoster,
+  missingPieces,
+  provisionsOf,
+  registrarsOf,
+} from '../../../../core/ledger/index.ts'
+import { type Problem, problemLine } from '../../base/diagnostics/problem.ts'
+import { risksText } from '../../base/diagnostics/protocol-risks.ts'
+import { isMidnight, machineTimeZone } from '../../base/format/local-time.ts'
+import { changesMaker, correctionRejection, mustCopyAwaitRelease } from '../../importing/drafts/copy.ts'
+import {
+  defaultTermsOf,
+  hasCodes,
+  hasWeightedRelease,
+  keptTermsOf,
+  withTerms,
+  withWeightedRelease,
+} from '../../importing/drafts/default-terms.ts'
+import { type DraftFileContext, readDraft, timeZoneOf } from '../../importing/drafts/draft-file.ts'
+import {
+  checkEligible,
+  checkQuorumUnit,
+  eligibleOn,
+  writtenEligible,
+} from '../../importing/drafts/eligible.ts'
+import {
+  deriveUuid,
+  exchangeDrafts,
+  exchangeProblems,
+  serialiseDraft,
+} from '../../importing/drafts/exchange-drafts.ts'
+import {
+  type DividedFile,
+  type ExchangeFields,
+  splitExchange,
+} from '../../importing/drafts/exchange-field.ts'
+import {
+  type ExchangePlan,
+  type ExchangePlanRejection,
+  planExchanges,
+} from '../../importing/drafts/exchange-plan.ts'
+import { draftFeatures } from '../../importing/drafts/features.ts'
+import { labelProblems, listLabels } from '../../importing/drafts/labels.ts'
+import {
+  isPapersFile,
+  type PlannedPapers,
+  planPapers,
+  type SeriesOrigin,
+} from '../../importing/drafts/papers-file.ts'
+import { identifyDrafts, isPollFile, readPollDraft } from '../../importing/drafts/poll-file.ts'
+import { checkSpares, isYes } from '../../importing/drafts/provisions.ts'
+import { isSoonForReturnKey } from '../../importing/drafts/return-codes.ts'
+import { isFields, statesRules } from '../../importing/drafts/rules.ts'
+import { DESCRIBED } from '../../importing/drafts/translations.ts'
+import { scaleOf } from '../../importing/voters/scale.ts'
+import type { VoterList } from '../../importing/voters/voter-list.ts'
+import { nameOf } from '../../network/party-names.ts'
+import { weightWarning } from '../../register/codes/weight-report.ts'
+import { allot } from '../../register/rolls/series/allot.ts'
+import type { ActPlan } from '../plan.ts'
+import { custodyProblems } from './custody.ts'
+import { rulesIn } from './preview.ts'
+import { findNamesakes, namesakeWarnings, signerWarnings, timeWarnings, zoneWarnings } from './warnings.ts'
+
+interface Elections {
+  /** One election, the electorates of a poll, several ballot papers, or the roster of a meeting. */
+  readonly drafts: readonly AccompaniedDraft[]
+  /** The parsed draft file. */
+  readonly json?: unknown
+  readonly poll?: { readonly id: string; readonly names: readonly string[] }
+  readonly papers?: PlannedPapers
+  /** The times and sizes of each draft's exchanges, if the file asks for any. */
+  readonly schedules?: readonly ExchangePlan[]
+}
+
+interface Publication extends Pick<Elections, 'drafts'> {
+  /** The exchanges of each draft; empty if there are none. */
+  readonly exchanges: readonly (readonly ElectionDraft[])[]
+}
+
+export interface PublicationPlan extends ActPlan<Publication>, Omit<Elections, 'drafts'> {
+  /** Who can decrypt the ballots of each draft. */
+  readonly custodies: readonly Custody[]
+  /** The election that a copy corrects. */
+  readonly original?: ElectionRecord
+  /** The other elections of which a warning speaks, because they have the name of a draft. */
+  readonly namesakes: readonly ElectionSummary[]
+}
+
+export interface PlanContext extends DraftFileContext, SeriesOrigin {
+  readonly version: number
+  readonly offices: Parameters<typeof custodyOf>[1]
+  /** The weights on the list of voters, if there is one. */
+  readonly listed?: readonly bigint[] | undefined
+  /** Whether there is a list of voters, and its weights differ. */
+  readonly hasUnequalWeights?: boolean | undefined
+  /** The list of voters, if the plan is to warn of its weights and of its values for ballot papers. */
+  readonly list?: VoterList | undefined
+  /** The elections with which voters could confuse a draft. Default: none. */
+  readonly liveElections?: readonly ElectionSummary[] | undefined
+  readonly findRecord: (uuid: string) => Promise<ElectionRecord | undefined>
+}
+
+/** A plan's context, with the draft file before it got any default. Ids follow from that file. */
+interface Reading extends PlanContext {
+  readonly written: unknown
+}
+
+type Planned<T = Elections> = Result<T, CodedError & Pick<ExchangePlanRejection, 'obstacle'>>
+
+/** Stands in for the uuid of an election with exchanges, until that is derived from its contents. */
+const UNNAMED = '11111111111111'
+
+const CORRECTS = z.looseObject({ corrects: z.string().refine(isUuid) })
+
+/** Adds the default terms to a draft file, checks it, and computes all uuids. Sends nothing. */
+export async function planPublication(
+  json: unknown,
+  context: PlanContext,
+): Promise<Planned<PublicationPlan>> {
+  const { corrects } = CORRECTS.safeParse(json).data ?? {}
+  const original = corrects === undefined ? undefined : await context.findRecord(corrects)
+  const file = withRelease(json, original, context)
+  const reading = { ...context, written: file, vacantSeats: listVacantSeats(original, context) }
+  const read = await readElections(withDefaults(file, context, original), reading)
+  let elections = await readEarlierRun(file, read, reading)
+  // An earlier run can have had another list of voters, or none.
+  const published = read.ok && !elections && (await context.findRecord(read.value.drafts[0]!.uuid))
+  if (published)
+    elections = await readEarlierRun(withDefaults(file, context, original, published), read, reading)
+  // A poll's id covers its maker, whose default changes with the number of the network's registrars.
+  for (const maker of isPollFile(file) ? [false, true] : [])
+    elections ??= await readEarlierRun(withDefaults({ maker, ...(file as object) }, context), read, reading)
+  elections ??= read
+  if (!elections.ok) return elections
+
+  const plan = publicationOf({ ...elections.value, json }, context)
+  const draft = plan.content.drafts[0]!
+  if (corrects === undefined) return ok(plan)
+  if (original === undefined)
+    return refuse('unknown-election', `"corrects": there is no election ${corrects}`)
+
+  const fault = correctionRejection(original, draft, context)
+  // A copy that is published may have taken the place of its original.
+  if (fault && !(await context.findRecord(draft.uuid)))
+    return refuse('draft-invalid', `"corrects": election ${corrects} ${fault}`)
+  return ok({
+    ...plan,
+    original,
+    problems: [...plan.problems, ...findMakerProblems(original, draft, context)],
+  })
+}
+
+/**
+ * Adds the terms of `default-terms.ts` to a draft file. A copy gets those of its original instead. If an earlier run
+ * has `published` the file, that election stands in for the list of voters.
+ */
+export function withDefaults(
+  json: unknown,
+  context: PlanContext,
+  original?: ElectionRecord,
+  published?: ElectionRecord,
+): unknown {
+  const { version, genesis, now, listed, listedScale } = context
+  if (!isFields(json) || !applies('reconciliation', version)) return json
+  const termed = withTerms(json, original ? keptTermsOf(original) : defaultTermsOf(json, genesis), now)
+
+  // The list of a poll can be that of one electorate, and the ledger derives a poll's id from its terms.
+  if (isPollFile(termed)) return termed
+
+  const model = published ?? original
+  const isWeighted = model ? hasWeightedRelease(model) : context.hasUnequalWeights
+  const file = isWeighted ? withWeightedRelease(termed) : termed
+
+  // The roll will have only the people who enrol.
+  const { questions } = file
+  const eligible = published ? writtenEligible(published) : listed && eligibleOn(listed, listedScale)
+  const isRuled = Array.isArray(questions) && statesRules({ ...file, questions })
+  const lacksEligible = eligible && isRuled && file.eligible === undefined && !hasCodes(file)
+  return lacksEligible ? { ...file, eligible } : file
+}
+
+/**
+ * Reads a file as it is, if an earlier run has published it or a part of it in that form. Releases up to 0.9
+ * added no terms. Their file would otherwise be refused as a changed draft, or get a second poll.
+ */
+async function readEarlierRun(json: unknown, usual: Planned, context: Reading): Promise<Planned | undefined> {
+  const first = usual.ok ? usual.value.drafts[0]!.uuid : UNNAMED
+  const written = await readElections(json, { ...context, newUuid: () => first })
+  if (!written.ok) return undefined
+  const { drafts, schedules } = written.value
+
+  const findOwn = async (uuid: string): Promise<ElectionRecord | undefined> => {
+    const record = await context.findRecord(uuid)
+    return record && equalBytes(record.administrator, context.administrator) ? record : undefined
+  }
+  const isRecordOf = (draft: AccompaniedDraft, record?: ElectionRecord): boolean =>
+    record !== undefined &&
+    serialiseDraft(record.draft) === serialiseDraft({ ...draft, uuid: record.draft.uuid })
+
+  const draft = drafts[0]!
+  // Exchanges are published first. Only an id that follows from the content shows whose they are.
+  if (schedules && draft.uuid !== first && (await findOwn(exchangeUuid(draft.uuid, 0)))) return written
+  const live = new Set(context.liveElections?.map(({ uuid }) => uuid))
+  const sent = drafts.find(({ uuid }) => live.has(uuid)) ?? draft
+  const earlier = await findOwn(sent.uuid)
+  if (draft.uuid === first ? isRecordOf(sent, earlier) : earlier) return written
+
+  // An election with a random id is found only if its files are incomplete.
+  const namesakes =
+    draft.files && drafts.length === 1 ? findNamesakes(drafts, json, context.liveElections) : []
+  for (const { uuid } of namesakes) {
+    const record = await findOwn(uuid)
+    if (record && missingPieces(record) > 0 && isRecordOf(draft, record)) return written
+  }
+  return undefined
+}
+
+/** Lets a copy wait for its release if it must, unless its file says otherwise. */
+function withRelease(json: unknown, original: ElectionRecord | undefined, { version }: PlanContext): unknown {
+  if (!original || !mustCopyAwaitRelease(original) || !draftFeatures(version).hasEndings) return json
+  const file = CORRECTS.parse(json)
+  return { ...(json as object), release: file.release ?? 'true' }
+}
+
+function findMakerProblems(
+  original: ElectionRecord,
+  draft: AccompaniedDraft,
+  { offices }: PlanContext,
+): readonly Problem[] {
+  if (!changesMaker(original, { ...draft, draft })) return []
+  const holder = nameOf(offices, 'registrar', original.roll!.registrar)
+  const maker = nameOf(offices, 'registrar', draft.registrars[0]!)
+  return [{ code: 'other-maker', field: ['maker'], message: (t) => t.maker.changed({ holder, maker }) }]
+}
+
+/** Returns the removed registrars of a copy's original, if the copy can name them. */
+function listVacantSeats(
+  original: ElectionRecord | undefined,
+  { genesis, version }: PlanContext,
+): readonly Uint8Array[] {
+  if (original === undefined || !draftFeatures(version).copiesKeepVacantSeats) return []
+  return registrarsOf(original).filter(
+    (key) => !genesis.registrars.some(({ publicKey }) => equalBytes(publicKey, key)),
+  )
+}
+
+/** Returns the plan that publishes checked drafts. */
+export function publicationOf({ drafts, ...more }: Elections, context: PlanContext): PublicationPlan {
+  const { administrator, offices, now } = context
+  const first = drafts[0]!
+  const { json, poll, papers, schedules = [] } = more
+  const names = poll?.names ?? papers?.series.papers
+  const translations = DESCRIBED.safeParse(json).data?.translations
+  const timeZone = timeZoneOf(json) ?? machineTimeZone()
+  const custodies = drafts.map((draft) => custodyOf({ record: { ...draft, draft, administrator } }, offices))
+  const ofEach = custodies.map((custody, i) => [
+    ...custodyProblems(custody),
+    ...(schedules[i] ? exchangeProblems(schedules[i], drafts[i]!, timeZone) : []),
+    ...labelProblems(listLabels(drafts[i]!.questions), translations),
+  ])
+  const named = (problem: Problem, name: string): Problem => ({
+    ...problem,
+    message: (t) => `${name}: ${problem.message(t)}`,
+  })
+  const namesakes = findNamesakes(drafts, json, context.liveElections)
+  // People vote in a meeting while it lasts, however soon or short that is.
+  const isMeeting = isRoster({ ...first, draft: first })
+
+  return {
+    ...more,
+    act: 'publish',
+    office: 'administrator',
+    elections: drafts.map(({ uuid }) => uuid),
+    content: { drafts, exchanges: schedules.map((schedule, i) => exchangeDrafts(drafts[i]!, schedule)) },
+    problems: [
+      ...byElectorate(names, ofEach, problemLine, named),
+      ...labelProblems([{ kind: poll ? 'electorates' : 'papers', texts: names ?? [] }], translations),
+      ...findCommonProblems(first, timeZone, context),
+      ...findListProblems(context.list, first, papers),
+    ],
+    warnings: [
+      ...namesakeWarnings(namesakes, first),
+      ...signerWarnings(drafts, poll?.names ?? [], context.genesis),
+      ...(isMeeting ? [] : timeWarnings(more, first, timeZone, now)),
+      ...zoneWarnings(timeZone, now),
+    ],
+    namesakes,
+    custodies,
+  }
+}
+
+/** Joins the items of all electorates. An item that all share appears once; the others get their electorate's name. */
+export function byElectorate<T>(
+  names: readonly string[] | undefined,
+  itemLists: readonly (readonly T[])[],
+  keyOf: (item: T) => string,
+  named: (item: T, name: string) => T,
+): readonly T[] {
+  const keys = itemLists.map((items) => items.map(keyOf))
+  const isCommon = (item: T): boolean => keys.every((itemKeys) => itemKeys.includes(keyOf(item)))
+  const particular = names?.flatMap((name, i) =>
+    (itemLists[i] ?? []).flatMap((item) => (isCommon(item) ? [] : named(item, name))),
+  )
+  return [...(itemLists[0] ?? []).filter(isCommon), ...(particular ?? [])]
+}
+
+function findCommonProblems(
+  draft: AccompaniedDraft,
+  timeZone: string,
+  { now, version }: PlanContext,
+): readonly Problem[] {
+  const problems: Problem[] = []
+  const risks = risksText(version)
+  if (risks !== undefined)
+    problems.push({ code: 'old-protocol', message: (t) => t.publish.oldProtocol, advice: risks })
+  if (isMidnight(draft.closesAt, timeZone))
+    problems.push({ code: 'midnight', field: ['closesAt'], message: (t) => t.publish.midnight })
+  if (provisionsOf({ ...draft, draft }).returnCodes && isSoonForReturnKey(now, draft.opensAt))
+    problems.push({
+      code: 'return-key-late',
+      field: ['opensAt'],
+      message: (t) => t.publish.returnKey,
+      advice: 'the printer must run psephos roll return-key before the opening, or the election is abandoned',
+    })
+  return problems
+}
+
+function findListProblems(
+  list: VoterList | undefined,
+  draft: AccompaniedDraft,
+  papers: PlannedPapers | undefined,
+): readonly Problem[] {
+  if (list === undefined) return []
+  const weights = list.voters.map(({ weight }) => weight)
+  const revealing = weightWarning(weights, { scale: scaleOf(list.voters), election: { ...draft, draft } })
+  const doubts = papers ? allot(papers.series, list).doubts : []
+  return [
+    ...(revealing ? [{ code: 'weights', message: revealing }] : []),
+    ...doubts.map((message) => ({ code: 'papers', message })),
+  ]
+}
+
+async function readElections(json: unknown, context: Reading): Promise<Planned> {
+  if (isPapersFile(json)) {
+    const papers = planPapers(json, context, context, context.written)
+    return papers.ok ? ok({ json, drafts: papers.value.drafts, papers: papers.value }) : papers
+  }
+
+  const file = splitExchange(json)
+  if (!file.ok) return file
+  const { exchange, ofElectorates: fields = exchange ? [exchange] : [] } = file.value
+
+  const read = (isPollFile(json) ? readPoll : readSingle)(file.value, context)
+  if (!read.ok) return read
+  const first = read.value.drafts[0]!
+
+  const { weightScale = 1 } = rulesIn(first) ?? {}
+  const factor = BigInt(weightScale) / (context.listedScale ?? 1n)
+  const listed = context.listed?.map((weight) => weight * factor)
+  const enrolments = fields.length === 0 && isFields(json) && isYes(json.logIn) ? [{}] : fields
+  const checks = [
+    checkSpares(first, enrolments.length > 0),
+    checkEligible(rulesIn(first), enrolments, listed),
+    // The list of a poll can be that of one electorate.
+    checkQuorumUnit(rulesIn(first), read.value.poll ? undefined : listed),
+  ]
+
+  const plan = { json, ...read.value }
+  return (
+    checks.find((check) => !check.ok) ??
+    (exchange ? addExchanges(plan, fields, { ...context, listed, weightScale }) : ok(plan))
+  )
+}
+
+function readSingle({ draft, exchange }: DividedFile, context: Reading): Planned {
+  const unnamed = { ...context, newUuid: () => UNNAMED }
+  const read = readDraft(draft, exchange ? unnamed : context)
+  if (!read.ok) return read
+  if (!exchange || read.value.uuid !== UNNAMED) return ok({ drafts: [read.value] })
+
+  const file = splitExchange(context.written)
+  const written = file.ok ? readDraft(file.value.draft, unnamed) : file
+  // A file can be incomplete without its defaults. Its text then stands in for its terms and questions.
+  const content = written.ok
+    ? written.value
+    : { ...read.value, description: JSON.stringify(context.written), questions: [] }
+  return ok({ drafts: [{ ...read.value, uuid: deriveUuid(content, exchange, context) }] })
+}
+
+function readPoll({ draft, exchange }: DividedFile, context: PlanContext): Planned {
+  if (exchange && context.listed)
+    return refuse(
+      'usage',
+      '--voters: each electorate has a list of its own, so the exchanges cannot follow ' +
+        'from one list; say in the draft how many voters each electorate has, such as { name: ' +
+        'Athens, exchange: { voters: 240 } }',
+    )
+
+  const read = readPollDraft(draft, context)
+  if (!read.ok) return read
+  const poll = identifyDrafts(read.value, context)
+  if (!poll.ok) return poll
+  return ok({ drafts: poll.value.drafts, poll: { id: poll.value.id, names: read.value.names.electorates } })
+}
+
+/** Plans the exchanges. If an interrupted run has published some, the others get their times and groups. */
+async function addExchanges(
+  plan: Elections,
+  fields: readonly ExchangeFields[],
+  context: PlanContext & { readonly weightScale: number },
+): Promise<Planned> {
+  const { version, genesis, administrator, findRecord } = context
+  const { hasExchanges, hasLargeExchanges } = draftFeatures(version)
+  if (!hasExchanges)
+    return refuse(
+      'wrong-version',
+      `this network has protocol version ${version}, and an exchange needs version 2; its validators ` +
+        'decide on that (psephos governance --help). Without "exchange", registrars can see who voted',
+    )
+
+  const findExchange = async (number: number): Promise<ElectionDraft | undefined> => {
+    const record = await findRecord(exchangeUuid(plan.drafts[0]!.uuid, number))
+    return record && equalBytes(record.administrator, administrator) ? record.draft : undefined
+  }
+  const drafted = await findExchange(0)
+  // A run that began before an upgrade goes on with its groups.
+  const isLarge = drafted ? exchangeIn(drafted.questions)?.isLarge === true : hasLargeExchanges
+
+  const elections = plan.drafts.map((election, i) => ({ election, exchange: fields[i]! }))
+  const settings = { ...context, parameters: genesis.parameters, timeZone: timeZoneOf(plan.json), isLarge }
+  let plans = planExchanges(elections, { ...settings, drafted })
+  if (plans.ok && drafted) {
+    const reserve = await findExchange(plans.value[0]!.sizes.reduce((sum, { groups }) => sum + groups, 0))
+    if (reserve && exchangeIn(reserve.questions)?.isReserve)
+      plans = planExchanges(elections, { ...settings, drafted, draftedReserve: reserve })
+  }
+  return plans.ok ? ok({ ...plan, schedules: plans.value }) : plans
+}

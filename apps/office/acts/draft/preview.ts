@@ -1,0 +1,246 @@
+/** Shows a draft as voters will see it, so that the administrator can check it before it becomes final. */
+
+import { originLines, provisionLines } from '../../../../client/changes/index.ts'
+import { PLAIN_ENGLISH, tieRules } from '../../../../client/counting/index.ts'
+import { readDescription } from '../../../../client/index.ts'
+import {
+  costText,
+  ENGLISH_RULES,
+  impliedLines,
+  localeForRules,
+  quorumLines,
+  ruleLines,
+} from '../../../../client/rules/index.ts'
+import type { CountingMethod } from '../../../../core/election/counting/index.ts'
+import type { Booklet, Profile } from '../../../../core/election/files/index.ts'
+import {
+  type AnyQuestion,
+  isLists,
+  isNumbers,
+  type NumbersQuestion,
+} from '../../../../core/election/index.ts'
+import { exchangeIn, statedMethod } from '../../../../core/election/internal.ts'
+import type { ElectionRules, QuestionRule } from '../../../../core/election/rules/index.ts'
+import {
+  type AccompaniedDraft,
+  companionOf,
+  isRoster,
+  pollIdIn,
+  type WithCompanion,
+} from '../../../../core/ledger/index.ts'
+import { ENGLISH_CHANGES } from '../../base/format/english.ts'
+import { localTimeText } from '../../base/format/local-time.ts'
+import { durationText, oneLine } from '../../base/format/text.ts'
+import {
+  bookletIn,
+  organiserLines,
+  profileLines,
+  questionNotes,
+} from '../../importing/drafts/appearance/text.ts'
+
+/** Returns the rules in a draft's companion, if it has any. */
+export function rulesIn(draft: AccompaniedDraft): ElectionRules | undefined {
+  return companionOf({ ...draft, draft }).rules
+}
+
+/**
+ * Returns lines with all texts, rules and times of a draft. Times are local to `timeZone`. `describe` formats
+ * the description.
+ */
+export function draftPreview(
+  draft: AccompaniedDraft,
+  timeZone: string,
+  describe: (text: string) => string = (text) => text,
+  booklet?: Booklet,
+): readonly string[] {
+  const { opensAt, closesAt } = draft
+  return [
+    ...ballotPreview(draft, describe, booklet),
+    '',
+    `opens   ${localTimeText(opensAt, timeZone)}`,
+    `closes  ${localTimeText(closesAt, timeZone)}, ${durationText(closesAt - opensAt)} later`,
+    ...provisionsPreview({ ...draft, draft }, timeZone),
+  ]
+}
+
+/** Returns the lines of {@link draftPreview} that have the texts and rules. */
+export function ballotPreview(
+  draft: AccompaniedDraft,
+  describe: (text: string) => string,
+  booklet: Booklet | undefined = bookletIn(draft),
+): readonly string[] {
+  const { uuid, name } = draft
+  const questions = isRoster({ ...draft, draft }) ? [] : draft.questions
+  const { text } = readDescription(draft.description)
+  const { rules, appearance } = companionOf({ ...draft, draft })
+  const quorum = quorumPreview(uuid, rules)
+
+  return [
+    oneLine(name),
+    ...organiserLines(appearance),
+    ...(text === '' ? [] : [describe(text)]),
+    ...questions.flatMap((question, i) => [
+      '',
+      ...questionPreview(
+        question,
+        rules,
+        i,
+        questions.length === 1 ? '' : `${i + 1}. `,
+        booklet?.profiles[i],
+      ),
+      ...questionNotes(appearance?.questions?.[i]),
+    ]),
+    ...(quorum.length === 0 ? [] : ['', ...quorum]),
+    ...notesOn(questions),
+  ]
+}
+
+/** Returns the lines about an election's series, the election that it corrects, and its provisions. */
+export function provisionsPreview(election: WithCompanion, timeZone: string): readonly string[] {
+  const words = { ...ENGLISH_CHANGES, timeZone }
+  const lines = [...originLines(election, words), ...provisionLines(election, words)]
+  return lines.length === 0 ? [] : ['', ...lines.map(oneLine)]
+}
+
+/** Whether an election is part of a poll, or becomes one if its administrator drafts the other electorates. */
+export function mayBeElectorate(uuid: string): boolean {
+  return pollIdIn(uuid) !== undefined
+}
+
+/** Returns the lines about the rules of the whole election. */
+export function quorumPreview(uuid: string, rules: ElectionRules | undefined): readonly string[] {
+  const isOfPoll = rules !== undefined && mayBeElectorate(uuid)
+  return [
+    ...quorumLines(rules, ENGLISH_RULES),
+    ...(isOfPoll ? ['The rules apply to the sum of all electorates.'] : []),
+  ]
+}
+
+/** Returns a question's rule as indented lines. */
+export function rulePreview(
+  question: AnyQuestion,
+  rules: ElectionRules | undefined,
+  index: number,
+): readonly string[] {
+  const rule = rules?.questions[index]
+  const note = rule?.kind === 'budget' ? ['The projects on one ballot may cost more than the budget.'] : []
+  return [...ruleLines(question, rule, localeForRules(rules, ENGLISH_RULES)), ...note].map(
+    (line) => `   ${oneLine(line)}`,
+  )
+}
+
+/** Returns the answers, in a budget each after its cost. The cost comes first, so no name can pose as it. */
+export function withCosts(answers: readonly string[], rule: QuestionRule | undefined): readonly string[] {
+  return answers.map((answer, k) => {
+    const cost = costText(k, rule, ENGLISH_RULES)
+    return cost === undefined ? answer : `${cost}: ${answer}`
+  })
+}
+
+function questionPreview(
+  question: AnyQuestion,
+  rules: ElectionRules | undefined,
+  index: number,
+  number: string,
+  profiles: readonly Profile[] = [],
+): readonly string[] {
+  const rule = rules?.questions[index]
+  return [
+    `${number}${oneLine(question.question)}  (${ruleText(question)})`,
+    ...answerLines(question, rule).flatMap((line, answer) => [line, ...profileLines(profiles[answer])]),
+    ...gradeLines(question),
+    ...tieLines(question),
+    ...rulePreview(question, rules, index),
+    ...impliedLines(question, rule, ENGLISH_RULES).map((line) => `   ${oneLine(line)}`),
+    ...abstainingNote(question, rule),
+  ]
+}
+
+/** Says so if a question for seats has no way to abstain, because the author may take an answer for one. */
+function abstainingNote(question: AnyQuestion, rule: QuestionRule | undefined): readonly string[] {
+  if (rule === undefined || !('seats' in rule) || rule.cannotWin !== undefined) return []
+  if (!('min' in question) || question.blank || question.min === 0) return []
+  return ['   Voters cannot abstain. That needs blank: true, or an answer that is named in cannotWin.']
+}
+
+/** Returns a separate line for each grade, because a grade with commas could look like several grades. */
+function gradeLines(question: AnyQuestion): readonly string[] {
+  const grades = (isNumbers(question) && statedMethod(question)?.grades) || []
+  return grades.map((grade, i) => `   grade ${i + 1} of ${grades.length}: ${oneLine(grade)}`)
+}
+
+/**
+ * Returns a line for each answer. If the answers are lists of candidates, each list's candidates are indented
+ * below its name.
+ */
+export function answerLines(question: AnyQuestion, rule?: QuestionRule): readonly string[] {
+  if (exchangeIn([question]) !== undefined) return []
+  if (!isLists(question))
+    return withCosts(question.answers.flat(), rule).map((answer) => `   - ${oneLine(answer)}`)
+  return question.answers.flatMap(([list = '', ...candidates]) => [
+    `   - ${oneLine(list)}`,
+    ...candidates.map((candidate) => `     - ${oneLine(candidate)}`),
+  ])
+}
+
+/** The name of each counting method, as it is written inside a sentence. */
+const METHOD_NAMES: Readonly<Record<CountingMethod, string>> = {
+  'instant-runoff': 'instant runoff',
+  stv: 'STV',
+  'scottish-stv': 'Scottish STV',
+  schulze: 'the Schulze method',
+  'majority-judgment': 'majority judgment',
+  'majority-judgment-belenios': 'majority judgment as Belenios counts it',
+  borda: 'the Borda count',
+  score: 'points',
+  approval: 'approval',
+}
+
+/**
+ * Says how voters fill in a question that takes a number for each answer, and how their ballots are counted.
+ */
+function countingText(question: NumbersQuestion): string {
+  if (exchangeIn([question]) !== undefined) return 'each voter hands in one, which nobody can link to a name'
+  const stated = statedMethod(question)
+  if (stated === undefined) return 'give each answer a number; no known method counts them'
+
+  const { method, settings, grades, isBlankAllowed } = stated
+  const { seats = 1, most = 1 } = settings
+  const blank = isBlankAllowed ? '' : '; no blank vote'
+  const seatCount = seats > 1 ? `, ${seats} seats` : ''
+  const counted = `counted by ${METHOD_NAMES[method]}${seatCount}${blank}`
+
+  const best = `"${oneLine(grades[0] ?? '')}" counts as the best`
+  if (grades.length > 0) return `give each answer a grade: ${oneLine(grades.join(', '))}; ${best}; ${counted}`
+  if (method === 'approval') return `mark each answer that you accept; ${counted}`
+  return method === 'score'
+    ? `give each answer up to ${most} points; ${counted}`
+    : `rank the answers; ${counted}`
+}
+
+/** Returns the notes that an administrator must read before drafting questions with rankings or grades. */
+function notesOn(questions: readonly AnyQuestion[]): readonly string[] {
+  return questions.some(isNumbers)
+    ? [
+        '',
+        'After the election, everybody can see each ranking and each grade, without the voter. ' +
+          'So a voter can be asked for an unusual one as a proof.',
+        'If people also vote on paper, psephos names winners only after the registrars have entered ' +
+          'their rankings and grades.',
+      ]
+    : []
+}
+
+/** Says how many answers a voter may choose. */
+export function ruleText(question: AnyQuestion): string {
+  if (isLists(question)) return 'choose one list, and at least one candidate of it'
+  if (isNumbers(question)) return countingText(question)
+  const { min, max, blank } = question
+  const choice = min === max ? `choose ${min}` : min === 0 ? `choose up to ${max}` : `choose ${min} to ${max}`
+  return blank ? `${choice}, or vote blank` : choice
+}
+
+/** Returns a question's tie-breaking rules as indented lines, to print below the question. */
+export function tieLines(question: AnyQuestion): readonly string[] {
+  return tieRules(question, PLAIN_ENGLISH).map((line) => `   ${oneLine(line)}`)
+}

@@ -1,0 +1,230 @@
+/**
+ * Publishes a plan. It skips what an interrupted run has published, so it can be repeated.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - An administrator can make an exchange too short, or omit a group. Registrars notice a missing group by
+ *   giving their own list to `roll exchange --voters`.
+ * - An administrator can tell a poll's electorates different things, or supply false times for the letters.
+ *   Registrars should print letters from their own `election show --json`.
+ * - An administrator can omit a ballot paper, or withdraw a draft until its roll is accepted.
+ * - False drafts slow down the list of elections. If two ids differ only in capitals, a clerk's desk on
+ *   Windows or macOS opens only one of the elections.
+ */
+
+import { asResult, type CertifiedElection, readDescription, unlessUnknown } from '../../../../client/index.ts'
+import { equalBytes, toHex } from '../../../../core/base/index.ts'
+import { anyQuestionsJson, createUuid } from '../../../../core/election/index.ts'
+import {
+  type AccompaniedDraft,
+  type ElectionDraft,
+  type ElectionRecord,
+  exchangeFault,
+  hasEndedWithoutResult,
+  isDraft,
+  isRoster,
+  missingPieces,
+} from '../../../../core/ledger/index.ts'
+import { systemRandom } from '../../../../node/system/index.ts'
+import { versionIn } from '../../base/diagnostics/protocol-risks.ts'
+import { OfficeError } from '../../base/error.ts'
+import { count } from '../../base/format/text.ts'
+import { hasUnequalWeights } from '../../importing/drafts/default-terms.ts'
+import { serialiseDraft } from '../../importing/drafts/exchange-drafts.ts'
+import { isFields } from '../../importing/drafts/rules.ts'
+import { saveTranslations } from '../../importing/drafts/translations.ts'
+import type { VoterList } from '../../importing/voters/voter-list.ts'
+import type { SigningSession } from '../../network/session.ts'
+import type { ApprovedPlan } from '../plan.ts'
+import type { PlanContext, PublicationPlan } from './plan.ts'
+import { idTaken, requireUncancelled, sendDrafts } from './send-drafts.ts'
+import { sendFiles } from './send-files.ts'
+
+/** Reads what a plan must know of the network, and adds the list of voters if there is one. */
+export async function fetchPlanContext(
+  { client, trust, key, genesis }: SigningSession,
+  list?: VoterList,
+): Promise<PlanContext> {
+  return {
+    networkId: trust.networkId,
+    administrator: key.publicKey,
+    offices: genesis,
+    genesis: genesis.next,
+    version: versionIn(await client.governance()),
+    liveElections: (await client.currentElections(1)).elections,
+    list,
+    listed: list?.voters.map(({ weight }) => weight),
+    listedScale: list?.weightScale,
+    hasUnequalWeights: list && hasUnequalWeights(list.voters),
+    now: Date.now(),
+    newUuid: () => createUuid(systemRandom),
+    findRecord: async (uuid) => (await unlessUnknown(client.election(uuid)))?.record,
+  }
+}
+
+/** Fails if the file states the uuid of an existing election, unless the plan repeats an earlier run. */
+export async function requireUnusedUuid(plan: PublicationPlan, session: SigningSession): Promise<void> {
+  const draft = plan.content.drafts[0]!
+  const { uuid } = draft
+  if (!isFields(plan.json) || plan.json.uuid !== uuid) return
+  if ((await unlessUnknown(session.client.election(uuid))) === undefined) return
+
+  const record = await fetchOwnRecord(session, uuid)
+  const advice = 'For a new election, change or delete "uuid" in the file, and make new codes for the new id'
+  if (hasEndedWithoutResult(record))
+    throw existsError(
+      `election ${uuid} has ended without a result, and its id cannot be used again. ${advice}`,
+    )
+  if ((await findEarlierRun(session, plan)).known.has(uuid)) return
+  if (serialiseDraft(record.draft) !== serialiseDraft(draft))
+    throw existsError(`you have already drafted election ${uuid}, and a draft cannot be changed. ${advice}`)
+}
+
+/** Returns the elections of the plan, once they are final with their exchanges and files. */
+export async function signPublication(
+  plan: ApprovedPlan<PublicationPlan>,
+  session: SigningSession,
+): Promise<readonly CertifiedElection[]> {
+  const { poll } = plan
+  const { drafts, known } = await findEarlierRun(session, plan)
+  // Exchanges go first. A device that saw the election without them would hand in a credential that the
+  // registrars can link to its voter.
+  if (plan.content.exchanges.length > 0) await publishExchanges(session, plan, known)
+
+  const existing = drafts.filter(({ uuid }) => known.has(uuid))
+  const missing = drafts.filter(({ uuid }) => !known.has(uuid))
+  for (const draft of existing) requireSameDraft(await fetchOwnRecord(session, draft.uuid), draft, plan)
+  if (poll && known.has(poll.id)) await requireOwnId(session, poll.id)
+
+  const final: CertifiedElection[] = []
+  for (const draft of existing) final.push(await sendFiles(session, draft))
+  for (const { uuid } of missing) session.reporter.progress(`drafting election ${uuid}`)
+  if (missing.length > 0) final.push(...(await sendDrafts(session, missing)))
+  if (poll) await requireWholePoll(session, poll.id, drafts.length)
+  return final
+}
+
+/** Saves the translations that an older network cannot hold under `home`, and returns their paths. */
+export async function storeTranslations(
+  { content, papers, json }: PublicationPlan,
+  home: string,
+): Promise<readonly string[]> {
+  const paths: (string | undefined)[] = []
+  for (const [i, file] of (papers?.files ?? [json]).entries())
+    if (readDescription(content.drafts[i]!.description).file) paths.push(await saveTranslations(file, home))
+  return paths.filter((path) => path !== undefined)
+}
+
+/** Returns the drafts, and the uuids that need not be sent again. */
+async function findEarlierRun(
+  { client, key }: SigningSession,
+  { json, poll, content: { drafts, exchanges } }: PublicationPlan,
+): Promise<{ readonly drafts: readonly AccompaniedDraft[]; readonly known: ReadonlySet<string> }> {
+  const { elections, administrators, omitted } = await client.currentElections(1)
+  const draft = drafts[0]!
+
+  if (drafts.length > 1 || exchanges.length > 0 || isRoster({ ...draft, draft })) {
+    const known = new Set(elections.map(({ uuid }) => uuid))
+    // The ledger refuses a draft with the uuid of an old election, but not a poll with that id.
+    if (poll && omitted > 0 && (await unlessUnknown(client.election(poll.id)))) known.add(poll.id)
+    return { drafts, known }
+  }
+
+  // A plain election can have a random uuid, so a run that has left files unsent is found by its content.
+  for (const [i, listed] of elections.entries()) {
+    const { uuid, name } = listed
+    if (!draft.files || !isDraft(listed) || name !== draft.name || administrators[i] !== toHex(key.publicKey))
+      continue
+    const same = isFields(json) && 'uuid' in json ? draft : { ...draft, uuid }
+    const { record } = await client.election(uuid)
+    if (missingPieces(record) > 0 && serialiseDraft(record.draft) === serialiseDraft(same))
+      return { drafts: [same], known: new Set([uuid]) }
+  }
+  return { drafts, known: new Set() }
+}
+
+async function publishExchanges(
+  session: SigningSession,
+  { poll, content: { drafts, exchanges } }: PublicationPlan,
+  known: ReadonlySet<string>,
+): Promise<void> {
+  for (const [i, election] of drafts.entries())
+    for (const exchange of exchanges[i]!)
+      if (known.has(exchange.uuid))
+        requireSameExchange(await fetchOwnRecord(session, exchange.uuid), exchange, election)
+      // Devices may already have handed in credentials that the registrars can link to their voters.
+      else if (known.has(election.uuid))
+        throw existsError(
+          `there is already an election ${election.uuid} without these exchanges; ` +
+            'draft this one with another name, or another "uuid"',
+        )
+
+  const planned = exchanges.flat()
+  const missing = planned.filter(({ uuid }) => !known.has(uuid))
+  const existing = planned.length - missing.length
+  const whose = poll ? `${drafts.length} elections` : `election ${drafts[0]!.uuid}`
+  const verb = existing === 1 ? 'is' : 'are'
+  const others = existing === 0 ? '' : `; ${existing} ${verb} there already`
+  session.reporter.progress(`drafting ${count(missing.length, 'exchange')} for ${whose}${others}`)
+  await sendDrafts(session, missing)
+}
+
+const existsError = (message: string): OfficeError => new OfficeError('election-exists', message)
+
+async function fetchOwnRecord({ client, key }: SigningSession, uuid: string): Promise<ElectionRecord> {
+  const { record } = await client.election(uuid)
+  if (!equalBytes(record.administrator, key.publicKey)) throw idTaken(record)
+  return record
+}
+
+/** Equal uuids do not mean equal drafts: those of a poll cover neither its officers nor its description. */
+function requireSameDraft(
+  record: ElectionRecord,
+  draft: ElectionDraft,
+  { papers, poll }: PublicationPlan,
+): void {
+  if (papers && hasEndedWithoutResult(record))
+    throw existsError(
+      `you have drafted this file before, and its paper "${draft.name}" has ended without a result. ` +
+        'To draft all papers anew, add a line such as "nonce: 2" to the file',
+    )
+  requireUncancelled(record)
+  if (serialiseDraft(record.draft) === serialiseDraft(draft)) return
+  const advice = poll || papers ? 'another name or other times' : 'another "uuid", or none'
+  throw existsError(
+    `you have already drafted "${draft.name}" with other registrars, trustees or texts, and a draft cannot ` +
+      `be changed; give the new one ${advice}`,
+  )
+}
+
+function requireSameExchange(record: ElectionRecord, exchange: ElectionDraft, election: ElectionDraft): void {
+  const { opensAt, closesAt } = record.draft
+  const fault =
+    exchangeFault(record, { ...record, draft: election }) ??
+    (anyQuestionsJson(record.draft.questions) === anyQuestionsJson(exchange.questions)
+      ? undefined
+      : 'it is for other voters') ??
+    (opensAt === exchange.opensAt && closesAt === exchange.closesAt ? undefined : 'it has other times')
+  if (fault === undefined) return
+
+  throw existsError(
+    `there is already an election ${exchange.uuid}, where an exchange for ${election.uuid} belongs, ` +
+      `but ${fault}; draft the election with another "uuid"`,
+  )
+}
+
+/** Fails if an election already has the poll's id. */
+async function requireOwnId(session: SigningSession, id: string): Promise<void> {
+  const { client } = session
+  if (!(await asResult(client.election(id))).ok || (await client.group(id)).kind === 'poll') return
+  const { name } = (await fetchOwnRecord(session, id)).draft
+  throw existsError(
+    `your election "${name}" has the id of this poll; give the poll another name or other times`,
+  )
+}
+
+async function requireWholePoll(session: SigningSession, id: string, size: number): Promise<void> {
+  await requireOwnId(session, id)
+  const { length } = (await session.client.group(id)).members
+  if (length !== size)
+    throw new OfficeError('refused', `poll ${id} has only ${length} of ${size} electorates`)
+}

@@ -1,0 +1,64 @@
+/** Publishes the files of drafts that are final. Only missing pieces are sent, so a second run continues. */
+
+import { asResult, type CertifiedElection } from '../../../../client/index.ts'
+import { type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
+import { piecesOf } from '../../../../core/election/files/index.ts'
+import {
+  type AccompaniedDraft,
+  type ElectionRecord,
+  missingPieces,
+  pieceName,
+  pieceNumbers,
+  signTransaction,
+} from '../../../../core/ledger/index.ts'
+import { isFailure, OfficeError, orFail } from '../../base/error.ts'
+import { PIECES_AT_ONCE } from '../../importing/drafts/appearance/limits.ts'
+import type { SigningSession } from '../../network/session.ts'
+import { send } from '../../network/transactions.ts'
+
+/** Sends the pieces that an election lacks, and waits until all are final. */
+export async function sendFiles(
+  session: SigningSession,
+  { uuid, files = [] }: AccompaniedDraft,
+): Promise<CertifiedElection> {
+  const { client, trust, key, timeoutS, reporter } = session
+  const waitFor = async (isDone: (record: ElectionRecord) => boolean): Promise<CertifiedElection> =>
+    orFail(await asResult(client.waitFor(uuid, isDone, timeoutS * 1000)).then(withAdvice))
+
+  let read = await waitFor(() => true)
+  if (missingPieces(read.record) === 0) return read
+
+  const contents = new Map(files.flatMap(piecesOf).map((content) => [pieceName(content), content]))
+  const numbered = [...pieceNumbers(read.record)]
+  const lackedBy = ({ pieces }: ElectionRecord): typeof numbered =>
+    numbered.filter(([, index]) => !pieces?.ids[index])
+
+  while (missingPieces(read.record) > 0) {
+    const done = numbered.length - missingPieces(read.record)
+    reporter.progress(
+      `publishing pictures and documents: ${done} of ${numbered.length} pieces`,
+      done / numbered.length,
+    )
+    const batch = lackedBy(read.record).slice(0, PIECES_AT_ONCE)
+    for (const [name, index] of batch) {
+      const content = contents.get(name)
+      if (content === undefined)
+        throw new OfficeError('files-missing', `election ${uuid} was drafted with other files; withdraw it`)
+      const body = { kind: 'filePiece', uuid, administrator: key.publicKey, index, content } as const
+      await send(session, [signTransaction(trust.networkId, body, key.privateKey)]).catch(ignoreExistingPiece)
+    }
+
+    read = await waitFor((record) => !lackedBy(record).some((piece) => batch.includes(piece)))
+  }
+  return read
+}
+
+/** Ignores the refusal of a piece that an interrupted run has sent. The record shows whether that is true. */
+function ignoreExistingPiece(error: unknown): void {
+  if (!isFailure(error, 'piece-exists')) throw error
+}
+
+function withAdvice<T>(read: Result<T, CodedError>): Result<T, CodedError> {
+  if (read.ok || read.error.code !== 'not-final-in-time') return read
+  return refuse(read.error.code, `${read.error.detail}. Publish the same draft again to send its other files`)
+}

@@ -1,0 +1,100 @@
+/**
+ * Finds what a draft may have, but is often a mistake. These warnings need no acceptance, because most depend
+ * on the clock or on other elections.
+ */
+import { joinSentences } from '../../../../client/format/index.ts'
+import {
+  type ElectionDraft,
+  type ElectionSummary,
+  type Genesis,
+  isBeforeCount,
+} from '../../../../core/ledger/index.ts'
+import { listRuntimeWarnings } from '../../../../node/system/index.ts'
+import { isKeyGapLong } from '../../base/diagnostics/key-gap.ts'
+import { someOf } from '../../base/diagnostics/message.ts'
+import type { Problem } from '../../base/diagnostics/problem.ts'
+import { clockAt, isMidnight, isUtc } from '../../base/format/local-time.ts'
+import { hasCodes } from '../../importing/drafts/default-terms.ts'
+import type { ExchangePlan } from '../../importing/drafts/exchange-plan.ts'
+import { isFields } from '../../importing/drafts/rules.ts'
+import { isVacancy } from '../../importing/drafts/vacancy.ts'
+import { nameKey } from '../../importing/voters/names.ts'
+
+/** A closing before this hour is rarely meant. */
+const MORNING_HOUR = 6
+/** How long a short polling day lasts. */
+const POLLING_DAY_MS = 6 * 3_600_000
+
+/** Returns the other coming or open elections that voters could take for one of the drafts. */
+export function findNamesakes(
+  drafts: readonly ElectionDraft[],
+  json: unknown,
+  liveElections: readonly ElectionSummary[] = [],
+): readonly ElectionSummary[] {
+  const file = isFields(json) ? json : {}
+  const names = new Set([file, ...drafts].flatMap(({ name }) => (name ? nameKey(String(name)) : [])))
+  // A file that states its uuid cannot make a second election.
+  return liveElections.filter(
+    (election) => isBeforeCount(election) && names.has(nameKey(election.name)) && election.uuid !== file.uuid,
+  )
+}
+
+/** Warns that the network has an election with the draft's name, and whether its times are the same too. */
+export function namesakeWarnings(namesakes: readonly ElectionSummary[], draft: ElectionDraft): Problem[] {
+  const twin = namesakes.find(
+    ({ opensAt, closesAt }) => opensAt === draft.opensAt && closesAt === draft.closesAt,
+  )
+  const namesake = twin ?? namesakes[0]
+  if (namesake === undefined) return []
+
+  const advice = `the other election is ${namesake.uuid}`
+  if (twin) return [{ code: 'drafted-twice', message: (t) => t.publish.draftedTwice, advice }]
+  return [{ code: 'same-name', message: (t) => t.publish.sameName, advice }]
+}
+
+/** Warns of electorates that one registrar would run alone, although the network has a second. */
+export function signerWarnings(
+  drafts: readonly ElectionDraft[],
+  electorates: readonly string[],
+  genesis: Genesis,
+): Problem[] {
+  const names = electorates.filter((_, i) => drafts[i]?.registrarThreshold === 1)
+  if (names.length === 0 || genesis.registrars.filter((registrar) => !isVacancy(registrar)).length < 2)
+    return []
+  return [{ code: 'group-alone', message: (t) => t.draft['group-alone']({ name: someOf(t, names, String) }) }]
+}
+
+/** Returns one warning with a sentence for each doubt about the times, the most serious first. */
+export function timeWarnings(
+  { json, schedules = [] }: { readonly json?: unknown; readonly schedules?: readonly ExchangePlan[] },
+  draft: ElectionDraft,
+  timeZone: string,
+  now: number,
+): Problem[] {
+  const { opensAt, closesAt } = draft
+  const enrols = isFields(json) && !hasCodes(json)
+  // The plan has problems of their own for an early exchange, and for an end at midnight.
+  const hasEarlyExchange = schedules.some(({ first }) => isKeyGapLong(first.opensAt, opensAt))
+
+  const checks = [
+    ['short', closesAt - opensAt < POLLING_DAY_MS],
+    // Voters can enrol as soon as the draft is published.
+    ['key-gap', enrols && !hasEarlyExchange && isKeyGapLong(now, opensAt)],
+    [
+      'night',
+      new Date(clockAt(closesAt, timeZone)).getUTCHours() < MORNING_HOUR && !isMidnight(closesAt, timeZone),
+    ],
+  ] as const
+
+  const doubts = checks.filter(([, isTrue]) => isTrue)
+  if (doubts.length === 0) return []
+  return [
+    { code: 'times-unusual', message: (t) => joinSentences(doubts.map(([key]) => t.publish.times[key])) },
+  ]
+}
+
+/** Warns if this machine may not know the current rules of the draft's time zone. */
+export function zoneWarnings(timeZone: string, now: number): Problem[] {
+  const old = !isUtc(timeZone) && listRuntimeWarnings(now).find(({ code }) => code === 'old-time-zones')
+  return old ? [{ code: old.code, message: (t) => t.publish.oldTimeZones, advice: old.advice }] : []
+}

@@ -1,0 +1,195 @@
+/**
+ * Makes the drafts of a meeting. The roster states the terms of the whole meeting, which registrars read once.
+ * A motion has the same terms, and differs only in its question, description, rules and earliest closing.
+ */
+
+import { isDeepStrictEqual } from 'node:util'
+import * as z from 'zod'
+import { type MeetingMotion, type MeetingProceedings, readDescription } from '../../../../client/index.ts'
+import { isNumbers, type Question } from '../../../../core/election/index.ts'
+import {
+  type Appearance,
+  MAX_SERIES,
+  MIN_EARLY_VOTERS,
+  type Provisions,
+} from '../../../../core/election/rules/index.ts'
+import {
+  type AccompaniedDraft,
+  buildDraftWithCurrentOfficers,
+  companionOf,
+  draftedAt,
+  type ElectionRecord,
+  memberUuid,
+  NEWEST_VERSION,
+  provisionsOf,
+  seriesId,
+} from '../../../../core/ledger/index.ts'
+import { OfficeError, orFail } from '../../base/error.ts'
+import { oneLine } from '../../base/format/text.ts'
+import { readDraft } from '../../importing/drafts/draft-file.ts'
+import { readRuled } from '../../importing/drafts/rules.ts'
+import { MEETING_FIELDS } from '../../importing/drafts/schema.ts'
+import { attachCompanion } from '../../importing/drafts/translations.ts'
+import { type PlanContext, type PublicationPlan, publicationOf, withDefaults } from '../draft/plan.ts'
+import { hasQuickMotions, offersOf } from '../requests/older-acts.ts'
+import { MOTION_NAME_MAX, MOTION_PREPARATION_MS, MOTION_RELEASE_MS, USUAL_MOTIONS } from './limits.ts'
+
+const FILE = z.strictObject({
+  name: z.string(),
+  motions: z.coerce.number().int().min(1).max(MAX_SERIES).default(USUAL_MOTIONS),
+  leastVoters: z.coerce.number().int().min(MIN_EARLY_VOTERS).default(MIN_EARLY_VOTERS),
+  ...Object.fromEntries(MEETING_FIELDS.map((field) => [field, z.unknown().optional()])),
+})
+
+/** Plans the roster for the JSON value of a meeting's file. `newUuid` gives the series' nonce. */
+export function planMeeting(json: unknown, around: PlanContext): PublicationPlan {
+  const parsed = FILE.safeParse(json)
+  if (!parsed.success) {
+    const { path, message } = parsed.error.issues[0]!
+    throw new OfficeError(
+      'draft-invalid',
+      `${path.join('.') || 'the meeting'}: ${message}; see psephos meeting draft --help`,
+    )
+  }
+
+  const { motions, leastVoters, ...fields } = parsed.data
+  const { name } = fields
+  // Every election needs a question, but the roster never asks it.
+  const questions = [{ question: name, answers: ['–'], min: 0, max: 1, blank: false }]
+  // A meeting has a closing and a minimum of ballots of its own.
+  const file = withDefaults({ ...fields, questions, latestClosing: false, leastBallots: 1 }, around) as object
+  const plain = orFail(readDraft(file, around))
+
+  const series = { kind: 'meeting', name, nonce: plain.uuid, motions } as const
+  const uuid = memberUuid(seriesId(around.networkId, around.administrator, plain, series), 0)
+  const closing = { earliest: around.now, latest: plain.closesAt, reopenMs: 0, leastVoters }
+  const ending = { paper: false, releaseMs: MOTION_RELEASE_MS, leastBallots: leastVoters }
+  const provisions = {
+    opensByHand: true as const,
+    closing,
+    ...(offersOf(around.version).hasReleases && ending),
+  }
+
+  const roster = readDraft({ ...file, uuid }, { ...around, series, provisions })
+  return publicationOf({ json, drafts: [orFail(roster)] }, around)
+}
+
+/** A motion as the chair words it. Majority and quorum are phrases as in a draft file. */
+export interface MotionWording {
+  readonly question: string
+  readonly description?: string | undefined
+  /** The candidates if there are `seats`. Otherwise the answer for the motion, the one against, and others. */
+  readonly answers: readonly string[]
+  readonly seats?: number | undefined
+  readonly cannotWin?: readonly string[] | undefined
+  readonly majority?: string | undefined
+  readonly quorum?: string | undefined
+}
+
+/** Returns the question of a wording as a draft file has it. */
+export function writtenQuestion({
+  question,
+  answers,
+  seats,
+  cannotWin,
+  majority,
+}: MotionWording): Question & { readonly majority?: string } {
+  const rule = seats === undefined ? { motion: { for: answers[0], against: answers[1] } } : { seats }
+  return {
+    question,
+    answers,
+    min: 1,
+    max: seats ?? 1,
+    blank: seats !== undefined,
+    ...rule,
+    ...(cannotWin !== undefined && { cannotWin }),
+    ...(majority !== undefined && { majority }),
+  }
+}
+
+/** Returns the draft of a meeting's next motion. */
+export function buildMotionDraft(meeting: MeetingProceedings, wording: MotionWording): AccompaniedDraft {
+  const { record, time } = meeting.roster
+  const number = meeting.motions.length + 1
+  const uuid = meeting.uuids[number - 1]
+  if (uuid === undefined)
+    throw new OfficeError(
+      'motions-used',
+      `all ${number - 1} motions of this meeting are used; draft a new meeting`,
+    )
+
+  const { questions, rules } = orFail(
+    readRuled({
+      questions: [writtenQuestion(wording)],
+      quorum: wording.quorum,
+      weightScale: companionOf(record).rules?.weightScale,
+    }),
+  )
+
+  const draft = {
+    ...buildDraftWithCurrentOfficers(record),
+    uuid,
+    name: motionName(number, wording.question),
+    description: wording.description ?? '',
+    questions,
+    opensAt: Math.min(time + MOTION_PREPARATION_MS, record.draft.closesAt - 1),
+  }
+
+  const { series, timeZone } = companionOf(record)
+  return orFail(
+    attachCompanion(
+      draft,
+      {
+        rules,
+        series,
+        timeZone,
+        provisions: motionProvisions(record, time),
+        appearance: motionAppearance(record),
+      },
+      NEWEST_VERSION,
+    ),
+  )
+}
+
+/** Lists anything in a motion that a registrar who reads only its wording and rules would overlook. */
+export function listUnusualTerms(
+  roster: ElectionRecord,
+  { record, number }: MeetingMotion,
+): readonly string[] {
+  const { name, questions, description, closesAt } = record.draft
+  const { provisions, translations, corrects, rules, appearance } = companionOf(record)
+  // An earliest closing after the wording could keep the registrars from closing the motion.
+  const wordedAt = Math.min(provisions?.closing?.earliest ?? 0, draftedAt(record))
+  return [
+    questions.length !== 1 && 'several questions',
+    questions.some(isNumbers) && 'rankings or grades',
+    name !== motionName(number, questions[0]!.question) && 'a name that differs from its wording',
+    closesAt !== roster.draft.closesAt && 'another closing than the meeting',
+    !isDeepStrictEqual(provisions, motionProvisions(roster, wordedAt)) && 'other provisions than the meeting',
+    (translations ?? readDescription(description).file) !== undefined && 'translations',
+    rules?.weightScale !== companionOf(roster).rules?.weightScale && 'another weightScale than the meeting',
+    rules?.eligible !== undefined && 'its own number of eligible voters',
+    !isDeepStrictEqual(appearance, motionAppearance(roster)) && 'another appearance than the meeting',
+    corrects !== undefined && 'a link to another election',
+  ].filter((term) => term !== false)
+}
+
+/** A trustee whose home was restored decrypts only elections that could not have closed before that. */
+function motionProvisions(roster: ElectionRecord, wordedAt: number): Provisions {
+  const { spares: _spares, maker: _maker, ...provisions } = provisionsOf(roster)
+  const { closing } = provisions
+  if (closing === undefined || !hasQuickMotions(roster)) return provisions
+  const earliest = Math.min(Math.max(closing.earliest, wordedAt), roster.draft.closesAt)
+  return { ...provisions, closing: { ...closing, earliest } }
+}
+
+function motionAppearance(roster: ElectionRecord): Appearance | undefined {
+  const organiser = companionOf(roster).appearance?.organiser
+  return organiser && { organiser }
+}
+
+function motionName(number: number, question: string): string {
+  const characters = [...oneLine(question)]
+  const ending = characters.length > MOTION_NAME_MAX ? '…' : ''
+  return `${number}. ${characters.slice(0, MOTION_NAME_MAX).join('')}${ending}`
+}

@@ -1,0 +1,40 @@
+/** Finds typing errors in paper totals. A lost digit becomes invalid ballots, and a shifted list blank ones. */
+import { votesText } from '../../../../client/format/index.ts'
+import { isLists, isNumbers } from '../../../../core/election/index.ts'
+import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/index.ts'
+import type { Problem } from '../../base/diagnostics/problem.ts'
+import { oneLine } from '../../base/format/text.ts'
+import { statedScale } from '../../importing/voters/scale.ts'
+
+/** Maximum usual shares of a ballot box. Blank ballots are commoner, because voters skip questions. */
+const MAX_USUAL_SHARES = { invalid: 0.03, blank: 0.1 } as const
+
+/** Maximum number of blank or invalid ballots that is usual in a box of any size. */
+const MAX_USUAL_BALLOTS = 2
+
+/** Returns a problem for each question with an unusual share of blank or of invalid ballots. */
+export function findUnusualShares(record: ElectionRecord, totals: PaperTotals): readonly Problem[] {
+  const { ballots, counts, details } = totals
+  const scale = statedScale(record)
+  return record.draft.questions.flatMap((asked, question) => {
+    const row = counts[question] ?? []
+    const hasBlank = !isNumbers(asked) && !isLists(asked) && asked.blank
+    const votes = { invalid: details?.invalid[question] ?? 0n, blank: hasBlank ? (row[0] ?? 0n) : 0n }
+    // Totals without details do not state their weight.
+    const sum = row.reduce((total, count) => total + count, 0n)
+    const whole = details?.weight ?? (record.roll?.isWeighted ? sum : BigInt(ballots))
+
+    return (['invalid', 'blank'] as const).flatMap((kind): readonly Problem[] => {
+      const share = Number(votes[kind]) / Number(whole)
+      if (!(share > MAX_USUAL_SHARES[kind] && Math.round(share * ballots) > MAX_USUAL_BALLOTS)) return []
+      const values = {
+        question: oneLine(asked.question),
+        isBlank: kind === 'blank',
+        votes: votesText(votes[kind], scale),
+        whole: votesText(whole, scale),
+      }
+      const message: Problem['message'] = (t) => t.totals.unusual(values)
+      return [{ code: `many-${kind}`, field: ['counts', question], message, isAdvisory: true }]
+    })
+  })
+}

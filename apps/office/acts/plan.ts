@@ -1,0 +1,114 @@
+/**
+ * Every act of an officer has three steps. The office computes a plan; a command or the desk shows it; the
+ * office signs it. A function that signs takes an {@link ApprovedPlan}, and reads no input again.
+ */
+import { toHex } from '../../../core/base/index.ts'
+import { sha256Hex } from '../../../core/crypto/index.ts'
+import type { ElectionRecord, WholeAct } from '../../../core/ledger/index.ts'
+import { type Problem, problemLine } from '../base/diagnostics/problem.ts'
+import { OfficeError } from '../base/error.ts'
+import { oneLine } from '../base/format/text.ts'
+import type { SigningOffice, SigningSession } from '../network/session.ts'
+
+/** The plan of an act. An act can add fields that only inform, which the hash does not cover. */
+export interface ActPlan<Content = unknown> {
+  /** Names the act, such as `strike`. */
+  readonly act: string
+  readonly office: SigningOffice
+  /** The uuids of the affected elections. A plain election is a list of one. */
+  readonly elections: readonly string[]
+  /** All that the signature will mean, as plain data. It depends on neither the clock nor randomness. */
+  readonly content: Content
+  /** The warnings that the officer must see before signing. */
+  readonly problems: readonly Problem[]
+  /** Facts about this machine that the officer sees, too. They need no acceptance, and are not hashed. */
+  readonly warnings?: readonly Problem[]
+  /** What the signature asks of the ledger. `withConsequences` turns it into problems before the plan is shown. */
+  readonly acts?: readonly PlannedAct[] | undefined
+  /** Set by `withConsequences` if the act would reveal a vote. {@link approve} then needs its acceptance. */
+  readonly disclosure?: Disclosure | undefined
+}
+
+/** The figures of a plan that would show how somebody voted. */
+export interface Disclosure {
+  readonly act: WholeAct['kind']
+  readonly elections: readonly string[]
+  /** The codes of the plan's problems that describe it. */
+  readonly codes: readonly string[]
+  /** The reason of a waiting request in which other registrars accept it. */
+  readonly asked?: string | undefined
+  /** The public reason with which this registrar accepts it. Only `acceptDisclosure` sets it. */
+  readonly reason?: string | undefined
+}
+
+/** A registrar's act in one election. */
+export interface PlannedAct {
+  readonly record: ElectionRecord
+  readonly act:
+    | WholeAct
+    | {
+        readonly kind: 'strike'
+        readonly voters: readonly { readonly name: string; readonly key: Uint8Array }[]
+      }
+  /** The reason of the request that gets the signature. */
+  readonly reason?: string
+  /** Set if a problem of the plan already names the ballot that a revocation discards. */
+  readonly isBallotNamed?: boolean
+  /** The voter's closed ballot papers that a revocation does not reach. Only a register shows them. */
+  readonly missedPapers?: readonly ElectionRecord[]
+}
+
+declare const APPROVED: unique symbol
+
+/** A plan that its officer has seen and agreed to. */
+export type ApprovedPlan<P extends ActPlan> = P & { readonly [APPROVED]: true }
+
+/** Hashes a plan. The hash is not shortened, because another registrar can write much of the content. */
+export function hashOfPlan({ act, office, elections, content, problems, disclosure }: ActPlan): string {
+  const doubts = problems.map(({ code, field }) => [code, field])
+  const refusal = disclosure && [disclosure.elections, disclosure.asked]
+  return sha256Hex(JSON.stringify([act, office, elections, content, doubts, refusal], toPlainJson))
+}
+
+/** Writes the values that JSON would drop or refuse. */
+function toPlainJson(_key: string, value: unknown): unknown {
+  if (value instanceof Uint8Array) return toHex(value)
+  if (value instanceof Map || value instanceof Set) return [...value]
+  return typeof value === 'bigint' ? `${value}` : value
+}
+
+/** Approves a plan. Fails with `plan-changed` unless `shown` is its hash, and like {@link requireSecrecy}. */
+export function approve<P extends ActPlan>(plan: P, shown: string): ApprovedPlan<P> {
+  if (hashOfPlan(plan) !== shown)
+    throw new OfficeError('plan-changed', 'nothing was signed, because the plan changed after it was shown')
+  requireSecrecy(plan)
+  return plan as ApprovedPlan<P>
+}
+
+/** Fails with `reveals-votes` if a plan would reveal a vote, and its registrar has not accepted that by name. */
+export function requireSecrecy({ disclosure, problems }: ActPlan): void {
+  if (disclosure === undefined || disclosure.reason !== undefined) return
+
+  const lines = problems.filter(({ code }) => disclosure.codes.includes(code)).map(problemLine)
+  const way =
+    disclosure.asked === undefined
+      ? 'If the law or the verdict needs these figures, add --accept-disclosure and a public --reason'
+      : `The request says "${oneLine(disclosure.asked)}". To accept that, too, add --accept-disclosure`
+  throw new OfficeError('reveals-votes', `nothing was signed. ${lines.join(' ')} ${way}`)
+}
+
+/**
+ * Approves a plan that follows from an approved one alone, such as the roll of an approved list. Only the
+ * frames that show plans call {@link approve}.
+ */
+export function coveredBy<P extends ActPlan>(
+  { disclosure }: ApprovedPlan<ActPlan>,
+  plan: P,
+): ApprovedPlan<P> {
+  return (disclosure ? { ...plan, disclosure } : plan) as ApprovedPlan<P>
+}
+
+/** A session in which the officer signs one approved plan, and the plans that follow from it. */
+export interface ApprovedSession extends SigningSession {
+  readonly approved: ApprovedPlan<ActPlan>
+}

@@ -1,0 +1,113 @@
+/**
+ * Remembers what a registrar has decided about the paper voters of a copy's original, so that a release can
+ * check them by person without a register. `KEY.carried` has a line for each copy: its uuid, and the public
+ * credentials that must be struck off in it. The strikes make these credentials public in any case.
+ */
+
+import { type Client, readOriginals, reconciliationOf } from '../../../../client/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
+import {
+  currentCredential,
+  type ElectionRecord,
+  firstCredential,
+  undecidedStrikes,
+} from '../../../../core/ledger/index.ts'
+import { pathExists } from '../../../../node/home/index.ts'
+import { changeFile } from '../../base/files/change-file.ts'
+import { readText } from '../../base/files/read-write.ts'
+import { ROLL_BYTES_MAX } from '../../base/limits.ts'
+import type { SigningSession } from '../../network/session.ts'
+import { canNote } from '../../register/codes/fixed-registers.ts'
+import { struckKeys, takenBackKeys } from '../../register/turnout/double-votes.ts'
+import { earlierPaperVoters } from './release.ts'
+
+interface Carried {
+  readonly credential: Uint8Array
+}
+
+/** The endings of the files beside a key. Each has one line of words for an election, which begins with its id. */
+type NotesFile = 'carried' | 'paths'
+
+async function loadNotes(
+  { keyFile }: SigningSession,
+  file: NotesFile,
+): Promise<readonly (readonly string[])[]> {
+  const path = `${keyFile}.${file}`
+  const text = keyFile !== undefined && (await pathExists(path)) ? await readText(path, ROLL_BYTES_MAX) : ''
+  return text.split('\n').flatMap((line) => (line === '' ? [] : [line.split(' ')]))
+}
+
+/** Loads the words that are noted for an election; undefined if it has no line. */
+export async function loadNote(
+  session: SigningSession,
+  file: NotesFile,
+  id: string,
+): Promise<readonly string[] | undefined> {
+  return (await loadNotes(session, file)).find(([noted]) => noted === id)?.slice(1)
+}
+
+/** Replaces the line of an election. Skips a read-only folder. */
+export async function saveNote(
+  session: SigningSession,
+  file: NotesFile,
+  line: readonly string[],
+): Promise<void> {
+  const { keyFile } = session
+  if (keyFile === undefined || !(await canNote(keyFile))) return
+
+  await changeFile(`${keyFile}.${file}`, async () => {
+    const others = (await loadNotes(session, file)).filter(([id]) => id !== line[0])
+    return [...others, line].map((words) => `${words.join(' ')}\n`).join('')
+  })
+}
+
+/** Notes the voters whose paper ballots count in a copy: none if they are void. */
+export function noteCarried(
+  session: SigningSession,
+  uuid: string,
+  voters: readonly Carried[],
+): Promise<void> {
+  return saveNote(session, 'carried', [uuid, ...voters.map(({ credential }) => toHex(credential))])
+}
+
+/** Returns those of the voters who lack a strike in a copy, unless they are removed or it was taken back. */
+export async function fetchUncarried<V extends Carried>(
+  client: Client,
+  copy: ElectionRecord,
+  voters: readonly V[],
+): Promise<readonly V[]> {
+  if (voters.length === 0) return []
+
+  const settled = [await struckKeys(client, copy.draft.uuid), await takenBackKeys(client, copy)]
+  return voters.filter(
+    ({ credential }) =>
+      currentCredential(copy, credential) &&
+      !settled.some(({ credentials }) => credentials.has(toHex(firstCredential(copy, credential)))),
+  )
+}
+
+/** How many paper voters of its direct original were found in a copy, and which of them lack their strike. */
+export interface CarryComparison<V> {
+  readonly found: number
+  readonly uncarried: readonly V[]
+}
+
+/**
+ * Returns the voters who lack their strike in a copy. Returns undefined instead of none if the comparison can
+ * have missed a voter: one with a half-signed strike, with another name, or from an earlier original.
+ */
+export async function checkCarried<V>(
+  client: Client,
+  copy: ElectionRecord,
+  compare: (copy: ElectionRecord) => Promise<CarryComparison<V> | 'void' | undefined>,
+): Promise<readonly V[] | undefined> {
+  const compared = await compare(copy)
+  if (compared === 'void') return []
+  if (compared === undefined || compared.uncarried.length > 0) return compared?.uncarried
+
+  const originals = (await readOriginals(client, copy)).map(({ record }) => record)
+  const original = originals.at(-1)!
+  if (compared.found < reconciliationOf(original).struckOff + undecidedStrikes(original)) return undefined
+  if (earlierPaperVoters(original, originals) === 0) return []
+  return (await checkCarried(client, original, compare))?.length === 0 ? [] : undefined
+}

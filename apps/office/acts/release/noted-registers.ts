@@ -1,0 +1,85 @@
+/**
+ * Gives a release the registers of a registrar who works with commands or a program. The signing of a roll notes
+ * in `KEY.paths` where the register of a series or of a corrected ballot paper is.
+ */
+import type { ElectionGroup } from '../../../../client/index.ts'
+import { fromHex } from '../../../../core/base/index.ts'
+import { isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
+import type { Problem } from '../../base/diagnostics/problem.ts'
+import { hasStableCode } from '../../base/error.ts'
+import { cancelledWithSpares, requirePapers } from '../../network/queries/papers.ts'
+import type { SigningSession } from '../../network/session.ts'
+import { loadVoterRegister, type VoterRegister } from '../../register/codes/voter-register.ts'
+import { type RegisteredPaper, withGroupRegisters } from '../../register/rolls/series/people.ts'
+import { checkRegisters } from '../strike/strike.ts'
+import { checkCarried, fetchUncarried, loadNote } from './carried-notes.ts'
+import type { Registers } from './release.ts'
+
+/** Returns the registers that are noted beside the key. `files` replace the noted paths, and must fit. */
+export function notedRegisters(session: SigningSession, files?: readonly string[]): Registers {
+  const { client } = session
+  return {
+    loadVoters: async (series, warn) => {
+      const group = await client.group(series)
+      return files ? loadVoters(session, group, files, warn) : loadNotedVoters(session, group, warn)
+    },
+    findUncarried: (record) =>
+      checkCarried(client, record, async (copy) => {
+        const keys = await loadNote(session, 'carried', copy.draft.uuid)
+        if (keys === undefined) return undefined
+        if (keys.length === 0) return 'void'
+        const voters = keys.flatMap((key) => fromHex(key) ?? []).map((credential) => ({ credential }))
+        return { found: voters.length, uncarried: await fetchUncarried(client, copy, voters) }
+      }),
+  }
+}
+
+async function loadNotedVoters(
+  session: SigningSession,
+  group: ElectionGroup,
+  warn: (warning: Problem) => void,
+): Promise<VoterRegister | undefined> {
+  const copies = [...group.selected, ...cancelledWithSpares(group)].filter(({ record }) =>
+    isCorrectedElectionCopy(record),
+  )
+  const files: string[] = []
+  for (const id of [group.id, ...copies.map(({ record }) => record.draft.uuid)]) {
+    const words = await loadNote(session, 'paths', id)
+    if (words === undefined) return undefined
+    files.push(words.join(' '))
+  }
+
+  // A file can have been moved or replaced since. The plan then says why it lacks the registers.
+  return loadVoters(session, group, files, warn).catch((error: unknown) => {
+    if (!hasStableCode(error)) throw error
+    warn({ code: error.code, message: () => error.message })
+    return undefined
+  })
+}
+
+async function loadVoters(
+  session: SigningSession,
+  group: ElectionGroup,
+  files: readonly string[],
+  warn: (warning: Problem) => void,
+): Promise<VoterRegister> {
+  return withGroupRegisters(requirePapers(group), files, async (registers) => {
+    for (const doubt of await checkOwnRegisters(session, registers.papers, 'so it is not used')) warn(doubt)
+    return loadVoterRegister(registers)
+  })
+}
+
+/** Fails if a register is not the one with which the registrar signed the roll. Warns if that is unknown. */
+export async function checkOwnRegisters(
+  session: SigningSession,
+  papers: readonly RegisteredPaper[],
+  advice: string,
+): Promise<readonly Problem[]> {
+  const { key, keyFile = '' } = session
+  const doubts = new Set<string>()
+  for (const { read, register } of papers) {
+    const files = { key: keyFile, register: [register] }
+    for (const doubt of await checkRegisters(session, read, key, files, advice)) doubts.add(doubt)
+  }
+  return [...doubts].map((doubt) => ({ code: 'register-unchecked', message: () => doubt }))
+}

@@ -1,0 +1,327 @@
+/**
+ * Plans the release of a count, with all its checks. The desk, the commands and the library only show the plan,
+ * and sign it with `signChange`.
+ */
+import {
+  type Client,
+  currentRecords,
+  type ElectionGroup,
+  readOriginals,
+  reconciliationOf,
+  shortageOf,
+} from '../../../../client/index.ts'
+import {
+  awaitsCount,
+  companionOf,
+  countUnfinishedVoterStrikes,
+  countUnmatchedAndSealedBallots,
+  type ElectionRecord,
+  hasCountBegun,
+  hasEndedWithoutResult,
+  isCorrectedElectionCopy,
+  isRoster,
+  lacksRequiredPaperTotals,
+  provisionsOf,
+  releaseFigures,
+  statusOf,
+  undecidedStrikes,
+  type WithCompanion,
+} from '../../../../core/ledger/index.ts'
+import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
+import type { Problem } from '../../base/diagnostics/problem.ts'
+import { oneLine } from '../../base/format/text.ts'
+import { obstacleTo, outcomeOf, waitingActs } from '../../network/queries/request-status.ts'
+import {
+  fetchMissedRevocations,
+  type MissedRevocation,
+  mayMissRevocations,
+} from '../../register/codes/changes/later-changes.ts'
+import { labelOf } from '../../register/codes/compare.ts'
+import type { VoterRegister } from '../../register/codes/voter-register.ts'
+import { fetchLoweredHurdles } from '../requests/lowered-hurdles.ts'
+import { type AnyPlan, changePlan, withLeftOut } from '../requests/plan.ts'
+import { planRequests, type RequestSigner, registrarIndex } from '../requests/requests.ts'
+
+export interface ReleasePlan extends AnyPlan {
+  /** Set if the plan revokes a code instead, because its ballot would count. Plan again after the signature. */
+  readonly revocation?: MissedRevocation & {
+    readonly isSigned: boolean
+    /** Whether another such code lacks this registrar's signature. */
+    readonly hasNext: boolean
+  }
+}
+
+/** A registrar's own knowledge of people. Its adapters read the desk's folder, or the notes beside a key. */
+export interface Registers<Voter = unknown> {
+  /** Loads the voters of a series of ballot papers; undefined without their register. `warn` gets any doubt. */
+  loadVoters(series: string, warn: (warning: Problem) => void): Promise<VoterRegister | undefined>
+  /** Finds the paper voters of a copy's original who lack their strike; undefined if it cannot tell. */
+  findUncarried(copy: ElectionRecord): Promise<readonly Voter[] | undefined>
+}
+
+/** What the checks need beside the released elections. {@link loadReleaseFacts} returns it. */
+export interface ReleaseFacts<Voter = unknown> {
+  /** All elections of the poll, series or meeting. */
+  readonly group: readonly ElectionRecord[]
+  readonly originals: readonly ElectionRecord[]
+  /** For each copy that was compared with its original by person, the voters who lack their strike. */
+  readonly uncarried: ReadonlyMap<string, readonly Voter[]>
+  /** The ballots of revoked codes that can be removed, with the hurdles that each removal lowers. */
+  readonly missed: readonly (MissedRevocation & { readonly hurdles: readonly TranslatableMessage[] })[]
+  /** The ballots of revoked codes whose removal the ledger refuses. */
+  readonly unremovable: readonly (MissedRevocation & { readonly why: string })[]
+  readonly registerWarnings: readonly Problem[]
+  /** Whether a revoked code may have voted, and the registers that could show it are missing. */
+  readonly mayHaveMissed: boolean
+}
+
+export interface ReleaseOptions extends Partial<ReleaseFacts> {
+  /** Default: the reason of a waiting request, or else none. */
+  readonly reason?: string | undefined
+  readonly now?: number
+}
+
+/** Loads the facts about all members of a group, because the release of one member can start all counts. */
+export async function loadReleaseFacts<Voter>(
+  client: Client,
+  { id, kind, members }: ElectionGroup,
+  registers: Registers<Voter>,
+): Promise<ReleaseFacts<Voter>> {
+  const group = currentRecords({ members })
+  const copies = group.filter((record) => isCorrectedElectionCopy(record) && awaitsCount(record))
+
+  const originals: ElectionRecord[] = []
+  const uncarried = new Map<string, readonly Voter[]>()
+  for (const copy of copies) {
+    originals.push(...(await readOriginals(client, copy)).map(({ record }) => record))
+    const voters = await registers.findUncarried(copy)
+    if (voters !== undefined) uncarried.set(copy.draft.uuid, voters)
+  }
+
+  const hasCopiedPaper = kind === 'papers' && copies.length > 0
+  const registerWarnings: Problem[] = []
+  const voters = hasCopiedPaper
+    ? await registers.loadVoters(id, (warning) => registerWarnings.push(warning))
+    : undefined
+  const known = voters?.elections.map(({ record }) => record.draft.uuid) ?? []
+  const isComplete = group.every(
+    (record) => hasEndedWithoutResult(record) || known.includes(record.draft.uuid),
+  )
+
+  return {
+    group,
+    originals,
+    uncarried,
+    ...(await fetchRemovals(client, voters)),
+    registerWarnings,
+    mayHaveMissed: hasCopiedPaper && !isComplete && mayMissRevocations(group),
+  }
+}
+
+/** Finds the ballots of revoked codes, and what the removal of each would meet. */
+async function fetchRemovals(
+  client: Client,
+  voters: VoterRegister | undefined,
+): Promise<Pick<ReleaseFacts, 'missed' | 'unremovable'>> {
+  const missed: ReleaseFacts['missed'][number][] = []
+  const unremovable: ReleaseFacts['unremovable'][number][] = []
+  for (const ballot of voters ? await fetchMissedRevocations(client, voters) : []) {
+    const { record, change } = ballot
+    const why = obstacleTo(record, change, Date.now())
+    if (why !== undefined) {
+      unremovable.push({ ...ballot, why })
+      continue
+    }
+    const standing = await client.voter(record.draft.uuid, change.credential)
+    const weight = standing.isOnRoll ? standing.weight : 0n
+    missed.push({ ...ballot, hurdles: await fetchLoweredHurdles(client, record, weight) })
+  }
+  return { missed, unremovable }
+}
+
+/**
+ * Plans to release those of the elections that are closed, with the figures that they have now. The plan has no
+ * requests if all counts are released or have begun. Fails if none can be released.
+ */
+export function planRelease(
+  records: readonly ElectionRecord[],
+  signer: RequestSigner,
+  options: ReleaseOptions = {},
+): ReleasePlan {
+  const { reason, missed = [], now = Date.now() } = options
+  if (missed.length > 0) return planRevocation(signer, options)
+
+  const members = records.filter((record) => records.length === 1 || !isRoster(record))
+  const wishes = members
+    .filter((record) => record.ending?.release === undefined && !hasCountBegun(record))
+    .map((record) => ({ record, change: { kind: 'release', figures: releaseFigures(record) } as const }))
+  const leftOut = wishes.flatMap(({ record, change }) => {
+    const why = obstacleTo(record, change, now)
+    return why === undefined ? [] : [{ record, why }]
+  })
+  const possible = wishes.filter(({ record }) => !leftOut.some((omitted) => omitted.record === record))
+
+  const isHopeless = leftOut.length === members.length
+  const requests = planRequests(isHopeless ? wishes : possible, reason, signer, now)
+  return withLeftOut(checkRelease(changePlan(requests), options), leftOut)
+}
+
+/** Plans to repeat a revocation in a corrected ballot paper. After the closing, only a removal can do that. */
+export function planRevocation(
+  signer: RequestSigner,
+  { missed = [], registerWarnings = [], now = Date.now() }: ReleaseOptions,
+): ReleasePlan {
+  const removals = missed.map((ballot) => {
+    const requests = planRequests([ballot], ballot.reason, signer, now)
+    const isSigned = outcomeOf(requests[0]!, now).signers.includes(registrarIndex(ballot.record, signer))
+    return { ...ballot, requests, isSigned }
+  })
+  const unsigned = removals.filter(({ isSigned }) => !isSigned)
+  const { requests, hurdles, ...next } = unsigned[0] ?? removals[0]!
+
+  const problem: Problem = {
+    code: 'revoked-ballot',
+    field: [next.record.draft.uuid],
+    message: (t) => t.ending.revoked({ name: oneLine(labelOf(next.person)) }),
+  }
+  const plan = changePlan(requests)
+  return {
+    ...plan,
+    acts: [{ record: next.record, act: next.change, isBallotNamed: true }],
+    problems: [problem, ...hurdles.map((message) => ({ code: 'hurdle-lowered', message, isAdvisory: true }))],
+    warnings: [...registerWarnings, ...(plan.warnings ?? [])],
+    revocation: { ...next, hasNext: unsigned.length > 1 },
+  }
+}
+
+/** Returns the most voters that one original of a copy has struck off; 0 if the copy takes no paper. */
+export function earlierPaperVoters(copy: WithCompanion, originals: readonly ElectionRecord[]): number {
+  const original = originals.find(({ draft }) => draft.uuid === companionOf(copy).corrects)
+  if (original === undefined || provisionsOf(copy).paper === false) return 0
+  return Math.max(reconciliationOf(original).struckOff, earlierPaperVoters(original, originals))
+}
+
+/** Adds the problems and warnings of a release to its plan. */
+export function checkRelease(plan: AnyPlan, options: ReleaseOptions): ReleasePlan {
+  const {
+    group = [],
+    originals = [],
+    uncarried,
+    mayHaveMissed,
+    unremovable = [],
+    registerWarnings = [],
+  } = options
+  const records = plan.requests.map(({ record }) => record)
+  if (records.length === 0) return plan
+
+  const problems = [
+    ...records.flatMap((record) => [...findUnfinishedWork(record, options), ...findDifference(record)]),
+    ...findUncorrected(group),
+    ...group.filter(awaitsTotals).map(missingTotalsProblem),
+    ...unremovable.map(countingBallotProblem),
+  ]
+  const warnings: Problem[] = records
+    .filter((record) => !uncarried?.has(record.draft.uuid) && earlierPaperVoters(record, originals) > 0)
+    .map(({ draft }) => ({
+      code: 'copy-unchecked',
+      message: (t) => t.ending.uncompared({ name: oneLine(draft.name) }),
+    }))
+  if (mayHaveMissed)
+    warnings.push({
+      code: 'revocations-unchecked',
+      message: (t) => t.ending.mayBeRevoked,
+      advice: 'give them to psephos election release with --register',
+    })
+  return { ...plan, problems, warnings: [...registerWarnings, ...(plan.warnings ?? []), ...warnings] }
+}
+
+/** Whether the count cannot begin, because a result of so few ballots would reveal votes. */
+export function hasTooFewBallots(record: ElectionRecord): boolean {
+  return record.ending?.awaits === 'ballots' && shortageOf(record)?.isFatal === true
+}
+
+/** Whether a closed election lacks its paper totals, and could take them now. */
+export function awaitsTotals(record: ElectionRecord): boolean {
+  const canBeStated = record.ending?.awaits !== 'voting' && !hasTooFewBallots(record)
+  return statusOf(record) === 'closed' && lacksRequiredPaperTotals(record) && canBeStated
+}
+
+function missingTotalsProblem({ draft }: ElectionRecord): Problem {
+  return {
+    code: 'totals-missing',
+    field: [draft.uuid],
+    message: (t) => t.ending.uncounted({ name: oneLine(draft.name) }),
+    isAdvisory: true,
+  }
+}
+
+/** Has a code of its own, because a program that accepts a removal has not accepted a release. */
+function countingBallotProblem({ record, person, why }: ReleaseFacts['unremovable'][number]): Problem {
+  return {
+    code: 'revoked-ballot-counts',
+    field: [record.draft.uuid],
+    message: (t) => t.ending.unremovable({ name: oneLine(labelOf(person)) }),
+    advice: why,
+  }
+}
+
+/** Names the cancelled elections that no copy replaces yet. A meeting's motions are counted one by one anyway. */
+function findUncorrected(group: readonly ElectionRecord[]): readonly Problem[] {
+  if (group.some(isRoster)) return []
+  return group
+    .filter((record) => statusOf(record) === 'cancelled')
+    .map(({ draft }) => ({
+      code: 'paper-cancelled',
+      field: [draft.uuid],
+      message: (t) => t.ending.uncorrected({ name: oneLine(draft.name) }),
+    }))
+}
+
+function findUnfinishedWork(
+  record: ElectionRecord,
+  { originals = [], uncarried, now = Date.now() }: ReleaseOptions,
+): readonly Problem[] {
+  const { uuid } = record.draft
+  const name = oneLine(record.draft.name)
+  const missing = uncarried?.get(uuid)?.length
+  const count =
+    missing === undefined
+      ? countUnfinishedVoterStrikes(record, (originalUuid) =>
+          originals.find(({ draft }) => draft.uuid === originalUuid),
+        )
+      : undecidedStrikes(record)
+  const isCutOff = waitingActs([record], now).some(
+    ({ request }) => !['release', 'totals', 'succeed'].includes(request.change.kind),
+  )
+
+  const problems: Problem[] = []
+  if (count > 0)
+    problems.push({
+      code: 'strikes-unfinished',
+      field: [uuid, count],
+      message: (t) => t.ending.strikes({ name, count }),
+    })
+  if (missing)
+    problems.push({
+      code: 'strikes-uncarried',
+      field: [uuid, missing],
+      message: (t) => t.ending.uncarried({ name, count: missing }),
+    })
+  if (isCutOff)
+    problems.push({ code: 'request-waits', field: [uuid], message: (t) => t.ending.request({ name }) })
+  return problems
+}
+
+/** Returns a problem if an election's paper ballots and strikes differ in number or weight. */
+function findDifference(record: ElectionRecord): readonly Problem[] {
+  const { struckOff: voters, paperBallots: ballots = voters } = reconciliationOf(record)
+  if (ballots === voters && !countUnmatchedAndSealedBallots(record).weightDifference) return []
+
+  const name = oneLine(record.draft.name)
+  const message: Problem['message'] = ({ ending: t }) =>
+    ballots === voters ? t.weightDiffers({ name }) : t.differs({ name, ballots, voters })
+  const isAdvisory = !provisionsOf(record).reconcile
+  const problem = { code: 'paper-differs', field: [record.draft.uuid, ballots, voters], message, isAdvisory }
+  if (ballots === voters) return [problem]
+  return [{ ...problem, shared: { name, message: (names) => (t) => t.ending.severalDiffer({ names }) } }]
+}

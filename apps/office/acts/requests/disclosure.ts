@@ -1,0 +1,47 @@
+/**
+ * Lets a registrar accept by name that an act shows how somebody voted. The request's reason says so, and the
+ * trustees and observers read it there. Each registrar accepts for itself, also if it joins a request.
+ */
+import { DISCLOSURE_ACCEPTED, isDisclosureReason } from '../../../../client/index.ts'
+import { usageError } from '../../base/error.ts'
+import type { ActPlan } from '../plan.ts'
+import type { AnyPlan } from './plan.ts'
+import { checkedReason, planRequests, type RequestSigner } from './requests.ts'
+
+/** The options with which commands and programs accept a disclosure. */
+export interface DisclosureOptions {
+  readonly acceptDisclosure?: boolean | undefined
+  /** Default: the reason with which another registrar has accepted it. */
+  readonly reason?: string | undefined
+}
+
+/** Returns the public reason of an acceptance, given the registrar's own words. */
+export function disclosureReason(words: string): string {
+  return words === '' || isDisclosureReason(words) ? words : DISCLOSURE_ACCEPTED + words
+}
+
+/** Returns a plan whose disclosure is accepted, if it has one and the options say so. Its hash stays the same. */
+export function acceptDisclosure<P extends ActPlan>(
+  plan: P,
+  options: DisclosureOptions,
+  signer: RequestSigner,
+): P {
+  const { disclosure } = plan
+  if (disclosure === undefined || !options.acceptDisclosure) return plan
+
+  const words = options.reason?.trim() ?? disclosure.asked
+  if (words === undefined)
+    throw usageError('an accepted disclosure stays public with its reason; give a --reason')
+  const reason = checkedReason(disclosureReason(words))
+  const accepted = { ...plan, disclosure: { ...disclosure, reason } }
+  if (!hasRequests(plan)) return accepted
+
+  const revealing = plan.requests.filter(({ request }) => request.change.kind === disclosure.act)
+  const wishes = revealing.map(({ record, request }) => ({ record, change: request.change }))
+  const others = plan.requests.filter((part) => !revealing.includes(part))
+  return { ...accepted, requests: [...others, ...planRequests(wishes, reason, signer)] }
+}
+
+function hasRequests<P extends ActPlan>(plan: P): plan is P & AnyPlan {
+  return 'requests' in plan
+}

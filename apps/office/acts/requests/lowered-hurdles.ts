@@ -1,0 +1,46 @@
+/** Tells a registrar how a removal changes the quorum and the majorities. */
+
+import { votesText } from '../../../../client/format/index.ts'
+import { type Client, currentRecords } from '../../../../client/index.ts'
+import { dependsOnEligible } from '../../../../client/rules/index.ts'
+import { lowerHurdles } from '../../../../client/verdict/index.ts'
+import {
+  companionOf,
+  type ElectionRecord,
+  eligibleOf,
+  hasEndedWithoutResult,
+} from '../../../../core/ledger/index.ts'
+import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
+import { oneLine } from '../../base/format/text.ts'
+import { readGroupForActs } from './subjects.ts'
+
+/** Returns a line for each such quorum and majority. Those of a poll are shares of all its electorates. */
+export async function fetchLoweredHurdles(
+  client: Client,
+  record: ElectionRecord,
+  weight: bigint,
+): Promise<readonly TranslatableMessage[]> {
+  const { rules } = companionOf(record)
+  if (rules === undefined || !dependsOnEligible(rules)) return []
+
+  const group = await readGroupForActs(client, record.draft.uuid)
+  const contest =
+    group.kind === 'poll'
+      ? currentRecords(group).filter((electorate) => !hasEndedWithoutResult(electorate))
+      : [record]
+  const rolls = contest.map(eligibleOf)
+  const roll = {
+    ...eligibleOf(record)!,
+    voters: rolls.reduce((sum, eligible) => sum + (eligible?.voters ?? 0), 0),
+    totalWeight: rolls.reduce((sum, eligible) => sum + (eligible?.totalWeight ?? 0n), 0n),
+  }
+
+  return lowerHurdles({ rules, roll }, { voters: 1, weight }).map(({ question, counts, before, after }) => {
+    // The numbers are unknown while an electorate has no roll.
+    const text = (needed: bigint): string =>
+      rolls.includes(undefined) ? '?' : votesText(needed, counts === 'weights' ? rules.weightScale : 1)
+    const name = question === undefined ? record.draft.name : record.draft.questions[question]!.question
+    const values = { name: oneLine(name), before: text(before), after: text(after) }
+    return (t) => t.spares[question === undefined ? 'quorum' : 'majority'](values)
+  })
+}

@@ -1,0 +1,370 @@
+/**
+ * Plans and signs every request: a new one, a further signature, and a retraction. Also plans the withdrawal of
+ * a draft. The plans of `../ending/` are signed here, too.
+ */
+
+import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
+import { groupBy, shell, toHex } from '../../../../core/base/index.ts'
+import {
+  awaitsCount,
+  type ElectionRecord,
+  faultOfChange,
+  hasEndedWithoutResult,
+  hasResult,
+  isBeforeClosing,
+  isMeetingMotion,
+  isPlanChange,
+  isSameRegistrarAct,
+  isVoterChange,
+  type MadeChange,
+  madeChanges,
+  type PlanChange,
+  provisionsOf,
+  requestId,
+  resultFigures,
+  statusOf,
+  type WholeAct,
+} from '../../../../core/ledger/index.ts'
+import type { Problem } from '../../base/diagnostics/problem.ts'
+import { OfficeError, usageError } from '../../base/error.ts'
+import { ENGLISH_CHANGES } from '../../base/format/english.ts'
+import { oneLine } from '../../base/format/text.ts'
+import { describeDecisions } from '../../network/queries/later-decisions.ts'
+import {
+  type AnyRequested,
+  type AnyStatus,
+  type ChangeStatus,
+  idOf,
+  isChange,
+  obstacleTo,
+  outcomeOf,
+  pendingIn,
+  type RequestedChange,
+} from '../../network/queries/request-status.ts'
+import type { SigningSession } from '../../network/session.ts'
+import type { ActPlan, ApprovedPlan } from '../plan.ts'
+import { isJoint } from './older-acts.ts'
+import {
+  checkedReason,
+  electionName,
+  type ProposedChange,
+  planRequests,
+  type RequestSigner,
+  registrarIndex,
+  rejectionError,
+  requirePossible,
+  requireWithdrawable,
+} from './requests.ts'
+import { sendRequests } from './send.ts'
+import { type ChangeIntent, wishesOf } from './subjects.ts'
+import { requireVoidable } from './voiding.ts'
+import { withdrawDrafts } from './withdraw-drafts.ts'
+
+export interface ChangePlan<A extends WholeAct = PlanChange> extends ActPlan {
+  /** `change` gives a signature, whichever act the requests ask for. */
+  readonly act: 'change' | 'retraction' | 'draft-withdrawal'
+  /** The content leaves out only their expiry, because that of a new request follows the clock. */
+  readonly requests: readonly RequestedChange<A>[]
+  /** The given elections that lack the change, and that this signature does not reach. */
+  readonly leftOut: readonly { readonly record: ElectionRecord; readonly why: string }[]
+  /** If no request is left to sign, the earlier changes that have done the work. */
+  readonly fulfilled: readonly RequestedChange[]
+  /** Set if the signature must fail once a corrected copy has taken a place in this group. */
+  readonly group?: ElectionGroup
+}
+
+/** The plan of a request for any act. */
+export type AnyPlan = ChangePlan<WholeAct>
+
+type Records = readonly ElectionRecord[]
+
+/** Returns the plan to sign exactly these requests. */
+export function changePlan<A extends WholeAct = PlanChange>(
+  requests: readonly RequestedChange<A>[],
+  act: ChangePlan['act'] = 'change',
+): ChangePlan<A> {
+  const hasCallers = requests
+    .filter(hastensCount)
+    .some(({ record }) => provisionsOf(record).returnCodes && statusOf(record) !== 'on-hold')
+  const earlierEnd: Problem = { code: 'earlier-end', message: (t) => t.returnCodes.earlierEnd }
+
+  return {
+    act,
+    office: act === 'draft-withdrawal' ? 'administrator' : 'registrar',
+    elections: requests.map(({ record }) => record.draft.uuid),
+    content: requests.map(({ record, request: { change, reason } }) => [
+      requestId({ parts: [{ uuid: record.draft.uuid, act: change }], reason, expiresAt: 0 }),
+      // After the closing, the same request reopens the voting or starts the count.
+      isPlanChange(change) && awaitsCount(record),
+      ...(change.kind === 'cancel' && hasResult(record) ? [resultFigures(record)] : []),
+    ]),
+    problems: act === 'change' && hasCallers ? [earlierEnd] : [],
+    acts:
+      act === 'change'
+        ? requests.map(({ record, request }) => ({ record, act: request.change, reason: request.reason }))
+        : [],
+    requests,
+    leftOut: [],
+    fulfilled: [],
+  }
+}
+
+/** Adds the elections that a plan does not reach, with a problem for each. */
+export function withLeftOut<P extends AnyPlan>(plan: P, leftOut: AnyPlan['leftOut']): P {
+  const problems = leftOut.map(
+    ({ record: { draft }, why }): Problem => ({
+      code: 'left-out',
+      message: (t) => t.ending.leftOut({ name: oneLine(draft.name) }),
+      advice: `${draft.uuid}: ${why}`,
+    }),
+  )
+  return { ...plan, leftOut, problems: [...plan.problems, ...problems] }
+}
+
+/** Whether a request brings the closing forward, or ends the hold after a standstill. */
+export function hastensCount({ request: { change } }: AnyRequested): boolean {
+  return change.kind === 'close' || (change.kind === 'move' && change.to < change.from)
+}
+
+/**
+ * Plans a change of all these elections. It leaves out only those that do not need it, and fails if another one
+ * cannot take it. Before protocol version 5, it also leaves out those in which the signer has no seat.
+ */
+export function planChange(
+  records: Records,
+  intent: ChangeIntent,
+  reason: string | undefined,
+  signer: RequestSigner,
+): ChangePlan {
+  if (intent.kind === 'cancel') requireVoidable(records, records)
+
+  const wishes = wishesOf(records, intent)
+  const wanted = wishes.filter((wish) => findFulfilment(wish) === undefined)
+  if (wanted.length === 0)
+    return { ...changePlan([]), fulfilled: wishes.map((wish) => ({ ...wish, ...findFulfilment(wish)! })) }
+
+  const leftOut = wanted.flatMap((wish) => {
+    const { record, change } = wish
+    const fault = faultOfChange(record, change, Date.now())
+    if (fault !== undefined && !canDoWithout(wish))
+      throw rejectionError(
+        record,
+        wishes.length > 1 ? `${fault}. So none of the elections was changed` : fault,
+      )
+
+    const isForeign = !isJoint(wish) && registrarIndex(record, signer) < 0
+    const why = fault ?? (isForeign ? 'its own registrars must sign' : undefined)
+    return why === undefined ? [] : [{ record, why }]
+  })
+
+  const possible = wanted.filter(({ record }) => !leftOut.some((omitted) => omitted.record === record))
+  const requests = planRequests(possible.length > 0 ? possible : wanted, reason, signer)
+  return withLeftOut(changePlan(requests), leftOut)
+}
+
+/** Whether the other members of a poll or series can change although this one cannot. */
+function canDoWithout({ record, change }: ProposedChange): boolean {
+  if (hasEndedWithoutResult(record) || isMeetingMotion(record)) return true
+  if (change.kind === 'move') return change.to === change.from
+  return change.kind === 'close' && !isBeforeClosing(record)
+}
+
+/** Returns the earlier change that fulfils a wish, so that a repeated command does not fail. */
+function findFulfilment({ record, change }: ProposedChange): MadeChange | undefined {
+  if (faultOfChange(record, change, Date.now()) === undefined) return undefined
+  if (hasEndedWithoutResult(record) && change.kind !== 'cancel') return undefined
+
+  const made = madeChanges(record)
+  if (change.kind !== 'move' && change.kind !== 'close')
+    return made.find(({ request }) => isSameRegistrarAct(request.change, change))
+
+  const last = made.findLast(({ request }) => ['move', 'close'].includes(request.change.kind))
+  const isReached = change.kind === 'close' || change.to === change.from
+  return isReached && last?.request.change.kind === change.kind ? last : undefined
+}
+
+/**
+ * Finds a request by its whole id, with its part in each election. `records` must have all elections that it
+ * names. Fails if none has it.
+ */
+export function requestsCalled(id: string, records: Records, now: number = Date.now()): readonly AnyStatus[] {
+  const requests = records.flatMap((record): readonly AnyRequested[] => [
+    ...madeChanges(record).map(({ request }) => ({ record, request })),
+    ...pendingIn(record),
+  ])
+  const named = requests.filter((part) => idOf(part) === id.toLowerCase())
+  const wholes = new Set(named.flatMap(({ whole }) => (whole ? [toHex(whole.id)] : [])))
+  const parts = requests.filter(
+    (part) => named.includes(part) || (part.whole && wholes.has(toHex(part.whole.id))),
+  )
+  if (parts.length > 0) return parts.map((part) => outcomeOf(part, now, records))
+
+  const isOver = records.some((record) =>
+    record.requests?.spent.some((spent) => id.length > 8 && toHex(spent.id).startsWith(id.toLowerCase())),
+  )
+  throw new OfficeError(
+    'unknown-request',
+    isOver
+      ? `request ${id} has been made or retracted; psephos election show says how the election stands`
+      : `no request has the id ${id}, or it was retracted or has expired; psephos change list shows the whole ids`,
+  )
+}
+
+/** Splits parts into their requests, the one with the most elections first. Fails if a request lacks a part. */
+function splitIntoRequests<T extends AnyRequested>(parts: readonly T[]): readonly (readonly T[])[] {
+  const wholes = [
+    ...groupBy(parts, (part) => (part.whole ? toHex(part.whole.id) : part.record.draft.uuid)).values(),
+  ]
+  if (wholes.some((parts) => parts.length < (parts[0]!.whole?.elections ?? 1)))
+    throw usageError('this request names further elections; give the id of their poll or series')
+  return wholes.sort((a, b) => b.length - a.length)
+}
+
+/** Plans a further signature under a change. Refuses changes that the signer cannot judge by their text. */
+export function planCosigning(group: ElectionGroup, id: string, signer: RequestSigner): ChangePlan {
+  const records = currentRecords(group)
+  const parts = requestsCalled(id, records).filter(isChange)
+  if (parts.length === 0) throw usageError(`request ${id} is no change of plans`)
+  if (parts.every(({ state }) => state === 'made')) return { ...changePlan([]), fulfilled: parts }
+
+  const { change } = parts[0]!.request
+  if (isVoterChange(change))
+    throw usageError(
+      'this request is about a voter, who must be found in your own register. ' +
+        shell`Sign it with psephos change ${change.kind}`,
+    )
+  const member = group.members.find(({ read }) => read.record === parts[0]!.record)
+  if (change.kind === 'open' && group.kind === 'meeting' && member !== undefined)
+    throw usageError(
+      'this request opens a motion, whose codes must still be valid. Sign it with ' +
+        shell`psephos meeting open ${group.id} ${member.number} --motions FILE ` +
+        '--key REGISTRAR.key --home DIR',
+    )
+
+  const signed = signable(parts, signer)
+  if (change.kind === 'cancel')
+    requireVoidable(
+      signed.map(({ record }) => record),
+      records,
+    )
+
+  // Before protocol version 5, the first signer may have asked in only some electorates of a poll.
+  if (change.kind === 'withdraw' && group.kind === 'poll')
+    for (const record of records)
+      if (!hasEndedWithoutResult(record) && !findFulfilment({ record, change }))
+        requirePossible({ record, change }, Date.now())
+
+  const leftOut = records
+    .filter((record) => !hasEndedWithoutResult(record) && !signed.some((part) => part.record === record))
+    .filter(
+      (record) => !madeChanges(record).some(({ request }) => isSameRegistrarAct(request.change, change)),
+    )
+    .map((record) => ({ record, why: 'the request does not wait for your signature there' }))
+  return withLeftOut(changePlan<PlanChange>(signed), leftOut)
+}
+
+/** Returns the parts that a registrar signs for one id. Fails if the act has become impossible in one of them. */
+export function signable<T extends AnyStatus>(statuses: readonly T[], signer: RequestSigner): readonly T[] {
+  const open = statuses.filter(({ state }) => state !== 'made')
+
+  // Before protocol version 5, an election whose voting has ended can no longer follow the others.
+  const lapsed = open.find(
+    (part) =>
+      part.state === 'lapsed' &&
+      (part.whole !== undefined || part.outdatedBy !== undefined || !isChange(part) || !canWaive(part)),
+  )
+  if (lapsed !== undefined || open.every(({ state }) => state === 'lapsed'))
+    throw new OfficeError('change-invalid', lapseLine(lapsed ?? statuses[0]!))
+
+  const wholes = splitIntoRequests(open.filter(({ state }) => state === 'waiting')).filter((parts) =>
+    parts.some(({ record }) => registrarIndex(record, signer) >= 0),
+  )
+  if (wholes.length === 0)
+    throw new OfficeError('unknown-registrar', 'this request waits for other registrars')
+
+  // Equal changes of different elections have one id. The signer gets the widest of their requests.
+  const widest = wholes.find((parts) => parts[0]!.whole)
+  return wholes.filter((parts) => parts === widest || !parts[0]!.whole).flat()
+}
+
+function canWaive({ record, request: { change } }: RequestedChange): boolean {
+  return faultOfChange(record, change, Date.now()) === undefined || canDoWithout({ record, change })
+}
+
+/** Plans to take a signature back, whatever the request asks for. */
+export function planRetraction(records: Records, id: string, signer: RequestSigner): AnyPlan {
+  const signed = splitIntoRequests(requestsCalled(id, records)).filter((parts) =>
+    parts.some(({ record, signers }) => signers.includes(registrarIndex(record, signer))),
+  )
+  if (signed.length === 0) throw new OfficeError('change-invalid', 'this request has no signature of yours')
+  return changePlan(signed.flat(), 'retraction')
+}
+
+/** Plans the administrator's withdrawal of those drafts that have not ended. */
+export function planDraftWithdrawal(records: Records, reason: string, signer: RequestSigner): ChangePlan {
+  const request = { change: { kind: 'cancel' }, reason: checkedReason(reason), expiresAt: 0 } as const
+  const requests = records
+    .filter((record) => !hasEndedWithoutResult(record))
+    .map((record) => ({ record, request }))
+  for (const { record } of requests) requireWithdrawable(record, signer)
+  return changePlan(requests, 'draft-withdrawal')
+}
+
+/** Signs a plan, and returns how the registrars' requests then stand. */
+export async function signChange<A extends WholeAct>(
+  { act, requests, group }: ApprovedPlan<ChangePlan<A>>,
+  session: SigningSession,
+): Promise<readonly ChangeStatus<A>[]> {
+  if (group?.kind === 'papers') requireSameHolders(group, await session.client.group(group.id))
+  if (act !== 'draft-withdrawal') return sendRequests(session, requests, act === 'retraction')
+
+  const records = requests.map(({ record }) => record)
+  await withdrawDrafts(session, records, requests[0]!.request.reason)
+  return []
+}
+
+/** Fails if the roll of a copy was accepted while the plan was shown. A revoked code would stay valid there. */
+function requireSameHolders(planned: ElectionGroup, now: ElectionGroup): void {
+  const known = currentRecords(planned).map(({ draft }) => draft.uuid)
+  const copy = currentRecords(now).find(({ draft }) => !known.includes(draft.uuid))
+  if (copy === undefined) return
+
+  throw new OfficeError(
+    'plan-changed',
+    `nothing was signed, because the copy ${electionName(copy)} has just got its roll. ` +
+      'Repeat the command, and give its register, too',
+  )
+}
+
+/** Returns how the requests of a plan stand if nothing is left to sign or to retract; otherwise undefined. */
+export function settledOutcomes({ act, requests, fulfilled }: AnyPlan): readonly AnyStatus[] | undefined {
+  if (requests.length === 0) return fulfilled.map((request) => outcomeOf(request))
+  const outcomes = requests.map((request) => outcomeOf(request))
+  return act === 'retraction' && outcomes.every(({ state }) => state === 'made') ? outcomes : undefined
+}
+
+/** Whether the act of a plan is made in all the elections that were named. */
+export function isMade({ leftOut }: AnyPlan, outcomes: readonly AnyStatus[]): boolean {
+  return leftOut.length === 0 && outcomes.every(({ state }) => state === 'made')
+}
+
+/** Fails if a signature or retraction came too late in some election. */
+export function requireInTime({ act }: AnyPlan, outcomes: readonly AnyStatus[]): void {
+  const late = outcomes.find(({ state }) => state === (act === 'retraction' ? 'made' : 'lapsed'))
+  if (late === undefined) return
+
+  const name = electionName(late.record)
+  if (act === 'retraction')
+    throw new OfficeError('change-made', `it is too late: the change is made in ${name}`)
+  throw new OfficeError('change-invalid', `your signature came too late for ${name}; see psephos change list`)
+}
+
+export function lapseLine(asked: AnyStatus): string {
+  if (asked.outdatedBy !== undefined) {
+    const decisions = describeDecisions(asked.outdatedBy, ENGLISH_CHANGES).map(oneLine)
+    return [`Request ${idOf(asked)}: ${ENGLISH_CHANGES.changes.outdated}`, ...decisions].join('\n')
+  }
+
+  const fault = obstacleTo(asked.record, asked.request.change, Date.now()) ?? 'no signature under it holds'
+  return `Request ${idOf(asked)} has changed nothing: ${fault}.`
+}

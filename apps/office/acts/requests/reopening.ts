@@ -1,0 +1,26 @@
+/** Finds the closed elections that a reopening could still help. */
+import {
+  awaitsCount,
+  type ElectionRecord,
+  findBallotShortage,
+  provisionsOf,
+} from '../../../../core/ledger/index.ts'
+import { quotedList } from '../../base/diagnostics/message.ts'
+import type { Problem } from '../../base/diagnostics/problem.ts'
+import { oneLine } from '../../base/format/text.ts'
+
+/** Returns the closed elections of a group that have too few ballots, while a reopening can bring more. */
+export function reopenableAmong(records: readonly ElectionRecord[], now: number): readonly ElectionRecord[] {
+  const closed = records.filter(awaitsCount)
+  if (closed.some(({ ending }) => ending?.totals ?? ending?.release)) return []
+  return closed.filter(
+    (record) => findBallotShortage(record) && now < (provisionsOf(record).closing?.latest ?? 0),
+  )
+}
+
+/** Says which reopenings the first agreed paper totals of a group would rule out. */
+export function reopeningProblems(records: readonly ElectionRecord[], now: number): readonly Problem[] {
+  const names = reopenableAmong(records, now).map(({ draft }) => oneLine(draft.name))
+  if (names.length === 0) return []
+  return [{ code: 'last-reopening', message: (t) => t.ending.lastReopening({ names: quotedList(t, names) }) }]
+}

@@ -1,0 +1,184 @@
+/** Chooses the requests that a registrar signs for an act, in one election or in several at once. */
+
+import { equalBytes, groupBy, toHex, utf8 } from '../../../../core/base/index.ts'
+import { isPlainLine } from '../../../../core/election/rules/index.ts'
+import {
+  administratorOf,
+  doesActNeedPublicReason,
+  type ElectionRecord,
+  isRequestSpent,
+  isSameRegistrarAct,
+  MAX_CHANGE_REASON_BYTES,
+  madeChanges,
+  type PlanChange,
+  registrarSeatOf,
+  requestId,
+  type WholeAct,
+} from '../../../../core/ledger/index.ts'
+import { OfficeError, usageError } from '../../base/error.ts'
+import { oneLine } from '../../base/format/text.ts'
+import { chooseExpiry } from '../../network/queries/later-decisions.ts'
+import {
+  type AnyStatus,
+  awaitedBy,
+  isSameRequested,
+  obstacleTo,
+  pendingIn,
+  type RequestedChange,
+  retractorsOf,
+  waitingActs,
+} from '../../network/queries/request-status.ts'
+import type { SigningKey } from '../../network/session.ts'
+import { isJoint } from './older-acts.ts'
+
+/** An act that a registrar wants in one election. */
+export interface ProposedChange<A extends WholeAct = PlanChange> {
+  readonly record: ElectionRecord
+  readonly change: A
+}
+
+export type RequestSigner = Pick<SigningKey, 'publicKey'>
+
+/**
+ * Returns the request to sign for each wish: a waiting one with the same act and reason, or else a new one.
+ * Without `reason`, it takes the reason of a waiting request, which the caller must show to the signer.
+ */
+export function planRequests<A extends WholeAct>(
+  wishes: readonly ProposedChange<A>[],
+  reason: string | undefined,
+  signer: RequestSigner,
+  now: number = Date.now(),
+): readonly RequestedChange<A>[] {
+  const stated = reason === undefined ? undefined : checkedReason(reason)
+  const records = wishes.map(({ record }) => record)
+
+  const planned = groupJointWishes(wishes).flatMap((group) => {
+    const { record, change } = group[0]!
+    if (group.every((wish) => registrarIndex(wish.record, signer) < 0))
+      throw new OfficeError('unknown-registrar', `you are no registrar of ${electionName(record)}`)
+    for (const wish of group) requirePossible(wish, now)
+
+    const joined = findWaitingRequest(group, stated, signer, now)
+    if (joined !== undefined) return joined
+
+    if (stated === undefined && doesActNeedPublicReason(change))
+      throw usageError(`${electionName(record)}: no request for this change waits; give a --reason`)
+    return newRequest(group, stated ?? '', chooseExpiry(records, change.kind, now))
+  })
+
+  return wishes.map(({ record }) => planned.find((part) => part.record === record)!)
+}
+
+function groupJointWishes<T extends ProposedChange<WholeAct>>(
+  wishes: readonly T[],
+): readonly (readonly T[])[] {
+  return [...groupBy(wishes, (wish) => (isJoint(wish) ? '' : wish.record.draft.uuid)).values()]
+}
+
+/** Returns the waiting request for exactly these wishes that lacks the fewest signatures after the signer's. */
+function findWaitingRequest<A extends WholeAct>(
+  wishes: readonly ProposedChange<A>[],
+  reason: string | undefined,
+  signer: RequestSigner,
+  now: number,
+): readonly RequestedChange<A>[] | undefined {
+  const alike = wishes.flatMap(({ record, change }) =>
+    waitingActs([record], now)
+      .filter(
+        ({ request }) =>
+          isSameRegistrarAct(request.change, change) && (reason ?? request.reason) === request.reason,
+      )
+      .filter((status) => !retractorsOf(status).includes(registrarIndex(record, signer)))
+      .filter(
+        (status) =>
+          awaitedBy(status).length >= status.missing && (status.whole?.elections ?? 1) === wishes.length,
+      )
+      .map((status) => ({ ...status, request: { ...status.request, change } })),
+  )
+
+  const countMissing = (parts: readonly AnyStatus[]): number =>
+    parts.reduce((sum, { record, missing, signers }) => {
+      const seat = registrarIndex(record, signer)
+      return sum + Math.max(0, seat < 0 || signers.includes(seat) ? missing : missing - 1)
+    }, 0)
+  const requests = groupBy(alike, ({ whole, request }) =>
+    whole ? toHex(whole.id) : `${request.expiresAt} ${request.reason}`,
+  )
+  return [...requests.values()]
+    .filter((parts) => parts.length === wishes.length)
+    .sort((a, b) => countMissing(a) - countMissing(b))[0]
+}
+
+/** Makes one request for these wishes. It expires a little after `earliest` if an equal one was used before. */
+export function newRequest<A extends WholeAct>(
+  wishes: readonly ProposedChange<A>[],
+  reason: string,
+  earliest: number,
+): readonly RequestedChange<A>[] {
+  const parts = wishes
+    .map(({ record, change }) => ({ uuid: record.draft.uuid, act: change }))
+    .sort((a, b) => (a.uuid < b.uuid ? -1 : 1))
+
+  for (let expiresAt = earliest; ; expiresAt++) {
+    const id = requestId({ parts, reason, expiresAt })
+    const whole = isJoint(wishes[0]!) ? { id, elections: parts.length } : undefined
+    const asked = wishes.map(({ record, change }) => ({
+      record,
+      request: { change, reason, expiresAt },
+      whole,
+    }))
+    const isUsed = asked.some(
+      ({ record, request }) =>
+        isRequestSpent(record, id) ||
+        [...madeChanges(record), ...pendingIn(record)].some((earlier) =>
+          isSameRequested(earlier.request, request),
+        ),
+    )
+    if (!isUsed) return asked
+  }
+}
+
+/** Fails unless the administrator can still withdraw this draft alone. */
+export function requireWithdrawable(record: ElectionRecord, { publicKey }: RequestSigner): void {
+  if (!equalBytes(administratorOf(record), publicKey))
+    throw new OfficeError('unknown-administrator', `another administrator drafted ${electionName(record)}`)
+  requirePossible({ record, change: { kind: 'cancel' } }, Date.now())
+  if (record.roll !== undefined)
+    throw rejectionError(
+      record,
+      'its roll is accepted, so only the registrars can end it: psephos change cancel',
+    )
+}
+
+/** Returns a reason without blanks around it. Fails if the ledger would refuse it. */
+export function checkedReason(typed: string): string {
+  const reason = typed.trim()
+  const fault = reasonError(reason)
+  if (fault === undefined) return reason
+  if (fault === 'noReason') throw usageError('the reason must be one line of text, and not empty')
+  throw usageError(`the reason has ${utf8(reason).length} bytes; shorten it to ${MAX_CHANGE_REASON_BYTES}`)
+}
+
+export function reasonError(reason: string): 'noReason' | 'longReason' | undefined {
+  if (!isPlainLine(reason)) return 'noReason'
+  return utf8(reason).length > MAX_CHANGE_REASON_BYTES ? 'longReason' : undefined
+}
+
+/** Returns the seat that a registrar holds in an election; -1 if the key holds none. */
+export function registrarIndex(record: ElectionRecord, { publicKey }: RequestSigner): number {
+  return registrarSeatOf(record, publicKey)
+}
+
+export function requirePossible({ record, change }: ProposedChange<WholeAct>, now: number): void {
+  const fault = obstacleTo(record, change, now)
+  if (fault !== undefined) throw rejectionError(record, fault)
+}
+
+export function rejectionError(record: ElectionRecord, fault: string): OfficeError {
+  return new OfficeError('change-invalid', `${electionName(record)}: ${fault}`)
+}
+
+/** Names an election. The uuid comes first, so no name can pose as it. */
+export function electionName({ draft }: ElectionRecord): string {
+  return `${draft.uuid} "${oneLine(draft.name)}"`
+}

@@ -1,0 +1,81 @@
+/** Plans and signs the retraction of a registrar's signature under a roll that is not accepted yet. */
+
+import { equalBytes } from '../../../../core/base/index.ts'
+import {
+  type ElectionRecord,
+  isDraft,
+  isNamedCodeMaker,
+  registrarSeatOf,
+} from '../../../../core/ledger/index.ts'
+import { OfficeError } from '../../base/error.ts'
+import type { SigningSession } from '../../network/session.ts'
+import { sendAndWait } from '../../network/transactions.ts'
+import type { ActPlan, ApprovedPlan } from '../plan.ts'
+import { isRetractable } from './older-acts.ts'
+import { electionName, type RequestSigner, rejectionError } from './requests.ts'
+import { signImmediateAct } from './send.ts'
+
+/** `content` has the hash of the signed roll in each election. */
+export interface RollRetractionPlan extends ActPlan<readonly Uint8Array[]> {
+  readonly records: readonly ElectionRecord[]
+}
+
+/** Fails unless signatures under this election's roll and strikes can be retracted. */
+export function requireRetractable(record: ElectionRecord): void {
+  if (isRetractable(record)) return
+  throw new OfficeError(
+    'wrong-version',
+    `${electionName(record)} was drafted before protocol version 5, so this signature cannot be retracted`,
+  )
+}
+
+/** Returns the hash of the waiting roll that has this registrar's signature; undefined if none has. */
+export function signedRollOf(record: ElectionRecord, { publicKey }: RequestSigner): Uint8Array | undefined {
+  if (!isDraft(record) || record.roll !== undefined) return undefined
+  return record.rolls.find(({ signers }) => signers.some((key) => equalBytes(key, publicKey)))?.hash
+}
+
+/** Plans the retraction in each election whose roll waits with this registrar's signature. */
+export function planRollRetraction(
+  candidates: readonly ElectionRecord[],
+  signer: RequestSigner,
+): RollRetractionPlan {
+  const records = candidates.filter((record) => signedRollOf(record, signer) !== undefined)
+  if (records.length === 0)
+    throw rejectionError(
+      candidates[0]!,
+      candidates[0]!.roll ? 'the roll is accepted already' : 'no roll has a signature of yours',
+    )
+  for (const record of records) requireRetractable(record)
+
+  const dropsOthers = (record: ElectionRecord): boolean =>
+    isNamedCodeMaker(record, signer.publicKey) && record.rolls.some(({ signers }) => signers.length > 1)
+  return {
+    act: 'roll-retraction',
+    office: 'registrar',
+    elections: records.map(({ draft }) => draft.uuid),
+    content: records.map((record) => signedRollOf(record, signer)!),
+    problems: records.some(dropsOthers)
+      ? [{ code: 'signatures-lapse', message: (t) => t.maker.retracts }]
+      : [],
+    records,
+  }
+}
+
+/** Takes the signatures back, and waits until that is final. Fails if a roll was accepted first. */
+export async function signRollRetraction(
+  plan: ApprovedPlan<RollRetractionPlan>,
+  session: SigningSession,
+): Promise<void> {
+  const { client, key, timeoutS } = session
+  for (const uuid of plan.elections) {
+    const read = await client.election(uuid)
+    const step = read.record.safeguards!.signatureSteps[registrarSeatOf(read.record, key.publicKey)]!
+    const retraction = signImmediateAct(session, read, { kind: 'roll', step }, true)
+
+    const isGone = (record: ElectionRecord): boolean => signedRollOf(record, key) === undefined
+    const { record } = await sendAndWait(session, uuid, [retraction], isGone, timeoutS)
+    if (record.roll !== undefined)
+      throw new OfficeError('change-made', `it is too late: the roll of ${electionName(record)} is accepted`)
+  }
+}

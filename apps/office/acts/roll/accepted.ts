@@ -1,0 +1,77 @@
+/**
+ * Checks the register of an accepted roll without a list of voters, for a registrar who has lost its files.
+ * A roll has no names, so only the fingerprint that a named maker has signed shows that none were swapped.
+ */
+import { equalBytes, toHex } from '../../../../core/base/index.ts'
+import { rollEntries } from '../../../../core/election/index.ts'
+import { type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
+import { OfficeError } from '../../base/error.ts'
+import { personKey } from '../../importing/voters/directory.ts'
+import {
+  linesIn,
+  type RegisterEntry,
+  type RegisterFile,
+  readRegisterFile,
+} from '../../register/codes/register.ts'
+import { asAccepted, type RollFile, readRoll } from '../../register/codes/roll.ts'
+import { compareSpares, isAsMakerSigned } from '../../register/codes/signed-roll.ts'
+import type { RollPaths } from '../../register/rolls/series/registers.ts'
+import { withFingerprint } from './maker.ts'
+
+export interface AcceptedRegister {
+  readonly roll: RollFile
+  readonly lines: readonly RegisterEntry[]
+  /** `signed`: the roll's signatures cover this register. `sealed`: the holder of the codes has written it. */
+  readonly proof: 'signed' | 'sealed' | 'none'
+}
+
+/** Fails unless the files have the election's accepted roll, and one line for each of its credentials. */
+export async function checkAcceptedRegister(
+  record: ElectionRecord,
+  files: RollPaths,
+): Promise<AcceptedRegister> {
+  const { uuid } = record.draft
+  const roll = asAccepted(await readRoll(files.roll), record)
+  if (!equalBytes(roll.hash, record.roll!.hash)) throw unsignedError(uuid)
+
+  const register = await loadRollRegister(uuid, roll, files.register)
+  const lines = linesIn(register)
+  if (!provisionsOf(record).maker) return { roll, lines, proof: register.hasSeal ? 'sealed' : 'none' }
+  if (!isAsMakerSigned(record, withFingerprint(roll, uuid, [register]))) throw unsignedError(uuid)
+  return { roll, lines, proof: 'signed' }
+}
+
+/** Checks the register of all voters of a series. Its roll is never published, so the papers vouch for it. */
+export async function checkJointRegister(
+  id: string,
+  files: RollPaths,
+  papers: readonly AcceptedRegister[],
+): Promise<Omit<AcceptedRegister, 'proof'>> {
+  const roll = await readRoll(files.roll)
+  const lines = linesIn(await loadRollRegister(id, roll, files.register))
+  const people = new Set(lines.map(personKey))
+  const hasAll = papers.every((paper) => paper.lines.every((line) => people.has(personKey(line))))
+  if (!hasAll || people.size < lines.length) throw unsignedError(id)
+  return { roll, lines }
+}
+
+async function loadRollRegister(uuid: string, roll: RollFile, path: string): Promise<RegisterFile> {
+  const register = await readRegisterFile(uuid, path)
+  const lines = linesIn(register)
+  if (lines.some(({ isSecret }) => isSecret))
+    throw new OfficeError('register-secret', "the file has the voters' secret codes; ask for register.csv")
+
+  const listed = new Set(lines.map((line) => toHex(line.credentialOf())))
+  const fits =
+    lines.length === roll.voters && rollEntries(roll).every(({ credential }) => listed.has(toHex(credential)))
+  if (!fits || (register.hasSeal && register.proven()?.uuid !== uuid)) throw unsignedError(uuid)
+  compareSpares(roll, [register])
+  return register
+}
+
+function unsignedError(uuid: string): OfficeError {
+  return new OfficeError(
+    'register-unsigned',
+    `this is not the register that the registrars have signed for ${uuid}`,
+  )
+}

@@ -1,0 +1,162 @@
+/**
+ * Checks the roll of a draft that names the maker of its codes (core/ledger/roll/maker.ts). A signature there
+ * vouches for a register. So the fingerprint comes from a register that the signer has compared or made,
+ * never from the chain, and no option skips that.
+ */
+import type { Client } from '../../../../client/index.ts'
+import { equalBytes, toHex } from '../../../../core/base/index.ts'
+import { rollDigest, rollEntries } from '../../../../core/election/index.ts'
+import {
+  type ElectionRecord,
+  findNamedCodeMaker,
+  isNamedCodeMaker,
+  lacksCodeMakerRollSignature,
+  MAKER_SEAT,
+  MAX_ROLL_REPLACEMENTS,
+  WITHOUT_MAKER,
+} from '../../../../core/ledger/index.ts'
+import { pathExists } from '../../../../node/home/index.ts'
+import type { Problem } from '../../base/diagnostics/problem.ts'
+import { OfficeError, usageError } from '../../base/error.ts'
+import { nameOf } from '../../network/party-names.ts'
+import { pollUntil } from '../../network/transactions.ts'
+import { credentialsIn } from '../../register/codes/credentials-file.ts'
+import { linesIn, type RegisterFile, readRegisterFile } from '../../register/codes/register.ts'
+import type { RollFile } from '../../register/codes/roll.ts'
+import { isAsMakerSigned } from '../../register/codes/signed-roll.ts'
+import { rollStatusOf } from './roll-transactions.ts'
+
+/** An election that names a maker, and what a registrar is about to do in it. */
+export interface MakersElection {
+  readonly client: Client
+  readonly record: ElectionRecord
+  /** Undefined if the roll is only checked. */
+  readonly registrar: Uint8Array | undefined
+  /** The id of the series, if the election is one of its ballot papers and no copy. */
+  readonly series: string | undefined
+}
+
+/** Adds its register's fingerprint to a roll. Fails unless one register is sealed for exactly this roll. */
+export function withFingerprint(roll: RollFile, uuid: string, registers: readonly RegisterFile[]): RollFile {
+  const [register] = registers
+  const fingerprint =
+    registers.length === 1 && isSealedFor(register!, roll, uuid) && register!.fingerprint(roll.hash)
+  if (fingerprint) return { ...roll, fingerprint }
+  throw new OfficeError(
+    'register-unsealed',
+    `election ${uuid} names a maker of the codes, so it needs one register with a valid seal of the whole ` +
+      'roll. Take roll.json and the register as psephos credentials generate or copy wrote them',
+  )
+}
+
+function isSealedFor(register: RegisterFile, roll: RollFile, uuid: string): boolean {
+  const sealed = register.proven()
+  const entries = rollEntries(roll)
+  if (sealed?.uuid !== uuid || sealed.isWeighted !== roll.isWeighted || sealed.roll !== rollDigest(entries))
+    return false
+
+  const lines = linesIn(register)
+  const listed = new Set(lines.map((line) => toHex(line.credentialOf())))
+  return lines.length === entries.length && entries.every(({ credential }) => listed.has(toHex(credential)))
+}
+
+/** Fails unless a registrar may publish or sign this roll. `id` is the election or series that it names. */
+export async function requireMakerFirst(
+  election: MakersElection,
+  roll: RollFile,
+  { id, publishes }: { readonly id: string; readonly publishes?: boolean | undefined },
+): Promise<void> {
+  const { record, registrar, series } = election
+  if (registrar === undefined || record.roll !== undefined) return
+
+  // A new roll drops signatures. Papers that are signed one by one could end up with different codes.
+  if (series !== undefined && id !== series)
+    throw usageError(`these ballot papers name a maker, so give their common id ${series} and registers.zip`)
+  if (!publishes) return
+  if (!isNamedCodeMaker(record, registrar)) throw await fetchNotMakerError(election)
+  if (isNewRoll(record, roll) && rollsLeft(record) === 0)
+    throw new OfficeError(
+      'refused',
+      `the maker's seat has replaced its roll ${MAX_ROLL_REPLACEMENTS} times; ${WITHOUT_MAKER}`,
+    )
+}
+
+/**
+ * Returns a roll with the fingerprint of `register`, for a signer that has compared no register. Only the
+ * maker may do without that, if the secret codes lie in the same `directory`.
+ */
+export async function withOwnRegister(
+  { record, registrar, series }: MakersElection,
+  roll: RollFile,
+  { directory, register }: { readonly directory: string; readonly register: string },
+): Promise<RollFile> {
+  const { uuid } = record.draft
+  if (registrar === undefined || roll.fingerprint !== undefined) return roll
+  if (isNamedCodeMaker(record, registrar) && (await pathExists(await credentialsIn(directory))))
+    return withFingerprint(roll, uuid, [await readRegisterFile(uuid, register)])
+  throw usageError(
+    `election ${uuid} names a maker of the codes, so your signature covers the register. ` +
+      `Compare it with your own list of voters: add --voters FILE${series ? '' : ' --register FILE'}`,
+  )
+}
+
+/** Fails unless the maker has signed the roll's register, or is about to sign it. */
+export async function requireMakersRegister(election: MakersElection, roll: RollFile): Promise<void> {
+  const { client, record, registrar } = election
+  const { fingerprint } = roll
+  if (fingerprint === undefined) return
+  if (record.roll === undefined) {
+    const isUnsigned = lacksCodeMakerRollSignature(record) || isNewRoll(record, roll)
+    if (registrar === undefined ? isUnsigned : isNamedCodeMaker(record, registrar)) return
+  }
+
+  const read = async (): Promise<ElectionRecord> => (await client.election(record.draft.uuid)).record
+  // The maker's signature follows its roll, and may not have reached these peers yet.
+  const now = lacksCodeMakerRollSignature(record)
+    ? await pollUntil(read, (latest) => !lacksCodeMakerRollSignature(latest))
+    : record
+
+  if (lacksCodeMakerRollSignature(now)) throw await fetchNotMakerError(election)
+  if (isAsMakerSigned(now, roll)) return
+  throw new OfficeError(
+    'register-differs',
+    'the maker of the codes has signed another register or other spare codes than you have. ' +
+      'Ask the maker why they differ, and tell the other registrars',
+  )
+}
+
+async function fetchNotMakerError({ client, record }: MakersElection): Promise<OfficeError> {
+  const name = nameOf(await client.genesis(), 'registrar', findNamedCodeMaker(record)!)
+  return new OfficeError(
+    'not-maker',
+    `only ${name} can publish the roll of election ${record.draft.uuid}, and must sign it first. ` +
+      `If ${name} cannot, ${WITHOUT_MAKER}`,
+  )
+}
+
+/** Whether the maker has not begun to publish this roll, or has replaced it. */
+function isNewRoll({ roll, rolls }: ElectionRecord, { hash }: Pick<RollFile, 'hash'>): boolean {
+  return roll === undefined && !rolls.some((begun) => equalBytes(begun.hash, hash))
+}
+
+/** Counts the rolls that the maker's seat can still begin. */
+export function rollsLeft({ safeguards }: ElectionRecord): number {
+  return 1 + MAX_ROLL_REPLACEMENTS - safeguards!.rollSteps[MAKER_SEAT]!
+}
+
+/** Returns what a maker must know before it signs these rolls. Without a `roll`, it makes new codes. */
+export function replacementProblems(
+  rolls: readonly { readonly record: ElectionRecord; readonly roll?: RollFile }[],
+): readonly Problem[] {
+  const open = rolls.filter(
+    ({ record }) => findNamedCodeMaker(record) !== undefined && record.roll === undefined,
+  )
+  const replaced = open.filter(({ record, roll }) => !roll || !rollStatusOf(record, roll)?.signers.length)
+
+  const problems: Problem[] = []
+  if (replaced.some(({ record }) => record.rolls.some(({ signers }) => signers.length > 1)))
+    problems.push({ code: 'signatures-lapse', message: (t) => t.maker.lapses })
+  if (open.some(({ record, roll }) => rollsLeft(record) === 1 && (!roll || isNewRoll(record, roll))))
+    problems.push({ code: 'last-roll', message: (t) => t.maker.lastRoll })
+  return problems
+}

@@ -1,0 +1,209 @@
+/**
+ * Carries out the registrars' part of return codes (docs/specification/return-codes.md). The *printer*, a
+ * draft's first registrar, makes the codes with their secret, and shares that secret among the trustees in
+ * the *return key*. Without this key, the election is abandoned at its opening.
+ */
+import type { CertifiedElection, Client } from '../../../../client/index.ts'
+import { equalBytes, shell } from '../../../../core/base/index.ts'
+import {
+  buildDraftWithCurrentOfficers,
+  type ElectionRecord,
+  hasEndedWithoutResult,
+  isDraft,
+  lacksReturnKey,
+  printerOf,
+  provisionsOf,
+  returnKeyBody,
+  signTransaction,
+} from '../../../../core/ledger/index.ts'
+import { systemRandom } from '../../../../node/system/index.ts'
+import { textOf } from '../../base/diagnostics/message.ts'
+import { OfficeError } from '../../base/error.ts'
+import { oneLine } from '../../base/format/text.ts'
+import { returnCodesError } from '../../importing/drafts/return-codes.ts'
+import { namesOf } from '../../network/party-names.ts'
+import type { SigningSession } from '../../network/session.ts'
+import { pollUntil, sendAndWait } from '../../network/transactions.ts'
+import {
+  belongsTo,
+  isSharedBy,
+  loadReturnSecrets,
+  type ReturnSecret,
+  requireOwner,
+  secretOf,
+} from '../../register/codes/return-secret.ts'
+import type { RollFile } from '../../register/codes/roll.ts'
+import { type ActPlan, type ApprovedPlan, type ApprovedSession, coveredBy } from '../plan.ts'
+import { rollStatusOf } from './roll-transactions.ts'
+import { testTrustees } from './trustees-test.ts'
+
+/** The state of one election's return key. It is `unneeded` if the election was abandoned or has other codes. */
+export interface ReturnKeyStatus {
+  readonly election: string
+  readonly name: string
+  readonly state: 'sent' | 'awaits-roll' | 'awaits-ceremony' | 'unneeded'
+}
+
+/** The content has the state of each secret in a directory. Signing sends the keys that are `due`. */
+export interface ReturnKeyPlan extends ActPlan<readonly (ReturnKeyStatus['state'] | 'due')[]> {
+  readonly secrets: readonly (ReturnSecret & { readonly read: CertifiedElection })[]
+}
+
+export function isPrinter(record: ElectionRecord, registrar: Uint8Array): boolean {
+  return equalBytes(printerOf(buildDraftWithCurrentOfficers(record)), registrar)
+}
+
+/** Whether an election cannot open until its printer sends the return key. */
+export function awaitsReturnKey(record: ElectionRecord): boolean {
+  return isDraft(record) && lacksReturnKey(record)
+}
+
+/** Fails if an election has return codes, but its draft would not keep their promise. */
+export async function requireFitForReturnCodes(client: Client, record: ElectionRecord): Promise<void> {
+  if (!provisionsOf(record).returnCodes || record.roll !== undefined) return
+  const fault = returnCodesError(record.draft, (await client.genesis()).next.trustees)
+  if (fault === undefined) return
+  throw new OfficeError('return-codes-unfit', `do not sign; ask for a new draft. ${textOf(fault)}`)
+}
+
+/**
+ * Fails unless a registrar may sign a roll with return codes. The printer needs the roll's secret in
+ * `directory`. The others need the printer's signature, because no other roll ever gets a return key.
+ */
+export async function requirePrintersRoll(
+  client: Client,
+  record: ElectionRecord,
+  { roll, directory }: { readonly roll: RollFile; readonly directory: string },
+  publicKey: Uint8Array,
+): Promise<void> {
+  if (!provisionsOf(record).returnCodes || record.roll !== undefined) return
+
+  const { uuid, registrars } = record.draft
+  if (isPrinter(record, publicKey)) {
+    const returnSecret = (await loadReturnSecrets(directory)).find(({ election }) => election === uuid)
+    if (returnSecret !== undefined && (await belongsTo(returnSecret, roll.hash)))
+      return requireOwner(returnSecret, publicKey)
+    throw new OfficeError(
+      'return-secret-missing',
+      `election ${uuid} has return codes, but ${directory} lacks the secret of this roll. Make the codes ` +
+        'yourself with psephos credentials generate --draft FILE, and give the roll in their directory',
+    )
+  }
+
+  const hasSigned = (now: ElectionRecord): boolean =>
+    rollStatusOf(now, roll)?.signers.some((signer) => isPrinter(now, signer)) === true
+  const read = async (): Promise<ElectionRecord> => (await client.election(uuid)).record
+  // The printer's signature follows its roll, and may not have reached these peers yet.
+  if (rollStatusOf(record, roll) !== undefined && hasSigned(await pollUntil(read, hasSigned))) return
+  const [printer] = namesOf(await client.genesis(), 'registrar', registrars)
+  throw new OfficeError(
+    'not-printer',
+    `election ${uuid} has return codes, so ${printer} must make the codes and publish their roll. ` +
+      'Sign that roll afterwards',
+  )
+}
+
+/** Finds the return keys that are due for the codes in a directory. */
+export async function planReturnKeys(client: Client, directory: string): Promise<ReturnKeyPlan> {
+  const stored = await loadReturnSecrets(directory)
+  if (stored.length === 0)
+    throw new OfficeError(
+      'return-secret-missing',
+      `${directory} has no secret of return codes; name the directory that psephos credentials generate wrote`,
+    )
+
+  const secrets = await Promise.all(
+    stored.map(async (returnSecret) => ({
+      ...returnSecret,
+      read: await client.election(returnSecret.election),
+    })),
+  )
+  const content = await Promise.all(
+    secrets.map((returnSecret) => fetchKeyState(returnSecret.read, returnSecret)),
+  )
+  const elections = stored.map(({ election }) => election)
+  return { act: 'return-key', office: 'registrar', elections, content, problems: [], secrets }
+}
+
+/** Sends the due keys, and tests the trustees through the voters' `pages`. It can be repeated. */
+export async function signReturnKeys(
+  { content, secrets }: ApprovedPlan<ReturnKeyPlan>,
+  session: SigningSession,
+  pages: readonly string[] = [],
+): Promise<readonly ReturnKeyStatus[]> {
+  const standings: ReturnKeyStatus[] = []
+  for (const [i, returnSecret] of secrets.entries()) {
+    const { uuid: election, name } = returnSecret.read.record.draft
+    const state = content[i]!
+    if (state === 'due') await sendKey(returnSecret.read, returnSecret, session)
+    standings.push({ election, name, state: state === 'due' ? 'sent' : state })
+  }
+
+  const keyed = secrets.filter((_, i) => standings[i]!.state === 'sent').map(({ read }) => read)
+  await testTrustees(session, keyed, pages, session.reporter)
+  return standings
+}
+
+/** Sends the keys that the printer's own signatures have made due. Returns the records after that. */
+export async function sendDueReturnKeys(
+  signed: readonly ElectionRecord[],
+  directory: string,
+  session: ApprovedSession,
+): Promise<readonly ElectionRecord[]> {
+  const { client, key } = session
+  const isDue = signed.some(
+    (record) => record.roll && awaitsReturnKey(record) && isPrinter(record, key.publicKey),
+  )
+  if (!isDue || (await loadReturnSecrets(directory)).length === 0) return signed
+
+  // The approval of a roll covers its return key, without which the election cannot open.
+  const plan = await planReturnKeys(client, directory)
+  await signReturnKeys(coveredBy(session.approved, plan), session)
+  return Promise.all(signed.map(async ({ draft }) => (await client.election(draft.uuid)).record))
+}
+
+async function fetchKeyState(
+  { record, ceremony }: CertifiedElection,
+  returnSecret: ReturnSecret,
+): Promise<ReturnKeyStatus['state'] | 'due'> {
+  const { returnKey, roll } = record
+  if (returnKey && !hasEndedWithoutResult(record) && isSharedBy(returnSecret, returnKey)) return 'sent'
+  if (!awaitsReturnKey(record)) return 'unneeded'
+  if (roll === undefined) return 'awaits-roll'
+  if (!(await belongsTo(returnSecret, roll.hash))) return 'unneeded'
+  return ceremony.step === 'done' ? 'due' : 'awaits-ceremony'
+}
+
+async function sendKey(
+  read: CertifiedElection,
+  returnSecret: ReturnSecret,
+  session: SigningSession,
+): Promise<void> {
+  const { uuid, name } = read.record.draft
+  const { publicKey, privateKey } = session.key
+  session.reporter.progress(`sending the return key of "${oneLine(name)}"`)
+  if (!isPrinter(read.record, publicKey))
+    throw new OfficeError(
+      'not-printer',
+      `only the first registrar of ${uuid} can send its return key; use that registrar's key`,
+    )
+
+  const { networkId } = session.trust
+  const secret = secretOf(returnSecret, session.key)
+  const key = signTransaction(networkId, returnKeyBody(networkId, read, secret, systemRandom), privateKey)
+  const { record } = await sendAndWait(session, uuid, [key], (now) => !awaitsReturnKey(now), session.timeoutS)
+  if (lacksReturnKey(record))
+    throw new OfficeError('refused', `election ${uuid} ended before its return key was final`)
+}
+
+/** Fails if deleting the secrets in a directory would keep an election from opening. */
+export async function requireKeysSent(client: Client, directory: string): Promise<void> {
+  const { elections, content } = await planReturnKeys(client, directory)
+  const waiting = elections.find((_, i) => content[i] !== 'sent' && content[i] !== 'unneeded')
+  if (waiting === undefined) return
+  throw new OfficeError(
+    'return-key-unsent',
+    `nothing was deleted, because election ${waiting} cannot open without its return key. ` +
+      shell`Send it first: psephos roll return-key ${directory} --key REGISTRAR.key --home DIR`,
+  )
+}

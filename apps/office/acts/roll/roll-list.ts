@@ -1,0 +1,294 @@
+/** Compares a roll with a registrar's own list of voters and with the roll's registers. */
+
+import type { Client } from '../../../../client/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
+import { rollDigest, rollEntries } from '../../../../core/election/index.ts'
+import { exchangeIn } from '../../../../core/election/internal.ts'
+import { type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
+import type { Reporter } from '../../base/diagnostics/reporter.ts'
+import { OfficeError, usageError } from '../../base/error.ts'
+import { requireEligible } from '../../importing/drafts/eligible.ts'
+import { rescale } from '../../importing/voters/scale.ts'
+import type { VoterList } from '../../importing/voters/voter-list.ts'
+import type { VotersFile } from '../../importing/voters/voters-file.ts'
+import { correctList, loadOriginalRegister, type OldFiles } from '../../register/codes/changes/copy.ts'
+import {
+  type ComparedPeople,
+  type ComparedVoter,
+  compareNumbers,
+  comparePeople,
+  quotedNames,
+} from '../../register/codes/compare.ts'
+import { canBeExchanged, heldExchanges } from '../../register/codes/fixed-registers.ts'
+import {
+  linesIn,
+  type RegisterEntry,
+  type RegisterFile,
+  readRegisterFile,
+} from '../../register/codes/register.ts'
+import { letterCounts, type RollFile, rollOfPeople } from '../../register/codes/roll.ts'
+import type { SealedFor } from '../../register/codes/seal.ts'
+import { compareSpares, requireSpares } from '../../register/codes/signed-roll.ts'
+import {
+  otherExchanges,
+  type RollSigner,
+  requireOneGroupEach,
+  splitRegisters,
+  type TicketHolders,
+} from '../../register/rolls/exchange/groups.ts'
+import type { ProblemCollector } from '../../register/rolls/problem-collector.ts'
+import { checkRegisters } from '../strike/strike.ts'
+import { withFingerprint } from './maker.ts'
+
+/** The files with which a registrar compares a roll. */
+export interface ListInput extends Partial<OldFiles> {
+  /** The registrar's own list of voters. */
+  readonly list?: Pick<VotersFile, 'path' | 'voters' | 'otherColumns'> | undefined
+  /**
+   * The paths of the registers, which say who holds each credential on the roll. Without them, only the
+   * number of voters and their weights are compared.
+   */
+  readonly register?: readonly string[]
+  /**
+   * If set to `omit`, people on the list of voters are allowed to be missing from the roll. A warning names
+   * them.
+   */
+  readonly missing?: 'omit'
+  /**
+   * How to treat a register without a valid seal (`seal.ts`): `refuse` throws, and `trust` accepts it. The
+   * default is a warning.
+   */
+  readonly unproven?: 'refuse' | 'trust'
+  /** Whether to sign a roll without checking it against the election's exchanges. */
+  readonly despiteExchange?: boolean
+  /** The registrar's key, if the notes beside it are to be compared and continued. */
+  readonly signer?: RollSigner | undefined
+}
+
+/** The result of a comparison with the list of voters. */
+export interface RollComparison {
+  readonly roll: RollFile
+  readonly compared: 'nothing' | 'numbers' | 'people'
+  /** The voters on the roll, if `compared` is `people`. */
+  readonly people: readonly ComparedVoter[]
+  /** The lines that a registrar keeps of the registers: `people`, and those that belong to no person. */
+  readonly lines: readonly ComparedVoter[]
+  /** The lines of each register, with its spares. */
+  readonly registers: readonly (readonly RegisterEntry[])[]
+  /** For an exchange: its ticket holders, and the rolls of other groups that they were compared with. */
+  readonly groups?: { readonly holders: TicketHolders; readonly comparedRolls: readonly string[] } | undefined
+}
+
+/** The election or exchange that a roll belongs to. */
+export interface RollTarget {
+  readonly client: Client
+  readonly record: ElectionRecord
+}
+
+/** A roll, and the file that it was read from. */
+interface ComparedRoll extends RollFile {
+  readonly file: string
+}
+
+/** Compares a roll with the list of voters and the registers, and throws if they do not match. */
+export async function compareWithList(
+  roll: ComparedRoll,
+  target: RollTarget | undefined,
+  options: ListInput,
+  collector: ProblemCollector,
+): Promise<RollComparison> {
+  const { file, hash } = roll
+  if (target !== undefined) requireSpares(roll, target.record, collector.under('no-spares'))
+  const expected = await fetchExpectedVoters(target, options, collector.under('original-voters'))
+  const list = expected && rescale(expected, roll.weightScale)
+
+  const { register: files = [], despiteExchange = false, signer } = options
+  const path = options.list?.path
+  if (path === undefined && files.length > 0)
+    throw usageError('--register needs your own list of voters to compare it with: add --voters FILE')
+  const mayOmit = options.missing === 'omit'
+  if (mayOmit && files.length === 0)
+    throw usageError('--missing omit names the voters who are left out: add --voters FILE --register FILE')
+
+  if (path === undefined || list === undefined) {
+    requireEligibleUnlisted(roll, target)
+    return { roll, compared: 'nothing', people: [], lines: [], registers: [] }
+  }
+  if (files.length === 0) {
+    compareNumbers(file, rollOfPeople(roll), path, list)
+    return { roll, compared: 'numbers', people: [], lines: [], registers: [] }
+  }
+
+  const entries = rollEntries(rollOfPeople(roll))
+  if (target !== undefined) await requireNoExchanges(target, entries.length)
+  const record = target?.record
+  const uuid = record?.draft.uuid ?? ''
+  const loaded: RegisterFile[] = []
+  for (const registerFile of files) loaded.push(await readRegisterFile(uuid, registerFile))
+  const peopleByFile = loaded.map(({ people }) => people)
+
+  const exchange = record && exchangeIn(record.draft.questions)
+  const others = target === undefined ? [] : await otherExchanges(target.client, target.record)
+  const { own: registers, given } = splitRegisters(peopleByFile, hash, others, list, signer)
+  const spares = compareSpares(roll, loaded)
+  const compared = comparePeople(entries, registers.flat(), list, exchange, mayOmit)
+  await requireAllEligible(target, compared, list)
+  const proofs = loaded.map((register) => register.proven())
+  const ownProofs = proofs.filter((_, i) => registers.includes(peopleByFile[i]!))
+
+  const isOpen = !exchange && !record?.roll
+  for (const [i, people] of peopleByFile.entries())
+    if (registers.includes(people))
+      requireOwnRoll(roll, uuid, proofs[i], people.length + spares.length, isOpen)
+  const fingerprinted = record && provisionsOf(record).maker ? withFingerprint(roll, uuid, loaded) : roll
+
+  const people = compared.voters
+  const holders = exchange && {
+    uuid,
+    hash,
+    exchange,
+    people,
+    tickets: entries.map(({ credential }) => toHex(credential)),
+  }
+  const groups = { others, given, list, signer, despiteExchange }
+  const comparedRolls =
+    holders === undefined ? [] : await requireOneGroupEach(holders, groups, collector.under('other-groups'))
+
+  noteGaps(compared, collector)
+  // Anybody could have written a register without a valid seal.
+  const unproven = options.unproven === 'trust' ? [] : files.filter((_, i) => proofs[i] === undefined)
+  if (unproven.length > 0 && options.unproven === 'refuse')
+    throw new OfficeError('register-unproven', 'the register has no valid seal')
+  for (const unsealed of unproven) collector.add('unsealed', (t) => t.unsealed({ file: unsealed }))
+  if (isOpen && isPartlySealed(ownProofs)) collector.add('partly-sealed', (t) => t.partlySealed)
+
+  const whole = loaded.filter((register) => registers.includes(register.people)).map(linesIn)
+  return {
+    roll: fingerprinted,
+    compared: 'people',
+    people,
+    lines: [...people, ...spares],
+    registers: whole,
+    groups: holders && { holders, comparedRolls },
+  }
+}
+
+/** Fails if a roll leaves out listed people, or is that of an exchange, and a quorum would not count them all. */
+async function requireAllEligible(
+  target: RollTarget | undefined,
+  { omitted }: ComparedPeople,
+  list: VoterList['voters'],
+): Promise<void> {
+  const exchange = target && exchangeIn(target.record.draft.questions)
+  if (target === undefined || (exchange === undefined && omitted.length === 0)) return
+  const { record } = exchange ? await target.client.election(exchange.election) : target
+  requireEligible(
+    record,
+    list.map(({ weight }) => weight),
+  )
+}
+
+/** A registrar's codes come with the draft's spares. So a roll without any may have only those who enrolled. */
+function requireEligibleUnlisted(roll: RollFile, target: RollTarget | undefined): void {
+  if (target && provisionsOf(target.record).spares && letterCounts(roll).spareLetters === 0)
+    requireEligible(target.record)
+}
+
+/** Returns the registrar's list; for a corrected copy, after the changes of the cancelled election. */
+async function fetchExpectedVoters(
+  target: RollTarget | undefined,
+  options: ListInput,
+  reporter: Reporter,
+): Promise<VoterList['voters'] | undefined> {
+  const { oldRegister, signer } = options
+  const listed = options.list?.voters
+  if (oldRegister === undefined) return listed
+  if (target === undefined || listed === undefined)
+    throw usageError('--old-register needs the election and your list of voters (--voters)')
+
+  const { client, record } = target
+  const book = await loadOriginalRegister(client, record, { ...options, oldRegister })
+  const { draft, roll } = book.elections[0]!.record
+  if (roll === undefined)
+    throw usageError(
+      `${draft.uuid} accepted no roll, so leave out --old-register. ` +
+        'For a ballot paper, give a list with only the voters of that paper',
+    )
+
+  if (signer !== undefined) {
+    // The old register says who was removed, so a later one could take any voter off the list.
+    const original = await client.election(draft.uuid)
+    const files = { key: signer.key, register: [oldRegister] }
+    const advice = 'so nothing was signed. Give that one'
+    for (const doubt of await checkRegisters(target, original, signer.signingKey, files, advice))
+      reporter.warn(`${oldRegister}: ${doubt}`)
+  }
+  return correctList(listed, book, reporter)
+}
+
+/**
+ * Fails if a sealed register was made for another election. If `comparesForm` is set, also fails if the roll
+ * has changed since the register was sealed. The roll counts as changed if a weight differs, or if the roll
+ * was rewritten in its other form (with or without weights of 1, see `roll-forms.ts`).
+ */
+function requireOwnRoll(
+  roll: ComparedRoll,
+  uuid: string,
+  sealed: Partial<SealedFor> | undefined,
+  lines: number,
+  comparesForm: boolean,
+): void {
+  if (uuid !== '' && (sealed?.uuid ?? uuid) !== uuid)
+    throw new OfficeError(
+      'register-unfit',
+      `the register was made for election ${sealed?.uuid}, so its codes cannot vote in ${uuid}. ` +
+        'Ask for new codes',
+    )
+
+  if (!comparesForm || lines !== roll.voters || sealed?.roll === undefined) return
+  if (sealed.isWeighted !== roll.isWeighted || sealed.roll !== rollDigest(rollEntries(roll)))
+    throw new OfficeError(
+      'register-unfit',
+      `${roll.file} is a changed copy of the roll that the register was made for. ` +
+        'Take roll.json from the registrar who made the codes',
+    )
+}
+
+/**
+ * Fails if the roll comes from exchanges. An exchange hides which voter owns which credential, so any
+ * register for such a roll must be forged.
+ */
+async function requireNoExchanges({ client, record: { draft } }: RollTarget, voters: number): Promise<void> {
+  const exchanges = await client.exchanges(await client.election(draft.uuid))
+  if (!canBeExchanged(heldExchanges(exchanges), voters)) return
+  throw new OfficeError(
+    'register-unfit',
+    `election ${draft.uuid} has exchanges, so no register can say whose credential is whose. ` +
+      'Leave out --register. If another registrar sent you a register of this roll, tell the others',
+  )
+}
+
+/**
+ * Warns about voters without a ticket or credential. Also warns about voter numbers and e-mail addresses that
+ * are in the register but not in the list of voters.
+ */
+function noteGaps({ withoutTicket, omitted, aliased }: ComparedPeople, collector: ProblemCollector): void {
+  if (withoutTicket.length > 0)
+    collector.add('without-ticket', (t) =>
+      t.withoutTicket({ count: withoutTicket.length, names: quotedNames(withoutTicket) }),
+    )
+  // Name every omitted voter. If the warning were cut short, the roll's author could hide an omission in the
+  // part that is not shown.
+  if (omitted.length > 0)
+    collector.add('omitted', (t) =>
+      t.omitted({ count: omitted.length, names: omitted.map((name) => `"${name}"`).join(', ') }),
+    )
+  if (aliased.length > 0)
+    collector.add('aliased', (t) => t.aliased({ count: aliased.length, names: quotedNames(aliased) }))
+}
+
+/** Whether a sealed register covers only a part of a roll, and the rest does not come from voters' own entries. */
+function isPartlySealed(proofs: readonly (Partial<SealedFor> | undefined)[]): boolean {
+  const sealed = proofs.filter((proof) => proof?.roll !== undefined).length
+  return sealed > 0 && sealed + proofs.filter((proof) => proof === undefined).length > 1
+}

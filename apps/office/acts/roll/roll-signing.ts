@@ -1,0 +1,466 @@
+/**
+ * Plans and signs the rolls of a list of elections: of one election or exchange, or of all ballot papers of a
+ * series. All rolls are checked before any is signed. An interrupted signing can be repeated.
+ */
+
+import { dirname, resolve } from 'node:path'
+import {
+  allRecords,
+  type Client,
+  type Custody,
+  type ElectionGroup,
+  readOriginals,
+} from '../../../../client/index.ts'
+import { equalBytes, shell, toHex } from '../../../../core/base/index.ts'
+import { exchangeIn } from '../../../../core/election/internal.ts'
+import {
+  type ElectionRecord,
+  eligibleOf,
+  hasEndedWithoutResult,
+  haveSameTexts,
+  isCorrectedElectionCopy,
+  provisionsOf,
+} from '../../../../core/ledger/index.ts'
+import { isElectorateOfIncompletePoll } from '../../../../core/ledger/record/electorate.ts'
+import { pathExists } from '../../../../node/home/index.ts'
+import { ImpossibleError } from '../../base/diagnostics/impossible-error.ts'
+import type { Problem } from '../../base/diagnostics/problem.ts'
+import { type Reporter, reportFact } from '../../base/diagnostics/reporter.ts'
+import { OfficeError, usageError } from '../../base/error.ts'
+import { requiredScale, requireScale, rescale, scaleOf } from '../../importing/voters/scale.ts'
+import type { VotersFile } from '../../importing/voters/voters-file.ts'
+import { listWarnings } from '../../importing/voters/warnings.ts'
+import { requireSameQuestions } from '../../network/queries/other-questions.ts'
+import {
+  fetchCodeGroup,
+  fetchPapersAround,
+  isPaperGroup,
+  memberOf,
+  type PaperGroup,
+  requirePapers,
+  requireSameTerms,
+} from '../../network/queries/papers.ts'
+import { warnOfDescriptions } from '../../network/queries/polls.ts'
+import type { SigningSession } from '../../network/session.ts'
+import { pollUntil } from '../../network/transactions.ts'
+import { findRevivedVoters, type OldFiles } from '../../register/codes/changes/copy.ts'
+import { hasRevokedSince } from '../../register/codes/changes/later-changes.ts'
+import { labelOf, quotedNames } from '../../register/codes/compare.ts'
+import { registerIn } from '../../register/codes/credentials-file.ts'
+import { fingerprintOf, fixRegisters } from '../../register/codes/fixed-registers.ts'
+import {
+  asAccepted,
+  type RollFile,
+  readRoll,
+  rollOfPeople,
+  warnOfWeights,
+} from '../../register/codes/roll.ts'
+import type { WeightReport } from '../../register/codes/weight-report.ts'
+import {
+  noteShortExchanges,
+  requireExchanged,
+  requireOwnTickets,
+  requireReserveNeeded,
+} from '../../register/rolls/exchange/compare.ts'
+import type { ListedExchangeOptions } from '../../register/rolls/exchange/credentials.ts'
+import { noteHolders, warnOfUncomparedGroups } from '../../register/rolls/exchange/groups.ts'
+import { type ProblemCollector, withProblems } from '../../register/rolls/problem-collector.ts'
+import { allot, limitedPaperName } from '../../register/rolls/series/allot.ts'
+import type { RollPaths } from '../../register/rolls/series/registers.ts'
+import { custodyProblems } from '../draft/custody.ts'
+import { readTerms } from '../draft/terms.ts'
+import type { ActPlan, ApprovedPlan } from '../plan.ts'
+import { saveNote } from '../release/carried-notes.ts'
+import { replacementProblems, requireMakerFirst, requireMakersRegister, withOwnRegister } from './maker.ts'
+import {
+  awaitsReturnKey,
+  isPrinter,
+  requireFitForReturnCodes,
+  requirePrintersRoll,
+  sendDueReturnKeys,
+} from './return-key.ts'
+import { compareWithList, type ListInput, type RollComparison } from './roll-list.ts'
+import { despiteCopies, publishRoll, rollStatusOf, signRoll } from './roll-transactions.ts'
+import { comparePapers, ofPaper } from './series-rolls.ts'
+
+export interface RollInput extends ListInput, ListedExchangeOptions {
+  readonly list?: VotersFile | undefined
+  /** The files of a copy's original, for a registrar who compares no list. They show revoked codes. */
+  readonly oldFiles?: OldFiles | undefined
+  /** The content of `roll.json`, if the caller has read it before connecting. */
+  readonly content?: RollFile | undefined
+  /** The registrar who will sign. Without one, the rolls are only checked. */
+  readonly registrar?: Uint8Array | undefined
+  /** Whether to publish the rolls, too. Otherwise, another registrar must have published them. */
+  readonly publishes?: boolean
+  /** Whether an election that has accepted this very roll is no error, unless it is void. */
+  readonly isRepeatable?: boolean
+  /** Whether to note where the register of ballot papers is, so that a release finds it. */
+  readonly notesPath?: boolean
+  /** Whether the terms are cards for a terminal. A card also names the trustees and registrars. */
+  readonly hasCards?: boolean
+}
+
+/** A roll that has passed the checks for its election. */
+export interface CheckedRoll extends RollComparison {
+  readonly record: ElectionRecord
+  /** The election as the network has it, in lines for a terminal. */
+  readonly terms: readonly string[]
+  readonly weights: WeightReport
+  /** True if the roll was compared with the result of the election's exchanges and matched it. */
+  readonly isExchanged: boolean
+}
+
+export interface RollPlan
+  extends ActPlan<{
+    readonly publishes: boolean
+    readonly rolls: readonly Pick<RollFile, 'hash' | 'spares' | 'fingerprint'>[]
+  }> {
+  /** The ballot papers, or the one election. */
+  readonly group: ElectionGroup
+  /** The entries behind the content's hashes. Abandoned and corrected ballot papers are left out. */
+  readonly rolls: readonly CheckedRoll[]
+  /** The roll of all voters. For ballot papers, it is never published. */
+  readonly all: RollComparison
+  readonly custody: Custody
+  /** The directory of the file, in which the printer has the secrets of the return codes. */
+  readonly directory: string
+  /** The path of the key beside which the compared registers are noted. */
+  readonly notes: string | undefined
+  /** The id of a series or corrected paper and the path of its register, to be noted beside the key. */
+  readonly pathNote: readonly [id: string, path: string] | undefined
+}
+
+/** Checks `roll.json` for an election, or `registers.zip` for a series. A registrar signs no roll unseen. */
+export async function planRolls(
+  client: Client,
+  id: string,
+  file: string,
+  input: RollInput,
+  reporter: Reporter,
+): Promise<RollPlan> {
+  const { list, registrar, publishes = false } = input
+  const group = await fetchCodeGroup(client, id)
+  const papers = isPaperGroup(group) ? group : undefined
+  if (papers && registrar && !publishes && list === undefined)
+    throw usageError('only your own list of voters shows who must get which ballot paper; add --voters FILE')
+  const around = papers ?? (await fetchPapersAround(client, group.members[0]!.read.record))
+
+  const plan = await withProblems(reporter, async (collector) => {
+    const check = async (uuid: string, files: RollPaths, listInput: ListInput): Promise<CheckedRoll> => {
+      const roll = { ...(input.content ?? (await readRoll(files.roll))), file }
+      return checkMemberRoll(
+        client,
+        uuid,
+        roll,
+        { ...input, ...listInput, id, around, ownRegister: files.register },
+        collector,
+      )
+    }
+    if (papers) return { ...(await comparePapers(papers, file, input, check, collector)), register: file }
+
+    const ownRegister = await registerIn(dirname(file))
+    const all = await check(id, { roll: file, register: ownRegister }, input)
+    return { all, rolls: [all], register: input.register?.[0] ?? ownRegister }
+  })
+
+  const { all, rolls, register } = plan
+  const { record, compared } = rolls[0]!
+  const custody = await client.custody(record.draft.uuid)
+  const problems = [
+    ...plan.problems,
+    ...custodyProblems(custody),
+    ...(registrar ? replacementProblems(rolls) : []),
+    ...(list ? findListProblems(list, papers) : []),
+    ...(around && !papers ? await checkRevocations(client, record, around, register, input) : []),
+  ]
+
+  // A release trusts only a register that this registrar has published or compared.
+  const isNoted =
+    input.notesPath && (publishes || compared === 'people') && (papers || isCorrectedElectionCopy(record))
+
+  return {
+    act: 'roll',
+    office: 'registrar',
+    elections: rolls.map(({ record }) => record.draft.uuid),
+    content: { publishes, rolls: rolls.map(({ roll }) => signedPart(roll)) },
+    problems,
+    group,
+    rolls,
+    all,
+    custody,
+    directory: dirname(file),
+    notes: input.signer?.key,
+    pathNote: isNoted ? [id, resolve(register)] : undefined,
+  }
+}
+
+/** Returns the doubts about the lines of a list, and about the values that decide who gets which paper. */
+function findListProblems(list: VotersFile, papers: PaperGroup | undefined): readonly Problem[] {
+  return [
+    ...listWarnings(list).map((message) => ({ code: 'voters', message })),
+    ...(papers ? allot(papers.series, list).doubts : []).map((message) => ({ code: 'papers', message })),
+  ]
+}
+
+/** Warns if the roll of a corrected paper has a code that another paper has revoked, or may have one. */
+async function checkRevocations(
+  client: Client,
+  copy: ElectionRecord,
+  papers: PaperGroup,
+  register: string,
+  { oldRegister, ...input }: RollInput,
+): Promise<readonly Problem[]> {
+  if (!isCorrectedElectionCopy(copy) || copy.roll !== undefined || !hasRevokedSince(copy, allRecords(papers)))
+    return []
+
+  const files = oldRegister === undefined ? input.oldFiles : { ...input, oldRegister }
+  if (files === undefined || !(await pathExists(register))) {
+    const advice = 'To find out, add --voters FILE --register FILE --old-register FILE'
+    return [{ code: 'revocations-unchecked', message: (t) => t.spares.mayRevive, advice, isAdvisory: true }]
+  }
+  const revived = await findRevivedVoters(client, copy, { ...files, register })
+  const names = quotedNames(revived.map(labelOf))
+  return revived.length === 0 ? [] : [{ code: 'code-revived', message: (t) => t.spares.revived({ names }) }]
+}
+
+function signedPart({ hash, spares = [], fingerprint }: RollFile): RollPlan['content']['rolls'][number] {
+  return { hash, spares, ...(fingerprint && { fingerprint }) }
+}
+
+/** Checks a roll file without a network, and compares it with the list of voters. */
+export function checkRoll(
+  file: string,
+  input: ListInput,
+  reporter: Reporter,
+): Promise<RollComparison & Pick<CheckedRoll, 'weights'> & Pick<ActPlan, 'problems'>> {
+  return withProblems(reporter, async (collector) => {
+    const roll = await readRoll(file)
+    const weights = warnOfWeights(rollOfPeople(roll), collector.under('weights'))
+    return { weights, ...(await compareWithList({ ...roll, file }, undefined, input, collector)) }
+  })
+}
+
+type NamedRoll = RollFile & { readonly file: string }
+
+interface MemberInput extends Omit<RollInput, 'list'>, ListInput {
+  /** The ballot papers of which the election is one, or corrects one. */
+  readonly around: PaperGroup | undefined
+  /** The id of the series if the election is checked as one of its ballot papers. */
+  readonly id: string
+  /** The path of the register that comes with the roll. */
+  readonly ownRegister: string
+}
+
+async function checkMemberRoll(
+  client: Client,
+  uuid: string,
+  offered: NamedRoll,
+  input: MemberInput,
+  collector: ProblemCollector,
+): Promise<CheckedRoll> {
+  const { registrar, publishes, id } = input
+  const record = await pollUntil(
+    async () => (await client.election(uuid)).record,
+    (now) =>
+      !registrar ||
+      publishes ||
+      hasEndedWithoutResult(now) ||
+      (now.roll ?? rollStatusOf(now, offered)) !== undefined,
+  )
+
+  const accepted = { ...offered, ...asAccepted(offered, record) }
+  requireTakes(record, accepted, input)
+  await requireFitForPoll(client, record)
+  const roll = await withScale(client, record, accepted, input)
+
+  const papers = isCorrectedElectionCopy(record) ? undefined : input.around
+  const makersElection = provisionsOf(record).maker && { client, record, registrar, series: papers?.id }
+  if (makersElection) await requireMakerFirst(makersElection, roll, input)
+  requireEnoughVoters(record, rollOfPeople(roll).voters)
+  await requireFitForReturnCodes(client, record)
+
+  if (registrar !== undefined) {
+    await requirePrintersRoll(client, record, { roll, directory: dirname(roll.file) }, registrar)
+    if (id === uuid && papers) requireSameTerms(requirePapers(papers))
+    await warnOfDescriptions(client, uuid, collector.under('descriptions'))
+    await requireReserveNeeded(client, record)
+  }
+
+  const terms = await readTerms(client, record, input.hasCards)
+  const isExchanged = await checkExchanges(client, record, roll, input, collector)
+  const comparison = await compareWithList(roll, { client, record }, input, collector)
+
+  const ownFiles = { directory: dirname(roll.file), register: input.ownRegister }
+  const fingerprinted = makersElection
+    ? await withOwnRegister(makersElection, comparison.roll, ownFiles)
+    : comparison.roll
+  if (makersElection) await requireMakersRegister(makersElection, fingerprinted)
+
+  // Do not warn about weights for an exchange, because its result contains no votes.
+  const isExchange = exchangeIn(record.draft.questions) !== undefined
+  const weights = warnOfWeights(
+    rollOfPeople(roll),
+    isExchange ? { warn: () => {} } : collector.under('weights'),
+    papers && limitedPaperName(papers.series, memberOf(papers, record)!.number),
+    record,
+  )
+  return { ...comparison, roll: fingerprinted, record, terms, weights, isExchanged }
+}
+
+/**
+ * Fails for the copy of an electorate unless its poll is complete and has the same questions and texts.
+ * The ledger ensures all this only from protocol version 6 on.
+ */
+async function requireFitForPoll(client: Client, record: ElectionRecord): Promise<void> {
+  const originals = record.roll === undefined ? await readOriginals(client, record) : []
+  const origin = originals[0]?.record
+  const original = originals.at(-1)?.record
+  if (origin === undefined || original === undefined) return
+
+  if (isElectorateOfIncompletePoll(origin)) throw new ImpossibleError((t) => t.earlyCopy, 'poll-incomplete')
+  if (origin.ending?.electorates === undefined) return
+  requireSameQuestions([origin, record])
+  if (!haveSameTexts(record, original)) throw new ImpossibleError((t) => t.otherTexts)
+}
+
+/** Fails unless the roll has the scale that its election needs. A roll without one has that of the list. */
+async function withScale(
+  client: Client,
+  record: ElectionRecord,
+  roll: NamedRoll,
+  { list }: ListInput,
+): Promise<NamedRoll> {
+  const exchange = exchangeIn(record.draft.questions)
+  const required = requiredScale(record, exchange && (await client.election(exchange.election)).record)
+  if (record.roll === undefined) requireScale(roll.weightScale ?? scaleOf(list?.voters ?? []), required)
+  return required === undefined ? roll : { ...roll, weightScale: required }
+}
+
+/** Fails unless the election has accepted this roll, or can still get the registrar's signature for it. */
+function requireTakes(
+  record: ElectionRecord,
+  roll: NamedRoll,
+  { id, registrar, publishes, isRepeatable }: MemberInput,
+): void {
+  const { uuid } = record.draft
+  const isKnown = rollStatusOf(record, roll) !== undefined
+  if (isRepeatable && isKnown && record.roll !== undefined && !hasEndedWithoutResult(record)) return
+
+  const cosigns = registrar !== undefined && !publishes
+  if (hasEndedWithoutResult(record) && (cosigns || (publishes && record.roll === undefined)))
+    throw new OfficeError(
+      cosigns ? 'refused' : 'wrong-phase',
+      `election ${uuid} was abandoned: ${record.reason ?? 'no reason is given'}; ` +
+        'it needs a new draft with another id, and new codes. Publish their roll before the new opening',
+    )
+  // After an interruption, some ballot papers may have accepted their rolls already.
+  if (record.roll !== undefined && (!isKnown || (publishes && id === uuid)))
+    throw new OfficeError(
+      registrar === undefined && id === uuid ? 'roll-differs' : 'roll-exists',
+      `election ${uuid} ${publishes ? 'already has an accepted roll' : 'has accepted another roll,'} of ` +
+        `${eligibleOf(record)!.voters} voters, with hash ${toHex(record.roll.hash)}. ` +
+        'An accepted roll cannot be replaced',
+    )
+  if (cosigns && !isKnown)
+    throw new OfficeError(
+      'roll-unknown',
+      provisionsOf(record).maker
+        ? `the maker has not published this roll (hash ${toHex(roll.hash)}) for election ${uuid}, ` +
+            'or has replaced it; ask for its newest roll and register'
+        : `nobody has published this roll (hash ${toHex(roll.hash)}) for election ${uuid}; ` +
+            shell`publish it with psephos roll publish ${id} ${roll.file} --key REGISTRAR.key --home DIR`,
+    )
+}
+
+/**
+ * Fails if a roll that is not accepted yet has fewer voters than the election's count needs ballots. An election
+ * with paper ballots takes any roll, because its voters on paper need it to open.
+ */
+function requireEnoughVoters(record: ElectionRecord, voters: number): void {
+  const { leastBallots = 0, paper } = provisionsOf(record)
+  if (paper !== true && record.roll === undefined && voters < leastBallots)
+    throw new ImpossibleError((t) => t.ending.fewVoters({ voters, least: leastBallots }), 'roll-too-short')
+}
+
+/** Fails unless the roll follows from the election's exchanges. Returns false if it was compared with none. */
+async function checkExchanges(
+  client: Client,
+  record: ElectionRecord,
+  roll: NamedRoll,
+  input: MemberInput,
+  collector: ProblemCollector,
+): Promise<boolean> {
+  const { uuid } = record.draft
+  const reporter = collector.under('exchanges')
+  if (input.despiteExchange === true) {
+    requireOwnTickets(record, roll)
+    reporter.warn('this roll is not compared with the exchanges of the election, as you asked')
+    return false
+  }
+
+  const listed = input.list && rescale(input.list.voters, roll.weightScale)
+  if (!(await requireExchanged(client, uuid, roll, { listed, ...input }, reporter))) return false
+  reportFact(reporter, `${roll.file} is the roll that follows from the exchanges of the election`)
+  if (input.signer)
+    await warnOfUncomparedGroups(client, uuid, input.signer.key, collector.under('other-groups'))
+  await noteShortExchanges(client, uuid, collector)
+  return true
+}
+
+/** Notes the compared registers beside the key. Fails if a roll was compared with another register before. */
+async function noteRegisters({ rolls, notes, pathNote }: RollPlan, session: SigningSession): Promise<void> {
+  const { key, reporter } = session
+  if (notes === undefined) return
+  for (const { record, roll, registers, groups } of rolls) {
+    const fingerprints = registers.map((register) => fingerprintOf(register, key))
+    await fixRegisters(notes, record, roll.hash, fingerprints, reporter)
+    if (groups) await noteHolders({ key: notes, signingKey: key }, groups.holders, groups.comparedRolls)
+  }
+  if (pathNote) await saveNote(session, 'paths', pathNote)
+}
+
+/** Returns what {@link signRolls} would, if the chain has the registrar's signatures and no return key is due. */
+export async function fetchSignedRolls(
+  plan: RollPlan,
+  session: SigningSession,
+): Promise<readonly CheckedRoll[] | undefined> {
+  const { client, key } = session
+  const rolls: CheckedRoll[] = []
+  for (const checked of plan.rolls) {
+    const { record } = await client.election(checked.record.draft.uuid)
+    const { accepted, signers = [] } = rollStatusOf(record, checked.roll) ?? {}
+    const isKeyDue = accepted && awaitsReturnKey(record) && isPrinter(record, key.publicKey)
+    const isSigned = signers.some((signer) => equalBytes(signer, key.publicKey))
+    if (!isSigned || isKeyDue || hasEndedWithoutResult(record)) return undefined
+    rolls.push({ ...checked, record })
+  }
+
+  await noteRegisters(plan, session)
+  return rolls
+}
+
+/** Signs the rolls, and sends the return keys that this makes due. Returns the rolls with the new records. */
+export async function signRolls(
+  plan: ApprovedPlan<RollPlan>,
+  session: SigningSession,
+): Promise<readonly CheckedRoll[]> {
+  const { reporter } = session
+  const { rolls } = plan
+  await noteRegisters(plan, session)
+
+  const signed: ElectionRecord[] = []
+  for (const { record, roll } of rolls) {
+    const { uuid } = record.draft
+    if (rolls.length > 1) reporter.progress(`signing the roll of ${uuid}`, signed.length / rolls.length)
+    const signing = despiteCopies(session, uuid, async () => {
+      if (plan.content.publishes && record.roll === undefined)
+        await publishRoll(session, uuid, roll, reporter.progress)
+      return signRoll(session, uuid, roll)
+    })
+    signed.push(await (rolls.length > 1 ? signing.catch(ofPaper(record)) : signing))
+  }
+
+  const now = await sendDueReturnKeys(signed, plan.directory, { ...session, approved: plan })
+  return rolls.map((checked, i) => ({ ...checked, record: now[i]! }))
+}

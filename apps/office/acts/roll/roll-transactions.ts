@@ -1,0 +1,179 @@
+/** Sends the transactions that publish and sign a roll, and waits until they are final. */
+
+import type { Client } from '../../../../client/index.ts'
+import { equalBytes } from '../../../../core/base/index.ts'
+import { createSigner } from '../../../../core/crypto/index.ts'
+import {
+  chunkCount,
+  type ElectionRecord,
+  provisionsOf,
+  registrarSeatOf,
+  rollChunk,
+  signTransaction,
+  signTransactionBy,
+  type Transaction,
+  withStep,
+} from '../../../../core/ledger/index.ts'
+import { isFailure } from '../../base/error.ts'
+import type { SigningSession } from '../../network/session.ts'
+import { send } from '../../network/transactions.ts'
+import type { RollFile } from '../../register/codes/roll.ts'
+import { isAsMakerSigned, isSignedBy, signedFields } from '../../register/codes/signed-roll.ts'
+
+type Sender = Pick<SigningSession, 'client' | 'trust' | 'key' | 'timeoutS'>
+
+/**
+ * Maximum number of roll chunks in a batch. At most two batches wait for a block, and the peers' transaction
+ * pools have room for that many.
+ */
+const BATCH_CHUNKS = 16
+
+/** The error codes that a registrar gets if the roll it published has disappeared from the chain. */
+const LOST: readonly string[] = ['roll-unknown', 'roll-incomplete', 'not-final-in-time']
+
+/**
+ * Runs `work`, and retries if it fails because another registrar has replaced a published roll. A cheating
+ * registrar can cause this by publishing a copy of our roll before we do, and then replacing the copy before
+ * we sign it. The ledger limits the number of replacements, so the retries cannot go on forever.
+ */
+export async function despiteCopies<T>(
+  { client, key: { publicKey } }: Sender,
+  uuid: string,
+  work: () => Promise<T>,
+): Promise<T> {
+  const countOthersSteps = async (): Promise<number> => {
+    const { record } = await client.election(uuid)
+    const { roll, safeguards } = record
+    if (roll !== undefined) return 0
+    const steps = (safeguards?.rollSteps ?? []).filter((_, i) => i !== registrarSeatOf(record, publicKey))
+    return steps.reduce((sum, step) => sum + step, 0)
+  }
+
+  for (let before = await countOthersSteps(); ; ) {
+    try {
+      return await work()
+    } catch (error) {
+      const now = isFailure(error) && LOST.includes(error.code) ? await countOthersSteps() : 0
+      if (now <= before) throw error
+      before = now
+    }
+  }
+}
+
+/**
+ * Publishes a roll in chunks, until the roll is complete on the chain. Sends the next batch before it waits
+ * for a batch, so that validators never wait for chunks.
+ */
+export async function publishRoll(
+  { client, trust, key, timeoutS }: Sender,
+  uuid: string,
+  roll: RollFile,
+  onProgress?: (line: string) => void,
+): Promise<void> {
+  const { record: before } = await client.election(uuid)
+  const count = chunkCount(roll)
+  const signer = createSigner(key.privateKey)
+  const signChunk = (index: number): Transaction => {
+    const chunk = withStep(before, rollChunk(uuid, key.publicKey, roll, index))
+    return signTransactionBy(trust.networkId, chunk, signer)
+  }
+
+  for (let from = 0, sent = 0; from < count; from += BATCH_CHUNKS) {
+    const upTo = Math.min(from + BATCH_CHUNKS, count)
+    const length = Math.min(upTo + BATCH_CHUNKS, count) - sent
+    if (length > 0)
+      await sendChunks(
+        client,
+        Array.from({ length }, (_, i) => signChunk(sent + i)),
+      )
+    sent += length
+
+    const isThere = (record: ElectionRecord): boolean =>
+      countReceivedChunks(record, roll, key.publicKey) >= upTo
+    await client.waitFor(uuid, isThere, timeoutS * 1000)
+    onProgress?.(`roll: chunk ${upTo} of ${count} is final`)
+  }
+}
+
+/** Sends chunks. Ignores the error for a chunk that an earlier, interrupted run has already sent. */
+async function sendChunks(client: Client, chunks: readonly Transaction[]): Promise<void> {
+  const ignoreExisting = (error: unknown): void => {
+    if (!isFailure(error, 'roll-exists')) throw error
+  }
+  try {
+    await send({ client }, chunks)
+  } catch (error) {
+    ignoreExisting(error)
+    for (const chunk of chunks) await send({ client }, [chunk]).catch(ignoreExisting)
+  }
+}
+
+/** Signs a roll that is complete on the chain, and waits until the signature is final. */
+export async function signRoll(
+  { client, trust, key, timeoutS }: Sender,
+  uuid: string,
+  roll: RollFile,
+): Promise<ElectionRecord> {
+  const { publicKey, privateKey } = key
+  const body = {
+    kind: 'rollSignature',
+    uuid,
+    registrar: publicKey,
+    rollHash: roll.hash,
+    ...signedFields(roll),
+  } as const
+  const { record: before } = await client.election(uuid)
+  const transaction = signTransaction(trust.networkId, withStep(before, body), privateKey)
+
+  const hasSigned = (record: ElectionRecord): boolean => {
+    const standing = rollStatusOf(record, roll)
+    return (
+      standing?.accepted === true ||
+      standing?.signers.some((signer) => equalBytes(signer, publicKey)) === true
+    )
+  }
+  if (hasSigned(before)) return before
+
+  await send({ client }, [transaction]).catch((error: unknown) => {
+    if (!isFailure(error, 'already-signed')) throw error
+  })
+  return (await client.waitFor(uuid, hasSigned, timeoutS * 1000)).record
+}
+
+/** The status of a published roll on the chain. */
+export interface RollStatus {
+  /** Whether the election has accepted the roll. */
+  readonly accepted: boolean
+  readonly signers: readonly Uint8Array[]
+}
+
+/**
+ * Returns a roll's status on the chain, or undefined if no registrar has published the whole roll. A partly
+ * published roll is ignored, because its publisher can claim any hash for it. A roll with a
+ * fingerprint is signed or accepted only together with that register.
+ */
+export function rollStatusOf(record: ElectionRecord, file: RollFile): RollStatus | undefined {
+  const { hash, fingerprint } = file
+  const { roll: accepted, rolls } = record
+  const isSameRegister = fingerprint === undefined || isAsMakerSigned(record, file)
+  if (accepted !== undefined && equalBytes(accepted.hash, hash))
+    return isSameRegister ? { accepted: true, signers: accepted.signers } : undefined
+  const complete = rolls.find((roll) => equalBytes(roll.hash, hash) && roll.received === roll.chunks)
+  // All signatures under a maker's roll name what the maker's names.
+  const signers = complete?.signers.filter((signer) =>
+    provisionsOf(record).maker ? isSameRegister : isSignedBy(record, file, signer),
+  )
+  return signers && { accepted: false, signers }
+}
+
+/**
+ * Returns how many chunks of a roll this registrar has already put on the chain. Returns infinity if any
+ * registrar has published the whole roll.
+ */
+function countReceivedChunks(record: ElectionRecord, roll: RollFile, registrar: Uint8Array): number {
+  if (rollStatusOf(record, roll) !== undefined) return Number.POSITIVE_INFINITY
+  const published = record.rolls.find(
+    (begun) => equalBytes(begun.registrar, registrar) && equalBytes(begun.hash, roll.hash),
+  )
+  return published?.received ?? 0
+}

@@ -1,0 +1,98 @@
+/** Compares the rolls of several ballot papers with each other, and with the list of voters. */
+
+import { toHex } from '../../../../core/base/index.ts'
+import { type ElectionRecord, hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
+import { isFailure, OfficeError, usageError } from '../../base/error.ts'
+import { oneLine } from '../../base/format/text.ts'
+import { personKey } from '../../importing/voters/directory.ts'
+import { type PaperGroup, requireSameTerms } from '../../network/queries/papers.ts'
+import { labelOf, PeopleDiffer } from '../../register/codes/compare.ts'
+import { readRoll } from '../../register/codes/roll.ts'
+import { requireSameSpares } from '../../register/codes/signed-roll.ts'
+import type { ProblemCollector } from '../../register/rolls/problem-collector.ts'
+import { audienceOf, audienceText, requireAllotment } from '../../register/rolls/series/allot.ts'
+import { type RollPaths, withRegisters } from '../../register/rolls/series/registers.ts'
+import { compareWithList, type ListInput, type RollComparison } from './roll-list.ts'
+
+type PaperRoll = RollComparison & { readonly record: ElectionRecord; readonly terms: readonly string[] }
+
+/** Runs `check` for each paper's roll in a `registers.zip`, with the voters who get that paper by the list. */
+export async function comparePapers<Roll extends PaperRoll>(
+  group: PaperGroup,
+  file: string,
+  { list, register, missing, hasCards }: ListInput & { readonly hasCards?: boolean },
+  check: (uuid: string, files: RollPaths, input: ListInput) => Promise<Roll>,
+  collector: ProblemCollector,
+): Promise<{ readonly all: RollComparison; readonly rolls: readonly Roll[] }> {
+  const { id, series, members } = group
+  if (register !== undefined || missing !== undefined)
+    throw usageError(`leave out --register and --missing: ${file} has the registers of all voters`)
+  requireSameTerms(group)
+
+  const indexes = list && requireAllotment(series, list)
+  const inputOf = (files: RollPaths, voters: ListInput['list']): ListInput => ({
+    list: voters,
+    register: voters ? [files.register] : [],
+    unproven: 'refuse',
+  })
+
+  return withRegisters(file, group, async (files) => {
+    const roll = { ...(await readRoll(files.get(id)!.roll)), file }
+    const all = await compareWithList(roll, undefined, inputOf(files.get(id)!, list), collector)
+    const lines = mapLines(all)
+
+    const rolls: Roll[] = []
+    for (const { number, read } of members) {
+      const { record } = read
+      const paths = files.get(record.draft.uuid)
+      if (paths === undefined || hasEndedWithoutResult(record)) continue
+      const part = list && { ...list, voters: indexes![number]!.map((index) => list.voters[index]!) }
+      const paper = await check(record.draft.uuid, paths, inputOf(paths, part)).catch(ofPaper(record))
+      requireSameLines(lines, paper)
+      requireSameSpares(all.lines, paper.lines, paper.record)
+      const title = hasCards ? 'Ballot paper' : 'BALLOT PAPER'
+      const head = `${title} ${number + 1} of ${members.length}, for ${audienceText(audienceOf(series, number))}`
+      rolls.push({ ...paper, terms: [head, ...paper.terms] })
+    }
+
+    if (rolls.length > 0) return { all, rolls }
+    throw new OfficeError('refused', `no ballot paper of ${id} can take these rolls any more; draft new ones`)
+  })
+}
+
+/** Returns an error handler that adds the paper's name to an error. */
+export function ofPaper({ draft }: ElectionRecord): (error: unknown) => never {
+  const paper = oneLine(draft.name)
+  const mark = (names: readonly string[]): readonly string[] => names.map((name) => `${paper}: ${name}`)
+  return (error) => {
+    if (!isFailure(error)) throw error
+    if (!(error instanceof PeopleDiffer))
+      throw new OfficeError(error.code, `ballot paper "${paper}": ${error.message}`, error)
+    const { strangers, missing, reweighted } = error.differences
+    throw new PeopleDiffer({
+      strangers: mark(strangers),
+      missing: mark(missing),
+      reweighted: mark(reweighted),
+    })
+  }
+}
+
+/** Maps each voter of the own list to the way in which the register writes that voter. */
+function mapLines({ people, registers }: RollComparison): ReadonlyMap<string, string | undefined> {
+  const written = new Map(registers.flat().map((line) => [toHex(line.credentialOf()), personKey(line)]))
+  return new Map(people.map((voter) => [personKey(voter), written.get(voter.credential)]))
+}
+
+/** Fails if a paper's register writes a voter differently. A later strike would then miss this paper. */
+function requireSameLines(allLines: ReturnType<typeof mapLines>, paper: PaperRoll): void {
+  const paperLines = mapLines(paper)
+  const odd = paper.people.find(
+    (voter) => paperLines.get(personKey(voter)) !== allLines.get(personKey(voter)),
+  )
+  if (odd === undefined) return
+  throw new OfficeError(
+    'register-unfit',
+    `the register of "${oneLine(paper.record.draft.name)}" writes "${labelOf(odd)}" differently from the ` +
+      'register of all voters. Do not sign; ask for new codes',
+  )
+}

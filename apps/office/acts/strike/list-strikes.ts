@@ -1,0 +1,152 @@
+/** Finds the voters of a polling station's file in a registrar's registers, and plans their strikes. */
+import type { CertifiedElection } from '../../../../client/index.ts'
+import { fromHex, toHex } from '../../../../core/base/index.ts'
+import { firstCredential } from '../../../../core/ledger/index.ts'
+import { warn } from '../../base/diagnostics/message.ts'
+import type { Problem } from '../../base/diagnostics/problem.ts'
+import { oneLine } from '../../base/format/text.ts'
+import { fetchCodeGroup, isPaperGroup } from '../../network/queries/papers.ts'
+import type { SigningSession } from '../../network/session.ts'
+import { type AddedVoter, hasAdditions, singleRegister } from '../../register/codes/changes/added.ts'
+import { createRegisterReader, requireUnbrokenSeal } from '../../register/codes/register.ts'
+import {
+  credentialIn,
+  loadVoterRegister,
+  type RegisterElection,
+} from '../../register/codes/voter-register.ts'
+import { withGroupRegisters } from '../../register/rolls/series/people.ts'
+import { withoutUnusedRegisters } from '../../register/rolls/unused-registers.ts'
+import type { PaperOptions, PaperVoter } from '../../register/turnout/paper-voters.ts'
+import { type MarkedList, requireNoLostBallots } from './marked-list.ts'
+import { checkRegisters, isPaperBallotFor, planStrikes, type StrikePlan } from './strike.ts'
+
+/** A polling station's file. */
+export interface PaperFile {
+  readonly path: string
+  /** May ask the registrar which lines are meant. */
+  findVoters(registers: readonly string[], known: PaperOptions): Promise<FoundVoters>
+}
+
+export interface FoundVoters {
+  readonly voters: readonly PaperVoter[]
+  /** Absent if the file has scanned codes. */
+  readonly list?: MarkedList
+}
+
+export interface RegisterOptions extends PaperOptions {
+  readonly key: string
+  readonly register?: readonly string[]
+  /** Whether to accept a register other than the one that this registrar used to sign the roll. */
+  readonly despiteRegister?: boolean
+}
+
+/** The voters of a file, and the elections in which they may have voted. */
+export interface ListedVoters extends FoundVoters {
+  readonly file: PaperFile
+  readonly boxes: readonly RegisterElection[]
+  /** The warnings about registers that could not be checked. */
+  readonly doubts: readonly string[]
+}
+
+/** Checks the registers, and finds the file's voters in them. Warns of additions that this registrar has not seen. */
+export async function findListedVoters(
+  session: SigningSession,
+  id: string,
+  file: PaperFile,
+  options: RegisterOptions,
+): Promise<ListedVoters> {
+  const { client, key, reporter } = session
+  const readRegister = createRegisterReader()
+
+  const checkSigned = async (
+    read: CertifiedElection,
+    register: readonly string[],
+  ): Promise<readonly string[]> => {
+    const doubts = await checkRegisters(session, read, key, { ...options, register, readRegister })
+    // A register that this registrar has compared at the signing needs no seal.
+    if (doubts.length > 0 && !options.despiteRegister)
+      for (const path of register) await requireUnbrokenSeal(read.record.draft.uuid, path, readRegister)
+    return doubts
+  }
+
+  const findInRegisters = (registers: readonly string[], added: readonly AddedVoter[]) => {
+    const count = added.filter(({ isSeen }) => !isSeen).length
+    if (count > 0) warn(reporter, (t) => t.spares.unseen({ count }))
+    return file.findVoters(registers, { ...options, added, readRegister })
+  }
+
+  const group = await fetchCodeGroup(client, id)
+  if (isPaperGroup(group))
+    return withGroupRegisters(group, options.register ?? [], async (files, registered) => {
+      const register = await loadVoterRegister(files)
+      const boxes = register.boxes()
+      const doubts = await Promise.all(boxes.map((box) => checkSigned(box.read, [box.register])))
+
+      const corrected = group.members.flatMap((member) => member.corrected)
+      const papers = corrected.filter(({ record }) => record.paper).map(registered)
+      const originals = (await loadVoterRegister({ ...files, papers })).boxes()
+
+      const matched = await findInRegisters([files.all], register.added)
+      const voters = await markEarlier(session, matched.voters, originals)
+      return { ...matched, file, boxes, voters, doubts: [...new Set(doubts.flat())] }
+    })
+
+  // The register of a single election can be in parts, one for each exchange.
+  const { read } = group.members[0]!
+  const registers = await withoutUnusedRegisters(client, id, options.register ?? [], reporter)
+  const load = (path: string) => loadVoterRegister(singleRegister(read.record, path), id)
+  const loaded = hasAdditions(read.record) ? await Promise.all(registers.map(load)) : []
+  const added = loaded.find((register) => register.added.length > 0)?.added ?? []
+
+  const doubts = await checkSigned(read, registers)
+  return { ...(await findInRegisters(registers, added)), file, boxes: [{ read }], doubts }
+}
+
+/** Marks the voters who were named before a correction. A longer list repeats them, but they may have to vote again. */
+async function markEarlier(
+  { client }: SigningSession,
+  listed: readonly PaperVoter[],
+  originals: readonly RegisterElection[],
+): Promise<readonly PaperVoter[]> {
+  let voters = listed
+  for (const box of originals) {
+    const { read, acts } = await client.records(box.read.record.draft.uuid)
+    const keys = acts.flatMap(({ struck = [] }) => struck)
+    const named = new Set(keys.map((key) => toHex(firstCredential(read.record, fromHex(key)!))))
+    const isEarlier = ({ credential }: PaperVoter) =>
+      named.has(toHex(credentialIn(box, credential) ?? credential))
+    voters = voters.map((voter) => (isEarlier(voter) ? { copies: {}, ...voter } : voter))
+  }
+  return voters
+}
+
+/** Plans the strikes. Fails if the file is ambiguous, and the strikes would discard an electronic ballot. */
+export async function planListStrikes(session: SigningSession, listed: ListedVoters): Promise<StrikePlan> {
+  const { list, boxes, voters } = listed
+  const plan = await planStrikes(session, boxes, voters, session.reporter)
+  if (list) await requireNoLostBallots(session, list, plan)
+  return { ...plan, warnings: findListWarnings(listed) }
+}
+
+/** Warns of voters on several lines, and of voters whose paper ballot may be older than a corrected paper. */
+function findListWarnings({ file: { path }, boxes, voters }: ListedVoters): readonly Problem[] {
+  const warnings: Problem[] = []
+  for (const { name, registered = name, lines } of voters) {
+    if (lines === undefined) continue
+    const text =
+      `${path}: lines ${lines.join(', ')} mean the same voter, "${registered}". ` +
+      'Find out whether more than one paper ballot was handed out for this voter.'
+    warnings.push({ code: 'listed-twice', message: () => text })
+  }
+
+  for (const box of boxes)
+    for (const { name, credential, copies } of voters) {
+      if (!credentialIn(box, credential) || isPaperBallotFor(box, copies)) continue
+      const { draft } = box.read.record
+      const text =
+        `${path} does not say whether "${name}" has voted on the corrected "${oneLine(draft.name)}". ` +
+        `If so, strike this voter off ${draft.uuid} with a list of names.`
+      warnings.push({ code: 'copy-undecided', message: () => text })
+    }
+  return warnings
+}

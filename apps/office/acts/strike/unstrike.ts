@@ -1,0 +1,62 @@
+/** Plans to take back strikes that enough registrars have signed. `signChange` signs the plan. */
+
+import { reconciliationOf } from '../../../../client/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
+import {
+  canStrikeVotersOff,
+  type ElectionRecord,
+  findOrCreateUnstrikeAct,
+  firstCredential,
+  type Unstrike,
+} from '../../../../core/ledger/index.ts'
+import { ImpossibleError } from '../../base/diagnostics/impossible-error.ts'
+import type { NetworkConnection } from '../../network/connection.ts'
+import { quotedNames } from '../../register/codes/compare.ts'
+import { canUndoStrikes } from '../../register/codes/older-elections.ts'
+import type { RegisterElection } from '../../register/codes/voter-register.ts'
+import { struckKeys } from '../../register/turnout/double-votes.ts'
+import type { PaperVoter } from '../../register/turnout/paper-voters.ts'
+import { type ChangePlan, changePlan } from '../requests/plan.ts'
+import { planRequests, type RequestSigner } from '../requests/requests.ts'
+import { planStrikeRetraction } from './strike.ts'
+
+export type UnstrikePlan = ChangePlan<Unstrike>
+
+/** Whether an election has strikes that its registrars can take back now. */
+export function takesUnstrikes(record: ElectionRecord): boolean {
+  return canUndoStrikes(record) && canStrikeVotersOff(record) && reconciliationOf(record).struckOff > 0
+}
+
+/**
+ * Plans a request for each box in which some of these voters are struck off. Fails if a voter is struck off
+ * in none. Without `reason`, it joins the waiting requests for exactly the same voters.
+ */
+export async function planUnstrike(
+  connection: Pick<NetworkConnection, 'client'>,
+  boxes: readonly RegisterElection[],
+  voters: readonly PaperVoter[],
+  signer: RequestSigner,
+  { reason, now }: { readonly reason?: string | undefined; readonly now?: number } = {},
+): Promise<UnstrikePlan> {
+  const { records, content, problems } = await planStrikeRetraction(connection, boxes, voters)
+
+  const struckVoters = new Set<PaperVoter>()
+  const wishes = []
+  for (const [i, record] of records.entries()) {
+    const struck = await struckKeys(connection.client, record.draft.uuid)
+    const listStruckKeys = (kind: 'credentials' | 'tickets'): readonly Uint8Array[] => {
+      const strikes = content[i]![kind].map(({ voter, key }) => ({
+        voter,
+        key: kind === 'tickets' ? key : firstCredential(record, key),
+      })).filter(({ key }) => struck[kind].has(toHex(key)))
+      for (const { voter } of strikes) struckVoters.add(voter)
+      return [...new Map(strikes.map(({ key }) => [toHex(key), key])).values()]
+    }
+    const change = findOrCreateUnstrikeAct(record, listStruckKeys('credentials'), listStruckKeys('tickets'))
+    if (change.voters.length + change.tickets.length > 0) wishes.push({ record, change })
+  }
+
+  const names = voters.filter((voter) => !struckVoters.has(voter)).map(({ name }) => name)
+  if (names.length > 0) throw new ImpossibleError((t) => t.ending.notStruck({ names: quotedNames(names) }))
+  return { ...changePlan(wishes.flatMap((wish) => planRequests([wish], reason, signer, now))), problems }
+}

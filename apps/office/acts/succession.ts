@@ -1,0 +1,198 @@
+/** Finds the seats whose keys the validators have removed, and plans a successor. `signChange` signs the plan. */
+
+import { equalBytes, groupBy, toHex } from '../../../core/base/index.ts'
+import {
+  type Amended,
+  administratorOf,
+  computeGenesisAfterAllDecisions,
+  type ElectionOffice,
+  type ElectionRecord,
+  findActStatusError,
+  findRegistrarActError,
+  findSeatSuccessionError,
+  findVacantRegistrarSeatsAt,
+  hasEndedWithoutResult,
+  hasLeftOffice,
+  holdersOf,
+  isAdminStandInForRegistrars,
+  isDraft,
+  isMeetingMotion,
+  isNamedCodeMaker,
+  listOfficeSeatHolders,
+  type Party,
+  type SuccessionAct,
+} from '../../../core/ledger/index.ts'
+import type { Problem } from '../base/diagnostics/problem.ts'
+import { versionIn } from '../base/diagnostics/protocol-risks.ts'
+import { OfficeError } from '../base/error.ts'
+import { PROMPT_REQUEST_MS } from '../base/limits.ts'
+import type { NetworkConnection } from '../network/connection.ts'
+import { offersOf } from './requests/older-acts.ts'
+import { type ChangePlan, changePlan } from './requests/plan.ts'
+import {
+  checkedReason,
+  newRequest,
+  planRequests,
+  type RequestSigner,
+  rejectionError,
+} from './requests/requests.ts'
+
+/** The validators' decisions, and the protocol version that is in force. */
+export interface ValidatorDecisions extends Amended {
+  readonly version: number
+  /** The height of the next block. Default: one at which all decisions are in force. */
+  readonly height?: number
+}
+
+/** A seat whose holder has left its office, or will leave it. */
+export interface VacantSeat {
+  readonly office: ElectionOffice
+  readonly leaving: Uint8Array
+  /** The elections that have this seat and can still need it. */
+  readonly records: readonly ElectionRecord[]
+  /** The parties that can take the seat. Empty until the validators have admitted one. */
+  readonly successors: readonly Party[]
+  /** Those of `records` in which no registrar remains, so that their administrator signs. */
+  readonly orphans: readonly ElectionRecord[]
+}
+
+export type SuccessionPlan = ChangePlan<SuccessionAct>
+
+const NO_REGISTRAR =
+  'no registrar remains, so its administrator must seat one (psephos change successor --as-administrator)'
+
+const OFFICES: readonly ElectionOffice[] = ['registrar', 'administrator', 'trustee']
+
+export async function readDecisions({
+  client,
+  trust,
+}: Pick<NetworkConnection, 'client' | 'trust'>): Promise<ValidatorDecisions> {
+  const read = await client.governance()
+  return {
+    genesis: trust.genesis,
+    inside: { amendments: read.amendments },
+    version: versionIn(read),
+    height: read.height + 1,
+  }
+}
+
+/** Fails unless the network's protocol version has successors. */
+export function requireSuccessors({ version }: ValidatorDecisions): void {
+  if (offersOf(version).hasSuccessors) return
+  throw new OfficeError(
+    'wrong-version',
+    `successors need protocol version 5, but this network has version ${version}. ` +
+      'Ask its validators to upgrade (psephos governance --help)',
+  )
+}
+
+/** Lists the vacant seats of these elections. There are none before protocol version 5. */
+export function vacanciesOf(
+  elections: readonly ElectionRecord[],
+  decisions: ValidatorDecisions,
+): readonly VacantSeat[] {
+  if (!offersOf(decisions.version).hasSuccessors) return []
+
+  const seats = elections.filter(needsOfficers).flatMap((record) =>
+    OFFICES.flatMap((office) =>
+      listOfficeSeatHolders(record, office)
+        .filter((key) => hasLeftOffice(decisions, office, key, Infinity))
+        .map((leaving) => ({ office, leaving, record })),
+    ),
+  )
+
+  return [...groupBy(seats, ({ office, leaving }) => office + toHex(leaving)).values()].map((alike) => {
+    const { office, leaving } = alike[0]!
+    const records = alike.map(({ record }) => record)
+    const successors = holdersOf(computeGenesisAfterAllDecisions(decisions), office).filter(
+      ({ publicKey: joining }) =>
+        records.every(
+          (record) => !findFault(record, { kind: 'succeed', office, leaving, joining }, decisions),
+        ),
+    )
+    const orphans = records.filter((record) => office === 'registrar' && isOrphan(record, decisions))
+    return { office, leaving, records, successors, orphans }
+  })
+}
+
+/** Returns the seats without which a registrar's succession is made. */
+function findVacantSeats(record: ElectionRecord, decisions: ValidatorDecisions): readonly number[] {
+  const { version, height = Infinity } = decisions
+  return offersOf(version).skipsVacantSeats ? findVacantRegistrarSeatsAt(decisions, record, height) : []
+}
+
+function isOrphan(record: ElectionRecord, decisions: ValidatorDecisions): boolean {
+  return findVacantSeats(record, decisions).length === record.draft.registrars.length
+}
+
+/** Whether this administrator must sign for a seat. */
+export function awaitsAdministrator({ orphans }: VacantSeat, key: Uint8Array | undefined): boolean {
+  return key !== undefined && orphans.some((record) => equalBytes(administratorOf(record), key))
+}
+
+/** An election without a result needs its officers only for a copy. */
+function needsOfficers(record: ElectionRecord): boolean {
+  if (hasEndedWithoutResult(record)) return !isMeetingMotion(record) && record.course?.successor === undefined
+  return findActStatusError(record, 'succeed', 0) === undefined
+}
+
+function findFault(
+  record: ElectionRecord,
+  act: SuccessionAct,
+  decisions: ValidatorDecisions,
+): string | undefined {
+  return findRegistrarActError(record, act, 0) ?? findSeatSuccessionError(decisions, record, act)
+}
+
+/**
+ * Plans to give a vacant seat to the key `joining`, in all these elections that have the seat. The
+ * administrator signs for those in which no registrar remains, and registrars sign for the others.
+ */
+export function planSuccession(
+  elections: readonly ElectionRecord[],
+  { office, leaving, joining }: Omit<SuccessionAct, 'kind'>,
+  decisions: ValidatorDecisions,
+  signer: RequestSigner,
+  { reason, now = Date.now() }: { readonly reason?: string | undefined; readonly now?: number } = {},
+): SuccessionPlan {
+  requireSuccessors(decisions)
+  const change = { kind: 'succeed', office, leaving, joining } as const
+  const seated = elections.filter((record) =>
+    listOfficeSeatHolders(record, office).some((key) => equalBytes(key, leaving)),
+  )
+  const records = seated.filter(needsOfficers)
+  if (records.length === 0)
+    throw rejectionError(elections[0]!, `the leaving ${office} has no seat that needs a successor`)
+  for (const record of records) {
+    const fault = findFault(record, change, decisions)
+    if (fault !== undefined) throw rejectionError(record, fault)
+  }
+
+  const orphans = records.filter((record) =>
+    isAdminStandInForRegistrars(record, change, findVacantSeats(record, decisions), signer.publicKey),
+  )
+  const isAdministrator = orphans.length > 0
+  const signed = isAdministrator ? orphans : records.filter((record) => !isOrphan(record, decisions))
+  if (signed.length === 0) throw rejectionError(records[0]!, NO_REGISTRAR)
+
+  const wishes = signed.map((record) => ({ record, change }))
+  const requests = isAdministrator
+    ? newRequest(wishes, reason === undefined ? '' : checkedReason(reason), now + PROMPT_REQUEST_MS)
+    : planRequests(wishes, reason, signer, now)
+  const why = isAdministrator ? 'its own registrars must sign' : NO_REGISTRAR
+  const plan: SuccessionPlan = {
+    ...changePlan(
+      requests.map((request) => ({ ...request, vacant: findVacantSeats(request.record, decisions) })),
+    ),
+    office: isAdministrator ? 'administrator' : 'registrar',
+    leftOut: records.filter((record) => !signed.includes(record)).map((record) => ({ record, why })),
+  }
+
+  const dropsRoll = (record: ElectionRecord): boolean =>
+    office === 'registrar' &&
+    isDraft(record) &&
+    isNamedCodeMaker(record, leaving) &&
+    record.roll === undefined
+  const makerLeaves: Problem = { code: 'maker-leaves', message: (t) => t.maker.leaves }
+  return signed.some(dropsRoll) ? { ...plan, problems: [...plan.problems, makerLeaves] } : plan
+}

@@ -1,0 +1,67 @@
+/** Defines the tasks of an audit's threads, and divides the ballots among the threads. */
+import {
+  BALLOTS_AT_ONCE,
+  BALLOTS_WITH_HINTS,
+  type BadCredential,
+  type BallotWork,
+  ballotCount,
+  type ExaminedBallots,
+  type FileLocation,
+} from '../../../core/election/audit/index.ts'
+import type { SharedArchive, SharedFile } from './file-source.ts'
+
+export interface AuditTask {
+  readonly archive: SharedArchive
+  readonly work: Omit<BallotWork, 'archive'>
+  /**
+   * A counter in shared memory. It holds the number of ballot batches that the threads have claimed so far.
+   */
+  readonly taken: Int32Array
+  /** A file of hints that make the audit faster. */
+  readonly hints?: SharedFile | undefined
+}
+
+/** The hints for the ballots with the indexes `from` to `to - 1`. */
+export interface MadeHints {
+  readonly from: number
+  readonly to: number
+  readonly hints: Uint8Array
+}
+
+/** The task of checking the credentials on an archive's roll. Each thread checks a part of the roll. */
+export interface RollTask {
+  readonly archive: SharedArchive
+  readonly place: FileLocation
+  /** The index of this thread, from 0, and the number of threads. */
+  readonly share: number
+  readonly of: number
+}
+
+/**
+ * A message to a worker thread. A thread might first get a part of the roll to check. Its last task is always
+ * to process ballots, and then it exits.
+ */
+export type AuditRequest =
+  | { readonly kind: 'roll'; readonly task: RollTask }
+  | { readonly kind: 'ballots' | 'hints'; readonly task: AuditTask }
+
+/** A thread's answer to an order. */
+export interface AuditResponse {
+  readonly kind: AuditRequest['kind']
+  readonly found: BadCredential | undefined | ExaminedBallots | MadeHints
+}
+
+/**
+ * Claims the next unclaimed batch of ballots, from index `from` to `to - 1`. Returns undefined if no batch is
+ * left.
+ */
+export function claimBallots({
+  work,
+  taken,
+  hints,
+}: Pick<AuditTask, 'work' | 'taken' | 'hints'>): readonly [from: number, to: number] | undefined {
+  const ballots = ballotCount(work)
+  const batchSize = hints === undefined ? BALLOTS_AT_ONCE : BALLOTS_WITH_HINTS
+  const from = Atomics.add(taken, 0, 1) * batchSize
+  return from < ballots ? [from, Math.min(from + batchSize, ballots)] : undefined
+}

@@ -1,0 +1,100 @@
+/**
+ * Starts the worker threads of an audit. Starting a thread takes about as long as starting Node.js. So a
+ * command starts the threads before its other work, and they wait until they get a task.
+ */
+import { availableParallelism } from 'node:os'
+import type { Worker } from 'node:worker_threads'
+import type { BadCredential, ExaminedBallots, FileLocation } from '../../../core/election/audit/index.ts'
+import { startThread } from '../../../node/system/index.ts'
+import type { AuditRequest, AuditResponse, AuditTask, MadeHints } from './audit-task.ts'
+import type { SharedArchive } from './file-source.ts'
+
+/** The default number of threads that verify ballots, including the main thread. */
+const DEFAULT_THREADS: number = availableParallelism()
+
+/**
+ * Minimum size of an archive for which worker threads are started. An audit of only a few hundred ballots
+ * would be over before the threads were ready.
+ */
+const THREADS_FROM_BYTES = 500_000
+
+export interface AuditThreads {
+  readonly count: number
+  /** Resolves when all threads have ended, normally or with an error. */
+  readonly ended: Promise<unknown>
+  /**
+   * Makes all threads check a roll's credentials together. When all threads have answered, `take` gets the
+   * first invalid credential, if any.
+   */
+  checkRoll(archive: SharedArchive, place: FileLocation, take: (bad: BadCredential | undefined) => void): void
+  /** Gives all threads their last task, which is to examine ballots. Their findings arrive in any order. */
+  examine(task: AuditTask, take: (seen: ExaminedBallots) => void): void
+  /** Like `examine`, but the threads compute hints, which make later audits faster. */
+  makeHints(task: AuditTask, take: (made: MadeHints) => void): void
+  stop(): void
+}
+
+/**
+ * Returns the number of worker threads that are worth starting for an archive. `cores` includes the main
+ * thread's core.
+ */
+function threadsFor(archiveBytes: number, cores: number = DEFAULT_THREADS): number {
+  return archiveBytes > THREADS_FROM_BYTES ? cores - 1 : 0
+}
+
+/**
+ * Starts the worker threads. Set `isOnlyTask` if the process exits after the audit. The threads then call
+ * `delayJit`, which affects the whole process.
+ */
+export function startAuditThreads(archiveBytes: number, cores?: number, isOnlyTask = false): AuditThreads {
+  const count = threadsFor(archiveBytes, cores)
+  const workers = Array.from({ length: count }, () =>
+    startThread('audit-worker', import.meta.url, isOnlyTask),
+  )
+  const ended = workers.map((worker) => {
+    return new Promise((resolve) => {
+      worker.on('error', resolve)
+      worker.on('exit', resolve)
+    })
+  })
+
+  const order = <T>(worker: Worker, request: AuditRequest, take: (found: T) => void): void => {
+    worker.on('message', ({ kind, found }: AuditResponse) => {
+      if (kind === request.kind) take(found as T)
+    })
+    worker.postMessage(request)
+  }
+
+  return {
+    count,
+    ended: Promise.all(ended),
+    checkRoll: (archive, place, take) => {
+      const answers: (BadCredential | undefined)[] = []
+      const add = (bad: BadCredential | undefined): void => {
+        answers.push(bad)
+        if (answers.length === count) take(findFirstBad(answers))
+      }
+      for (const [share, worker] of workers.entries())
+        order(worker, { kind: 'roll', task: { archive, place, share, of: count } }, add)
+    },
+    examine: (task, take) => {
+      for (const worker of workers) order(worker, { kind: 'ballots', task }, take)
+    },
+    makeHints: (task, take) => {
+      for (const worker of workers) order(worker, { kind: 'hints', task }, take)
+    },
+    stop: () => {
+      for (const worker of workers) void worker.terminate()
+    },
+  }
+}
+
+function findFirstBad(answers: readonly (BadCredential | undefined)[]): BadCredential | undefined {
+  const bad = answers.filter((answer) => answer !== undefined)
+  return bad.sort((a, b) => a.piece - b.piece)[0]
+}
+
+/** Allocates memory that all threads share. An archive that is read into it need not be copied later. */
+export function allocateShared(length: number): Uint8Array {
+  return new Uint8Array(new SharedArrayBuffer(length))
+}

@@ -1,0 +1,111 @@
+/**
+ * Runs an audit on several cores. The main thread opens the archive while the workers check the roll. Then
+ * all threads examine ballots. Each thread takes the next small batch when it is free, so all threads end at
+ * about the same time, even if one started late.
+ */
+import {
+  type AuditProgress,
+  type AuditReport,
+  BALLOTS_AT_ONCE,
+  ballotCount,
+  type ExaminedBallots,
+  findBadCredential,
+  findRoll,
+  type OpenAudit,
+  openAudit,
+  rollAt,
+} from '../../../core/election/audit/index.ts'
+import { claimBallots } from './audit-task.ts'
+import { type AuditThreads, allocateShared } from './audit-threads.ts'
+import { type SharedArchive, type SharedFile, sourceOfShared } from './file-source.ts'
+import { createTaskExaminer } from './task-examiner.ts'
+
+/** The optional files that are published beside an archive. */
+export interface FilesBeside {
+  readonly hints?: SharedFile | undefined
+  /** The content of the file of factor proofs. */
+  readonly proofs?: Uint8Array | undefined
+}
+
+/**
+ * Audits an archive with the help of `threads`, and stops them at the end. If a worker fails, the main thread
+ * takes over its work.
+ */
+export async function auditWith(
+  threads: AuditThreads,
+  archive: SharedArchive,
+  onProgress: AuditProgress,
+  signal?: AbortSignal,
+  { hints, proofs }: FilesBeside = {},
+): Promise<AuditReport> {
+  const sharedArchive = threads.count > 0 ? share(archive) : archive
+  const source = sourceOfShared(sharedArchive)
+  const taken = new Int32Array(new SharedArrayBuffer(4))
+  let onEnd = (): void => {}
+  const allSeen = new Promise<void>((resolve) => {
+    onEnd = resolve
+  })
+
+  /** Holds the workers' findings about ballots until the check of the roll has finished. */
+  let early: ExaminedBallots[] | undefined = []
+  const take = (seen: ExaminedBallots): void => {
+    if (early !== undefined) {
+      early.push(seen)
+      return
+    }
+    audit.take(seen)
+    onProgress(audit.done, ballots)
+    if (audit.done === ballots) onEnd()
+  }
+  const judgeRoll = (bad: Parameters<OpenAudit['judgeRoll']>[0]): void => {
+    if (early === undefined) return
+    audit.judgeRoll(bad)
+    const waiting = early
+    early = undefined
+    for (const seen of waiting) take(seen)
+  }
+  const judgeRollHere = (): void => {
+    if (early !== undefined) judgeRoll(audit.roll && findBadCredential(rollAt(source, audit.roll)))
+  }
+
+  const roll = threads.count > 0 ? findRoll(source) : undefined
+  if (roll !== undefined) threads.checkRoll(sharedArchive, roll, judgeRoll)
+  const audit = openAudit(source, {
+    rollElsewhere: true,
+    onWork: ({ archive: _, ...work }) =>
+      threads.examine({ archive: sharedArchive, work, taken, hints }, take),
+  })
+  // If the archive is damaged, the data that the workers checked might not be the real roll. In that case,
+  // check the roll on this thread.
+  if (roll === undefined || audit.roll?.at !== roll.at) judgeRollHere()
+
+  const stopIfAsked = (): void => {
+    if (signal?.aborted) threads.stop()
+    signal?.throwIfAborted()
+  }
+  const ballots = ballotCount(audit.work)
+  const { archive: _, ...work } = audit.work
+  const task = { archive: sharedArchive, work, taken, hints }
+  const examine = createTaskExaminer(task)
+  for (let batch = claimBallots(task); batch !== undefined; batch = claimBallots(task)) {
+    take(examine(...batch))
+    // Yield to the event loop, so that the findings of the other threads can arrive.
+    await new Promise((resolve) => setImmediate(resolve))
+    stopIfAsked()
+  }
+
+  if (early !== undefined || audit.done < ballots) await Promise.race([allSeen, threads.ended])
+  judgeRollHere()
+  stopIfAsked()
+  while (audit.done < ballots) take(examine(audit.done, Math.min(audit.done + BALLOTS_AT_ONCE, ballots)))
+
+  threads.stop()
+  return audit.report(proofs)
+}
+
+function share(archive: SharedArchive): SharedArchive {
+  if (!(archive instanceof Uint8Array) || archive.buffer instanceof SharedArrayBuffer) return archive
+  const bytes = allocateShared(archive.length)
+  bytes.set(archive)
+  return bytes
+}

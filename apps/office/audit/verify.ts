@@ -1,0 +1,91 @@
+/**
+ * Fetches the whole public record of an election and audits it. Peers can lie, so the record's last event is
+ * first compared with the event that a quorum of the validators signed.
+ */
+
+import {
+  asResult,
+  type CertifiedExport,
+  type Client,
+  companionFileOf,
+  differenceOf,
+  proofsFileOf,
+  type UrnCounts,
+} from '../../../client/index.ts'
+import type { Genesis } from '../../../core/ledger/index.ts'
+import type { Reporter } from '../base/diagnostics/reporter.ts'
+import { OfficeError, orFail } from '../base/error.ts'
+import { oneLine } from '../base/format/text.ts'
+import type { ConnectionOptions } from '../network/connection.ts'
+import { startAuditThreads } from './audit-threads.ts'
+import { fetchArchive } from './export.ts'
+import { sourceOfShared } from './file-source.ts'
+import { withTemporaryFile } from './temporary-file.ts'
+import { runTimedAudit, type TimedAudit } from './timed-audit.ts'
+
+export interface VerifyOptions extends ConnectionOptions {
+  readonly threads?: number
+}
+
+export interface VerifiedElection {
+  readonly certified: CertifiedExport
+  /** The validators and parameters at the height where the record was certified. */
+  readonly genesis: Genesis
+  /**
+   * The number of ballots and the number of struck-off voters. Undefined if no ballot was left out of the
+   * archive because its voter was struck off.
+   */
+  readonly urn: UrnCounts | undefined
+  readonly audit: TimedAudit
+  readonly problem: string | undefined
+}
+
+/** `withClient` lends a connection only for the download, because the audit can take hours. */
+export function verifyElection(
+  withClient: <T>(use: (connection: { readonly client: Client }) => Promise<T>) => Promise<T>,
+  uuid: string,
+  options: VerifyOptions,
+  reporter: Reporter,
+): Promise<VerifiedElection> {
+  return withTemporaryFile(async (file) => {
+    const { certified, genesis, urn } = await withClient(async ({ client }) => {
+      reporter.progress('fetching the record of the election, and the head that certifies it')
+      const certified = await fetchArchive(client, uuid, file, reporter)
+      const read = await asResult(client.urn({ ...certified, archive: sourceOfShared(file.shared()) }))
+      if (!read.ok && read.error.code === 'urn-wrong') throw auditFailure(read.error.detail)
+      return { certified, urn: orFail(read), genesis: await client.genesis() }
+    })
+
+    const { bytes, record, height } = certified
+    reporter.progress(`${bytes} bytes, certified at height ${height}; verifying`)
+    const threads = startAuditThreads(bytes, options.threads)
+    const audit = await runTimedAudit(file.shared(), reporter, threads, reporter.signal(), {
+      proofs: proofsFileOf(record),
+      companion: companionFileOf(record),
+      record,
+    })
+    return { certified, genesis: genesis.at(height), urn, audit, problem: describeFailure(certified, audit) }
+  })
+}
+
+/** Returns the error for a record that a quorum certified although it fails the audit. */
+export function auditFailure(problem: string): OfficeError {
+  return new OfficeError(
+    'audit-failed',
+    `${problem}. A quorum certified this record although it is not sound. ` +
+      'Save it with psephos export: it is evidence against more than a third of the validators',
+  )
+}
+
+/**
+ * Describes the first failed check. If all checks passed, describes any difference between the archive and
+ * the certified record.
+ */
+export function describeFailure(
+  { record }: Pick<CertifiedExport, 'record'>,
+  { report }: Pick<TimedAudit, 'report'>,
+): string | undefined {
+  const failed = report.checks.find(({ ok }) => !ok)
+  if (failed !== undefined) return `${failed.id} ${failed.name}: ${oneLine(failed.detail ?? '')}`
+  return differenceOf(record, report)
+}

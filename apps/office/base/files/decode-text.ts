@@ -1,0 +1,246 @@
+/**
+ * Decodes the text files that users supply. `jschardet` names the code page of a file that is not Unicode.
+ * Names are too short for a sure guess, so previews show {@link describeEncoding}, and the desk always asks.
+ */
+import iconv from 'iconv-lite'
+import { chardet, detectAll } from 'jschardet'
+import {
+  type CodedError,
+  ok,
+  type Result,
+  refuse,
+  unicodeText,
+  withPlainLineEnds,
+} from '../../../../core/base/index.ts'
+import { ambiguousListError } from './ambiguous-list.ts'
+
+export interface DecodedText {
+  /** The text without a byte-order mark. Lines end in \n. */
+  readonly text: string
+  /** The name of the text's encoding, such as `utf-8` or `windows-1252`. */
+  readonly encoding: string
+}
+
+export type TextRejection = CodedError<'file-unreadable'>
+
+/** The code pages in which Windows saves text. With the others, `jschardet` would misread Danish and French. */
+const WINDOWS_PAGES = [
+  ...[1252, 1250, 1251, 1253, 1254, 1255, 1256, 1257].map((number) => `windows-${number}`),
+  ...['cp874', 'cp932', 'gb18030', 'big5', 'cp949'],
+]
+const OTHER_PAGES = ['macintosh', 'koi8-r', 'ibm866', 'cp850', 'cp852']
+
+/** Maximum number of readings in an error, and of cells that show a reading. */
+const EXAMPLES_MAX = 3
+
+/** Decodes a text in the given encoding. Without one, refuses a text whose encoding is unclear. */
+export function readTextBytes(bytes: Uint8Array, encoding?: string): Result<DecodedText, TextRejection> {
+  const binary = detectBinaryKind(bytes)
+  if (binary !== undefined)
+    return refuse('file-unreadable', `this is ${binary}; open it, and save it as plain text in UTF-8`)
+  if (encoding !== undefined) return decodeAs(bytes, encoding.toLowerCase())
+
+  const unicode = unicodeText(bytes)
+  if (unicode !== undefined) return refuseGarbled({ ...unicode, text: unicode.text.replaceAll('\0', '') })
+
+  const [best] = guessCodePages(bytes)
+  if (best === undefined || best.confidence < chardet.MINIMUM_THRESHOLD) return refuseUnclear(bytes)
+  const decoded = decodeAs(bytes, best.encoding)
+  return decoded.ok ? refuseGarbled(decoded.value) : decoded
+}
+
+/** Whether a file is a text in a code page, unlike a workbook or a text in Unicode. */
+export function hasCodePage(bytes: Uint8Array): boolean {
+  return detectBinaryKind(bytes) === undefined && unicodeText(bytes) === undefined
+}
+
+function guessCodePages(bytes: Uint8Array): readonly { encoding: string; confidence: number }[] {
+  return detectAll(bytes, { detectEncodings: WINDOWS_PAGES, minimumThreshold: 0 }).flatMap(
+    ({ encoding, confidence }) => (encoding === null ? [] : { encoding: encoding.toLowerCase(), confidence }),
+  )
+}
+
+function decodeAs(bytes: Uint8Array, encoding: string): Result<DecodedText, TextRejection> {
+  const decode = findDecoder(encoding)
+  if (decode === undefined) {
+    const known = ['utf-8', 'utf-16le', ...WINDOWS_PAGES, ...OTHER_PAGES].join(', ')
+    return refuse('file-unreadable', `there is no encoding "${encoding}"; known are ${known}`)
+  }
+  const text = decode(bytes)
+  // Windows itself accepts the five bytes that windows-1252 leaves undefined.
+  return text.includes('\ufffd') && encoding !== 'windows-1252'
+    ? refuse('file-unreadable', `it is not encoded in ${encoding}; leave out the encoding, or name another`)
+    : ok({ text: withPlainLineEnds(text), encoding })
+}
+
+/**
+ * Prefers the decoders of Node.js, by which stored lists were read: `iconv-lite` has other characters in Big5.
+ * But Node.js lacks some pages, and its version 20 has a wrong windows-1252.
+ */
+function findDecoder(encoding: string): ((bytes: Uint8Array) => string) | undefined {
+  try {
+    const decoder = new TextDecoder(encoding)
+    return (bytes) =>
+      decoder.encoding === 'windows-1252' ? iconv.decode(bytes, 'cp1252') : decoder.decode(bytes)
+  } catch {
+    return iconv.encodingExists(encoding) ? (bytes) => iconv.decode(bytes, encoding) : undefined
+  }
+}
+
+/** How some cells of a text read in one encoding. */
+export interface Spelling {
+  readonly encoding: string
+  readonly cells: readonly string[]
+}
+
+/**
+ * Returns the different readings of a text that is not Unicode, the likeliest first. Each shows the cells that
+ * the fewest other readings share.
+ */
+export function listSpellings(bytes: Uint8Array): readonly Spelling[] {
+  const likeliest = [
+    ...guessCodePages(bytes).map(({ encoding }) => encoding),
+    ...WINDOWS_PAGES,
+    ...OTHER_PAGES,
+  ]
+  const lines = latin1(bytes)
+    .split(/[\r\n]/)
+    .filter(isAffected)
+  const sample = Buffer.from(lines.slice(0, SAMPLE_LINES).join('\n'), 'latin1')
+  const readings: { encoding: string; cells: ReadonlySet<string>; place: number }[] = []
+  for (const encoding of [...WINDOWS_PAGES, ...OTHER_PAGES]) {
+    const decoded = decodeAs(sample, encoding)
+    if (!decoded.ok) continue
+    const cells = decoded.value.text.split(/[\n,;\t"|]/).filter(isAffected)
+    const place = likeliest.indexOf(encoding)
+    const same = readings.find((earlier) => cells.every((cell) => earlier.cells.has(cell)))
+    if (same === undefined) readings.push({ encoding, cells: new Set(cells), place })
+    else same.place = Math.min(same.place, place)
+  }
+
+  readings.sort((a, b) => a.place - b.place)
+  return readings.map(({ encoding, cells }) => {
+    const shared = [...cells].map((cell) => ({
+      cell,
+      by: readings.filter((one) => one.cells.has(cell)).length,
+    }))
+    const telling = shared.sort((a, b) => a.by - b.by).slice(0, EXAMPLES_MAX)
+    return { encoding, cells: telling.map(({ cell }) => cell.trim().slice(0, EXAMPLE_LENGTH_MAX)) }
+  })
+}
+
+/** Maximum number of affected lines in which readings are compared, so that a long list is quick. */
+const SAMPLE_LINES = 5000
+
+/** Maximum number of characters of a cell that shows a reading. */
+const EXAMPLE_LENGTH_MAX = 60
+
+function isAffected(cell: string): boolean {
+  return /[^\0-\x7f]/.test(cell)
+}
+
+function quoteCells(cells: readonly string[]): string {
+  return cells.map((cell) => `"${cell.slice(0, EXAMPLE_LENGTH_MAX)}"`).join(', ')
+}
+
+function refuseUnclear(bytes: Uint8Array): Result<never, TextRejection> {
+  const ways = listSpellings(bytes)
+    .slice(0, EXAMPLES_MAX)
+    .map(({ encoding, cells }) => `--encoding ${encoding} reads ${quoteCells(cells)}`)
+  return ambiguousListError(
+    'file-unreadable',
+    'encoding',
+    'it is not in UTF-8, and its encoding is unclear. Save it in UTF-8 (in Excel as "CSV UTF-8" or .xlsx). ' +
+      `For a list of voters or ballots, you can name the encoding instead: ${ways.join('; ')}`,
+  )
+}
+
+/** Names an encoding for a preview, with the first cells that would look wrong if it were the wrong one. */
+export function describeEncoding(encoding: string, cells: readonly string[]): string {
+  const affected = [...new Set(cells.filter(isAffected))].slice(0, EXAMPLES_MAX)
+  return affected.length === 0 || encoding.startsWith('utf')
+    ? `encoding ${encoding}`
+    : `encoding ${encoding}, which reads ${quoteCells(affected)} (if that is misspelt, give --encoding)`
+}
+
+/** Maximum number of bytes at each end of a ZIP file that are searched for the names of its parts. */
+const SAMPLE_BYTES = 1 << 18
+
+/**
+ * Identifies a file that is not plain text from its first bytes, and returns a description such as "a PDF".
+ * Returns undefined for plain text.
+ */
+export function detectBinaryKind(bytes: Uint8Array): string | undefined {
+  const start = latin1(bytes.subarray(0, 512))
+  if (start.startsWith('PK\x03\x04')) {
+    const names = latin1(bytes.subarray(0, SAMPLE_BYTES)) + latin1(bytes.subarray(-SAMPLE_BYTES))
+    if (names.includes('word/')) return 'a Word document (.docx)'
+    if (names.includes('opendocument.text')) return 'a text document (.odt)'
+    return names.includes('xl/') || names.includes('opendocument.spreadsheet') ? 'a workbook' : 'a ZIP file'
+  }
+
+  // Excel stores an encrypted workbook in the same container format as .xls and .doc files.
+  if (start.startsWith('\xd0\xcf\x11\xe0')) {
+    const content = Buffer.from(bytes.subarray(0, 1 << 16))
+    if (content.includes(Buffer.from('EncryptedPackage', 'utf16le'))) return 'a workbook with a password'
+    return Buffer.from(bytes).includes(Buffer.from('WordDocument', 'utf16le'))
+      ? 'a file of an old version of Word (.doc)'
+      : 'a file of an old version of Excel (.xls)'
+  }
+
+  // The oldest .xls files have no container. They begin with the type and length of their first record.
+  if (['\t\0\x04\0', '\t\x02\x06\0', '\t\x04\x06\0', '\t\x08\x06\0'].includes(start.slice(0, 4)))
+    return 'a file of an old version of Excel (.xls)'
+  if (start.startsWith('%PDF')) return 'a PDF'
+  if (/^(?:\x89PNG|\xff\xd8\xff|GIF8[79]a|RIFF.{4}WEBP|II\*\0|MM\0\*|\0{3}.ftyp(?:hei|avi|mif))/s.test(start))
+    return 'a picture'
+  if (start.startsWith('{\\rtf')) return 'a text with formats (.rtf)'
+  if (/^\s*(?:<!doctype html|<html|<table|<\?xml)/i.test(start.replace('\xef\xbb\xbf', '')))
+    return 'a web page or XML, whatever its name says'
+  return undefined
+}
+
+function latin1(bytes: Uint8Array): string {
+  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('latin1')
+}
+
+/**
+ * Returns an error if another program has decoded the text wrongly and saved it again ("MÃ¼ller"). Such a
+ * file has a valid encoding, but the names in it are garbled.
+ */
+function refuseGarbled(decoded: DecodedText): Result<DecodedText, TextRejection> {
+  const { text } = decoded
+  const lost = text.indexOf('\ufffd')
+  if (lost !== -1)
+    return refuse(
+      'file-unreadable',
+      `line ${lineAt(text, lost)}: letters were lost when the file was saved (${quoteAround(text, lost)}); ` +
+        'save it again from its source as "CSV UTF-8" or .xlsx',
+    )
+
+  // Matches a UTF-8 sequence of two or three bytes that was misread as windows-1252. The pattern excludes an
+  // accented letter followed by quotation marks, dashes or no-break spaces, because that also occurs in
+  // correct text, such as "marché »".
+  const twice =
+    /[ÂÃÄÅÎÏÐÑ](?![\u00a0»«“”‘’…–—])[\u0080-\u00bf‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]|(?<!\p{Lu})[ÂÃ]\u00a0|[ãäåæçèé](?![\u00a0»«“”‘’…–—]{2})[\u0080-\u00bf‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]{2}/u.exec(
+      text,
+    )
+  if (twice === null) return ok(decoded)
+  return refuse(
+    'file-unreadable',
+    `line ${lineAt(text, twice.index)}: the letters are garbled (${quoteAround(text, twice.index)}), ` +
+      'because a program opened the file in the wrong encoding and saved it; ' +
+      'save it again from its source as "CSV UTF-8" or .xlsx',
+  )
+}
+
+function lineAt(text: string, index: number): number {
+  return text.slice(0, index).split('\n').length
+}
+
+/** Quotes the cell around a position in a text, for an error message. */
+function quoteAround(text: string, index: number): string {
+  const start = /[^\r\n,;\t"]*$/.exec(text.slice(Math.max(0, index - 40), index))?.[0] ?? ''
+  const end = /^[^\r\n,;\t"]*/.exec(text.slice(index, index + 40))?.[0] ?? ''
+  return `"${start}${end}"`
+}

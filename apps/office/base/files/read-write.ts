@@ -1,0 +1,219 @@
+/**
+ * Reads and writes the files that users specify. Reads have a size limit, and each error message is one line.
+ * Only the `replaceFile` functions overwrite an existing file. If the new content depends on the old, use
+ * `change-file.ts`. In a desk's folder, codes and registers are encrypted (`encryption.ts`).
+ */
+import { type FileHandle, mkdir, open, stat, unlink } from 'node:fs/promises'
+import { join, parse } from 'node:path'
+import { type CodedError, concatAll, type Result, utf8 } from '../../../../core/base/index.ts'
+import { runAsRootIfPathNamed } from '../../../../node/home/index.ts'
+import { type PendingFile, writeAtomically, writeNewFileInPlace } from '../../../../node/system/index.ts'
+import { isFailure, OfficeError, ofFile } from '../error.ts'
+import { readTextBytes } from './decode-text.ts'
+import { assertPlain, decryptStored, type FileChunks, storedChunks } from './encryption.ts'
+
+/**
+ * Reads a file, and fails if it is larger than `bytesMax` bytes. If the file's size is known in advance,
+ * `allocate` provides the buffer.
+ */
+export async function readInput(
+  path: string,
+  bytesMax: number,
+  allocate: (bytes: number) => Uint8Array = (bytes) => new Uint8Array(bytes),
+): Promise<Uint8Array> {
+  return decryptStored(path, await readStored(path, bytesMax, allocate))
+}
+
+async function readStored(
+  path: string,
+  bytesMax: number,
+  allocate: (bytes: number) => Uint8Array,
+): Promise<Uint8Array> {
+  const file = await runAsRootIfPathNamed(path, () => open(path, 'r')).catch((error: unknown) => {
+    throw unreadable(path, error)
+  })
+  try {
+    const about = await file.stat()
+    if (about.size > bytesMax) throw tooLarge(path, bytesMax)
+    if (about.isFile() && about.size > 0) return await readWhole(file, allocate(about.size))
+    // A pipe or device has no size, so it is read to its end or to the limit.
+    const bytes = await readAtMost(file.createReadStream({ autoClose: false }), bytesMax)
+    if (bytes === undefined) throw tooLarge(path, bytesMax)
+    return bytes
+  } catch (error) {
+    throw isFailure(error) ? error : unreadable(path, error)
+  } finally {
+    await file.close()
+  }
+}
+
+/**
+ * Reads a file straight into `bytes`, which avoids the copy that `readFile` makes. The result is shorter than
+ * `bytes` if the file has shrunk.
+ */
+async function readWhole(file: FileHandle, bytes: Uint8Array): Promise<Uint8Array> {
+  let length = 0
+  while (length < bytes.length) {
+    const { bytesRead } = await file.read(bytes, length, bytes.length - length)
+    if (bytesRead === 0) break
+    length += bytesRead
+  }
+  return bytes.subarray(0, length)
+}
+
+/** Reads a stream to its end. Stops, and returns undefined, as soon as it has more than `bytesMax` bytes. */
+export async function readAtMost(
+  stream: AsyncIterable<Uint8Array | string> | Iterable<Uint8Array>,
+  bytesMax: number,
+): Promise<Uint8Array | undefined> {
+  const chunks: Uint8Array[] = []
+  let length = 0
+  for await (const chunk of stream) {
+    const piece = typeof chunk === 'string' ? utf8(chunk) : chunk
+    length += piece.length
+    if (length > bytesMax) return undefined
+    chunks.push(piece)
+  }
+  return concatAll(chunks)
+}
+
+/** Reads a text file and detects its encoding. */
+export async function readText(path: string, bytesMax: number): Promise<string> {
+  return (await readBytesAs(path, bytesMax, readTextBytes)).text
+}
+
+export async function readBytesAs<T>(
+  path: string,
+  bytesMax: number,
+  parse: (bytes: Uint8Array) => Result<T, CodedError>,
+): Promise<T> {
+  return ofFile(path, parse(await readInput(path, bytesMax)))
+}
+
+export async function readAs<T>(
+  path: string,
+  bytesMax: number,
+  parse: (text: string) => Result<T, CodedError>,
+): Promise<T> {
+  return ofFile(path, parse(await readText(path, bytesMax)))
+}
+
+/**
+ * Creates a directory that only its owner can read. An existing directory keeps its files and permissions.
+ */
+export async function makePrivateDirectory(path: string): Promise<void> {
+  await mkdir(path, { recursive: true, mode: 0o700 }).catch(unwritable(path))
+}
+
+/**
+ * Turns a name into readable text that is safe in a file name. The result is not unique, so callers add a
+ * number.
+ */
+export function fileName(name: string): string {
+  return name.replace(/[^\p{L}\p{N}]+/gu, '-').slice(0, 40) || 'unnamed'
+}
+
+/** Writes a whole file atomically and durably. Replaces any existing file. */
+export async function replaceFile(path: string, content: Uint8Array | string, mode = 0o644): Promise<void> {
+  await writeAtomically(path, { mode, failed: unwritable(path) }, fillWith(storedChunks(path, [content])))
+}
+
+function fillWith(chunks: FileChunks): (draft: PendingFile) => Promise<void> {
+  return async (draft) => {
+    for await (const chunk of chunks) await draft.write(chunk)
+  }
+}
+
+/**
+ * Lets `write` fill a temporary file in chunks. The temporary file replaces `path` only if `write`
+ * succeeds. It cannot encrypt, so in a desk's folder it takes only plain files.
+ */
+export async function replaceFileBy<T>(
+  path: string,
+  write: (draft: PendingFile) => Promise<T>,
+  mode = 0o644,
+): Promise<T> {
+  assertPlain(path)
+  return writeAtomically(path, { mode, failed: unwritable(path) }, write)
+}
+
+/** Fails if the file exists. Commands run this check before they do anything that cannot be undone. */
+export async function requireFree(path: string): Promise<void> {
+  if (await runAsRootIfPathNamed(path, () => stat(path)).catch(() => undefined)) throw fileExists(path)
+}
+
+export async function writeNewFile(path: string, content: Uint8Array | string, mode: number): Promise<void> {
+  await writeNewFileOf(path, [content], mode)
+}
+
+/** Writes a new file in chunks. Deletes the file if producing or writing a chunk fails. */
+export async function writeNewFileOf(path: string, chunks: FileChunks, mode: number): Promise<void> {
+  await writeNewFileInPlace(path, { mode, failed: unwritable(path) }, fillWith(storedChunks(path, chunks)))
+}
+
+/**
+ * Writes a document to `out`. A document with more than `most` pages is split into files numbered 001, 002
+ * and so on. `piecesOf` returns the pages from index `from` up to but excluding `upTo`. If writing one file
+ * fails, the files already written are deleted.
+ */
+export async function writeStacks(
+  out: string,
+  { pages, most }: { readonly pages: number; readonly most: number },
+  piecesOf: (from: number, upTo: number) => Iterable<string>,
+  mode: number,
+): Promise<readonly string[]> {
+  const count = Math.max(1, Math.ceil(pages / most))
+  const { dir, name, ext } = parse(out)
+  const numbered = (i: number): string => join(dir, `${name}-${String(i + 1).padStart(3, '0')}${ext}`)
+  const files = count === 1 ? [out] : Array.from({ length: count }, (_, i) => numbered(i))
+  for (const file of files) await requireFree(file)
+
+  const written: string[] = []
+  try {
+    for (const [i, file] of files.entries()) {
+      await writeNewFileOf(file, piecesOf(i * most, Math.min((i + 1) * most, pages)), mode)
+      written.push(file)
+    }
+  } catch (error) {
+    for (const file of written) await unlink(file)
+    throw error
+  }
+  return files
+}
+
+function tooLarge(path: string, bytesMax: number): OfficeError {
+  return new OfficeError('file-too-large', `${path} is larger than ${bytesMax} bytes; is it the right file?`)
+}
+
+export function unreadable(path: string, error: unknown): OfficeError {
+  switch (codeOf(error)) {
+    case 'ENOENT':
+    case 'ENOTDIR':
+      return new OfficeError('file-not-found', `there is no file ${path}`)
+    case 'EISDIR':
+      return new OfficeError('file-unreadable', `${path} is a directory; name a file`)
+    case 'EACCES':
+      return new OfficeError('file-unreadable', `this user may not read ${path}; check its permissions`)
+    default:
+      return new OfficeError('file-unreadable', `${path} cannot be read (${codeOf(error)})`, error)
+  }
+}
+
+/** Returns an error handler that throws an `OfficeError` saying why `path` cannot be written. */
+export function unwritable(path: string): (error: unknown) => never {
+  return (error) => {
+    if (codeOf(error) === 'EEXIST') throw fileExists(path)
+    throw new OfficeError('file-unwritable', `${path} cannot be written (${codeOf(error)})`, error)
+  }
+}
+
+function fileExists(path: string): OfficeError {
+  return new OfficeError(
+    'file-exists',
+    `${path} already exists and is kept; move it, or name another file or directory`,
+  )
+}
+
+function codeOf(error: unknown): string {
+  return error instanceof Error && 'code' in error ? String(error.code) : 'unknown reason'
+}

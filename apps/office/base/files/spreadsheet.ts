@@ -1,0 +1,114 @@
+/**
+ * Writes tables as CSV or .xlsx. The files are written so that spreadsheet programs detect the right encoding
+ * and never treat text as a formula.
+ */
+
+import { unzipSync, zipSync } from 'fflate'
+import type { Row } from 'write-excel-file/node'
+import { csvLine, utf8 } from '../../../../core/base/index.ts'
+import { writeNewFileOf } from './read-write.ts'
+import { tableFormatOf } from './table-format.ts'
+
+type Cells = readonly string[]
+
+export interface SheetRow {
+  readonly cells: readonly (string | number)[]
+  readonly isBold?: boolean
+}
+
+/** A sheet for people to read. */
+export interface CoverSheet {
+  readonly name: string
+  readonly rows: readonly SheetRow[]
+  /** Whether the sheet follows the table, for programs that expect the table on the first sheet. */
+  readonly isLast?: boolean
+}
+
+/** Writes a table into a new file. The file's extension selects the format. CSV has no `cover`. */
+export async function writeTable(
+  path: string,
+  heading: Cells,
+  rows: Iterable<Cells>,
+  mode: number,
+  cover?: CoverSheet,
+): Promise<void> {
+  const chunks =
+    tableFormatOf(path) === 'csv' ? csvChunks(heading, rows) : [await encodeWorkbook(heading, rows, cover)]
+  await writeNewFileOf(path, chunks, mode)
+}
+
+/** The number of characters that are written at a time. */
+const PIECE_LENGTH = 1 << 16
+
+/** Returns the text of a CSV file, in pieces. */
+export function* csvChunks(heading: Cells, rows: Iterable<Cells>): Generator<string> {
+  // Without a byte-order mark, Excel reads the text in the local code page.
+  let chunk = `\ufeff${csvLine(heading)}\n`
+  for (const row of rows) {
+    chunk += `${csvLine(row)}\n`
+    if (chunk.length < PIECE_LENGTH) continue
+    yield chunk
+    chunk = ''
+  }
+  yield chunk
+}
+
+/** Returns an .xlsx file, with any `cover` as a further sheet. Numbers stay numbers, and texts stay texts. */
+export async function encodeWorkbook(
+  heading: Cells,
+  rows: Iterable<SheetRow['cells']>,
+  cover?: CoverSheet,
+): Promise<Uint8Array> {
+  const { default: writeExcelFile } = await import('write-excel-file/node')
+  const tableRows = [heading, ...rows].map((cells) => ({ cells }))
+  const table = {
+    sheet: 'Sheet1',
+    data: tableRows.map(typedCells),
+    columns: measureColumns(tableRows),
+    stickyRowsCount: 1,
+  }
+  if (cover === undefined) return splitEscapes(await writeExcelFile([table]).toBuffer())
+
+  // A sentence runs on into the empty cells beside it, so it needs no wide column.
+  const columns = measureColumns(cover.rows.filter(({ cells }) => cells.length > 1))
+  const readable = { sheet: cover.name, data: cover.rows.map(typedCells), columns }
+  const sheets = cover.isLast === true ? [table, readable] : [readable, table]
+  return splitEscapes(await writeExcelFile(sheets).toBuffer())
+}
+
+const STRINGS = 'xl/sharedStrings.xml'
+const INSIDE_ESCAPE = /(?<=_)(?=x[\dA-Fa-f]{4}_)/
+
+/**
+ * Splits a text such as `_x0041_` into two runs, so that it is not read as the escape for "A". The usual way
+ * is to escape the underscore, but release 0.5 would then read another text from a sealed register.
+ */
+function splitEscapes(file: Uint8Array): Uint8Array {
+  const strings = new TextDecoder().decode(
+    unzipSync(file, { filter: ({ name }) => name === STRINGS })[STRINGS],
+  )
+  if (!INSIDE_ESCAPE.test(strings)) return new Uint8Array(file)
+
+  const split = strings.replace(/<si><t[^>]*>([^<]*)<\/t><\/si>/g, (_, text: string) => {
+    const runs = text.split(INSIDE_ESCAPE).map((run) => `<r><t xml:space="preserve">${run}</t></r>`)
+    return `<si>${runs.join('')}</si>`
+  })
+  return zipSync({ ...unzipSync(file), [STRINGS]: utf8(split) })
+}
+
+function typedCells({ cells, isBold = false }: SheetRow): Row {
+  const style = isBold ? ({ fontWeight: 'bold' } as const) : {}
+  return cells.map((value) =>
+    typeof value === 'number' ? { value, type: Number, ...style } : { value, type: String, ...style },
+  )
+}
+
+function measureColumns(rows: readonly SheetRow[]): { width: number }[] {
+  const widths: number[] = []
+  for (const { cells } of rows.slice(0, 200))
+    for (const [i, cell] of cells.entries()) widths[i] = Math.max(widths[i] ?? 0, [...String(cell)].length)
+  return widths.map((width) => ({ width: Math.min(MAX_WIDTH, width + 2) }))
+}
+
+/** Maximum width of a column, in characters. */
+const MAX_WIDTH = 60

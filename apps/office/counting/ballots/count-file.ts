@@ -1,0 +1,194 @@
+/** Counts the rankings, grades or points in one or more files. */
+import { type CountedNumbers, mistakesOf } from '../../../../client/counting/index.ts'
+import { cutAtTie, withoutWinners } from '../../../../client/verdict/index.ts'
+import {
+  countBallots,
+  findDecisiveTie,
+  type NumbersBallot,
+} from '../../../../core/election/counting/index.ts'
+import { electorateUuid, pollIdIn } from '../../../../core/ledger/index.ts'
+import { ofFile, orFail, usageError } from '../../base/error.ts'
+import { numberIn } from './cells.ts'
+import type { CountNote } from './count-note.ts'
+import { KINDS } from './kinds.ts'
+import { type KnownBallots, prepareKnownBallots } from './known.ts'
+import { type LoadedFile, loadFiles } from './load-files.ts'
+import { findUnreachedQuorum, type UnreachedQuorum } from './quorum.ts'
+import { catchRejection, checkSize, type Lack } from './rankings.ts'
+import { type CountOptions, type CountPlan, planCount } from './settings.ts'
+
+export interface CountedFile extends KnownBallots {
+  readonly file: string
+}
+
+/** A count. In `outcome.invalid`, the indexes beyond `ballots` stand for the files' spoiled ballots. */
+export interface FileCount extends CountedNumbers, Pick<CountNote, 'hasLot' | 'elections'> {
+  readonly title?: string
+  /** What the files are known to lack. The count has winners only if this is empty. */
+  readonly lacks: readonly Lack[]
+  /** Set if all ballots are there, but do not reach the quorum of their archives. */
+  readonly quorum?: UnreachedQuorum
+  readonly files: readonly CountedFile[]
+  /** The ballots of all files, in the order of `files`. */
+  readonly ballots: readonly NumbersBallot[]
+}
+
+/** Counts the ballots of files together. Each file of the result says how it was read. */
+export async function countFiles(paths: readonly string[], options: CountOptions): Promise<FileCount> {
+  const loaded = await loadFiles(paths, options)
+  const plan = planCount(loaded, options)
+  const { method, answers, grades, settings } = plan
+  const { mistakes, most: max, withdrawn = [] } = settings
+
+  const known = {
+    ...options,
+    method,
+    answers,
+    grades,
+    withdrawn,
+    ...(mistakes !== undefined && { mistakes }),
+    ...(max !== undefined && { points: max }),
+  }
+  const general = checkUnusedOptions(loaded, plan, options)
+  const files = loaded.map((loadedFile, i) => {
+    const { seats = settings.seats } = loadedFile
+    const note =
+      seats === settings.seats ? [] : [`seats: the file states ${seats}, this count has ${settings.seats}`]
+    const warnings = [...(i === 0 ? general : []), ...(loadedFile.warnings ?? [])]
+    const ballots = catchRejection(() =>
+      prepareKnownBallots({ ...loadedFile, account: [...loadedFile.account, ...note], warnings }, known),
+    )
+    return { ...ofFile(loadedFile.file, ballots), file: loadedFile.file }
+  })
+
+  const ballots = files.flatMap((file) => file.ballots)
+  orFail(catchRejection(() => checkSize(answers.length, ballots.length)))
+  const plain = { ...plan, outcome: countBallots(method, ballots, settings) }
+  const spoiled = files.flatMap((file) => file.spoiled).map((_, i) => ballots.length + i)
+
+  const missing = findLackingVotes(loaded, options)
+  const quorum = missing.length > 0 ? undefined : findUnreachedQuorum(loaded, ballots.length + spoiled.length)
+  const isQuorumOpen = loaded.some(
+    ({ lacks, companion }) => lacks?.includes('quorum') || (missing.length > 0 && companion?.rules?.quorum),
+  )
+  const lacks: readonly Lack[] = quorum || isQuorumOpen ? [...missing, 'quorum'] : missing
+
+  const isDecided = lacks.length === 0
+  const hasLot = settings.tieOrder === undefined && !isListedOrderStated(loaded)
+  const tie = isDecided && hasLot ? findDecisiveTie(plain, ballots) : undefined
+  const untied = tie === undefined ? plain : cutAtTie(plain, tie)
+  const { outcome, ...counted } = isDecided ? untied : withoutWinners(plain)
+
+  const { title } = files[0]!
+  return {
+    ...counted,
+    lacks,
+    elections: loaded.flatMap(({ elections = [] }) => elections),
+    ...(hasLot && { hasLot }),
+    ...(quorum && { quorum }),
+    ...(title !== undefined && { title }),
+    files,
+    ballots,
+    outcome: { ...outcome, invalid: [...outcome.invalid, ...spoiled] },
+  }
+}
+
+/** Whether an election has announced that the first of its answers wins a tie. Any other order is an accident. */
+function isListedOrderStated(files: readonly LoadedFile[]): boolean {
+  const isAnnounced = files.some(({ elections = [], method }) => elections.length > 0 && method !== undefined)
+  return isAnnounced && !files.some(({ hasLot }) => hasLot)
+}
+
+/** Names the votes that a file lacks, unless the other files can have them. */
+function findLackingVotes(files: readonly LoadedFile[], options: CountOptions): readonly Lack[] {
+  const lacksPaper =
+    !options.noPaper &&
+    files.every(({ elections = [] }) => elections.length > 0) &&
+    files.some(({ lacks }) => lacks?.includes('paper'))
+  const missing: Lack[] = []
+  if (lacksElectorate(files, options.electorates)) missing.push('part-of-poll')
+  if (lacksPaper) missing.push('paper')
+  return missing
+}
+
+/**
+ * Whether the files can lack an electorate of a poll. They can if nothing states the number of its electorates,
+ * because the last ones leave no hole. A saved file does not say which electorates it has, but only how many.
+ */
+function lacksElectorate(files: readonly LoadedFile[], stated = 0): boolean {
+  const polls = new Map<string | undefined, readonly LoadedFile[]>()
+  for (const file of files.filter(isPartOfPoll)) {
+    const id = pollIdIn(file.electorate ?? '')
+    polls.set(id, [...(polls.get(id) ?? []), file])
+  }
+
+  return [...polls].some(([id, parts]) => {
+    const length = Math.max(stated, ...parts.map(({ pollSize = 0 }) => pollSize))
+    if (length !== parts.flatMap(({ elections = [] }) => elections).length) return true
+    const uuids = id === undefined ? [] : Array.from({ length }, (_, number) => electorateUuid(id, number))
+    return uuids.some((uuid) => !parts.some(({ electorate }) => electorate === uuid))
+  })
+}
+
+function isPartOfPoll({ electorate, pollSize, lacks = [] }: LoadedFile): boolean {
+  return (electorate ?? pollSize) !== undefined || lacks.includes('part-of-poll')
+}
+
+/** Returns the number of ballots in a file, valid or not. */
+export function countFileBallots({ ballots, spoiled }: CountedFile): number {
+  return ballots.length + spoiled.length
+}
+
+/** Returns a warning for each option that the count ignores. Refuses `--marks` if it means other marks. */
+function checkUnusedOptions(
+  files: readonly LoadedFile[],
+  { method }: CountPlan,
+  options: CountOptions,
+): readonly string[] {
+  const { marks, grades, points, ties, question, answers, sheet, encoding, noneWithdrawn, noPaper } = options
+  const none = (test: (file: LoadedFile) => unknown): boolean => !files.some(test)
+  const hasNoGrades = none(({ kind }) => kind === 'grades')
+  if (marks !== undefined && hasNoGrades) refuseOtherMarks(files, marks, grades)
+  const ignoresGrades = KINDS[method] !== 'grades' && none(({ table, kind }) => table && !kind)
+  const reasons = {
+    '--marks': marks && hasNoGrades && 'no file has grades in words',
+    '--grades': grades && hasNoGrades && ignoresGrades && 'no file has grades',
+    '--points': points && KINDS[method] !== 'points' && `${method} counts no points`,
+    '--ties':
+      method === 'scottish-stv'
+        ? ties === 'order' && 'scottish-stv always looks at earlier rounds first'
+        : ties === 'earlier-rounds' && !mistakesOf(method) && `${method} has no rounds`,
+    '--question': question && none(({ archived }) => archived) && 'no file is an archive',
+    '--answers':
+      answers &&
+      none(({ archived }) => !archived) &&
+      'an archive names its answers; to omit one, give --withdraw',
+    '--sheet': sheet && none(({ isWorkbook }) => isWorkbook) && 'no file is a workbook',
+
+    '--encoding':
+      encoding && none(({ isWorkbook, archived }) => !isWorkbook && !archived) && 'no file is a text',
+    '--no-paper': noPaper && none(({ elections }) => elections?.length) && 'no file is from an election',
+    '--electorates': options.electorates && none(isPartOfPoll) && 'no file is a part of a poll',
+    '--none-withdrawn':
+      noneWithdrawn && !none(({ withdrawn }) => withdrawn?.length) && 'a file itself withdraws an answer',
+  }
+
+  return Object.entries(reasons).flatMap(([flag, reason]) =>
+    reason ? `${flag} is not used, because ${reason}` : [],
+  )
+}
+
+/** Refuses marks that differ from those of a file without grades, in which "Yes", "x" and 1 are the marks. */
+function refuseOtherMarks(
+  files: readonly LoadedFile[],
+  marks: readonly string[],
+  grades?: readonly string[],
+): void {
+  const numbers = new Set(marks.flatMap((mark) => numberIn(mark, grades) ?? []))
+  const isOther = (number: number): boolean => number !== 1 && numbers.has(number)
+  if (!numbers.has(1) || files.some(({ ballots }) => ballots.some((ballot) => ballot.some(isOther))))
+    throw usageError(
+      '--marks chooses among grades in words, but no file was read as such. Name the words in the cells, ' +
+        'as in --grades "Yes, No". To count each "Yes", x or 1 as a mark, leave out --marks and --grades',
+    )
+}

@@ -1,0 +1,209 @@
+/** Divides a sheet of ballots into its heading, its rows and its columns, as a mapping says. */
+
+import {
+  findMappedColumns,
+  findTypedColumn,
+  listHeadings,
+  type RoleColumns,
+} from '../../importing/tables/mapping.ts'
+import { expandExponent, normaliseSigns, wholeNumberIn } from '../../importing/tables/numbers.ts'
+import type { TableRow } from '../../importing/tables/table.ts'
+import { columnsOption } from './advice.ts'
+import { isAmong, memoizeCells, numberIn, wordKey } from './cells.ts'
+import { isOwnHeading } from './count-note.ts'
+import type { BallotMapping, BallotRole } from './mapping.ts'
+import { lineText, listSome, quote, type RankingOptions, rejectFile } from './rankings.ts'
+
+export interface BallotColumn {
+  readonly at: number
+  readonly heading: string
+  /** Names the column in an option: its heading if that is printable and unique, or else its number. */
+  readonly name: string
+  /** The cell of each ballot. */
+  readonly cells: readonly string[]
+  /** The different texts in `cells`, without the empty one. */
+  readonly texts: readonly string[]
+}
+
+export interface BallotTable {
+  readonly hasHeading: boolean
+  readonly headingRow: TableRow | undefined
+  /** The heading of every column, also of the empty ones. */
+  readonly headings: readonly string[]
+  /** The rows with ballots. */
+  readonly rows: readonly TableRow[]
+  /** The columns that have a heading or a text. */
+  readonly columns: readonly BallotColumn[]
+  /** The lines that are neither the heading nor ballots. */
+  readonly leftOut: readonly string[]
+  /** Returns the number in a cell, like {@link numberIn}. */
+  readonly number: (cell: string) => number | undefined
+}
+
+/** The part of a mapping that says which rows are ballots. */
+export type RowMapping = Pick<BallotMapping, 'headingRow' | 'skippedRows' | 'hiddenRows'>
+
+/** Returns the function that reads the numbers in the cells of a sheet. */
+export function createNumberReader(
+  sheetRows: readonly TableRow[],
+  options: RankingOptions,
+): BallotTable['number'] {
+  // A list that psephos wrote has the position of each grade, whatever the grades are called.
+  const grades = isOwnHeading(sheetRows[0]?.cells[0]) ? [] : options.grades
+  return memoizeCells((cell: string) => numberIn(cell, grades))
+}
+
+/** Divides rows into title, heading and ballots. */
+export function layOutTable(
+  sheetRows: readonly TableRow[],
+  mapping: RowMapping,
+  options: RankingOptions,
+): BallotTable {
+  const { headingRow: top = 0, hiddenRows } = mapping
+  const headingRow = sheetRows.find(({ number }) => number === top)
+  const skipped = new Set(mapping.skippedRows)
+  const isBallot = ({ number, isHidden }: TableRow): boolean =>
+    number > top && !skipped.has(number) && !(isHidden && hiddenRows === 'skip')
+
+  const rows = sheetRows.filter(isBallot)
+  if (rows.length === 0)
+    rejectFile(headingRow ? 'there is a heading, but no ballot below it' : 'every row is left out')
+
+  const headings = listHeadings(headingRow, rows)
+  const columns = headings.map((_, at) => columnAt({ headings, rows }, at))
+  return {
+    hasHeading: headingRow !== undefined,
+    headingRow,
+    headings,
+    rows,
+    columns: columns.filter((column) => column.heading !== '' || column.texts.length > 0),
+    leftOut: sheetRows.filter((row) => row !== headingRow && !isBallot(row)).map(rowText),
+    number: createNumberReader(sheetRows, options),
+  }
+}
+
+function columnAt({ headings, rows }: Pick<BallotTable, 'headings' | 'rows'>, at: number): BallotColumn {
+  const cells = rows.map((row) => row.cells[at] ?? '')
+  const heading = headings[at] ?? ''
+  const isUnique = /^\P{C}+$/u.test(heading) && !isAmong(heading, headings.slice(0, at))
+  return {
+    at,
+    heading,
+    name: isUnique ? heading : `column ${at + 1}`,
+    cells,
+    texts: dropEmpty([...new Set(cells)]),
+  }
+}
+
+/** The columns that a count uses. */
+export interface CountColumns {
+  readonly role: 'answer' | 'place'
+  /** The columns with the votes. */
+  readonly used: readonly BallotColumn[]
+  readonly copies?: BallotColumn | undefined
+}
+
+/** Finds the columns of a mapping. Refuses a mapping whose roles contradict each other. */
+export function findCountColumns(
+  table: BallotTable,
+  { columns, answers, headings }: BallotMapping,
+): CountColumns {
+  const findColumns = (role: BallotRole): readonly BallotColumn[] => {
+    const indexes = findMappedColumns(columns[role] ?? [], table.headings, headings)
+    if (!indexes.ok) rejectFile(indexes.error.detail)
+    return indexes.value.map((at) => table.columns.find((column) => column.at === at) ?? columnAt(table, at))
+  }
+
+  const answer = findColumns('answer')
+  const place = findColumns('place')
+  const copies = findColumns('copies')
+  if (answer.length > 0 === place.length > 0)
+    rejectFile('the mapping must have columns either under "answer" or under "place"')
+  if (copies.length > 1) rejectFile('the mapping has several columns under "copies"; name only one')
+  const twice = [...answer, ...place, ...copies].find(
+    ({ at }, i, mapped) => mapped.findIndex((column) => column.at === at) < i,
+  )
+  if (twice !== undefined) rejectFile(`the mapping has ${columnText(twice)} twice; name each column once`)
+
+  if (place.length > 0) return { role: 'place', used: place, copies: copies[0] }
+  const isNamed = answers
+    ? answers.length === answer.length
+    : !table.hasHeading || answer.every((column) => column.heading)
+  if (!isNamed)
+    rejectFile(`the mapping needs ${answer.length} "answers", a name for each column under "answer"`)
+  return { role: 'answer', used: answer, copies: copies[0] }
+}
+
+/** Returns the indexes of the columns in each role. */
+export function rolesIn({ role, used, copies }: CountColumns): RoleColumns<BallotRole> {
+  return { [role]: used.map(({ at }) => at), ...(copies && { copies: [copies.at] }) }
+}
+
+/** Returns the number of ballots that a row stands for. */
+export function countCopies(
+  { number: line, cells }: TableRow,
+  { copies }: CountColumns,
+  { number }: BallotTable,
+): number {
+  if (copies === undefined) return 1
+
+  const cell = cells[copies.at] ?? ''
+  const whole = wholeNumberIn(expandExponent(normaliseSigns(cell)) ?? '')
+  if (whole !== undefined) return Number(whole)
+
+  return (
+    (/^\p{Nd}/u.test(cell) ? number(cell) : undefined) ??
+    rejectFile(
+      `line ${line}: ${quote(cell)} in ${columnText(copies)} is no number of ballots; correct it. ` +
+        `To count without the column, give ${columnsOption('--leave-out', copies)}`,
+    )
+  )
+}
+
+/** Returns the cells that are not empty. */
+export function dropEmpty(cells: readonly string[]): readonly string[] {
+  return cells.filter((cell) => cell !== '')
+}
+
+/** Names a row and quotes it. */
+export function rowText({ number, cells }: TableRow): string {
+  return lineText({ line: number, text: dropEmpty(cells).join(', ') })
+}
+
+/** Names a column in a message. */
+export function columnText({ heading, at }: BallotColumn): string {
+  return heading === '' ? `column ${at + 1}` : `column ${quote(heading)}`
+}
+
+/** Finds a column by its heading, or else by its number or letter: "3", "C" or "column 3". */
+export function findColumn({ columns, headings }: BallotTable, name: string): BallotColumn | undefined {
+  const index = columnIndex(name, headings)
+  return (
+    columns.find(({ heading }) => wordKey(heading) === wordKey(name)) ??
+    columns.find(({ at }) => at === index)
+  )
+}
+
+/** Returns the index of the column with this number or letter. */
+export function columnIndex(name: string, headings: readonly string[]): number | undefined {
+  const typed = wordKey(name)
+  // Beside the answers A, B and D, the name C means a missing answer rather than the third column.
+  if (isLetter(typed) && headings.some(isLetter)) return undefined
+  return findTypedColumn(
+    typed.replace(/^column ?/, ''),
+    headings.map(() => ''),
+  )
+}
+
+/** Whether a text is one letter, which can name a column as well as an answer. */
+export function isLetter(text: string): boolean {
+  return /^[a-z]$/i.test(text)
+}
+
+/** Finds a column like {@link findColumn}, or refuses the sheet. */
+export function requireColumn(table: BallotTable, name: string): BallotColumn {
+  return (
+    findColumn(table, name) ??
+    rejectFile(`it has no column ${quote(name)}, only ${listSome(table.columns.map(columnText))}`)
+  )
+}

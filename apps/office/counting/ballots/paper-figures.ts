@@ -1,0 +1,187 @@
+/** Lists the single figures of paper totals, so that commands and desk show and compare the same ones. */
+
+import {
+  type AnyQuestion,
+  choiceCount,
+  choiceNames,
+  isLists,
+  isNumbers,
+  type NumbersQuestion,
+} from '../../../../core/election/index.ts'
+import { statedMethod } from '../../../../core/election/internal.ts'
+import {
+  applies,
+  type ElectionRecord,
+  needsDetails,
+  type PaperPile,
+  type PaperTotals,
+  pilesOf,
+} from '../../../../core/ledger/index.ts'
+import { statedScale } from '../../importing/voters/scale.ts'
+import { type BallotKind, KINDS } from './kinds.ts'
+
+/** Says which figures the paper totals of an election have. */
+export interface CountingSheet {
+  readonly questions: readonly AnyQuestion[]
+  /** Whether the totals have invalid ballots, rankings and grades. */
+  readonly hasDetails: boolean
+  readonly isWeighted: boolean
+  readonly weightScale?: bigint | undefined
+}
+
+/** Whether the election has rankings or grades, and the ledger takes them from paper ballots. */
+export function takesPaperRankings(record: ElectionRecord): boolean {
+  return applies('longerForms', record) && record.draft.questions.some(isNumbers)
+}
+
+/** Returns the figures that registrars are asked for. */
+export function sheetOf(record: ElectionRecord): CountingSheet {
+  return {
+    questions: record.draft.questions,
+    hasDetails: needsDetails(record) || takesPaperRankings(record),
+    isWeighted: record.roll?.isWeighted === true,
+    weightScale: statedScale(record),
+  }
+}
+
+/** Returns the scale of a row's number. Numbers of ballots have none. */
+export function rowScale({ weightScale }: CountingSheet, { kind }: TotalsRow): bigint | undefined {
+  return kind === 'ballots' || kind === 'pile' ? undefined : weightScale
+}
+
+/** One number of the totals. `question` and `choice` count from 0, as in the election's result. */
+export type TotalsRow = { readonly key: string } & (
+  | { readonly kind: 'ballots' | 'weight'; readonly question?: undefined }
+  | { readonly kind: 'votes'; readonly question: number; readonly choice: number }
+  | { readonly kind: 'invalid'; readonly question: number }
+  | { readonly kind: 'pile'; readonly question: number; readonly numbers: readonly number[] }
+)
+
+/** Returns the rows of a sheet in their order, with a row for each of the given piles of each question. */
+export function listTotalsRows(
+  { questions, hasDetails, isWeighted }: CountingSheet,
+  piles: readonly (readonly PaperPile[])[] = [],
+): readonly TotalsRow[] {
+  const rows: TotalsRow[] = [{ key: 'ballots', kind: 'ballots' }]
+  if (hasDetails && isWeighted) rows.push({ key: 'weight', kind: 'weight' })
+  for (const [question, asked] of questions.entries()) {
+    for (let choice = 0; choice < choiceCount(asked); choice++)
+      rows.push({ key: `votes-${question + 1}-${choice + 1}`, kind: 'votes', question, choice })
+    for (const { numbers } of (piles[question] ?? []).toSorted((a, b) => b.count - a.count))
+      rows.push({ key: pileKey(question, numbers), kind: 'pile', question, numbers })
+    if (hasDetails) rows.push({ key: `invalid-${question + 1}`, kind: 'invalid', question })
+  }
+  return rows
+}
+
+function pileKey(question: number, numbers: readonly number[]): string {
+  return `pile-${question + 1}-${numbers.join()}`
+}
+
+/** A row with its value, which is undefined if the totals lack it. */
+export type PaperFigure = TotalsRow & { readonly value: bigint | undefined }
+
+/** Returns every figure that a registrar signs with these totals. */
+export function listPaperFigures(sheet: CountingSheet, totals: PaperTotals): readonly PaperFigure[] {
+  const { details } = totals
+  const valueAt = indexTotals(totals)
+  const rows = listTotalsRows({ ...sheet, hasDetails: details !== undefined }, details?.numbers)
+  return rows.map((row) => ({ ...row, value: valueAt(row) }))
+}
+
+/** A figure of one count, and the different value of another. */
+export type FigureDifference = PaperFigure & { readonly other: bigint | undefined }
+
+/** Returns the figures in which two totals differ. */
+export function comparePaperTotals(
+  sheet: CountingSheet,
+  own: PaperTotals,
+  other: PaperTotals,
+): readonly FigureDifference[] {
+  const details = [own, other].flatMap((totals) => totals.details ?? [])
+  const piles = sheet.questions.map((_, i) => pilesOf(details.flatMap(({ numbers }) => numbers[i] ?? [])))
+  const ownAt = indexTotals(own)
+  const otherAt = indexTotals(other)
+  return listTotalsRows({ ...sheet, hasDetails: details.length > 0 }, piles)
+    .map((row) => ({ ...row, value: ownAt(row), other: otherAt(row) }))
+    .filter((row) => row.value !== row.other)
+}
+
+function indexTotals({ ballots, counts, details }: PaperTotals): (row: TotalsRow) => bigint | undefined {
+  const piles = new Map<string, number>()
+  for (const [question, row] of details?.numbers.entries() ?? [])
+    for (const { numbers, count } of row) piles.set(pileKey(question, numbers), count)
+
+  return (row) => {
+    switch (row.kind) {
+      case 'ballots':
+        return BigInt(ballots)
+      case 'weight':
+        return details?.weight
+      case 'votes':
+        return counts[row.question]?.[row.choice]
+      case 'invalid':
+        return details?.invalid[row.question]
+      case 'pile':
+        return details && BigInt(piles.get(row.key) ?? 0)
+    }
+  }
+}
+
+/** The labels of the rows that have no answer's name. */
+export type RowLabels = Readonly<
+  Record<'ballots' | 'weight' | 'blank' | 'invalid' | 'emptyOrInvalid', string>
+>
+
+/** Returns the label of a row, without its question. A pile has one part for each answer that it marks. */
+export function labelParts(
+  { questions }: CountingSheet,
+  row: TotalsRow,
+  words: RowLabels,
+): readonly string[] {
+  if (row.question === undefined) return [words[row.kind]]
+
+  const question = questions[row.question]!
+  if (row.kind === 'votes') return [choiceLabels(question, words.blank)[row.choice]!]
+  if (row.kind === 'pile') return ballotParts(question as NumbersQuestion, row.numbers, words.blank)
+  const canBeEmpty = isNumbers(question) || (!isLists(question) && (question.blank || question.min === 0))
+  return [canBeEmpty ? words.invalid : words.emptyOrInvalid]
+}
+
+/** Returns the names of a question's choices. A candidate's list follows her name, which need not be unique. */
+export function choiceLabels(question: AnyQuestion, blank: string): readonly string[] {
+  if (!isLists(question)) return choiceNames(question, blank)
+  return question.answers.flatMap(([list = '', ...names]) => [
+    list,
+    ...names.map((name) => `${name} (${list})`),
+  ])
+}
+
+/** Returns the meaning of a question's numbers; undefined if it states no known method. */
+export function kindOf(question: NumbersQuestion): BallotKind | undefined {
+  const stated = statedMethod(question)
+  return stated && KINDS[stated.method]
+}
+
+/** Describes a ballot by the answers' names, such as `1. Ben` and `2. Ada`, or `Ada: Good`. */
+export function ballotParts(
+  question: NumbersQuestion,
+  numbers: readonly number[],
+  blank: string,
+): readonly string[] {
+  const marked = question.answers
+    .map((name, i) => ({ name, number: numbers[i]! }))
+    .filter(({ number }) => number > 0)
+  if (marked.length === 0) return [blank]
+
+  if (kindOf(question) === 'places')
+    return marked.sort((a, b) => a.number - b.number).map(({ name, number }) => `${number}. ${name}`)
+
+  const grades = statedMethod(question)?.grades ?? []
+  return marked.map(({ name, number }) => `${name}: ${grades[number - 1] ?? number}`)
+}
+
+/** Returns the number of ballots in these piles. */
+export function countPiledBallots(piles: readonly PaperPile[]): number {
+  return piles.reduce((sum, { count }) => sum + count, 0)
+}

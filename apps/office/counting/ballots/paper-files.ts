@@ -1,0 +1,303 @@
+/**
+ * Reads a registrar's files about the paper ballots: the count, and the rankings or grades that it names.
+ *
+ * A scanner's file does not record which answers got the same rank, so typed ballots can give other totals.
+ * Registrars must sign the same totals, so either all of them or none should use a scanner's file.
+ */
+
+import { dirname, resolve } from 'node:path'
+import * as z from 'zod'
+import { votesText } from '../../../../client/format/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
+import {
+  type AnyQuestion,
+  choiceCount,
+  isLists,
+  isNumbers,
+  type NumbersQuestion,
+} from '../../../../core/election/index.ts'
+import { statedMethod } from '../../../../core/election/internal.ts'
+import {
+  companionOf,
+  type ElectionRecord,
+  maxPaperPiles,
+  needsDetails,
+  type PaperPile,
+  type PaperTotals,
+  pilesOf,
+  withdrawalsOf,
+} from '../../../../core/ledger/index.ts'
+import type { Reporter } from '../../base/diagnostics/reporter.ts'
+import { OfficeError } from '../../base/error.ts'
+import { readBytesAs } from '../../base/files/read-write.ts'
+import { count, oneLine } from '../../base/format/text.ts'
+import { ARCHIVE_BYTES_MAX } from '../../base/limits.ts'
+import { loadMapping } from '../../importing/tables/mapping-file.ts'
+import { readStructured } from '../../importing/tables/yaml-or-json.ts'
+import { totalIn } from '../../importing/voters/weights.ts'
+import { appendSentence } from './advice.ts'
+import { readKnownBallots } from './known.ts'
+import { BALLOT_MAPPING, type BallotMapping } from './mapping.ts'
+import { choiceLabels, countPiledBallots, sheetOf } from './paper-figures.ts'
+
+/** The content of a count file. */
+export interface PaperCountFile extends Pick<PaperTotals, 'ballots' | 'counts'> {
+  readonly weight?: number | undefined
+  readonly invalid?: readonly number[] | undefined
+  /** The ballot file of each ranked or graded question, by the question's number from 1. */
+  readonly rankings?: Readonly<Record<string, string>> | undefined
+  /** The file with the mapping of such a ballot file, by the same number. */
+  readonly mappings?: Readonly<Record<string, string>> | undefined
+}
+
+const COUNT = z
+  .int({ error: ({ input }) => `${JSON.stringify(input)} is not a whole number, written with digits only` })
+  .min(0)
+/** A count in a field that `readStructured` leaves as text. */
+const WRITTEN = z.preprocess(
+  (text) => (typeof text === 'string' && /^\d+$/.test(text) ? Number(text) : text),
+  COUNT,
+)
+const FILE = z.strictObject({
+  ballots: COUNT,
+  result: z.array(z.array(COUNT)),
+  weight: WRITTEN.optional(),
+  invalid: z.array(WRITTEN).optional(),
+  rankings: z
+    .record(z.string(), z.string(), 'expected a file for each question, such as {"1": "mayor.csv"}')
+    .optional(),
+  mappings: z.record(z.string(), z.string(), 'expected files, such as {"1": "mayor.json"}').optional(),
+})
+
+/** Returns the schema of a count whose votes are in the unit of a list with decimals. */
+function createScaledSchema(scale: bigint): z.ZodType<z.infer<typeof FILE>> {
+  const error = `expected a number of votes in steps of ${votesText(1, scale)} (write 1.250 as 1250 or as 1.2500)`
+  const votes = z.preprocess((typed) => totalIn(typed, scale) ?? '', z.int({ error }))
+  return FILE.extend({
+    result: z.array(z.array(votes)),
+    weight: votes.optional(),
+    invalid: z.array(votes).optional(),
+  })
+}
+
+/** Parses a count file; an error says what is wrong. `warn` gets numbers that may be misread. */
+export function readPaperCount(
+  bytes: Uint8Array,
+  warn?: (line: string) => void,
+  scale?: bigint,
+): Result<PaperCountFile, CodedError<'totals-invalid'>> {
+  const invalid = (detail: string): ReturnType<typeof readPaperCount> =>
+    refuse('totals-invalid', `${detail}; write it like {"ballots": 312, "result": [[200, 100]]}`)
+
+  const json = readStructured(bytes, warn)
+  if (!json.ok) return invalid(json.error.detail)
+
+  const parsed = (scale === undefined ? FILE : createScaledSchema(scale)).safeParse(json.value)
+  if (!parsed.success) {
+    const [issue] = parsed.error.issues
+    return invalid(`${issue?.path.join('.') || 'the file'}: ${issue?.message ?? 'wrong'}`)
+  }
+
+  const { result, ...rest } = parsed.data
+  return ok({ ...rest, counts: result.map((row) => row.map(BigInt)) })
+}
+
+/** The paper ballots of one ranked or graded question, from a file. */
+export interface PaperRankings {
+  readonly piles: readonly PaperPile[]
+  /** Number of further ballots in the file that are invalid, such as a scanner's overvotes. */
+  readonly spoiled: number
+  /** Says in English how the file was read, and what was left out. */
+  readonly account: readonly string[]
+  readonly warnings: readonly string[]
+}
+
+/** Maximum number that a ballot can give an answer, because the ledger has one byte for it. */
+export const PAPER_NUMBER_MAX = 255
+
+/** Reads a ballot file for the ranked or graded question with this index, by its method and rule. */
+export function readPaperRankings(
+  bytes: Uint8Array,
+  record: Pick<ElectionRecord, 'draft' | 'companion' | 'changes'>,
+  index: number,
+  mapping?: BallotMapping,
+): Result<PaperRankings, CodedError> {
+  const question = record.draft.questions[index] as NumbersQuestion
+  // Schulze's method takes any numbers as they are, so it serves a question without a method.
+  const { method = 'schulze', grades = [], settings } = statedMethod(question) ?? {}
+  const rule = companionOf(record).rules?.questions[index]
+  const withdrawals = withdrawalsOf(record).filter((withdrawal) => withdrawal.question === index)
+
+  const read = readKnownBallots(bytes, {
+    answers: question.answers,
+    method,
+    grades,
+    ...(mapping && { mapping }),
+    withdrawn: withdrawals.map(({ answer }) => answer),
+    ...(settings?.most !== undefined && { points: settings.most }),
+    ...(rule?.kind === 'ranked' && { mistakes: rule.mistakes }),
+  })
+  if (!read.ok) return refuse(read.error.code, addOptionsNote(read.error.detail))
+
+  const { ballots, spoiled, account, warnings } = read.value
+  const piles = pilesOf(ballots.map((numbers) => ({ numbers, count: 1 })))
+  const wrong = piles.flatMap(({ numbers }) => numbers).find((number) => number > PAPER_NUMBER_MAX)
+  if (wrong !== undefined)
+    return refuse(
+      'totals-invalid',
+      `a ballot has the number ${wrong}, at most ${PAPER_NUMBER_MAX}; correct it`,
+    )
+
+  const max = maxPaperPiles(question)
+  if (piles.length > max)
+    return refuse(
+      'totals-invalid',
+      `it has ${piles.length} different ballots, but the network takes at most ${max}`,
+    )
+
+  return ok({ piles, spoiled: spoiled.length, account, warnings: warnings.map(addOptionsNote) })
+}
+
+/** Adds the remedy for paper totals to a reader's message that names an option. */
+function addOptionsNote(message: string): string {
+  const note =
+    'Only psephos count has such options; for paper totals, change the file itself, ' +
+    'or give psephos election paper a saved mapping'
+  return / --\w/.test(message) ? appendSentence(message, note) : message
+}
+
+/** Totals, and lines that say how they were read from files. */
+export interface ReadTotals {
+  readonly totals: PaperTotals
+  readonly account: readonly string[]
+}
+
+/** Completes the count from `file` with its details. Fails if a figure is missing and does not follow. */
+export async function loadTotalsDetails(
+  file: string,
+  countFile: PaperCountFile,
+  record: ElectionRecord,
+  reporter: Reporter,
+): Promise<ReadTotals> {
+  const { ballots, counts, rankings = {}, mappings = {} } = countFile
+  const isDetailed =
+    (countFile.weight ?? countFile.invalid ?? countFile.rankings ?? countFile.mappings) !== undefined
+  const fail = (detail: string): never => {
+    throw new OfficeError('totals-invalid', `${file}: ${detail}`)
+  }
+
+  const misfit = describeWrongLength(counts, record)
+  if (misfit !== undefined) fail(misfit)
+  if (!isDetailed && !needsDetails(record)) return { totals: { ballots, counts }, account: [] }
+
+  const fault = findCountFault(countFile, record)
+  if (fault !== undefined) fail(fault)
+
+  const weight = BigInt(countFile.weight ?? ballots)
+  const account: string[] = []
+  const invalid: bigint[] = []
+  const numbers: (readonly PaperPile[])[] = []
+  for (const [i, question] of record.draft.questions.entries()) {
+    const name = rankings[i + 1]
+    const mapped = mappings[i + 1]
+    const mapping =
+      mapped === undefined ? undefined : await loadMapping(resolve(dirname(file), mapped), BALLOT_MAPPING)
+    const read =
+      name === undefined
+        ? undefined
+        : await readBytesAs(resolve(dirname(file), name), ARCHIVE_BYTES_MAX, (bytes) =>
+            readPaperRankings(bytes, record, i, mapping),
+          )
+
+    const { piles = [], spoiled = 0 } = read ?? {}
+    for (const line of read?.account ?? []) account.push(oneLine(`${name}: ${line}`))
+    for (const line of read?.warnings ?? []) reporter.warn(oneLine(`${name}: ${line}`))
+
+    const inFile = countPiledBallots(piles) + spoiled
+    const stated = countFile.invalid?.[i]
+    if (inFile > ballots) fail(`"ballots" is ${ballots}, but ${name} has ${inFile}; count again`)
+    if (stated !== undefined) invalid.push(BigInt(stated))
+    else if (!isNumbers(question))
+      invalid.push(
+        deriveInvalid(question, counts[i]!, weight) ??
+          fail(`the votes of question ${i + 1} do not show how many ballots are invalid; ${ADD_INVALID}`),
+      )
+    else if (inFile === ballots) invalid.push(BigInt(spoiled))
+    else fail(`${name} has ${inFile} of the ${ballots} ballots; if the others are invalid, ${ADD_INVALID}`)
+    numbers.push(piles)
+  }
+
+  return { totals: { ballots, counts, details: { weight, invalid, numbers } }, account }
+}
+
+const ADD_INVALID = 'add "invalid", a list with the number of invalid ballots of each question'
+
+/** Describes the first list of counts that does not fit its question, and names the choices in their order. */
+function describeWrongLength(counts: PaperTotals['counts'], { draft }: ElectionRecord): string | undefined {
+  if (counts.length !== draft.questions.length) return undefined
+  for (const [i, question] of draft.questions.entries()) {
+    const given = counts[i]?.length ?? 0
+    const needed = choiceCount(question)
+    if (given === needed) continue
+
+    const start = `question ${i + 1}: ${given} counts, there are ${needed} choices`
+    if (needed === 0) return `${start}; write [] for a ranked or graded question`
+    const names = choiceLabels(question, 'blank').map((name) => `"${oneLine(name)}"`)
+    return `${start}; give them in this order: ${names.join(', ')}`
+  }
+  return undefined
+}
+
+/** Describes a field that a count with details lacks, or must not have. */
+function findCountFault(countFile: PaperCountFile, record: ElectionRecord): string | undefined {
+  const { ballots, counts, weight, invalid, rankings = {} } = countFile
+  const { questions, hasDetails, isWeighted } = sheetOf(record)
+  if (!hasDetails) {
+    const reason = questions.some(isNumbers)
+      ? 'the election follows a protocol version before 4'
+      : 'the election has no rules, rankings or grades'
+    return `${reason}, so give only "ballots" and "result"`
+  }
+
+  for (const [name, list] of Object.entries({ result: counts, invalid }))
+    if (list !== undefined && list.length !== questions.length)
+      return `"${name}" needs one entry for each question: it has ${list.length} for ${count(questions.length, 'question')}`
+  if (isWeighted && ballots > 0 && weight === undefined)
+    return 'voters have weights; add "weight", the total weight of all paper ballots, invalid ones included'
+
+  const ranked = questions.flatMap((question, i) => (isNumbers(question) ? [i + 1] : []))
+  const unknown = Object.keys(rankings).find((key) => !ranked.map(String).includes(key))
+  if (unknown !== undefined)
+    return `"rankings" has "${oneLine(unknown)}", which is not the number of a ranked or graded question; count from 1`
+  const unused = Object.keys(countFile.mappings ?? {}).find((key) => !Object.hasOwn(rankings, key))
+  if (unused !== undefined)
+    return `"mappings" has "${oneLine(unused)}", but "rankings" has no such file; use the same number`
+
+  const missing = ranked.find((number) => !(number in rankings) && (invalid?.[number - 1] ?? 0) !== ballots)
+  if (missing === undefined) return undefined
+  return `question ${missing} needs a file with its paper ballots; add "rankings": {"${missing}": "ballots.csv"}`
+}
+
+/**
+ * Returns the weight of a question's invalid ballots, if each marked ballot has the same number of votes.
+ * Votes that cannot add up give a value that the ledger refuses.
+ */
+function deriveInvalid(
+  question: Exclude<AnyQuestion, NumbersQuestion>,
+  row: readonly bigint[],
+  weight: bigint,
+): bigint | undefined {
+  if (weight === 0n) return 0n
+
+  const rest = [...row]
+  let valid = 0n
+  if (isLists(question)) {
+    for (const { length } of question.answers) valid += rest.splice(0, length)[0] ?? 0n
+  } else {
+    if (question.min !== question.max || question.max === 0) return undefined
+    const blank = question.blank ? (rest.shift() ?? 0n) : 0n
+    valid = blank + rest.reduce((sum, votes) => sum + votes, 0n) / BigInt(question.max)
+  }
+
+  return valid > weight ? 0n : weight - valid
+}

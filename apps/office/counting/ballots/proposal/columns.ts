@@ -1,0 +1,497 @@
+/**
+ * Chooses the columns that have the votes, by the first of these rules that applies:
+ * 1. `--places` names them, or the answers are known and head them.
+ * 2. The headings are places, or the rows of a form's question such as "Chair [Ann]".
+ * 3. The cells name answers, in one column or in columns with a clear order.
+ * 4. Each column is clearly an answer or clearly none (`roles.ts`).
+ *
+ * Every other sheet is refused, with the options for each way to read it.
+ */
+
+import { listText } from '../../../base/terminal/figures.ts'
+import { columnsOption, optionText } from '../advice.ts'
+import {
+  areSameNames,
+  canBeRank,
+  isAmong,
+  isEmptyRank,
+  isInvalidWord,
+  isStamp,
+  isWholeNumber,
+  memoizeCells,
+  rankIn,
+  splitHeadingNumber,
+  wordKey,
+} from '../cells.ts'
+import { classifyHeading, isLabel } from '../headings.ts'
+import { isStrictRanking, KINDS } from '../kinds.ts'
+import { type BallotColumn, type BallotTable, columnText, requireColumn } from '../layout.ts'
+import { LISTED_MAX, neededKind, numberAnswers, quote, type RankingOptions, rejectFile } from '../rankings.ts'
+import { isCounts } from './copies.ts'
+import { canBeRanks, guessRoles, hasNames, measureRankedShare, numbersRows, splitContest } from './roles.ts'
+
+export interface ChosenColumns {
+  readonly used: readonly BallotColumn[]
+  /** The answer of each column. If it is missing, the columns are places, best first. */
+  readonly answers?: readonly string[]
+}
+
+/** Whether the user has named the answers or the places. Then no other column is unclear. */
+export function isSettled({ answers, places, isInherited }: RankingOptions): boolean {
+  return places !== undefined || (answers !== undefined && isInherited !== true)
+}
+
+/** Returns the columns with the votes, or refuses the sheet. */
+export function chooseColumns(table: BallotTable, options: RankingOptions): ChosenColumns {
+  const { columns } = table
+  const { places, answers } = options
+  if (places !== undefined) return { used: findNamedPlaces(places, table) }
+
+  const known = columns.filter((column) => isAmong(answerOf(column, answers), answers))
+  if (known.length >= (answers?.length ?? 1)) return useKnownAnswers(known, table, options)
+
+  const headed = findPlaceHeadings(
+    columns.filter((column) => !known.includes(column)),
+    table,
+  )
+  const naming = columns.filter(
+    (column) => !known.includes(column) && !isLabel(column.heading) && namesAny(column, answers),
+  )
+  if (known.length > 0 && naming.length === 0) return useKnownAnswers(known, table, options)
+  if (
+    headed.length === 0 &&
+    known.some(({ heading, texts }) => !isLabel(heading) && texts.some(table.number))
+  )
+    refuseStrays(
+      naming,
+      'names answers, but other answers have columns of their own',
+      'To count write-ins, give each a column.',
+    )
+
+  // "Choice 2" can be the name of an answer, but in a ranking "2nd choice" cannot.
+  const canBeAnswers =
+    neededKind(options) !== 'places' ||
+    headed.every(({ heading }) => /\p{L}[ _#]?\d+(?![.\p{L}])/u.test(heading))
+  const hasVotes = canBeAnswers && answers === undefined && !headed.some((column) => hasNames(column, table))
+  if (headed.length > 1 && hasVotes)
+    rejectFile(`its headings can be places or answers. ${suggestAnswers(headed)} ${suggestPlaces(headed)}`)
+  if (headed.length > 0) return { used: sortHeadedPlaces(headed, table, options) }
+
+  const roles = guessRoles(table, options)
+  const possible = columns.filter((_, i) => roles[i] !== 'other')
+  const words = columns.filter((column) => naming.includes(column) || hasNames(column, table))
+  const numbers = possible.filter((column) => !words.includes(column))
+
+  const asked = findQuestionColumns(numbers).length > 0 ? findQuestionColumns(columns) : []
+  if (asked.length > 0 && naming.length === 0) {
+    refuseQuestions(asked)
+    const strays = numbers.filter(
+      (column) => !asked.includes(column) && !isLabel(column.heading) && column.texts.some(table.number),
+    )
+    refuseStrays(
+      strays,
+      'has numbers or marks, but is no part of the question',
+      suggestAnswers([...asked, ...strays]),
+    )
+    const names = asked.map((column) => answerOf(column))
+    if (canBeRanks(names, options)) refusePlacesOrAnswers(asked)
+    return { used: asked, answers: names }
+  }
+
+  refuseTurned(words, table, options)
+  const open = words.filter(
+    (column) => columns.length === 1 || hasRankings(column) || !isLabel(column.heading),
+  )
+  // An empty column can be an answer without votes, but not beside a column that has whole ballots.
+  const rivals = open.some(hasBallots) ? numbers.filter(({ texts }) => texts.length > 0) : numbers
+  if (
+    open.length > 0 &&
+    ((naming.length > 0 && table.hasHeading) || rivals.length < Math.max(2, open.length))
+  )
+    return { used: sortUnheadedPlaces(open, numbers, table, options) }
+
+  if (possible.length === 0)
+    rejectFile(
+      `no column seems to have votes. ${suggestAnswers(columns)} ${suggestPlaces(columns)} ${ONLY_THESE}`,
+    )
+  if (!table.hasHeading) return useUnnamedAnswers(possible, table, options)
+  if (answers !== undefined) return useKnownAnswers([], table, options)
+  const marksInvalid = (column: BallotColumn): boolean =>
+    possible.includes(column) && isInvalidWord(column.heading) && column.texts.some(table.number)
+  return inferAnswers(
+    possible,
+    columns.filter((column, i) => roles[i] === 'unclear' || marksInvalid(column)),
+    table,
+    options,
+  )
+}
+
+/**
+ * Returns the columns whose headings are places. A single place is not enough if it stands in a longer text,
+ * such as "Why is that your first choice?", or if several columns have numbers, marks or grades.
+ */
+function findPlaceHeadings(
+  columns: readonly BallotColumn[],
+  { number }: BallotTable,
+): readonly BallotColumn[] {
+  const headed = columns.filter(({ heading }) => rankIn(heading) !== undefined)
+  const places = headed.map(({ heading }) => rankIn(heading)!)
+  if (new Set(places.map(({ place }) => place)).size > 1) return headed
+  const votes = columns.filter(({ heading, texts }) => !isLabel(heading) && texts.some(number))
+  return votes.length > 1 || places.some(({ rest }) => rest !== '') ? [] : headed
+}
+
+/** Finds the named columns. A sheet's only heading stands for the whole ballot, which goes on to its right. */
+function findNamedPlaces(places: readonly string[], table: BallotTable): readonly BallotColumn[] {
+  const [first, ...others] = table.columns
+  const isWhole =
+    places.length === 1 && isAmong(first!.heading, places) && others.every((column) => !column.heading)
+  return isWhole ? table.columns : places.map((name) => requireColumn(table, name))
+}
+
+/** Uses the columns that known answers head. If an answer has none, another column can be a misspelling. */
+function useKnownAnswers(
+  used: readonly BallotColumn[],
+  table: BallotTable,
+  options: RankingOptions,
+): ChosenColumns {
+  const { answers: known = [] } = options
+  const answers = used.map((column) => answerOf(column, known))
+  if (new Set(answers.map(wordKey)).size < used.length) refuseQuestions(used)
+
+  const isComplete = known.every((name) => isAmong(name, answers))
+  if (isComplete && isSettled(options)) return { used, answers }
+
+  const roles = guessRoles(table, options)
+  const strays = table.columns.filter(
+    (column, i) =>
+      !used.includes(column) &&
+      roles[i] !== 'other' &&
+      !(isComplete && (classifyHeading(column.heading) || hasNames(column, table))),
+  )
+  const reason = `is none of the answers ${listText(known)}`
+  if (used.length === 0)
+    rejectFile(`${columnText(strays[0]!)} ${reason}; correct the name. ${suggestPlaces(strays)}`)
+  refuseStrays(strays, reason, 'If it is one of them, correct the name.')
+  return { used, answers }
+}
+
+function inferAnswers(
+  used: readonly BallotColumn[],
+  unclear: readonly BallotColumn[],
+  table: BallotTable,
+  options: RankingOptions,
+): ChosenColumns {
+  const { number, rows } = table
+  const first = used[0]!
+  refuseStrays(
+    used.filter(({ heading }) => heading === ''),
+    'has no heading',
+    'If it is an answer, write one.',
+  )
+
+  const isLone = used.length === 1 && !options.grades && !first.texts.every((text) => /^[x0-]$/i.test(text))
+  const isRepeated = used.some(({ heading, texts }) => texts.includes(heading) && number(heading) !== 1)
+  const answers = used.map(({ heading }) => heading)
+  if (isLone || isRepeated || canBeRanks(answers, options)) refusePlacesOrAnswers(used)
+
+  const isRanking = (cells: readonly string[]): boolean =>
+    isStrictRanking(cells.map((cell) => number(cell) ?? Infinity))
+  if (rows.length > 2 && used.every(({ cells }) => isRanking(cells))) {
+    const rankings = rows.filter((_, row) => isRanking(used.map(({ cells }) => cells[row]!)))
+    if (2 * rankings.length < rows.length) rejectFile(`${TURNED}. ${suggestAnswers(used)}`)
+  }
+
+  // The beginnings of the headings can also be parties, and then each row is one ranking of all columns.
+  if (neededKind(options) !== 'places' || measureRankedShare(rows, used, table) <= 0.5) refuseContests(used)
+
+  // The reader of the cells refuses a column that it cannot read, and names the cell.
+  if (unclear.every(({ texts }) => texts.every((text) => number(text) !== undefined)))
+    refuseStrays(unclear, 'can be an answer or something else', suggestAnswers(used))
+  return { used, answers }
+}
+
+/** Uses the columns of numbers in a sheet without a heading. */
+function useUnnamedAnswers(
+  used: readonly BallotColumn[],
+  table: BallotTable,
+  options: RankingOptions,
+): ChosenColumns {
+  const { answers } = options
+  const top = used.map(({ cells }) => cells[0]!).filter(Boolean)
+  if (
+    answers === undefined &&
+    (used.length === 1 || needsHeading(table, options) || guessRoles(table, options).includes('unclear'))
+  )
+    rejectFile(
+      `it has no heading, so its numbers can be votes or the numbers of answers. ${suggestAnswers(used)} ` +
+        `${suggestPlaces(used)} If the first row has the answers, give ${optionText('--answers', top)}`,
+    )
+  if (answers !== undefined && used.length > answers.length)
+    rejectFile(
+      `it has no heading, and ${used.length} columns for ${answers.length} answers; name the other ` +
+        `columns, as in ${columnsOption('--leave-out', ...used.slice(0, -answers.length))}`,
+    )
+
+  const isNumbering =
+    top.length === used.length && (areSameNames(top, answers) || top.every((cell, i) => cell === `${i + 1}`))
+  if (isNumbering && table.rows.slice(0, 2).some(({ cells }) => /^\p{L}[^\d@]*$/u.test(cells[0] ?? '')))
+    rejectFile('its first row can be a heading or a ballot; write a heading with words, such as "Photo 1"')
+
+  // An answer without votes has an empty column, which shifts the names of the others.
+  const ids = used.find(numbersRows)
+  if (ids !== undefined)
+    rejectFile(
+      `it has no heading, and ${columnText(ids)} can number the ballots; write a row with the answers' names`,
+    )
+  if (answers !== undefined && used.length < answers.length)
+    rejectFile(
+      `it has votes in ${used.length} columns, for ${answers.length} answers; write a row with their names`,
+    )
+  return { used, answers: numberAnswers(used.length) }
+}
+
+/** Whether the numbers of a list without a heading can be those of answers, in all rows or in the first. */
+function needsHeading({ columns, number }: BallotTable, { method = 'stv' }: RankingOptions): boolean {
+  if (columns.some((column, i) => column.at !== i || numbersRows(column))) return true
+  // A first row such as "Yes, No" above crosses is no ballot.
+  const below = new Set(columns.flatMap(({ cells }) => cells.slice(1)))
+  if (columns.every(({ cells: [top = ''] }) => /\p{L}/u.test(top) && !below.has(top))) return true
+
+  if (!columns.some(({ texts }) => texts.some((text) => /\p{Nd}/u.test(text) && number(text)! > 1)))
+    return false
+  const first = columns.map(({ cells }) => Number(cells[0]))
+  return (
+    ['places', 'marks'].includes(KINDS[method]) || first.every((number, i) => number > (first[i - 1] ?? 0))
+  )
+}
+
+const TURNED = 'it seems to have a column for each ballot; transpose the list so that each ballot is a row'
+
+/** Refuses a sheet whose rows seem to be answers, or whose columns seem to be ballots. */
+function refuseTurned(
+  words: readonly BallotColumn[],
+  { columns }: BallotTable,
+  { answers }: RankingOptions,
+): void {
+  const numbers = columns.filter((column) => !words.includes(column))
+  const ballots = columns.filter(({ heading }) => classifyHeading(heading) === 'id' && /\d/.test(heading))
+  if (ballots.length > 1)
+    rejectFile(`${TURNED}. ${words.includes(ballots[0]!) ? suggestPlaces(ballots) : suggestAnswers(ballots)}`)
+  const side = words.find(
+    ({ heading, cells }) =>
+      /^(?:[ck]andidat|option|answer|project)\w*$/i.test(heading) ||
+      (cells.length === answers?.length && answers.every((name) => isAmong(name, cells))),
+  )
+  if (side !== undefined && numbers.filter(({ texts }) => !texts.every(isStamp)).length > 1)
+    rejectFile(
+      `${TURNED}. If the other columns are answers, give ${columnsOption('--leave-out', side)}. ` +
+        suggestPlaces([side]),
+    )
+}
+
+/** Matches a heading of an online form, such as "Rank the candidates [Ann]". */
+const ASKED = /^(.*)\[([^[\]]+)\]$/s
+
+function answerOf({ heading }: BallotColumn, answers?: readonly string[]): string {
+  return isAmong(heading, answers) ? heading : (ASKED.exec(heading)?.[2]?.trim() ?? heading)
+}
+
+function questionOf({ heading }: BallotColumn): string | undefined {
+  return ASKED.exec(heading)?.[1]?.trim()
+}
+
+/** Returns the columns of a form's questions, if one question has several. */
+function findQuestionColumns(columns: readonly BallotColumn[]): readonly BallotColumn[] {
+  const asked = columns.filter((column) => questionOf(column) !== undefined)
+  return new Set(asked.map(questionOf)).size < asked.length ? asked : []
+}
+
+function refuseQuestions(columns: readonly BallotColumn[], readQuestion = questionOf, otherwise = ''): void {
+  const choices = [...new Set(columns.map(readQuestion))].map((question) => {
+    const others = columns.filter((column) => readQuestion(column) !== question)
+    return `For ${quote(question ?? '')}, give ${columnsOption('--leave-out', ...others)}`
+  })
+  if (choices.length > 1) rejectFile(`it has several questions. ${choices.join('. ')}${otherwise}`)
+}
+
+/** Refuses headings that fall into groups by their beginnings. One member is enough if a program joined them. */
+function refuseContests(columns: readonly BallotColumn[]): void {
+  const contestOf = ({ heading }: BallotColumn): string | undefined => splitContest(heading)?.contest
+  const contests = columns.map(contestOf)
+  const isGroup = ({ heading }: BallotColumn, i: number): boolean =>
+    contests[i] !== undefined &&
+    (contests.indexOf(contests[i]) < i || /^\S\S/.test(splitContest(heading)!.sign))
+  if (new Set(columns.filter(isGroup).map(contestOf)).size > 1)
+    refuseQuestions(columns, contestOf, `. ${suggestAnswers(columns)}`)
+}
+
+/** Sorts columns with headings such as "2nd choice". No other column may look like one more place. */
+function sortHeadedPlaces(
+  headed: readonly BallotColumn[],
+  table: BallotTable,
+  options: RankingOptions,
+): readonly BallotColumn[] {
+  if (options.grades !== undefined)
+    rejectFile(`its headings are places, not answers with grades. ${suggestAnswers(headed)}`)
+
+  const others = table.columns.filter((column) => !headed.includes(column) && !isLabel(column.heading))
+  const isNext = (column: BallotColumn): boolean =>
+    !isSettled(options) && column.at === headed.at(-1)!.at + 1 && hasBallots(column)
+  const strays = others.filter(
+    (column) =>
+      hasNames(column, table) &&
+      (isNext(column) || sharesName(column, headed) || namesAny(column, options.answers)),
+  )
+  const possible = table.columns.filter((column) => headed.includes(column) || strays.includes(column))
+  refuseStrays(strays, 'names answers, but no place', suggestPlaces(possible))
+
+  const used = sortByPlace(headed, rankIn)
+  if (!isSettled(options)) refuseStrays(others.filter(isCounts), 'has numbers')
+  return used
+}
+
+/** Sorts columns of names that have no headings, or headings that differ only by a number. */
+function sortUnheadedPlaces(
+  words: readonly BallotColumn[],
+  numbers: readonly BallotColumn[],
+  table: BallotTable,
+  options: RankingOptions,
+): readonly BallotColumn[] {
+  const { answers } = options
+  const isNamed = isSettled(options) && table.hasHeading && words.some((column) => namesAny(column, answers))
+  const open = words.filter(
+    (column) =>
+      !isNamed || namesAny(column, answers) || column.heading === '' || splitHeadingNumber(column.heading),
+  )
+  const first = open[0]!
+
+  if (!isNamed) {
+    refuseGrades(open, table)
+    const hasLists = first.texts.some((text) => /[>;]/.test(text))
+    const strays = numbers.filter(({ heading, texts }) =>
+      texts.length > 0 ? !(hasRankings(first) && isLabel(heading)) : open.length === 1 && !hasLists,
+    )
+    refuseStrays(strays, `has no names, unlike ${columnText(first)}`, `${suggestPlaces(open)} ${AS_VOTES}`)
+  }
+
+  const lists = open.filter(hasRankings)
+  if (open.length === 1) return open
+  if (lists.length === 1 && table.hasHeading && hasMostlyRankings(lists[0]!)) return lists
+
+  // Places have answers in common. Districts, or the candidates for another office, have none.
+  const apart = open.filter((column) => !sharesName(column, open) && !namesAny(column, answers))
+  refuseStrays(apart, 'has no name in common with the other columns', `${suggestPlaces(open)} ${AS_VOTES}`)
+  // The only heading can stand for the whole ballot, whose names go on in the next cells.
+  if (open.slice(1).every(({ heading }) => heading === ''))
+    return table.columns.filter(
+      (column) => open.includes(column) || (column.heading === '' && column.texts.every(isEmptyRank)),
+    )
+
+  if (/\bpoint|punkt|punto|\bpts?\b|балл|点/i.test(first.heading))
+    rejectFile(
+      `${columnText(first)} seems to give points, so the highest number can be best. ` +
+        suggestPlaces([...sortByPlace(open, splitHeadingNumber)].reverse()),
+    )
+  const sorted = sortByPlace(open, splitHeadingNumber)
+  const namesPlace = canBeRank(first.heading) && !/vot|stimme/i.test(first.heading)
+  if (sorted[0] !== first && !namesPlace)
+    rejectFile(`the numbers in its headings can be places or points. ${suggestPlaces(open)}`)
+  return sorted
+}
+
+function sortByPlace(columns: readonly BallotColumn[], read: typeof rankIn): readonly BallotColumn[] {
+  const sorted = columns
+    .map((column) => ({ column, place: 0, rest: '', ...read(column.heading) }))
+    .sort((a, b) => a.place - b.place)
+  if (sorted.some(({ place, rest }, i) => place !== i + 1 || rest !== sorted[0]!.rest))
+    rejectFile(
+      `the headings are not the places 1, 2 and so on of one ranking. ${suggestPlaces(columns)} ` +
+        `${ONLY_THESE}. ${AS_VOTES} If that row is a ballot, name all answers with --answers`,
+    )
+  return sorted.map(({ column }) => column)
+}
+
+function hasMostlyRankings({ cells }: BallotColumn): boolean {
+  return 2 * cells.filter((cell) => cell.includes('>')).length >= cells.length
+}
+
+/** Whether a column repeats a text or has lists of names, as ballots do and voters' names do not. */
+function hasBallots({ cells, texts }: BallotColumn): boolean {
+  return texts.length < cells.filter(Boolean).length || texts.some((text) => /[>;]/.test(text))
+}
+
+function hasRankings({ texts }: BallotColumn): boolean {
+  return texts.some((text) => /\S ?> ?\S/.test(text))
+}
+
+/** Whether a cell of a column names one of the answers. A number does not, because it can be a vote. */
+function namesAny({ texts }: BallotColumn, answers: readonly string[] = []): boolean {
+  const keys = new Set(answers.map(wordKey).filter((key) => !/^\d+$/.test(key)))
+  return (
+    keys.size > 0 &&
+    texts.some((text) => [text, ...text.split(/[>=;,|]/)].some((name) => keys.has(wordKey(name))))
+  )
+}
+
+function sharesName(column: BallotColumn, columns: readonly BallotColumn[]): boolean {
+  const keysOf = ({ texts }: BallotColumn): readonly string[] =>
+    texts.flatMap((text) => (isEmptyRank(text) ? [] : text.split('=').map(wordKey)))
+  const keys = new Set(keysOf(column))
+  return columns.some((other) => other !== column && keysOf(other).some((key) => keys.has(key)))
+}
+
+/** Refuses words that many rows repeat. A ranking names each answer only once, so they can be grades. */
+function refuseGrades(columns: readonly BallotColumn[], { rows }: BallotTable): void {
+  const isWord = memoizeCells((cell: string) => !isEmptyRank(cell))
+  const words = rows.map(({ cells }) => columns.map(({ at }) => cells[at] ?? '').filter(isWord))
+  if (words.filter((row) => new Set(row).size < row.length).length <= rows.length / 4) return
+
+  const grades = [...new Set(words.flat())].slice(0, LISTED_MAX)
+  rejectFile(
+    `its cells seem to have grades; name them, best first: ${optionText('--grades', grades)}. ` +
+      suggestPlaces(columns),
+  )
+}
+
+const ONLY_THESE = 'Delete from the option what does not belong there'
+
+function suggestAnswers(columns: readonly BallotColumn[]): string {
+  const headings = columns.map(({ heading }) => heading).filter(Boolean)
+  const answers = headings.length > 0 ? headings : numberAnswers(columns.length)
+  return `If all of these are answers, give ${optionText('--answers', answers)}.`
+}
+
+function suggestPlaces(columns: readonly BallotColumn[]): string {
+  return `If the cells name answers, give ${columnsOption('--places', ...columns)}, with the best place first.`
+}
+
+/** Says how to mend votes that were taken for names, such as "1 (best)". */
+const AS_VOTES = 'If the headings are answers, write marks as x, and numbers without words.'
+
+/** Refuses columns that can be read in both layouts. */
+function refusePlacesOrAnswers(columns: readonly BallotColumn[]): never {
+  rejectFile(
+    `${columnText(columns[0]!)} can be a place or an answer. ${suggestAnswers(columns)} ${suggestPlaces(columns)}`,
+  )
+}
+
+/** Refuses to leave out columns unasked. `otherwise` says how to count them. */
+function refuseStrays(strays: readonly BallotColumn[], reason: string, otherwise?: string): void {
+  if (strays.length === 0) return
+  const listed = strays.slice(0, LISTED_MAX)
+  const ways = listed.map(
+    (column) => `To count without ${columnText(column)}, give ${columnsOption('--leave-out', column)}.`,
+  )
+  const counts = listed.filter(({ cells }) =>
+    cells.every((cell) => isWholeNumber(cell) && Number(cell) !== 0),
+  )
+  const copies = counts.slice(0, 1).map(suggestCopies)
+  rejectFile([`${columnText(strays[0]!)} ${reason}.`, ...ways, otherwise ?? [], ...copies].flat().join(' '))
+}
+
+/** Says how to count each row as often as a column says. */
+export function suggestCopies(column: BallotColumn): string {
+  const option = columnsOption('--copies', column)
+  return `If ${columnText(column)} counts equal ballots, head it "ballots" or give ${option}`
+}

@@ -1,0 +1,117 @@
+/** Finds rows that may be no ballots: sums, invalid ballots and further headings. */
+
+import type { NumbersBallot } from '../../../../../core/election/counting/index.ts'
+import type { TableRow } from '../../../importing/tables/table.ts'
+import { columnsOption, optionText } from '../advice.ts'
+import { isAmong, isInvalidWord } from '../cells.ts'
+import { isStrictRanking } from '../kinds.ts'
+import { type BallotColumn, type BallotTable, type CountColumns, columnText, rowText } from '../layout.ts'
+import { listSome, neededKind, quote, type RankingOptions, rejectFile } from '../rankings.ts'
+
+/** Refuses or warns of invalid ballots, and of a last row that has the sums for `answers`. */
+export function checkRows(
+  table: BallotTable,
+  { role, used, copies }: CountColumns,
+  answers: readonly string[],
+  options: RankingOptions,
+): readonly string[] {
+  const { rows, columns, number } = table
+  for (const column of columns) if (column !== copies && !used.includes(column)) refuseInvalid(column, table)
+  if (role === 'place') return []
+
+  const ballots = rows.map((_, row) => used.map(({ cells }) => number(cells[row]!) ?? Number.NaN))
+  if (!hasSumRow(ballots, options)) return []
+
+  const sum = `${rowText(rows.at(-1)!)} adds up the other rows`
+  if (options.answers !== undefined) return [`${sum}, but counts as a ballot`]
+  return rejectFile(
+    `${sum}; ${suggestSkipping(rows.at(-1)!)}. If it is a ballot, give ${optionText('--answers', answers)}`,
+  )
+}
+
+function suggestSkipping({ number }: TableRow): string {
+  return `delete it, or give --skip-rows ${number}`
+}
+
+/** Whether the last row has the sums of the other rows. */
+function hasSumRow(ballots: readonly NumbersBallot[], options: RankingOptions): boolean {
+  const last = ballots.at(-1)!
+  const isSum = last.every((sum, i) => ballots.reduce((total, ballot) => total + ballot[i]!, 0) === 2 * sum)
+  const max = ballots.slice(0, -1).reduce((highest, ballot) => Math.max(highest, ...ballot), 0)
+  return isSum && Math.max(...last) > max && !(neededKind(options) === 'places' && isStrictRanking(last))
+}
+
+/** Names the first row below the heading if it has no digit in a column in which all later rows have one. */
+export function warnOfSecondHeading({ headingRow, rows, columns, number }: BallotTable): readonly string[] {
+  const hasDigit = (cell: string): boolean => /^\p{Nd}/u.test(cell)
+  const differs = ({ cells: [top = '', ...below] }: BallotColumn): boolean => {
+    const others = top === '' ? below : below.filter(Boolean)
+    return !hasDigit(top) && others.length > 0 && others.every(hasDigit)
+  }
+
+  const words = rows[0]!.cells.filter(Boolean)
+  if (headingRow === undefined || words.some((cell) => number(cell) !== undefined) || !columns.some(differs))
+    return []
+  return [
+    `${rowText(rows[0]!)} is read as a ballot. If it is a heading, ` +
+      'keep only one row of headings, with the names of the answers',
+  ]
+}
+
+/** Refuses to leave out a column that calls ballots invalid, because they would count. */
+function refuseInvalid(column: BallotColumn, { rows, number }: BallotTable): void {
+  const { heading, cells, texts } = column
+  const asked = parseValidity(heading)
+  const isNo = (text: string): boolean => number(text) === 0 || /^[nf]$/i.test(text)
+
+  const word = texts.find((text) => {
+    const stated = parseValidity(text)
+    return stated === undefined ? asked === (isNo(text) ? 'valid' : 'invalid') : stated === 'invalid'
+  })
+  if (word !== undefined)
+    rejectFile(
+      `line ${rows[cells.indexOf(word)]!.number}: ${columnText(column)} has ${quote(word)}. If that calls ` +
+        `the ballot invalid, delete such rows, or name them with --skip-rows. ` +
+        `Otherwise count them with ${columnsOption('--leave-out', column)}`,
+    )
+}
+
+/** Maximum number of words in a heading or cell about validity. A longer text is a comment. */
+const LABEL_WORDS_MAX = 3
+
+/** Returns what a label such as "IsValid", "Spoiled ballot" or "not valid" calls a ballot. */
+function parseValidity(label: string): 'valid' | 'invalid' | undefined {
+  const words: readonly string[] = label.replace(/^is(?=\p{L})/iu, '').match(/[\p{L}\p{M}]+/gu) ?? []
+  if (words.length > LABEL_WORDS_MAX || label.includes('@')) return undefined
+  const isValid = (word: string): boolean => /^(?:v[aá]lid[eo]?|gültig)$/i.test(word)
+  const at = words.findIndex((word) => isValid(word) || isInvalidWord(word))
+  if (at === -1) return undefined
+  const isDenied = /^(?:no[nt]?|nicht)$/i.test(words[at - 1] ?? '')
+  return isValid(words[at]!) === isDenied ? 'invalid' : 'valid'
+}
+
+const SUM = /^(?:(?:grand |sub)?totals?|sum|average|summe|gesamt|suma|totale|итого|всего|合計|المجموع):?$/i
+
+/** Refuses a row that adds up other rows, because it would count as a ballot. */
+export function refuseSums({ rows, columns }: BallotTable, { answers, grades }: RankingOptions): void {
+  for (const row of rows) {
+    const first = row.cells.findIndex((cell) => cell !== '')
+    const label = row.cells[first] ?? ''
+    const column = columns.find(({ at }) => at === first)
+    if (column !== undefined && SUM.test(label) && !isAmong(label, answers) && !isAmong(label, grades))
+      rejectFile(
+        `${rowText(row)} seems to add up other rows; ${suggestSkipping(row)}. If it is a ballot, name ` +
+          `${quote(label)} in --grades or --answers, or give ${columnsOption('--leave-out', column)}`,
+      )
+  }
+}
+
+/** Warns of rows that can be sums: a left-out column says so, or has a word among numbers or times. */
+export function warnOfSumLabels({ cells }: BallotColumn, rows: readonly TableRow[]): readonly string[] {
+  const hasNumbers = 2 * cells.filter((cell) => /^\p{Nd}/u.test(cell)).length > cells.length
+  const isSumLabel = (cell: string): boolean =>
+    cell.split(' ').some((word) => SUM.test(word)) || (hasNumbers && /^\P{Nd}{2,}$/u.test(cell))
+  const labelled = rows.filter((_, i) => isSumLabel(cells[i]!))
+  if (labelled.length === 0) return []
+  return [`counted as ballots: ${listSome(labelled.map(rowText))}. If a row sums up others, delete it`]
+}

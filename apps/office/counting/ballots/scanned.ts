@@ -1,0 +1,113 @@
+/**
+ * Applies the rule for mistakes to marks that a number for each answer cannot express: a scanner's overvote,
+ * and an answer that is ranked twice. The counting methods deal with all other mistakes.
+ *
+ * The place of a repeated answer counts as empty, but not towards the limit `skipAtMost`.
+ */
+
+import { mistakesOf } from '../../../../client/counting/index.ts'
+import type { CountingMethod, MistakeRule, NumbersBallot } from '../../../../core/election/counting/index.ts'
+import { count } from '../../base/format/text.ts'
+import { type FileRankings, placesToBallot, type RankGroup } from './rankings.ts'
+
+export interface IrregularMarkOptions {
+  readonly method: CountingMethod
+  readonly mistakes?: MistakeRule
+  /** Maximum number of empty places in a row that a ballot passes over. */
+  readonly skipAtMost?: number
+  /** The indexes of the withdrawn answers. Their marks are never a mistake. */
+  readonly withdrawn?: readonly number[]
+}
+
+export interface SettledBallots extends FileRankings {
+  /** The lines of the ballots that these marks make invalid. They are not in `ballots`. */
+  readonly spoiled: readonly number[]
+}
+
+/** Ends each ballot where the rule says, and sets aside those of which nothing counts. */
+export function settleBallots(read: FileRankings, options: IrregularMarkOptions): SettledBallots {
+  const { method, mistakes, skipAtMost, withdrawn = [] } = options
+  const isBlank = (ballot: NumbersBallot): boolean =>
+    ballot.every((place, at) => !place || withdrawn.includes(at))
+  const rule = mistakesOf(method, mistakes)
+
+  const ballots: NumbersBallot[] = []
+  const lines: number[] = []
+  const spoiled: number[] = []
+  let overvotes = 0
+  let repeats = 0
+
+  for (const [i, ballot] of read.ballots.entries()) {
+    const written = read.irregular?.get(ballot)
+    const places = written && dropWithdrawn(written, withdrawn)
+    let counting: NumbersBallot | undefined = ballot
+    if (places !== undefined) {
+      const named = places.flat().filter((answer) => answer !== 'overvote')
+      overvotes += Number(places.includes('overvote'))
+      repeats += Number(new Set(named).size < named.length)
+      if (rule !== undefined) counting = cutAtOvervote(places, ballot.length, rule)
+      else if (places.includes('overvote')) counting = undefined
+    }
+
+    if (skipAtMost !== undefined) {
+      const marked = places?.map((place, at) => (place.length > 0 ? at + 1 : 0))
+      const end = marked ? firstAfterGap(marked, skipAtMost) : firstAfterGap(ballot, skipAtMost, withdrawn)
+      if (end !== undefined) counting = counting?.map((place) => (place < end ? place : 0))
+    }
+
+    const line = read.lines?.[i] ?? i + 1
+    const isMarked = !isBlank(ballot) || places?.includes('overvote')
+    if (counting === undefined || (isMarked && isBlank(counting))) spoiled.push(line)
+    else {
+      ballots.push(counting)
+      lines.push(line)
+    }
+  }
+
+  const account = [...read.account]
+  if (overvotes > 0) account.push(`${count(overvotes, 'ballot')} with an overvote: it is a shared place`)
+  if (repeats > 0)
+    account.push(
+      `${count(repeats, 'ballot')} with an answer twice: it keeps its best place, the other is empty`,
+    )
+  if (skipAtMost !== undefined)
+    account.push(`a ballot ends at more than ${count(skipAtMost, 'empty place')} in a row`)
+  return { ...read, ballots, ...(read.lines !== undefined && { lines }), spoiled, account }
+}
+
+/** Removes withdrawn answers. If a place had no others, the later places move up. */
+function dropWithdrawn(places: readonly RankGroup[], withdrawn: readonly number[]): readonly RankGroup[] {
+  return places.flatMap((place): readonly RankGroup[] => {
+    if (place === 'overvote' || place.length === 0) return [place]
+    const standing = place.filter((answer) => !withdrawn.includes(answer))
+    return standing.length === 0 ? [] : [standing]
+  })
+}
+
+function cutAtOvervote(
+  written: readonly RankGroup[],
+  answers: number,
+  rule: MistakeRule,
+): NumbersBallot | undefined {
+  // A shared place stays shared, even if one of its answers also has a better place.
+  const places = written.map((place) =>
+    place !== 'overvote' && new Set(place).size > 1 ? 'overvote' : place,
+  )
+  const first = places.indexOf('overvote')
+  if (first === -1 || rule === 'skip-all') return placesToBallot(places, answers)
+  return rule === 'invalid' ? undefined : placesToBallot(places.slice(0, first), answers)
+}
+
+/** Returns the first marked place that follows more than `max` empty ones, not counting withdrawn answers. */
+function firstAfterGap(
+  marked: readonly number[],
+  max: number,
+  withdrawn: readonly number[] = [],
+): number | undefined {
+  const sorted = marked.filter((_, at) => !withdrawn.includes(at)).sort((a, b) => a - b)
+  const vacated = [...new Set(withdrawn.map((answer) => marked[answer] ?? 0))]
+  return sorted.find((place, i) => {
+    const before = sorted[i - 1] ?? 0
+    return place - before - 1 - vacated.filter((empty) => empty > before && empty < place).length > max
+  })
+}

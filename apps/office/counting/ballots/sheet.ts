@@ -1,0 +1,70 @@
+/** Reads a spreadsheet or CSV file: `proposal/` completes its mapping, and `table.ts` reads by that alone. */
+
+import { createHash } from 'node:crypto'
+import type { Separator } from '../../importing/tables/delimited.ts'
+import { asciiDigits } from '../../importing/tables/numbers.ts'
+import type { TableFile } from '../../importing/tables/read.ts'
+import { rowsAs, type TableRow, type TableSheet, unclearText } from '../../importing/tables/table.ts'
+import { layOutTable } from './layout.ts'
+import { proposeColumns } from './proposal/propose.ts'
+import { warnOfSecondHeading } from './proposal/row-warnings.ts'
+import { proposeRows } from './proposal/rows.ts'
+import { catchRejection, type FileRankings, quote, type RankingOptions, rejectFile } from './rankings.ts'
+import { readMappedBallots, warnOfEmptyEnd } from './table.ts'
+
+interface SheetFile extends TableFile {
+  readonly bytes: Uint8Array
+  /** The text and the separator of a CSV file. */
+  readonly text?: string
+  readonly separator?: Separator
+}
+
+/** Reads the ballots in one sheet of a file. A fault names the line, or an option. */
+export function readBallotSheet(file: SheetFile, options: RankingOptions): FileRankings {
+  const { encoding, separator, text = '' } = file
+  const { mapping: stated } = options
+  const shown = chooseSheet(file, options.sheet ?? stated?.sheet)
+  // A format can round places and points.
+  const sheet = { ...shown, rows: rowsAs('stored', shown.rows).map(withAsciiNumbers) }
+
+  const fileHash = createHash('sha256').update(file.bytes).digest('hex')
+  // Another sheet of the same workbook has other rows, too.
+  const isOtherFile =
+    (stated?.fileHash ?? fileHash) !== fileHash ||
+    (stated?.sheet ?? sheet.name)?.trim() !== sheet.name?.trim()
+  const source = {
+    ...(encoding && { encoding }),
+    ...(separator && { separator }),
+    ...(sheet.name && { sheet: sheet.name }),
+    fileHash,
+  }
+
+  const formulas = sheet.unclear?.filter((cell) => cell.fault === 'formula') ?? []
+  const causes = formulas.slice(0, 1).map(unclearText)
+  const read = catchRejection(() => {
+    const rows = proposeRows(sheet.rows, options, isOtherFile)
+    const table = layOutTable(sheet.rows, rows, options)
+    if (stated?.skippedRows === undefined || isOtherFile) causes.push(...warnOfSecondHeading(table))
+    const { mapping, doubts } = proposeColumns(table, options, isOtherFile)
+    const { warnings = [], ...rest } = readMappedBallots(sheet, { ...source, ...rows, ...mapping }, options)
+    return { ...rest, warnings: [...causes, ...doubts, ...warnings, ...warnOfEmptyEnd(text)] }
+  })
+  return read.ok ? read.value : rejectFile([...new Set([...causes, read.error.detail])].join('. Otherwise: '))
+}
+
+function chooseSheet({ sheets }: TableFile, wanted: string | undefined): TableSheet {
+  if (sheets.length === 0) rejectFile('there is no ballot in it')
+  const [sheet, ...others] = sheets.filter(
+    ({ name }) => wanted === undefined || name === undefined || name.trim() === wanted.trim(),
+  )
+  if (sheet !== undefined && others.length === 0) return sheet
+  const names = sheets.map(({ name = '' }) => quote(name))
+  return rejectFile(`it has the sheets ${names.join(', ')}; name one with --sheet`)
+}
+
+/** Writes numbers such as "１２" or "١٢" with the digits 0 to 9, so that every check sees them as numbers. */
+function withAsciiNumbers(row: TableRow): TableRow {
+  const isOtherNumber = (cell: string): boolean => /^(?!\d+$)\p{Nd}+$/u.test(cell)
+  if (!row.cells.some(isOtherNumber)) return row
+  return { ...row, cells: row.cells.map((cell) => (isOtherNumber(cell) ? asciiDigits(cell) : cell)) }
+}

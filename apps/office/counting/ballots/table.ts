@@ -1,0 +1,193 @@
+/**
+ * Reads the ballots in a sheet's cells as a mapping says, and guesses no row or column. There are two layouts:
+ * - Each column is an answer, and its cells contain places, grades or points (`by-answer.ts`).
+ * - Each column is a place, or the whole ballot, and its cells contain answers (`by-rank.ts`).
+ *
+ * All other columns and lines are named as left out.
+ */
+
+import { count } from '../../base/format/text.ts'
+import { kindOf } from '../../importing/tables/headings.ts'
+import { takeEndRows } from '../../importing/tables/mapping.ts'
+import {
+  countExtraCells,
+  findCommentedRows,
+  type TableRow,
+  type TableSheet,
+  unclearText,
+} from '../../importing/tables/table.ts'
+import { readByAnswer } from './by-answer.ts'
+import { readByRank } from './by-rank.ts'
+import { isEmptyRank, rankIn, wordKey } from './cells.ts'
+import { isOwnHeading } from './count-note.ts'
+import { classifyHeading } from './headings.ts'
+import {
+  type BallotColumn,
+  type BallotTable,
+  columnText,
+  countCopies,
+  findCountColumns,
+  layOutTable,
+  rolesIn,
+  rowText,
+} from './layout.ts'
+import type { BallotMapping } from './mapping.ts'
+import { type FileRankings, listSome, quote, type RankingOptions, rejectFile } from './rankings.ts'
+
+/** Reads the ballots of a sheet. A fault names the line, or the field of the mapping. */
+export function readMappedBallots(
+  sheet: TableSheet,
+  mapping: BallotMapping,
+  options: RankingOptions,
+): FileRankings {
+  const table = layOutTable(sheet.rows, mapping, options)
+  const { rows, headings, headingRow } = table
+  const parts = findCountColumns(table, mapping)
+  const { role, used, copies } = parts
+
+  const counted = new Set([...used, copies].map((column) => column?.at))
+  const skipped = new Set(mapping.skippedRows)
+  const top = headingRow?.number ?? 0
+  const lost = sheet.unclear?.find(
+    (cell) =>
+      cell.fault === 'formula' && counted.has(cell.column) && cell.row >= top && !skipped.has(cell.row),
+  )
+  if (lost !== undefined) rejectFile(unclearText(lost))
+
+  const read = (role === 'place' ? readByRank : readByAnswer)(table, parts, mapping, options)
+  const isOwn = isOwnHeading(table.columns[0]?.heading)
+  const others = table.columns.slice(isOwn ? 1 : 0).filter(({ at }) => !counted.has(at))
+
+  const cast = rows.filter((row) => countCopies(row, parts, table) > 0)
+  const hidden = rows.filter(({ isHidden }) => isHidden).length
+  const remarks = [
+    ...(hidden === 0 ? [] : [`also counted: ${count(hidden, 'hidden row')}`]),
+    ...(copies === undefined ? [] : [`each row counts as often as "${copies.name}" says`]),
+  ]
+  const start = [
+    ...(sheet.name === undefined ? [] : [`only the sheet ${quote(sheet.name)} is counted`]),
+    ...(headingRow ? [] : [`it has no heading, so ${rowText(rows[0]!)} counts as a ballot`]),
+    ...(headingRow && role === 'place' && !rankIn(used[0]!.heading)
+      ? [`${rowText(headingRow)} is the heading, and no ballot`]
+      : []),
+    ...(others.length === 0 ? [] : ['every row counts, whatever a column that is left out says']),
+  ]
+
+  const answers = role === 'place' ? read.answers : read.isUnnamed && options.answers
+  return {
+    ...read,
+    table: {
+      mapping: { ...mapping, ...(answers && { answers }) },
+      headings,
+      roles: rolesIn(parts),
+      rows: takeEndRows(rows),
+    },
+    account: [...read.account, ...start, ...remarks],
+    leftOut: [...table.leftOut, ...others.map(columnText)],
+    warnings: [
+      ...(read.warnings ?? []),
+      ...warnOfEmptyRows(sheet.rows.filter(({ number }) => number >= top)),
+      ...warnOfBlankRows(cast, used, isOwn),
+      ...warnOfShiftedRows(table, role === 'place' ? [] : used),
+      ...warnOfJoinedRows(rows),
+      ...(used.some(({ at }) => at === 0) ? [] : warnOfComments(rows)),
+      ...others.flatMap((column) => warnOfRepeatedVoters(column, rows)),
+    ],
+    isDoubtful: read.isDoubtful === true || remarks.length > 0,
+  }
+}
+
+/** Warns of empty rows between ballots. They can be blank ballots, which change the quota. */
+function warnOfEmptyRows(rows: readonly TableRow[]): readonly string[] {
+  const gaps = rows.slice(1).flatMap((next, i) => {
+    const { number, lineCount = 1 } = rows[i]!
+    const from = number + lineCount
+    return from < next.number ? { from, size: next.number - from } : []
+  })
+  const empty = gaps.reduce((sum, { size }) => sum + size, 0)
+  const lines = gaps.map(({ from, size }) => (size === 1 ? from : `${from} to ${from + size - 1}`))
+  if (empty === 0) return []
+  return [
+    `not counted: ${count(empty, 'empty row')} between the ballots (line ${listSome(lines)}). ${AS_BLANK}`,
+  ]
+}
+
+const AS_BLANK = 'To count a row as a blank ballot, write - in it'
+
+/** Warns of the rows at the end of a text that have only separators. They can be blank ballots, too. */
+export function warnOfEmptyEnd(text: string): readonly string[] {
+  let end = text.length
+  while (/[\s,;|"]/.test(text[end - 1] ?? '')) end--
+  const [, ...lines] = text.slice(end).split('\n')
+  const empty = lines.filter((line) => /^ *(?:[\t,;|]|"")/.test(line)).length
+  return empty === 0 ? [] : [`not counted: ${count(empty, 'empty row')} after the last ballot. ${AS_BLANK}`]
+}
+
+/** Warns of rows with a text only outside the ballot's columns. They can be notes, or lack separators. */
+function warnOfBlankRows(
+  rows: readonly TableRow[],
+  used: readonly BallotColumn[],
+  isOwn: boolean,
+): readonly string[] {
+  const meantBlank = isOwn ? /^(?:-|\d+)$/ : /^-$/
+  const blank = rows
+    .filter(({ cells }) => used.every(({ at }) => !cells[at]) && !meantBlank.test(cells.join('')))
+    .map(rowText)
+  if (blank.length === 0) return []
+  return [
+    `counted as blank ballots: ${listSome(blank)}. Delete a line that is a note, or add missing separators`,
+  ]
+}
+
+/** Warns of rows that are wider than the heading, or that have a vote but end before one of `answers`. */
+function warnOfShiftedRows(
+  { rows, headingRow }: BallotTable,
+  answers: readonly BallotColumn[],
+): readonly string[] {
+  const shifted = rows.filter((row) => {
+    const extra = countExtraCells(row, headingRow)
+    const endsEarly = extra < 0 && answers.some(({ at }) => at >= row.width!)
+    return extra > 0 || (endsEarly && answers.some(({ at }) => !isEmptyRank(row.cells[at] ?? '')))
+  })
+  if (shifted.length === 0) return []
+  return [
+    `more or fewer cells than the heading: ${listSome(shifted.map(rowText))}. ` +
+      'Check that each vote is in its column',
+  ]
+}
+
+/** Warns of rows with several lines. Two stray quotation marks can have joined ballots. */
+function warnOfJoinedRows(rows: readonly TableRow[]): readonly string[] {
+  const joined = rows.filter(({ lineCount = 1 }) => lineCount > 1)
+  if (joined.length === 0) return []
+  return [
+    `a ballot with several lines begins on line ${listSome(joined.map(({ number }) => number))}. ` +
+      'If these lines are several ballots, remove the quotation marks that join them',
+  ]
+}
+
+/** Warns of rows that someone may have tried to take out of the count. */
+function warnOfComments(rows: readonly TableRow[]): readonly string[] {
+  const marked = findCommentedRows(rows).map(rowText)
+  if (marked.length === 0) return []
+  return [`counted despite # or //: ${listSome(marked)}. Delete a line that must not count`]
+}
+
+/** Warns if a column of addresses, names or ids has the same voter in several rows. */
+function warnOfRepeatedVoters(column: BallotColumn, rows: readonly TableRow[]): readonly string[] {
+  const { heading, cells, texts } = column
+  const hasNames = (classifyHeading(heading) === 'id' || kindOf(heading) === 'name') && texts.length > 1
+  if (!hasNames && !texts.some((text) => text.includes('@'))) return []
+
+  const lines = new Map<string, number[]>()
+  for (const [i, key] of cells.map(wordKey).entries()) {
+    if (!lines.has(key)) lines.set(key, [])
+    lines.get(key)!.push(rows[i]!.number)
+  }
+
+  const repeated = [...lines]
+    .filter(([key, numbers]) => key !== '' && numbers.length > 1)
+    .map(([key, numbers]) => `${quote(key)} (lines ${listSome(numbers)})`)
+  if (repeated.length === 0) return []
+  return [`${columnText(column)} has several rows for ${listSome(repeated)}. Each of these rows is counted`]
+}

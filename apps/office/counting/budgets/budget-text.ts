@@ -1,0 +1,173 @@
+/** Shows the count of a budget file, as text for a terminal and as JSON. */
+import { decimalText } from '../../../../core/election/counting/index.ts'
+import { ENGLISH_VERDICTS } from '../../base/format/english.ts'
+import { count, oneLine } from '../../base/format/text.ts'
+import { figuresTable } from '../../base/terminal/figures.ts'
+import { shortenNames } from '../../base/terminal/short-names.ts'
+import { listSome } from '../ballots/rankings.ts'
+import { hasPoints } from './ballots.ts'
+import type { BudgetCount } from './count-budget.ts'
+import type { FundingRule } from './fundings.ts'
+import { CENTS } from './sections.ts'
+
+const FUNDING_TEXTS: Readonly<Record<FundingRule, string>> = {
+  greedy: 'Funding by votes: a project that costs more than is left is skipped.',
+  'greedy-no-skip': 'Funding by votes: the count stops at the first project that costs more than is left.',
+  equalshares: 'Method of Equal Shares.',
+  'equalshares-comparison': 'Method of Equal Shares, compared with funding by votes.',
+  'equalshares/add1': 'Method of Equal Shares with Add1.',
+  'equalshares/add1-comparison': 'Method of Equal Shares with Add1, compared with funding by votes.',
+}
+
+/** Writes the verdict, the projects in the order of their votes, and how the count went. */
+export function budgetText(counted: BudgetCount): string {
+  const paragraph = (lines: readonly string[]): string => lines.map(oneLine).join('\n')
+  return [
+    oneLine(counted.budget.meta.get('description')?.text ?? ''),
+    paragraph([verdictLine(counted), ...tieLines(counted)]),
+    projectsTable(counted),
+    paragraph([...methodLines(counted), ...fileLines(counted)]),
+  ]
+    .filter((part) => part !== '')
+    .join('\n\n')
+}
+
+/** Returns a count as JSON. Projects are named by their ids, and amounts are in units of the currency. */
+export function budgetView(counted: BudgetCount): object {
+  const { budget, funding, rule, verdict, shares, comparison } = counted
+  const idsOf = (projects: readonly number[] | undefined): readonly string[] | undefined =>
+    projects?.map((project) => budget.ids[project]!)
+
+  return {
+    title: budget.meta.get('description')?.text,
+    funding,
+    minimumVotes: rule.minimumVotes,
+    ballots: budget.voters,
+    blankLines: findBlankLines(counted),
+    hasOnlyTotals: budget.ballots === undefined,
+    currency: rule.currency,
+    amount: rule.amount / CENTS,
+    status: verdict.status,
+    funded: idsOf(verdict.funded),
+    spent: verdict.spent / CENTS,
+    left: verdict.left / CENTS,
+    ties: (shares ?? verdict).ties.map((tie) => ({ answers: idsOf(tie.answers), chosen: idsOf(tie.chosen) })),
+    share: shares?.share && Number(decimalText(shares.share, 0)) / CENTS,
+    comparison,
+    projects: sortByVotes(counted).map((project) => ({
+      id: budget.ids[project],
+      name: budget.names[project],
+      cost: budget.costs[project]! / CENTS,
+      votes: budget.totals[project],
+      result: describeResult(counted, project),
+    })),
+    differsFromFile: idsOf(compareWithFile(counted)),
+    comment: budget.meta.get('comment')?.text,
+    leftOut: budget.leftOut,
+  }
+}
+
+/** Says how many projects are funded. A city funds too many to name them in one sentence. */
+function verdictLine({ rule, verdict: { status, funded, spent, left } }: BudgetCount): string {
+  const { verdict: texts } = ENGLISH_VERDICTS
+  const money = (cents: number): string => moneyText(cents, rule.currency)
+  const projects = `${funded.length} of ${count(rule.costs.length, 'project')}`
+  const headlines = {
+    funded: texts.funded({ names: projects }),
+    tied: `Funded before the tie: ${projects}.`,
+    nobody: texts.noneFunded,
+  }
+  const amounts = texts.money({ amount: money(rule.amount), spent: money(spent), left: money(left) })
+  return `${headlines[status]} ${amounts}`
+}
+
+function tieLines(counted: BudgetCount): readonly string[] {
+  const { rule, verdict, shares } = counted
+  const order = rule.tieOrder === undefined ? 'the order of the file' : 'the order that was given for ties'
+  return (shares ?? verdict).ties.map(({ answers, chosen }) => {
+    const tie = `Tie between the projects ${idsText(counted, answers)}`
+    if (chosen === undefined) return `${tie}: the money does not cover them all. Decide it with --tie-order.`
+    if (shares !== undefined) return `${tie}: ${idsText(counted, chosen)} went first, by ${order}.`
+    return `${tie}: ${order} funds ${idsText(counted, chosen) || 'none of them'}.`
+  })
+}
+
+function projectsTable(counted: BudgetCount): string {
+  const { ids, names, totals, costs, type } = counted.budget
+  const short = shortenNames(names)
+  const rows = sortByVotes(counted).map((project) => [
+    ids[project]!,
+    short[project]!,
+    describeResult(counted, project),
+    String(totals[project]),
+    moneyText(costs[project]!),
+  ])
+  return figuresTable([['id', 'project', 'result', hasPoints(type) ? 'points' : 'votes', 'cost'], ...rows], 3)
+}
+
+function methodLines({ budget, funding, rule, shares, comparison }: BudgetCount): readonly string[] {
+  const lines = [FUNDING_TEXTS[funding]]
+  const unit = hasPoints(budget.type) ? 'point' : 'vote'
+  if (rule.minimumVotes > 1) lines.push(`A project needs at least ${count(rule.minimumVotes, unit)}.`)
+  if (shares?.share !== undefined)
+    lines.push(`Each voter's share: ${moneyText(Number(decimalText(shares.share, 0)), rule.currency)}.`)
+  if (comparison !== undefined)
+    lines.push(
+      `Ballots that get more of their projects by Equal Shares: ${comparison.forShares}; ` +
+        `by votes: ${comparison.forVotes}.`,
+      shares === undefined ? 'So the projects are funded by votes.' : 'So Equal Shares decides.',
+    )
+  return lines
+}
+
+function fileLines(counted: BudgetCount): readonly string[] {
+  const { voters, ballots } = counted.budget
+  const differing = compareWithFile(counted)
+
+  const lines = voters === undefined ? [] : [`${count(voters, 'ballot')}.`]
+  const blank = findBlankLines(counted)
+  if (blank.length > 0) lines.push(`Blank ballots among them: ${blank.length} (line ${listSome(blank)}).`)
+  if (ballots === undefined) lines.push('The file has no single ballots, so its totals could not be checked.')
+  if (differing?.length === 0) lines.push('The column "selected" of the file names the same projects.')
+  else if (differing !== undefined)
+    lines.push(
+      `The column "selected" of the file differs for these projects: ${idsText(counted, differing)}.`,
+    )
+  if (counted.unappliedComments !== '')
+    lines.push(`Comment in the file, which the count does not apply: ${counted.unappliedComments}`)
+  return lines
+}
+
+/** Returns the lines that count as blank ballots. A note in a spreadsheet looks the same. */
+function findBlankLines({ budget: { ballots = [], sections } }: BudgetCount): readonly number[] {
+  return ballots.flatMap(({ projects }, i) => (projects.length === 0 ? [sections.VOTES.rows[i]!.number] : []))
+}
+
+function describeResult({ budget, rule, withdrawn, verdict }: BudgetCount, project: number): string {
+  if (verdict.funded.includes(project)) return 'funded'
+  if (withdrawn.includes(project)) return 'withdrawn'
+  if (verdict.ties.some(({ answers, chosen }) => chosen === undefined && answers.includes(project)))
+    return 'tied'
+  if (verdict.undecided.includes(project)) return 'undecided'
+  return budget.totals[project]! < rule.minimumVotes ? 'too few votes' : 'not funded'
+}
+
+/** Lists the projects that only the count funds, or only the file. Undefined if the file names no result. */
+function compareWithFile({ budget: { ids, selected }, verdict }: BudgetCount): readonly number[] | undefined {
+  return (
+    selected &&
+    [...ids.keys()].filter((project) => selected.includes(project) !== verdict.funded.includes(project))
+  )
+}
+
+function sortByVotes({ budget: { totals } }: BudgetCount): readonly number[] {
+  return [...totals.keys()].sort((a, b) => totals[b]! - totals[a]!)
+}
+
+function idsText({ budget }: BudgetCount, projects: readonly number[]): string {
+  return projects.map((project) => budget.ids[project]).join(', ')
+}
+
+function moneyText(cents: number, currency = ''): string {
+  return `${(cents / CENTS).toFixed(cents % CENTS === 0 ? 0 : 2)} ${currency}`.trimEnd()
+}

@@ -1,0 +1,136 @@
+/**
+ * Reads and writes the outer form of a Pabulib file (https://pabulib.org): the sections META, PROJECTS and
+ * VOTES. Each is a table with a heading row, and with semicolons between its cells.
+ */
+import { csvLine } from '../../../../core/base/index.ts'
+import { OfficeError, orFail } from '../../base/error.ts'
+import { readDelimited } from '../../importing/tables/delimited.ts'
+import { findCommentedRows, type TableRow } from '../../importing/tables/table.ts'
+import { NUMBER_MAX } from './limits.ts'
+
+const SECTIONS = ['META', 'PROJECTS', 'VOTES'] as const
+type SectionName = (typeof SECTIONS)[number]
+
+/** The columns that each section must have. The first one identifies a row. */
+const REQUIRED = {
+  META: ['key', 'value'],
+  PROJECTS: ['project_id', 'cost'],
+  VOTES: ['voter_id', 'vote'],
+} as const
+
+export interface PabulibSection {
+  readonly columns: readonly string[]
+  readonly rows: readonly TableRow[]
+}
+export type PabulibSections = Readonly<Record<SectionName, PabulibSection>>
+
+/** A value of the file, with the name of its column or key. */
+export interface PabulibCell {
+  readonly name: string
+  readonly text: string
+  readonly line: number
+}
+
+/** Splits a text into its sections. Throws an `OfficeError` if a line or a cell belongs to none of them. */
+export function splitSections(text: string): PabulibSections {
+  const rows = orFail(readDelimited(text, ';'))
+  const parts: TableRow[][] = []
+  for (const row of rows) {
+    const title = SECTIONS.find((name) => row.cells.length === 1 && row.cells[0]!.toUpperCase() === name)
+    if (title === undefined && parts.length > 0) parts.at(-1)!.push(row)
+    else if (title === SECTIONS[parts.length]) parts.push([])
+    else throw malformed('a Pabulib file consists of META, PROJECTS and VOTES, in this order', row.number)
+  }
+
+  const [meta = [], projects = [], votes = []] = parts
+  const [comment] = [projects, votes].flatMap((part) => findCommentedRows(part.slice(1)))
+  if (comment !== undefined)
+    throw malformed('this seems to be a comment; remove the line, or its # or //', comment.number)
+
+  const sections = {
+    META: parseSection('META', meta),
+    PROJECTS: parseSection('PROJECTS', projects),
+    VOTES: parseSection('VOTES', votes),
+  }
+  checkBallotLines(sections.VOTES.rows, text)
+  return sections
+}
+
+/** Refuses a line without a semicolon, because it would count as a blank ballot. */
+function checkBallotLines(rows: readonly TableRow[], text: string): void {
+  const lines = text.split(/\r\n?|\n/)
+  const bare = rows.find(({ number, cells }) => cells.length === 1 && !lines[number - 1]?.includes(';'))
+  if (bare !== undefined)
+    throw malformed('a ballot needs ";" after voter_id; add it, or remove the line', bare.number)
+}
+
+function parseSection(name: SectionName, [head, ...rows]: readonly TableRow[]): PabulibSection {
+  const columns = head?.cells.map((cell) => cell.toLowerCase()) ?? []
+  if (!REQUIRED[name].every((column) => columns.includes(column)))
+    throw malformed(
+      `the file needs a section ${name} with the headings ${REQUIRED[name].join(';')}`,
+      head?.number,
+    )
+  if (columns.includes('') || new Set(columns).size < columns.length)
+    throw malformed('give each column a heading of its own', head?.number)
+
+  const lines = new Map<string, number>()
+  for (const row of rows) {
+    if (row.cells.length > columns.length)
+      throw malformed(
+        'there are more cells than headings; put quotation marks around a text with ";"',
+        row.number,
+      )
+    const id = cellOf({ columns }, row, REQUIRED[name][0])!
+    if (id.text === '') throw malformed(`${id.name} is empty; fill it in`, id.line)
+    if (lines.has(id.text))
+      throw malformed(`${id.name} "${id.text}" is also on line ${lines.get(id.text)}; keep only one`, id.line)
+    lines.set(id.text, id.line)
+  }
+  return { columns, rows }
+}
+
+/** Returns a row's cell in a column, or undefined if the section has no such column. */
+export function cellOf(
+  { columns }: Pick<PabulibSection, 'columns'>,
+  row: TableRow,
+  name: string,
+): PabulibCell | undefined {
+  const column = columns.indexOf(name)
+  return column === -1 ? undefined : { name, text: row.cells[column] ?? '', line: row.number }
+}
+
+/** Amounts are counted in hundredths of the currency's unit. */
+export const CENTS = 100
+
+/** Reads an amount as cents. It refuses three decimal places, because "1.000" can also mean a thousand. */
+export function toCents({ name, text, line }: PabulibCell): number {
+  const [, whole, decimals = ''] = /^(\d+)(?:[.,](\d{1,2}))?$/.exec(text) ?? []
+  const cents = Number(whole) * CENTS + Number(decimals.padEnd(2, '0'))
+  if (cents <= NUMBER_MAX * CENTS) return cents
+  throw malformed(`${name} is "${text}"; write an amount such as 1500 or 1500.50, up to ${NUMBER_MAX}`, line)
+}
+
+/** Reads a whole number. */
+export function toWhole({ name, text, line }: PabulibCell): number {
+  if (/^\d+(\.0)?$/.test(text) && Number(text) <= NUMBER_MAX) return Number(text)
+  throw malformed(`${name} is "${text}"; write a whole number from 0 to ${NUMBER_MAX}`, line)
+}
+
+/** Returns the error for a fault in a budget file. */
+export function malformed(detail: string, line?: number): OfficeError {
+  return new OfficeError('budget-malformed', line === undefined ? detail : `line ${line}: ${detail}`)
+}
+
+/** Writes a file from the rows of each section. The first row has the headings. */
+export function sectionsText(tables: Readonly<Record<SectionName, readonly (readonly string[])[]>>): string {
+  const lines = SECTIONS.flatMap((name) => [name, ...tables[name].map((row) => row.map(cellText).join(';'))])
+  return `${lines.join('\n')}\n`
+}
+
+/** Puts a cell on one line, and escapes it if it has a separator or could be a spreadsheet's formula. */
+function cellText(cell: string): string {
+  const text = cell.replace(/[\r\n\v\f\x85\u2028\u2029]+/g, ' ').trim()
+  const isNumber = /^-?[\d.]+$/.test(text)
+  return /[";]|^['=+\-@]/.test(text) && !isNumber ? csvLine([text]) : text
+}

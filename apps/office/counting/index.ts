@@ -1,0 +1,12 @@
+/** The files of this room that other apps may use. */
+export * from './ballots/count-file.ts'
+export * from './ballots/count-text.ts'
+export * from './ballots/mapping.ts'
+export * from './ballots/paper-figures.ts'
+export * from './ballots/paper-files.ts'
+export * from './ballots/settings.ts'
+export * from './ballots/write.ts'
+export * from './budgets/budget-text.ts'
+export * from './budgets/count-budget.ts'
+export * from './budgets/fundings.ts'
+export * from './budgets/write.ts'

@@ -1,0 +1,72 @@
+/** Describes the language of a letter, including its writing direction and how it formats times. */
+
+import * as z from 'zod'
+import { OfficeError } from '../../base/error.ts'
+import { canShowTimesIn, clockTime, localFormat } from '../../base/format/local-time.ts'
+import { buildTemplates, type LetterRules } from './texts.ts'
+
+/** Modern scripts that are written from right to left (ISO 15924). */
+const RIGHT_TO_LEFT = new Set([
+  'Adlm',
+  'Arab',
+  'Hebr',
+  'Mand',
+  'Nkoo',
+  'Rohg',
+  'Samr',
+  'Syrc',
+  'Thaa',
+  'Yezi',
+])
+
+export interface LetterLanguage {
+  /** The language tag (BCP 47). */
+  readonly tag: string
+  readonly direction: 'ltr' | 'rtl'
+  /** The default letter in this language, if there is one. */
+  readonly text?: string
+  /** The default letter whose QR code opens a voters' page. */
+  readonly pageText?: string
+  /** The default letter for an exchange. */
+  readonly exchangeText?: string
+}
+
+/** Parses a language tag such as `de`, `fr-CA` or `ar`. */
+export function readLanguage(tag: string, rules: LetterRules = {}): LetterLanguage {
+  let locale: Intl.Locale
+  try {
+    locale = new Intl.Locale(tag)
+  } catch {
+    throw new OfficeError('usage', `--language: "${tag}" is no language; write one as de, fr-CA or ar`)
+  }
+
+  const templates = buildTemplates(rules)
+  const texts = Object.hasOwn(templates, locale.language) ? templates[locale.language] : undefined
+  return {
+    tag: locale.toString(),
+    direction: RIGHT_TO_LEFT.has(locale.maximize().script ?? '') ? 'rtl' : 'ltr',
+    ...(texts && { text: texts.plain, pageText: texts.withPage, exchangeText: texts.exchange }),
+  }
+}
+
+/** Returns a function that formats times for letters and e-mails, with the weekday and the zone. */
+export function createTimeWriter(
+  { tag }: Pick<LetterLanguage, 'tag'>,
+  timeZone: string,
+): (time: number) => string {
+  if (!canShowTimesIn(timeZone))
+    throw new OfficeError('usage', `--time-zone: "${timeZone}" is no time zone; write one as Europe/Athens`)
+  return (time) => localFormat(tag).timeWithZone(time, timeZone)
+}
+
+/** Whether a text is a day of the calendar, such as `2027-04-19`. */
+export function isDay(text: string): boolean {
+  return z.iso.date().safeParse(text).success
+}
+
+/** Formats a letter's date. The default is today in `timeZone`. */
+export function letterDate({ tag }: LetterLanguage, timeZone: string, day?: string): string {
+  if (day !== undefined && !isDay(day))
+    throw new OfficeError('usage', `--date: "${day}" is no day; write one as 2027-04-19`)
+  return localFormat(tag).day(day ?? clockTime(Date.now(), timeZone).slice(0, 10))
+}

@@ -1,0 +1,448 @@
+/**
+ * Writes printable letters that give voters their private credentials. Each credential is first checked
+ * against the public roll, because a credential from another election would not let its holder vote.
+ *
+ * The output file is written one voter at a time, so the whole HTML is never in memory. The file must be kept
+ * as secret as the credentials.
+ */
+
+import { dirname, join } from 'node:path'
+import { votesText } from '../../../../client/format/index.ts'
+import { groupBy, refuse, toHex } from '../../../../core/base/index.ts'
+import {
+  credentialSecret,
+  type FlatRoll,
+  placeOnRoll,
+  publicCredential,
+} from '../../../../core/election/index.ts'
+import { pathExists } from '../../../../node/home/index.ts'
+import { type TranslatableMessage, warn } from '../../base/diagnostics/message.ts'
+import type { Reporter } from '../../base/diagnostics/reporter.ts'
+import { OfficeError, orFail, usageError } from '../../base/error.ts'
+import { readAs, readBytesAs, requireFree, writeStacks } from '../../base/files/read-write.ts'
+import { announcedEnd, machineTimeZone } from '../../base/format/local-time.ts'
+import * as limits from '../../base/limits.ts'
+import { headingKey } from '../../importing/tables/headings.ts'
+import { isPrinted } from '../../importing/voters/addresses/address.ts'
+import type { AddressColumns } from '../../importing/voters/addresses/address-roles.ts'
+import { checkAddresses, laysOutAddress } from '../../importing/voters/addresses/address-warnings.ts'
+import type { SigningKey } from '../../network/session.ts'
+import {
+  type CredentialHolder,
+  credentialsIn,
+  type PrivateCredential,
+  readCredentials,
+} from '../../register/codes/credentials-file.ts'
+import { readSpareCodes } from '../../register/codes/register.ts'
+import { type LetterCounts, rollForLetters } from '../../register/codes/roll.ts'
+import { isRollOf } from '../../register/codes/roll-forms.ts'
+import { readPages } from '../../register/codes/voters-page.ts'
+import { loadAddressColumns } from './address-file.ts'
+import { hasTelephone } from './back.ts'
+import { type AcceptedRoll, loadElection } from './election-file.ts'
+import type { LetterField } from './fields.ts'
+import { createTimeWriter, type LetterLanguage, letterDate, readLanguage } from './language.ts'
+import type { PrintedLetterhead } from './letterhead.ts'
+import { loadOrganiser, type WrittenOrganiser } from './organiser.ts'
+import { drawLetter, LETTERS_END, type LetterContent, lettersHead } from './page.ts'
+import { hasOverlongBlock, mayOverflow } from './pagination.ts'
+import { loadBack, type ReadyBack } from './sheets.ts'
+import {
+  addLineAtTimes,
+  addPaperLine,
+  columnsIn,
+  dropEmptyLines,
+  dropLinesOf,
+  hasField,
+  readTemplate,
+  type TemplateBlock,
+} from './template.ts'
+import { phrasesIn } from './texts.ts'
+import { type NamedPaper, readVotersPapers, type VotersPapers } from './voters-papers.ts'
+
+export interface LettersOptions {
+  /** The path of the draft file, or of the saved output of `election show --json`. */
+  readonly draft: string
+  readonly out: string
+  readonly where?: string
+  /** One or two addresses of the voters' page. The QR codes open the first one. */
+  readonly page?: readonly string[]
+  /** The contact details of the office that helps voters. */
+  readonly contact?: string
+  /** The path of a template. */
+  readonly template?: string
+  /** A template that the clerk has typed at the desk. It need not use `where` and `contact`. */
+  readonly text?: string | undefined
+  /** The sender's postal address, on one line. */
+  readonly sender?: string | undefined
+  /** The date of the letters, such as `2027-04-19`. Default: today. */
+  readonly date?: string | undefined
+  /** False for paper that already has a letterhead. */
+  readonly letterhead?: boolean
+  readonly language: string
+  readonly timeZone?: string
+  /** The closing, if it can have moved since `draft` was saved. */
+  readonly closesAt?: number | undefined
+  /** The ballot papers, if they can have changed since `draft` was saved. */
+  readonly papers?: readonly NamedPaper[]
+  /** The polling place, if `draft` does not have it. */
+  readonly paperPlace?: string | undefined
+  /** Whether to write the numbered letters of the spare codes instead of the voters' letters. */
+  readonly spares?: boolean
+  /** Whether the clerk has seen the meaning of every column of the list. */
+  readonly isMappingSeen?: boolean
+}
+
+/** Letters that are ready to be written. */
+export interface ReadyLetters {
+  readonly content: LetterContent
+  readonly voters: readonly PrivateCredential[]
+  readonly roll: FlatRoll & LetterCounts
+  readonly votersPapers: VotersPapers
+  /** The warnings about the addresses and the length of the text. */
+  readonly doubts: readonly TranslatableMessage[]
+  /** This machine's time zone, if the letters use it because no other is known. */
+  readonly assumedZone: string | undefined
+  readonly digitsFor?: ReadyBack['digitsFor'] | undefined
+}
+
+/** Reads the credentials and the roll from a directory, and prepares the content of the letters. */
+export async function readLetters(
+  directory: string,
+  options: Omit<LettersOptions, 'out'>,
+  reporter?: Pick<Reporter, 'warn'>,
+): Promise<ReadyLetters> {
+  const list = await credentialsIn(directory)
+  // The spare codes outlast the voters' codes (`forget.ts`).
+  const isForgotten = options.spares && !(await pathExists(list))
+  const voters = isForgotten ? [] : await readBytesAs(list, limits.CREDENTIALS_BYTES_MAX, readCredentials)
+
+  const columns = Object.keys(voters[0]?.columns ?? {})
+  const address = await loadAddressColumns(directory, columns)
+  const { acceptedRoll, assumedZone, digitsFor, votersPapers, ...written } = await readContent(
+    directory,
+    options,
+    columns,
+    address,
+    reporter,
+  )
+  if (written.back && hasOverlongBlock(written))
+    throw usageError('a paragraph of the text is longer than a page; divide it with empty lines')
+
+  const rollFile = join(directory, 'roll.json')
+  const roll = await readAs(rollFile, limits.ROLL_BYTES_MAX, (text) => {
+    if (acceptedRoll !== undefined && !isRollOf(text, acceptedRoll))
+      return refuse(
+        'roll-differs',
+        `the election has accepted another roll, so none of these credentials can vote. Print the letters from the directory whose roll.json was published`,
+      )
+    return rollForLetters(text)
+  })
+
+  const content =
+    roll.showsVotes && options.template === undefined
+      ? { ...written, template: addLineAtTimes(written.template, phrasesIn(written.language.tag).weights) }
+      : written
+
+  if (options.spares) {
+    if (roll.spareLetters === 0) throw usageError(`${directory} has no spare codes; leave out --spares`)
+    const { address: _, ...unaddressed } = content
+    return {
+      content: { ...unaddressed, isSpare: true },
+      voters: (await readSpareCodes(directory)).map(
+        ({ name, number, weight = 1n, weightScale, credential }) => ({
+          name: phrasesIn(content.language.tag).spare({ number: number ?? name }),
+          credential,
+          columns: { weight: votesText(weight, weightScale) },
+        }),
+      ),
+      roll,
+      votersPapers,
+      doubts: [],
+      assumedZone,
+      digitsFor,
+    }
+  }
+
+  const doubts = [...checkAddresses(voters, address, columnsIn(content.template), options.isMappingSeen)]
+  const isLonger = content.description !== '' || votersPapers.size > 0
+  if (
+    ((options.template ?? options.text) !== undefined || (isLonger && !content.back)) &&
+    mayOverflow(content)
+  )
+    doubts.push((t) => t.longLetter)
+  return { content, voters: markNamesakes(voters), roll, votersPapers, doubts, assumedZone, digitsFor }
+}
+
+/** Adds the numbers by which the office tells the letters of namesakes apart. */
+function markNamesakes(voters: readonly CredentialHolder[]): readonly PrivateCredential[] {
+  const byName = groupBy(voters, ({ name }) => name)
+  return voters.map((voter) =>
+    voter.id && byName.get(voter.name)?.length !== 1 ? { ...voter, namesakeId: voter.id } : voter,
+  )
+}
+
+/**
+ * Writes the letters for the credentials in a directory. Returns the number of letters, the files, and the
+ * content that all letters share. `key` opens an encrypted secret of return codes.
+ */
+export async function writeLetters(
+  directory: string,
+  options: LettersOptions,
+  reporter: Reporter,
+  key?: SigningKey,
+): Promise<LetterContent & { readonly letters: number; readonly files: readonly string[] }> {
+  const { out } = options
+  await requireFree(out)
+  const ready = await readLetters(directory, options, reporter)
+  const { content, voters, roll } = ready
+
+  const files = await writeStacks(
+    out,
+    { pages: voters.length, most: limits.LETTERS_IN_FILE_MAX },
+    (from, upTo) => streamLetters(ready, { from, upTo, key }, reporter),
+    0o600,
+  )
+
+  warnOfAddress(content, reporter)
+  for (const doubt of ready.doubts) warn(reporter, doubt)
+  if (ready.assumedZone !== undefined)
+    reporter.warn(
+      `${options.draft} names no time zone, so the letters use this machine's, ${ready.assumedZone}. ` +
+        'If the voters live in another one, write the letters again with --time-zone',
+    )
+  if (options.template !== undefined && content.back)
+    reporter.warn(
+      `this election has return codes, so check that ${options.template} does not tell voters to vote again, ` +
+        'or to wait for "You have voted". "psephos credentials template --return-codes" prints a text for such elections',
+    )
+  else if (options.template !== undefined && content.isOneBallot)
+    reporter.warn(
+      `this election allows one ballot only, so check that ${options.template} does not tell voters to vote ` +
+        'again. "psephos credentials template --one-ballot" prints a text for such elections',
+    )
+
+  if (roll.spareLetters > 0)
+    reporter.progress(
+      options.spares
+        ? 'Seal each letter, write its number on the envelope, and lock them away.'
+        : `Also print the ${roll.spareLetters} spare letters, with --spares.`,
+    )
+  const { people } = roll
+  if (!options.spares && voters.length < people)
+    reporter.warn(`the roll has ${people} voters, but only ${voters.length} of them got a letter`)
+  return { ...content, letters: voters.length, files }
+}
+
+/**
+ * The kinds of default letter:
+ * - `plain` says where to vote, using the text of `--where`.
+ * - `page` has a QR code that opens the voters' page.
+ * - `exchange` has a ticket that the voter exchanges for a credential.
+ */
+export type LetterKind = 'plain' | 'page' | 'exchange'
+
+/** Returns the language's default template for this kind of letter. Throws if there is none. */
+export function requireDefaultTemplate(
+  { tag, text, pageText, exchangeText }: LetterLanguage,
+  kind: LetterKind,
+): string {
+  const chosen = { plain: text, page: pageText, exchange: exchangeText }[kind]
+  if (chosen !== undefined) return chosen
+  throw new OfficeError(
+    'template-missing',
+    `psephos has no letter in the language "${tag}"; translate the one that "psephos credentials template" prints, and give it with --template FILE`,
+  )
+}
+
+async function readContent(
+  directory: string,
+  options: Omit<LettersOptions, 'out'>,
+  columns: readonly string[],
+  address: AddressColumns,
+  reporter: Pick<Reporter, 'warn'> | undefined,
+): Promise<LetterContent & AcceptedRoll & Pick<ReadyLetters, 'assumedZone' | 'digitsFor' | 'votersPapers'>> {
+  const pages = options.page && readPages(options.page)
+  const { opensAt, closesAt, timeZone, isExchange, isOneBallot, canMove, organiser, ...more } =
+    await loadElection(options.draft, (line) => reporter?.warn(line))
+  const { hasReturnCodes, sheets, paperPlace, papers: series, spares: _, ...election } = more
+
+  const named = options.spares ? [] : (options.papers ?? series)
+  const votersPapers = await readVotersPapers(directory, election.uuid, named)
+  const papers = [...votersPapers.values()].reduce(
+    (most, names) => (names.length > most.length ? names : most),
+    [],
+  )
+  const back = await loadBack(directory, sheets, hasReturnCodes)
+  const language = readLanguage(options.language, { oneBallot: isOneBallot, returnCodes: back !== undefined })
+  const template = await loadTemplate(options, language, columns, isExchange)
+
+  const knownZone = options.timeZone ?? timeZone
+  const zone = knownZone ?? machineTimeZone()
+  const writeTime = createTimeWriter(language, zone)
+  const where = checkOptionText(options, 'where') ?? ''
+  const contact = checkOptionText(options, 'contact')
+
+  if (back && !hasTelephone(contact ?? ''))
+    throw usageError(
+      'voters with wrong check numbers must find a telephone number on the letter; ' +
+        'add one of at least six digits, for example --contact "Town hall, 21 0555 0100"',
+    )
+  if (options.text === undefined) requireFields(options, template, back !== undefined)
+
+  const time = writeTime(announcedEnd(options.closesAt ?? closesAt, zone))
+  const printed = dropEmptyLines(template, { ...election, papers })
+  return {
+    language,
+    // A template from a file is printed as it is.
+    template:
+      options.template === undefined
+        ? addPaperLine(printed, language.tag, options.paperPlace ?? paperPlace)
+        : printed,
+    papers,
+    votersPapers,
+    isOneBallot,
+    ...election,
+    ...back,
+    head: await loadLetterhead(options, organiser, letterDate(language, zone, options.date)),
+    where,
+    opens: writeTime(opensAt),
+    closes: canMove ? phrasesIn(language.tag).movable({ time }) : time,
+    assumedZone: knownZone === undefined ? zone : undefined,
+    ...(pages && { pages }),
+    ...(contact !== undefined && { contact }),
+    ...(isPrinted(address) && !laysOutAddress(address, columnsIn(template)) && { address }),
+  }
+}
+
+async function loadLetterhead(
+  options: Omit<LettersOptions, 'out'>,
+  organiser: WrittenOrganiser | undefined,
+  date: string,
+): Promise<PrintedLetterhead | undefined> {
+  const sender = checkOptionText(options, 'sender')
+  if (options.letterhead === false && sender !== undefined)
+    throw usageError('--sender is part of the letterhead; leave out --sender or --no-letterhead')
+  const from = options.letterhead === false ? undefined : organiser
+  // A template from a file may have its own head and date.
+  if (options.template !== undefined && (from ?? sender ?? options.date) === undefined) return undefined
+  return { ...(await loadOrganiser(from, dirname(options.draft))), sender, date }
+}
+
+async function loadTemplate(
+  options: Omit<LettersOptions, 'out'>,
+  language: LetterLanguage,
+  columns: readonly string[],
+  isExchange: boolean,
+): Promise<readonly TemplateBlock[]> {
+  const kind = isExchange ? 'exchange' : options.page === undefined ? 'plain' : 'page'
+  const stated = (['page', 'contact'] as const).filter((field) => options[field] !== undefined)
+  const free = columns.filter((column) => !stated.some((field) => field === headingKey(column)))
+
+  const template =
+    options.template === undefined
+      ? orFail(
+          options.text === undefined
+            ? readTemplate(requireDefaultTemplate(language, kind))
+            : readTemplate(options.text, columns, []),
+        )
+      : await readAs(options.template, limits.TEMPLATE_BYTES_MAX, (text) => readTemplate(text, free))
+
+  if (options.contact !== undefined) return template
+  const rest = dropLinesOf(template, 'contact')
+  if (hasField(rest, 'credential')) return rest
+  throw usageError('the line with {credential} also has {contact}; add --contact, or divide the line')
+}
+
+const LENGTHS_MAX = {
+  where: limits.WHERE_LENGTH_MAX,
+  contact: limits.CONTACT_LENGTH_MAX,
+  sender: limits.SENDER_LENGTH_MAX,
+} as const
+
+function checkOptionText(
+  options: Omit<LettersOptions, 'out'>,
+  name: keyof typeof LENGTHS_MAX,
+): string | undefined {
+  const text = options[name]
+  if (text !== undefined && (text.trim() === '' || text.length > LENGTHS_MAX[name]))
+    throw usageError(`--${name} must have from 1 to ${LENGTHS_MAX[name]} characters`)
+  return text
+}
+
+/**
+ * Fails if the template needs an option that was not given, or if an option was given but the template has no
+ * field for it.
+ */
+function requireFields(
+  { where, page, contact }: Omit<LettersOptions, 'out'>,
+  template: readonly TemplateBlock[],
+  hasBack: boolean,
+): void {
+  const has = (field: LetterField): boolean => hasField(template, field)
+
+  if (page === undefined && where === undefined && has('where'))
+    throw usageError(
+      "the letter must say where to vote; add it, for example --where https://vote.athens.example, or --page with the address of your voters' page",
+    )
+  if (page === undefined && has('page'))
+    throw usageError(
+      "the letter names your voters' page; add its address, for example --page https://vote.athens.example/",
+    )
+
+  const advice = 'leave it out, or put the field into a text of your own (--template)'
+  if (page !== undefined && where !== undefined && !has('where'))
+    throw usageError(
+      `the letter names the address of --page, and has no field {where} for --where; ${advice}`,
+    )
+  if (contact !== undefined && !has('contact') && !hasBack)
+    throw usageError(`the letter has no field {contact} for --contact; ${advice}, or add --page`)
+}
+
+/** Warns if the address of the voters' page appears only in the QR code. */
+function warnOfAddress({ pages, template }: LetterContent, reporter: Reporter): void {
+  if (pages === undefined || hasField(template, 'page') || hasField(template, 'where')) return
+  const { host } = new URL(pages.link)
+  const texts = template.flatMap(({ lines }) => lines.flat()).map((part) => ('text' in part ? part.text : ''))
+  if (!texts.some((text) => text.toLowerCase().includes(host)))
+    reporter.warn(
+      "the text of the letters does not name your voters' page, so people can only scan it; add {page} to the template",
+    )
+}
+
+/**
+ * Yields one HTML file in chunks, with the letters from index `from` up to but excluding `upTo`. Leaves out
+ * the letters whose code `isVoid`. Throws if a credential is not on the roll.
+ */
+export function* streamLetters(
+  { content, voters, roll, votersPapers, digitsFor }: ReadyLetters,
+  {
+    from,
+    upTo,
+    key,
+  }: { readonly from: number; readonly upTo: number; readonly key?: SigningKey | undefined },
+  reporter: Pick<Reporter, 'signal' | 'progress'>,
+  isVoid: (code: string) => boolean = () => false,
+): Generator<string> {
+  const signal = reporter.signal()
+  const part = upTo - from < voters.length ? `, ${from + 1} to ${upTo} of ${voters.length}` : ''
+  yield lettersHead(content, upTo - from, part)
+
+  for (let i = from; i < upTo; i++) {
+    const voter = voters[i]!
+    if (signal.aborted) throw new OfficeError('interrupted', 'stopped on request; no letters were written')
+    if (i > 0 && i % limits.LETTERS_PROGRESS_EVERY === 0)
+      reporter.progress(`letters: ${i} of ${voters.length}`)
+    if (isVoid(voter.credential)) continue
+
+    const credential = publicCredential(credentialSecret(content.uuid, voter.credential))
+    if (placeOnRoll(roll, credential) === undefined)
+      throw new OfficeError(
+        'credential-not-on-roll',
+        `the credential of voter ${i + 1} is not on the roll of election ${content.uuid}; check that --draft names the draft of the same election. No letters were written`,
+      )
+    const papers = votersPapers.get(toHex(credential)) ?? []
+    yield drawLetter({ ...content, papers }, voter, digitsFor?.(voter.credential, key))
+  }
+  yield LETTERS_END
+}

@@ -1,0 +1,222 @@
+/**
+ * Writes the reports of elections and their groups that a network has certified. A report lists every step of the
+ * election, and includes an audit of every ballot.
+ */
+
+import {
+  addFigures,
+  allRecords,
+  asResult,
+  type CertifiedExport,
+  type Client,
+  companionFileOf,
+  currentRecords,
+  type ElectionFigures,
+  type ElectionGroup,
+  type ElectionRecords,
+  pollDifferences,
+  proofsFileOf,
+  recordFigures,
+} from '../../../../client/index.ts'
+import type { ByteSource } from '../../../../core/election/index.ts'
+import { companionOf, type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
+import type { Language } from '../../../locales/index.ts'
+import { writeCompanion } from '../../audit/companion.ts'
+import { fetchArchive } from '../../audit/export.ts'
+import { sourceOfShared } from '../../audit/file-source.ts'
+import { writeProofs } from '../../audit/proofs.ts'
+import { type TemporaryFile, withTemporaryFile } from '../../audit/temporary-file.ts'
+import { type AuditSummary, runTimedAudit } from '../../audit/timed-audit.ts'
+import { describeFailure } from '../../audit/verify.ts'
+import { partOf, type Reporter } from '../../base/diagnostics/reporter.ts'
+import { OfficeError, orFail } from '../../base/error.ts'
+import { replaceFile, replaceFileBy, requireFree, writeNewFile } from '../../base/files/read-write.ts'
+import type { NetworkConnection } from '../../network/connection.ts'
+import { requireAddable } from '../../network/queries/other-questions.ts'
+import { loadArchiveFacts } from './archive.ts'
+import type { ReportContent } from './figures.ts'
+import { groupPage } from './group-page.ts'
+import { loadReportLocale, type ReportLocale } from './locale.ts'
+import { reportPage } from './page.ts'
+
+export interface CertifiedContent extends ReportContent {
+  readonly chain: NonNullable<ReportContent['chain']>
+  /** The summary of the audit. Undefined before the election opens. */
+  readonly summary?: AuditSummary
+}
+
+type Network = Pick<NetworkConnection, 'client' | 'trust'>
+
+/** Writes the report of an election. If the audit finds a problem, the report says so. */
+export async function reportElection(
+  uuid: string,
+  file: string,
+  network: Network,
+  reporter: Reporter,
+  language?: Language,
+): Promise<CertifiedContent> {
+  await requireFree(file)
+  const content = await contentOf(uuid, network, reporter)
+  await writeNewFile(file, reportPage(content, await wordsFor(content, language)), 0o644)
+  return content
+}
+
+/** Writes the report of an election, its archive, proofs and companion. Replaces existing files. */
+export async function savePublicRecord(
+  uuid: string,
+  files: { readonly report: string; readonly archive: string },
+  network: Network,
+  reporter: Reporter,
+  language?: Language,
+  calls?: number,
+): Promise<CertifiedContent> {
+  const content = await contentOf(uuid, network, reporter, (archive) => copyTo(files.archive, archive))
+  await writeProofs(files.archive, proofsFileOf(content.chain.records.read.record))
+  await writeCompanion(files.archive, content.chain.records.read.record)
+  await replaceFile(files.report, reportPage({ ...content, calls }, await wordsFor(content, language)))
+  return content
+}
+
+function wordsFor(content: CertifiedContent | undefined, language?: Language): Promise<ReportLocale> {
+  return loadReportLocale(language, content && companionOf(content.chain.records.read.record).timeZone)
+}
+
+/** The number of bytes that are copied at a time. */
+const PIECE_BYTES: number = 1024 * 1024
+
+async function copyTo(path: string, archive: ByteSource): Promise<void> {
+  await replaceFileBy(path, async (draft) => {
+    for (let at = 0; at < archive.length; at += PIECE_BYTES)
+      await draft.write(archive.read(at, Math.min(PIECE_BYTES, archive.length - at)))
+  })
+}
+
+/**
+ * Returns the report of a poll or series, the sum of a poll, and the first problem found. Audits each election,
+ * unless `audited` has it by its uuid.
+ */
+export async function groupReport(
+  group: ElectionGroup,
+  network: Network,
+  reporter: Reporter,
+  language?: Language,
+  calls?: number,
+  audited?: ReadonlyMap<string, CertifiedContent>,
+): Promise<{
+  readonly page: string
+  readonly sum: ElectionFigures | undefined
+  readonly problem: string | undefined
+}> {
+  const differences = pollDifferences(group)
+  requireAddable(differences)
+  const isPoll = group.kind === 'poll'
+  const records = isPoll ? currentRecords(group) : allRecords(group)
+
+  const contents: CertifiedContent[] = []
+  let problem: string | undefined
+  for (const [i, { draft }] of records.entries()) {
+    const label = isPoll ? group.members[i]!.name : draft.uuid
+    if (isPoll) reporter.progress(`${label}:`)
+    const step = partOf(reporter, i / records.length, (i + 1) / records.length)
+    const content = audited?.get(draft.uuid) ?? (await contentOf(draft.uuid, network, step))
+    if (content.problem !== undefined) problem ??= `${label}: ${content.problem}`
+    contents.push(content)
+  }
+
+  const page = groupPage({ ...group, ...differences }, contents, await wordsFor(contents[0], language), calls)
+  const electorates = isPoll ? contents.map(({ chain }) => recordFigures(chain.records.read.record)) : []
+  return { page, sum: addFigures(electorates), problem }
+}
+
+/** Verifies the changes of plans and the ballots that were left out, as `psephos verify` does. */
+async function problemOfChanges(
+  client: Client,
+  { record, height }: CertifiedExport,
+  archive: ByteSource,
+): Promise<string | undefined> {
+  const urn = await asResult(client.urn({ record, height, archive }))
+  if (!urn.ok && urn.error.code === 'urn-wrong') return urn.error.detail
+  orFail(urn)
+  return undefined
+}
+
+/**
+ * Reads and audits an election. The archive is downloaded to a temporary file and passed to `keep` before
+ * that file is deleted.
+ */
+function contentOf(
+  uuid: string,
+  { client, trust }: Network,
+  reporter: Reporter,
+  keep?: (archive: ByteSource) => Promise<void>,
+): Promise<CertifiedContent> {
+  return withTemporaryFile(async (archive) => {
+    reporter.progress('fetching the acts and the public record of the election, and verifying them')
+    const { records, certified } = await readAtOnce(client, uuid, archive, partOf(reporter, 0, 0.5))
+    const chain = { records, trust }
+    // An administrator must not be able to prevent a report with a missing or damaged logo.
+    const fetched = await asResult(client.logo(records.read.record))
+    const logo = fetched.ok ? fetched.value : undefined
+    if (certified === undefined) return { chain, logo }
+
+    const proofs = proofsFileOf(certified.record)
+    const audit = await runTimedAudit(
+      archive.shared(),
+      partOf(reporter, 0.5, 1),
+      undefined,
+      reporter.signal(),
+      {
+        proofs,
+        companion: companionFileOf(certified.record),
+        record: certified.record,
+      },
+    )
+    const source = sourceOfShared(archive.shared())
+    const problem = describeFailure(certified, audit) ?? (await problemOfChanges(client, certified, source))
+
+    const facts = loadArchiveFacts(source)
+    await keep?.(source)
+    const board = { facts, audit: audit.report }
+    return { chain, logo, board, summary: audit.summary, ...(problem === undefined ? {} : { problem }) }
+  })
+}
+
+/**
+ * Maximum number of attempts to read an election's acts and its archive so that both show the same state. An
+ * attempt fails only if the status changes, a registrar acts or a decryption arrives between the two reads.
+ */
+const TRIES_MAX = 5
+
+/**
+ * Reads the acts of an election and writes its archive to a file, making sure that both show the same state.
+ * Before the election opens, there is no archive, and only the acts are returned.
+ */
+async function readAtOnce(
+  client: Client,
+  uuid: string,
+  archive: TemporaryFile,
+  reporter: Reporter,
+): Promise<{ readonly records: ElectionRecords; readonly certified?: CertifiedExport }> {
+  for (let tries = 0; tries < TRIES_MAX; tries++) {
+    const records = await client.records(uuid)
+    const { record } = records.read
+    if (record.board === undefined) return { records }
+    await archive.restart()
+    const certified = await fetchArchive(client, uuid, archive, reporter)
+    const { decryptions } = certified.record
+    if (statusOf(certified.record) !== statusOf(record) || decryptions.length !== record.decryptions.length)
+      continue
+    if (actCount(certified.record) !== actCount(record)) continue
+    // More ballots may have arrived between the two reads, so use the record that was certified with the
+    // archive.
+    const { height, time } = certified
+    const read = { ...records.read, record: certified.record, height, time }
+    return { records: { ...records, read }, certified }
+  }
+  throw new OfficeError('untrusted-answer', 'the peers have different states; try again, or name others')
+}
+
+/** Counts the registrars' signatures and retractions of requests. */
+function actCount({ changes }: ElectionRecord): number {
+  return (changes?.acts ?? []).reduce((sum, acts) => sum + acts, 0)
+}

@@ -1,0 +1,71 @@
+/** Renders an election's provisions, its registrars' acts and the network's standstills for a report. */
+import {
+  agreedActs,
+  agreedHeading,
+  originLines,
+  provisionLines,
+  standstillLines,
+} from '../../../../client/changes/index.ts'
+import type { ElectionRecords } from '../../../../client/index.ts'
+import { applies, closingOf, longestRestMs, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
+import { type Html, html, listed } from '../../base/format/html.ts'
+import { lineHtml } from './custody.ts'
+import type { ReportLocale } from './locale.ts'
+
+export type ChangeStatements = Readonly<
+  Record<'notes' | 'provisions' | 'acts' | 'standstills', readonly Html[]>
+>
+
+export function changeStatements(
+  { read: { record }, genesis }: ElectionRecords,
+  locale: ReportLocale,
+): ChangeStatements {
+  const { changes, texts } = locale
+  const { draft, board, course } = record
+  const acts = agreedActs(record, genesis, changes).map(({ text, signers }) => {
+    const signed = signers.length === 0 ? undefined : html`<br>${texts.changes.signedBy} ${listed(signers)}`
+    return html`${lineHtml(text)}${signed}`
+  })
+
+  const isUnrecorded = board !== undefined && !applies('changes', record)
+  const canHaveRested =
+    board !== undefined &&
+    applies('standstills', record) &&
+    closingOf(record) - draft.opensAt > longestRestMs(NEWEST_VERSION)
+  const notes = [
+    ...originLines(record, changes),
+    ...(course?.successor === undefined ? [] : [texts.changes.successor({ uuid: course.successor })]),
+    ...(isUnrecorded ? [texts.changes.unrecorded] : []),
+    ...(canHaveRested ? [texts.changes.rests] : []),
+  ]
+
+  return {
+    notes: notes.map(lineHtml),
+    provisions: provisionLines(record, changes).map(lineHtml),
+    acts,
+    standstills: standstillLines(record, changes).map(lineHtml),
+  }
+}
+
+/** Returns nothing visible for a short election without provisions, changes and standstills. */
+export function changesHtml(
+  records: ElectionRecords,
+  locale: ReportLocale,
+  { notes, provisions, acts, standstills }: ChangeStatements = changeStatements(records, locale),
+): Html {
+  const { changes } = locale
+  const { headings } = changes.changes
+  const { record } = records.read
+  const allActs = agreedActs(record, records.genesis, changes).length
+  return html`${[
+    ...notes.map((line) => html`<p>${line}</p>`),
+    listUnder(headings.provisions, provisions),
+    listUnder(agreedHeading(record, allActs, changes), acts),
+    listUnder(headings.standstills, standstills),
+  ]}`
+}
+
+function listUnder(heading: string, lines: readonly Html[]): Html | undefined {
+  const items = lines.map((line) => html`<li>${line}</li>`)
+  return items.length === 0 ? undefined : html`<h3>${heading}</h3><ul>${items}</ul>`
+}

@@ -1,0 +1,44 @@
+/** Describes each check of the audit, and its outcome, for people who know no cryptography. */
+import {
+  type AuditCheck,
+  type AuditReport,
+  isNotYet,
+  isPending,
+} from '../../../../core/election/audit/index.ts'
+import { type Html, html } from '../../base/format/html.ts'
+import { inEnglish, type ReportLocale } from './locale.ts'
+
+export function checksSection(audit: AuditReport, locale: ReportLocale): Html {
+  const t = locale.texts.checks
+  const { what, outcome } = locale.results.recount
+  return html`<p><strong>${outcomeText(audit, locale)}</strong> ${t.story({ ballots: audit.ballots })}</p>
+    <table class="checks"><caption>${t.caption}</caption>
+    <thead><tr><th scope="col">${t.number}</th><th scope="col">${what}</th><th scope="col">${outcome}</th></tr></thead>
+    <tbody>${audit.checks.map((check) => checkRow(check, locale))}</tbody></table>`
+}
+
+export function outcomeText({ checks, ok, result, unproven }: AuditReport, locale: ReportLocale): string {
+  const t = locale.texts.checks
+  const numberOf = (subset: readonly AuditCheck[]): number => new Set(subset.map(({ id }) => id)).size
+  const all = numberOf(checks)
+  if (!ok) return t.someFailed({ failed: numberOf(checks.filter((check) => !check.ok)), all })
+  const passed = result === undefined ? t.passedSoFar : t.allPassed({ all })
+  return unproven === undefined ? passed : `${passed} ${t.unproven}`
+}
+
+export function auditErrorHtml(problem: string, locale: ReportLocale): Html {
+  return html`<strong>${locale.texts.notSound} ${inEnglish(locale, problem)}.</strong>`
+}
+
+function checkRow(check: AuditCheck, locale: ReportLocale): Html {
+  const { id, name, ok, detail } = check
+  const t = locale.results.recount
+  const sentences: Readonly<Record<string, string>> = t.words
+
+  const passed = isPending(check) ? t.notYet : t.passed
+  const outcome = ok ? passed : html`<strong>${t.failed}</strong>`
+  // A translated report says in its own words that steps are still to come.
+  const isTold = detail === undefined || (ok && isNotYet(detail) && locale.texts.tag !== 'en')
+  const more = isTold ? undefined : html`<br><small>${inEnglish(locale, detail)}</small>`
+  return html`<tr><th scope="row" class="short">${id}</th><td>${sentences[id] ?? name}${more}</td><td class="short">${outcome}</td></tr>`
+}

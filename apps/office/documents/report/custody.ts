@@ -1,0 +1,22 @@
+/** Says who can decrypt an election's ballots, as HTML for reports and for the clerk's desk. */
+import { type CustodyLocale, custodyLines, ENGLISH_CUSTODY } from '../../../../client/custody/index.ts'
+import type { Custody } from '../../../../client/index.ts'
+import { type Html, html, userText } from '../../base/format/html.ts'
+import { printable } from '../../base/format/text.ts'
+
+/** Formats who can decrypt: first the warnings in bold, then the other sentences. */
+export function custodyHtml(custody: Custody, locale: CustodyLocale = ENGLISH_CUSTODY): Html {
+  const safe = { ...locale, name: (name: string) => locale.name(printable(name)) }
+  const { dangers, facts } = custodyLines(custody, safe)
+  const warnings = dangers.map((line) => html`<p class="panel"><strong>${lineHtml(line)}</strong></p>`)
+  const sentences = facts.map((line) => html`<p>${lineHtml(line)}</p>`)
+  return html`${warnings}${sentences}`
+}
+
+/**
+ * Converts a line of text to HTML, replacing the Unicode isolation marks around names with `<bdi>` tags.
+ * Otherwise the `html` template would show the marks as U+FFFD.
+ */
+export function lineHtml(line: string): Html {
+  return html`${line.split(/\u2068+|\u2069+/).map((part, i) => (i % 2 === 1 ? userText(part) : part))}`
+}

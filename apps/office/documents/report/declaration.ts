@@ -1,0 +1,267 @@
+/**
+ * Writes and verifies the file of a declaration. It has one page for each declared result, and ends with a
+ * comment that holds the proof of these results.
+ *
+ * The text of the pages is not signed. The verifier draws the pages again from the proof alone, and compares
+ * the whole file. So it notices a changed word, a changed figure, and a style that hides either.
+ *
+ * The comment's `version` is the number of the layout. A released layout never changes, and stays for ever.
+ * Layout 3 draws like layout 2, but its quorum of people counts paper ballots. The earlier layouts count
+ * strikes, so a result gets one of them only if that makes no difference, and a verifier reports a `misprint`.
+ * Layout 4 is layout 3 without the direction marks of names, for which the earlier layouts have U+FFFD.
+ */
+
+import {
+  allRecords,
+  type CertifiedGenesis,
+  DECLARATION_PROOF,
+  type ProvedElection,
+  pollDifferences,
+  type TrustRoot,
+  verifyDeclarationProof,
+} from '../../../../client/index.ts'
+import { equalBytes, shell, toHex } from '../../../../core/base/index.ts'
+import {
+  decodeJson,
+  hashShape,
+  integerShape,
+  literalShape,
+  objectShape,
+  textShape,
+} from '../../../../core/election/index.ts'
+import {
+  applies,
+  companionOf,
+  type ElectionRecord,
+  electorateUuid,
+  type FindRecord,
+  findFirstOriginalElection,
+  findLatestElectionCopy,
+  hasEndedWithoutResult,
+  hasResult,
+  isRoster,
+  isSeriesId,
+  MAX_UUID_LENGTH,
+  membershipOf,
+  statusOf,
+  verifyPoll,
+} from '../../../../core/ledger/index.ts'
+import type { Language } from '../../../locales/index.ts'
+import type { Reporter } from '../../base/diagnostics/reporter.ts'
+import { OfficeError, orFail } from '../../base/error.ts'
+import { canShowTimesIn, machineTimeZone } from '../../base/format/local-time.ts'
+import { oneLine } from '../../base/format/text.ts'
+import { DECLARATION_BYTES_MAX } from '../../base/limits.ts'
+import type { NetworkConnection } from '../../network/connection.ts'
+import { requireAddable, requireSameQuestions } from '../../network/queries/other-questions.ts'
+import { statusText } from '../../network/queries/request-status.ts'
+import { describeDifference } from './declaration-difference.ts'
+import { type DeclarationLayout, type DeclaredResult, decisionByStrikes } from './declaration-layout.ts'
+import { DIRECTION_MARK } from './layout-1/markup.ts'
+import { LAYOUT_1 } from './layout-1/page.ts'
+import { LAYOUT_2 } from './layout-2/page.ts'
+
+/** The layouts in the order of their numbers, from 1. */
+const LAYOUTS: readonly DeclarationLayout[] = [LAYOUT_1, LAYOUT_2, LAYOUT_2, LAYOUT_2]
+/** The number of the first layout whose quorum of people counts paper ballots. */
+const QUORUM_BY_BALLOTS = 3
+/** The number of the first layout that drops direction marks. */
+const WITHOUT_MARKS = 4
+
+const FILE = objectShape({
+  psephos: literalShape('declaration'),
+  version: integerShape(1, LAYOUTS.length),
+  network: hashShape,
+  id: textShape(MAX_UUID_LENGTH, /^\w+$/),
+  language: textShape(3),
+  timeZone: textShape(64, /^[\w+/:-]+$/),
+  proof: DECLARATION_PROOF,
+})
+type Stated = Parameters<typeof FILE.write>[0]
+
+const OPENING = '<!--{"psephos":"declaration"'
+const CLOSING = '-->'
+
+/**
+ * Returns the text of the HTML file that declares the results of an election, a poll or a series. Fails with
+ * `not-declared` if there is none. Warns of each member of a series that may still get a page.
+ */
+export async function fetchDeclarationPage(
+  id: string,
+  { client, trust }: Pick<NetworkConnection, 'client' | 'trust'>,
+  language: Language = 'en',
+  reporter?: Pick<Reporter, 'warn'>,
+): Promise<string> {
+  const group = await client.group(id)
+  const isPoll = group.kind === 'poll'
+  requireAddable(pollDifferences(group))
+
+  const records = allRecords(group).filter((record) => !isRoster(record))
+  const first = records.find(isDeclared)
+  if (first === undefined) throw notDeclared(id, records)
+  for (const record of records.filter((member) => !isDeclared(member) && !hasEndedWithoutResult(member)))
+    reporter?.warn(`${oneLine(record.draft.name)} has no page, because its status is ${statusText(record)}`)
+
+  const needed = records.filter(
+    (member) => isPoll || isDeclared(member) || member.course?.successor !== undefined,
+  )
+  const proof = await client.declarationProof(needed.map(({ draft }) => draft.uuid))
+
+  const statedZone = companionOf(first).timeZone
+  const timeZone = statedZone !== undefined && canShowTimesIn(statedZone) ? statedZone : machineTimeZone()
+  const proved = orFail(verifyDeclarationProof(proof, trust))
+  const needsBallots = findResults(id, proved.elections, trust).some(decisionByStrikes)
+  const version = needsBallots ? QUORUM_BY_BALLOTS : oldestLayoutFor(needed)
+  const shown = LAYOUTS[version - 1]!.hasLanguage(language) ? language : 'en'
+  const stated: Stated = {
+    psephos: 'declaration',
+    version,
+    network: trust.networkId,
+    id,
+    language: shown,
+    timeZone,
+    proof,
+  }
+  const { text, hasMarks } = drawFile(stated, trust)
+  return hasMarks ? drawFile({ ...stated, version: WITHOUT_MARKS }, trust).text : text
+}
+
+/** Returns the number of the first layout that shows all of these results. The most releases can verify it. */
+function oldestLayoutFor(records: readonly ElectionRecord[]): number {
+  return records.some((record) => applies('reconciliation', record)) ? 2 : 1
+}
+
+function isDeclared(record: ElectionRecord): boolean {
+  return statusOf(record) === 'declared'
+}
+
+function notDeclared(id: string, records: readonly ElectionRecord[]): OfficeError {
+  const why = records.some((record) => !applies('endings', record))
+    ? 'it was drafted before protocol version 5, which has none; psephos records --html writes its report'
+    : records.some(hasResult)
+      ? `its result is provisional until the registrars run: ${shell`psephos election declare ${id} --key REGISTRAR.key --home DIR`}`
+      : `it has no result. To see why: ${shell`psephos election show ${id} --home DIR`}`
+  return new OfficeError('not-declared', `${id} has no declaration: ${why}`)
+}
+
+export interface VerifiedDeclaration {
+  /** The offices, as the declaration proves them. */
+  readonly genesis: CertifiedGenesis
+  /** The id of the election, poll or series. */
+  readonly id: string
+  readonly results: readonly DeclaredResult[]
+  /** Describes the first place in which the file differs from the pages that its proof gives. */
+  readonly difference: string | undefined
+}
+
+/** Verifies the text of a declaration offline. Throws if its proof fails. Safe to call with hostile input. */
+export async function verifyDeclaration(file: string, trust: TrustRoot): Promise<VerifiedDeclaration> {
+  const start = file.lastIndexOf(OPENING)
+  const json = start < 0 ? '' : file.slice(start + '<!--'.length, file.lastIndexOf(CLOSING))
+  requireKnownLayout(json)
+  const stated = decodeJson(FILE, json, DECLARATION_BYTES_MAX)
+  if (!stated.ok)
+    throw malformed(start < 0 ? 'it has no proof' : `its proof is damaged: ${stated.error.detail}`)
+
+  const { network, id, timeZone } = stated.value
+  if (!equalBytes(network, trust.networkId))
+    throw new OfficeError(
+      'wrong-network',
+      `the declaration is of network ${toHex(network)}, the genesis file of another`,
+    )
+  const { text, results, genesis } = drawFile(stated.value, trust)
+  return { id, results, genesis, difference: describeDifference(file, text, timeZone) }
+}
+
+/** Reads only the number, because a later layout may have other fields. */
+function requireKnownLayout(json: string): void {
+  const layout = Number(/^\{"psephos":"declaration","version":(\d{1,9})\b/.exec(json)?.[1])
+  if (layout > LAYOUTS.length)
+    throw new OfficeError(
+      'upgrade-needed',
+      `the declaration has layout ${layout}, which this release of psephos does not know, so nothing was ` +
+        'verified. Install a newer release',
+    )
+}
+
+function malformed(detail: string): OfficeError {
+  return new OfficeError('declaration-malformed', `this is not a declaration as psephos writes it: ${detail}`)
+}
+
+/** Verifies a proof, and draws the file that follows from it. */
+function drawFile(
+  stated: Stated,
+  trust: TrustRoot,
+): Pick<VerifiedDeclaration, 'results' | 'genesis'> & { readonly text: string; readonly hasMarks: boolean } {
+  const { version, id, language, timeZone, proof } = stated
+  const layout = LAYOUTS[version - 1]!
+  if (!layout.hasLanguage(language) || !canShowTimesIn(timeZone))
+    throw malformed(`the language "${oneLine(language)}" or the time zone ${timeZone} is unknown here`)
+
+  const { elections, genesis } = orFail(verifyDeclarationProof(proof, trust))
+  if (version < oldestLayoutFor(elections.map(({ record }) => record)))
+    throw malformed('layout 1 would hide the uncertain ballots of an election of protocol version 6')
+
+  const results = findResults(id, elections, trust).map((result) =>
+    version < QUORUM_BY_BALLOTS ? { ...result, misprint: decisionByStrikes(result) } : result,
+  )
+  if (results.length === 0) throw new OfficeError('bad-proof', `the file proves no declared result of ${id}`)
+  const drawn = layout.draw(results, { trust, genesis }, language, timeZone)
+  const pages = drawn.replaceAll(DIRECTION_MARK, version < WITHOUT_MARKS ? '\ufffd' : '')
+  return {
+    text: `${pages}<!--${FILE.write(stated)}${CLOSING}\n`,
+    results,
+    genesis,
+    hasMarks: pages !== drawn,
+  }
+}
+
+/** Returns the declared results that these elections prove for an id. */
+function findResults(
+  id: string,
+  elections: readonly ProvedElection[],
+  trust: TrustRoot,
+): readonly DeclaredResult[] {
+  const byUuid = new Map(elections.map((election) => [election.record.draft.uuid, election]))
+  const find: FindRecord = (uuid) => byUuid.get(uuid)?.record
+  if (!byUuid.has(id) && !isSeriesId(id)) return findPollResults(id, byUuid, trust)
+
+  const declared = [...byUuid.values()]
+    .map((one) => ({ one, member: membershipOf(findFirstOriginalElection(one.record, find)) }))
+    .filter(
+      ({ one, member }) => isDeclared(one.record) && (one.record.draft.uuid === id || member?.id === id),
+    )
+
+  const series = declared[0]?.member?.series
+  const papers = series?.kind === 'papers' ? series.papers : []
+  const absent = papers.filter((_, number) => !declared.some(({ member }) => member?.number === number))
+  return declared.map(({ one, member }) => {
+    const { uuid, name } = one.record.draft
+    return { id: uuid, name, series: member?.series.name, absent, parts: [one] }
+  })
+}
+
+/** Returns a poll's result only if each electorate is there, with its last copy, and has ended for good. */
+function findPollResults(
+  id: string,
+  byUuid: ReadonlyMap<string, ProvedElection>,
+  { networkId }: TrustRoot,
+): readonly DeclaredResult[] {
+  const find: FindRecord = (uuid) => byUuid.get(uuid)?.record
+  const originals: ElectionRecord[] = []
+  while (byUuid.has(electorateUuid(id, originals.length)))
+    originals.push(find(electorateUuid(id, originals.length))!)
+  const names = verifyPoll(networkId, id, originals)
+  if (!names.ok) return []
+
+  const parts = names.value.electorates.map((electorate, number) => ({
+    electorate,
+    ...byUuid.get(findLatestElectionCopy(originals[number]!, find).draft.uuid)!,
+  }))
+  const records = parts.map(({ record }) => record)
+  requireSameQuestions(records)
+  const isFinal = records.every(
+    (record) => isDeclared(record) || (hasEndedWithoutResult(record) && !record.course?.successor),
+  )
+  return isFinal && records.some(isDeclared) ? [{ id, name: names.value.poll, parts }] : []
+}

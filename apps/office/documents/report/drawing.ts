@@ -1,0 +1,19 @@
+/** Writes drawings as HTML, for reports and for the clerk's desk. */
+import { type Drawing, drawProse } from '../../../../client/drawing/index.ts'
+import { type Html, html, userText } from '../../base/format/html.ts'
+import { lineHtml } from './custody.ts'
+
+/** Writes a drawing. Escapes all texts and all values of attributes. */
+export function drawingHtml(drawing: Drawing): Html {
+  if (typeof drawing === 'string') return lineHtml(drawing)
+  if ('foreign' in drawing) return userText(drawing.foreign)
+  if (!('tag' in drawing)) return html`${drawing.map(drawingHtml)}`
+  const { tag, attributes, children } = drawing
+  const written = Object.entries(attributes).map(([name, value]) => html` ${name}="${value}"`)
+  return html`<${tag}${written}>${drawingHtml(children)}</${tag}>`
+}
+
+/** Writes an administrator's text with its paragraphs, lists and links. */
+export function proseHtml(text: string): Html {
+  return drawingHtml(drawProse(text))
+}

@@ -1,0 +1,88 @@
+/** Defines the content of a report, which comes either from the network's records or from an archive. */
+import {
+  auditFigures,
+  type ElectionFigures,
+  type ElectionRecords,
+  recordFigures,
+  type TrustRoot,
+} from '../../../../client/index.ts'
+import { assert } from '../../../../core/base/index.ts'
+import type { AuditReport } from '../../../../core/election/audit/index.ts'
+import type { Picture } from '../../../../core/election/files/index.ts'
+import type { Companion, ElectionOrganiser, Provisions } from '../../../../core/election/rules/index.ts'
+import { companionOf, madeChanges, provisionsOf, statusOf } from '../../../../core/ledger/index.ts'
+import { type Html, html } from '../../base/format/html.ts'
+import type { ArchiveFacts } from './archive.ts'
+import type { ReportLocale } from './locale.ts'
+
+export interface ReportContent {
+  /**
+   * The election's records on the chain, with every act. Missing if the report is made from an archive alone.
+   */
+  readonly chain?: { readonly records: ElectionRecords; readonly trust: TrustRoot }
+  /** The content of the archive, and its audit. Undefined before the election opens. */
+  readonly board?: { readonly facts: ArchiveFacts; readonly audit: AuditReport }
+  /** The checked companion of the archive, if the report is made from an archive alone. */
+  readonly companion?: Companion | undefined
+  /** The organiser's logo, if it could be fetched. */
+  readonly logo?: Picture | undefined
+  /**
+   * Describes the first problem found, if any. Some problems cannot be seen in the archive alone, such as a
+   * mismatch between the archive and the certified record.
+   */
+  readonly problem?: string
+  /** The number of calls about wrong or missing check numbers, as the report's writer counted them. */
+  readonly calls?: number | undefined
+}
+
+/**
+ * Returns the figures that the validators certified. If the report is made from an archive alone, returns the
+ * archive's figures. They give no verdict if the report has found a problem.
+ */
+export function figuresOf(content: ReportContent, { texts }: ReportLocale): ElectionFigures {
+  const figures = claimedFigures(content)
+  const isSound = content.problem === undefined && content.board?.audit.ok !== false
+  return { ...figures, name: figures.name || texts.unreadable, ...(!isSound && { gap: 'unverified' }) }
+}
+
+function claimedFigures({ chain, board, companion }: ReportContent): ElectionFigures {
+  if (chain !== undefined) return recordFigures(chain.records.read.record)
+  assert(board !== undefined, 'a report is made from the chain or from an archive')
+  return auditFigures(board.audit, companion)
+}
+
+export function organiserIn({ chain, companion }: ReportContent): ElectionOrganiser | undefined {
+  return (chain === undefined ? companion : companionOf(chain.records.read.record))?.appearance?.organiser
+}
+
+export function provisionsIn({ chain, companion }: ReportContent): Provisions {
+  return chain === undefined ? (companion?.provisions ?? {}) : provisionsOf(chain.records.read.record)
+}
+
+/** The exceptions to the rule that the last of a voter's ballots counts. */
+export interface BallotExceptions {
+  readonly isOneBallot?: boolean
+  readonly isCancelled?: boolean
+  readonly hasFailed?: boolean
+  /** Whether a code was revoked after it had cast a ballot. */
+  readonly hasRevoked?: boolean
+}
+
+/** Returns the exceptions in one election, or in any electorate of a sum. */
+export function exceptionsIn(...contents: readonly ReportContent[]): BallotExceptions {
+  const records = contents.map(({ chain }) => chain?.records.read.record)
+  return {
+    isOneBallot: contents.some((content) => provisionsIn(content).oneBallot),
+    isCancelled: records.every((record) => record !== undefined && statusOf(record) === 'cancelled'),
+    hasFailed: records.every((record) => record !== undefined && statusOf(record) === 'failed'),
+    hasRevoked: records.some((record) => record && madeChanges(record).some(({ hadBallot }) => hadBallot)),
+  }
+}
+
+export function callsHtml(calls: number | undefined, { texts, format }: ReportLocale): Html | undefined {
+  return calls === undefined ? undefined : html`<p>${texts.calls.count({ count: format.number(calls) })}</p>`
+}
+
+export function pair(name: string, value: Html | string | readonly Html[]): Html {
+  return html`<tr><th scope="row">${name}</th><td>${value}</td></tr>`
+}

@@ -1,0 +1,222 @@
+/**
+ * Renders the one report of a poll, of several ballot papers or of a meeting: first the outcome, then a section
+ * for each member. Like the report in `page.ts`, it is one self-contained HTML file.
+ */
+
+import { addFigures, type ElectionFigures, type GroupResult, gapInSum } from '../../../../client/index.ts'
+import { decide } from '../../../../client/verdict/index.ts'
+import { assert, shell } from '../../../../core/base/index.ts'
+import { isRoster } from '../../../../core/ledger/index.ts'
+import { type Html, html, userText } from '../../base/format/html.ts'
+import { changesHtml } from './changes.ts'
+import { auditErrorHtml, outcomeText } from './checks.ts'
+import { lineHtml } from './custody.ts'
+import { proseHtml } from './drawing.ts'
+import { callsHtml, exceptionsIn, figuresOf, pair, type ReportContent } from './figures.ts'
+import { isolated, type ReportLocale } from './locale.ts'
+import { overviewHtml, overviewPaper } from './overview.ts'
+import { drawReportFile } from './page.ts'
+import { resultSections } from './result.ts'
+import { finalityHtml } from './rules.ts'
+import { dropStatements, listStatements, type ReportStatements, sharedStatements } from './statements.ts'
+
+type Member = ReportContent & Required<Pick<ReportContent, 'chain'>>
+type ReportedGroup = Pick<GroupResult, 'id' | 'kind' | 'name' | 'missing' | 'otherDescriptions'> & {
+  readonly members: readonly { readonly name: string }[]
+}
+
+/** The parts in which the reports of a poll and of a series differ. */
+interface GroupParts {
+  readonly kind: string
+  readonly description: string
+  readonly verdict: Html
+  readonly sections: readonly (Html | undefined)[]
+}
+
+/** `contents` has the current electorates of a poll, or all elections of a series, in order. */
+export function groupPage(
+  group: ReportedGroup,
+  contents: readonly Member[],
+  locale: ReportLocale,
+  calls?: number,
+): string {
+  const { id, name } = group
+  const { texts } = locale
+  const [first] = contents
+  const isPoll = group.kind === 'poll'
+  const { kind, description, verdict, sections } = (isPoll ? drawPollParts : drawSeriesParts)(
+    group,
+    contents,
+    locale,
+  )
+  const title = (isPoll ? texts.poll : texts).title({ name })
+  const called = callsHtml(calls, locale)
+  const check = isPoll ? shell`psephos election result ${id}` : shell`psephos verify ${id}`
+  const chain = isPoll ? first?.chain : undefined
+
+  return drawReportFile(
+    { kind, title, id, figures: { name, description }, first, chain, verdict },
+    [
+      ...sections,
+      called && html`<section><h2>${texts.calls.title}</h2>${called}</section>`,
+      html`<section><h2>${texts.evidence.how}</h2>
+<p>${(isPoll ? texts.poll : texts.series).story}</p>
+<pre><code>${check} --genesis genesis.json --peer ADDRESS
+${shell`psephos export ${id} --out archives --genesis genesis.json --peer ADDRESS`}
+psephos records IDENTIFIER --html report.html --genesis genesis.json --peer ADDRESS</code></pre></section>`,
+    ],
+    locale,
+  )
+}
+
+/** Renders a sentence about some members; undefined if there are none. */
+function drawNaming(
+  message: ReportLocale['texts']['poll']['without'],
+  names: readonly string[],
+  { format }: ReportLocale,
+): Html | undefined {
+  return names.length === 0 ? undefined : lineHtml(message({ names: format.names(names.map(isolated)) }))
+}
+
+/** If descriptions differ, each electorate is shown with its own. */
+function drawPollParts(
+  { members, otherDescriptions = [] }: ReportedGroup,
+  contents: readonly Member[],
+  locale: ReportLocale,
+): GroupParts {
+  const t = locale.texts.poll
+  const names = members.map(({ name }) => name)
+  const figures = contents.map((content) => figuresOf(content, locale))
+  const [first] = figures
+  assert(first !== undefined && names.length === figures.length, 'a poll has electorates, each with a name')
+
+  const sum = addFigures(figures)
+  const isLeftOut = (electorate: ElectionFigures): boolean =>
+    electorate.gap === 'voided' && sum?.gap !== 'voided'
+  const missing = names.filter((_, i) => gapInSum(figures[i]!) === 'result' || isLeftOut(figures[i]!))
+  const unfinished = names.filter((_, i) => gapInSum(figures[i]!) === 'paper')
+  const problems = names.filter((_, i) => contents[i]?.problem !== undefined)
+  const counted = names.length - missing.length
+  const partial = counted === 0 ? locale.texts.noResult : t.partial({ counted, all: names.length })
+  const state = html`${missing.length === 0 ? t.complete : partial}${sum && finalityHtml(sum, locale)}`
+  const without = sum && drawNaming(t.without, missing, locale)
+  const unsound = drawNaming(t.notSound, problems, locale)
+
+  const unlike = drawNaming(t.otherDescriptions, otherDescriptions, locale)
+  const lacking = drawNaming(t.lacksPaper, unfinished, locale)
+  const heading = missing.length + unfinished.length === 0 ? t.result : t.sum
+  const electorates = contents.map(
+    (content, i) => html`<section><h2>${userText(names[i]!)}</h2>
+${unlike && proseHtml(figures[i]!.description)}${partSection(content, figures[i]!, locale)}</section>`,
+  )
+  return {
+    kind: t.kind({ count: names.length }),
+    description: unlike ? '' : first.description,
+    verdict: html`<strong>${state}</strong>${without && html` ${without}`}\n${unsound && html` <strong>${unsound}</strong>`}`,
+    sections: [
+      unlike && html`<p class="panel"><strong>${unlike}</strong></p>`,
+      sum && overviewHtml([{ decision: decide(sum) }], locale),
+      sum === undefined
+        ? html`<section><h2>${locale.results.questions}</h2>${resultSections(first, locale).questions}</section>`
+        : html`<section><h2>${heading}</h2>${lacking && strongHtml(lacking)}${figuresHtml(sum, contents, locale)}</section>`,
+      ...electorates,
+    ],
+  }
+}
+
+function drawSeriesParts(group: ReportedGroup, members: readonly Member[], locale: ReportLocale): GroupParts {
+  const { missing } = group
+  const { poll, series: t } = locale.texts
+  const kind = group.kind === 'meeting' ? 'meeting' : 'papers'
+  const records = members.map(({ chain }) => chain.records.read.record)
+  const votes = records.filter((record) => !isRoster(record) && record.course?.successor === undefined)
+  const open = [...votes.flatMap(({ result, draft }) => (result === undefined ? draft.name : [])), ...missing]
+  const unsound = records.flatMap(({ draft }, i) => (members[i]!.problem === undefined ? [] : draft.name))
+  const total = votes.length + missing.length
+  const standing =
+    drawNaming(poll.notSound, unsound, locale) ?? t.standing({ counted: total - open.length, all: total })
+
+  const current = members.filter((_, i) => votes.includes(records[i]!))
+  const others = members.filter((member) => !current.includes(member))
+  const papers = [
+    ...current.map((member, i) => overviewPaper(votes[i]!, locale, figuresOf(member, locale))),
+    ...missing.map((name) => ({ name, state: locale.results.series.missing })),
+  ]
+  const descriptions = new Set(current.map((member) => figuresOf(member, locale).description))
+  const [description = ''] = kind === 'papers' && descriptions.size === 1 ? descriptions : []
+  const statements = sharedStatements(current.map((member) => listStatements(member, locale)))
+  const sectionOf = (member: Member): Html => memberSection(member, { description, statements }, locale)
+  const changes = current[0] && changesHtml(current[0].chain.records, locale, statements)
+  return {
+    kind: t[kind],
+    description,
+    verdict: html`<strong>${standing}</strong> ${drawNaming(poll.without, open, locale)}`,
+    sections: [
+      papers.length === 0 ? undefined : overviewHtml(papers, locale),
+      html`${statements.period}${statements.status.map((line) => html`<p>${line}</p>`)}${statements.holders}`,
+      // The current papers come first, so that sections and papers have the same numbers.
+      ...current.map(sectionOf),
+      changes?.text.trim() ? html`<section><h2>${t.shared[kind]}</h2>${changes}</section>` : undefined,
+      ...others.map(sectionOf),
+    ],
+  }
+}
+
+/** The parts that all current members share, and that the report states once. */
+interface SharedParts {
+  readonly description: string
+  readonly statements: ReportStatements
+}
+
+function memberSection(member: Member, shared: SharedParts, locale: ReportLocale): Html {
+  const { chain } = member
+  const figures = figuresOf(member, locale)
+  const description = figures.description === shared.description ? undefined : proseHtml(figures.description)
+  const { record } = chain.records.read
+  const statements = dropStatements(listStatements(member, locale), shared.statements)
+  const content = isRoster(record)
+    ? changesHtml(chain.records, locale)
+    : html`${statements.period}${partSection(member, figures, locale, statements)}`
+  const title =
+    record.course?.successor === undefined
+      ? userText(figures.name)
+      : lineHtml(locale.texts.series.corrected({ name: isolated(figures.name) }))
+  return html`<section><h2>${title}</h2>${description}${content}</section>`
+}
+
+/** Renders the result, if there is one, and the turnout. */
+function figuresHtml(
+  figures: ElectionFigures,
+  contents: readonly ReportContent[],
+  locale: ReportLocale,
+): Html {
+  const { questions, turnout } = resultSections(figures, locale, exceptionsIn(...contents))
+  return html`${figures.result && questions}${turnout}`
+}
+
+/** Renders one electorate of a poll, or one member of a series. */
+function partSection(
+  content: ReportContent,
+  figures: ElectionFigures,
+  locale: ReportLocale,
+  statements: ReportStatements = listStatements(content, locale),
+): Html {
+  const { status, holders } = statements
+  const { chain, board, problem } = content
+  const hash = board?.facts.hash
+  const isCorrected = chain?.records.read.record.course?.successor !== undefined
+  const isUnused = isCorrected && figures.ballots === 0 && !figures.paper?.struck && !figures.result
+  const outcome =
+    problem === undefined ? board && outcomeText(board.audit, locale) : auditErrorHtml(problem, locale)
+
+  return html`${status.length > 0 || outcome ? html`<p>${status} ${outcome}</p>` : undefined}
+    ${isUnused ? undefined : figuresHtml(figures, [content], locale)}
+    ${holders}
+    <table class="pairs hashes"><tbody>${pair(locale.texts.rules.identifier, html`<code>${figures.uuid}</code>`)}
+    ${hash && pair(locale.texts.evidence.record, html`<code>${hash}</code>`)}</tbody></table>
+    ${chain && changesHtml(chain.records, locale, statements)}`
+}
+
+function strongHtml(text: string | Html): Html {
+  return html`<p><strong>${text}</strong></p>`
+}

@@ -1,0 +1,158 @@
+/**
+ * Renders the report of an election as one HTML file for long-term storage. The file has no scripts,
+ * external fonts or external images, and its content security policy forbids them. It prints on A4 and Letter
+ * in black and white, with page numbers and repeated headings.
+ */
+
+import { accentsOf } from '../../../../client/drawing/index.ts'
+import type { ElectionFigures } from '../../../../client/index.ts'
+import { decide } from '../../../../client/verdict/index.ts'
+import type { AuditReport } from '../../../../core/election/audit/index.ts'
+import { type Picture, pictureUrl } from '../../../../core/election/files/index.ts'
+import { type ByteSource, isUuid } from '../../../../core/election/index.ts'
+import type { Companion, ElectionOrganiser } from '../../../../core/election/rules/index.ts'
+import { LANGUAGES, type Language } from '../../../locales/index.ts'
+import { writeNewFile } from '../../base/files/read-write.ts'
+import { type Html, html, pageHead, userText } from '../../base/format/html.ts'
+import { loadArchiveFacts } from './archive.ts'
+import { auditErrorHtml, checksSection, outcomeText } from './checks.ts'
+import { courseSection, trusteesSection } from './course.ts'
+import { proseHtml } from './drawing.ts'
+import { evidenceSection } from './evidence.ts'
+import { callsHtml, exceptionsIn, figuresOf, organiserIn, type ReportContent } from './figures.ts'
+import { ENGLISH, loadReportLocale, type ReportLocale } from './locale.ts'
+import { overviewHtml } from './overview.ts'
+import { resultSections } from './result.ts'
+import { networkAndTime, rulesSection, statusHtml } from './rules.ts'
+import { buildStyle } from './style.ts'
+
+export function reportPage(content: ReportContent, locale: ReportLocale = ENGLISH): string {
+  const { texts } = locale
+  const { chain, board } = content
+  const figures = figuresOf(content, locale)
+  const { questions, turnout } = resultSections(figures, locale, exceptionsIn(content))
+  const isReadable = figures.uuid !== ''
+
+  const sections: readonly (readonly [string, Html | undefined])[] = [
+    [questionTitle(figures, locale), isReadable ? questions : undefined],
+    [locale.results.turnout, isReadable ? turnout : undefined],
+    [texts.calls.title, callsHtml(content.calls, locale)],
+    [texts.checks.title, board && checksSection(board.audit, locale)],
+    [texts.rules.title, isReadable ? rulesSection(content, figures, locale) : undefined],
+    [texts.key.title, chain && trusteesSection(chain.records, locale)],
+    [texts.course.title, chain && courseSection(chain.records, locale)],
+    [texts.evidence.title, evidenceSection(content, locale)],
+  ]
+
+  const body = sections.map(([title, part]) => part && html`<section><h2>${title}</h2>${part}</section>`)
+  return drawReportFile(
+    {
+      kind: texts.kind,
+      title: texts.title({ name: figures.name }),
+      id: isUuid(figures.uuid) ? figures.uuid : '',
+      figures,
+      first: content,
+      chain,
+      verdict: drawVerdict(content, figures, locale),
+    },
+    // An archive alone cannot show the outcome, because it lacks any paper ballots.
+    [chain && figures.result && overviewHtml([{ decision: decide(figures) }], locale), ...body],
+    locale,
+  )
+}
+
+/** The content of a report's first page. */
+interface Cover {
+  /** The election whose organiser heads the report. */
+  readonly first: ReportContent | undefined
+  readonly chain: ReportContent['chain'] | undefined
+  readonly kind: string
+  readonly title: string
+  /** The id of the election or poll, printed at the foot of each page. */
+  readonly id: string
+  readonly figures: Pick<ElectionFigures, 'name' | 'description'>
+  readonly verdict: Html
+}
+
+export function drawReportFile(
+  cover: Cover,
+  sections: readonly (Html | undefined)[],
+  locale: ReportLocale,
+): string {
+  const { texts } = locale
+  const { direction } = LANGUAGES[texts.tag]
+  const { kind, title, id, figures, first = {}, chain, verdict } = cover
+  const { name, description } = figures
+  const organiser = organiserIn(first)
+  const style = buildStyle(id, texts) + (organiser ? letterheadStyle(organiser) : '')
+  const hasPictures = first.logo !== undefined
+  const practice = chain?.trust.genesis.practice && html`<p><strong>${texts.practice}</strong></p>`
+
+  const page = html`${pageHead({ language: texts.tag, direction, title, style, hasPictures })}
+<body>
+<main>
+<header>${organiser && letterheadHtml(organiser, first.logo)}<p class="kind">${kind}</p><h1>${userText(name)}</h1>
+${practice}${proseHtml(description)}
+${chain && networkAndTime(chain, locale)}
+<p class="verdict">${verdict}</p></header>
+${sections}
+</main>
+</body>
+</html>
+`
+  // Remove the white space that missing parts leave at the ends of lines.
+  return page.text.replace(/[ \t]+$/gm, '')
+}
+
+function questionTitle({ result, gap }: ElectionFigures, { texts, results }: ReportLocale): string {
+  if (result === undefined) return results.questions
+  return gap === 'unverified' ? texts.result.claimed : results.result
+}
+
+/**
+ * Summarises the state of the election and the outcome of the audit. If there is a problem, reports only the
+ * problem.
+ */
+function drawVerdict(
+  { chain, board, problem }: ReportContent,
+  { result }: ElectionFigures,
+  locale: ReportLocale,
+): Html {
+  if (board !== undefined && !board.audit.ok)
+    return html`<strong>${outcomeText(board.audit, locale)}</strong>`
+  if (problem !== undefined) return auditErrorHtml(problem, locale)
+  const alone = result === undefined ? locale.texts.noResult : locale.texts.hasResult
+  const standing = chain === undefined ? alone : statusHtml(chain.records.read.record, locale)
+  return html`<strong>${standing}</strong> ${board && outcomeText(board.audit, locale)}`
+}
+
+export async function writeReport(
+  file: string,
+  archive: ByteSource,
+  audit: AuditReport,
+  language?: Language,
+  companion?: Companion,
+): Promise<void> {
+  const locale = await loadReportLocale(language)
+  await writeNewFile(
+    file,
+    reportPage({ board: { facts: loadArchiveFacts(archive), audit }, companion }, locale),
+    0o644,
+  )
+}
+
+/** Heads a report with its organiser's name, logo and colour. */
+function letterheadHtml({ name }: ElectionOrganiser, logo: Picture | undefined): Html {
+  const picture = logo && html`<img src="${pictureUrl(logo)}" alt="">`
+  return html`<p class="letterhead">${picture}${userText(name)}</p>`
+}
+
+/** Returns the style of the letterhead. Only headings and lines get the colour. */
+function letterheadStyle({ colour = '#111111' }: ElectionOrganiser): string {
+  const { light } = accentsOf(colour)
+  return `.letterhead { display: flex; gap: 1em; align-items: center; margin: 0 0 1.4em; padding-bottom: .7em;
+  border-bottom: 3pt solid; font-size: 13pt; font-weight: bold }
+.letterhead img { max-height: 16mm; max-width: 40% }
+.letterhead, h2 { color: ${light}; border-color: ${light} }
+`
+}

@@ -1,0 +1,172 @@
+/**
+ * Renders the parts of a report that say which rules were set before voting began, who set them, and what
+ * state the election is in.
+ */
+
+import { storedCause, storedCauseText } from '../../../../client/causes/index.ts'
+import { courseLines, originLines } from '../../../../client/changes/index.ts'
+import { holderText } from '../../../../client/custody/index.ts'
+import {
+  type ElectionFigures,
+  type ElectionRecords,
+  keyHolder,
+  lacksPaperVotes,
+  recordFigures,
+  thresholdText,
+} from '../../../../client/index.ts'
+import { finalityLines } from '../../../../client/verdict/index.ts'
+import type { TrusteeKind } from '../../../../core/election/index.ts'
+import {
+  closingOf,
+  type ElectionRecord,
+  isRoster,
+  madeChanges,
+  type Office,
+  openingOf,
+  registrarsOf,
+  statusOf,
+} from '../../../../core/ledger/index.ts'
+import { type Html, type HtmlPart, html, listed, userText } from '../../base/format/html.ts'
+import { namesOf } from '../../network/party-names.ts'
+import { changesHtml } from './changes.ts'
+import { lineHtml } from './custody.ts'
+import { pair, provisionsIn, type ReportContent } from './figures.ts'
+import { isolated, type ReportLocale, timeText } from './locale.ts'
+
+export function rulesSection(content: ReportContent, { uuid }: ElectionFigures, locale: ReportLocale): Html {
+  const { chain, board } = content
+  const hasProvisions = Object.keys(provisionsIn(content)).length > 0
+  const t = locale.texts.rules
+  const rows = chain === undefined ? archiveRows(board?.facts ?? {}, locale) : chainRows(chain, locale)
+  return html`<p>${hasProvisions ? locale.texts.changes.story : t.story}</p>
+    <table class="pairs"><tbody>${pair(t.identifier, html`<code>${uuid}</code>`)}${rows}</tbody></table>
+    ${chain && changesHtml(chain.records, locale)}${chain && signersTable(chain.records, locale)}`
+}
+
+function chainRows(
+  { records, trust }: NonNullable<ReportContent['chain']>,
+  locale: ReportLocale,
+): readonly HtmlPart[] {
+  const t = locale.texts.rules
+  const { read, genesis } = records
+  const { draft, administrator, roll } = read.record
+  const period = periodOf(read.record, locale)
+  const named = (office: Office, keys: readonly Uint8Array[]): Html => listed(namesOf(genesis, office, keys))
+
+  return [
+    pair(t.network, userText(trust.genesis.network)),
+    pair(t.draftedBy, named('administrator', [administrator])),
+    pair(t.voting, period === undefined ? locale.texts.changes.notOpened : t.period(period)),
+    pair(t.registrars, named('registrar', registrarsOf(read.record))),
+    pair(t.mustSign, t.someOf({ needed: draft.registrarThreshold, all: draft.registrars.length })),
+    roll && pair(t.signed, named('registrar', roll.signers)),
+    pair(t.needed, userText(neededText(records, locale))),
+  ]
+}
+
+/** Names the institutions that certify the record. Unlike the rules, they can change. */
+function signersTable({ read, genesis }: ElectionRecords, locale: ReportLocale): Html {
+  const t = locale.texts.rules
+  const { validators } = genesis.at(read.height)
+  const rows = [
+    pair(t.institutions, listed(validators.map(({ name }) => name))),
+    pair(t.certified, t.atHeight({ height: read.height, time: timeText(locale, read.time) })),
+  ]
+  return html`<h3>${t.now}</h3><table class="pairs"><tbody>${rows}</tbody></table>`
+}
+
+/** Says which trustees are needed to decrypt. English reports use the same sentence as the commands. */
+function neededText({ read, genesis }: ElectionRecords, locale: ReportLocale): string {
+  if (locale.texts.tag === 'en') return thresholdText(read, genesis)
+
+  const t = locale.texts.rules
+  const { mandatoryTrustees, trustees, trusteeThreshold } = read.record.draft
+  const plain = { ...locale.custody, name: (name: string) => name }
+  const first = plain.all(mandatoryTrustees.map((party) => holderText(keyHolder(party, genesis), plain)))
+  if (trustees.length === 0) return first
+  const second = t.any({ needed: trusteeThreshold, all: read.ceremony.members.length })
+  return mandatoryTrustees.length === 0 ? second : t.both({ first, second })
+}
+
+function archiveRows(
+  facts: Partial<NonNullable<ReportContent['board']>['facts']>,
+  locale: ReportLocale,
+): readonly HtmlPart[] {
+  const t = locale.texts.rules
+  const { election, trustees } = facts
+  const { administrator, credentialAuthority } = election ?? {}
+  const [first = '', ...others] = trustees?.map((trustee) => kindText(trustee, locale)) ?? []
+  return [
+    administrator && pair(t.administrator, userText(administrator)),
+    credentialAuthority && pair(t.authority, userText(credentialAuthority)),
+    trustees &&
+      pair(
+        t.mustDecrypt,
+        others.reduce((first, second) => t.both({ first, second }), first),
+      ),
+  ]
+}
+
+function kindText(trustee: TrusteeKind, { texts }: ReportLocale): string {
+  if (trustee.kind === 'single') return texts.rules.single
+  const { threshold, verificationKeys } = trustee.parameters
+  const all = verificationKeys.length
+  return all === 1 ? texts.rules.single : texts.rules.any({ needed: threshold, all })
+}
+
+/** States when and on which network the election takes place, for the report's first page. */
+export function networkAndTime(
+  { records, trust }: NonNullable<ReportContent['chain']>,
+  locale: ReportLocale,
+): Html | undefined {
+  const period = periodOf(records.read.record, locale)
+  const network = isolated(trust.genesis.network)
+  return period && html`<p>${lineHtml(locale.texts.placeAndTime({ ...period, network }))}</p>`
+}
+
+/** Returns the times of the voting after all changes; undefined if it has no opening time. */
+function periodOf(
+  record: ElectionRecord,
+  locale: ReportLocale,
+): Readonly<Record<'from' | 'to', string>> | undefined {
+  const { awaitsOpening, cancelledAt = Number.POSITIVE_INFINITY } = record.course ?? {}
+  if (awaitsOpening || cancelledAt < openingOf(record)) return undefined
+  const end = Math.min(closingOf(record), cancelledAt)
+  return { from: timeText(locale, openingOf(record)), to: timeText(locale, end) }
+}
+
+/** Describes the state of an election. */
+export function statusHtml(record: ElectionRecord, locale: ReportLocale): HtmlPart {
+  const t = locale.texts.standing
+  const { draft, course = {} } = record
+  const status = statusOf(record)
+  const isStopped =
+    status === 'cancelled' || status === 'failed' || status === 'on-hold' || status === 'closed'
+  if (!isStopped && isRoster(record)) return lineHtml(originLines(record, locale.changes).join(' '))
+  if (isStopped || (status === 'frozen' && course.awaitsOpening))
+    return courseLines(record, locale.changes).map((line) => html`${lineHtml(line)}<br>`)
+
+  if (status === 'sorting' && madeChanges(record).some(({ hadBallot }) => hadBallot))
+    return locale.texts.changes.sorting
+  if (status === 'frozen') return t.frozen({ time: timeText(locale, draft.opensAt) })
+  if (status === 'open') return t.open({ time: timeText(locale, closingOf(record)) })
+  if (status === 'abandoned')
+    return html`${t.abandoned} ${lineHtml(storedCauseText(storedCause(record), locale.changes))}.`
+  if (status !== 'tallied' && status !== 'declared') return t[status]
+  const figures = recordFigures(record)
+  return html`${resultStanding(figures, locale)}${finalityHtml(figures, locale)}`
+}
+
+function resultStanding(figures: ElectionFigures, { texts, results }: ReportLocale): string {
+  const hasTotals = figures.paper?.totals !== undefined
+  if (lacksPaperVotes(figures))
+    return hasTotals ? texts.standing.withoutPaperRankings : texts.standing.withoutPaper
+  if (hasTotals) return results.withPaper
+  // Only an older election can get paper totals for ever.
+  return figures.finality === undefined ? results.standing.tallied : texts.hasResult
+}
+
+/** Says that a result is provisional, or when it was declared. Each sentence begins with a blank. */
+export function finalityHtml(figures: ElectionFigures, locale: ReportLocale): Html {
+  return html`${finalityLines(figures, locale.verdicts).map((line) => html` ${lineHtml(line)}`)}`
+}

@@ -1,0 +1,55 @@
+/** Describes for `psephos election list`, `show` and `result` how an election differs from its draft. */
+import { courseLines, standstillLines, withdrawalLines } from '../../../../client/changes/index.ts'
+import { isoTime, present } from '../../../../core/base/index.ts'
+import {
+  companionOf,
+  type ElectionRecord,
+  latestCountStartOf,
+  madeChanges,
+  openingOf,
+  openRequests,
+} from '../../../../core/ledger/index.ts'
+import { ENGLISH_CHANGES } from '../../base/format/english.ts'
+import { localTime } from '../../base/format/local-time.ts'
+import { oneLine } from '../../base/format/text.ts'
+
+export function openingText(record: ElectionRecord): string {
+  return record.course?.awaitsOpening ? 'when the registrars open it' : localTime(openingOf(record))
+}
+
+/** Says what has changed by `time`. Empty if the election goes as drafted. */
+export function changedLines(record: ElectionRecord, time: number): readonly string[] {
+  const made = madeChanges(record).length
+  const waiting = openRequests(record, time).length
+  const successor = record.course?.successor
+  return [
+    ...courseLines(record, ENGLISH_CHANGES),
+    ...(successor === undefined ? [] : [`Its corrected copy is election ${successor}.`]),
+    ...withdrawalLines(record, ENGLISH_CHANGES),
+    ...standstillLines(record, ENGLISH_CHANGES),
+    ...(made + waiting === 0 ? [] : [`Changes: ${made} made, ${waiting} waiting (psephos change list).`]),
+  ].map(oneLine)
+}
+
+/** Returns the JSON fields that qualify an election's status. */
+export function courseFields(election: Pick<ElectionRecord, 'course' | 'reconciliation'>): object {
+  const { cancelledAt, successor, awaitsOpening } = election.course ?? {}
+  const heldUntil = latestCountStartOf(election)
+  return present({
+    cancelledAt: cancelledAt && isoTime(cancelledAt),
+    heldUntil: heldUntil && isoTime(heldUntil),
+    successor,
+    awaitsOpening,
+  })
+}
+
+/** Returns the JSON fields of an election's provisions and course. */
+export function changedFields(record: ElectionRecord): object {
+  const { provisions, corrects } = companionOf(record)
+  const { course, draft } = record
+  const draftedClosesAt = course?.closesAt && isoTime(draft.closesAt)
+  return {
+    ...present({ provisions, corrects, draftedClosesAt, eligible: course?.eligible }),
+    ...courseFields(record),
+  }
+}

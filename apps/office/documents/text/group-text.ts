@@ -1,0 +1,250 @@
+/** Describes the members of a poll or series and their results, for a terminal and as JSON. */
+
+import { courseLines } from '../../../../client/changes/index.ts'
+import { loneRegistrarLines } from '../../../../client/custody/index.ts'
+import {
+  type CertifiedElection,
+  type CertifiedGenesis,
+  type CountedMember,
+  custodyOf,
+  type ElectionFigures,
+  type ElectionGroup,
+  type ElectionWithCeremony,
+  type GroupResult,
+  gapOf,
+  pollFigures,
+  recordFigures,
+  summariseTurnout,
+  waitingText,
+} from '../../../../client/index.ts'
+import { decide } from '../../../../client/verdict/index.ts'
+import { addCounts, type Counts } from '../../../../core/election/index.ts'
+import {
+  closingOf,
+  eligibleOf,
+  isRoster,
+  openingOf,
+  type PaperTotals,
+  statusOf,
+} from '../../../../core/ledger/index.ts'
+import { custodyText } from '../../acts/draft/custody.ts'
+import { provisionsPreview } from '../../acts/draft/preview.ts'
+import { textOf } from '../../base/diagnostics/message.ts'
+import { OfficeError } from '../../base/error.ts'
+import { ENGLISH_CHANGES } from '../../base/format/english.ts'
+import { clockTime, localTime, machineTimeZone } from '../../base/format/local-time.ts'
+import { count, oneLine, pairs, table, toIntegers } from '../../base/format/text.ts'
+import type { Wording } from '../../base/format/wording.ts'
+import { resultFields, resultText } from '../../base/terminal/result-text.ts'
+import { requireAddable } from '../../network/queries/other-questions.ts'
+import { descriptionMessages } from '../../network/queries/polls.ts'
+import { statusText } from '../../network/queries/request-status.ts'
+import { audienceOf, audienceText } from '../../register/rolls/series/allot.ts'
+import { changedLines, courseFields } from './course.ts'
+import { ballotsText, electionJson, questionsText, whyNoResult } from './election-text.ts'
+import { paperText } from './paper-text.ts'
+import { requestsText } from './requests.ts'
+
+/** Returns the field that has the id of a poll or series in the JSON of `export`, `records` and `verify`. */
+export function groupField({ id, kind }: ElectionGroup): object {
+  return kind === 'poll' ? { poll: id } : { series: id }
+}
+
+function descriptionWarnings(poll: GroupResult): readonly string[] {
+  return descriptionMessages(poll).map((message) => textOf(message))
+}
+
+export function pollText(poll: GroupResult, genesis: CertifiedGenesis, { isForPerson }: Wording): string {
+  const first = poll.members[0]!.read.record
+  const { uuid } = first.draft
+  const closings = new Set(poll.members.map(({ read }) => localTime(closingOf(read.record))))
+  const termsOf = ({ record }: CertifiedElection): readonly string[] =>
+    provisionsPreview(record, machineTimeZone())
+  // A corrected copy has times and terms of its own.
+  const openings = byElectorate(poll, ({ record }) => [localTime(record.draft.opensAt)])
+  const provisions = new Set(
+    isForPerson ? byElectorate(poll, termsOf) : poll.members.flatMap(({ read }) => termsOf(read)),
+  )
+
+  const rows = poll.members.map(({ name, read: { record } }) => {
+    const { electronic, paper, voters } = summariseTurnout(record)
+    return [name, record.draft.uuid, statusText(record), voters, electronic + paper]
+  })
+  const waiting = poll.members.flatMap(({ name, read }) => {
+    const text = read.record.reason ?? waitingText(read)
+    const awaited = text === undefined || statusOf(read.record) === 'cancelled' ? [] : [text]
+    return [...awaited, ...requestsText(read, genesis), ...changedLines(read.record, read.time)].map(
+      (line) => `${oneLine(name)}: ${line}`,
+    )
+  })
+
+  return [
+    pairs([
+      ['poll', poll.id],
+      ['name', poll.name],
+      ['opens', openings.join('; ')],
+      ['closes', [...closings].join(', or ')],
+    ]),
+    table([['electorate', 'uuid', 'phase', 'voters', 'voted'], ...rows]),
+    ...descriptionWarnings(poll),
+    ...(waiting.length > 0 ? [waiting.join('\n')] : []),
+    ...(provisions.size > 0 ? [[...provisions].join('\n').trim()] : []),
+    ...(poll.otherQuestions ? [] : [questionsText(uuid, decide(pollFigures(poll) ?? recordFigures(first)))]),
+    pollCustody(poll, genesis).join('\n'),
+  ].join('\n\n')
+}
+
+/** Lists the ballot papers of a series, or the roster and motions of a meeting. */
+export function seriesText({ name, series, members }: ElectionGroup, genesis: CertifiedGenesis): string {
+  const isPapers = series?.kind === 'papers'
+  return [
+    `${oneLine(name)}: ${isPapers ? `${members.length} ballot papers` : count(members.length - 1, 'motion')}\n`,
+    ...members.flatMap(({ number, name, read }) => [
+      isPapers ? `${oneLine(name)}, for ${audienceText(audienceOf(series, number))}` : oneLine(name),
+      ...standingLines(read).map((line) => `  ${line}`),
+    ]),
+    '',
+    ...custodyText(custodyOf(members[0]!.read, genesis)),
+    isPapers
+      ? 'psephos election show UUID has the details of a paper.'
+      : 'psephos election show UUID has the details of a motion.',
+  ].join('\n')
+}
+
+function standingLines(read: ElectionWithCeremony): readonly string[] {
+  const { record } = read
+  const { uuid } = record.draft
+  if (isRoster(record)) return [`${uuid}, the list of members`]
+  const voters = eligibleOf(record)?.voters
+  const turnout =
+    voters === undefined ? 'no accepted roll' : `${record.voted} of ${voters} have voted electronically`
+  const waiting = statusOf(record) === 'decrypting' ? waitingText(read) : undefined
+  return [
+    `${uuid}, from ${clockTime(openingOf(record))} to ${clockTime(closingOf(record))}`,
+    ...(statusOf(record) !== 'cancelled' ? [`${statusText(record)}; ${turnout}`] : []),
+    ...(waiting === undefined ? [] : [waiting]),
+    ...courseLines(record, ENGLISH_CHANGES),
+  ]
+}
+
+/** Says who can decrypt a poll's ballots. */
+function pollCustody(poll: ElectionGroup, genesis: CertifiedGenesis): readonly string[] {
+  return byElectorate(poll, (read) => custodyText(custodyOf(read, genesis)))
+}
+
+/** Returns each line once. A line that applies to only some electorates begins with their names. */
+function byElectorate(
+  { members }: ElectionGroup,
+  linesOf: (read: CertifiedElection) => readonly string[],
+): readonly string[] {
+  const electorates = members.map(({ name, read }) => ({ name, lines: linesOf(read) }))
+  return [...new Set(electorates.flatMap(({ lines }) => lines))].map((line) => {
+    const names = electorates.flatMap(({ name, lines }) => (lines.includes(line) ? [name] : []))
+    return names.length === electorates.length ? line : `${oneLine(names.join(', '))}: ${line}`
+  })
+}
+
+export function pollJson(poll: GroupResult, genesis: CertifiedGenesis): object {
+  const { id, name, members, sum, otherDescriptions, otherQuestions } = poll
+  return {
+    poll: id,
+    name,
+    ...(otherDescriptions && { otherDescriptions }),
+    ...(otherQuestions && { otherQuestions }),
+    ...(sum && { complete: poll.isComplete, ...sumJson(poll) }),
+    electorates: members.map(({ name, read }) => ({ electorate: name, ...electionJson(read, genesis) })),
+  }
+}
+
+/** Returns the sum of a poll's electorates, with the poll's id and name. Fails if there is no sum. */
+export function talliedFigures(poll: GroupResult): ElectionFigures {
+  requireAddable(poll)
+  const sum = pollFigures(poll)
+  if (sum !== undefined) return { ...sum, uuid: poll.id, name: poll.name }
+  throw new OfficeError('not-tallied', poll.members.map(({ read }) => whyNoResult(read)).join('; '))
+}
+
+/**
+ * Describes a poll's overall result, lists the results that are still missing from it, and shows the result
+ * of each electorate. Fails if no electorate has a result.
+ */
+export function pollResultText(poll: GroupResult, genesis: CertifiedGenesis, wording: Wording): string {
+  const { name, members: electorates } = poll
+  const custodies = electorates.map(({ name, read }) => ({ name, custody: custodyOf(read, genesis) }))
+  const warnings = [...descriptionWarnings(poll), ...loneRegistrarLines(custodies).map(oneLine)]
+  return [
+    [oneLine(name), ...warnings, sumText(poll), resultText(decide(talliedFigures(poll)), wording)].join(
+      '\n\n',
+    ),
+    ...electorates.map(
+      (electorate) => `${oneLine(electorate.name)}\n\n${electorateText(electorate, wording)}`,
+    ),
+  ].join('\n\n\n')
+}
+
+export function pollResultJson(poll: GroupResult): object {
+  return {
+    poll: poll.id,
+    complete: poll.isComplete,
+    ...(poll.otherDescriptions && { otherDescriptions: poll.otherDescriptions }),
+    ...sumJson(poll),
+    electorates: poll.members.map(({ name, read: { record }, result, paper }) => {
+      const { draft, phase, ballots, voted } = record
+      const counted = { ...resultJson(result, paper), ...resultFields(decide(recordFigures(record))) }
+      return {
+        name,
+        election: draft.uuid,
+        phase,
+        status: statusOf(record),
+        ...courseFields(record),
+        ballots,
+        voted,
+        ...counted,
+      }
+    }),
+  }
+}
+
+/** Returns the combined result of all electorates as JSON. Their rankings and grades are counted together. */
+function sumJson(poll: GroupResult): object {
+  const figures = pollFigures(poll)
+  return { ...resultJson(poll.sum, poll.paper), ...(figures && resultFields(decide(figures))) }
+}
+
+function electorateText({ read, result }: CountedMember, wording: Wording): string {
+  if (result === undefined) return `${whyNoResult(read)}.`
+  const { record } = read
+  return [
+    resultText(decide(recordFigures(record)), wording),
+    ballotsText(record, wording),
+    ...changedLines(record, read.time),
+    paperText(record, wording, read.time) ?? '',
+  ]
+    .join('\n')
+    .trimEnd()
+}
+
+function resultJson(result: Counts | undefined, paper: PaperTotals | undefined): object {
+  if (result === undefined) return {}
+  if (paper === undefined) return { result: toIntegers(result) }
+  const { ballots, counts } = paper
+  return {
+    result: toIntegers(result),
+    paper: { ballots, result: toIntegers(counts) },
+    sum: toIntegers(addCounts(result, counts)),
+  }
+}
+
+/** Says how many electorates are in the sum, and which electorates or paper ballots are missing from it. */
+function sumText({ members: electorates }: GroupResult): string {
+  const silent = electorates.filter((electorate) => gapOf(electorate) === 'result')
+  const missing = [
+    ...silent.map(({ name, read }) => `${oneLine(name)} (${statusText(read.record)})`),
+    ...electorates
+      .filter((electorate) => gapOf(electorate) === 'paper')
+      .map(({ name }) => `the paper ballots of ${oneLine(name)} (not counted yet)`),
+  ]
+  const total = electorates.length
+  const counted = silent.length === 0 ? `All ${total}` : `${total - silent.length} of ${total}`
+  return `${counted} electorates together${missing.length === 0 ? '' : `, without ${missing.join(', ')}`}:`
+}

@@ -1,0 +1,190 @@
+/**
+ * Describes an election's voting on paper, as text and as JSON: the voters struck off, and the totals of the
+ * paper ballots.
+ */
+
+import type { CertifiedGenesis } from '../../../../client/index.ts'
+import { isNumbers } from '../../../../core/election/index.ts'
+import {
+  agreedTotals,
+  applies,
+  awaitsCount,
+  type ElectionRecord,
+  isCancelledAfterCount,
+  isDecryptingOrTallied,
+  madeChanges,
+  type PaperTotals,
+  provisionsOf,
+  registrarsOf,
+  statusOf,
+  undecidedStrikes,
+  votersOnPaper,
+} from '../../../../core/ledger/index.ts'
+import { toIntegers } from '../../base/format/text.ts'
+import type { Wording } from '../../base/format/wording.ts'
+import { takesPaperRankings } from '../../counting/ballots/paper-figures.ts'
+import { namesOf } from '../../network/party-names.ts'
+import { statedTotals, type TotalsOutcome, totalsOutcome } from '../../network/queries/totals-status.ts'
+
+/** Returns the JSON about paper ballots, with the registrars' names; undefined if nobody voted on paper. */
+export function paperView(record: ElectionRecord, genesis: CertifiedGenesis, time = 0): object | undefined {
+  const { paper, tickets } = record
+  const opening = tickets && {
+    named: tickets.named,
+    waiting: tickets.waiting,
+    absent: tickets.absent,
+    opened: tickets.opened,
+  }
+  const stated = statedTotals(record, time)
+  if (!usesPaper(record, time) || (paper === undefined && stated.length === 0))
+    return opening && { tickets: opening }
+
+  const totals = agreedTotals(record)
+  const registrars = namesOf(genesis, 'registrar', registrarsOf(record))
+  return {
+    named: paper?.named ?? 0,
+    struck: paper?.struck ?? 0,
+    withdrawn: withdrawnOnPaper(record),
+    leftOut: (paper?.leftOut ?? 0) - (record.changes?.leftOut ?? 0),
+    ...(opening && { tickets: opening }),
+    ...(totals && totalsView(totals)),
+    stated: stated.map((statement) => ({
+      registrar: registrars[statement.registrar],
+      number: statement.number,
+      ...totalsView(statement.totals),
+      fate: totalsOutcome(record, statement),
+    })),
+  }
+}
+
+/** Whether registrars have dealt with votes on paper. A revoked code's ballot alone also sets `paper`. */
+function usesPaper(record: ElectionRecord, time: number): boolean {
+  const { paper, tickets } = record
+  const voters = (paper?.named ?? 0) + undecidedStrikes(record)
+  return tickets !== undefined || voters + statedTotals(record, time).length > 0
+}
+
+/** Counts the voters on paper who had also cast an electronic ballot with their current code. */
+export function withdrawnOnPaper(record: ElectionRecord): number {
+  return (record.paper?.withdrawn ?? 0) - madeChanges(record).filter(({ hadBallot }) => hadBallot).length
+}
+
+function totalsView({ ballots, counts, details }: PaperTotals): object {
+  const more = details && {
+    weight: Number(details.weight),
+    invalid: details.invalid.map(Number),
+    piles: details.numbers,
+  }
+  return { ballots, result: toIntegers(counts), ...more }
+}
+
+/** Tells a registrar before a strike what happens to rankings and grades on paper, if there are any. */
+export function rankingsText(record: ElectionRecord): readonly string[] {
+  if (!record.draft.questions.some(isNumbers)) return []
+  if (takesPaperRankings(record))
+    return [
+      'After the closing, registrars state the rankings and grades on paper (psephos election paper). ' +
+        'These count with the electronic ones, and each becomes public.',
+    ]
+  return [
+    'Rankings and grades on paper are not counted in before protocol version 4. ' +
+      'Unless the network upgrades, print the electronic ones after the election (psephos print), ' +
+      'and count them by hand with those on paper.',
+  ]
+}
+
+/** Returns `1 voter is`, or `2 voters are`. */
+export function votersAre(voters: number): string {
+  return voters === 1 ? '1 voter is' : `${voters} voters are`
+}
+
+/** Describes the votes on paper, if there are any. Requests that have expired by `time` are left out. */
+export function paperText(record: ElectionRecord, wording: Wording, time = 0): string | undefined {
+  const { paper, draft } = record
+  if (!usesPaper(record, time) && provisionsOf(record).paper !== true) return undefined
+
+  const { struck = 0 } = paper ?? {}
+  const undecided = undecidedStrikes(record)
+  const struckOff =
+    `${votersAre(struck)} struck off, because they voted on paper. ` +
+    `${withdrawnOnPaper(record)} of them had also cast an electronic ballot, which does not count.`
+  const subject = undecided === 1 ? 'voter is' : 'voters are'
+  const waiting =
+    undecided > 0
+      ? ` ${undecided} more ${subject} not struck off, ` +
+        `because fewer than ${draft.registrarThreshold} registrars have named them.`
+      : ''
+  const strikes = struckOff + ticketsText(record) + waiting
+
+  const takesTotals =
+    isDecryptingOrTallied(record) ||
+    isCancelledAfterCount(record) ||
+    (applies('requests', record) && awaitsCount(record))
+  return takesTotals ? `${strikes} ${countText(record, wording, time)}` : strikes
+}
+
+/**
+ * Describes the voters who are not struck off even though the registrars have asked for their tickets to be
+ * opened. Either the trustees have yet to open the ticket, or the voter never got a credential.
+ */
+function ticketsText(record: ElectionRecord): string {
+  const { waiting = 0, absent = 0 } = record.tickets ?? {}
+  const when = statusOf(record) === 'sorting' ? ', and the count waits for that' : ''
+  return [
+    waiting === 0 ? '' : ` ${waiting} more will be once the trustees have opened their tickets${when}.`,
+    absent === 0 ? '' : ` ${absent} more had no credential with which to vote electronically.`,
+  ].join('')
+}
+
+function countText(record: ElectionRecord, wording: Wording, time: number): string {
+  const totals = agreedTotals(record)
+  const fates = statedTotals(record, time).map((stated) => totalsOutcome(record, stated))
+  const count = (wanted: TotalsOutcome): number => fates.filter((fate) => fate === wanted).length
+  const { registrarThreshold } = record.draft
+  if (fates.length === 0) return 'The paper ballots are not counted yet.'
+
+  if (totals === undefined) {
+    const alone = applies('standingTotals', record) ? '' : ', and no other totals have as many'
+    const excess =
+      count('over-roll') === 0
+        ? ''
+        : ` The totals of ${count('over-roll')} exceed the roll, and cannot count.`
+    return (
+      `${wording.count(fates.length, 'registrar has', 'registrars have')} stated totals of the paper ballots. ` +
+      `Totals are valid once ${registrarThreshold} registrars state the same ones${alone}.${excess}`
+    )
+  }
+
+  const difference = totals.ballots - votersOnPaper(record)
+  const causes =
+    (record.tickets?.opened ?? 0) === 0
+      ? 'Ask the registrars why.'
+      : 'The cause can be a mistake of the registrars, or a voter who handed in a false credential at the exchange.'
+  const gap = `${Math.abs(difference)} ${difference > 0 ? 'more' : 'fewer'}`
+  const comparison =
+    difference === 0 ? 'as many as voters struck off.' : `${gap} than voters struck off. ${causes}`
+  const counted = `${wording.count(totals.ballots, 'paper ballot was', 'paper ballots were')} counted: ${comparison}`
+  return count('challenging') === 0
+    ? counted
+    : `${counted} ${wording.count(count('challenging'), 'registrar states', 'registrars state')} other totals, ` +
+        `which count only if ${registrarThreshold} agree on them.`
+}
+
+/**
+ * Tells a registrar why their new totals do not count. Empty if the totals are agreed, or if none are agreed
+ * yet.
+ */
+export function fateText(record: ElectionRecord, fate: TotalsOutcome): readonly string[] {
+  const { draft } = record
+  if (fate === 'over-roll')
+    return ['Your totals exceed the roll, so they cannot count. State the right ones.']
+  if (fate === 'agreed' || fate === 'waiting') return []
+  const again =
+    applies('standingTotals', record) && !applies('requests', record)
+      ? ' A registrar who stated them before the agreement must state them again.'
+      : ''
+  return [
+    'Your totals do not count: the registrars have agreed on others. ' +
+      `These stand until ${draft.registrarThreshold} registrars state yours.${again}`,
+  ]
+}

@@ -1,0 +1,142 @@
+/**
+ * Gets checkpoints from a network, and gives them to homes. A stand-alone trustee or `psephos light` recovers
+ * from a forged chain once it is given the true checkpoint.
+ *
+ * People compare a checkpoint by its *present id*, which they read to each other in place of the network id.
+ * Its last 56 digits are a hash of the ids of all its blocks, because former validators can put false changes
+ * before a true one. The blocks name the network, so one number is enough. The first 8 digits are the
+ * complement of the network id's. They tell a present id from a mistyped or foreign network id, so that such
+ * an id does not make psephos dial unverified addresses.
+ */
+import {
+  asResult,
+  type Checkpoint,
+  checkpointHeadOrGenesis,
+  classifyCheckpointRelation,
+  encodeCheckpointFile,
+  lastCheckpointChangeOf,
+  NO_CHANGES,
+  type TrustRoot,
+} from '../../../client/index.ts'
+import { fromHex, toHex, utf8 } from '../../../core/base/index.ts'
+import { sha256 } from '../../../core/crypto/index.ts'
+import { type Genesis, validatorsRoot } from '../../../core/ledger/index.ts'
+import { checkpointPath, loadCheckpointIntoTrustRoot } from '../../../node/home/index.ts'
+import { NodeError } from '../../../node/system/index.ts'
+import { changeFile } from '../base/files/change-file.ts'
+import { idText, indent } from '../base/format/text.ts'
+import { SITE_TIMEOUT_MS } from '../base/limits.ts'
+import { type NetworkConnection, withClient } from '../network/connection.ts'
+import { type DictationMismatch, digitsOf, mismatchOf } from './dictation.ts'
+
+/** Number of digits by which a present id is recognised. */
+const MARK_DIGITS = 8
+
+function markOf(networkId: Uint8Array): string {
+  return toHex(networkId.map((byte) => ~byte)).slice(0, MARK_DIGITS)
+}
+
+/** Returns the present id after each change of a checkpoint, in hexadecimal. */
+export function presentIds(networkId: Uint8Array, { changes }: Checkpoint = NO_CHANGES): readonly string[] {
+  const ids = changes.map(({ id }) => id)
+  return ids.map((_, index) => {
+    const hash = sha256(utf8(`psephos/present-id/1|${ids.slice(0, index + 1).join()}`))
+    return markOf(networkId) + toHex(hash).slice(MARK_DIGITS)
+  })
+}
+
+/** Returns the present id, or the network id if the validators have never changed. */
+export function presentId({ networkId, checkpoint }: TrustRoot): Uint8Array {
+  const id = presentIds(networkId, checkpoint).at(-1)
+  return id === undefined ? networkId : fromHex(id)!
+}
+
+/**
+ * Checks an id that a person has heard. If it is a present id, asks these peers for its checkpoint. Returns
+ * the genesis with that checkpoint, or says where the typed id differs.
+ */
+export async function fetchDictatedTrust(
+  { genesis, networkId }: TrustRoot,
+  peers: readonly string[],
+  typed: string,
+): Promise<{ readonly trust: TrustRoot } | { readonly mismatch: DictationMismatch }> {
+  const trust = { genesis, networkId }
+  const digits = digitsOf(typed)
+  const mismatch = mismatchOf(typed, toHex(networkId))
+  if (mismatch === undefined) return { trust }
+  if ('count' in mismatch || !digits.startsWith(markOf(networkId)) || peers.length === 0) return { mismatch }
+
+  const countHeard = (offered: Checkpoint): number => presentIds(networkId, offered).indexOf(digits) + 1
+  const quiet = { warn: () => {}, signal: () => AbortSignal.timeout(SITE_TIMEOUT_MS) }
+  const shown = await withClient(trust, peers, quiet, ({ client }) => client.checkpoints(countHeard))
+  const checkpoint = shown.find((offered) => countHeard(offered) > 0)
+  if (checkpoint !== undefined) return { trust: { ...trust, checkpoint } }
+  // Name the group in the id that the person has most likely heard.
+  const groups = shown.map((offered) => {
+    const difference = mismatchOf(typed, toHex(presentId({ ...trust, checkpoint: offered })))
+    return difference !== undefined && 'group' in difference ? difference.group : 0
+  })
+  return { mismatch: { group: Math.max(MARK_DIGITS / 4 + 1, ...groups) } }
+}
+
+/** Whether these validators are not those with which a client starts. */
+export function hasOtherValidators(trust: TrustRoot, keys: readonly Uint8Array[]): boolean {
+  return toHex(validatorsRoot(keys)) !== toHex(validatorsRoot(checkpointHeadOrGenesis(trust).validators))
+}
+
+/**
+ * Returns the connection's checkpoint with the further changes that two peers show, and with the certified
+ * addresses of its validators. Returns undefined if there are no such changes, or the network does not
+ * answer.
+ */
+export async function newerCheckpoint({
+  client,
+}: Pick<NetworkConnection, 'client'>): Promise<Checkpoint | undefined> {
+  const checkpoint = await client.newerCheckpoint()
+  const floor = lastCheckpointChangeOf({ checkpoint })
+  const offices = floor && (await asResult(client.genesis()))
+  if (checkpoint === undefined || floor === undefined || !offices?.ok) return undefined
+
+  const { validators }: Genesis = offices.value.at(floor.header.height + 1)
+  const areThose =
+    toHex(validatorsRoot(validators.map((validator) => validator.publicKey))) ===
+    toHex(floor.header.nextValidatorsRoot)
+  return areThose
+    ? { ...checkpoint, addresses: validators.map((validator) => validator.addresses) }
+    : undefined
+}
+
+/**
+ * Puts the checkpoint of `trust` into a home, unless the home has a sound one that is as new. Fails with
+ * `checkpoint-conflict` if the two contradict each other.
+ */
+export async function giveCheckpoint(home: string, trust: TrustRoot): Promise<void> {
+  const { networkId, checkpoint } = trust
+  if (checkpoint === undefined || checkpoint.changes.length === 0) return
+
+  const encodeIfNewer = async (): Promise<Uint8Array | undefined> => {
+    const stored = await loadCheckpointIntoTrustRoot(home, trust).catch(() => undefined)
+    const relation = classifyCheckpointRelation(checkpoint, stored?.checkpoint ?? NO_CHANGES)
+    if (relation === 'conflicting')
+      throw new NodeError(
+        'checkpoint-conflict',
+        `${checkpointPath(home)} contradicts the given checkpoint, so one is false; compare the present id ` +
+          'with other institutions, and remove the false file',
+      )
+    return relation === 'newer' ? encodeCheckpointFile(networkId, checkpoint) : undefined
+  }
+  // A home that needs no change can be read-only.
+  if ((await encodeIfNewer()) !== undefined)
+    await changeFile(checkpointPath(home), encodeIfNewer, { mode: 0o644 })
+}
+
+/** Asks the reader to compare the present id. Returns no lines if the validators have never changed. */
+export function presentIdLines(trust: TrustRoot): readonly string[] {
+  if (lastCheckpointChangeOf(trust) === undefined) return []
+  return [
+    '',
+    'The validators have changed. Compare this present id with an institution:',
+    '',
+    indent(idText(presentId(trust))),
+  ]
+}

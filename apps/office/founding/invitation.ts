@@ -1,0 +1,67 @@
+/**
+ * An invitation tells a clerk or an institution how to find a network. It holds no secret and gives no
+ * office. Anybody can write one, so its reader compares the network's present id by telephone. The id covers
+ * only the genesis file and the checkpoint; the addresses are hints until the network has certified them.
+ */
+import * as z from 'zod'
+import { listValidatorPageUrls } from '../../../client/index.ts'
+import {
+  type CodedError,
+  ok,
+  type Result,
+  refuse,
+  unicodeJson,
+  unwrap,
+  utf8,
+} from '../../../core/base/index.ts'
+import { parseGenesis } from '../../../core/ledger/index.ts'
+import { isWebAddress, normaliseWebAddress } from '../../../network/index.ts'
+import { MAX_ADDRESS_LENGTH } from '../../../node/home/index.ts'
+import { INVITATION_BYTES_MAX, INVITATION_PEERS_MAX } from '../base/limits.ts'
+import { genesisPeers } from '../network/connection.ts'
+
+export interface Invitation {
+  /** The genesis file, byte for byte. */
+  readonly genesis: Uint8Array
+  /** The address of the voters' page of the inviting institution. */
+  readonly page?: string | undefined
+  /** Multiaddrs of the current validators. */
+  readonly peers: readonly string[]
+}
+
+const FORMAT = 'psephos/invitation/1'
+const ADDRESS = z.string().max(MAX_ADDRESS_LENGTH)
+const INVITATION = z.strictObject({
+  format: z.literal(FORMAT),
+  page: ADDRESS.optional(),
+  peers: z.array(ADDRESS.startsWith('/')).max(INVITATION_PEERS_MAX),
+  genesis: z.string(),
+})
+
+export function encodeInvitation({ genesis, page, peers }: Invitation): Uint8Array {
+  const fields = { format: FORMAT, page, peers, genesis: new TextDecoder().decode(genesis) }
+  return utf8(`${JSON.stringify(fields, null, 2)}\n`)
+}
+
+export function decodeInvitation(file: Uint8Array): Result<Invitation, CodedError<'invitation-invalid'>> {
+  const parsed = INVITATION.safeParse(file.length > INVITATION_BYTES_MAX ? undefined : unicodeJson(file))
+  if (!parsed.success)
+    return refuse('invitation-invalid', 'not an invitation, or damaged; ask for a new one (psephos invite)')
+
+  const { page, peers } = parsed.data
+  const genesis = utf8(parsed.data.genesis)
+  const checked = parseGenesis(genesis)
+  if (!checked.ok) return refuse('invitation-invalid', `its genesis file: ${checked.error.detail}`)
+  return ok({ genesis, page, peers })
+}
+
+/** Lists the addresses at which the reader of an invitation can look for the network. */
+export function invitationPeers({ genesis, page, peers }: Invitation): readonly string[] {
+  const founding = unwrap(parseGenesis(genesis))
+  const named = normaliseWebAddress(page ?? '')
+  const founders = [...listValidatorPageUrls(founding.validators), ...genesisPeers(founding)]
+  // Try web addresses first, because the firewalls of offices often block other ports.
+  return [...new Set([...founders, ...(named ? [named] : []), ...peers])].sort(
+    (a, b) => Number(isWebAddress(b)) - Number(isWebAddress(a)),
+  )
+}

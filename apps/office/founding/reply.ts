@@ -1,0 +1,46 @@
+/**
+ * The reply to an invitation is a card, or a list of one clerk's cards. Anybody can write a name on a card,
+ * so the validators admit it only with the fingerprint that its owner reads to them by telephone.
+ */
+import {
+  type CodedError,
+  ok,
+  type Result,
+  refuse,
+  toHex,
+  unicodeJson,
+  utf8,
+} from '../../../core/base/index.ts'
+import { sha256 } from '../../../core/crypto/index.ts'
+import { type Card, encodeCardSigningBytes, verifyCard } from '../../../node/home/index.ts'
+import { REPLY_BYTES_MAX, REPLY_CARDS_MAX } from '../base/limits.ts'
+
+/** 128 bits, so that a cheat cannot search for other cards with the same fingerprint. */
+const CHECK_BYTES = 16
+
+export function encodeReply(cards: readonly Card[]): Uint8Array {
+  return utf8(`${JSON.stringify(cards, null, 2)}\n`)
+}
+
+export function decodeReply(
+  file: Uint8Array,
+): Result<readonly Card[], CodedError<'card-invalid' | 'card-forged'>> {
+  const items = file.length > REPLY_BYTES_MAX ? [] : [unicodeJson(file) ?? []].flat()
+  if (items.length === 0 || items.length > REPLY_CARDS_MAX)
+    return refuse('card-invalid', "neither a card nor a clerk's reply, or damaged; ask for the file again")
+
+  const cards: Card[] = []
+  for (const item of items) {
+    const card = verifyCard(item)
+    if (!card.ok) return card
+    cards.push(card.value)
+  }
+  return ok(cards)
+}
+
+/** Returns eight groups of four digits that cover all that the cards say, in any order of the cards. */
+export function fingerprintOfCards(cards: readonly Card[]): string {
+  const hashes = cards.map((card) => toHex(sha256(encodeCardSigningBytes(card)))).sort()
+  const hash = sha256(utf8(`psephos/check-number/1|${hashes.join()}`))
+  return toHex(hash.subarray(0, CHECK_BYTES)).replace(/.{4}(?!$)/g, '$& ')
+}

@@ -1,0 +1,197 @@
+/**
+ * Compares the pages that web servers send with the pages of this release. Each site has its own settings, so
+ * the settings and the headers that depend on them are allowed to differ.
+ */
+
+import { CHECKPOINT_BYTES_MAX, parsePageAddress } from '../../../client/index.ts'
+import { equalBytes, fromJson, toHex } from '../../../core/base/index.ts'
+import { networkIdOf } from '../../../core/ledger/index.ts'
+import {
+  CHECKPOINT_FILE,
+  GENESIS_FILE,
+  parseSite,
+  SITE_FILE,
+  type SiteFile,
+  type SiteSettings,
+} from '../../../node/web/index.ts'
+import { isFailure, orFail } from '../base/error.ts'
+import { GENESIS_BYTES_MAX, PAGE_FILES_AT_ONCE, SITE_BYTES_MAX, SITE_REDIRECTS_MAX } from '../base/limits.ts'
+import { type ShownChange, verifyChanges } from './checkpoints.ts'
+import { type FileMismatch, groupMismatches, type ReleaseDifference } from './differences.ts'
+import { fetchPageFile, type PageFileResponse } from './fetch.ts'
+import { findHeaderErrors } from './headers.ts'
+import { loadOwnRelease, loadReleasedFiles, MANIFEST_FILE, releaseIn } from './release.ts'
+
+/** The result of checking one server's pages. */
+export interface ServerReport {
+  readonly address: string
+  /** Why the server gave no answer. If set, the other fields are empty, except for `address`. */
+  readonly unreachable?: string
+  /** The psephos release, according to the server's manifest. */
+  readonly release?: string
+  /** The site's settings. They are not compared with the release. */
+  readonly site?: SiteSettings
+  /** The changes of validators in the checkpoint that the pages use. */
+  readonly changes?: readonly ShownChange[]
+  readonly differences: readonly ReleaseDifference[]
+  /** Set if this Node.js could not decode what browsers get, so that another answer was compared. */
+  readonly isUnlikeBrowser?: true
+}
+
+/**
+ * Converts an address that the user has typed, with or without `https://`, to the form that {@link
+ * checkServer} takes.
+ */
+export function serverAddress(typed: string): string {
+  const page = typed.trim().replace(/(?:index|results)\.html$/, '')
+  return orFail(parsePageAddress(/^\w+:\/\//.test(page) ? page : `https://${page}`))
+}
+
+/** Fetches all files of a site and compares them with this release. Calls `onFile` after each file. */
+export async function checkServer(
+  address: string,
+  signal: AbortSignal,
+  onFile: (done: number, total: number) => void,
+): Promise<ServerReport> {
+  try {
+    const { base, differences } = await findPages(address, signal)
+    if (base === undefined) return { address, differences }
+    return { address, ...(await compare(base, differences, signal, onFile)) }
+  } catch (error) {
+    if (!isFailure(error, 'site-unreachable')) throw error
+    return { address, unreachable: error.message, differences: [] }
+  }
+}
+
+/**
+ * Follows redirects from the address to the pages. Each redirect to another site is reported as a difference
+ * from the release.
+ */
+async function findPages(
+  address: string,
+  signal: AbortSignal,
+): Promise<{ readonly base?: URL; readonly differences: readonly ReleaseDifference[] }> {
+  const differences: ReleaseDifference[] = []
+  let from = new URL(address)
+  for (let sites = 0; sites < SITE_REDIRECTS_MAX; sites++) {
+    const { url, elsewhere } = await fetchPageFile(from, SITE_BYTES_MAX, signal)
+    if (elsewhere === undefined) return { base: new URL('./', url), differences }
+    const isSafe = parsePageAddress(elsewhere.origin).ok
+    const insecure = isSafe ? '' : '; that address has no TLS'
+    const text =
+      `${from.host} sends visitors to ${elsewhere.href}, ` +
+      `and the voting codes of their letters with them${insecure}`
+    differences.push({ what: 'redirect', files: [], text })
+    if (!isSafe) break
+    from = elsewhere
+  }
+  return { differences }
+}
+
+async function compare(
+  base: URL,
+  before: readonly ReleaseDifference[],
+  signal: AbortSignal,
+  onFile: (done: number, total: number) => void,
+): Promise<Omit<ServerReport, 'address'>> {
+  const fetchContent = async (name: string, bytesMax: number): Promise<Uint8Array | undefined> => {
+    const { status, content } = await fetchPageFile(new URL(name, base), bytesMax, signal)
+    return status === 200 ? content : undefined
+  }
+
+  const [siteJson, genesis, manifest] = await Promise.all([
+    fetchContent(SITE_FILE, SITE_BYTES_MAX),
+    fetchContent(GENESIS_FILE, GENESIS_BYTES_MAX),
+    fetchContent(MANIFEST_FILE, SITE_BYTES_MAX),
+  ])
+  const site = siteJson && parseSite(fromJson(siteJson))
+  if (site === undefined || genesis === undefined) {
+    const name = site === undefined ? SITE_FILE : GENESIS_FILE
+    const text = `there are no pages of psephos, or their file ${name} is missing or damaged`
+    return { differences: [...before, { what: 'settings', files: [name], text }] }
+  }
+
+  const checkpoint = site.hasCheckpoint && (await fetchContent(CHECKPOINT_FILE, CHECKPOINT_BYTES_MAX))
+  const { changes, ...shown } = verifyChanges(genesis, checkpoint)
+
+  const files = await loadReleasedFiles({ site, genesis, checkpoint, address: base.href })
+  const faults = await compareFiles([...files.values()], base, signal, onFile)
+  const differences = [
+    ...before,
+    ...checkSettings(site, genesis),
+    ...shown.differences,
+    ...groupMismatches(faults),
+  ]
+
+  const release = releaseIn(manifest)
+  const ownName = await loadOwnRelease()
+  const isOther = manifest !== undefined && release !== ownName
+  return {
+    ...(faults.some((fault) => fault.isUnlikeBrowser) && { isUnlikeBrowser: true }),
+    ...(release !== undefined && { release }),
+    site,
+    ...(changes && { changes }),
+    differences: isOther ? [otherRelease(release, ownName), ...differences] : differences,
+  }
+}
+
+function otherRelease(release: string | undefined, ownName: string): ReleaseDifference {
+  const text =
+    release === undefined
+      ? `these are the pages of an earlier release than ${ownName}, which does not say its name`
+      : `these are the pages of release ${release}, and this is ${ownName}. Compare them with psephos ${release}`
+  return { what: 'release', files: [MANIFEST_FILE], text }
+}
+
+function checkSettings(site: SiteSettings, genesis: Uint8Array): readonly ReleaseDifference[] {
+  if (toHex(networkIdOf(genesis)) === site.network) return []
+  const text = `${GENESIS_FILE} is of another network than ${SITE_FILE}, so the pages refuse it`
+  return [{ what: 'settings', files: [SITE_FILE, GENESIS_FILE], text }]
+}
+
+/** Fetches and compares the files, several at a time. */
+async function compareFiles(
+  files: readonly SiteFile[],
+  base: URL,
+  signal: AbortSignal,
+  onFile: (done: number, total: number) => void,
+): Promise<readonly FileMismatch[]> {
+  const faults: FileMismatch[] = []
+  const waiting = files.values()
+  const stop = new AbortController()
+  const either = AbortSignal.any([signal, stop.signal])
+  const work = async (): Promise<void> => {
+    for (const file of waiting) {
+      // Ask for the folder instead of index.html, as a visitor would.
+      const url = new URL(file.name === 'index.html' ? './' : file.name, base)
+      faults.push(compareFile(file, await fetchPageFile(url, file.content.length, either)))
+      onFile(faults.length, files.length)
+    }
+  }
+  // If the server stops answering, abort the other requests, too.
+  await Promise.all(Array.from({ length: PAGE_FILES_AT_ONCE }, work)).finally(() => stop.abort())
+  return faults.sort((a, b) => (a.name < b.name ? -1 : 1))
+}
+
+function compareFile({ name, content, headers }: SiteFile, answer: PageFileResponse): FileMismatch {
+  if (answer.status !== 200) return { name, is: 'missing', headers: [] }
+  const isSame = answer.content !== undefined && equalBytes(answer.content, content)
+  const unlike = answer.isUnlikeBrowser && { isUnlikeBrowser: true }
+  return {
+    name,
+    is: isSame ? 'same' : 'other',
+    headers: findHeaderErrors(headers, answer.headers),
+    ...unlike,
+  }
+}
+
+/**
+ * Returns a warning if the servers belong to different networks. Comparing the network ids is enough, because
+ * an id is the hash of the genesis file.
+ */
+export function findContradictions(reports: readonly ServerReport[]): readonly string[] {
+  const known = reports.flatMap(({ address, site }) => (site === undefined ? [] : [{ address, site }]))
+  if (new Set(known.map(({ site }) => site.network)).size < 2) return []
+  const networks = known.map(({ address, site }) => `${address} has ${site.network}`)
+  return [`the servers are of different networks: ${networks.join('; ')}`]
+}

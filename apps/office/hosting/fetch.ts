@@ -1,0 +1,136 @@
+/**
+ * Fetches a site's files with a browser's request headers. It limits their size and the waiting time, and
+ * follows no redirect to another site. A server can still recognise this client: by its address, its TLS
+ * handshake, HTTP/1.1, and the order in which it asks for all files. Through a proxy, two headers' names
+ * are also in lower case.
+ */
+import * as http from 'node:http'
+import * as https from 'node:https'
+import { pipeline, type Readable, type Transform } from 'node:stream'
+import zlib from 'node:zlib'
+import { loadFailureExplainer } from '../../../network/index.ts'
+import { OfficeError } from '../base/error.ts'
+import { readAtMost } from '../base/files/read-write.ts'
+import { PAGE_FILE_TIMEOUT_MS } from '../base/limits.ts'
+import { proxyFor } from '../network/proxy.ts'
+import { sendThroughProxy } from '../network/proxy-fetch.ts'
+import { loadSecureContext } from '../network/tls.ts'
+import { browserHeaders } from './browser-headers.ts'
+
+/** A server's answer. */
+export interface PageFileResponse {
+  readonly status: number
+  readonly headers: Headers
+  /** The address after redirects within the site. */
+  readonly url: URL
+  /** The redirect target, if the server redirects to another site. */
+  readonly elsewhere?: URL
+  /** The body; undefined for a redirect, or if it is longer than the limit. */
+  readonly content?: Uint8Array | undefined
+  /** Whether the file had to be asked for again without Zstandard, which today's browsers accept. */
+  readonly isUnlikeBrowser?: boolean
+}
+
+/** Maximum number of redirects within a site. Browsers give up at a similar number. */
+const REDIRECTS_MAX = 10
+
+/** The content codings that this version of Node.js can decode. Zstandard came with 22.15. */
+const DECODERS: ReadonlyMap<string, (() => Transform) | undefined> = new Map([
+  ['gzip', zlib.createUnzip],
+  ['deflate', zlib.createUnzip],
+  ['br', zlib.createBrotliDecompress],
+  ['zstd', (zlib as { createZstdDecompress?: () => Transform }).createZstdDecompress],
+])
+
+const TLS_AGENT = new https.Agent({ keepAlive: true })
+
+/** Fetches one file. Fails with `site-unreachable` if there is no answer in time. */
+export async function fetchPageFile(
+  from: URL,
+  bytesMax: number,
+  signal: AbortSignal,
+): Promise<PageFileResponse> {
+  const timeout = AbortSignal.timeout(PAGE_FILE_TIMEOUT_MS)
+  const limit = AbortSignal.any([signal, timeout])
+  let url = from
+  try {
+    for (let redirects = 0; ; redirects++) {
+      const answer = await ask(url, bytesMax, limit)
+      const location = isRedirect(answer.status) ? answer.headers.get('location') : null
+      if (location === null || !URL.canParse(location, url.href) || redirects === REDIRECTS_MAX) return answer
+      const next = new URL(location, url)
+      if (next.origin !== url.origin) return { ...answer, elsewhere: next }
+      url = next
+    }
+  } catch (error) {
+    if (signal.aborted) throw new OfficeError('interrupted', 'stopped on request before it was done')
+    const explain = await loadFailureExplainer()
+    const [, reason] = explain(timeout.aborted ? timeout.reason : error, 'the connection broke')
+    throw new OfficeError('site-unreachable', reason, error)
+  }
+}
+
+function isRedirect(status: number): boolean {
+  return status >= 300 && status < 400
+}
+
+/** Sends one request. It does not use `fetch`, which replaces `Sec-Fetch-Mode` with a value of its own. */
+async function ask(
+  url: URL,
+  bytesMax: number,
+  signal: AbortSignal,
+  withoutZstd = false,
+): Promise<PageFileResponse> {
+  const sent = { ...browserHeaders(url), ...(withoutZstd && { 'Accept-Encoding': 'gzip, deflate, br' }) }
+  const { status, received, response } = await send(url, sent, signal)
+  const headers = new Headers()
+  for (const [name, values = []] of Object.entries(received))
+    for (const value of [values].flat()) headers.append(name, value)
+
+  // Browsers do not wait for the body of a redirect, and do not decode it.
+  if (isRedirect(status)) {
+    response.destroy()
+    return { status, headers, url }
+  }
+
+  const coding = headers.get('content-encoding')?.toLowerCase() ?? ''
+  const decoder = DECODERS.get(coding)
+  if (coding === 'zstd' && decoder === undefined && !withoutZstd) {
+    response.destroy()
+    return { ...(await ask(url, bytesMax, signal, true)), isUnlikeBrowser: true }
+  }
+  // An error of either stream ends the reading below.
+  const body = decoder === undefined ? response : pipeline(response, decoder(), () => {})
+  return { status, headers, url, content: await readAtMost(body, bytesMax) }
+}
+
+interface RawResponse {
+  readonly status: number
+  readonly received: Readonly<Record<string, string | readonly string[] | undefined>>
+  readonly response: Readable
+}
+
+/** Uses undici only for a proxy, because it spells `Host` and `Connection` unlike a browser. */
+async function send(url: URL, headers: Record<string, string>, signal: AbortSignal): Promise<RawResponse> {
+  if (proxyFor(url) !== undefined) {
+    const answer = await sendThroughProxy(url, ({ request }, dispatcher) =>
+      request(url, { headers, signal, dispatcher }),
+    )
+    // Destroying an unread body is an error for undici.
+    return {
+      status: answer.statusCode,
+      received: answer.headers,
+      response: answer.body.on('error', () => {}),
+    }
+  }
+
+  const [{ get }, tls] =
+    url.protocol === 'https:' ? [https, { agent: TLS_AGENT, secureContext: loadSecureContext() }] : [http, {}]
+  const response = await new Promise<http.IncomingMessage>((resolve, reject) => {
+    // If the server switches protocols, the request closes with neither a response nor an error.
+    get(url, { headers, signal, ...tls }, resolve)
+      .on('error', reject)
+      .on('close', () => reject(new Error('the request closed without a response')))
+  })
+  return { status: response.statusCode ?? 0, received: response.headersDistinct, response }
+}

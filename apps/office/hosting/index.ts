@@ -1,0 +1,6 @@
+/** The files of this room that other apps may use. */
+export * from './check.ts'
+export * from './checkpoints.ts'
+export * from './export.ts'
+export * from './fetch.ts'
+export * from './release.ts'

@@ -1,0 +1,131 @@
+/**
+ * Compares a corrected copy with its original. It walks through all that the administrator has signed, so a
+ * field that this module does not know cannot differ unseen. A file is compared by its hash.
+ */
+
+import { isDeepStrictEqual } from 'node:util'
+import { withdrawnName } from '../../../../client/changes/index.ts'
+import { equalBytes, toHex } from '../../../../core/base/index.ts'
+import { splitDescription } from '../../../../core/election/rules/index.ts'
+import {
+  type AccompaniedDraft,
+  closingOf,
+  companionOf,
+  type ElectionRecord,
+  provisionsOf,
+  type WithCompanion,
+  withdrawalsOf,
+} from '../../../../core/ledger/index.ts'
+import { localTimeText } from '../../base/format/local-time.ts'
+import { oneLine } from '../../base/format/text.ts'
+import { FOR_SCRIPTS, type Wording } from '../../base/format/wording.ts'
+import { isFields } from './rules.ts'
+
+type Path = readonly (string | number)[]
+
+export interface DraftDifference {
+  /** Such as `['questions', 0, 'answers', 2]`. */
+  readonly path: Path
+  /** Undefined if only the copy has the value. */
+  readonly before: unknown
+  /** Undefined if only the original has the value. */
+  readonly after: unknown
+}
+
+export const TIME_PATH: RegExp = /^(?:opensAt|closesAt|provisions\.closing\.(?:earliest|latest))$/
+
+/** Returns the differences from the original as voters last knew it, with its moved closing and its withdrawals. */
+export function compareWithOriginal(
+  original: ElectionRecord,
+  copy: WithCompanion,
+): readonly DraftDifference[] {
+  // The copy of an electorate keeps the withdrawals of its poll.
+  const areKept = original.ending?.electorates !== undefined || original.ending?.withdrawals !== undefined
+  const withdrawn = areKept
+    ? []
+    : withdrawalsOf(original).map((withdrawal) => withdrawnName(withdrawal, original.draft))
+  const before = { ...signedFields(original), closesAt: closingOf(original), withdrawn }
+
+  // A limit that equals the planned closing gives no power, and only repeats a difference of the closing.
+  const idle = (['earliest', 'latest'] as const)
+    .filter((limit) =>
+      [original, copy].every(
+        (election) => provisionsOf(election).closing?.[limit] === election.draft.closesAt,
+      ),
+    )
+    .map((limit) => `provisions.closing.${limit}`)
+
+  const differences = compare([], before, { ...signedFields(copy), withdrawn: [] })
+  // The copy of a ballot paper names no series, because it takes the place of its original.
+  const isInPlace = companionOf(copy).series === undefined
+  return differences.filter(
+    ({ path }) => !idle.includes(path.join('.')) && !(isInPlace && path[0] === 'series'),
+  )
+}
+
+/** Writes the old and the new value of a difference. */
+export function differenceValues(
+  { path, before, after }: DraftDifference,
+  time: (ms: number) => string,
+): readonly string[] {
+  return [before, after].map((value) => {
+    if (value === undefined) return '–'
+    if (value instanceof Uint8Array) return toHex(value)
+    return TIME_PATH.test(path.join('.')) ? time(Number(value)) : JSON.stringify(value)
+  })
+}
+
+/** Names the place of a difference, such as `questions 1 answers 3`. */
+export function pathText(path: Path): string {
+  return path.map((key) => (typeof key === 'number' ? key + 1 : key)).join(' ')
+}
+
+export function differenceLines(
+  original: ElectionRecord,
+  copy: WithCompanion,
+  timeZone: string,
+  { stress }: Wording = FOR_SCRIPTS,
+): readonly string[] {
+  const lines = compareWithOriginal(original, copy).map((difference) => {
+    const values = differenceValues(difference, (ms) => localTimeText(ms, timeZone))
+    return `   ${oneLine(`${pathText(difference.path)}: ${values.join(' -> ')}`)}`
+  })
+  return ['', `${stress('Differences')} from election ${original.draft.uuid}: ${lines.length}`, ...lines]
+}
+
+function signedFields(election: WithCompanion): object {
+  const { uuid: _uuid, companion: _companion, files: _files, ...draft }: AccompaniedDraft = election.draft
+  const { corrects: _, ...companion } = companionOf(election)
+  return { ...draft, description: splitDescription(draft.description).text, ...companion }
+}
+
+function compare(path: Path, before: unknown, after: unknown): readonly DraftDifference[] {
+  if (before instanceof Uint8Array && after instanceof Uint8Array)
+    return equalBytes(before, after) ? [] : [{ path, before, after }]
+  if (Array.isArray(before) && Array.isArray(after)) return compareLists(path, before, after)
+
+  const [old, fresh] = [before, after].map(fieldsOf)
+  if (!old || !fresh) return before === after ? [] : [{ path, before, after }]
+  const keys = new Set([...old.keys(), ...fresh.keys()])
+  return [...keys].flatMap((key) => compare([...path, key], old.get(key), fresh.get(key)))
+}
+
+/** Returns the fields of an object. A missing object has none. */
+function fieldsOf(value: unknown = {}): ReadonlyMap<string, unknown> | undefined {
+  return isFields(value) && !(value instanceof Uint8Array) ? new Map(Object.entries(value)) : undefined
+}
+
+/** Skips a common end, so that a removed candidate is one difference. */
+function compareLists(
+  path: Path,
+  before: readonly unknown[],
+  after: readonly unknown[],
+): readonly DraftDifference[] {
+  const old = [...before]
+  const fresh = [...after]
+  while (old.length > 0 && fresh.length > 0 && isDeepStrictEqual(old.at(-1), fresh.at(-1))) {
+    old.pop()
+    fresh.pop()
+  }
+  return (old.length > fresh.length ? old : fresh).flatMap((_, i) => compare([...path, i], old[i], fresh[i]))
+}

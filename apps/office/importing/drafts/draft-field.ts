@@ -1,0 +1,93 @@
+/**
+ * Collects the problems of a draft while it is read. A command prints the first one, and the desk shows each
+ * at its field. A mistake that only a hand-written file can have throws a `fault`, which ends the reading.
+ */
+import type { CodedError, Result } from '../../../../core/base/index.ts'
+import { checkedJson } from '../../../../core/base/json/index.ts'
+import type { Texts } from '../../../locales/compiled/warnings.ts'
+import { textOf } from '../../base/diagnostics/message.ts'
+import type { Problem } from '../../base/diagnostics/problem.ts'
+
+type Code = keyof Texts['draft']
+type Values<C extends Code> = Texts['draft'][C] extends (values: infer V) => string ? [values: V] : []
+type Path = NonNullable<Problem['field']>
+
+/** A problem, with a command's line about it in the terms of the file. */
+type DraftProblem = Problem & { readonly detail: string }
+export type DraftRejection = CodedError<'draft-invalid'> & { readonly problems?: readonly Problem[] }
+
+function createProblem<C extends Code>(code: C, [values]: Values<C>): Problem {
+  const message = ({ draft }: Texts): string => {
+    const text: string | ((values: never) => string) = draft[code]
+    return typeof text === 'string' ? text : text(values as never)
+  }
+  return { code, message }
+}
+
+/** A field of a draft. All fields of one draft share their list of problems. */
+export class DraftField {
+  readonly path: Path
+  readonly problems: DraftProblem[]
+
+  constructor(path: Path = [], problems: DraftProblem[] = []) {
+    this.path = path
+    this.problems = problems
+  }
+
+  at(...keys: Path): DraftField {
+    return new DraftField([...this.path, ...keys], this.problems)
+  }
+
+  /** The field's name in a command's error, such as `question 1, costs 2`. */
+  get where(): string {
+    if (this.path.length === 1) return `"${this.path[0]}"`
+    const parts = this.path.map((key) => (typeof key === 'number' ? ` ${key + 1}` : `, ${key}`))
+    return parts
+      .join('')
+      .replace(/^, /, '')
+      .replace(/^questions/, 'question')
+  }
+
+  /** Whether neither this field nor any of its parts has a problem so far. */
+  get isValid(): boolean {
+    return !this.problems.some(({ field }) => this.path.every((key, i) => key === field?.[i]))
+  }
+
+  add(problem: Problem, detail = `${this.where}: ${textOf(problem.message)}`): undefined {
+    this.problems.push({ ...problem, field: this.path, detail })
+  }
+
+  /** Adds the problem that has this code in `warnings.json`. */
+  note<C extends Code>(code: C, ...values: Values<C>): undefined {
+    this.add(createProblem(code, values))
+  }
+
+  /** Adds a problem for which a command prints `reason`. */
+  refuse<C extends Code>(code: C, reason: string, ...values: Values<C>): undefined {
+    this.add(createProblem(code, values), `${this.where}: ${reason}`)
+  }
+
+  /** Returns what `read` returns. If it throws a `fault`, adds the problem with this code. */
+  read<T, C extends Code>(read: (where: string) => T, code: C, ...values: Values<C>): T | undefined {
+    const result = checkedJson(code, () => read(this.where))
+    return result.ok ? result.value : this.add(createProblem(code, values), result.error.detail)
+  }
+
+  /** Returns the value of a result. A refusal becomes a problem in English. */
+  take<T>(result: Result<T, CodedError>): T | undefined {
+    if (result.ok) return result.value
+    const { detail } = result.error
+    return this.add({ code: 'malformed', message: () => detail }, detail)
+  }
+}
+
+/** Runs a reader of a draft, which returns undefined only after it has added a problem. */
+export function collectProblems<T>(
+  read: (draft: DraftField) => T | undefined,
+): Result<T, Required<DraftRejection>> {
+  const draft = new DraftField()
+  const value = draft.take(checkedJson('draft-invalid', () => read(draft)))
+  const { problems } = draft
+  if (problems[0] === undefined) return { ok: true, value: value as T }
+  return { ok: false, error: { code: 'draft-invalid', detail: problems[0].detail, problems } }
+}

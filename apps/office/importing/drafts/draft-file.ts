@@ -1,0 +1,242 @@
+/**
+ * Parses the draft file that `psephos election draft FILE` takes. The file is hand-written YAML or JSON, so
+ * it uses names instead of public keys, and everyday formats for times. Every optional field has a default.
+ * An unknown field causes an error that names it.
+ */
+
+import * as z from 'zod'
+import { type CodedError, ok, type Result, refuse, toHex } from '../../../../core/base/index.ts'
+import type { ElectionSeries, Provisions } from '../../../../core/election/rules/index.ts'
+import {
+  type AccompaniedDraft,
+  type ElectionDraft,
+  type Genesis,
+  MAX_DESCRIPTION_BYTES,
+  NEWEST_VERSION,
+  type Party,
+  pollIdIn,
+} from '../../../../core/ledger/index.ts'
+import { textOf } from '../../base/diagnostics/message.ts'
+import { canShowTimesIn } from '../../base/format/local-time.ts'
+import { readTime } from '../tables/times.ts'
+import { commonMultiple } from '../voters/weights.ts'
+import type { DraftFiles } from './appearance/load.ts'
+import { splitAppearance } from './appearance/written.ts'
+import { collectProblems, type DraftField, type DraftRejection } from './draft-field.ts'
+import { findParty, readTrustees } from './draft-trustees.ts'
+import { checkRulesFor, provisionsFor } from './features.ts'
+import { makerNameOf, timeIn, type WrittenProvisions, writtenProvisions } from './provisions.ts'
+import { checkText } from './questions.ts'
+import { returnCodesError } from './return-codes.ts'
+import { checkRuled, type RuledQuestions, type WrittenRules } from './rules.ts'
+import { ELECTION } from './schema.ts'
+import { attachCompanion, checkTelephone, publishedTexts } from './translations.ts'
+import { isVacancy } from './vacancy.ts'
+
+const FILE = ELECTION.extend({
+  exchange: z.undefined({ error: 'only `psephos election draft` drafts exchanges' }).optional(),
+})
+
+/** The context that is needed to read a draft file. */
+export interface DraftFileContext {
+  readonly genesis: Genesis
+  /** The network's protocol version. The default is the newest one. */
+  readonly version?: number
+  /**
+   * The current time in milliseconds since 1970. Relative times such as "+10m" count from it, and the
+   * election must open after it.
+   */
+  readonly now: number
+  /** Generates a uuid if the file does not specify one. */
+  readonly newUuid: () => string
+  /** The scale of the list of voters, which is the default of `weightScale`. */
+  readonly listedScale?: bigint | undefined
+  /** The series to which the election belongs. */
+  readonly series?: ElectionSeries
+  /** Provisions that are added to those of the file. */
+  readonly provisions?: Provisions
+  /** The keys of removed registrars whose vacant seats a corrected copy keeps. */
+  readonly vacantSeats?: readonly Uint8Array[]
+  /** The logo, pictures and documents that the file names. */
+  readonly files?: DraftFiles
+}
+
+/** Parses the JSON value of a draft file, and checks the draft against the ledger's limits. */
+export function readDraft(
+  json: unknown,
+  {
+    genesis,
+    now,
+    newUuid,
+    version = NEWEST_VERSION,
+    series,
+    provisions: added,
+    files: loaded,
+    vacantSeats = [],
+    listedScale = 1n,
+  }: DraftFileContext,
+): Result<AccompaniedDraft, DraftRejection> {
+  const parsed = FILE.safeParse(json)
+  if (!parsed.success) return refuse('draft-invalid', describeIssue(parsed.error))
+  const file = { ...parsed.data, weightScale: parsed.data.weightScale ?? Number(listedScale) }
+
+  const split = splitAppearance(file, loaded)
+  if (!split.ok) return split
+  const content = collectProblems((root) => {
+    const read = checkContent({ ...file, questions: split.value.questions }, now, root)
+    if (read === undefined) return undefined
+    checkRulesFor(version, read, root)
+    return { ...read, provisions: provisionsFor(version, read.provisions, file, root) }
+  })
+  if (!content.ok) return content
+  const { questions, rules, opensAt, closesAt } = content.value
+
+  const scale = commonMultiple(listedScale, BigInt(rules?.weightScale ?? 1))
+  if (scale > (rules?.weightScale ?? 1))
+    return refuse(
+      'draft-invalid',
+      `the list of voters has finer numbers of votes; write weightScale: ${scale}`,
+    )
+  if (rules !== undefined && pollIdIn(file.uuid ?? '') !== undefined)
+    return refuse(
+      'draft-invalid',
+      '"uuid": only the electorates of a poll have this length; choose another one',
+    )
+
+  if (genesis.registrars.every(isVacancy))
+    return refuse('draft-invalid', 'the network has no registrar yet; its validators must admit one first')
+  const vacant = vacantSeats.map((publicKey) => ({ name: toHex(publicKey), publicKey }))
+  const registrars = findRegistrars(file, [...genesis.registrars, ...vacant])
+  if (!registrars.ok) return registrars
+  const trustees = readTrustees(file, genesis)
+  if (!trustees.ok) return trustees
+
+  if (file.timeZone !== undefined && !canShowTimesIn(file.timeZone))
+    return refuse('draft-invalid', '"timeZone": there is no such zone; write for example Europe/Athens')
+  const { description, translations } = publishedTexts(file, json)
+  const draft: ElectionDraft = {
+    uuid: file.uuid ?? newUuid(),
+    name: file.name,
+    description,
+    questions,
+    ...(file.administrator === undefined ? {} : { administratorName: file.administrator }),
+    ...(file.credentialAuthority === undefined ? {} : { credentialAuthorityName: file.credentialAuthority }),
+    registrars: registrars.value,
+    registrarThreshold: file.registrarThreshold ?? Math.floor(registrars.value.length / 2) + 1,
+    ...trustees.value,
+    opensAt,
+    closesAt,
+  }
+
+  const allProvisions = { ...content.value.provisions, ...added }
+  const unfit = allProvisions.returnCodes && returnCodesError(draft, genesis.trustees)
+  if (unfit) return refuse('draft-invalid', `"returnCodes": ${textOf(unfit)}`)
+  const provisions = Object.keys(allProvisions).length === 0 ? undefined : allProvisions
+  const { timeZone, corrects } = file
+  const { appearance, statements, files } = split.value
+  const attachments = { rules, translations, timeZone, provisions, series, corrects, appearance }
+  return attachCompanion({ ...draft, ...(files.length > 0 && { files }) }, attachments, version, statements)
+}
+
+type TextField = 'name' | 'description' | 'telephone' | 'opensAt' | 'closesAt'
+type WrittenContent = WrittenRules & WrittenProvisions & Pick<z.infer<typeof FILE>, TextField>
+type Content = RuledQuestions & Pick<ElectionDraft, 'opensAt' | 'closesAt'> & { provisions: Provisions }
+
+/** Reads the parts of a draft that depend neither on the network's offices nor on other files. */
+export function checkContent(file: WrittenContent, now: number, draft: DraftField): Content | undefined {
+  const ruled = checkRuled(file, draft)
+  if (file.name === '') draft.at('name').note('name-empty')
+  checkText(file.name, draft.at('name'))
+  checkText(file.description, draft.at('description'), MAX_DESCRIPTION_BYTES)
+  checkTelephone(file.telephone, draft)
+
+  const opensAt = timeIn(file.opensAt, now, file.timeZone, draft.at('opensAt')) ?? Number.NaN
+  const closesAt = timeIn(file.closesAt, now, file.timeZone, draft.at('closesAt')) ?? Number.NaN
+  if (opensAt <= now) draft.at('opensAt').note('opens-in-past')
+  if (closesAt <= opensAt) draft.at('closesAt').note('closes-before-opening')
+
+  const provisions = writtenProvisions(
+    file,
+    opensAt < closesAt ? { opensAt, closesAt, now } : undefined,
+    draft,
+  )
+  return ruled && { ...ruled, opensAt, closesAt, provisions }
+}
+
+/** Describes the first error and the field in which it occurs. Lists unknown fields by name. */
+function describeIssue(error: z.ZodError): string {
+  const issue = error.issues[0]
+  const fieldPath = issue?.path.join('.') ?? ''
+  if (issue?.code === 'unrecognized_keys') {
+    const unknown = `unknown field ${issue.keys.map((key) => `"${key}"`).join(', ')}`
+    return fieldPath === ''
+      ? `${unknown}; known are ${Object.keys(FILE.shape).join(', ')}`
+      : `"${fieldPath}": ${unknown}`
+  }
+  const message = issue?.message.replace(/^Invalid input: /, '') ?? 'malformed'
+  if (fieldPath === '') return `the draft: ${message}`
+  return /received (?:undefined|null)$/.test(message)
+    ? `"${fieldPath}" is missing`
+    : `"${fieldPath}": ${message}`
+}
+
+/** Returns the registrars' keys. The maker or printer comes first, which is its place in the ledger. */
+function findRegistrars(
+  file: Pick<z.infer<typeof FILE>, 'registrars' | 'printer' | 'maker'>,
+  parties: readonly Party[],
+): ReturnType<typeof findKeys> {
+  const keys = findKeys('registrars', file.registrars, parties)
+  const maker = makerNameOf(file)
+  const [field, name] = maker === undefined ? ['printer', file.printer] : ['maker', maker]
+  if (!keys.ok || name === undefined) return keys
+
+  const first = findParty(name, parties)?.publicKey
+  if (first === undefined || !keys.value.includes(first))
+    return refuse(
+      'draft-invalid',
+      `"${field}": "${name}" is not a registrar of this election; name one of them`,
+    )
+  return findParty(file.printer ?? name, parties)?.publicKey === first
+    ? ok([first, ...keys.value.filter((key) => key !== first)])
+    : refuse(
+        'draft-invalid',
+        '"printer": the maker of the codes also prints the letters; leave out "printer"',
+      )
+}
+
+function findKeys(
+  field: string,
+  names: readonly string[] | undefined,
+  parties: readonly Party[],
+): Result<readonly Uint8Array[], CodedError<'draft-invalid'>> {
+  if (names === undefined) return ok(parties.map((party) => party.publicKey))
+  const keys: Uint8Array[] = []
+  for (const name of names) {
+    const party = findParty(name, parties)
+    if (party === undefined)
+      return refuse(
+        'draft-invalid',
+        `"${field}": the network has no "${name}"; ` +
+          `it has ${parties.map((candidate) => candidate.name).join(', ')}`,
+      )
+    keys.push(party.publicKey)
+  }
+  return ok(keys)
+}
+
+/** Parses a time in a draft file (see `apps/office/importing/tables/times.ts`). An error names the field. */
+export function readTimeField(
+  field: string,
+  text: string,
+  now: number,
+  timeZone?: string,
+): Result<number, CodedError<'draft-invalid'>> {
+  const time = readTime(text, now, timeZone)
+  return time.ok ? time : refuse('draft-invalid', `"${field}": ${time.error.detail}`)
+}
+
+/** Returns the `timeZone` field of a draft file, if it has one. */
+export function timeZoneOf(json: unknown): string | undefined {
+  const named = z.looseObject({ timeZone: z.string() }).safeParse(json)
+  return named.success ? named.data.timeZone : undefined
+}

@@ -1,0 +1,94 @@
+/**
+ * Checks that a draft states its eligible voters if a rule needs them. A roll that has only the voters who
+ * enrol or exchange a ticket would make a quorum or a majority of all voters too easy to reach.
+ */
+
+import { dependsOnEligible } from '../../../../client/rules/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
+import type { ElectionRules } from '../../../../core/election/rules/index.ts'
+import { companionOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
+import { ImpossibleError } from '../../base/diagnostics/impossible-error.ts'
+import type { ExchangeFields } from './exchange-field.ts'
+import { writtenVotes } from './shares.ts'
+
+/** Returns `eligible` for a list of voters, whose weights are multiplied by `scale`. */
+export function eligibleOn(listed: readonly bigint[], scale = 1n): { people: number; weight: unknown } {
+  const weight = listed.reduce((sum, votes) => sum + Number(votes), 0)
+  return { people: listed.length, weight: writtenVotes(weight, Number(scale)) }
+}
+
+/** Returns an election's `eligible` as a draft file has it. */
+export function writtenEligible(record: ElectionRecord): ReturnType<typeof eligibleOn> | undefined {
+  const { eligible, weightScale } = companionOf(record).rules ?? {}
+  return eligible && { ...eligible, weight: writtenVotes(eligible.weight, weightScale) }
+}
+
+/**
+ * Refuses rules whose `eligible` is missing although voters enrol, or is less than the draft's voters.
+ * `exchanges` has an item for each electorate whose voters enrol. `listed` has the weights on the list of voters.
+ */
+export function checkEligible(
+  rules: ElectionRules | undefined,
+  exchanges: readonly ExchangeFields[],
+  listed: readonly bigint[] = [],
+): Result<undefined, CodedError<'draft-invalid'>> {
+  if (rules === undefined || !dependsOnEligible(rules)) return ok(undefined)
+  const { eligible } = rules
+  if (eligible === undefined && exchanges.length === 0) return ok(undefined)
+  if (eligible === undefined)
+    return refuse(
+      'draft-invalid',
+      'a rule refers to all eligible voters, but the roll will only have those who log in or exchange a ticket; ' +
+        'say how many may vote, such as eligible: 240, or eligible: {people: 240, weight: 900}',
+    )
+
+  const weight = listed.reduce((sum, voterWeight) => sum + Number(voterWeight), 0)
+  if (eligible.people < listed.length || eligible.weight < weight)
+    return refuse(
+      'draft-invalid',
+      'the list has more voters or weight; ' +
+        `write eligible: {people: ${listed.length}, weight: ${writtenVotes(weight, rules.weightScale)}}`,
+    )
+  if (rules.weightScale === undefined && eligible.weight === eligible.people && exchanges.some(hasWeights))
+    return refuse(
+      'draft-invalid',
+      `the voters have weights, so state their sum: eligible: {people: ${eligible.people}, weight: SUM}`,
+    )
+  return ok(undefined)
+}
+
+/**
+ * Fails if a rule needs all eligible voters, and the draft has fewer than are known. Call it for a roll that leaves
+ * some out. `listed` has the weights on a list of voters in the election's scale, and is empty without a list.
+ */
+export function requireEligible(record: ElectionRecord, listed: readonly bigint[] = []): void {
+  const { rules } = companionOf(record)
+  if (record.roll !== undefined || rules === undefined || !dependsOnEligible(rules)) return
+  const { eligible } = rules
+  const weight = listed.reduce((sum, voterWeight) => sum + voterWeight, 0n)
+  const { questions, quorum } = rules
+  const countsWeight = dependsOnEligible({ questions, ...(quorum?.counts === 'weights' && { quorum }) })
+  if (eligible && eligible.people >= listed.length && (!countsWeight || eligible.weight >= weight)) return
+  throw new ImpossibleError((t) => t.eligibleUnstated, 'eligible-missing')
+}
+
+function hasWeights({ weights = [] }: ExchangeFields): boolean {
+  return (Array.isArray(weights) ? weights : Object.keys(weights)).some((weight) => Number(weight) !== 1)
+}
+
+/** Refuses a fixed quorum in another unit than the list, such as 500 for shares that are written 125/1000. */
+export function checkQuorumUnit(
+  rules: ElectionRules | undefined,
+  listed: readonly bigint[] | undefined,
+): Result<undefined, CodedError<'draft-invalid'>> {
+  const { quorum, weightScale, eligible } = rules ?? {}
+  if (!listed || !weightScale || quorum?.counts !== 'weights' || typeof quorum.needs !== 'number')
+    return ok(undefined)
+  const total = eligible?.weight ?? listed.reduce((sum, voterWeight) => sum + Number(voterWeight), 0)
+  if (quorum.needs <= total) return ok(undefined)
+  return refuse(
+    'draft-invalid',
+    `"quorum": all voters together have a weight of only ${writtenVotes(total, weightScale)}; ` +
+      'write a lower number, or a share such as "at least 1/2 of total weight"',
+  )
+}

@@ -1,0 +1,184 @@
+/** Builds the drafts of an election's exchanges, and the preview and warnings for the administrator. */
+
+import { votesText } from '../../../../client/format/index.ts'
+import { bigEndian, toHex } from '../../../../core/base/index.ts'
+import { sha256 } from '../../../../core/crypto/index.ts'
+import { anyQuestionsJson, base58Digits } from '../../../../core/election/index.ts'
+import { type ExchangeTerms, exchangeQuestion, exchangeUuid } from '../../../../core/election/internal.ts'
+import type { AccompaniedDraft, ElectionDraft } from '../../../../core/ledger/index.ts'
+import { isKeyGapLong } from '../../base/diagnostics/key-gap.ts'
+import type { Problem } from '../../base/diagnostics/problem.ts'
+import { fieldTime, localTimeText } from '../../base/format/local-time.ts'
+import { count, durationText } from '../../base/format/text.ts'
+import { EXCHANGE_VOTERS_MIN } from '../../base/limits.ts'
+import { ownVotes, scaleOf } from '../voters/scale.ts'
+import type { ExchangeFields } from './exchange-field.ts'
+import type { ExchangePlan, PlannedExchangeSize } from './exchange-plan.ts'
+
+/**
+ * Maximum number of characters that an exchange's name copies from the election's name. It keeps the
+ * exchange's name within the ledger's limit.
+ */
+const NAME_CHARACTERS_MAX = 200
+/** The length of a uuid in Belenios. */
+const UUID_LENGTH = 14
+
+/**
+ * Derives a uuid from the contents of a draft file, for an election that has exchanges and no explicit uuid.
+ * Running an interrupted command again therefore drafts the same exchanges, as long as the file has absolute
+ * times.
+ */
+export function deriveUuid(
+  draft: ElectionDraft,
+  exchange: ExchangeFields,
+  { networkId, administrator }: { readonly networkId: Uint8Array; readonly administrator: Uint8Array },
+): string {
+  const origin = [toHex(networkId), toHex(administrator)]
+  const text = [...origin, JSON.stringify(exchange), serialiseDraft({ ...draft, uuid: '' })].join('|')
+  return base58Digits(bigEndian(sha256(`psephos/exchanged/1|${text}`)), UUID_LENGTH)
+}
+
+/** Serialises a draft, so that two drafts can be compared. The description has the companion's hash. */
+export function serialiseDraft({
+  questions,
+  companion: _,
+  files: _files,
+  ...draft
+}: AccompaniedDraft): string {
+  const isBytes = (value: unknown): value is Uint8Array => value instanceof Uint8Array
+  const fields = Object.entries(draft).sort(([a], [b]) => (a < b ? -1 : 1))
+  const json = JSON.stringify(fields, (_, value: unknown) => (isBytes(value) ? toHex(value) : value))
+  return json + anyQuestionsJson(questions)
+}
+
+/**
+ * Builds the drafts of all exchanges in the order of their numbers: first the regular ones, then the
+ * reserves.
+ */
+export function exchangeDrafts(
+  { companion: _, files: _files, ...election }: AccompaniedDraft,
+  { sizes, first, reserve }: ExchangePlan,
+): readonly ElectionDraft[] {
+  const rounds = [{ ...first, isReserve: false }, ...(reserve ? [{ ...reserve, isReserve: true }] : [])]
+  const exchanges = rounds.flatMap((round) =>
+    sizes.flatMap(({ voters: _voters, ...size }) =>
+      Array.from({ length: size.groups }, (_, group) => ({ ...round, ...size, group })),
+    ),
+  )
+
+  return exchanges.map(({ opensAt, closesAt, ...facts }, number) => {
+    const exchange: ExchangeTerms = { ...facts, election: election.uuid }
+    return {
+      ...election,
+      uuid: exchangeUuid(election.uuid, number),
+      name: exchangeName(election.name, exchange, sizes),
+      description: `Makes the roll of election ${election.uuid}. Nobody votes here.`,
+      questions: [exchangeQuestion(exchange)],
+      opensAt,
+      closesAt,
+    }
+  })
+}
+
+/** Names an exchange after its election, and adds its weight, its group and "in reserve" if they apply. */
+function exchangeName(
+  election: string,
+  { weight, group, groups, isReserve }: ExchangeTerms,
+  sizes: readonly PlannedExchangeSize[],
+): string {
+  const characters = [...election]
+  const isLong = characters.length > NAME_CHARACTERS_MAX
+  const name = isLong ? `${characters.slice(0, NAME_CHARACTERS_MAX).join('')}…` : election
+  const parts = [
+    'exchange of credentials',
+    ...(sizes.length > 1 ? [`weight ${votesText(weight, scaleOf(sizes))}`] : []),
+    ...(groups > 1 ? [`group ${group + 1} of ${groups}`] : []),
+    ...(isReserve ? ['in reserve'] : []),
+  ]
+  return `${name} (${parts.join(', ')})`
+}
+
+/** Returns preview lines that list, in chronological order, what happens before the election opens. */
+export function exchangePreview(
+  { first, reserve }: ExchangePlan,
+  { opensAt }: ElectionDraft,
+  timeZone: string,
+): readonly string[] {
+  const at = (ms: number): string => localTimeText(ms, timeZone)
+  const span = (times: typeof first): string => durationText(times.closesAt - times.opensAt)
+  return [
+    '',
+    'Voters exchange their tickets for credentials before the election, ' +
+      'so registrars learn who votes only if the trustees help them:',
+    `   until ${at(first.opensAt)}`,
+    '      voters log in; then registrars publish and sign the roll of each exchange',
+    `   ${at(first.opensAt)}, ${span(first)} long`,
+    '      the exchange; then the trustees shuffle the credentials and decrypt them',
+    '      if voters get letters, they must exchange their tickets in this time, or they cannot vote',
+    ...(reserve
+      ? [
+          `   ${at(reserve.opensAt)}, ${span(reserve)} long`,
+          '      the same in reserve, in case that the first exchange is abandoned',
+        ]
+      : []),
+    `   until ${at(opensAt)}`,
+    '      registrars publish and sign the roll of the election, and voters see whether they are on it',
+  ]
+}
+
+/** Says how many voters are shuffled together. */
+export function sizesPreview({ sizes }: Pick<ExchangePlan, 'sizes'>): readonly string[] {
+  return sizes.map((size) => `   ${sizeText(size, sizes.length > 1)}`)
+}
+
+function sizeText({ weight, weightScale, voters, groups }: PlannedExchangeSize, isWeighted: boolean): string {
+  const voterCount = voters === undefined ? 'all voters' : count(voters, 'voter')
+  const ofWeight = isWeighted ? ` of weight ${votesText(weight, weightScale)}` : ''
+  const who = `${voterCount}${ofWeight}`
+  const how = groups === 1 ? 'shuffled together' : `shuffled in ${groups} groups`
+  return `${who}: ${how}`
+}
+
+/** Returns the risks of a plan that the ledger would accept. */
+export function exchangeProblems(
+  { sizes, safeOpensAt, safeExchangeAt, signingMs, first }: ExchangePlan,
+  { opensAt }: ElectionDraft,
+  timeZone: string,
+): readonly Problem[] {
+  const problems: Problem[] = []
+  const few = sizes.filter(({ voters = EXCHANGE_VOTERS_MIN }) => voters < EXCHANGE_VOTERS_MIN)
+  if (few.length > 0)
+    problems.push({
+      code: 'few-alike',
+      message: (t) => t.publish.fewAlike({ sizes: few.map(({ voters }) => voters).join(', ') }),
+      ...(sizes.length > 1 && {
+        advice: `round the weights (${few.map(ownVotes).join(', ')})`,
+      }),
+    })
+  if (safeOpensAt !== undefined)
+    problems.push({
+      code: 'tight-exchange',
+      message: (t) => t.publish.tightExchange({ time: fieldTime(safeOpensAt, timeZone) }),
+      advice: tightText(safeOpensAt, safeExchangeAt),
+    })
+  if (signingMs !== undefined)
+    problems.push({ code: 'short-signing', message: (t) => t.publish.shortSigning })
+
+  // Released programs accept both of these under one code.
+  const unsized = sizes.find(({ voters }) => voters === undefined)
+  if (unsized !== undefined)
+    problems.push({
+      code: 'exchanges',
+      message: (t) => t.publish.unsized({ isLarge: unsized.isLarge === true }),
+      advice: 'say how many with "exchange": {"voters": 240}',
+    })
+  if (isKeyGapLong(first.opensAt, opensAt))
+    problems.push({ code: 'exchanges', message: (t) => t.publish.times['key-gap'] })
+  return problems
+}
+
+function tightText(safeOpensAt: number, safeExchangeAt: number | undefined): string {
+  const iso = (time: number): string => new Date(time).toISOString().replace('.000', '')
+  const exchange = safeExchangeAt === undefined ? '' : `the exchange's opensAt to ${iso(safeExchangeAt)} and `
+  return `set ${exchange}the election's opensAt to ${iso(safeOpensAt)}`
+}

@@ -1,0 +1,410 @@
+/**
+ * Plans the exchanges of an election from the settings in its draft file (see `exchange-field.ts`). Voters
+ * are split by weight, and before protocol version 4 also into groups of limited size. Each group gets one
+ * exchange, and by default also a reserve exchange. See `core/election/exchange/exchange.ts`.
+ */
+
+import { EXCHANGES_MAX } from '../../../../client/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
+import { MAX_TICKETS } from '../../../../core/election/index.ts'
+import { MAX_EXCHANGE_GROUPS } from '../../../../core/election/internal.ts'
+import {
+  type ElectionDraft,
+  leastStepMs,
+  MAX_TOTAL_WEIGHT,
+  mixingTurnMs,
+  type Parameters,
+  reserveFault,
+} from '../../../../core/ledger/index.ts'
+import { ASSUMED_VOTERS, EXCHANGE_SIGNING_MS, GROUP_VOTERS_MAX, HAND_SIGNING_MS } from '../../base/limits.ts'
+import { weightIn } from '../voters/weights.ts'
+import { readTimeField } from './draft-file.ts'
+import type { ExchangeFields, WrittenTimes } from './exchange-field.ts'
+
+/** The period during which exchanges accept ballots. Times are in milliseconds since 1970. */
+export interface ExchangePeriod {
+  readonly opensAt: number
+  readonly closesAt: number
+}
+
+/**
+ * How many voters have a given weight, and how many groups they are split into. Voters with different weights
+ * are never shuffled together.
+ */
+export interface PlannedExchangeSize {
+  readonly weight: bigint
+  readonly weightScale?: bigint
+  /** The number of voters; undefined if the file does not specify it. */
+  readonly voters?: number
+  readonly groups: number
+  /** Set if one exchange holds any number of voters. */
+  readonly isLarge?: true
+}
+
+export interface ExchangePlan {
+  readonly sizes: readonly PlannedExchangeSize[]
+  readonly first: ExchangePeriod
+  readonly reserve?: ExchangePeriod
+  /**
+   * A suggested later opening time for the election. Set if unresponsive trustees could prevent the election
+   * from opening as planned.
+   */
+  readonly safeOpensAt?: number
+  /**
+   * A suggested later opening time for the exchange. Set if the planned time leaves no room to repeat the key
+   * ceremony.
+   */
+  readonly safeExchangeAt?: number
+  /**
+   * How long registrars have to sign the election's roll if trustees are slow. Set only if this is too short
+   * for signing by hand.
+   */
+  readonly signingMs?: number
+}
+
+/** An election, and the settings of its exchanges. */
+export interface ElectionWithExchange {
+  readonly election: ElectionDraft
+  readonly exchange: ExchangeFields
+}
+
+/**
+ * The part of a refused draft that the administrator must change. The clerk's desk uses this value to explain
+ * the refusal in the clerk's language.
+ */
+type Obstacle = 'weights' | 'size' | 'times'
+
+export type ExchangePlanRejection = CodedError<'draft-invalid'> & { readonly obstacle?: Obstacle }
+
+function refusePlan(obstacle: Obstacle, detail: string): Result<never, ExchangePlanRejection> {
+  return { ok: false, error: { code: 'draft-invalid', detail, obstacle } }
+}
+
+/** The context that is needed to plan exchanges. */
+export interface ExchangePlanContext {
+  readonly now: number
+  readonly timeZone?: string | undefined
+  readonly parameters: Parameters
+  /** Whether one exchange holds any number of voters, as it does from protocol version 4 on. */
+  readonly isLarge?: boolean
+  readonly weightScale?: number
+  /** The weight of each voter, if a list of voters was given. */
+  readonly listed?: readonly bigint[] | undefined
+  /** The times of an exchange that an earlier, interrupted run of the command has already drafted. */
+  readonly drafted?: ExchangePeriod | undefined
+  /** The times of a reserve exchange that an earlier, interrupted run of the command has already drafted. */
+  readonly draftedReserve?: ExchangePeriod | undefined
+}
+
+/**
+ * Plans the exchanges of elections that open and close together. All their exchanges get the same times.
+ * Refuses a schedule that leaves too little time for trustees to shuffle, or for registrars to sign an
+ * election's roll. The default times also leave room for trustees to miss their turns, unless the elections
+ * open too soon for that.
+ */
+export function planExchanges(
+  elections: readonly ElectionWithExchange[],
+  context: ExchangePlanContext,
+): Result<readonly ExchangePlan[], ExchangePlanRejection> {
+  const sized: (readonly PlannedExchangeSize[])[] = []
+  let safeMs = 0
+  for (const { election, exchange } of elections) {
+    const sizes = checkSizes(exchange, context)
+    if (!sizes.ok) return sizes
+    sized.push(sizes.value)
+    safeMs = Math.max(safeMs, safeRoomMs(election, sizes.value, context.parameters))
+  }
+
+  const plans: ExchangePlan[] = []
+  for (const [i, planned] of elections.entries()) {
+    const plan = planTimes(planned, sized[i]!, safeMs, context)
+    if (!plan.ok) return plan
+    const timed = addSigningTime(plan.value, planned.election, safeMs, context.parameters)
+    plans.push(addSafeOpening(timed, planned, safeMs, context))
+  }
+  return ok(plans)
+}
+
+function checkSizes(
+  fields: ExchangeFields,
+  context: ExchangePlanContext,
+): Result<readonly PlannedExchangeSize[], ExchangePlanRejection> {
+  const sizes = planSizes(fields, context)
+  if (!sizes.ok) return sizes
+
+  const rounds = roundsOf(fields)
+  const weightsMax = MAX_TICKETS / rounds
+  if (sizes.value.length > weightsMax)
+    return refusePlan(
+      'weights',
+      `"exchange": ${sizes.value.length} different weights, at most ${weightsMax}, ` +
+        'because each needs an exchange of its own; round the weights, or leave out the exchange',
+    )
+
+  const exchanges = rounds * sizes.value.reduce((sum, { groups }) => sum + groups, 0)
+  if (exchanges > EXCHANGES_MAX || sizes.value.some(({ groups }) => groups > MAX_EXCHANGE_GROUPS))
+    return refusePlan(
+      'size',
+      `"exchange": so many voters need ${exchanges} exchanges, at most ${EXCHANGES_MAX}; ` +
+        'say reserve: false, or leave out the exchange',
+    )
+  return sizes
+}
+
+function roundsOf({ reserve }: ExchangeFields): number {
+  return reserve === false ? 1 : 2
+}
+
+function planTimes(
+  { election, exchange }: ElectionWithExchange,
+  sizes: readonly PlannedExchangeSize[],
+  safeMs: number,
+  context: ExchangePlanContext,
+): Result<ExchangePlan, ExchangePlanRejection> {
+  const { drafted, draftedReserve, parameters } = context
+  const { reserve: wanted = true } = exchange
+  const closesBy = election.opensAt - safeMs
+  const preset = defaultFirst(exchange, election, closesBy, context)
+  const first = drafted === undefined ? parsePeriod('exchange', exchange, preset, context) : ok(drafted)
+  if (!first.ok) return first
+
+  const room = checkRoom('the exchange', first.value, election, sizes, parameters)
+  if (room !== undefined)
+    return refusePlan('times', `${room}; open the election later, or close the exchange earlier`)
+  if (wanted === false) return ok({ sizes, first: first.value })
+
+  const second = defaultReserve(first.value, election, closesBy)
+  const written = wanted === true ? {} : wanted
+  const reserve = draftedReserve
+    ? ok(draftedReserve)
+    : parsePeriod('exchange.reserve', written, second, context)
+  if (!reserve.ok) return reserve
+
+  const fault =
+    reserveFault(reserve.value, first.value) ??
+    checkRoom('the exchange in reserve', reserve.value, election, sizes, parameters)
+  return fault === undefined
+    ? ok({ sizes, first: first.value, reserve: reserve.value })
+    : refusePlan('times', `"exchange": ${fault}; choose other times, or say reserve: false`)
+}
+
+/** Convenient durations in seconds, longest first. `defaultFirst` picks one of them as its unit of time. */
+const UNITS_S: readonly number[] = [
+  86_400, 43_200, 21_600, 10_800, 3600, 1800, 900, 600, 300, 120, 60, 30, 10,
+]
+const MINUTE_MS = 60_000
+/**
+ * The time needed for two key ceremonies, as a multiple of the minimum length of one ceremony step. A
+ * ceremony has four steps. In each step of the first ceremony, a late trustee can use up a third of the
+ * remaining time. That leaves (2/3)^4 of the total for the second ceremony, which needs four steps of minimum
+ * length. So the total is 4 / (2/3)^4, rounded up.
+ */
+const TWO_CEREMONIES_STEPS = 21
+
+/**
+ * Returns the default times of the first exchange. The exchange normally opens three days before the
+ * election. If the election opens soon, a shorter unit from `UNITS_S` replaces the day.
+ *
+ * The exchange is moved earlier if it or its reserve would otherwise close after `closesBy`. The move has two
+ * conditions. Voters must keep at least a quarter of the time between now and the election to log in, and
+ * trustees must still have time for a second key ceremony.
+ */
+function defaultFirst(
+  fields: ExchangeFields,
+  election: ElectionDraft,
+  closesBy: number,
+  { now, parameters }: ExchangePlanContext,
+): ExchangePeriod {
+  const { opensAt } = election
+  const unit = 1000 * (UNITS_S.find((seconds) => 6000 * seconds <= opensAt - now) ?? UNITS_S.at(-1)!)
+  const length = Math.min(3_600_000, unit / 2)
+  const usual = opensAt - 3 * unit
+  const latest = closesBy - roundsOf(fields) * length
+  const earliest = now + Math.max((opensAt - now) / 4, ceremoniesMs(election, parameters))
+  const canMove = fields.closesAt === undefined && latest >= earliest
+  const opens = canMove ? Math.min(usual, latest) : usual
+  return { opensAt: opens, closesAt: opens + length }
+}
+
+/**
+ * Returns the default times of the reserve exchange. It opens a third of the way between the openings of the
+ * first exchange and the election, or earlier if it would otherwise close after `closesBy`.
+ */
+function defaultReserve(first: ExchangePeriod, { opensAt }: ElectionDraft, closesBy: number): ExchangePeriod {
+  const length = first.closesAt - first.opensAt
+  const usual = first.opensAt + Math.floor((opensAt - first.opensAt) / 3)
+  const latest = closesBy - length
+  const opens = latest >= first.closesAt ? Math.min(usual, latest) : usual
+  return { opensAt: opens, closesAt: opens + length }
+}
+
+/**
+ * Returns the time needed to run a key ceremony, to repeat it without a trustee who was late, and then for
+ * voters to log in and registrars to sign the rolls. Returns zero if the threshold requires all trustees,
+ * because no trustee can then be left out.
+ */
+function ceremoniesMs(election: ElectionDraft, parameters: Parameters): number {
+  const size = election.trustees.length
+  if (size <= election.trusteeThreshold) return 0
+  return TWO_CEREMONIES_STEPS * leastStepMs(parameters, election, size) + HAND_SIGNING_MS
+}
+
+/**
+ * Adds a suggested later opening time to a plan that is too tight. A plan is too tight if its last exchange
+ * closes less than `safeMs` before the election, or if its first exchange opens too soon for a second key
+ * ceremony.
+ */
+function addSafeOpening(
+  plan: ExchangePlan,
+  { election, exchange }: ElectionWithExchange,
+  safeMs: number,
+  { now, parameters }: ExchangePlanContext,
+): ExchangePlan {
+  const { closesAt } = plan.reserve ?? plan.first
+  const keysMs = ceremoniesMs(election, parameters)
+  const isEarly = keysMs > 0 && plan.first.opensAt < now + keysMs
+  if (!isEarly && closesAt + safeMs <= election.opensAt) return plan
+
+  const rounded = (time: number): number => Math.ceil((time + HAND_SIGNING_MS) / MINUTE_MS) * MINUTE_MS
+  const safeExchangeAt = isEarly && exchange.opensAt ? rounded(now + keysMs) : undefined
+  const delay = safeExchangeAt === undefined ? 0 : safeExchangeAt - plan.first.opensAt
+  // The exchanges' default times shift when the election's opening time does. They are safe if the time from
+  // now until the election opens is at least twice `safeMs` and at least three times `keysMs`.
+  const safeOpensAt = rounded(Math.max(closesAt + delay + safeMs, now + 2 * safeMs, now + 3 * keysMs))
+  return { ...plan, safeOpensAt, ...(safeExchangeAt !== undefined && { safeExchangeAt }) }
+}
+
+/**
+ * Adds `signingMs` if slow or absent trustees would leave registrars too little time to sign the roll by
+ * hand.
+ */
+function addSigningTime(
+  plan: ExchangePlan,
+  election: ElectionDraft,
+  safeMs: number,
+  parameters: Parameters,
+): ExchangePlan {
+  const turnsMs = Math.max(mixingTimes(election, plan.sizes, parameters).mostMs, safeMs - EXCHANGE_SIGNING_MS)
+  const signingMs = Math.max(0, election.opensAt - (plan.reserve ?? plan.first).closesAt - turnsMs)
+  return signingMs < HAND_SIGNING_MS ? { ...plan, signingMs } : plan
+}
+
+function parsePeriod(
+  field: string,
+  written: WrittenTimes,
+  preset: ExchangePeriod,
+  { now, timeZone }: ExchangePlanContext,
+): Result<ExchangePeriod, ExchangePlanRejection> {
+  const opensAt = written.opensAt
+    ? readTimeField(`${field}.opensAt`, written.opensAt, now, timeZone)
+    : undefined
+  if (opensAt?.ok === false) return opensAt
+  const opens = opensAt?.value ?? preset.opensAt
+  const closesAt = written.closesAt
+    ? readTimeField(`${field}.closesAt`, written.closesAt, now, timeZone)
+    : ok(opens + preset.closesAt - preset.opensAt)
+  if (!closesAt.ok) return closesAt
+  if (opens <= now) return refusePlan('times', `"${field}": it would open in the past; voters log in before`)
+  return closesAt.value > opens
+    ? ok({ opensAt: opens, closesAt: closesAt.value })
+    : refuse('draft-invalid', `"${field}": closesAt must be after opensAt`)
+}
+
+const isList = (weights: ExchangeFields['weights']): weights is (number | string)[] => Array.isArray(weights)
+
+function planSizes(
+  { voters, weights }: ExchangeFields,
+  { listed, isLarge, weightScale = 1 }: ExchangePlanContext,
+): Result<readonly PlannedExchangeSize[], ExchangePlanRejection> {
+  if (listed !== undefined && (voters ?? weights) !== undefined)
+    return refuse(
+      'draft-invalid',
+      '"exchange": leave out voters and weights, because the list of voters has them',
+    )
+
+  const scaled = (votes: number | string): bigint => BigInt(weightIn(votes, weightScale) ?? 0)
+  const counts = new Map<bigint, number | undefined>()
+  if (listed !== undefined) for (const weight of listed) counts.set(weight, (counts.get(weight) ?? 0) + 1)
+  else if (isList(weights)) for (const weight of weights) counts.set(scaled(weight), undefined)
+  else for (const [weight, count] of Object.entries(weights ?? {})) counts.set(scaled(weight), count)
+  if (voters !== undefined && counts.size > 0)
+    return refuse(
+      'draft-invalid',
+      '"exchange": say with weights how many voters have each weight, and leave out voters',
+    )
+  if (counts.size === 0) counts.set(scaled(1), voters)
+
+  if ([...counts.keys()].some((weight) => weight < 1n || weight > MAX_TOTAL_WEIGHT))
+    return refuse(
+      'draft-invalid',
+      `"exchange": a weight is a number from 1 to ${MAX_TOTAL_WEIGHT}; decimals need a weightScale`,
+    )
+  return ok(
+    [...counts]
+      .sort(([a], [b]) => (a < b ? -1 : 1))
+      .map(([weight, of]) => ({
+        weight,
+        ...(weightScale > 1 && { weightScale: BigInt(weightScale) }),
+        ...(of !== undefined && { voters: of }),
+        ...(isLarge
+          ? ({ groups: 1, isLarge: true } as const)
+          : { groups: Math.ceil((of ?? 1) / GROUP_VOTERS_MAX) }),
+      })),
+  )
+}
+
+/**
+ * Returns how long the trustees need to shuffle after an exchange has closed. `leastMs` applies if no
+ * validator is late. `mostMs` is the worst case with honest validators.
+ */
+export function mixingTimes(
+  election: Pick<ElectionDraft, 'mandatoryTrustees' | 'trusteeThreshold'>,
+  sizes: readonly PlannedExchangeSize[],
+  parameters: Parameters,
+): { readonly leastMs: number; readonly mostMs: number } {
+  const turns = election.mandatoryTrustees.length + election.trusteeThreshold
+  const voters = sizes.reduce((sum, size) => sum + (size.voters ?? 0), 0)
+  const { blockIntervalMs } = parameters
+  const quick = { heartbeatMs: blockIntervalMs, roundTimeoutMs: blockIntervalMs }
+  const allMs = (of: Pick<Parameters, 'heartbeatMs' | 'roundTimeoutMs'>): number =>
+    turns * mixingTurnMs(1, voters, of)
+  return { leastMs: allMs(quick), mostMs: allMs(parameters) }
+}
+
+/**
+ * Returns how long before the election an exchange must close to be safe from absent trustees. In the worst
+ * case, only the threshold number of trustees take part, and all others miss their turns to shuffle. Returns
+ * zero if the threshold requires all trustees.
+ */
+function safeRoomMs(
+  election: ElectionDraft,
+  sizes: readonly PlannedExchangeSize[],
+  parameters: Parameters,
+): number {
+  const missed = election.trustees.length - election.trusteeThreshold
+  if (missed <= 0) return 0
+  // A trustee's turn to shuffle takes longer with more ballots.
+  const largest = Math.max(...sizes.map(({ voters = ASSUMED_VOTERS, groups }) => Math.ceil(voters / groups)))
+  const turnMs = mixingTurnMs(1, largest, parameters)
+  // Allow for the missed turns, and for one more turn to decrypt.
+  const ms = mixingTimes(election, sizes, parameters).mostMs + (missed + 1) * turnMs + EXCHANGE_SIGNING_MS
+  return Math.ceil(ms / 1000) * 1000
+}
+
+function checkRoom(
+  what: string,
+  { closesAt }: ExchangePeriod,
+  election: ElectionDraft,
+  sizes: readonly PlannedExchangeSize[],
+  parameters: Parameters,
+): string | undefined {
+  const needed = mixingTimes(election, sizes, parameters).leastMs + EXCHANGE_SIGNING_MS
+  const left = election.opensAt - closesAt
+  const seconds = (ms: number): number => Math.ceil(ms / 1000)
+  if (left >= needed) return undefined
+  return left <= 0
+    ? `${what} closes when the election is already open; ` +
+        `it must close before, and the trustees need ${seconds(needed)} s to shuffle its ballots`
+    : `${what} closes ${seconds(left)} s before the election opens; the trustees need ${seconds(needed)} ` +
+        's to shuffle its ballots, and then registrars must sign the roll of the election'
+}

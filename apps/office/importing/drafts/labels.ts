@@ -1,0 +1,75 @@
+/**
+ * Finds labels that voters could confuse, in each list of a draft and in each of its languages. They get a
+ * warning, not a refusal, because two candidates can really have one name.
+ */
+import type { Translations } from '../../../../client/index.ts'
+import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
+import { statedMethod } from '../../../../core/election/internal.ts'
+import type { Problem } from '../../base/diagnostics/problem.ts'
+import { oneLine, printable } from '../../base/format/text.ts'
+import { nameKey } from '../voters/names.ts'
+
+/** Texts that a voter must tell apart. */
+interface Labels {
+  readonly kind: 'papers' | 'electorates' | 'questions' | 'answers' | 'grades'
+  /** The question that has the answers or grades, counted from 0. */
+  readonly question?: number
+  readonly texts: readonly string[]
+}
+
+/** Returns the lists of labels on one ballot paper. */
+export function listLabels(questions: readonly AnyQuestion[]): readonly Labels[] {
+  return [
+    { kind: 'questions', texts: questions.map(({ question }) => question) },
+    ...questions.flatMap((asked, question): readonly Labels[] => [
+      { kind: 'answers', question, texts: isLists(asked) ? asked.answers.flatMap(namesOn) : asked.answers },
+      { kind: 'grades', question, texts: isNumbers(asked) ? (statedMethod(asked)?.grades ?? []) : [] },
+    ]),
+  ]
+}
+
+/** Returns the names of a list and its candidates. An independent and her list are one choice with one name. */
+export function namesOn(list: readonly string[]): readonly string[] {
+  return list.length === 2 && nameKey(list[0]!) === nameKey(list[1]!) ? list.slice(1) : list
+}
+
+/** Warns of each label that a list has twice. A language is named only if its translation causes that. */
+export function labelProblems(lists: readonly Labels[], translations: Translations = {}): readonly Problem[] {
+  return lists.flatMap((list) => {
+    const repeats = listRepeats(list.texts)
+    const translated = Object.entries(translations).flatMap(([language, pairs]) => {
+      const texts = list.texts.map((text) => (Object.hasOwn(pairs, text) ? pairs[text]! : text))
+      const added = listRepeats(texts).filter((i) => !repeats.includes(i))
+      return problemsAt(added, { ...list, texts }, language)
+    })
+    return [...problemsAt(repeats, list), ...translated]
+  })
+}
+
+function problemsAt(
+  places: readonly number[],
+  { kind, question = 0, texts }: Labels,
+  language = '',
+): readonly Problem[] {
+  const where = { kind, number: question + 1, language, isTranslated: language !== '' }
+  return [...new Set(places.map((i) => oneLine(texts[i]!)))].map((text) => ({
+    code: 'label-twice',
+    message: (t) => t.publish.labelTwice({ ...where, text }),
+  }))
+}
+
+/** Finds a text that looks like an earlier one, on the voters' page or on the letter. */
+export function findLookalike(texts: readonly string[]): string | undefined {
+  return listRepeats(texts).map((i) => texts[i])[0]
+}
+
+function listRepeats(texts: readonly string[]): readonly number[] {
+  const shown = texts.map(visibleKey)
+  const printed = texts.map(printable).map(visibleKey)
+  return [...texts.keys()].filter((i) => shown.indexOf(shown[i]!) < i || printed.indexOf(printed[i]!) < i)
+}
+
+/** Returns a key that texts share if they differ only in case, spacing or invisible characters. */
+export function visibleKey(text: string): string {
+  return nameKey(text.replace(/\p{Default_Ignorable_Code_Point}/gu, ''))
+}

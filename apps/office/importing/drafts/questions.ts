@@ -1,0 +1,161 @@
+/**
+ * Reads the questions in a draft file. A question can be in Belenios' own format, or in one of these short
+ * forms:
+ * - `{ question, answers, min, max, blank }`: voters choose some of the answers.
+ * - `{ question, answers, method, ... }`: voters rank or grade the answers. `method` is one of the counting
+ *   methods of `psephos count`. Some methods also take `seats`, `grades` or `points`.
+ * - `{ question, lists: [{ name, candidates }] }`: voters choose a list, and then candidates from that list.
+ *   Each ballot proves that it has one list and at least one candidate (`core/election/lists/`). So
+ *   there is no blank vote, and no vote for a list alone.
+ */
+import type * as z from 'zod'
+import { throwJsonError } from '../../../../core/base/json/index.ts'
+import { type AnyQuestion, isLists, isNumbers, parseAnyQuestions } from '../../../../core/election/index.ts'
+import { methodExtra, type NumbersQuestion, statedMethod } from '../../../../core/election/internal.ts'
+import { MAX_ANSWERS, MAX_NUMBERS, MAX_TEXT_BYTES } from '../../../../core/ledger/index.ts'
+import { count } from '../../base/format/text.ts'
+import { nameKey } from '../voters/names.ts'
+import type { DraftField } from './draft-field.ts'
+import { CHOICE, LISTS, RANKED } from './schema.ts'
+
+/** Maximum points that a voter can give an answer, unless the question sets `points`. */
+const SCORE_POINTS = 10
+const SEATED: readonly string[] = ['stv', 'scottish-stv']
+/** Methods whose ballots have a grade for each answer. */
+const GRADED: readonly string[] = ['majority-judgment', 'majority-judgment-belenios']
+
+/** Reads the questions of a draft. Refuses empty texts, and answers that voters could not tell apart. */
+export function checkQuestions(
+  json: readonly unknown[],
+  field: DraftField,
+): readonly AnyQuestion[] | undefined {
+  if (json.length === 0) return field.note('questions-none')
+  const written = json.map((question, i) => {
+    const belenios = toBeleniosForm(question, field.at(i))
+    return typeof belenios === 'string' ? throwJsonError(field.at(i).where, belenios) : belenios
+  })
+  const questions = field.isValid ? field.take(parseAnyQuestions(written)) : undefined
+  for (const [i, question] of questions?.entries() ?? []) checkWording(question, field.at(i))
+  return field.isValid ? questions : undefined
+}
+
+/** Returns the number of the question to which a field belongs, counted from 1. */
+function numberOf({ path }: DraftField): number {
+  return Number(path[1]) + 1
+}
+
+/** Converts a question to Belenios' format. Returns an error message if its short form is invalid. */
+function toBeleniosForm(question: unknown, field: DraftField): object | string | undefined {
+  if (typeof question !== 'object' || question === null) return question as undefined
+  if ('method' in question) {
+    const read = RANKED.safeParse(question)
+    return read.success ? toCountedForm(read.data, field) : describeIssue(read.error)
+  }
+  if (!('lists' in question)) {
+    const read = 'type' in question ? undefined : CHOICE.safeParse(question)
+    return read?.error ? describeIssue(read.error) : question
+  }
+
+  if ('min' in question) return field.note('lists-need-candidate')
+  const read = LISTS.safeParse(question)
+  if (!read.success) return describeIssue(read.error)
+  if (read.data.blank) return field.note('lists-need-candidate')
+  const empty = read.data.lists.findIndex(({ candidates }) => candidates.length === 0)
+  if (empty >= 0) return field.at('lists', empty).note('lists-need-candidate')
+  if (read.data.lists.length < 2) return field.note('answers-few', { number: numberOf(field) })
+  const answers = read.data.lists.map(({ name, candidates }) => [name, ...candidates])
+  return { type: 'Lists', value: { answers, question: read.data.question } }
+}
+
+function toCountedForm(written: z.infer<typeof RANKED>, field: DraftField): object | string | undefined {
+  const { question, answers, method, grades = [], seats, points, ties, tieOrder, lot, blank } = written
+  if (written.grades && grades.length < 2)
+    return field.at('grades').note('grades-few', { number: numberOf(field) })
+  if (GRADED.includes(method) !== grades.length > 0)
+    return grades.length > 0
+      ? `the method ${method} has no grades`
+      : `the method ${method} needs grades, best first, such as grades: [Excellent, Good, Fair, Poor]`
+  if (points !== undefined && method !== 'score')
+    return `the method ${method} has no "points"; leave them out, or use the method score`
+  if (SEATED.includes(method) && seats === undefined)
+    return `the method ${method} needs seats, such as seats: 3`
+  if (seats !== undefined && seats > answers.length)
+    return `${count(seats, 'seat')}, but ${count(answers.length, 'answer')}; add answers, or lower "seats"`
+  if (method === 'instant-runoff' && (seats ?? 1) > 1)
+    return `the method ${method} fills one seat; for ${seats} seats, use stv or scottish-stv`
+  if (lot && tieOrder) return 'it has both "lot" and "tieOrder"; keep one of them'
+
+  const order = tieOrder && checkTieOrder(tieOrder, field, answers)
+  const settings = {
+    answers: answers.length,
+    ...(seats !== undefined && { seats }),
+    ...(method === 'score' && { most: points ?? SCORE_POINTS }),
+    ...(ties && { looksBack: true }),
+    ...(order && { tieOrder: order }),
+  }
+  const extra = methodExtra({ method, settings, grades, isBlankAllowed: blank, ...(lot && { hasLot: lot }) })
+  const draft: NumbersQuestion = { type: 'NonHomomorphic', question, answers, extra }
+  if (statedMethod(draft) === undefined)
+    return `the method ${method} does not have these seats, points or rules for ties`
+  return { type: 'NonHomomorphic', value: { answers, question }, extra: JSON.parse(extra) as unknown }
+}
+
+/** Describes the first error, and an unknown field, which may be the missing one under another name. */
+function describeIssue({ issues }: z.ZodError): string {
+  const unknown = issues.find((issue) => issue.code === 'unrecognized_keys')
+  const issue = issues.find((candidate) => candidate !== unknown)
+  const fieldPath = issue?.path.map((key) => (typeof key === 'number' ? key + 1 : key)).join(' ')
+  const message = issue?.message.replace(/^Invalid input: /, '') ?? ''
+  const fault = /received (?:undefined|null)$/.test(message)
+    ? `"${fieldPath}" is missing`
+    : `"${fieldPath}": ${message}`
+  if (unknown === undefined) return fault
+  return `unknown field "${unknown.keys[0]}"${issue ? `, and ${fault}` : ''}; see psephos election draft --help`
+}
+
+/** Reads the order in which the answers of a question win a tie. */
+export function checkTieOrder(
+  written: unknown,
+  question: DraftField,
+  names: readonly unknown[],
+): readonly number[] | undefined {
+  const order = [written].flat().map((name) => names.indexOf(name))
+  const isComplete = order.length === names.length && names.every((_, k) => order.includes(k))
+  return isComplete ? order : question.at('tieOrder').note('tie-order-invalid')
+}
+
+/** Checks the texts of a question. The ledger would accept empty and equal ones. */
+function checkWording(asked: AnyQuestion, field: DraftField): void {
+  if (asked.question.trim() === '') field.note('question-empty', { number: numberOf(field) })
+  checkText(asked.question, field)
+  const max = isNumbers(asked) ? MAX_NUMBERS : MAX_ANSWERS
+  if (asked.answers.flat().length > max) field.note('answers-many', { max })
+
+  const key = isLists(asked) ? 'lists' : 'answers'
+  const seen = new Map<string, string>()
+  for (const [k, answer] of asked.answers.entries()) {
+    const [name = '', ...candidates] = [answer].flat()
+    checkAnswer(name, `${k + 1}`, seen, field.at(key, k))
+    // A candidate may have the name of a list, or of a candidate on another list (see `labels.ts`).
+    const onList = new Map<string, string>()
+    for (const [n, candidate] of candidates.entries())
+      checkAnswer(candidate, `${k + 1}.${n + 1}`, onList, field.at(key, k, 'candidates', n))
+  }
+}
+
+/** Checks one answer. `seen` has the number of each earlier name. */
+function checkAnswer(name: string, number: string, seen: Map<string, string>, field: DraftField): void {
+  const question = numberOf(field)
+  const first = seen.get(nameKey(name))
+  if (name.trim() === '') field.note('answer-empty', { question, answer: number })
+  else if (first !== undefined) field.note('answers-same', { question, first, second: number })
+  else seen.set(nameKey(name), number)
+  checkText(name, field)
+}
+
+/** Checks a text against the network's limit. That limit is in bytes, but the message counts characters. */
+export function checkText(text: string, field: DraftField, maxBytes = MAX_TEXT_BYTES): void {
+  const { read } = new TextEncoder().encodeInto(text, new Uint8Array(maxBytes))
+  if (read < text.length) field.note('text-long', { count: [...text.slice(read)].length })
+  else if (/[^\P{Cc}\n\t\u0080-\u009f]/u.test(text)) field.note('text-unprintable')
+}

@@ -1,0 +1,42 @@
+/** Reads the saved output of `election show --json`, or a draft file in its place. */
+import { assert, type CodedError, ok, type Result, refuse, unicodeJson } from '../../../../core/base/index.ts'
+import { MAX_SERIES } from '../../../../core/election/rules/index.ts'
+import { MAX_TRANSACTION_BYTES } from '../../../../core/ledger/index.ts'
+import { readTextBytes } from '../../base/files/decode-text.ts'
+import { readBytesAs } from '../../base/files/read-write.ts'
+import { oneLine } from '../../base/format/text.ts'
+import { DRAFT_BYTES_MAX, SHOWN_BYTES_MAX } from '../../base/limits.ts'
+import { readStructured } from './yaml-or-json.ts'
+
+// One transaction has all texts of a paper. A byte becomes at most an escape of six characters, and a shell
+// may save each character in two bytes.
+assert(
+  SHOWN_BYTES_MAX >= 2 * 6 * (MAX_SERIES * MAX_TRANSACTION_BYTES + DRAFT_BYTES_MAX),
+  'the file has room for the texts of the largest series, and for its other fields',
+)
+
+/**
+ * Loads the file's fields. Only strict JSON can have `sheets`, because the reader of hand-written files
+ * tidies texts, and is too slow for a large series.
+ */
+export function loadShown(path: string, warn?: (line: string) => void): Promise<object> {
+  return readBytesAs(path, SHOWN_BYTES_MAX, (bytes) =>
+    readShown(bytes, (line) => warn?.(`${path}: ${oneLine(line)}`)),
+  )
+}
+
+function readShown(bytes: Uint8Array, warn: (line: string) => void): Result<object, CodedError> {
+  const text = readTextBytes(bytes)
+  if (!text.ok) return text
+
+  const json = unicodeJson(bytes)
+  if (typeof json === 'object' && json !== null && 'sheets' in json) return ok(json)
+  if (bytes.length > DRAFT_BYTES_MAX)
+    return refuse(
+      'file-malformed',
+      'it is too large for a draft; save the whole output of "psephos election show UUID --json" again',
+    )
+
+  const fields = readStructured(bytes, warn)
+  return fields.ok ? ok({ ...(fields.value as object), sheets: undefined }) : fields
+}

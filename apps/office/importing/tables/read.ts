@@ -1,0 +1,56 @@
+/**
+ * Reads a list in any supported format: a workbook (.xlsx, .ods), CSV with any separator, or tab-separated or
+ * pasted cells. Text can be in any common encoding. The reader reports how it interpreted the file, and
+ * refuses ambiguous files.
+ */
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
+import { detectBinaryKind, readTextBytes } from '../../base/files/decode-text.ts'
+import { readDelimited, type Separator } from './delimited.ts'
+import type { TableSheet } from './table.ts'
+import { isZip, readWorkbook } from './workbook.ts'
+
+export interface ReadOptions {
+  /** The encoding of a text file, for cases in which it cannot be detected. */
+  readonly encoding?: string
+  /** The character between the cells of a text file, for cases in which it cannot be detected. */
+  readonly separator?: Separator
+  /** The name of the workbook's sheet to read. */
+  readonly sheet?: string
+}
+
+export interface TableFile {
+  /** The sheets that have text. A text file gives one sheet without a name. */
+  readonly sheets: readonly TableSheet[]
+  /** The encoding, if the file is a text file and is not in UTF-8. */
+  readonly encoding?: string
+}
+
+export type TableFileRejection = CodedError<'file-unreadable' | 'file-too-large' | 'csv-malformed'>
+
+/**
+ * Reads the cells of a file. If the format is not supported, the error says in which format to save the file.
+ * Pass the file's text as `decoded` if it is known already.
+ */
+export function readList(
+  bytes: Uint8Array,
+  { encoding, separator }: ReadOptions = {},
+  decoded?: ReturnType<typeof readTextBytes>,
+): Result<TableFile, TableFileRejection> {
+  if (isZip(bytes)) {
+    const sheets = readWorkbook(bytes)
+    return sheets.ok ? ok({ sheets: sheets.value }) : sheets
+  }
+
+  const binary = detectBinaryKind(bytes)
+  if (binary !== undefined)
+    return refuse('file-unreadable', `this is ${binary}; open it, and save the list as .xlsx or "CSV UTF-8"`)
+
+  const text = decoded ?? readTextBytes(bytes, encoding)
+  if (!text.ok) return text
+  const rows = readDelimited(text.value.text, separator)
+  if (!rows.ok) return rows
+  return ok({
+    sheets: rows.value.length === 0 ? [] : [{ rows: rows.value }],
+    ...(text.value.encoding !== 'utf-8' && { encoding: text.value.encoding }),
+  })
+}

@@ -1,0 +1,184 @@
+/** Defines rows and sheets, the form in which every reader of lists returns a file's cells. */
+import { CELL_LENGTH_MAX, CELLS_MAX, COLUMNS_MAX, ROWS_MAX } from '../../base/limits.ts'
+
+/** Why a cell of a workbook is unclear, and what to do about it. */
+const FAULTS = {
+  formula: 'has a formula without a stored result; open the workbook, let it calculate, and save it',
+  format: 'has a format that hides its content or is not supported; give it the format "General"',
+  rounded: 'does not show all digits of its number; format its column as text, and enter the number again',
+  ambiguous:
+    'does not look the same in all spreadsheet programs; enter it again as text, or save the list as "CSV UTF-8"',
+  hidden: 'is on a hidden sheet; show or delete that sheet',
+} as const
+
+/** A cell of a workbook. */
+export interface TableCell {
+  /** The text that the spreadsheet program shows. */
+  readonly text: string
+  /** The value without its format, such as 2.5 for a cell that shows "3 votes". By default, `text`. */
+  readonly stored?: string
+  /** The text that release 0.5 read (`legacy-cells.ts`). By default, `text`. */
+  readonly earlier?: string
+  readonly fault?: keyof typeof FAULTS
+}
+
+/** A cell with a fault. Rows count from 1, and columns from 0. */
+export interface UnclearCell {
+  readonly row: number
+  readonly column: number
+  readonly fault: keyof typeof FAULTS
+}
+
+/** Returns a cell's name, such as AB12. */
+export function cellName({ row, column }: Omit<UnclearCell, 'fault'>): string {
+  return `${columnLetter(column)}${row}`
+}
+
+/** Returns a column's name in a spreadsheet program, such as A for 0 and AB for 27. */
+export function columnLetter(column: number): string {
+  let letters = ''
+  for (let rest = column; rest >= 0; rest = Math.floor(rest / 26) - 1)
+    letters = String.fromCharCode(65 + (rest % 26)) + letters
+  return letters
+}
+
+/** Names a cell, its fault and the remedy. */
+export function unclearText(cell: UnclearCell): string {
+  return `cell ${cellName(cell)} ${FAULTS[cell.fault]}`
+}
+
+export interface TableRow {
+  /** The row or line number in the file, starting at 1, as a spreadsheet program or editor shows it. */
+  readonly number: number
+  /** How many lines the row has in a text file, if it has several. */
+  readonly lineCount?: number
+  /** How many cells the row has in a CSV file, with the trailing empty ones. */
+  readonly width?: number
+  /** The cells, with surrounding white space trimmed. Trailing empty cells are omitted. */
+  readonly cells: readonly string[]
+  /** The cells without their formats, if any differs. Calculate only with these. */
+  readonly stored?: readonly string[]
+  /** The cells as release 0.5 read them, if any differs. */
+  readonly earlier?: readonly string[]
+  /** Whether the row is hidden in the spreadsheet program, either by a filter or by hand. */
+  readonly isHidden?: boolean
+}
+
+export interface TableSheet {
+  /** The name of the sheet; undefined for files without sheets. */
+  readonly name?: string
+  /** The non-empty rows. */
+  readonly rows: readonly TableRow[]
+  /** The cells with a fault, also in rows that seem empty. The caller knows which of them matter. */
+  readonly unclear?: readonly UnclearCell[]
+}
+
+/** Returns the rows with another reading of their cells. */
+export function rowsAs(reading: 'stored' | 'earlier', rows: readonly TableRow[]): readonly TableRow[] {
+  return rows.map((row) => (row[reading] === undefined ? row : { ...row, cells: row[reading] }))
+}
+
+/** Returns the rows that begin with # or //. If all do, it is part of their ids, and none is returned. */
+export function findCommentedRows(rows: readonly TableRow[]): readonly TableRow[] {
+  const marked = rows.filter(({ cells }) => /^(?:#|\/\/)/.test(cells[0] ?? ''))
+  return marked.length === rows.length ? [] : marked
+}
+
+/** Returns how many more cells than the heading a CSV row has; 0 in other files, or without a heading. */
+export function countExtraCells({ width }: TableRow, heading: TableRow | undefined): number {
+  return width === undefined || heading?.width === undefined ? 0 : width - heading.width
+}
+
+/** Whether a cell only says "the same as above". */
+export function isDitto(cell: string): boolean {
+  return /^-? ?(?:["“”„〃]|''|ditto|dito|dto|[ií]dem|same(?: as above)?|то же|同上)\.? ?-?$/i.test(cell)
+}
+
+/** The error that is thrown if a sheet has too many rows, columns or cells, or too much text. */
+export class TooManyCellsError extends Error {}
+
+/**
+ * The memory budget for all sheets together. A cell costs one unit, and a row costs `ROW_CELLS` units. Text
+ * costs one more unit per `CELL_CHARACTERS` characters. The budget is needed because a few bytes in a
+ * workbook can repeat a row or a long text any number of times.
+ */
+const ROOM = 4 * CELLS_MAX
+const ROW_CELLS = 8
+const FAULT_CELLS = 4
+const CELL_CHARACTERS = 16
+
+/**
+ * Collects the cells of a workbook, sheet by sheet. Skips empty rows, and throws `TooManyCellsError` if a
+ * limit is exceeded.
+ */
+export class SheetBuilder {
+  #rows: TableRow[] = []
+  #cells: (TableCell | undefined)[] = []
+  #faults: Omit<UnclearCell, 'row'>[] = []
+  #unclear: UnclearCell[] = []
+  #count = 0
+  #room = ROOM
+
+  /** Sets a cell of the current row. `column` counts from 0. */
+  set(column: number, cell: TableCell): void {
+    if (++this.#count > CELLS_MAX) throw new TooManyCellsError(`a sheet has more than ${CELLS_MAX} cells`)
+    const { text, stored = '', earlier = '', fault } = cell
+    const length = Math.max(text.length, stored.length, earlier.length)
+    if (length > CELL_LENGTH_MAX)
+      throw new TooManyCellsError(`a cell has more than ${CELL_LENGTH_MAX} characters`)
+
+    this.#take(length / CELL_CHARACTERS)
+    if (fault !== undefined && column < COLUMNS_MAX) {
+      this.#take(FAULT_CELLS)
+      this.#faults.push({ column, fault })
+    }
+
+    if (text === '') return
+    if (column >= COLUMNS_MAX) throw new TooManyCellsError(`a sheet has more than ${COLUMNS_MAX} columns`)
+    this.#take(Math.max(1, column + 1 - this.#cells.length))
+    while (this.#cells.length < column) this.#cells.push(undefined)
+    this.#cells[column] = cell
+  }
+
+  /** Ends the current row. `number` is the row number that the spreadsheet program shows, from 1. */
+  endRow(number: number, isHidden: boolean): void {
+    for (const fault of this.#faults.splice(0)) this.#unclear.push({ row: number, ...fault })
+    if (this.#cells.length > 0) {
+      if (this.#rows.length >= ROWS_MAX) throw new TooManyCellsError(`a sheet has more than ${ROWS_MAX} rows`)
+      this.#take(ROW_CELLS)
+      const cells = this.#cells.map((cell) => cell?.text ?? '')
+      const stored = this.#reading('stored')
+      const earlier = this.#reading('earlier')
+      this.#rows.push({
+        number,
+        cells,
+        ...(stored && { stored }),
+        ...(earlier && { earlier }),
+        ...(isHidden && { isHidden }),
+      })
+    }
+    this.#cells = []
+  }
+
+  /** Ends the current sheet, and returns it. */
+  end(name: string): TableSheet {
+    const unclear = this.#unclear.splice(0)
+    this.#cells = []
+    this.#faults = []
+    this.#count = 0
+    return { name, rows: this.#rows.splice(0), ...(unclear.length > 0 && { unclear }) }
+  }
+
+  #reading(kind: 'stored' | 'earlier'): readonly string[] | undefined {
+    if (this.#cells.every((cell) => cell?.[kind] === undefined || cell[kind] === cell.text)) return undefined
+    return this.#cells.map((cell) => cell?.[kind] ?? cell?.text ?? '')
+  }
+
+  #take(cells: number): void {
+    this.#room -= cells
+    if (this.#room < 0)
+      throw new TooManyCellsError(
+        'the sheets have too many cells or too much text; save the list as "CSV UTF-8"',
+      )
+  }
+}

@@ -1,0 +1,265 @@
+/** Reads the cells of an .xlsx file. */
+import { FORMATS_MAX } from '../../base/limits.ts'
+import { type CellFormat, createCellFormat, FORMAT_LENGTH_MAX } from './formats.ts'
+import { createEarlierFormat, formatEarlierDate } from './legacy-cells.ts'
+import { isoToDays } from './numbers.ts'
+import { cellName, SheetBuilder, type TableCell, type TableSheet } from './table.ts'
+import { UnreadableWorkbookError } from './workbook-zip.ts'
+import type { XlsxParts } from './xlsx-parts.ts'
+import { isTrue, readXml } from './xml.ts'
+
+/** Reads all visible sheets. Throws if a part is malformed. */
+export function readXlsx(book: XlsxParts): readonly TableSheet[] {
+  const tables = { ...book, texts: readStrings(book.strings), styleOf: readStyles(book) }
+  const builder = new SheetBuilder()
+  return book.sheets.map(({ name, part }) => {
+    readSheet(builder, part, tables)
+    return builder.end(decodeEscapes(name))
+  })
+}
+
+/** A workbook, with the tables to which its cells refer by index. */
+interface Tables extends XlsxParts {
+  readonly texts: readonly Runs[]
+  readonly styleOf: (index: number) => Style
+}
+
+interface Style extends CellFormat {
+  readonly earlier: (value: number) => string
+}
+
+/** A text as the file has it. It has several runs if its letters have different fonts. */
+type Runs = string | readonly string[]
+
+/** Collects the `t` elements of a text, without the pronunciation (`rPh`) that Japanese workbooks add. */
+class RunReader {
+  #runs: string[] = []
+  #isText = false
+  #isSpoken = false
+
+  open(name: string): void {
+    if (name === 'rPh') this.#isSpoken = true
+    if (name !== 't' || this.#isSpoken) return
+    this.#isText = true
+    this.#runs.push('')
+  }
+
+  text(chunk: string): void {
+    if (this.#isText) this.#runs[this.#runs.length - 1] += chunk
+  }
+
+  close(name: string): void {
+    if (name === 't') this.#isText = false
+    if (name === 'rPh') this.#isSpoken = false
+  }
+
+  /** Returns the runs since the last call. They are joined unless an escape could arise from that. */
+  take(): Runs {
+    if (this.#runs.length === 0) return ''
+    const runs = this.#runs.splice(0).filter((run) => run !== '')
+    const joined = runs.join('')
+    return joined.includes('_x') ? runs : joined.trim()
+  }
+}
+
+/** Decodes escapes such as `_x000D_` (ECMA-376, 22.9.2.19). Every line break becomes a line feed. */
+function decodeEscapes(text: string): string {
+  return text
+    .replace(/_x([\dA-Fa-f]{4})_/g, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)))
+    .replace(/\r\n?/g, '\n')
+}
+
+function readStrings(part: Uint8Array | undefined): readonly Runs[] {
+  const strings: Runs[] = []
+  const runs = new RunReader()
+  if (part !== undefined)
+    readXml(part, {
+      open: (name) => runs.open(name),
+      text: (chunk) => runs.text(chunk),
+      close: (name) => (name === 'si' ? strings.push(runs.take()) : runs.close(name)),
+    })
+  return strings
+}
+
+function readStyles({ styles: part, is1904, was1904 }: XlsxParts): Tables['styleOf'] {
+  const codes = new Map<number, string>()
+  const ids: number[] = []
+  let list: string | undefined
+  if (part !== undefined)
+    readXml(part, {
+      open: (name, { numFmtId = '0', formatCode = '' }) => {
+        if (name === 'numFmts' || name === 'cellXfs') list = name
+        if (name === 'numFmt' && list === 'numFmts')
+          codes.set(Number(numFmtId), formatCode.slice(0, FORMAT_LENGTH_MAX))
+        if (name === 'xf' && list === 'cellXfs') ids.push(Number(numFmtId))
+      },
+      close: (name) => {
+        if (name === list) list = undefined
+      },
+    })
+
+  const styles = new Map<string | number, Style>()
+  return (index) => {
+    const id = ids[index] ?? 0
+    const code = codes.get(id)
+    if (!styles.has(code ?? id))
+      styles.set(code ?? id, {
+        ...createCellFormat(id, code, is1904),
+        earlier: createEarlierFormat(id, code, was1904),
+      })
+    if (styles.size <= FORMATS_MAX) return styles.get(code ?? id)!
+    throw new UnreadableWorkbookError(
+      `it has more than ${FORMATS_MAX} number formats; save the list as "CSV UTF-8"`,
+    )
+  }
+}
+
+/** A cell as the file has it. */
+interface Written {
+  readonly type: string
+  readonly style: number
+  value?: string
+  hasFormula?: boolean
+  /** Whether spreadsheet programs drop it, show it in another row, or write another cell over it. */
+  readonly isMisplaced?: boolean
+}
+
+function readSheet(sheet: SheetBuilder, part: Uint8Array, tables: Tables): void {
+  let row = 0
+  let isHidden = false
+  let column = -1
+  let written: Written = { type: 'n', style: 0 }
+  let isValue = false
+  let isRepeated = false
+  const usedRows = new Set<number>()
+  const runs = new RunReader()
+
+  readXml(part, {
+    open: (name, attributes) => {
+      if (name === 'c') {
+        const named = parseColumn(attributes.r)
+        // A repeated row that begins again is another row, so that it overwrites no voter.
+        if (isRepeated && (named ?? 0) < Math.max(column, 1)) endRow()
+        column = named ?? column + 1
+        isRepeated = false
+        const isMisplaced = usedRows.has(row) || !isInRow(attributes.r, row)
+        written = { type: attributes.t ?? 'n', style: Number(attributes.s ?? 0), isMisplaced }
+      } else if (name === 'v') {
+        isValue = true
+        written.value = ''
+      } else if (name === 'f') written.hasFormula = true
+      else if (name === 'row') {
+        const next = attributes.r === undefined ? row + 1 : Number(attributes.r)
+        // Some programs write the row again for each of its cells.
+        isRepeated = next === row
+        if (isRepeated) return
+        endRow()
+        row = next
+        isHidden = isTrue(attributes.hidden)
+      } else runs.open(name)
+    },
+    text: (chunk) => {
+      if (isValue) written.value += chunk
+      else runs.text(chunk)
+    },
+    close: (name) => {
+      if (name === 'v') isValue = false
+      else if (name === 'c') endCell()
+      else runs.close(name)
+    },
+  })
+  endRow()
+
+  function endRow(): void {
+    sheet.endRow(row, isHidden)
+    if (column >= 0) usedRows.add(row)
+    column = -1
+  }
+
+  function endCell(): void {
+    const inline = runs.take()
+    const cell = convertCell(written, inline, tables)
+    if (cell === undefined)
+      throw new UnreadableWorkbookError(
+        `the workbook is damaged: the text of cell ${cellName({ row, column })} is missing; export it again`,
+      )
+
+    if (lacksResult(written, cell, tables)) sheet.set(column, { ...cell, fault: 'formula' })
+    else if (cell.text !== '' && isAmbiguous(written, inline, tables))
+      sheet.set(column, { ...cell, fault: 'ambiguous' })
+    else sheet.set(column, cell)
+  }
+}
+
+/** Whether a cell is misplaced, has two contents, or is a truth value that LibreOffice shows as a number. */
+function isAmbiguous({ isMisplaced, type, style, value }: Written, inline: Runs, tables: Tables): boolean {
+  if (isMisplaced) return true
+  if (inline !== '' && value?.trim()) return type === 's' || value.trim() !== inline
+  return type === 'b' && tables.styleOf(style).isNumeric === true
+}
+
+/** Whether a formula was never calculated. Programs then store nothing, or 0. An empty text is a result. */
+function lacksResult({ hasFormula, type, value }: Written, { text }: TableCell, book: XlsxParts): boolean {
+  if (!hasFormula) return false
+  if (value === '0' && type === 'n') return book.isUncalculated
+  return text === '' && type !== 'inlineStr' && (value === undefined || (value === '' && type !== 'str'))
+}
+
+/** Returns what a cell shows; undefined if it refers to a shared text that is missing. */
+function convertCell(
+  written: Written,
+  inline: Runs,
+  { texts, styleOf, is1904 }: Tables,
+): TableCell | undefined {
+  const { type } = written
+  const value = written.value?.trim() ?? ''
+  if (value === '' && inline === '') return { text: '' }
+
+  const style = styleOf(written.style)
+  if (inline !== '') return convertText(inline, style, value)
+  if (type === 's') {
+    const runs = texts[Number(value)]
+    return runs === undefined ? undefined : convertText(runs, style)
+  }
+  if (type === 'b') return { text: isTrue(value) ? 'TRUE' : 'FALSE' }
+  if (type === 'e') return { text: value }
+
+  const number = type === 'd' ? isoToDays(value, is1904) : type === 'n' ? Number(value) : Number.NaN
+  if (!Number.isFinite(number)) return convertText([value], style)
+  if (type === 'n') return withEarlier(style.number(number), style.earlier(number))
+  const earlier = formatEarlierDate(value)
+  return style.isDate ? withEarlier(convertIsoDate(value, style, is1904), earlier) : { text: earlier }
+}
+
+/**
+ * Shows a date or time in the form of ISO 8601 as Excel does. LibreOffice takes a time without a day for a
+ * text, and cuts off the fraction of a second that Excel rounds.
+ */
+function convertIsoDate(iso: string, style: Style, is1904: boolean): TableCell {
+  const cell = style.number(isoToDays(iso, is1904), true)
+  const cut = style.number(isoToDays(iso.replace(/\.\d+/, ''), is1904), true)
+  const hasDay = /^\d{4}-/.test(iso)
+  return hasDay && cut.text === cell.text ? cell : { ...cell, fault: 'ambiguous' }
+}
+
+/** `copy` is a `v` element beside an inline text. Excel ignores it, but release 0.5 read both. */
+function convertText(runs: Runs, style: Style, copy = ''): TableCell {
+  if (typeof runs === 'string') return withEarlier(style.text(runs), copy + runs)
+  return withEarlier(style.text(runs.map(decodeEscapes).join('').trim()), copy + runs.join('').trim())
+}
+
+function withEarlier(cell: TableCell, earlier: string): TableCell {
+  return earlier === cell.text ? cell : { ...cell, earlier }
+}
+
+/** Whether a cell has no reference, or a valid one such as `AB12` that names this row. */
+function isInRow(reference: string | undefined, row: number): boolean {
+  return !reference || Number(/^[a-z]{1,3}(\d+)$/i.exec(reference)?.[1]) === row
+}
+
+/** Returns the zero-based column of a cell reference such as `AB12` or `ab12`, if it has one. */
+function parseColumn(cell = ''): number | undefined {
+  let column = 0
+  for (let i = 0; i < 3 && cell.charCodeAt(i) > 64; i++) column = column * 26 + (cell.charCodeAt(i) % 32)
+  return column > 0 ? column - 1 : undefined
+}

@@ -1,0 +1,113 @@
+/** Reads hand-written files in YAML 1.2 or JSON. Accepts the curly quotation marks of word processors. */
+import { isNode, isScalar, type Scalar, visit } from 'yaml'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
+import { parseYaml } from '../../../../node/home/index.ts'
+import { readTextBytes } from '../../base/files/decode-text.ts'
+
+type FieldsRefusal = CodedError<'file-malformed' | 'file-unreadable'>
+
+/**
+ * The fields whose values are numbers or booleans. All other values are read as strings, even an answer such
+ * as 2027 or true.
+ */
+const NO_TEXTS: ReadonlySet<string> = new Set([
+  'min',
+  'max',
+  'blank',
+  'lot',
+  'logIn',
+  'registrarThreshold',
+  'trusteeThreshold',
+  'ballots',
+  'result',
+  'weights',
+  'seats',
+  'points',
+  'exchange',
+  'randomOrder',
+])
+
+/** The fields whose texts voters read. A slip in any other field only gets a warning. */
+const FREE_TEXTS =
+  /^(?:name|description|question|answers|statement|grades|electorates|paperPlace|administrator|credentialAuthority)$/
+
+/** `extra` holds arbitrary JSON for Belenios. */
+const FIELDS = {
+  verbatim: 'extra',
+  amounts: new Map(Object.entries({ costs: false, result: true, invalid: true, weights: true, for: true })),
+  isFreeText: (fields: readonly string[]): boolean =>
+    FREE_TEXTS.test(fields.at(-1) ?? '') || fields.includes('lists') || fields[0] === 'translations',
+}
+
+/**
+ * Parses a YAML or JSON file. An error names the line. A text that YAML cuts, joins or splits is refused, or
+ * reported to `warn` if the author may have meant it so.
+ */
+export function readStructured(
+  bytes: Uint8Array,
+  warn?: (line: string) => void,
+): Result<unknown, FieldsRefusal> {
+  const text = readTextBytes(bytes)
+  if (!text.ok) return text
+
+  const { document, fault, slips } = parseYaml(straightenQuotes(text.value.text), FIELDS)
+  if (fault !== undefined) return refuse('file-malformed', `line ${fault.line}: ${fault.reason}`)
+  for (const { line, reason, isPlausible } of slips) {
+    const detail = `line ${line}: ${reason}`
+    if (!isPlausible) return refuse('file-malformed', detail)
+    warn?.(detail)
+  }
+
+  visit(document, {
+    Pair(_, { key, value }) {
+      if (isScalar(key) && key.value === FIELDS.verbatim) return visit.SKIP
+      if (!isScalar(key) || !NO_TEXTS.has(String(key.value))) return undefined
+      if (isNode(value))
+        visit(value, {
+          Scalar(_, node) {
+            node.value = parseScalar(node)
+          },
+        })
+      return visit.SKIP
+    },
+    Scalar(key, node) {
+      // A key can name an answer such as True or 1.10, so it keeps its spelling, too.
+      if (node.value === null || (key === 'key' && typeof node.value === 'string')) return
+      node.value = (typeof node.value === 'string' ? node.value : (node.source ?? '')).trim()
+    },
+  })
+
+  let value: unknown
+  try {
+    value = document.toJS({ maxAliasCount: 0 })
+  } catch {
+    return refuse('file-malformed', 'it has an alias (*name); write the value again instead')
+  }
+  return value !== null && typeof value === 'object'
+    ? ok(value)
+    : refuse(
+        'file-malformed',
+        'it has no fields; write them as "name: The town pool", one a line, or as JSON',
+      )
+}
+
+/**
+ * Parses a number or boolean as people write it, such as "12", １２ or yes. An ambiguous value stays a string,
+ * so the schema refuses it. For example, 1.000 means one to some people and a thousand to others.
+ */
+function parseScalar({ value, source }: Scalar): unknown {
+  const text = (typeof value === 'string' ? value : (source ?? '')).normalize('NFKC').trim()
+  if (/^-?\d{1,15}(?:\.0{1,2})?$/.test(text)) return Number(text)
+  if (/^(?:yes|on|true)$/i.test(text)) return true
+  if (/^(?:no|off|false)$/i.test(text)) return false
+  return typeof value === 'number' ? text : value
+}
+
+/**
+ * Replaces typographic quotation marks around JSON keys and strings by plain ones. Does so only if the first
+ * key or string of the file begins with a typographic mark.
+ */
+function straightenQuotes(text: string): string {
+  if (!/^\s*[[{]\s*[“”„‟«»]/.test(text)) return text
+  return text.replace(/[“”„‟«»](?<=[[{,:]\s*.)|[“”„‟«»](?=\s*[\]},:])/g, '"')
+}

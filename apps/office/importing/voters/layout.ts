@@ -1,0 +1,391 @@
+/**
+ * Applies a mapping to the cells of a list of voters. For each field it takes the user's option, else the
+ * given mapping, else a proposal (`proposal/`). Only a proposal can raise warnings.
+ */
+import { type CodedError, ok, present, type Result, refuse } from '../../../../core/base/index.ts'
+import { ambiguousListError } from '../../base/files/ambiguous-list.ts'
+import {
+  findMappedColumns,
+  findTypedColumns,
+  listHeadings,
+  nameColumns,
+  type RoleColumns,
+} from '../tables/mapping.ts'
+import type { TableFile } from '../tables/read.ts'
+import type { TableRow, TableSheet } from '../tables/table.ts'
+import {
+  ADDRESS_ROLES,
+  type AddressColumns,
+  type AddressRole,
+  findHouseNumbers,
+  proposeAddress,
+} from './addresses/address-roles.ts'
+import { addBeleniosDefaults, isBeleniosText } from './belenios-list.ts'
+import { toVoterColumns, type VoterColumns } from './columns.ts'
+import {
+  COLUMN_OPTIONS,
+  type ColumnOption,
+  type MappingOptions,
+  VOTER_ROLES,
+  type VoterMapping,
+  type VoterRole,
+} from './mapping.ts'
+import { checkColumns } from './proposal/column-warnings.ts'
+import { type ProfiledTable, proposeColumns } from './proposal/columns.ts'
+import { findWordedHeading, type HeadingProposal, proposeHeading } from './proposal/heading.ts'
+import type { MappingWarning } from './proposal/mapping-warning.ts'
+import { proposeRows, type RowProposal } from './proposal/rows.ts'
+import { profileColumn } from './proposal/shapes.ts'
+import { type AppliedSelection, checkSelection, findSelection, listUnselected } from './selection.ts'
+
+/**
+ * How a column of a station's list compares with what is known of its voters:
+ * - `identifies`: it has their names, numbers or addresses.
+ * - `repeats`: it has another column of the list of voters, such as the ward.
+ * - `differs`: it has anything else, or nothing.
+ */
+export type ColumnMatch = 'identifies' | 'repeats' | 'differs'
+
+export interface VoterListLayout {
+  readonly sheet: TableSheet
+  /** Undefined if the list has no heading. */
+  readonly heading?: TableRow
+  /** The heading of every column, or an empty text. */
+  readonly headings: readonly string[]
+  readonly roles: RoleColumns<VoterRole>
+  readonly columns: VoterColumns
+  /** The columns of the name by the headings' words alone, if the proposal has others. */
+  readonly nameByWords?: readonly number[]
+  /** The rows that are voters. */
+  readonly rows: readonly TableRow[]
+  /** Undefined if all rows are meant. */
+  readonly selection?: AppliedSelection
+  /** The titles, and the selected rows below the heading that are left out. */
+  readonly leftOut: readonly TableRow[]
+  /** The complete mapping. It gives the same layout again, without any proposal. */
+  readonly mapping: VoterMapping
+  readonly doubts: readonly MappingWarning[]
+  /** By column. Only a station's list has it (`register/turnout/matched-columns.ts`). */
+  readonly matches?: readonly ColumnMatch[]
+}
+
+/** The cells of a file, and the SHA-256 of its bytes. */
+export interface FileCells extends TableFile {
+  readonly fileHash: string
+}
+
+type Found<T> = Result<T, CodedError<'voters-invalid'>>
+
+/**
+ * Finds the layout. An error names the option that settles it. For `isByWords`, see
+ * `proposal/mapping-warning.ts`.
+ */
+export function findLayout(
+  cells: FileCells,
+  options: MappingOptions,
+  isByWords: boolean,
+): Found<VoterListLayout> {
+  const { mapping } = options
+  const { separator, decimalSign, hiddenRows, sheet: sheetName } = { ...mapping, ...options }
+  const isSameFile =
+    (mapping?.fileHash ?? cells.fileHash) === cells.fileHash && sheetName === (mapping?.sheet ?? sheetName)
+  const chosen = chooseSheet(cells.sheets, isSameFile || cells.sheets.length > 1 ? sheetName : options.sheet)
+  if (!chosen.ok) return chosen
+
+  const isBelenios =
+    !isByWords && (options.idColumn ?? mapping?.columns.id?.[0]) === undefined && isBeleniosText(chosen.value)
+  const sheet = isBelenios ? addBeleniosDefaults(chosen.value) : chosen.value
+
+  const visible = selectVisibleRows(sheet, isSameFile ? hiddenRows : options.hiddenRows)
+  if (!visible.ok) return visible
+  const unknown = findAbsentRow(sheet, options)
+  if (unknown !== undefined)
+    return ambiguousListError('voters-invalid', 'skipRows', `the list has no line ${unknown} with text`)
+
+  const skips = new Set(options.skipRows)
+  const top = chooseHeading(
+    sheet.rows.filter(({ number }) => !skips.has(number)),
+    options,
+    isSameFile,
+    isByWords,
+  )
+  if (!top.ok) return top
+  const { heading } = top.value
+
+  const headingRow = heading?.number ?? 0
+  const body = visible.value.filter(({ number }) => number > headingRow)
+  const headings = listHeadings(heading, body)
+  const stated = findStatedRoles(headings, options)
+  if (!stated.ok) return stated
+
+  const rows = body.filter(({ number }) => !skips.has(number))
+  const storedRows = isSameFile ? mapping?.skippedRows : undefined
+  const profiles = headings.map((_, i) => profileColumn(storedRows ? [] : rows, i))
+  const table: ProfiledTable = {
+    headings,
+    hasHeading: heading !== undefined,
+    rows,
+    profiles,
+    stated: stated.value,
+  }
+
+  const { roles, columns, doubts, nameByWords } = chooseRoles(
+    table,
+    findHouseNumbers(headings, body),
+    isBelenios,
+    isByWords,
+  )
+
+  const notes: RowProposal = storedRows
+    ? { skipped: new Set(storedRows), doubts: [] }
+    : proposeRows(table, body, heading, columns, isByWords)
+  const keeps = new Set(options.keepRows)
+  const isVoter = ({ number }: TableRow): boolean =>
+    number > headingRow && !skips.has(number) && (keeps.has(number) || !notes.skipped.has(number))
+  const skippedRows = body.filter((row) => !isVoter(row)).map(({ number }) => number)
+
+  const selected = findSelection(options, headings, body.filter(isVoter))
+  if (!selected.ok) return selected
+  const selection = selected.value
+  const unselected = listUnselected(selection, body)
+  const meant = visible.value.filter((row) => row !== heading && !unselected.has(row.number))
+  const isSettled = (line: number): boolean => [keeps, skips, unselected].some((lines) => lines.has(line))
+
+  return ok({
+    sheet,
+    ...present({ heading, nameByWords, selection }),
+    headings,
+    roles,
+    columns,
+    rows: meant.filter(isVoter),
+    leftOut: meant.filter((row) => !isVoter(row)),
+    mapping: {
+      ...present({ encoding: cells.encoding, separator, sheet: sheet.name, hiddenRows, decimalSign }),
+      headingRow,
+      skippedRows,
+      fileHash: cells.fileHash,
+      headings,
+      columns: nameColumns(roles, headings),
+      ...present({
+        only: selection?.only,
+        allRows: options.allRows ?? (isSameFile ? mapping?.allRows : undefined),
+      }),
+    },
+    doubts: [
+      ...top.value.doubts,
+      ...doubts,
+      ...notes.doubts.filter(({ lines = [] }) => !lines.some(isSettled)),
+      ...checkSelection(selection, headings),
+      ...(isSameFile ? [] : [...warnOfOtherFile(options, skippedRows), ...warnOfNewColumns(table, options)]),
+    ],
+  })
+}
+
+function chooseSheet(sheets: readonly TableSheet[], name: string | undefined): Found<TableSheet> {
+  if (sheets.length === 0) return refuse('voters-invalid', 'there is no voter in it')
+
+  const known = `it has ${sheets.map((sheet) => `"${sheet.name ?? ''}"`).join(', ')}`
+  if (name !== undefined) {
+    const named = sheets.find((sheet) => sheet.name?.trim() === name.trim())
+    if (named !== undefined) return ok(named)
+    return ambiguousListError(
+      'voters-invalid',
+      'sheet',
+      `there is no visible sheet "${name}" with text; ${known}`,
+    )
+  }
+
+  const [only, other] =
+    sheets.length === 1 ? sheets : sheets.filter(({ rows }) => findWordedHeading(rows, []))
+  if (only !== undefined && other === undefined) return ok(only)
+  return ambiguousListError(
+    'voters-invalid',
+    'sheet',
+    `several sheets can be the list; ${known}: name it with --sheet`,
+  )
+}
+
+function selectVisibleRows(
+  { rows }: TableSheet,
+  hiddenRows: MappingOptions['hiddenRows'],
+): Found<readonly TableRow[]> {
+  const hidden = rows.filter(({ isHidden }) => isHidden)
+  if (hidden.length === 0 || hiddenRows === 'keep') return ok(rows)
+  if (hiddenRows === 'skip') return ok(rows.filter(({ isHidden }) => !isHidden))
+  return ambiguousListError(
+    'voters-invalid',
+    'hiddenRows',
+    `${hidden.length} rows are hidden, perhaps by a filter (the first is row ${hidden[0]!.number}); ` +
+      'show or delete them, or add --hidden-rows keep or skip',
+  )
+}
+
+/** Finds a stated row after the end of the list, which is a typing error or means another file. */
+function findAbsentRow(
+  { rows }: TableSheet,
+  { skipRows = [], keepRows = [] }: MappingOptions,
+): number | undefined {
+  return [...skipRows, ...keepRows].find((number) => number > rows.at(-1)!.number)
+}
+
+function chooseHeading(
+  rows: readonly TableRow[],
+  options: MappingOptions,
+  isSameFile: boolean,
+  isByWords: boolean,
+): Found<HeadingProposal> {
+  if (rows.length === 0) return ambiguousListError('voters-invalid', 'skipRows', 'all lines are left out')
+
+  const number = options.headingRow ?? (isSameFile ? options.mapping?.headingRow : undefined)
+  if (number === undefined) {
+    const typed = listColumnOptions(options).flatMap(([, text]) =>
+      isByWords ? [text] : [text, ...text.split(/[+,]/)],
+    )
+    const mapped = Object.values(options.mapping?.columns ?? {}).flat()
+    const named = [
+      ...typed.filter((text) => !/^(?:[\d+,\s]*|none)$/i.test(text)),
+      ...mapped.filter((name) => typeof name === 'string'),
+    ]
+    return ok(proposeHeading(rows, named, isByWords))
+  }
+
+  const heading = rows.find((row) => row.number === number)
+  if (heading !== undefined || number === 0) return ok({ heading, doubts: [] })
+  return ambiguousListError(
+    'voters-invalid',
+    'headingRow',
+    `line ${number} is empty or left out; correct --heading-row`,
+  )
+}
+
+function listColumnOptions(options: MappingOptions): readonly (readonly [ColumnOption, string])[] {
+  const names = Object.keys(COLUMN_OPTIONS) as ColumnOption[]
+  return names.flatMap((option) =>
+    options[option] === undefined ? [] : [[option, options[option]] as const],
+  )
+}
+
+/** The roles that take one column at most. */
+const SINGLE_ROLES = ['id', 'email', 'weight'] as const
+
+function findStatedRoles(
+  headings: readonly string[],
+  options: MappingOptions,
+): Found<RoleColumns<VoterRole>> {
+  const typed = new Map<VoterRole, string>(
+    listColumnOptions(options).map(([option, text]) => [COLUMN_OPTIONS[option], text]),
+  )
+
+  const roles: Partial<Record<VoterRole, readonly number[]>> = {}
+  for (const role of VOTER_ROLES) {
+    const columns = typed.has(role)
+      ? findTypedColumns(typed.get(role)!, headings)
+      : options.mapping &&
+        findMappedColumns(options.mapping.columns[role] ?? [], headings, options.mapping.headings)
+    if (columns?.ok === false) {
+      const advice = headings.length === 1 ? '. If it has more columns, add --separator' : ''
+      return refuse('voters-invalid', `${columns.error.detail}${advice}`)
+    }
+    if (columns !== undefined) roles[role] = [...new Set(columns.value)]
+  }
+
+  const crowded = SINGLE_ROLES.find((role) => (roles[role]?.length ?? 0) > 1)
+  if (crowded === undefined) return ok(roles)
+  return ambiguousListError(
+    'voters-invalid',
+    `${crowded}Column`,
+    `only one column can be the ${crowded}; choose it with --${crowded}-column`,
+  )
+}
+
+function chooseRoles(
+  table: ProfiledTable,
+  houseNumber: number | undefined,
+  isBelenios: boolean,
+  isByWords: boolean,
+): Pick<VoterListLayout, 'roles' | 'columns' | 'doubts' | 'nameByWords'> {
+  const { headings, stated } = table
+  if (VOTER_ROLES.every((role) => stated[role] !== undefined))
+    return { roles: stated, columns: toVoterColumns(stated, headings, houseNumber), doubts: [] }
+
+  const isOfBelenios = isBelenios && headings.length === 3 && stated.name === undefined
+  const { roles: personal, rivals } = isOfBelenios
+    ? { roles: { email: [0], name: [1], weight: [2] }, rivals: {} }
+    : proposeColumns(table, isByWords)
+
+  const { others } = toVoterColumns({ ...personal, ...stated }, headings, houseNumber)
+  const roles = { ...personal, ...proposeAddressRoles(others, stated), ...stated }
+  const nameByWords = proposeColumns(table, true).roles.name
+  return {
+    roles,
+    columns: toVoterColumns(roles, headings, houseNumber),
+    doubts: checkColumns(table, roles, rivals),
+    ...(nameByWords.length > 0 && nameByWords.join() !== roles.name.join() && { nameByWords }),
+  }
+}
+
+/** The roles that are still proposed if the user has stated the lines of the address. */
+const PLACE_ROLES: readonly VoterRole[] = ['postcode', 'city', 'region', 'country']
+
+function proposeAddressRoles(
+  others: VoterColumns['others'],
+  stated: RoleColumns<VoterRole>,
+): RoleColumns<VoterRole> {
+  const taken = new Set(ADDRESS_ROLES.flatMap((role) => stated[role] ?? []))
+  const proposed = proposeAddress([...others.keys()].filter((heading) => !taken.has(others.get(heading)!)))
+  const isOpen = (role: VoterRole): boolean =>
+    stated.line === undefined || (stated.line.length > 0 && PLACE_ROLES.includes(role))
+  return Object.fromEntries(
+    ADDRESS_ROLES.filter(isOpen).map((role) => [
+      role,
+      (proposed[role] ?? []).map((heading) => others.get(heading)!),
+    ]),
+  )
+}
+
+/** Returns the headings, among `columns.others`, of the columns with a role. */
+export function otherHeadingsOf(
+  { roles, columns }: VoterListLayout,
+  role: AddressRole | 'papers',
+): readonly string[] {
+  const headings = new Map([...columns.others].map(([heading, column]) => [column, heading]))
+  return (roles[role] ?? []).map((column) => headings.get(column)!)
+}
+
+export function addressOf(layout: VoterListLayout): AddressColumns {
+  const used = ADDRESS_ROLES.filter((role) => layout.roles[role]?.length)
+  return Object.fromEntries(used.map((role) => [role, otherHeadingsOf(layout, role)]))
+}
+
+/** A row that the user left out of one file must not come back unseen in the next. */
+function warnOfOtherFile(
+  { mapping, skipRows }: MappingOptions,
+  skipped: readonly number[],
+): readonly MappingWarning[] {
+  const count = mapping?.skippedRows?.length ?? 0
+  if (skipRows !== undefined || skipped.length >= count) return []
+
+  const advice = 'name the lines of this file with --skip-rows, or add --skip-rows none'
+  return [
+    {
+      code: 'rows-of-another-file',
+      message: (t) => t.mapping.otherFile({ count }),
+      option: 'skipRows',
+      advice,
+      isBlocking: true,
+    },
+  ]
+}
+
+/** A mapping without weights says nothing about a column of numbers that its own file lacked. */
+function warnOfNewColumns(
+  table: ProfiledTable,
+  { mapping, weightColumn }: MappingOptions,
+): readonly MappingWarning[] {
+  const { weight = [], ...stated } = table.stated
+  if (weight.length > 0 || weightColumn !== undefined) return []
+  const profiles = table.profiles.map((profile, i) =>
+    mapping?.headings?.includes(table.headings[i]!) ? profileColumn([], i) : profile,
+  )
+  return checkColumns({ ...table, profiles, stated }, stated, {})
+}

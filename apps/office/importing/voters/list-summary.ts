@@ -1,0 +1,66 @@
+/**
+ * Describes how a list of voters was parsed, so that the user can check the result before the list is used.
+ */
+
+import { votesText } from '../../../../client/format/index.ts'
+import { textOf } from '../../base/diagnostics/message.ts'
+import { describeEncoding } from '../../base/files/decode-text.ts'
+import { count } from '../../base/format/text.ts'
+import { drawMappingTable } from '../tables/mapping-table.ts'
+import type { VoterListLayout } from './layout.ts'
+import { ownVotes } from './scale.ts'
+import { selectionMessage } from './selection.ts'
+import type { VoterList } from './voter-list.ts'
+
+/** Maximum number of skipped lines that the description quotes. */
+const LEFT_OUT_MAX = 5
+
+/** Describes a mapping: the sheet and the heading, and a table of all columns. */
+export function describeLayout({
+  sheet,
+  heading,
+  headings,
+  roles,
+  rows,
+  mapping,
+}: VoterListLayout): readonly string[] {
+  const source = [
+    ...(sheet.name === undefined ? [] : [`sheet "${sheet.name}"`]),
+    ...(mapping.encoding === undefined
+      ? []
+      : [
+          describeEncoding(
+            mapping.encoding,
+            rows.flatMap(({ cells }) => cells),
+          ),
+        ]),
+    heading === undefined ? 'no heading' : `heading in line ${heading.number}`,
+  ]
+  return [source.join(', '), ...drawMappingTable(headings, roles, rows)]
+}
+
+/** Describes the voters in phrases without a full stop, such as `1204 voters, 1204 votes`. */
+export function listSummary(list: VoterList): readonly string[] {
+  const { voters, leftOut, weightScale } = list
+  const { selection, headings } = list.layout
+  const total = voters.reduce((sum, { weight }) => sum + weight, 0n)
+  return [
+    `${count(voters.length, 'voter')}, ${weightScale === 1n ? count(Number(total), 'vote') : `${votesText(total, weightScale)} votes`}; ` +
+      `the first is "${voters[0]?.name}", the last "${voters.at(-1)?.name}"`,
+    ...(weightScale === 1n
+      ? []
+      : [
+          `all votes are multiplied by ${weightScale}: ${voters[0]!.typedWeight ?? ownVotes(voters[0]!)} counts as ${voters[0]!.weight}; ` +
+            `state weightScale: ${weightScale} in the draft`,
+        ]),
+    ...(selection ? [textOf(selectionMessage(selection, headings))] : []),
+    ...(leftOut.length === 0 ? [] : [`left out: ${leftOutText(list)}`]),
+  ]
+}
+
+function leftOutText({ leftOut }: VoterList): string {
+  const lines = leftOut.slice(0, LEFT_OUT_MAX).map(({ line, text }) => `line ${line} "${text.slice(0, 60)}"`)
+  return [...lines, ...(leftOut.length > LEFT_OUT_MAX ? [`${leftOut.length - LEFT_OUT_MAX} more`] : [])].join(
+    ', ',
+  )
+}

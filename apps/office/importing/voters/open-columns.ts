@@ -1,0 +1,218 @@
+/**
+ * Finds the columns that may be meant to select rows (`selection.ts`). psephos never proposes a selection,
+ * because "yes" can also stand under "Moved away".
+ *
+ * In a station's list, every column is open unless it matches the register. Desk and terminal ask about it. For
+ * scripts, see `acts/strike/marked-list.ts`.
+ *
+ * A list of voters has nothing to be compared with. There, a column without a role is open if it has few values,
+ * or if it is filled in only some rows. Dates, times and numbers count as one value beside words.
+ */
+import { shell } from '../../../../core/base/index.ts'
+import { FEW_VALUES_MAX, OFFERED_VALUES_MAX } from '../../base/limits.ts'
+import { optionValue } from '../tables/mapping.ts'
+import type { TableRow } from '../tables/table.ts'
+import type { VoterListLayout } from './layout.ts'
+import type { RowSelection } from './mapping.ts'
+import { freeColumns } from './proposal/columns.ts'
+import { columnsText, type MappingWarning } from './proposal/mapping-warning.ts'
+import { areMarks, areMixed, isNumeral } from './proposal/marks.ts'
+import { sampleRows } from './proposal/shapes.ts'
+import {
+  type AppliedSelection,
+  filledTest,
+  findPlaceholder,
+  groupRows,
+  selectionMessage,
+  valuesBesideNumerals,
+} from './selection.ts'
+import { groupValues, isFilled, type RowChoice, valueKey, valuesMessage } from './values.ts'
+
+/** A column that could select rows. */
+export interface ValueColumn {
+  readonly column: number
+  /** What the user can select. If the filled rows are a choice, they come first. */
+  readonly choices: readonly RowChoice[]
+  /** Whether it has marks, or is partly filled with dates, times or numbers. */
+  readonly isMark: boolean
+  /** Whether its filled cells may differ in their meaning. */
+  readonly isMixed?: boolean
+}
+
+/** Stands for the value of every filled cell. */
+const FILLED = 'filled'
+
+/** Returns the selecting column, and the other columns that could select. Marks come first. */
+export function findValueColumns(
+  layout: VoterListLayout,
+  rows: readonly TableRow[] = layout.selection?.among ?? layout.rows,
+): readonly ValueColumn[] {
+  const { headings, selection } = layout
+  const free = freeColumns(layout, layout.roles)
+  const matches = layout.matches ?? headings.map((_, i) => (free.includes(i) ? 'repeats' : 'identifies'))
+
+  return matches
+    .flatMap((match, column) => {
+      if (match === 'identifies' && column !== selection?.column) return []
+      const described = describeColumn(rows, column, layout)
+      return (
+        described ??
+        (match === 'differs' ? describeUniform(rows, column, headings[column]!) : undefined) ??
+        []
+      )
+    })
+    .sort((a, b) => Number(b.isMark) - Number(a.isMark))
+}
+
+/** Describes a column that tells no rows apart; undefined if it has neither a heading nor a cell. */
+function describeUniform(
+  rows: readonly TableRow[],
+  column: number,
+  heading: string,
+): ValueColumn | undefined {
+  const groups = groupRows(rows, column, FEW_VALUES_MAX)
+  if (heading === '' && groups.every(({ value }) => value === '')) return undefined
+  return {
+    column,
+    isMark: false,
+    choices: groups.length > FEW_VALUES_MAX ? [{ places: [...rows.keys()] }] : groups,
+  }
+}
+
+/** Describes a column by its cells; undefined if it tells no rows apart. */
+function describeColumn(
+  rows: readonly TableRow[],
+  column: number,
+  { selection }: VoterListLayout,
+): ValueColumn | undefined {
+  const only = column === selection?.column ? selection.only : undefined
+  const groups = groupRows(rows, column, OFFERED_VALUES_MAX)
+  const canList = groups.length <= OFFERED_VALUES_MAX
+  const hasMarks = canList && areMarks(groups)
+  const words = valuesBesideNumerals(rows, column).filter(({ value }) => isFilled(value))
+  const placeholder = words.length === 1 ? findPlaceholder(rows, column) : undefined
+  const isTaken = filledTest(placeholder)
+  const filled = rows.filter(({ cells }) => isTaken(cells[column] ?? ''))
+  if (filled.length === 0) return undefined
+
+  const isPartial = filled.length < rows.length
+  const isMany = groups.length > FEW_VALUES_MAX
+  const hasRepeatedWord = words.some(({ places }) => places.length > 1)
+  const areFew = !isMany && groups.length > 1 && groups.length < rows.length
+  // In a short list, codes of letters and digits can look like numbers beside words.
+  const hasWords = hasRepeatedWord || (isMany && words.length === 1)
+  if (!(hasMarks || areFew || isPartial || hasWords || only)) return undefined
+
+  const isDated = isMany && words.length === 1 && hasRepeatedWord
+  const isMark =
+    hasMarks || isDated || (filledRows(rows, column).length < rows.length && areNumerals(rows, column))
+  const kinds = groups.filter(({ value }) => isTaken(value))
+  const isMixed = areMixed(kinds) || (words.length > 0 && placeholder === undefined)
+
+  const described = { column, isMark, isMixed }
+  // The filled rows are no choice of their own if they may include a no, or have only one value.
+  const needsValues = !isPartial || hasMarks || (isMixed && !isMany) || (areFew && kinds.length === 1)
+  if (needsValues) return { ...described, choices: canList ? groups : words }
+
+  const folded = groupValues(
+    rows.map(({ cells }) => (isTaken(cells[column] ?? '') ? FILLED : (cells[column] ?? ''))),
+  )
+  const isListed = areFew || (canList && (only?.values || (isMixed && words.length > 0)))
+  const others = isListed ? groups : [...folded.values()].filter(({ value }) => value !== FILLED)
+  return { ...described, choices: [{ places: folded.get(FILLED)!.places }, ...others] }
+}
+
+function filledRows(rows: readonly TableRow[], column: number): readonly TableRow[] {
+  return rows.filter(({ cells }) => isFilled(cells[column] ?? ''))
+}
+
+/** Whether most filled cells of a column have a date, a time or a number. */
+function areNumerals(rows: readonly TableRow[], column: number): boolean {
+  const sample = sampleRows(filledRows(rows, column))
+  return 2 * sample.filter(({ cells }) => isNumeral(cells[column]!)).length > sample.length
+}
+
+/**
+ * Returns the columns of which the user has not said whether they select rows, the most urgent first. `used`
+ * has the headings of columns with a known purpose.
+ */
+export function openColumns(layout: VoterListLayout, used: readonly string[] = []): readonly ValueColumn[] {
+  const { selection, mapping, headings } = layout
+  if (mapping.allRows) return []
+  const open = selection ? findLeftOpen(layout, selection) : findValueColumns(layout)
+  return open.filter(({ column }) => !used.map(valueKey).includes(valueKey(headings[column]!)))
+}
+
+/**
+ * Returns the columns that a selection leaves open. It settles only its own column, and only if it names the
+ * values, or if the filled cells are alike. After a selection by a mark, no other column counts as a mark.
+ */
+function findLeftOpen(
+  layout: VoterListLayout,
+  { only, column, among }: AppliedSelection,
+): readonly ValueColumn[] {
+  const { rows } = layout
+  const isByMark =
+    areMarks(groupRows(among, column)) ||
+    (!only.values && rows.length < among.length && areNumerals(rows, column))
+
+  // A column can be the same in all selected rows, so the other rows must show what it is.
+  const inAll = findValueColumns(layout).map((candidate) => {
+    const isTaken = filledTest(findPlaceholder(among, candidate.column))
+    return {
+      ...candidate,
+      isMark: candidate.isMark && rows.some(({ cells }) => !isTaken(cells[candidate.column] ?? '')),
+    }
+  })
+  const others = [...findValueColumns(layout, rows), ...inAll]
+    .filter((candidate) => candidate.column !== column)
+    .map((candidate) => ({ ...candidate, isMark: candidate.isMark && !isByMark }))
+    .sort((a, b) => Number(b.isMark) - Number(a.isMark))
+    .filter((candidate, i, sorted) => i === sorted.findIndex((other) => other.column === candidate.column))
+
+  const isUnsettled = !only.values && areMixed(groupRows(rows, column))
+  return isUnsettled ? [{ column, choices: [], isMark: false }, ...others] : others
+}
+
+/** Returns the selection that a user has chosen; undefined unless it takes rows by one column. */
+export function toRowSelection(
+  chosen: readonly (RowChoice & { column: number })[],
+): RowSelection | undefined {
+  const [first] = chosen
+  if (first === undefined || chosen.some(({ column }) => column !== first.column)) return undefined
+  const values = chosen.flatMap(({ value }) => value ?? [])
+  if (values.length === chosen.length) return { column: first.column + 1, values }
+  const filled = new Set(chosen.find(({ value }) => value === undefined)!.places)
+  return chosen.every(({ places }) => filled.has(places[0]!)) ? { column: first.column + 1 } : undefined
+}
+
+/** Returns the warning about an open column. Its advice has an option for each likely choice. */
+export function openColumnWarning(
+  { column, choices, isMixed }: ValueColumn,
+  { headings, selection }: VoterListLayout,
+): MappingWarning {
+  const columns = columnsText([column], headings)
+  const name = optionValue(column, headings)
+  const each = `--only ${name}=VALUE for each value that is meant`
+  if (column === selection?.column)
+    return {
+      code: 'values-doubtful',
+      message: selectionMessage(selection, headings),
+      option: 'only',
+      advice: `the filled cells differ, so give ${each}, or empty the other cells. If all are meant, add --all-rows`,
+    }
+
+  const values = choices.flatMap(({ value }) => value ?? [])
+  const options = values.slice(0, FEW_VALUES_MAX).map((value) => shell`--only ${`${name}=${value}`}`)
+  const forFilled = isMixed ? each : `--only ${name} for its filled lines, or ${each}`
+  const ways = values.length < choices.length ? forFilled : `one or more of ${options.join(' ')}`
+  return {
+    code: 'values-unused',
+    message: (t) => t.mapping.unusedValues({ columns, values: valuesMessage(choices)(t) }),
+    option: 'only',
+    advice: selection
+      ? 'give --all-rows with --only if all selected lines are meant. ' +
+        'Otherwise delete the other lines from the file, because only one column can select'
+      : `add --all-rows if all lines are meant, or else ${ways}`,
+  }
+}

@@ -1,0 +1,400 @@
+/**
+ * Reads the list of voters in three steps: the file gives cells (`../tables/`), a mapping says what they mean
+ * (`layout.ts`), and this module reads each row strictly by that mapping.
+ */
+import { createHash } from 'node:crypto'
+import { isDeepStrictEqual } from 'node:util'
+import { type CodedError, ok, present, type Result, refuse, shell } from '../../../../core/base/index.ts'
+import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
+import { problemLine } from '../../base/diagnostics/problem.ts'
+import { ambiguousListError } from '../../base/files/ambiguous-list.ts'
+import { toEarlierSheet } from '../tables/legacy-cells.ts'
+import { optionValue } from '../tables/mapping.ts'
+import { expandExponent, hasAmbiguousSign, wholeNumberIn } from '../tables/numbers.ts'
+import { readList, type TableFileRejection } from '../tables/read.ts'
+import { cellName, columnLetter, countExtraCells, type UnclearCell, unclearText } from '../tables/table.ts'
+import type { AddressColumns } from './addresses/address-roles.ts'
+import { convertBeleniosJson } from './belenios-list.ts'
+import { joinName, type VoterColumns } from './columns.ts'
+import { addressOf, type FileCells, findLayout, otherHeadingsOf, type VoterListLayout } from './layout.ts'
+import type { MappingOptions } from './mapping.ts'
+import { cleanName, nameKey, voterNameError } from './names.ts'
+import { isUnique } from './proposal/columns.ts'
+import { rowText } from './proposal/mapping-warning.ts'
+import { createUnrounder, judgeUnclearCells } from './unclear-cells.ts'
+import { readWeights, type WeightColumn } from './weights.ts'
+import { withPlainNumbers } from './whole-numbers.ts'
+
+export interface ListedVoter {
+  readonly name: string
+  readonly weight: bigint
+  /** The weight as the list shows it. Set only if the weights were scaled. */
+  readonly typedWeight?: string
+  /** The weight of one vote (`scale.ts`). The default is 1. */
+  readonly weightScale?: bigint
+  /** A voter number or other text that distinguishes voters with the same name. */
+  readonly id?: string
+  readonly email?: string
+  /** The cells of all other columns, in the order of {@link VoterList.otherColumns}. */
+  readonly others?: readonly string[]
+  /**
+   * The voter as release 0.5 read them from a workbook, if that differs (`importing/tables/legacy-cells.ts`).
+   */
+  readonly earlier?: Omit<ListedVoter, 'weight'>
+}
+
+export interface VoterOptions extends MappingOptions {
+  /** Whether an election may already rely on the list. An unclear cell then causes only a warning. */
+  readonly isInUse?: boolean
+  /**
+   * Whether a proposal goes by the words of the headings alone, if that reads the list. This is the default
+   * for a list in use without a mapping, whose election may rely on that reading.
+   */
+  readonly isByWords?: boolean
+}
+
+/** A line that was left out because it does not name a voter. */
+export interface LeftOut {
+  readonly line: number
+  readonly text: string
+}
+
+export interface VoterList {
+  readonly voters: readonly ListedVoter[]
+  /** The line number of each voter, counting from 1. */
+  readonly lines: readonly number[]
+  /** Whether the list has a column with each voter's number of votes. */
+  readonly isWeighted: boolean
+  /** The headings of all columns other than name, votes, id and e-mail address. */
+  readonly otherColumns: readonly string[]
+  /** The headings, among `otherColumns`, of the postal address. */
+  readonly address: AddressColumns
+  /** The headings, among `otherColumns`, that the mapping names for the ballot papers. */
+  readonly paperColumns: readonly string[]
+  /** The number by which the typed weights were multiplied to make them whole. */
+  readonly weightScale: bigint
+  readonly layout: VoterListLayout
+  /** The file's encoding. Set only for a text file that is not UTF-8. */
+  readonly encoding?: string
+  readonly leftOut: readonly LeftOut[]
+  /** The cells that a spreadsheet program may show differently, if there are any. */
+  readonly unclear?: readonly UnclearCell[]
+}
+
+/** An error's kind and line numbers. The clerk's desk uses them to describe the error in other languages. */
+export interface LineError {
+  readonly kind: 'name-missing' | 'votes-unclear' | 'cell-unclear' | 'cell-unread' | 'twice'
+  readonly lines: readonly number[]
+  /** The voter's name in the list. For `cell-unread`, the cell's name, such as B3. */
+  readonly name: string
+}
+
+export type VoterListRejection =
+  | (CodedError<'voters-invalid'> & { readonly fault?: LineError })
+  | TableFileRejection
+
+/**
+ * Reads the voters from a file in any format that `readList` supports. An error names the line and says how
+ * to fix it.
+ */
+export function readVoterList(
+  bytes: Uint8Array,
+  options: VoterOptions = {},
+): Result<VoterList, VoterListRejection> {
+  const cells = readCells(bytes, options)
+  if (!cells.ok) return cells
+
+  const read = (source: FileCells, isByWords: boolean): Result<VoterList, VoterListRejection> => {
+    const layout = findLayout(source, options, isByWords)
+    return layout.ok ? extractVoters(layout.value, options) : layout
+  }
+
+  if (options.isByWords ?? (options.isInUse && options.mapping === undefined)) {
+    const shown = read(cells.value, true)
+    if (shown.ok) return shown
+    // A running election must go on with every list that release 0.5 accepted.
+    const earlier = options.isInUse
+      ? read({ ...cells.value, sheets: cells.value.sheets.map(toEarlierSheet) }, true)
+      : shown
+    if (earlier.ok) return earlier
+  }
+  return read(cells.value, false)
+}
+
+/** Returns the mapping and its warnings without reading the voters, so that the user can correct it first. */
+export function mapVoters(
+  bytes: Uint8Array,
+  options: MappingOptions = {},
+): Result<VoterListLayout, VoterListRejection> {
+  const cells = readCells(bytes, options)
+  return cells.ok ? findLayout(cells.value, options, false) : cells
+}
+
+function readCells(
+  bytes: Uint8Array,
+  { mapping, ...options }: MappingOptions,
+): Result<FileCells, TableFileRejection> {
+  const fileHash = createHash('sha256').update(bytes).digest('hex')
+  const json = convertBeleniosJson(bytes)
+  if (json !== undefined) return ok({ sheets: [json], fileHash })
+
+  // The next file may have been saved in another encoding.
+  const encoding = (mapping?.fileHash ?? fileHash) === fileHash ? mapping?.encoding : undefined
+  const list = readList(bytes, { ...present({ encoding, separator: mapping?.separator }), ...options })
+  return list.ok ? ok({ ...list.value, sheets: list.value.sheets.map(withPlainNumbers), fileHash }) : list
+}
+
+function extractVoters(
+  layout: VoterListLayout,
+  options: VoterOptions,
+): Result<VoterList, VoterListRejection> {
+  const { columns, rows, mapping } = layout
+  const unclearCells = judgeUnclearCells(layout)
+  const vital = unclearCells.filter(({ isVital }) => isVital)
+  if (vital[0] !== undefined && !options.isInUse)
+    return refuseLines(
+      { kind: 'cell-unread', lines: [vital[0].row], name: cellName(vital[0]) },
+      unclearText(vital[0]),
+    )
+
+  // A possible sum stays a voter, so a list in use is still read as it was.
+  const blocking = layout.doubts.find(
+    ({ isBlocking, code }) => isBlocking && !(options.isInUse && code === 'sum-possible'),
+  )
+  if (blocking !== undefined)
+    return ambiguousListError('voters-invalid', blocking.option, problemLine(blocking))
+
+  if (rows.length === 0) return refuse('voters-invalid', 'there is no voter in it')
+  if (columns.name.length === 0)
+    return ambiguousListError(
+      'voters-invalid',
+      'nameColumn',
+      'no column has the names; choose it with --name-column',
+    )
+
+  const stray = findStrayNumber(layout, options)
+  if (stray !== undefined) return stray
+  const weights = extractWeights(layout)
+  if (!weights.ok) return weights
+
+  const { scale } = weights.value
+  const cellsOf = createUnrounder(vital)
+  const voters: ListedVoter[] = []
+  for (const [i, row] of rows.entries()) {
+    const votes = {
+      weight: weights.value.weights[i]!,
+      ...(scale > 1n && { typedWeight: row.cells[columns.weight!]!, weightScale: scale }),
+    }
+    const voter = extractVoter(cellsOf(row), columns, votes)
+    if (!voter.ok) {
+      const fault = { kind: voter.error.code, lines: [row.number], name: joinName(row.cells, columns) }
+      const orAddColumn =
+        fault.kind === 'name-missing'
+          ? '. Otherwise add a further column with --name-column, as in A+B+C'
+          : ''
+      return refuseLines(
+        fault,
+        `line ${row.number}: ${voter.error.detail}${skipAdvice([row.number])}${orAddColumn}`,
+      )
+    }
+
+    const earlier = row.earlier && extractVoter(row.earlier, columns, votes)
+    const differs = earlier?.ok && !isDeepStrictEqual(earlier.value, voter.value)
+    voters.push(differs ? { ...voter.value, earlier: earlier.value } : voter.value)
+  }
+
+  const fault = checkLimits(voters, scale)
+  if (fault !== undefined) return refuse('voters-invalid', fault)
+  const double = findDuplicate(voters, layout)
+  if (double !== undefined) return double
+
+  return ok({
+    voters,
+    lines: rows.map(({ number }) => number),
+    isWeighted: columns.weight !== undefined,
+    otherColumns: [...columns.others.keys()],
+    address: addressOf(layout),
+    paperColumns: otherHeadingsOf(layout, 'papers'),
+    weightScale: scale,
+    layout,
+    ...present({ encoding: mapping.encoding }),
+    leftOut: layout.leftOut.map((row) => ({ line: row.number, text: rowText(row) })),
+    ...(unclearCells.length > 0 && { unclear: unclearCells }),
+  })
+}
+
+function refuseLines(
+  fault: LineError,
+  detail: string,
+): { readonly ok: false; readonly error: VoterListRejection } {
+  return { ok: false, error: { code: 'voters-invalid', detail, fault } }
+}
+
+function skipAdvice(lines: readonly number[]): string {
+  const which = lines.length === 1 ? 'the line is no voter' : 'these are no voters'
+  return `. If ${which}, add ${shell`--skip-rows ${lines.join()}`}`
+}
+
+function extractWeights({
+  rows,
+  columns,
+  mapping,
+}: VoterListLayout): Result<WeightColumn, VoterListRejection> {
+  const { weight } = columns
+  if (weight === undefined) return ok({ weights: rows.map(() => 1n), scale: 1n })
+
+  const texts = rows.map(({ cells, stored = cells }) => stored[weight] ?? '')
+  // A workbook stores its numbers with a dot, whatever it shows.
+  const isStored = rows.every(({ cells }, i) => texts[i] !== cells[weight] || /^\d*$/.test(texts[i]!))
+  const read = readWeights(texts, isStored ? '.' : mapping.decimalSign)
+  const zeros = read.ok ? rows.filter((_, i) => read.value.weights[i] === 0n) : []
+  if (read.ok && zeros.length === 0) return read
+
+  const faulty = read.ok ? zeros : [rows[read.error.index]!]
+  const lines = faulty.map(({ number }) => number)
+  const name = joinName(faulty[0]!.cells, columns)
+  const detail = `line ${lines[0]}: "${name}": ${read.ok ? '0 votes' : read.error.detail}`
+  if (!read.ok && read.error.code === 'ambiguous')
+    return ambiguousListError(
+      'voters-invalid',
+      'decimalSign',
+      `${detail}; add --decimal-sign . or --decimal-sign ,`,
+    )
+  return refuseLines(
+    { kind: 'votes-unclear', lines, name },
+    `${detail}${skipAdvice(lines)}. If each voter has one vote, add --weight-column none`,
+  )
+}
+
+/** Finds a number after the last heading. It can be a weight, or the decimals that a comma has cut off one. */
+function findStrayNumber(
+  { rows, heading, roles, columns }: VoterListLayout,
+  options: VoterOptions,
+): ReturnType<typeof refuseLines> | undefined {
+  if (heading === undefined) return undefined
+  const isStated = (options.weightColumn ?? options.mapping) !== undefined
+  const last = Math.max(heading.cells.length - 1, ...Object.values(roles).flat())
+  // A list in use may have been accepted with a number such as 1.250 there.
+  const isNumber = (cell: string): boolean =>
+    Boolean(wholeNumberIn(cell)) || (!options.isInUse && hasAmbiguousSign(cell))
+
+  for (const row of rows) {
+    if (isStated && (columns.weight === undefined || countExtraCells(row, heading) <= 0)) continue
+    const column = (row.stored ?? row.cells).findIndex((cell, i) => i > last && isNumber(cell))
+    if (column === -1) continue
+    return refuseLines(
+      { kind: 'cell-unclear', lines: [row.number], name: joinName(row.cells, columns) },
+      `line ${row.number}: nothing says what the number "${row.cells[column]}" in column ${column + 1} is; ` +
+        (columns.weight === undefined
+          ? shell`add --weight-column ${columnLetter(column)} or --weight-column none`
+          : 'write a heading above it, or put a number with a decimal comma in quotation marks'),
+    )
+  }
+  return undefined
+}
+
+function extractVoter(
+  cells: readonly string[],
+  columns: VoterColumns,
+  votes: Pick<ListedVoter, 'weight' | 'typedWeight'>,
+): Result<ListedVoter, CodedError<LineError['kind']>> {
+  const { id, email, others } = columns
+  const name = joinName(cells, columns)
+  if (name === '') return refuse('name-missing', 'the name is missing')
+  const fault = voterNameError(name) ?? findCellFault(name)
+  if (fault !== undefined) return refuse('cell-unclear', fault)
+  if (name.indexOf('@') !== name.lastIndexOf('@'))
+    return refuse('cell-unclear', `"${name}" has several e-mail addresses; write one voter on each line`)
+
+  const written = id === undefined ? '' : cleanName(cells[id] ?? '')
+  const number = expandExponent(written) ?? written
+  const wrongNumber = findCellFault(written)
+  if (wrongNumber !== undefined) return refuse('cell-unclear', wrongNumber)
+  const address = email === undefined ? '' : cleanName(cells[email] ?? '')
+
+  return ok({
+    name,
+    ...votes,
+    ...(number !== '' && { id: number }),
+    ...(address !== '' && { email: address }),
+    ...(others.size > 0 && { others: [...others.values()].map((i) => cells[i] ?? '') }),
+  })
+}
+
+/** Returns an error message if a spreadsheet program or a wrong encoding has corrupted a cell's text. */
+function findCellFault(text: string): string | undefined {
+  if (/^#(?:NAME\?|REF!|N\/A|VALUE!|DIV\/0!|NUM!|NULL!|#+)/.test(text))
+    return `the cell has the error ${text}; repair its formula`
+  if (expandExponent(text) === undefined)
+    return (
+      `the spreadsheet program has shortened a long number to ${text}; ` +
+      'format its column as text, and enter the number again'
+    )
+  return /\p{L}\?+\p{L}|^\?[?\s]+$|\?{2}|\ufffd/u.test(text)
+    ? `letters of "${text}" were lost when the file was saved; ` +
+        'save it again from its source as "CSV UTF-8" or .xlsx'
+    : undefined
+}
+
+/**
+ * Checks the number of voters and their total votes against the ledger's limits, so that no letters are made
+ * from a list that is too large.
+ */
+function checkLimits(voters: readonly ListedVoter[], scale: bigint): string | undefined {
+  const total = voters.reduce((sum, { weight }) => sum + weight, 0n)
+  if (voters.length > MAX_VOTERS)
+    return `there are ${voters.length} voters; an election has at most ${MAX_VOTERS}`
+  if (total <= MAX_TOTAL_WEIGHT) return undefined
+  return (
+    `the voters have ${total} votes altogether; ` +
+    `an election counts at most ${MAX_TOTAL_WEIGHT}. ` +
+    (scale === 1n
+      ? 'Divide all of them by the same number'
+      : `They were multiplied by ${scale}; round them to fewer decimals`)
+  )
+}
+
+/**
+ * Finds a person who is on the list twice, perhaps in two spellings. Voter numbers and e-mail addresses
+ * distinguish different people with the same name.
+ */
+function findDuplicate(
+  voters: readonly ListedVoter[],
+  layout: VoterListLayout,
+): ReturnType<typeof refuseLines> | undefined {
+  const seen = new Map<string, number>()
+  for (const [i, voter] of voters.entries()) {
+    const key = nameKey(voter.name)
+    const detail = voter.id ?? voter.email
+    const full = detail === undefined ? key : `${key}\n${nameKey(detail)}`
+    const earlier = seen.get(full)
+    if (earlier !== undefined) {
+      const namesake = voters[earlier]!.name
+      const spelling =
+        namesake === voter.name ? `"${namesake}" is` : `"${namesake}" and "${voter.name}" are the same name`
+      const lines = [earlier, i].map((index) => layout.rows[index]!.number)
+      return refuseLines(
+        { kind: 'twice', lines, name: voter.name },
+        `${spelling} on lines ${lines.join(' and ')}; ` +
+          shell`if they are one person, add --skip-rows ${lines[1]!}. ` +
+          `Otherwise ${namesakeAdvice(layout)}`,
+      )
+    }
+
+    seen.set(full, i)
+    // Also remember the name alone, because a later line without a voter number could mean any voter with
+    // this name.
+    if (!seen.has(key)) seen.set(key, i)
+  }
+  return undefined
+}
+
+function namesakeAdvice(layout: VoterListLayout): string {
+  const isFull = (column: number): boolean => layout.rows.every(({ cells }) => cells[column])
+  const column = layout.headings.findIndex(
+    (_, i) => isFull(i) && isUnique(layout, [...layout.columns.name, i]),
+  )
+  return column === -1
+    ? 'give both lines different numbers or e-mail addresses'
+    : shell`name a column that tells them apart, such as --id-column ${optionValue(column, layout.headings)}`
+}

@@ -1,0 +1,126 @@
+/**
+ * Reads the voters of an election as recipients of e-mails. The addresses come from the register, which
+ * contains no private credentials. Private credentials are read only for e-mails with voting codes.
+ */
+
+import { join } from 'node:path'
+import { setImmediate as turn } from 'node:timers/promises'
+import { present, toHex } from '../../../core/base/index.ts'
+import { credentialSecret, publicCredential } from '../../../core/election/index.ts'
+import { pathExists } from '../../../node/home/index.ts'
+import { textOf } from '../base/diagnostics/message.ts'
+import { OfficeError } from '../base/error.ts'
+import { createReadCache } from '../base/files/read-cache.ts'
+import { readBytesAs } from '../base/files/read-write.ts'
+import { CREDENTIALS_BYTES_MAX } from '../base/limits.ts'
+import { extractAddress } from '../importing/voters/addresses/mail-addresses.ts'
+import type { ListedPerson } from '../importing/voters/directory.ts'
+import {
+  type CredentialHolder,
+  credentialsIn,
+  readCredentials,
+  registerIn,
+} from '../register/codes/credentials-file.ts'
+import { type RegisterEntry, readRegister } from '../register/codes/register.ts'
+import { loadReturnSecrets } from '../register/codes/return-secret.ts'
+
+export interface MailRecipient extends ListedPerson {
+  /** The public credential in hexadecimal, which identifies the voter in the e-mail log (`mail-log.ts`). */
+  readonly voter: string
+  /** The voter's e-mail address; undefined if the list has no valid one. */
+  readonly address?: string
+  /** For the mailing `cast`: the names of the ballot papers on which a ballot counts for the voter. */
+  readonly papers?: readonly string[]
+}
+
+/** Caches the recipients, because a page polls the progress of a mailing every second. */
+const last = createReadCache<readonly MailRecipient[]>()
+
+/**
+ * Reads the voters from the register in a directory of credentials, in the register's order. Returns an empty
+ * list if the register was deleted. `corrected` maps voters to addresses that replace the register's.
+ */
+export async function readRecipients(
+  directory: string,
+  corrected: ReadonlyMap<string, string> = new Map(),
+): Promise<readonly MailRecipient[]> {
+  const path = await registerIn(directory)
+  // The desk writes this file if its list of voters is newer than the register.
+  const newer = join(directory, 'register-for-mails.csv')
+  return loadRecipients((await pathExists(path)) && (await pathExists(newer)) ? newer : path, corrected)
+}
+
+/** Like {@link readRecipients}, for the path of a register. The `added` voters follow those of the register. */
+export async function loadRecipients(
+  path: string,
+  corrected: ReadonlyMap<string, string>,
+  added: readonly RegisterEntry[] = [],
+): Promise<readonly MailRecipient[]> {
+  if (!(await pathExists(path))) {
+    last.forget()
+    return []
+  }
+
+  const listed = await last.read([path], async () => (await readRegister('', path)).map(recipientOf))
+  const recipients = added.length === 0 ? listed : [...listed, ...added.map(recipientOf)]
+  if (corrected.size === 0) return recipients
+  return recipients.map((recipient) => {
+    const address = corrected.get(recipient.voter)
+    return address === undefined ? recipient : recipientAt(recipient, address)
+  })
+}
+
+function recipientOf({ name, id, email, credentialOf }: RegisterEntry): MailRecipient {
+  return recipientAt({ name, voter: toHex(credentialOf()), ...present({ id, email }) }, email ?? '')
+}
+
+/** Returns the voter with the address from a cell, or without an address if the cell has no valid one. */
+function recipientAt({ address: _, ...voter }: MailRecipient, cell: string): MailRecipient {
+  const address = extractAddress(cell)
+  return address === undefined ? voter : { ...voter, address }
+}
+
+/** Finds the private credentials of voters. */
+export class RecipientCodes {
+  readonly #uuid: string
+  readonly #holders: readonly CredentialHolder[]
+  readonly #found = new Map<string, string>()
+  #next = 0
+
+  private constructor(uuid: string, holders: readonly CredentialHolder[]) {
+    this.#uuid = uuid
+    this.#holders = holders
+  }
+
+  static async open(uuid: string, directory: string): Promise<RecipientCodes> {
+    if ((await loadReturnSecrets(directory)).length > 0)
+      throw new OfficeError(
+        'only-letters',
+        textOf((t) => t.returnCodes.onlyLetters),
+      )
+    return new RecipientCodes(
+      uuid,
+      await readBytesAs(await credentialsIn(directory), CREDENTIALS_BYTES_MAX, readCredentials),
+    )
+  }
+
+  /**
+   * Returns the private credential for a voter's public credential. Public credentials are derived one by one
+   * until the voter is found. The register and the list of credentials usually have the same order, so a
+   * search normally takes one step.
+   */
+  async of({ voter }: Pick<MailRecipient, 'voter'>): Promise<string> {
+    while (!this.#found.has(voter) && this.#next < this.#holders.length) {
+      const { credential } = this.#holders[this.#next++]!
+      this.#found.set(toHex(publicCredential(credentialSecret(this.#uuid, credential))), credential)
+      await turn()
+    }
+    const code = this.#found.get(voter)
+    if (code !== undefined) return code
+    throw new OfficeError(
+      'credentials-invalid',
+      'the list of credentials and the register belong to different elections, ' +
+        'or one of them was changed: restore both from a backup',
+    )
+  }
+}

@@ -1,0 +1,145 @@
+/**
+ * Sends a mailing to voters, one e-mail after the other. A pass over the voters can be stopped at any moment,
+ * and the next pass continues with the unsent e-mails.
+ */
+import { randomUUID } from 'node:crypto'
+import { OfficeError } from '../base/error.ts'
+import { LOST_IN_A_ROW_MAX, REFUSED_IN_A_ROW_MAX } from './limits.ts'
+import type { MailLog } from './mail-log.ts'
+import { MailPacer } from './pacer.ts'
+import type { MailRecipient } from './recipients.ts'
+import type { MailRecord } from './record.ts'
+import type { DeliveryResult, MailConnection, MailServer } from './server.ts'
+import type { Mailing, MailText } from './text.ts'
+
+export interface MailingJob {
+  readonly mailing: Mailing
+  readonly book: MailLog
+  /** The recipients. A recipient gets the e-mail only if its state is `waiting` ({@link waitingAmong}). */
+  readonly recipients: readonly MailRecipient[]
+  /**
+   * Whether this job only resends the e-mail to individual voters. Such a job does not record the mailing as
+   * begun.
+   */
+  readonly isSingle?: boolean
+  /** Composes the e-mail for one recipient. */
+  readonly mailTo: (recipient: MailRecipient) => Promise<MailText>
+  readonly server: MailServer
+  readonly password: string
+}
+
+/** The signals that end a pass over the voters early. */
+export interface StopSignals {
+  /** Ends the pass once the current e-mail has been sent. */
+  readonly pause: AbortSignal
+  /** Ends the pass within seconds. Used when the program shuts down. */
+  readonly stop: AbortSignal
+}
+
+/**
+ * Returns the voters who have not got the mailing yet. Leaves out voters without an address, and voters whose
+ * last e-mail failed.
+ */
+export function waitingAmong(
+  recipients: readonly MailRecipient[],
+  mailing: Mailing,
+  record: MailRecord,
+): readonly MailRecipient[] {
+  return recipients.filter(
+    ({ voter, address }) =>
+      address !== undefined &&
+      record.stateOf(mailing, voter).what === 'waiting' &&
+      !record.failures.has(voter),
+  )
+}
+
+/**
+ * Sends the waiting e-mails. Fails if the mail server is faulty; the next call then sends the remaining
+ * e-mails.
+ */
+export async function sendMailing(job: MailingJob, { pause, stop }: StopSignals): Promise<void> {
+  const { mailing, book, recipients, server, password } = job
+  const record = await book.read()
+  // Addresses with the most failed attempts go last, because repeated failures can end the pass early.
+  const waiting = waitingAmong(recipients, mailing, record).toSorted(
+    (a, b) => record.triesOf(mailing, a.voter) - record.triesOf(mailing, b.voter),
+  )
+  if (job.isSingle !== true && waiting.length > 0)
+    await book.note({ what: 'begun', mailing, voters: record.progressOf(mailing).settled + waiting.length })
+
+  const signal = AbortSignal.any([pause, stop])
+  const pass = new Pass(job, stop)
+  const pacer = new MailPacer(server, password)
+  try {
+    for (let i = 0; i < waiting.length; ) {
+      const connection = await pacer.nextTurn(signal)
+      if (connection === undefined) return
+      if ((await pass.send(connection, waiting[i]!)) !== 'lost') i++
+    }
+  } finally {
+    pacer.hangUp()
+  }
+}
+
+/** One pass over the voters whose e-mails are waiting. */
+class Pass {
+  readonly #job: MailingJob
+  readonly #stop: AbortSignal
+  readonly #run = randomUUID()
+  #refused = 0
+  #lost = 0
+
+  constructor(job: MailingJob, stop: AbortSignal) {
+    this.#job = job
+    this.#stop = stop
+  }
+
+  /** Sends an e-mail, unless another desk has claimed it first. */
+  async send(
+    connection: MailConnection,
+    recipient: MailRecipient,
+  ): Promise<DeliveryResult['what'] | undefined> {
+    const { book, mailing, mailTo } = this.#job
+    const { voter, address } = recipient
+    const mail = await mailTo(recipient)
+    if (!(await book.claim(mailing, voter, this.#run))) return undefined
+
+    const outcome = await connection.send(address!, mail, this.#stop).catch(async (error: unknown) => {
+      await book.note({ what: 'waiting', mailing, voter })
+      throw error
+    })
+
+    if (outcome.what === 'handed') await book.note({ what: 'handed', mailing, voter })
+    // If the e-mail may or may not have been sent, it stays in the state `sending` until the clerk decides
+    // what to do.
+    else if (outcome.what !== 'unknown')
+      await book.note({
+        what: outcome.what === 'refused' ? 'refused' : 'waiting',
+        mailing,
+        voter,
+        reason: outcome.reason,
+      })
+    this.#count(outcome)
+    return outcome.what
+  }
+
+  /**
+   * Counts consecutive failures. Throws, which ends the pass, if there are so many that the problem must lie
+   * with the server rather than with individual addresses.
+   */
+  #count(outcome: DeliveryResult): void {
+    const { host } = this.#job.server
+    const isRefused = outcome.what === 'refused' || outcome.what === 'later'
+    const isLost = outcome.what === 'lost' || outcome.what === 'unknown'
+    this.#refused = isRefused ? this.#refused + 1 : 0
+    this.#lost = isLost ? this.#lost + 1 : 0
+
+    if (isRefused && this.#refused === REFUSED_IN_A_ROW_MAX)
+      throw new OfficeError(
+        'mail-all-refused',
+        `${host} has refused ${REFUSED_IN_A_ROW_MAX} voters one after the other: ${outcome.reason}`,
+      )
+    if (isLost && this.#lost === LOST_IN_A_ROW_MAX)
+      throw new OfficeError('mail-broken-off', `${host} has closed the connection again: ${outcome.reason}`)
+  }
+}

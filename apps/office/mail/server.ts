@@ -1,0 +1,341 @@
+/** Connects to the office's mail server, sends e-mails, and interprets the server's answers (RFC 5321). */
+import { isIP } from 'node:net'
+import { hostname } from 'node:os'
+import { Readable } from 'node:stream'
+import { domainToASCII } from 'node:url'
+import MailComposer from 'nodemailer/lib/mail-composer'
+import SMTPConnection from 'nodemailer/lib/smtp-connection'
+import { isFailure, OfficeError } from '../base/error.ts'
+import type { OAuth } from './grants.ts'
+import { CONNECT_TIMEOUT_MS, REPLY_TIMEOUT_MS, STOP_TIMEOUT_MS } from './limits.ts'
+import { isThisMachine } from './loopback.ts'
+import { redact } from './redact.ts'
+import { classifyReply, isPasswordOff, isSignInOff, reasonIn } from './smtp-errors.ts'
+import type { MailText } from './text.ts'
+import { AccessToken } from './token.ts'
+
+export { isThisMachine }
+
+/** The settings of the mail server and of the sender, without the password. */
+export interface MailServer {
+  readonly host: string
+  readonly port: number
+  /** When encryption begins: at once (`tls`), after the greeting (`starttls`), or never. */
+  readonly encryption: 'starttls' | 'tls' | 'none'
+  /** Empty if the server asks for no password. */
+  readonly user: string
+  /** If set, the user signs in with a token (XOAUTH2). */
+  readonly oauth?: OAuth | undefined
+  /** The sender's address and name. */
+  readonly from: string
+  readonly name: string
+  /** The Reply-To address. If empty, replies go to the sender's address. */
+  readonly replyTo: string
+  /** The number of e-mails a minute. */
+  readonly pace: number
+}
+
+/**
+ * The outcome of sending an e-mail. Only `refused` blames the address. `later` means that the e-mail can be
+ * sent again after some time, or when the sender's settings are mended. `lost` means that the connection
+ * broke before the server could take the e-mail. `unknown` means that the server may have taken it.
+ */
+export type DeliveryResult =
+  | { readonly what: 'handed' }
+  | { readonly what: 'refused' | 'later'; readonly reason: string }
+  | { readonly what: 'lost' | 'unknown'; readonly reason: string }
+
+type SMTPError = SMTPConnection.SMTPError
+
+/** Whether other people on the network could read the server's OAuth token. Such settings are refused. */
+export function exposesToken({
+  oauth,
+  encryption,
+  host,
+}: Pick<MailServer, 'oauth' | 'encryption' | 'host'>): boolean {
+  return oauth !== undefined && encryption === 'none' && !isThisMachine(host)
+}
+
+/**
+ * Returns the options for connecting. With `starttls`, encryption is required unless the server is on this
+ * machine.
+ */
+export function connectionOptions({ host, port, encryption }: MailServer): SMTPConnection.Options {
+  const isOptional = encryption === 'starttls' && isThisMachine(host)
+  return {
+    host,
+    port,
+    secure: encryption === 'tls',
+    requireTLS: encryption === 'starttls' && !isOptional,
+    ignoreTLS: encryption === 'none' || isOptional,
+    connectionTimeout: CONNECT_TIMEOUT_MS,
+    greetingTimeout: CONNECT_TIMEOUT_MS,
+    dnsTimeout: CONNECT_TIMEOUT_MS,
+    socketTimeout: REPLY_TIMEOUT_MS,
+  }
+}
+
+/**
+ * Returns the name for the greeting: the machine's full name, or else the sender's domain. Without a name,
+ * nodemailer says `[127.0.0.1]`, which Google's relay can refuse.
+ */
+export function greetingName(machine: string, from: string): string {
+  const isFull = machine.includes('.') && isIP(machine) === 0 && !/\.local(?:domain)?$/i.test(machine)
+  return domainToASCII(isFull ? machine : from.slice(from.lastIndexOf('@') + 1))
+}
+
+export class MailConnection {
+  readonly #smtp: SMTPConnection
+  readonly #server: MailServer
+  #isClosed = false
+
+  private constructor(server: MailServer) {
+    this.#server = server
+    this.#smtp = new SMTPConnection({
+      ...connectionOptions(server),
+      name: greetingName(hostname(), server.from),
+      // Under the name XOAUTH2, nodemailer would skip the handler and send the token as a password.
+      ...(server.oauth && { customAuth: { TOKEN: presentToken } }),
+    })
+    // Without this listener, an error between two commands would end the process. `#wait` handles the errors
+    // during a command.
+    this.#smtp.on('error', () => {})
+  }
+
+  /**
+   * Connects and signs in. On failure, throws an error that says what is wrong with the settings or the
+   * server. With OAuth, `password` is the secret for getting tokens, and connections can share a `token`.
+   */
+  static async open(
+    server: MailServer,
+    password: string,
+    token: AccessToken = new AccessToken(),
+  ): Promise<MailConnection> {
+    const { oauth, user } = server
+    if (oauth === undefined) return MailConnection.#connect(server, password)
+
+    const current = token.current
+    try {
+      if (current !== undefined) return await MailConnection.#connect(server, current)
+    } catch (error) {
+      // A service can withdraw a token before it expires.
+      if (!isFailure(error, 'mail-token-refused')) throw error
+    }
+    return MailConnection.#connect(server, await token.renew(oauth, user, password))
+  }
+
+  static async #connect(server: MailServer, password: string): Promise<MailConnection> {
+    const connection = new MailConnection(server)
+    const smtp = connection.#smtp
+    try {
+      await connection
+        .#wait((done) => smtp.connect(done))
+        .catch((error: SMTPError) => {
+          throw connectionError(server, error)
+        })
+      if (server.user !== '') await connection.#signIn(password)
+      return connection
+    } catch (error) {
+      smtp.close()
+      throw error
+    }
+  }
+
+  async #signIn(password: string): Promise<void> {
+    const smtp = this.#smtp
+    const { host, user, oauth } = this.#server
+    if (!smtp.allowsAuth && oauth === undefined)
+      throw new OfficeError(
+        'mail-login-unavailable',
+        `${host} takes no user and password on this connection; ` +
+          'leave the user empty, or choose another encryption',
+      )
+
+    const login = { user, pass: password, ...(oauth && { method: 'TOKEN' }) }
+    await this.#wait((done) => smtp.login(login, done)).catch((refusal: SMTPError) => {
+      const error = redactError(refusal, this.#server, password)
+      throw error.code === 'EAUTH' ? signInError(this.#server, error) : connectionError(this.#server, error)
+    })
+  }
+
+  /**
+   * Sends an e-mail to one address. Fails if the server refuses the sender, or with `mail-busy` if the sender
+   * has reached a limit, because all e-mails would then fail. Every failure closes the connection, because
+   * many servers accept nothing more on it.
+   */
+  async send(to: string, { subject, text }: MailText, signal?: AbortSignal): Promise<DeliveryResult> {
+    const { from, name, replyTo } = this.#server
+    const message = new MailComposer({
+      from: { name, address: from },
+      to: { name: '', address: to },
+      subject,
+      text,
+      ...(replyTo !== '' && { replyTo: { name: '', address: replyTo } }),
+      // Ask for no out-of-office replies (RFC 3834).
+      headers: { 'Auto-Submitted': 'auto-generated' },
+      disableFileAccess: true,
+      disableUrlAccess: true,
+    }).compile()
+    const bytes = await message.build()
+
+    let isUnderWay = false
+    const content = Readable.from(
+      (function* () {
+        isUnderWay = true
+        yield bytes
+      })(),
+    )
+
+    const stop = (): void => void setTimeout(() => this.#smtp.close(), STOP_TIMEOUT_MS).unref()
+    signal?.addEventListener('abort', stop, { once: true })
+    try {
+      // The composed envelope has its domains in ASCII, which servers without SMTPUTF8 require.
+      await this.#wait((done) => this.#smtp.send(message.getEnvelope(), content, done))
+      return { what: 'handed' }
+    } catch (error) {
+      this.close()
+      return this.#outcomeOf(error as SMTPError, isUnderWay)
+    } finally {
+      signal?.removeEventListener('abort', stop)
+    }
+  }
+
+  #outcomeOf(error: SMTPError, isUnderWay: boolean): DeliveryResult {
+    const { code, command, responseCode = 0 } = error
+    const reason = reasonOf(error)
+    const isAnswer = code === 'EENVELOPE' || code === 'EMESSAGE'
+    if (!isAnswer) return { what: isUnderWay ? 'unknown' : 'lost', reason }
+
+    const { cause, isGeneral } = classifyReply(reason, command === 'RCPT TO' ? 'recipient' : 'message')
+    // The server has not seen the recipient when it answers MAIL FROM.
+    if (isGeneral || (command === 'MAIL FROM' && responseCode > 0)) throw generalError(this.#server, error)
+    return { what: cause === 'address' ? 'refused' : 'later', reason }
+  }
+
+  /** Whether the connection can carry another e-mail. */
+  get isOpen(): boolean {
+    return !this.#isClosed && !this.#smtp.destroyed
+  }
+
+  /** Ends the connection with QUIT. */
+  close(): void {
+    if (this.isOpen) this.#smtp.quit()
+    this.#isClosed = true
+  }
+
+  /** Waits for the answer to a command, or for the end of the connection. */
+  #wait(start: (done: (error?: Error | null) => void) => void): Promise<void> {
+    const smtp = this.#smtp
+    return new Promise<void>((resolve, reject) => {
+      const ended = (): void => reject(new Error('the connection was closed'))
+      smtp.once('error', reject).once('end', ended)
+      start((error) => {
+        smtp.off('error', reject).off('end', ended)
+        if (error) reject(error)
+        else resolve()
+      })
+    })
+  }
+}
+
+/** Signs in by XOAUTH2, if the server offers it. */
+async function presentToken({
+  auth,
+  authMethods,
+  sendCommand,
+}: SMTPConnection.CustomAuthenticationContext): Promise<void> {
+  if (!authMethods.includes('XOAUTH2')) throw new Error('it does not offer XOAUTH2 on this connection')
+  const first = await sendCommand(`AUTH XOAUTH2 ${tokenProof(auth.user, auth.pass)}`)
+  // Google answers a wrong token with a challenge, and refuses only after an empty line.
+  const { response } = first.response.startsWith('334') ? await sendCommand('') : first
+  if (!response.startsWith('235')) throw new Error('the token was refused')
+}
+
+function tokenProof(user: string | undefined, token: string | undefined): string {
+  return base64(`user=${user}\x01auth=Bearer ${token}\x01\x01`)
+}
+
+function base64(text: string): string {
+  return Buffer.from(text).toString('base64')
+}
+
+/** Copies an error without the secret, in the forms that XOAUTH2, PLAIN and LOGIN send. */
+function redactError(error: SMTPError, { user, oauth }: MailServer, secret: string): SMTPError {
+  const sent = oauth ? [secret, tokenProof(user, secret)] : [`\0${user}\0${secret}`, secret].map(base64)
+  const message = redact(error.message, sent)
+  return Object.assign(new Error(message), error, { message, response: redact(error.response ?? '', sent) })
+}
+
+/** Returns the server's response in one line. */
+function reasonOf({ response, message }: SMTPError): string {
+  return reasonIn(response || message)
+}
+
+function signInError(server: MailServer, error: SMTPError): OfficeError {
+  const { host } = server
+  const reason = reasonOf(error)
+  if (classifyReply(reason).cause === 'later') return generalError(server, error)
+
+  if (isSignInOff(reason))
+    return new OfficeError(
+      'mail-sign-in-off',
+      `${host} allows no log-in by SMTP for ${server.user}: ${reason}; switch off "security defaults" in ` +
+        'Microsoft Entra and allow "Authenticated SMTP" for the mailbox, or use a relay',
+      error,
+    )
+  if (server.oauth !== undefined)
+    return new OfficeError(
+      'mail-token-refused',
+      `${host} refuses the token for ${server.user}: ${reason}; ` +
+        "check the server's name, that the mailbox allows SMTP, and that the application may use the mailbox",
+      error,
+    )
+  if (isPasswordOff(reason))
+    return new OfficeError(
+      'mail-password-off',
+      `${host} takes no ordinary password for this user: ${reason}; use OAuth, an app password or a relay`,
+      error,
+    )
+  return new OfficeError(
+    'mail-login-refused',
+    `${host} refuses the user or the password: ${error.message}`,
+    error,
+  )
+}
+
+/** Returns the error for an answer that holds up all e-mails. */
+function generalError(server: MailServer, error: SMTPError): OfficeError {
+  const { host, from } = server
+  const { responseCode = 0 } = error
+  const reason = reasonOf(error)
+  if (responseCode === 530 || responseCode === 538)
+    return new OfficeError('mail-login-missing', `${host} wants a user and a password: ${reason}`, error)
+  return classifyReply(reason).cause === 'later'
+    ? new OfficeError('mail-busy', `${host} takes no e-mails now: ${reason}; try again later`, error)
+    : new OfficeError('mail-sender-refused', `${host} takes no e-mails from ${from}: ${reason}`, error)
+}
+
+/** Matches Node.js' error codes for invalid certificates. */
+const CERTIFICATE = /CERT|SELF_SIGNED|UNABLE_TO_(?:GET|VERIFY)/
+
+function connectionError(server: MailServer, error: SMTPError): OfficeError {
+  const { host, port } = server
+  const { code, command, responseCode = 0, originalCode = '', timeoutType, message } = error
+  // A server that refuses to greet does speak SMTP. Only a lasting refusal of STARTTLS is about encryption.
+  if (responseCode >= 400 && (responseCode < 500 || command === 'CONN')) return generalError(server, error)
+
+  const at = `${host}, port ${port}`
+  if (CERTIFICATE.test(originalCode) || /certificate|altnames/i.test(message))
+    return new OfficeError('mail-certificate', `the certificate of ${at} is not valid: ${message}`, error)
+  if (code === 'EDNS') return new OfficeError('mail-host-unknown', `there is no server ${host}`, error)
+  const isOtherProtocol =
+    /SSL|TLS|EPROTO/.test(`${code} ${originalCode}`) || timeoutType === 'GREETING_TIMEOUT'
+  if (isOtherProtocol || code === 'EPROTOCOL')
+    return new OfficeError(
+      'mail-encryption',
+      `${at} does not speak this kind of encryption: ${message}; ` +
+        'port 465 wants it from the beginning, port 587 after the greeting',
+      error,
+    )
+  return new OfficeError('mail-unreachable', `${at} does not answer: ${message}`, error)
+}

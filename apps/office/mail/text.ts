@@ -1,0 +1,103 @@
+/**
+ * Checks and fills in the templates of e-mails to voters. A template is plain text with a few fields in
+ * braces. Fields are replaced in a single pass, so if a voter's name contains "{code}", that text is not
+ * expanded.
+ */
+import { cleanName } from '../importing/voters/names.ts'
+import { SUBJECT_LENGTH_MAX, TEXT_LENGTH_MAX } from './limits.ts'
+
+/**
+ * The kinds of mailing: a notice before the vote, the voting codes, a reminder to everybody, a reminder to
+ * those who have not voted, and the message that a ballot counts in the voter's name (`cast.ts`).
+ */
+export const MAILINGS = ['notice', 'codes', 'reminder', 'absent', 'cast'] as const
+export type Mailing = (typeof MAILINGS)[number]
+/** The mailings that a clerk can send only after reading a warning. */
+export type RiskyMailing = Extract<Mailing, 'codes' | 'absent' | 'cast'>
+
+export interface MailText {
+  readonly subject: string
+  readonly text: string
+}
+
+/**
+ * The values for the fields in an e-mail's template. `code` is the voting code, and `link` opens the voters'
+ * page without it. Only the `codes` mailing has these two fields. `papers` has the names of the voter's
+ * ballot papers; in the mailing `cast`, of those on which a ballot counts.
+ */
+export interface MailFields {
+  readonly voter: string
+  readonly code?: string
+  readonly link?: string
+  readonly papers?: string
+}
+
+/** An error in a text that a clerk has written. */
+export type MailTextError = 'missing' | 'long' | 'code-missing' | 'code-outside' | 'unknown-field'
+
+const FIELD = /\{(voter|code|link|papers)\}/g
+
+/**
+ * Disables the fields in untrusted text by turning their braces into parentheses. Otherwise the fields would
+ * be filled in, and a malicious election name could put each voter's code into a web address.
+ */
+export function disableFields(words: string): string {
+  return words.replace(FIELD, '($1)')
+}
+
+/** Prepares an election's name for use in a sentence, by removing line breaks and disabling fields. */
+export function quotedName(name: string): string {
+  return disableFields(name.replace(/[\s\p{Cc}]+/gu, ' ').trim())
+}
+
+/**
+ * Checks the subject and the text of an e-mail. `quoted` is a text that the e-mail quotes, such as the
+ * election's name. Unknown words in braces are allowed inside `quoted`, but `{code}` and `{link}` are checked
+ * everywhere.
+ */
+export function mailTextErrors(
+  mailing: Mailing,
+  { subject, text }: MailText,
+  quoted = '',
+): Readonly<Partial<Record<keyof MailText, MailTextError>>> {
+  const faults = { subject: checkSubject(subject, quoted), text: checkBody(mailing, text, quoted) }
+  return Object.fromEntries(Object.entries(faults).filter(([, fault]) => fault !== undefined))
+}
+
+function checkSubject(subject: string, quoted: string): MailTextError | undefined {
+  if (subject.trim() === '') return 'missing'
+  if (subject.length > SUBJECT_LENGTH_MAX) return 'long'
+
+  const fields = listFields(subject, quoted)
+  // A subject must not contain the voting code, because phones show subjects on the lock screen.
+  if (fields.some((field) => field === 'code' || field === 'link')) return 'code-outside'
+  return fields.every((field) => field === 'voter') ? undefined : 'unknown-field'
+}
+
+function checkBody(mailing: Mailing, text: string, quoted: string): MailTextError | undefined {
+  if (text.trim() === '') return 'missing'
+  if (text.length > TEXT_LENGTH_MAX) return 'long'
+
+  const fields = listFields(text, quoted)
+  const hasCode = fields.some((field) => field === 'code' || field === 'link')
+  const known = ['voter', 'code', 'link', 'papers']
+  if (fields.some((field) => !known.includes(field))) return 'unknown-field'
+  if (mailing === 'codes') return fields.includes('code') ? undefined : 'code-missing'
+  return hasCode ? 'code-outside' : undefined
+}
+
+/** Returns the words in braces, known or not. Those inside `quoted` count only if they are fields. */
+export function listFields(text: string, quoted = ''): readonly string[] {
+  const rest = disableFields(text).replaceAll(quotedName(quoted), '')
+  return [...text.matchAll(FIELD), ...rest.matchAll(/\{([^{}]*)\}/g)].map(([, name = '']) => name)
+}
+
+/**
+ * Composes the e-mail for one voter. The subject is always a single line, even if a field contains line
+ * breaks.
+ */
+export function writeMail({ subject, text }: MailText, fields: MailFields): MailText {
+  const fill = (part: string): string =>
+    part.replace(FIELD, (field, name: keyof MailFields) => fields[name] ?? field)
+  return { subject: cleanName(fill(subject).replace(/\p{Cc}/gu, ' ')), text: fill(text) }
+}

@@ -1,0 +1,231 @@
+/** Reads the ballot papers of a series from the network, or from a file for commands that work offline. */
+
+import { isDeepStrictEqual } from 'node:util'
+import * as z from 'zod'
+import {
+  type CertifiedElection,
+  type Client,
+  currentRecords,
+  type ElectionGroup,
+  type GroupMember,
+  readOriginals,
+} from '../../../../client/index.ts'
+import { isoTime, present, toHex } from '../../../../core/base/index.ts'
+import { checkedJson } from '../../../../core/base/json/index.ts'
+import {
+  MAX_SPARES,
+  type PaperSeries,
+  requireSeries,
+  splitDescription,
+} from '../../../../core/election/rules/index.ts'
+import {
+  closingOf,
+  companionOf,
+  type ElectionRecord,
+  eligibleOf,
+  hasEndedWithoutResult,
+  isCorrectedElectionCopy,
+  isPollId,
+  isSeriesId,
+  madeChanges,
+  membershipOf,
+  memberUuid,
+  openingOf,
+  provisionsOf,
+  statusOf,
+} from '../../../../core/ledger/index.ts'
+import { OfficeError, ofFile } from '../../base/error.ts'
+import { oneLine } from '../../base/format/text.ts'
+import { findLookalike } from '../../importing/drafts/labels.ts'
+import { isYes } from '../../importing/drafts/provisions.ts'
+import { loadShown } from '../../importing/tables/election-json.ts'
+
+/** What a registrar must know of a series to make its codes. A saved file has it, too. */
+export interface PapersPlan {
+  readonly id: string
+  readonly series: PaperSeries
+  readonly spares: number
+  readonly returnCodes?: boolean
+}
+
+/** A group of the kind `papers`. */
+export type PaperGroup = ElectionGroup & { readonly series: PaperSeries }
+
+export function isPaperGroup(group: ElectionGroup): group is PaperGroup {
+  return group.kind === 'papers'
+}
+
+/** Returns the group if it has ballot papers and all of them are drafted. Throws `unknown-election` otherwise. */
+export function requirePapers(group: ElectionGroup): PaperGroup {
+  const { id, kind, members, missing } = group
+  if (kind === 'meeting')
+    throw new OfficeError(
+      'unknown-election',
+      `${id} is a meeting; use psephos meeting, or give the uuid of its roster, ${memberUuid(id, 0)}`,
+    )
+  if (!isPaperGroup(group)) throw new OfficeError('unknown-election', `there is no series ${id}`)
+  if (missing.length === 0) return group
+  throw new OfficeError(
+    'unknown-election',
+    `only ${members.length} ballot papers of ${id} are drafted; ` +
+      'the administrator must repeat psephos election draft with the same file',
+  )
+}
+
+/** Reads the elections that share one set of codes: all ballot papers of a series, or exactly one election. */
+export async function fetchCodeGroup(client: Pick<Client, 'group'>, id: string): Promise<ElectionGroup> {
+  const group = await client.group(id)
+  if (group.kind === 'poll')
+    throw new OfficeError('unknown-election', `${id} is a poll; give the uuid of one electorate`)
+  return group.kind === 'election' ? group : requirePapers(group)
+}
+
+/** Whether an id may name ballot papers. Only for commands that have no network; the others read the group. */
+export function mayNamePapers(id: string): boolean {
+  return isSeriesId(id)
+}
+
+/** Whether an id may name a poll. Only the network knows, because an election's id can have the same form. */
+export function mayNamePoll(id: string): boolean {
+  return isPollId(id)
+}
+
+/** Whether an election is a ballot paper as first drafted. It then has the codes of its series. */
+export function isFirstPaper(record: ElectionRecord): boolean {
+  return companionOf(record).series?.kind === 'papers' && !isCorrectedElectionCopy(record)
+}
+
+/** Returns the member whose place an election holds or has held. */
+export function memberOf({ members }: ElectionGroup, { draft }: ElectionRecord): GroupMember | undefined {
+  return members.find(({ corrected, read }) =>
+    [...corrected, read].some(({ record }) => record.draft.uuid === draft.uuid),
+  )
+}
+
+/** Reads the group of a ballot paper or of its copy. For any other election, it reads no other members. */
+export async function fetchPapersAround(
+  client: Pick<Client, 'election' | 'group'>,
+  record: ElectionRecord,
+): Promise<PaperGroup | undefined> {
+  const [first] = await readOriginals(client, record)
+  const membership = membershipOf(first?.record ?? record)
+  if (membership?.series.kind !== 'papers') return undefined
+  const group = await client.group(membership.id)
+  return isPaperGroup(group) ? group : undefined
+}
+
+/** Returns the terms under which one set of codes is made for all papers. */
+export function papersPlan(group: PaperGroup): PapersPlan {
+  const spares = Math.min(...currentRecords(group).map((record) => provisionsOf(record).spares ?? 0))
+  // A corrected copy can differ from the other papers, but has codes of its own then.
+  const returnCodes = group.members.some(
+    ({ corrected, read }) => provisionsOf((corrected[0] ?? read).record).returnCodes,
+  )
+  return { id: group.id, series: group.series, spares, returnCodes }
+}
+
+/** Returns the cancelled papers and copies that gave out spares. */
+export function cancelledWithSpares({ members }: ElectionGroup): readonly CertifiedElection[] {
+  return members
+    .flatMap(({ corrected, read }) => [...corrected, read])
+    .filter(({ record }) => hasEndedWithoutResult(record))
+    .filter(({ record }) => madeChanges(record).some(({ request }) => 'spare' in request.change))
+}
+
+/**
+ * Refuses a series if its papers have different provisions, if one claims to be a corrected copy, or if two
+ * papers with return codes have the same name. The ledger compares only their times. This check skips ended
+ * papers and real copies.
+ */
+export function requireSameTerms({ members }: Pick<ElectionGroup, 'members'>): void {
+  const records = members
+    .filter(({ corrected, read }) => corrected.length === 0 && !hasEndedWithoutResult(read.record))
+    .map(({ read }) => read.record)
+  for (const record of records) {
+    const fault = findTermsFault(record, records[0]!) ?? findNameFault(record, records)
+    if (fault === undefined) continue
+    throw new OfficeError(
+      'papers-unlike',
+      `ballot paper "${oneLine(record.draft.name)}" ${fault}. ` +
+        'Do not sign; ask the administrator to withdraw the papers and draft new ones',
+    )
+  }
+}
+
+function findTermsFault(paper: ElectionRecord, first: ElectionRecord): string | undefined {
+  if (isCorrectedElectionCopy(paper))
+    return 'corrects another election, so its count would not wait for the other papers'
+  return isDeepStrictEqual(provisionsOf(paper), provisionsOf(first))
+    ? undefined
+    : `has other provisions than "${oneLine(first.draft.name)}", but one letter states the rules for both`
+}
+
+function findNameFault(paper: ElectionRecord, papers: readonly ElectionRecord[]): string | undefined {
+  if (!provisionsOf(paper).returnCodes) return undefined
+  return findLookalike(papers.map(({ draft }) => draft.name)) === paper.draft.name
+    ? 'has a name that looks like that of another paper, so voters could not tell their check numbers apart'
+    : undefined
+}
+
+/** Returns `oneBallot` for the letters if any paper has it. A corrected copy can differ from the others. */
+function oneBallotField(group: ElectionGroup): { readonly oneBallot?: true } {
+  const live = currentRecords(group).filter((record) => !hasEndedWithoutResult(record))
+  return live.some((record) => provisionsOf(record).oneBallot) ? { oneBallot: true } : {}
+}
+
+/** Returns the output of `election show --json`. Its times are those at which all papers are open. */
+export function papersJson(group: PaperGroup): object {
+  const { id, series, spares, returnCodes } = papersPlan(group)
+  const records = currentRecords(group)
+  const live = records.filter((record) => !hasEndedWithoutResult(record))
+  const timed = live.length > 0 ? live : records
+
+  return {
+    election: id,
+    name: series.name,
+    description: splitDescription(timed[0]!.draft.description).text,
+    opensAt: isoTime(Math.max(...timed.map(openingOf))),
+    closesAt: isoTime(Math.min(...timed.map(closingOf))),
+    ...present({ timeZone: companionOf(records[0]!).timeZone }),
+    series,
+    spares,
+    ...present({ provisions: companionOf(timed[0]!).provisions }),
+    ...oneBallotField(group),
+    ...(returnCodes && { returnCodes: true }),
+    papers: records.map((record) => ({
+      election: record.draft.uuid,
+      name: record.draft.name,
+      phase: record.phase,
+      status: statusOf(record),
+      ...(record.roll && { roll: toHex(record.roll.hash), voters: eligibleOf(record)?.voters }),
+      voted: record.voted,
+    })),
+  }
+}
+
+const SHOWN = z.looseObject({
+  election: z.string().refine(isSeriesId),
+  series: z.unknown(),
+  spares: z.coerce.number().int().min(0).max(MAX_SPARES),
+  returnCodes: z.unknown().optional(),
+  papers: z.array(z.looseObject({ election: z.string(), roll: z.string().optional() })),
+})
+
+export interface ShownPapers extends PapersPlan {
+  /** The hashes of the accepted rolls, by uuid. */
+  readonly rolls: ReadonlyMap<string, string | undefined>
+}
+
+/** Loads the saved output of `election show --json`; undefined if it is not about ballot papers. */
+export async function loadPapers(file: string): Promise<ShownPapers | undefined> {
+  const { data } = SHOWN.safeParse(await loadShown(file))
+  if (data === undefined) return undefined
+
+  const series = ofFile(
+    file,
+    checkedJson('election-invalid', () => requireSeries(data.series)),
+  )
+  const rolls = new Map(data.papers.map(({ election, roll }) => [election, roll]))
+  if (series.kind !== 'papers') return undefined
+  return { id: data.election, series, spares: data.spares, returnCodes: isYes(data.returnCodes), rolls }
+}

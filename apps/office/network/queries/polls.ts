@@ -1,0 +1,26 @@
+/** Warns of a poll whose electorates differ. */
+import { asResult, type Client, type ElectionGroup, pollDifferences } from '../../../../client/index.ts'
+import { pollIdIn } from '../../../../core/ledger/index.ts'
+import { type TranslatableMessage, warn } from '../../base/diagnostics/message.ts'
+import type { Reporter } from '../../base/diagnostics/reporter.ts'
+import { oneLine } from '../../base/format/text.ts'
+import { otherQuestionsMessage } from './other-questions.ts'
+
+/**
+ * Returns a warning if the electorates have different questions or descriptions. That can happen because a
+ * poll's id covers neither copies nor descriptions.
+ */
+export function descriptionMessages(group: ElectionGroup): readonly TranslatableMessage[] {
+  const { otherDescriptions, otherQuestions } = pollDifferences(group)
+  if (otherQuestions !== undefined) return [otherQuestionsMessage(otherQuestions)]
+  if (otherDescriptions === undefined) return []
+  return [(t) => t.otherDescriptions({ names: oneLine(otherDescriptions.join(', ')) })]
+}
+
+/** Warns a registrar if this election is part of a poll whose electorates have different descriptions. */
+export async function warnOfDescriptions(client: Client, uuid: string, reporter: Reporter): Promise<void> {
+  // This spares the download of a series.
+  if (pollIdIn(uuid) === undefined) return
+  const group = await asResult(client.wholeGroup(uuid))
+  if (group.ok) for (const message of descriptionMessages(group.value)) warn(reporter, message)
+}

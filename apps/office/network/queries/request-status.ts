@@ -1,0 +1,269 @@
+/**
+ * Says from an election's certified record how a request stands. Changes of plans have requests from protocol
+ * version 4 on, and all other acts of several registrars from version 5 on.
+ */
+import type { CertifiedGenesis } from '../../../../client/index.ts'
+import { equalBytes, sha256Hex, toHex, utf8 } from '../../../../core/base/index.ts'
+import {
+  agreedTotals,
+  applies,
+  type ChangeRequest,
+  closingOf,
+  countMissingSignatures,
+  type ElectionRecord,
+  faultOfChange,
+  findRegistrarActError,
+  isBeforeCount,
+  isPlanChange,
+  isSameRegistrarAct,
+  type MadeAct,
+  madeChanges,
+  maxWaitBeforeCountMsOf,
+  type PlanChange,
+  provisionsOf,
+  registrarsOf,
+  statusOf,
+  successionsOf,
+  supportersOf,
+  type WaitingRequest,
+  type WholeAct,
+  type WithStatus,
+} from '../../../../core/ledger/index.ts'
+import { nameOf } from '../party-names.ts'
+import { type Decision, findLaterDecisions } from './later-decisions.ts'
+
+/** A request in one election. */
+export interface RequestedChange<A extends WholeAct = PlanChange> {
+  readonly record: ElectionRecord
+  readonly request: Omit<ChangeRequest, 'change'> & { readonly change: A }
+  /** The request of protocol version 5 of which this is a part: its id in the ledger, and its size. */
+  readonly whole?: Pick<WaitingRequest, 'id' | 'elections'> | undefined
+  /** The seats without which a succession is made. Only its plan knows them. */
+  readonly vacant?: readonly number[] | undefined
+}
+
+export interface ChangeStatus<A extends WholeAct = PlanChange> extends RequestedChange<A> {
+  /** A request has *lapsed* if it has expired, has no signature, has become impossible, or is outdated. */
+  readonly state: 'made' | 'waiting' | 'lapsed'
+  /** The seats of the registrars whose signatures hold. */
+  readonly signers: readonly number[]
+  /** Number of signatures that the request lacks in this election. It may lack some in others. */
+  readonly missing: number
+  /** Set if the request is outdated: the ledger would take a signature, but these decisions came later. */
+  readonly outdatedBy?: readonly Decision[]
+}
+
+/** A request for any act, and its status. */
+export type AnyRequested = RequestedChange<WholeAct>
+export type AnyStatus = ChangeStatus<WholeAct>
+
+/** Length of a request's id. With 160 bits, no registrar can make two requests with the same id. */
+export const ID_DIGITS = 40
+
+/** Returns the id by which people name a change. It is the same in every election, and stays once it is made. */
+export function requestId({ change, reason, expiresAt }: ChangeRequest): string {
+  const fields = Object.entries(change).map(
+    ([key, value]) => `${key}=${value instanceof Uint8Array ? toHex(value) : value}`,
+  )
+  return sha256Hex(utf8(JSON.stringify([fields.sort(), reason, expiresAt]))).slice(0, ID_DIGITS)
+}
+
+/** Returns the id by which people name a request for any act. */
+export function idOf(requested: AnyRequested): string {
+  return isChange(requested) ? requestId(requested.request) : toHex(requested.whole!.id).slice(0, ID_DIGITS)
+}
+
+export function isChange<T extends AnyRequested>(requested: T): requested is T & RequestedChange {
+  return isPlanChange(requested.request.change)
+}
+
+/** Describes why an act is impossible in an election of any protocol version; undefined if it is possible. */
+export function obstacleTo(record: ElectionRecord, act: WholeAct, now: number): string | undefined {
+  return isPlanChange(act) ? faultOfChange(record, act, now) : findRegistrarActError(record, act, now)
+}
+
+interface Pending extends AnyRequested, Pick<WaitingRequest, 'signers' | 'retracted'> {
+  readonly missing: number
+}
+
+/** Returns all requests that a record holds, including those that have expired or become impossible. */
+export function pendingIn(record: ElectionRecord): readonly Pending[] {
+  const older = (record.changes?.pending ?? []).map((pending) => ({
+    ...pending,
+    record,
+    missing: record.draft.registrarThreshold - supportersOf(pending).length,
+  }))
+  const newer = (record.requests?.waiting ?? []).map((pending) => {
+    const { id, elections, act: change, reason, expiresAt, signers, retracted } = pending
+    const request = { change, reason, expiresAt }
+    const missing = countMissingSignatures(record, pending)
+    return { record, request, whole: { id, elections }, signers, retracted, missing }
+  })
+  return [...older, ...newer]
+}
+
+export function pendingOf({ record, request, whole }: AnyRequested): Pending | undefined {
+  return pendingIn(record).find((pending) =>
+    whole && pending.whole
+      ? equalBytes(whole.id, pending.whole.id)
+      : isSameRequested(pending.request, request),
+  )
+}
+
+export function isSameRequested(a: AnyRequested['request'], b: AnyRequested['request']): boolean {
+  const { change, reason, expiresAt } = a
+  return reason === b.reason && expiresAt === b.expiresAt && isSameRegistrarAct(change, b.change)
+}
+
+/** Returns who has made a change or `unstrike` by this request, or any other act by any request. */
+export function agreementOn({ record, request, whole }: AnyRequested): MadeAct | undefined {
+  const { change: act } = request
+  const { ending } = record
+  if (isPlanChange(act)) return madeChanges(record).find((made) => isSameRequested(made.request, request))
+
+  switch (act.kind) {
+    case 'unstrike':
+      return whole && record.unstrikes?.find(({ id }) => equalBytes(id, whole.id))
+    case 'release':
+      return ending?.release
+    case 'declare': {
+      const made = ending?.declaration
+      const isAlike = act.acceptsDifference === record.reconciliation?.isAccepted
+      return made && isAlike && isSameRegistrarAct(act, { ...act, lots: made.lots }) ? made : undefined
+    }
+    case 'totals': {
+      const totals = agreedTotals(record)
+      return totals && isSameRegistrarAct(act, { ...act, totals }) ? ending?.totals : undefined
+    }
+    case 'succeed':
+      return successionsOf(record).find((succession) =>
+        isSameRegistrarAct(act, { ...succession, kind: act.kind }),
+      )
+  }
+}
+
+/** Says how a request stands in one election. `group` may have the other elections that the request names. */
+export function outcomeOf<A extends WholeAct>(
+  asked: RequestedChange<A>,
+  now: number = Date.now(),
+  group: readonly ElectionRecord[] = [],
+): ChangeStatus<A> {
+  const { record, request, vacant } = asked
+  const pending = now < request.expiresAt ? pendingOf(asked) : undefined
+  const common = { record, request, whole: asked.whole ?? pending?.whole, ...(vacant && { vacant }) }
+
+  const made = agreementOn(asked)
+  if (made !== undefined) return { ...common, state: 'made', signers: made.signers, missing: 0 }
+  if (pending === undefined) {
+    const unsigned = { act: request.change, signers: [], retracted: [] }
+    return {
+      ...common,
+      state: 'lapsed',
+      signers: [],
+      missing: countMissingSignatures(record, unsigned, vacant),
+    }
+  }
+
+  const signers = supportersOf(pending)
+  // The signers of a request for several elections may all have their seats in the other ones.
+  const isUnsigned = pending.signers.length === 0 && (pending.whole?.elections ?? 1) > 1
+  const isOpen = (signers.length > 0 || isUnsigned) && obstacleTo(record, request.change, now) === undefined
+  const missing = countMissingSignatures(record, { ...pending, act: request.change }, vacant)
+
+  const outdatedBy = isOpen ? findLaterDecisions(common, group) : []
+  if (outdatedBy.length > 0) return { ...common, state: 'lapsed', signers, missing, outdatedBy }
+  return { ...common, state: isOpen ? 'waiting' : 'lapsed', signers, missing }
+}
+
+/** Returns the time at which a count begins without a release; undefined if it never does. */
+export function countDeadline(record: ElectionRecord, isHeld: boolean): number | undefined {
+  if (provisionsOf(record).reconcile) return undefined
+  return record.course?.heldUntil ?? closingOf(record) + (isHeld ? maxWaitBeforeCountMsOf(record) : 0)
+}
+
+/** Returns the time from which a waiting request can no longer be signed. */
+export function lapsesAt({ record, request: { expiresAt, change } }: AnyRequested): number {
+  if (['totals', 'declare', 'succeed'].includes(change.kind) || !isBeforeCount(record)) return expiresAt
+
+  // From protocol version 5 on, a count waits for a request that lacks signatures.
+  const holdsCount = applies('endings', record) && change.kind !== 'open' && change.kind !== 'close'
+  const end = countDeadline(record, holdsCount) ?? (holdsCount ? Infinity : closingOf(record))
+  // The network gives out no code after the closing, even while the count waits.
+  const codesEnd = 'spare' in change && applies('removals', record) ? closingOf(record) : Infinity
+  return Math.min(expiresAt, end, codesEnd, change.kind === 'move' ? change.to : Infinity)
+}
+
+/** Returns the requests of these elections that can still be signed, whatever their act. */
+export function waitingActs(
+  records: readonly ElectionRecord[],
+  now: number = Date.now(),
+  group: readonly ElectionRecord[] = records,
+): readonly AnyStatus[] {
+  return listStatuses(records, now, group).filter(({ state }) => state === 'waiting')
+}
+
+/** Returns the requests for changes of plans that can still be signed. */
+export function waitingRequests(
+  records: readonly ElectionRecord[],
+  now: number = Date.now(),
+): readonly ChangeStatus[] {
+  return waitingActs(records, now).filter(isChange)
+}
+
+/**
+ * Returns the lapsed requests whose signatures are worth taking back: outdated ones, for which a count waits, and
+ * closings that more ballots can make possible.
+ */
+export function dormantRequests(
+  records: readonly ElectionRecord[],
+  now: number = Date.now(),
+): readonly AnyStatus[] {
+  return listStatuses(records, now, records).filter(({ record, state, signers, request, outdatedBy }) => {
+    const isClosing = isBeforeCount(record) && ['move', 'close'].includes(request.change.kind)
+    return outdatedBy !== undefined || (state === 'lapsed' && signers.length > 0 && isClosing)
+  })
+}
+
+function listStatuses(
+  records: readonly ElectionRecord[],
+  now: number,
+  group: readonly ElectionRecord[],
+): readonly AnyStatus[] {
+  return records.flatMap(pendingIn).map((pending) => outcomeOf(pending, now, group))
+}
+
+/** Returns the registrars that have signed a waiting request and retracted. They cannot sign it again. */
+export function retractorsOf(asked: AnyRequested): readonly number[] {
+  return pendingOf(asked)?.retracted ?? []
+}
+
+/** Returns the registrars that can still sign a request. */
+export function awaitedBy(outcome: AnyStatus): readonly number[] {
+  if (outcome.state !== 'waiting') return []
+  const { record, request, signers } = outcome
+  const act = request.change
+  const done = [...signers, ...retractorsOf(outcome), ...(outcome.vacant ?? [])]
+  const isLeaving = (key: Uint8Array): boolean =>
+    act.kind === 'succeed' && act.office === 'registrar' && equalBytes(key, act.leaving)
+  return registrarsOf(record).flatMap((key, seat) => (done.includes(seat) || isLeaving(key) ? [] : [seat]))
+}
+
+/** Names the present holders of these seats. With `time`, names those who held them then. */
+export function registrarNames(
+  { draft, requests }: Pick<ElectionRecord, 'draft' | 'requests'>,
+  seats: readonly number[],
+  genesis: Pick<CertifiedGenesis, 'nameOf'>,
+  time: number = Infinity,
+): readonly string[] {
+  const then = requests && {
+    ...requests,
+    successions: requests.successions.filter((succession) => succession.time < time),
+  }
+  const keys = registrarsOf({ draft, ...(then && { requests: then }) })
+  return seats.map((seat) => nameOf(genesis, 'registrar', keys[seat]!))
+}
+
+/** Names the status for people. */
+export function statusText(election: WithStatus): string {
+  return statusOf(election).replace('-', ' ')
+}

@@ -1,0 +1,49 @@
+/** Shows a trustee's commands all elections of the network, from a validator's own chain or from peers. */
+import type { Client, ElectionWithCeremony, TrustRoot } from '../../../client/index.ts'
+import { electionCeremony, elections, protocolVersionAt } from '../../../core/ledger/index.ts'
+import { loadCheckedState, openAndMigrateChainStore } from '../../../node/offline/index.ts'
+import type { Database } from '../../../storage/index.ts'
+import { type Reporter, throttleProgress } from '../base/diagnostics/reporter.ts'
+
+export interface ChainView {
+  /** The height, time and protocol version of a finalised block. */
+  readonly height: number
+  readonly time: number
+  readonly version: number
+  /** Yields each election that was drafted up to that block. Throws if one cannot be read. */
+  elections(): AsyncIterable<ElectionWithCeremony> | Iterable<ElectionWithCeremony>
+}
+
+/** Returns the view of a stopped node's database; undefined if it has no block. */
+export async function loadChainView(database: Database, trust: TrustRoot): Promise<ChainView | undefined> {
+  const store = await openAndMigrateChainStore(database, trust.networkId)
+  if (store.height() === 0) return undefined
+
+  const state = await loadCheckedState(store, trust)
+  const { height, time } = state.head
+  return {
+    height,
+    time,
+    version: protocolVersionAt(state, height),
+    elections: () =>
+      elections(state).map((record) => ({ record, ceremony: electionCeremony(state, record.draft.uuid)! })),
+  }
+}
+
+/** Returns the view that a quorum has certified. */
+export async function fetchChainView(
+  client: Pick<Client, 'everyElection' | 'election'>,
+  reporter: Reporter,
+): Promise<ChainView> {
+  const { uuids, ...head } = await client.everyElection()
+  return {
+    ...head,
+    async *elections() {
+      const tell = throttleProgress(reporter)
+      for (const [done, uuid] of uuids.entries()) {
+        tell(() => `read ${done} of ${uuids.length} elections`)
+        yield await client.election(uuid)
+      }
+    },
+  }
+}

@@ -1,0 +1,6 @@
+/** The files of this room that other apps may use. */
+export * from './chain-view.ts'
+export * from './forget.ts'
+export * from './forget-plan.ts'
+export * from './standalone.ts'
+export * from './trustee-home.ts'

@@ -1,0 +1,236 @@
+/**
+ * Runs a trustee on its own, without a validator (`psephos trustee run`). The trustee gets its data from
+ * peers.
+ *
+ * Like a daemon, the trustee locks the home's database, so that only one process runs in a home. A second
+ * database stores the newest verified block header. The trustee accepts a new validator set only if a quorum
+ * of the set that it already knows has signed the change (T22). It starts from the checkpoint in its home,
+ * and extends that file.
+ */
+
+import { mkdir } from 'node:fs/promises'
+import { join } from 'node:path'
+import {
+  type Client,
+  type ClientConnection,
+  checkpointHeadOrGenesis,
+  classifyCheckpointRelation,
+  createRecount,
+  NO_CHANGES,
+  PsephosError,
+  type TrustRoot,
+  wrapReader,
+} from '../../../client/index.ts'
+import { Mutex } from '../../../core/base/index.ts'
+import { isWebSocket } from '../../../network/multiaddrs.ts'
+import {
+  applyDefaultSettings,
+  dataPaths,
+  deriveTrusteePublicKey,
+  type Home,
+  homeKeyFiles,
+  loadCheckpointIntoTrustRoot,
+} from '../../../node/home/index.ts'
+import { createVerifierPool } from '../../../node/index.ts'
+import { openDecryptionRecords } from '../../../node/safety/index.ts'
+import {
+  createServiceStopHandle,
+  type Logger,
+  NodeError,
+  rethrowAsNodeError,
+  type ServiceLifetime,
+  stopOnAbort,
+  systemClock,
+  systemRandom,
+  type Timer,
+  toNodeErrorWithAdvice,
+} from '../../../node/system/index.ts'
+import {
+  createShuffleVerifier,
+  LIGHT_SYNC_MS,
+  runMixJobOnThread,
+  Trustee,
+} from '../../../node/trustee/index.ts'
+import { type Database, openLevelDatabase } from '../../../storage/index.ts'
+import { fetchWeightFacts } from '../acts/consequences/public-figures.ts'
+import { giveCheckpoint, hasOtherValidators, newerCheckpoint } from '../founding/checkpoint.ts'
+import { connectToValidators } from '../network/connection.ts'
+import { createClientBoard } from './client-board.ts'
+
+interface Options {
+  readonly home: Home
+  /** Multiaddrs of at least two peers, unless the network has only one validator. */
+  readonly peers: readonly string[]
+  readonly pollMs: number
+  readonly logger: Logger
+  readonly signal?: AbortSignal
+}
+
+interface TrusteeProcess extends Pick<ServiceLifetime, 'stop' | 'done'> {
+  readonly publicKey: Uint8Array
+}
+
+/**
+ * Runs the trustee of a home until the signal is aborted or `stop` is called. Rejects with a `NodeError` if
+ * it cannot start.
+ */
+export async function startTrustee(givenOptions: Options): Promise<TrusteeProcess> {
+  const { home, peers } = givenOptions
+  const options = { ...givenOptions, logger: givenOptions.logger.child({ trustee: home.settings.name }) }
+  const seed = home.keys.trusteeSeed
+  if (seed === undefined)
+    throw new NodeError(
+      'key-missing',
+      `there is no ${homeKeyFiles(home.directory).trusteeSeed.path}: this is not the home of a trustee`,
+    )
+
+  const trust = await loadCheckpointIntoTrustRoot(home.directory, home)
+  const names = new Set(peers.map((address) => /\/p2p\/([^/]+)$/.exec(address)?.[1] ?? address))
+  // A trustee that was set up with a lone founder's address must still start after it has saved a checkpoint.
+  if (
+    names.size <
+    Math.min(2, trust.genesis.validators.length, checkpointHeadOrGenesis(trust).validators.length)
+  ) {
+    const known = names.size === 1 ? 'only one is' : 'none is'
+    throw new NodeError(
+      'too-few-peers',
+      `a trustee reads from at least two peers, and ${known} known; name more with --peer, or in node.yaml`,
+    )
+  }
+
+  const { data, database } = dataPaths(home.directory)
+  await mkdir(data, { recursive: true, mode: 0o700 })
+  const lock = await openLevelDatabase(database).catch(rethrowAsNodeError)
+  try {
+    return await run(options, seed, lock, await connectTo(options, trust, join(data, 'light')))
+  } catch (error) {
+    await lock.close().catch(() => undefined)
+    throw toNodeErrorWithAdvice(error)
+  }
+}
+
+function connectTo({ peers, logger }: Options, trust: TrustRoot, path: string): Promise<ClientConnection> {
+  return connectToValidators(
+    {
+      trust,
+      peers,
+      rotates: true,
+      canDial: (address) => !isWebSocket(address),
+    },
+    {
+      openDatabase: () => openLevelDatabase(path),
+      onWarning: (warning) => logger.warn('a peer', { warning }),
+    },
+  ).catch((error: unknown) => {
+    if (!(error instanceof PsephosError)) throw error
+    throw new NodeError('storage-damaged', `${path}: ${error.message}`)
+  })
+}
+
+async function run(
+  { home, peers, pollMs, logger, signal }: Options,
+  seed: Uint8Array,
+  lock: Database,
+  connection: ClientConnection,
+): Promise<TrusteeProcess> {
+  const { reader, transport } = connection
+  const clock = systemClock
+  const publicKey = deriveTrusteePublicKey(seed)
+
+  let closing: Promise<void> | undefined
+  /**
+   * Stops the components in the reverse of their start order, with one exception. The transport stops before
+   * the trustee does, to abort any requests to peers that do not answer.
+   */
+  const close = async (): Promise<void> => {
+    stopPolling()
+    stopFollowing()
+    const stopped = trustee.stop()
+    await transport.stop()
+    await stopped
+    await syncs.waitForUnlock()
+    await connection.close()
+    await lock.close()
+    logger.info('stopped')
+  }
+  const closeOnce = (): Promise<void> => {
+    closing ??= close()
+    return closing
+  }
+  const lifetime = createServiceStopHandle('trustee', closeOnce, { logger })
+  const onFailure = lifetime.fail
+
+  const client = wrapReader(reader)
+  const { verifierThreads: threads, trusteeMinVoters: minVoters = 0 } = applyDefaultSettings(home.settings)
+  const startVerifier = () => createVerifierPool({ threads, logger, onFailure })
+  const board = createClientBoard(publicKey, {
+    client,
+    clock,
+    loadWeightFacts: (record) => fetchWeightFacts(client, record, Number.POSITIVE_INFINITY),
+    checkTally: createRecount({
+      networkId: home.networkId,
+      transport,
+      peers,
+      client,
+      clock,
+      startVerifier,
+      checkShuffle: createShuffleVerifier(runMixJobOnThread),
+    }),
+    onPeers: (areThere, reason) => {
+      if (closing !== undefined) return
+      if (areThere) logger.info('peers answer again')
+      else logger.warn('no peer answers; trying again', { reason })
+    },
+  })
+
+  const decryptions = openDecryptionRecords(home.directory)
+  const trustee = new Trustee(
+    { networkId: home.networkId, seed, months: home.keys.trusteeMonths, minVoters },
+    { clock, random: systemRandom, board, decryptions, logger, onFailure },
+  )
+
+  const stopPolling = repeatEvery(pollMs, () => trustee.refreshDuties())
+  const syncs = new Mutex()
+  const followChain = createChainFollower(client, reader.trust, home.directory)
+  /**
+   * Verifies and stores the newest block header, so that a restart continues from there. Errors can be
+   * ignored here: a fork would also be reported by the trustee's next read.
+   */
+  const follow = (): void => void syncs.runExclusive(followChain).catch(() => undefined)
+  const stopFollowing = repeatEvery(LIGHT_SYNC_MS, follow)
+
+  follow()
+  trustee.start()
+  logger.info('started', { peers: peers.length })
+  await stopOnAbort(signal, lifetime)
+  return { publicKey, stop: lifetime.stop, done: lifetime.done }
+}
+
+/** Returns a function that follows the chain, and saves the checkpoint after a change of validators. */
+function createChainFollower(client: Client, trust: TrustRoot, directory: string): () => Promise<void> {
+  let saved = trust
+  return async () => {
+    const followed = await client.light.sync()
+    if (!followed.ok || !hasOtherValidators(saved, followed.value.head.validators)) return
+    const checkpoint = await newerCheckpoint({ client })
+    if (
+      checkpoint === undefined ||
+      classifyCheckpointRelation(checkpoint, saved.checkpoint ?? NO_CHANGES) !== 'newer'
+    )
+      return
+    await giveCheckpoint(directory, { ...trust, checkpoint })
+    saved = { ...trust, checkpoint }
+  }
+}
+
+function repeatEvery(ms: number, action: () => void): () => void {
+  let timer: Timer
+  const wind = (): void => {
+    timer = systemClock.setTimer(ms, () => {
+      wind()
+      action()
+    })
+  }
+  wind()
+  return () => timer.cancel()
+}

@@ -42,6 +42,8 @@ export {
   type PsephosErrorCode,
   unlessUnknown,
 } from './error.ts'
+export * from './governance/intent.ts'
+export * from './governance/vacancy.ts'
 export {
   checkpointHeadOrGenesis,
   classifyCheckpointRelation,

@@ -133,11 +133,6 @@ export const LIGHT_WATCH_MS = 500
 /** Maximum value of `--trusting-period`: ten years. Without that option, trust never expires. */
 export const TRUSTING_DAYS_MAX = 3650
 /**
- * The number of blocks after which a decision takes effect on a test network. It is small, so that this takes
- * seconds instead of an hour.
- */
-export const TESTNET_NOTICE_BLOCKS = 10
-/**
  * Minimum length of the prefix by which a user can name a motion's id. Even among a thousand motions, two ids
  * are unlikely to share this many digits by chance.
  */
@@ -173,10 +168,6 @@ export const ADMISSION_S = 3600
 export const ADMISSION_S_MAX: number = 7 * 86_400
 /** Minimum number of blocks in which the motion of an admission can become final. */
 export const ADMISSION_BLOCKS_MIN = 12
-/** How many blocks the motion of a lone validator gets to reach the chain, even while blocks come quickly. */
-export const LONE_MOTION_BLOCKS = 60
-/** How long validators get at least to approve an upgrade, unless theirs is a test network. */
-export const UPGRADE_APPROVAL_MS = 86_400_000
 
 /** Maximum number of attempts to notify systemd. Each fails if a busy systemd takes over 5 seconds. */
 export const NOTIFY_ATTEMPTS_MAX = 6

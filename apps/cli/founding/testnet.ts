@@ -3,6 +3,7 @@
  * administrator and for registrars.
  */
 import { basename, join, resolve } from 'node:path'
+import { TESTNET_NOTICE_BLOCKS } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import {
   DEFAULT_PARAMETERS,
@@ -30,7 +31,6 @@ import {
   writeNewFile,
 } from '../../office/base/index.ts'
 import { createFounderHome, createOfficeKey, foundNetwork, joinNetwork } from '../../office/founding/index.ts'
-import { TESTNET_NOTICE_BLOCKS } from '../limits.ts'
 import { findFreePorts } from '../ports.ts'
 
 export interface TestnetOptions {

@@ -3,7 +3,13 @@
  * deadlines as block heights.
  */
 
-import { type CertifiedGenesis, type CertifiedGovernance, certifiedGenesis } from '../../../client/index.ts'
+import {
+  type CertifiedGenesis,
+  type CertifiedGovernance,
+  certifiedGenesis,
+  heightText,
+  isSameChange,
+} from '../../../client/index.ts'
 import {
   durationText,
   equalBytes,
@@ -40,7 +46,6 @@ import {
 import { indent, localTime, versionIn } from '../../office/base/index.ts'
 import { type NetworkConnection, nameOf } from '../../office/network/index.ts'
 import { addressLines } from './addresses.ts'
-import { heightText, isSameChange } from './intent.ts'
 
 export interface GovernanceState {
   readonly read: CertifiedGovernance

@@ -4,7 +4,7 @@
  */
 
 import { setTimeout as wait } from 'node:timers/promises'
-import type { CertifiedGovernance } from '../../../client/index.ts'
+import { type CertifiedGovernance, defaultHeight } from '../../../client/index.ts'
 import { durationText, equalBytes, toHex } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import {
@@ -42,7 +42,6 @@ import {
   type SentMotion,
 } from './decisions.ts'
 import { confirmEffects } from './effects.ts'
-import { defaultHeight } from './intent.ts'
 import { confirmUpgrade } from './releases.ts'
 import { requireMeant } from './short-id.ts'
 

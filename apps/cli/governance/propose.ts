@@ -2,7 +2,18 @@
  * Implements `psephos governance propose`, with which a validator proposes a measure. Proposing also counts
  * as that validator's approval.
  */
-import type { CertifiedGovernance } from '../../../client/index.ts'
+import {
+  buildJoining,
+  buildLeaving,
+  buildParameterChange,
+  type CertifiedGovernance,
+  defaultHeight,
+  heightText,
+  type IntentRejection,
+  isSameChange,
+  type MeasureIntent,
+  scheduleMeasure,
+} from '../../../client/index.ts'
 import { ok, type Result, shell, toHex } from '../../../core/base/index.ts'
 import {
   applies,
@@ -25,17 +36,6 @@ import { requireUsableAddresses } from './addresses.ts'
 import type { GovernanceState } from './decisions.ts'
 import { confirmEffects } from './effects.ts'
 import { type DecideOptions, nextMotionStep, sendAndReport, withValidator } from './governance.ts'
-import {
-  buildJoining,
-  buildLeaving,
-  buildParameterChange,
-  defaultHeight,
-  heightText,
-  type IntentRejection,
-  isSameChange,
-  type MeasureIntent,
-  scheduleMeasure,
-} from './intent.ts'
 import { confirmUpgrade } from './releases.ts'
 
 type BuildIntent = (decided: Genesis) => Result<MeasureIntent, IntentRejection>

@@ -2,6 +2,14 @@
  * Implements `psephos admit`. It compares a fingerprint, and then makes the same motion or approval as
  * `psephos governance`.
  */
+
+import {
+  buildJoining,
+  isSameChange,
+  type MeasureIntent,
+  scheduleMeasure,
+  vacancy,
+} from '../../../client/index.ts'
 import { quorum } from '../../../consensus/index.ts'
 import { durationText, equalBytes, optionArgs, shell, toHex } from '../../../core/base/index.ts'
 import {
@@ -18,12 +26,10 @@ import {
 import type { Card } from '../../../node/home/index.ts'
 import { orFail, REPLY_BYTES_MAX, readBytesAs, usageError, versionIn } from '../../office/base/index.ts'
 import { checkAge, decodeReply, fingerprintOfCards, mismatchOf } from '../../office/founding/index.ts'
-import { vacancy } from '../../office/importing/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { addressLines, requireUsableAddresses } from '../governance/addresses.ts'
 import { type GovernanceState, outcomeText, readGovernanceState } from '../governance/decisions.ts'
 import { type DecideOptions, hasApproved, sendApproval, withValidator } from '../governance/governance.ts'
-import { buildJoining, isSameChange, type MeasureIntent, scheduleMeasure } from '../governance/intent.ts'
 import { sendMotion } from '../governance/propose.ts'
 import { ADMISSION_BLOCKS_MIN } from '../limits.ts'
 import { requireAgreement, requireDictated } from './prompts.ts'

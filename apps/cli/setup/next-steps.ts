@@ -1,5 +1,5 @@
 /** The texts with which `psephos setup` ends. Each says what the operator does next. */
-import type { CertifiedGovernance, TrustRoot } from '../../../client/index.ts'
+import { type CertifiedGovernance, hasVacancy, heightText, type TrustRoot } from '../../../client/index.ts'
 import { maxFaulty } from '../../../consensus/index.ts'
 import { shell, toHex } from '../../../core/base/index.ts'
 import { type Genesis, NOTICE_BLOCKS, noticeBlocks } from '../../../core/ledger/index.ts'
@@ -12,8 +12,6 @@ import {
 } from '../../../node/home/index.ts'
 import { hostnameOfUrl } from '../../../node/web/index.ts'
 import { fingerprintOfCards } from '../../office/founding/index.ts'
-import { hasVacancy } from '../../office/importing/index.ts'
-import { heightText } from '../governance/intent.ts'
 import { keepersLines } from '../watching.ts'
 import { invitationLines } from './invite.ts'
 import { ALONE, type SetupPlan } from './plan.ts'

@@ -3,6 +3,7 @@
  * desk's format has, and refuses options that would have no effect.
  */
 
+import { isVacancy } from '../../../client/index.ts'
 import { dependsOnEligible } from '../../../client/rules/index.ts'
 import type { AnyQuestion } from '../../../core/election/index.ts'
 import {
@@ -21,7 +22,6 @@ import {
   type DraftField,
   findLookalike,
   hasCodes,
-  isVacancy,
   nameKey,
   questionsError,
   readTrustees,

@@ -4,6 +4,8 @@
  * whatever their order, and no single founder has to be trusted. The genesis time is the time on the newest
  * card.
  */
+
+import { vacancy } from '../../../client/index.ts'
 import { type CodedError, fromHex, ok, type Result, refuse, toHex } from '../../../core/base/index.ts'
 import {
   DEFAULT_PARAMETERS,
@@ -23,7 +25,6 @@ import {
   type OfficeCard,
   type ValidatorCard,
 } from '../../../node/home/index.ts'
-import { vacancy } from '../importing/drafts/vacancy.ts'
 
 interface Choices {
   readonly parameters?: Parameters

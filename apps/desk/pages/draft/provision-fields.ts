@@ -1,6 +1,7 @@
 /** The step "How people vote" of a draft: paper, changes of plans and check numbers. */
 
 import { joinSentences } from '../../../../client/format/index.ts'
+import { isVacancy } from '../../../../client/index.ts'
 import { equalBytes, toHex } from '../../../../core/base/index.ts'
 import { MAX_REOPEN_MS, MIN_EARLY_VOTERS } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
@@ -10,7 +11,6 @@ import {
   DEFAULT_TERMS,
   findParty,
   hasCodes,
-  isVacancy,
   isYes,
   makerNameOf,
   SWITCH_NAMES,

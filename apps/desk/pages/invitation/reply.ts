@@ -3,10 +3,10 @@
  * the validators have admitted the clerk.
  */
 
+import { hasVacancy } from '../../../../client/index.ts'
 import { type Card, decodeCard, MAX_CARD_BYTES } from '../../../../node/home/index.ts'
 import { html, readBytesAs } from '../../../office/base/index.ts'
 import { cardFileOf, encodeReply, fingerprintOfCards } from '../../../office/founding/index.ts'
-import { hasVacancy } from '../../../office/importing/index.ts'
 import { type HeldOffice, heldOffices, keyPath, nameInNetwork, OFFICES } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { link, linkButton, type PageContent, paragraph } from '../frame/components.ts'

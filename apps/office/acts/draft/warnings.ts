@@ -3,6 +3,7 @@
  * on the clock or on other elections.
  */
 import { joinSentences } from '../../../../client/format/index.ts'
+import { isVacancy } from '../../../../client/index.ts'
 import {
   type ElectionDraft,
   type ElectionSummary,
@@ -17,7 +18,6 @@ import { clockAt, isMidnight, isUtc } from '../../base/format/local-time.ts'
 import { hasCodes } from '../../importing/drafts/default-terms.ts'
 import type { ExchangePlan } from '../../importing/drafts/exchange-plan.ts'
 import { isFields } from '../../importing/drafts/rules.ts'
-import { isVacancy } from '../../importing/drafts/vacancy.ts'
 import { nameKey } from '../../importing/voters/names.ts'
 
 /** A closing before this hour is rarely meant. */

@@ -4,6 +4,8 @@
  *
  * Ids follow from the file as it is written, so no default changes them. Only a poll's id covers its terms.
  */
+
+import { isVacancy } from '../../../../client/index.ts'
 import { isoTime } from '../../../../core/base/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
@@ -14,7 +16,6 @@ import { timeZoneOf } from './draft-file.ts'
 import { isNo, isYes, paperLocationOf, writtenDuration } from './provisions.ts'
 import { isFields, splitRule } from './rules.ts'
 import { wholeIn } from './shares.ts'
-import { isVacancy } from './vacancy.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 

@@ -5,6 +5,7 @@
  */
 
 import * as z from 'zod'
+import { isVacancy } from '../../../../client/index.ts'
 import { type CodedError, ok, type Result, refuse, toHex } from '../../../../core/base/index.ts'
 import type { ElectionSeries, Provisions } from '../../../../core/election/rules/index.ts'
 import {
@@ -31,7 +32,6 @@ import { returnCodesError } from './return-codes.ts'
 import { checkRuled, type RuledQuestions, type WrittenRules } from './rules.ts'
 import { ELECTION } from './schema.ts'
 import { attachCompanion, checkTelephone, publishedTexts } from './translations.ts'
-import { isVacancy } from './vacancy.ts'
 
 const FILE = ELECTION.extend({
   exchange: z.undefined({ error: 'only `psephos election draft` drafts exchanges' }).optional(),

@@ -5,7 +5,7 @@ import {
   buildParameterChange,
   type MeasureIntent,
   scheduleMeasure,
-} from '../../../../apps/cli/governance/intent.ts'
+} from '../../../../client/index.ts'
 import { toHex, unwrap } from '../../../../core/base/index.ts'
 import type { Genesis } from '../../../../core/ledger/index.ts'
 import { APPROVAL_NOTICES, MAX_AHEAD_BLOCKS, MAX_NOTICE_BLOCKS } from '../../../../core/ledger/limits.ts'

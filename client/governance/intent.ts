@@ -5,7 +5,6 @@
  * (`core/ledger/governance/measure-rules.ts`).
  */
 
-import type { CertifiedGovernance } from '../../../client/index.ts'
 import {
   type CodedError,
   durationText,
@@ -17,7 +16,7 @@ import {
   refuse,
   shell,
   toHex,
-} from '../../../core/base/index.ts'
+} from '../../core/base/index.ts'
 import {
   type Amendment,
   APPROVAL_NOTICES,
@@ -37,10 +36,25 @@ import {
   type Parameters,
   type Party,
   parametersFault,
-} from '../../../core/ledger/index.ts'
-import type { Card } from '../../../node/home/index.ts'
-import { isVacancy } from '../../office/importing/index.ts'
-import { LONE_MOTION_BLOCKS, TESTNET_NOTICE_BLOCKS, UPGRADE_APPROVAL_MS } from '../limits.ts'
+} from '../../core/ledger/index.ts'
+import type { CertifiedGovernance } from '../types.ts'
+import { isVacancy } from './vacancy.ts'
+
+/**
+ * The number of blocks after which a decision takes effect on a test network. It is small, so that this takes
+ * seconds instead of an hour.
+ */
+export const TESTNET_NOTICE_BLOCKS = 10
+/** How many blocks the motion of a lone validator gets to reach the chain, even while blocks come quickly. */
+const LONE_MOTION_BLOCKS = 60
+/** How long validators get at least to approve an upgrade, unless theirs is a test network. */
+const UPGRADE_APPROVAL_MS = 86_400_000
+
+/** What a measure needs of a party's card. The keys are in hexadecimal. */
+type Card = { readonly name: string; readonly publicKey: string } & (
+  | { readonly office: 'validator'; readonly trustee: string; readonly addresses: readonly string[] }
+  | { readonly office: 'administrator' | 'registrar' }
+)
 
 /** A measure without the height at which it takes effect. */
 export type MeasureIntent =

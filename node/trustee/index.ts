@@ -16,4 +16,5 @@ export {
 } from './limits.ts'
 export { createShuffleVerifier, runMixJobOnThread } from './mixer.ts'
 export { interleaveByGroup } from './round-robin.ts'
+export * from './standalone/standalone.ts'
 export { Trustee } from './trustee.ts'

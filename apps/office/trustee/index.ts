@@ -2,5 +2,5 @@
 export * from './chain-view.ts'
 export * from './forget.ts'
 export * from './forget-plan.ts'
-export * from './standalone.ts'
+export * from './start.ts'
 export * from './trustee-home.ts'

@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
-import { createClientBoard } from '../../../apps/office/trustee/client-board.ts'
 import type { Client } from '../../../client/index.ts'
 import { ELECTIONS_PAGE_MIN } from '../../../client/limits.ts'
 import { NetworkError } from '../../../network/index.ts'
+import { createClientBoard } from '../../../node/trustee/standalone/client-board.ts'
 import { type PeerLies, startPeer, viewOf } from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'
 import {

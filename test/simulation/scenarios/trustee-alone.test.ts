@@ -3,13 +3,13 @@
  * and a clock in memory.
  */
 import { strict as assert } from 'node:assert'
-import { createClientBoard } from '../../../apps/office/trustee/client-board.ts'
 import { createRecount, trusteeViews } from '../../../client/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { type Ceremony, electionCeremony, type Party } from '../../../core/ledger/index.ts'
 import { deriveTrusteePublicKey, SILENT, sleep, type Timer } from '../../../node/index.ts'
 import { createMemoryDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
 import { createShuffleVerifier } from '../../../node/trustee/mixer.ts'
+import { createClientBoard } from '../../../node/trustee/standalone/client-board.ts'
 import { Trustee } from '../../../node/trustee/trustee.ts'
 import { createClient } from '../../support/client/client.ts'
 import { aDraft, aPreparation, aRoll, seededRandom } from '../../support/ledger/ledger-builders.ts'

@@ -4,7 +4,6 @@
 
 import { strict as assert } from 'node:assert'
 import { fetchWeightFacts } from '../../../apps/office/acts/consequences/public-figures.ts'
-import { createClientBoard } from '../../../apps/office/trustee/client-board.ts'
 import { createRecount, type ElectionWithCeremony } from '../../../client/index.ts'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { computeResult, decodePartialDecryption, decodeTally } from '../../../core/election/index.ts'
@@ -38,6 +37,7 @@ import {
   type DecryptionRecords,
 } from '../../../node/safety/trustee-decryptions.ts'
 import { createShuffleVerifier } from '../../../node/trustee/mixer.ts'
+import { createClientBoard } from '../../../node/trustee/standalone/client-board.ts'
 import { Trustee } from '../../../node/trustee/trustee.ts'
 import type { ManualClock } from '../basics/manual-clock.ts'
 import { createClient } from '../client/client.ts'

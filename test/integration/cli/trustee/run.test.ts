@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { startTrustee } from '../../../../apps/office/trustee/standalone.ts'
+import { startTrustee } from '../../../../apps/office/trustee/start.ts'
 import { genesisFile } from '../../../../core/ledger/index.ts'
 import { createLibp2pTransport } from '../../../../network/index.ts'
 import {

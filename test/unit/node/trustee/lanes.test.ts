@@ -1,7 +1,6 @@
 /** A trustee's work for one administrator does not hold up the elections of another. */
 
 import { strict as assert } from 'node:assert'
-import { createClientBoard } from '../../../../apps/office/trustee/client-board.ts'
 import type { Client } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { base58Digits, createUuid } from '../../../../core/election/index.ts'
@@ -16,6 +15,7 @@ import {
 import { JobLanes } from '../../../../node/system/job-lanes.ts'
 import { TRUSTEE_READ_WAIT_MS } from '../../../../node/trustee/limits.ts'
 import { MixnetPublications } from '../../../../node/trustee/publications.ts'
+import { createClientBoard } from '../../../../node/trustee/standalone/client-board.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import {
   aDraft,

@@ -1,6 +1,5 @@
 /** The trustees run the product's `Trustee`: in a node, or as a client if they have no validator. */
 
-import { createClientBoard } from '../../../../../apps/office/trustee/client-board.ts'
 import { createRecount, type ElectionWithCeremony } from '../../../../../client/index.ts'
 import { toHex, unwrap } from '../../../../../core/base/index.ts'
 import { decodeTransaction, type TransactionOf } from '../../../../../core/ledger/index.ts'
@@ -11,6 +10,7 @@ import { createMemoryDecryptionRecords } from '../../../../../node/safety/truste
 import { withMemoryScratch } from '../../../../../node/system/files/scratch.ts'
 import { createLocalTrusteeBoard, type TrusteeBoard } from '../../../../../node/trustee/board.ts'
 import { createShuffleVerifier } from '../../../../../node/trustee/mixer.ts'
+import { createClientBoard } from '../../../../../node/trustee/standalone/client-board.ts'
 import type { TrusteeIdentity } from '../../../../../node/trustee/transactions.ts'
 import { Trustee } from '../../../../../node/trustee/trustee.ts'
 import { privateKeyOf, seededRandom } from '../../../../support/basics/parties.ts'

@@ -1,5 +1,4 @@
 import { strict as assert } from 'node:assert'
-import { createClientBoard } from '../../../../apps/office/trustee/client-board.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
 import { createUuid } from '../../../../core/election/index.ts'
 import {
@@ -15,6 +14,7 @@ import {
 import { encodeCeremony } from '../../../../core/ledger/record/ceremony-ssz.ts'
 import type { TrusteeBoard } from '../../../../node/trustee/board.ts'
 import { MAX_NEW_READS, MAX_OWN_READS } from '../../../../node/trustee/limits.ts'
+import { createClientBoard } from '../../../../node/trustee/standalone/client-board.ts'
 import { createManualClock, type ManualClock } from '../../../support/basics/manual-clock.ts'
 import {
   aCopy,

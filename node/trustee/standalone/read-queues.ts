@@ -2,8 +2,11 @@
  * Runs a trustee's reads from the network, in a separate queue for each administrator's elections. Slow reads
  * go on in the background, and the trustee uses their results when it next polls.
  */
-import { type Clock, JobLanes } from '../../../node/system/index.ts'
-import { MAX_TRUSTEE_LANES, TRUSTEE_READ_WAIT_MS } from '../../../node/trustee/index.ts'
+
+import { MAX_TRUSTEE_LANES } from '../../safety/limits.ts'
+import { JobLanes } from '../../system/job-lanes.ts'
+import type { Clock } from '../../system/time/clock.ts'
+import { TRUSTEE_READ_WAIT_MS } from '../limits.ts'
 
 export interface QueuedRead {
   readonly administrator: string

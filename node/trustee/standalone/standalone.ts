@@ -13,51 +13,42 @@ import { join } from 'node:path'
 import {
   type Client,
   type ClientConnection,
+  type ClientOptions,
   checkpointHeadOrGenesis,
-  classifyCheckpointRelation,
+  type connect,
   createRecount,
-  NO_CHANGES,
   PsephosError,
   type TrustRoot,
+  type WeightFacts,
   wrapReader,
 } from '../../../client/index.ts'
 import { Mutex } from '../../../core/base/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { isWebSocket } from '../../../network/multiaddrs.ts'
-import {
-  applyDefaultSettings,
-  dataPaths,
-  deriveTrusteePublicKey,
-  type Home,
-  homeKeyFiles,
-  loadCheckpointIntoTrustRoot,
-} from '../../../node/home/index.ts'
-import { createVerifierPool } from '../../../node/index.ts'
-import { openDecryptionRecords } from '../../../node/safety/index.ts'
+import { type Database, openLevelDatabase } from '../../../storage/index.ts'
+import { createVerifierPool } from '../../chain/verifier/verifier-pool.ts'
+import { loadCheckpointIntoTrustRoot } from '../../home/checkpoint.ts'
+import { dataPaths, type Home, homeKeyFiles } from '../../home/home.ts'
+import { deriveTrusteePublicKey } from '../../home/keys/trustee-secrets.ts'
+import { applyDefaultSettings } from '../../home/settings.ts'
+import { openDecryptionRecords } from '../../safety/trustee-decryptions.ts'
+import { NodeError } from '../../system/error.ts'
+import type { Logger } from '../../system/log/logger.ts'
 import {
   createServiceStopHandle,
-  type Logger,
-  NodeError,
   rethrowAsNodeError,
   type ServiceLifetime,
   stopOnAbort,
-  systemClock,
-  systemRandom,
-  type Timer,
   toNodeErrorWithAdvice,
-} from '../../../node/system/index.ts'
-import {
-  createShuffleVerifier,
-  LIGHT_SYNC_MS,
-  runMixJobOnThread,
-  Trustee,
-} from '../../../node/trustee/index.ts'
-import { type Database, openLevelDatabase } from '../../../storage/index.ts'
-import { fetchWeightFacts } from '../acts/consequences/public-figures.ts'
-import { giveCheckpoint, hasOtherValidators, newerCheckpoint } from '../founding/checkpoint.ts'
-import { connectToValidators } from '../network/connection.ts'
+} from '../../system/process/lifetime.ts'
+import { systemRandom } from '../../system/random.ts'
+import { systemClock, type Timer } from '../../system/time/clock.ts'
+import { LIGHT_SYNC_MS } from '../limits.ts'
+import { createShuffleVerifier, runMixJobOnThread } from '../mixer.ts'
+import { Trustee } from '../trustee.ts'
 import { createClientBoard } from './client-board.ts'
 
-interface Options {
+export interface StandaloneOptions {
   readonly home: Home
   /** Multiaddrs of at least two peers, unless the network has only one validator. */
   readonly peers: readonly string[]
@@ -66,7 +57,18 @@ interface Options {
   readonly signal?: AbortSignal
 }
 
-interface TrusteeProcess extends Pick<ServiceLifetime, 'stop' | 'done'> {
+/** The parts that the trustee shares with the commands. */
+interface StandalonePorts {
+  connect(
+    options: ClientOptions,
+    dependencies: Omit<Parameters<typeof connect>[1], 'createTransport'>,
+  ): Promise<ClientConnection>
+  loadWeightFacts(client: Client, record: ElectionRecord): Promise<WeightFacts>
+  /** Returns a function that verifies the newest header, and saves the checkpoint after a change of validators. */
+  createFollower(client: Client, trust: TrustRoot, directory: string): () => Promise<void>
+}
+
+export interface TrusteeProcess extends Pick<ServiceLifetime, 'stop' | 'done'> {
   readonly publicKey: Uint8Array
 }
 
@@ -74,7 +76,10 @@ interface TrusteeProcess extends Pick<ServiceLifetime, 'stop' | 'done'> {
  * Runs the trustee of a home until the signal is aborted or `stop` is called. Rejects with a `NodeError` if
  * it cannot start.
  */
-export async function startTrustee(givenOptions: Options): Promise<TrusteeProcess> {
+export async function runStandaloneTrustee(
+  givenOptions: StandaloneOptions,
+  ports: StandalonePorts,
+): Promise<TrusteeProcess> {
   const { home, peers } = givenOptions
   const options = { ...givenOptions, logger: givenOptions.logger.child({ trustee: home.settings.name }) }
   const seed = home.keys.trusteeSeed
@@ -102,36 +107,44 @@ export async function startTrustee(givenOptions: Options): Promise<TrusteeProces
   await mkdir(data, { recursive: true, mode: 0o700 })
   const lock = await openLevelDatabase(database).catch(rethrowAsNodeError)
   try {
-    return await run(options, seed, lock, await connectTo(options, trust, join(data, 'light')))
+    return await run(options, seed, lock, await connectTo(options, trust, join(data, 'light'), ports), ports)
   } catch (error) {
     await lock.close().catch(() => undefined)
     throw toNodeErrorWithAdvice(error)
   }
 }
 
-function connectTo({ peers, logger }: Options, trust: TrustRoot, path: string): Promise<ClientConnection> {
-  return connectToValidators(
-    {
-      trust,
-      peers,
-      rotates: true,
-      canDial: (address) => !isWebSocket(address),
-    },
-    {
-      openDatabase: () => openLevelDatabase(path),
-      onWarning: (warning) => logger.warn('a peer', { warning }),
-    },
-  ).catch((error: unknown) => {
-    if (!(error instanceof PsephosError)) throw error
-    throw new NodeError('storage-damaged', `${path}: ${error.message}`)
-  })
+function connectTo(
+  { peers, logger }: StandaloneOptions,
+  trust: TrustRoot,
+  path: string,
+  ports: StandalonePorts,
+): Promise<ClientConnection> {
+  return ports
+    .connect(
+      {
+        trust,
+        peers,
+        rotates: true,
+        canDial: (address) => !isWebSocket(address),
+      },
+      {
+        openDatabase: () => openLevelDatabase(path),
+        onWarning: (warning) => logger.warn('a peer', { warning }),
+      },
+    )
+    .catch((error: unknown) => {
+      if (!(error instanceof PsephosError)) throw error
+      throw new NodeError('storage-damaged', `${path}: ${error.message}`)
+    })
 }
 
 async function run(
-  { home, peers, pollMs, logger, signal }: Options,
+  { home, peers, pollMs, logger, signal }: StandaloneOptions,
   seed: Uint8Array,
   lock: Database,
   connection: ClientConnection,
+  ports: StandalonePorts,
 ): Promise<TrusteeProcess> {
   const { reader, transport } = connection
   const clock = systemClock
@@ -166,7 +179,7 @@ async function run(
   const board = createClientBoard(publicKey, {
     client,
     clock,
-    loadWeightFacts: (record) => fetchWeightFacts(client, record, Number.POSITIVE_INFINITY),
+    loadWeightFacts: (record) => ports.loadWeightFacts(client, record),
     checkTally: createRecount({
       networkId: home.networkId,
       transport,
@@ -191,7 +204,7 @@ async function run(
 
   const stopPolling = repeatEvery(pollMs, () => trustee.refreshDuties())
   const syncs = new Mutex()
-  const followChain = createChainFollower(client, reader.trust, home.directory)
+  const followChain = ports.createFollower(client, reader.trust, home.directory)
   /**
    * Verifies and stores the newest block header, so that a restart continues from there. Errors can be
    * ignored here: a fork would also be reported by the trustee's next read.
@@ -204,23 +217,6 @@ async function run(
   logger.info('started', { peers: peers.length })
   await stopOnAbort(signal, lifetime)
   return { publicKey, stop: lifetime.stop, done: lifetime.done }
-}
-
-/** Returns a function that follows the chain, and saves the checkpoint after a change of validators. */
-function createChainFollower(client: Client, trust: TrustRoot, directory: string): () => Promise<void> {
-  let saved = trust
-  return async () => {
-    const followed = await client.light.sync()
-    if (!followed.ok || !hasOtherValidators(saved, followed.value.head.validators)) return
-    const checkpoint = await newerCheckpoint({ client })
-    if (
-      checkpoint === undefined ||
-      classifyCheckpointRelation(checkpoint, saved.checkpoint ?? NO_CHANGES) !== 'newer'
-    )
-      return
-    await giveCheckpoint(directory, { ...trust, checkpoint })
-    saved = { ...trust, checkpoint }
-  }
 }
 
 function repeatEvery(ms: number, action: () => void): () => void {

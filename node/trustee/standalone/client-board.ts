@@ -35,18 +35,19 @@ import {
   statusOf,
   type WithStatus,
 } from '../../../core/ledger/index.ts'
-import { type Clock, NodeError } from '../../../node/system/index.ts'
+import type { OpenBatch } from '../../safety/gate-board.ts'
+import { NodeError } from '../../system/error.ts'
+import type { Clock } from '../../system/time/clock.ts'
+import type { TrusteeBoard } from '../board.ts'
 import {
-  interleaveByGroup,
   MAX_KNOWN_EXCHANGES,
   MAX_NEW_READS,
   MAX_OWN_READS,
   MAX_SETTLED_ELECTIONS,
   MAX_TRANSACTION_REQUESTS,
-  type OpenBatch,
-  type TrusteeBoard,
   WHOLE_LIST_PASSES,
-} from '../../../node/trustee/index.ts'
+} from '../limits.ts'
+import { interleaveByGroup } from '../round-robin.ts'
 import { type QueuedRead, ReadQueues } from './read-queues.ts'
 
 interface Dependencies {

@@ -1,0 +1,34 @@
+/** Gives a trustee without a validator the connections and checkpoints of the commands. */
+import { type Client, classifyCheckpointRelation, NO_CHANGES, type TrustRoot } from '../../../client/index.ts'
+import {
+  runStandaloneTrustee,
+  type StandaloneOptions,
+  type TrusteeProcess,
+} from '../../../node/trustee/index.ts'
+import { fetchWeightFacts } from '../acts/consequences/public-figures.ts'
+import { giveCheckpoint, hasOtherValidators, newerCheckpoint } from '../founding/checkpoint.ts'
+import { connectToValidators } from '../network/connection.ts'
+
+export function startTrustee(options: StandaloneOptions): Promise<TrusteeProcess> {
+  return runStandaloneTrustee(options, {
+    connect: connectToValidators,
+    loadWeightFacts: (client, record) => fetchWeightFacts(client, record, Number.POSITIVE_INFINITY),
+    createFollower,
+  })
+}
+
+function createFollower(client: Client, trust: TrustRoot, directory: string): () => Promise<void> {
+  let saved = trust
+  return async () => {
+    const followed = await client.light.sync()
+    if (!followed.ok || !hasOtherValidators(saved, followed.value.head.validators)) return
+    const checkpoint = await newerCheckpoint({ client })
+    if (
+      checkpoint === undefined ||
+      classifyCheckpointRelation(checkpoint, saved.checkpoint ?? NO_CHANGES) !== 'newer'
+    )
+      return
+    await giveCheckpoint(directory, { ...trust, checkpoint })
+    saved = { ...trust, checkpoint }
+  }
+}

@@ -32,6 +32,7 @@ export type * from './connection/dependencies.ts'
 export * from './custody/holders.ts'
 export { logInAddress } from './enrolment/address.ts'
 export { personBytes } from './enrolment/enrolled-as.ts'
+export * from './enrolment/log-in.ts'
 export * from './enrolment/receipts.ts'
 export { fetchToken, readDesk } from './enrolment/requests.ts'
 export {

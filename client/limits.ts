@@ -373,3 +373,13 @@ export const DECLARATION_PARTS_MAX = 4096
 export const PLAIN_PROOFS_MAX = 40
 /** Maximum weight of the ballots that a page counts without that kernel. The search for a count grows with it. */
 export const PLAIN_WEIGHT_MAX = 100_000
+/**
+ * How long to wait before sending an enrolment's entry, so that any token issued afterwards has a later timestamp than
+ * the voter's token. The timestamps in tokens are whole seconds.
+ */
+export const TOKEN_SECOND_MS = 1100
+/**
+ * Maximum number of server addresses taken from an enrolment server's `enrolment.json`. Thousands of
+ * addresses would need too many connections, and make the enrolment file too large.
+ */
+export const MAX_NAMED_SERVERS = 64

@@ -3,24 +3,18 @@
  * in with a browser, and sends the entry to all enrolment servers.
  *
  * The private credential is saved to disk before anything leaves this machine. Repeating the command resumes
- * an interrupted log-in. An entry is never sent a second time. A server that saw it the first time could
- * submit it under another person's log-in before the voter does, and then replace it.
- *
- * If two people log in with the same nonce, the person whose token was issued first gets onto the roll. So
- * only one server gets the nonce during the log-in. The other servers learn the nonce at least a second after
- * the voter's token was issued.
+ * an interrupted log-in. `client/enrolment/log-in.ts` has the protocol.
  */
 
-import { setTimeout as wait } from 'node:timers/promises'
 import {
   type Client,
+  type CompletedLogIn,
+  completeLogIn,
   type DeskNotice,
-  fetchToken,
-  type HandedIn,
+  type LogInResult,
   logInAddress,
   readDesk,
   registrarsIn,
-  warningsIn,
 } from '../../../client/index.ts'
 import { reasonOf, shell, toHex } from '../../../core/base/index.ts'
 import { printCustody } from '../../office/acts/index.ts'
@@ -60,13 +54,7 @@ import {
   UNCONFIRMED_ADVICE,
   unconfirmedError,
 } from './hand-in.ts'
-import {
-  findLogInResult,
-  type LogInResult,
-  OTHER_NONCE,
-  openRedirectServer,
-  type RedirectServer,
-} from './redirect-server.ts'
+import { findLogInResult, OTHER_NONCE, openRedirectServer, type RedirectServer } from './redirect-server.ts'
 import { AGAIN, explainRejection, OR_NEXT } from './rejections.ts'
 
 export interface LogInCommandOptions extends ConnectionOptions {
@@ -83,18 +71,6 @@ interface ChosenServer {
   readonly address: string
   readonly notice: DeskNotice
 }
-
-/**
- * How long to wait before sending the entry, so that any token issued afterwards has a later timestamp than
- * the voter's token. The timestamps in tokens are whole seconds.
- */
-const TOKEN_SECOND_MS = 1100
-
-/**
- * Maximum number of server addresses taken from an enrolment server's `enrolment.json`. Thousands of
- * addresses would need too many connections, and make the enrolment file too large.
- */
-const NAMED_SERVERS_MAX = 64
 
 export async function enrolWithLogIn(options: LogInCommandOptions, context: CommandContext): Promise<void> {
   const { election: uuid, out } = options
@@ -119,10 +95,9 @@ export async function enrolWithLogIn(options: LogInCommandOptions, context: Comm
       context.show(`${out} has your credential already, so this log-in goes on with it`)
 
     await printCustody(client, uuid, context)
-    const handedIn = await enrolAtServer(connection, file, server, options, context)
+    const { handedIn, isSure } = await enrolAtServer(connection, file, server, options, context)
 
     const { receipts, refusals, hasMajority } = handedIn
-    const isSure = hasMajority && warningsIn(handedIn, server.address, options.logIn).length === 0
     const outcome = hasMajority ? !isSure && { isInDoubt: true } : { failedAt: server.address }
     await writeEnrolmentFile(out, { ...file, receipts, ...outcome })
     if (!hasMajority) throw unconfirmedError(handedIn, contactText(server.notice))
@@ -215,46 +190,29 @@ async function enrolAtServer(
   { address, notice }: ChosenServer,
   options: LogInCommandOptions,
   context: CommandContext,
-): Promise<HandedIn> {
+): Promise<CompletedLogIn> {
   const redirects = await openRedirectServer(file.nonce, options.port)
   try {
     const logInUrl = logInAddress(address, file.nonce, redirects.address)
     await showLogInUrl(logInUrl, notice, options, context)
 
-    for (;;) {
-      const result = await resolveToken(await awaitLogIn(redirects, options, context), address)
-      if ('refused' in result) {
-        if (result.refused === OTHER_NONCE) throw otherLogInError(address)
-        const otherServer = options.logIn.length > 1 ? OR_NEXT : ''
-        context.warn(`${explainRejection(result.refused)}. ${AGAIN}${otherServer}`)
-        continue
-      }
-
-      context.progress(`logged in; handing your entry in at ${count(notice.desks.length, 'server')}`)
-      const servers = [address, ...notice.desks.slice(0, NAMED_SERVERS_MAX), ...options.logIn]
-      const entry = { entry: JSON.stringify(file.entry), token: result.token, desks: servers }
-      await wait(TOKEN_SECOND_MS)
-      await markAsSent(options.out, file, address)
-      return await client.handIn(entry, fetchThroughProxy)
-    }
+    const logIn = { entry: JSON.stringify(file.entry), server: address, notice, given: options.logIn }
+    return await completeLogIn(logIn, {
+      client,
+      fetch: fetchThroughProxy,
+      awaitLogIn: () => awaitLogIn(redirects, options, context),
+      onRefusal: (code) => {
+        if (code === OTHER_NONCE) throw otherLogInError(address)
+        context.warn(`${explainRejection(code)}. ${AGAIN}${options.logIn.length > 1 ? OR_NEXT : ''}`)
+      },
+      markAsSent: () => {
+        context.progress(`logged in; handing your entry in at ${count(notice.desks.length, 'server')}`)
+        return markAsSent(options.out, file, address)
+      },
+    })
   } finally {
     await redirects.close()
   }
-}
-
-/**
- * Fetches the token that a log-in's reference stands for. Returns a refusal if the enrolment server
- * no longer has the token, so that the voter logs in again.
- */
-async function resolveToken(
-  result: LogInResult,
-  server: string,
-): Promise<{ readonly token: string } | { readonly refused: string }> {
-  if (!('reference' in result)) return result
-  return fetchToken({ desk: server, ...result }, fetchThroughProxy).then(
-    (token) => ({ token }),
-    () => ({ refused: 'not-logged-in' }),
-  )
 }
 
 const contactText = ({ contact }: DeskNotice): string => (contact === undefined ? '' : `. Help: ${contact}`)

@@ -3,15 +3,14 @@
  * redirected to this server's page, with a reference to the token in the URL fragment. The page passes the
  * reference to the command. Browsers never send fragments to servers, so the reference appears in no log.
  */
+
 import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { createServer, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
+import type { LogInResult } from '../../../client/index.ts'
 import { limitHttpSocketsAndRequests, ServerCloser } from '../../../node/web/index.ts'
 import { OfficeError } from '../../office/base/index.ts'
-
-/** The result of a log-in: a reference to the identity provider's token, or the code of a refusal. */
-export type LogInResult = { readonly reference: string } | { readonly refused: string }
 
 export interface RedirectServer {
   /** Where the enrolment server sends the voter's browser after the log-in. */

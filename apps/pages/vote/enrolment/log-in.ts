@@ -10,7 +10,7 @@
  * also waits a second before it sends the entry. If a server then copies the nonce, any token that it gets
  * will be later than the voter's.
  */
-import { warningsIn } from '../../../../client/index.ts'
+import { TOKEN_SECOND_MS, warningsIn } from '../../../../client/index.ts'
 import type { DeskFailure, DeskNotice, HandedIn, PreparedLogIn } from '../../../../client/pages.ts'
 import { requestPersistence, type VoterKey, type VoterKeyStore } from './keys.ts'
 import {
@@ -297,12 +297,6 @@ function markAsSent(state: EnrolmentState, nonce: string, token: string): boolea
   state.sent = { nonce, token }
   return true
 }
-
-/**
- * How long to wait before sending the entry, so that any token issued afterwards has a later timestamp than
- * the voter's token. Token timestamps are in whole seconds.
- */
-const TOKEN_SECOND_MS = 1100
 
 /** Refusals after which the same log-in can still succeed. */
 const TEMPORARY: ReadonlySet<DeskFailure['code']> = new Set(['busy', 'provider-down', 'unreachable'])

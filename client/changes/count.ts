@@ -111,7 +111,7 @@ export function waitLines(
   const figures = reconciliationOf(election)
   if (awaits !== undefined)
     return [t.closed, ...awaitedLines(figures, locale), ...releaseLines(figures, papers, locale)]
-  const sentence = reopenUntil >= deadline ? t.heldByStandstill : t.heldByOthers
+  const sentence = reopenUntil >= deadline ? t.heldByOutage : t.heldByOthers
   return [sentence({ time: changeTime(deadline, locale) })]
 }
 

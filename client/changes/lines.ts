@@ -125,22 +125,19 @@ export function failureLines({ ending }: Pick<Changed, 'ending'>, locale: Change
   }
 }
 
-/** Returns a line for each standstill of the network during the voting. */
-export function standstillLines(
-  { changes }: Pick<Changed, 'changes'>,
-  locale: ChangeLocale,
-): readonly string[] {
+/** Returns a line for each outage of the network during the voting. */
+export function outageLines({ changes }: Pick<Changed, 'changes'>, locale: ChangeLocale): readonly string[] {
   if (changes === undefined) return []
   const { changes: t, format } = locale
   const listed = changes.standstills.map(({ from, to }) =>
-    t.standstill({
+    t.outage({
       from: changeTime(from, locale),
       to: changeTime(to, locale),
       duration: format.duration(to - from),
     }),
   )
   const count = changes.unlistedStandstills
-  return count === 0 ? listed : [...listed, t.unlistedStandstills({ count: format.number(count) })]
+  return count === 0 ? listed : [...listed, t.unlistedOutages({ count: format.number(count) })]
 }
 
 function reasonLine({ request }: MadeChange, locale: ChangeLocale): string {

@@ -3,8 +3,8 @@ import {
   agreedActs,
   agreedHeading,
   originLines,
+  outageLines,
   provisionLines,
-  standstillLines,
 } from '../../../client/changes/index.ts'
 import type { CertifiedGenesis } from '../../../client/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
@@ -30,7 +30,7 @@ export function drawOrigin(
 }
 
 /**
- * Lists the provisions, the registrars' acts and the standstills. Requests that lack signatures are left out, so that one
+ * Lists the provisions, the registrars' acts and the outages. Requests that lack signatures are left out, so that one
  * registrar cannot put a notice on the page.
  */
 export function drawChanges(
@@ -51,6 +51,6 @@ export function drawChanges(
       agreedHeading(record, history.length, plans),
       history.length > 0 && element('ol', { class: 'rows' }, ...history),
     ),
-    section(headings.standstills, bullets(standstillLines(record, plans))),
+    section(headings.outages, bullets(outageLines(record, plans))),
   ]
 }

@@ -50,12 +50,7 @@ describe('the records of a series', () => {
         text,
         new RegExp(`Corrected.*Referendum.*registrars cancelled.*copy is the election ${COPY}`, 's'),
       )
-      for (const shared of [
-        /If only one person votes/g,
-        /Voting from/g,
-        /Standstills of/g,
-        /For all current/g,
-      ])
+      for (const shared of [/If only one person votes/g, /Voting from/g, /Outages of/g, /For all current/g])
         assert.equal(text.match(shared)?.length, 1, shared.source)
       assert.match(
         text,

@@ -60,8 +60,8 @@ const CHANGING: readonly (readonly [pattern: RegExp, name: string])[] = [
   [/listitem: TIME /g, 'listitem: '],
   [/(?<=link ")[\d,]+(?=":\n.*#keepers)|(?<=#keepers\/)\d+/g, 'HEIGHT'],
   [/\d+ kB/g, 'SIZE'],
-  // Each skip of the clock is a standstill, and so is a long pause of a busy machine.
-  [/ *- heading "Standstills of the network".*\n *- list:\n(?: *- listitem: .*\n)+/g, ''],
+  // Each skip of the clock is an outage, and so is a long pause of a busy machine.
+  [/ *- heading "Outages of the network".*\n *- list:\n(?: *- listitem: .*\n)+/g, ''],
   // It depends on how far the trustees have come.
   [/The reason: [^"\n]+/g, 'The reason: REASON'],
 ]

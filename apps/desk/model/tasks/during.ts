@@ -30,7 +30,7 @@ import {
 } from './task.ts'
 
 /**
- * The task of deciding on a reopening: after a standstill over the closing, or with too few ballots. A colleague's
+ * The task of deciding on a reopening: after an outage over the closing, or with too few ballots. A colleague's
  * request is only a proposal, so the task stays beside it.
  */
 const hold: TaskRule = (snapshot) => {
@@ -46,7 +46,7 @@ const hold: TaskRule = (snapshot) => {
   return closed.some((record) => snapshot.now < reopeningUntil(record)) ? todo('hold') : undefined
 }
 
-/** Returns the time until which a standstill over the closing calls for a decision; 0 if none does. */
+/** Returns the time until which an outage over the closing calls for a decision; 0 if none does. */
 export function reopeningUntil(record: ElectionRecord): number {
   const { course, changes, ending } = record
   if (ending === undefined) return course?.reopenUntil ?? 0

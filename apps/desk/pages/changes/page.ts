@@ -1,6 +1,6 @@
 /** The page "Changes and corrections": the waiting requests, the changes that are possible, and those that were made. */
 
-import { type ChangeLocale, madeText, standstillLines } from '../../../../client/changes/index.ts'
+import { type ChangeLocale, madeText, outageLines } from '../../../../client/changes/index.ts'
 import type { CertifiedGenesis } from '../../../../client/index.ts'
 import { groupBy, toHex } from '../../../../core/base/index.ts'
 import {
@@ -107,7 +107,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
       records.length > 1 && paragraph(userText(member.draft.name)),
       historyHtml(request, offices, member, words),
     ])
-  const standstills = standstillLines(record, words)
+  const outages = outageLines(record, words)
 
   return {
     title: t.title,
@@ -123,7 +123,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
         : offers.length === 0 && paragraph(t.nothing),
       await papersHtml(request, election),
       history.length > 0 && details(words.changes.headings.history, history),
-      standstills.length > 0 && details(words.changes.headings.standstills, list(standstills)),
+      outages.length > 0 && details(words.changes.headings.outages, list(outages)),
     ],
   }
 }

@@ -1,10 +1,10 @@
-/** Renders an election's provisions, its registrars' acts and the network's standstills for a report. */
+/** Renders an election's provisions, its registrars' acts and the network's outages for a report. */
 import {
   agreedActs,
   agreedHeading,
   originLines,
+  outageLines,
   provisionLines,
-  standstillLines,
 } from '../../../../client/changes/index.ts'
 import type { ElectionRecords } from '../../../../client/index.ts'
 import { applies, closingOf, longestRestMs, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
@@ -12,9 +12,7 @@ import { type Html, html, listed } from '../../base/format/html.ts'
 import { lineHtml } from './custody.ts'
 import type { ReportLocale } from './locale.ts'
 
-export type ChangeStatements = Readonly<
-  Record<'notes' | 'provisions' | 'acts' | 'standstills', readonly Html[]>
->
+export type ChangeStatements = Readonly<Record<'notes' | 'provisions' | 'acts' | 'outages', readonly Html[]>>
 
 export function changeStatements(
   { read: { record }, genesis }: ElectionRecords,
@@ -43,15 +41,15 @@ export function changeStatements(
     notes: notes.map(lineHtml),
     provisions: provisionLines(record, changes).map(lineHtml),
     acts,
-    standstills: standstillLines(record, changes).map(lineHtml),
+    outages: outageLines(record, changes).map(lineHtml),
   }
 }
 
-/** Returns nothing visible for a short election without provisions, changes and standstills. */
+/** Returns nothing visible for a short election without provisions, changes and outages. */
 export function changesHtml(
   records: ElectionRecords,
   locale: ReportLocale,
-  { notes, provisions, acts, standstills }: ChangeStatements = changeStatements(records, locale),
+  { notes, provisions, acts, outages }: ChangeStatements = changeStatements(records, locale),
 ): Html {
   const { changes } = locale
   const { headings } = changes.changes
@@ -61,7 +59,7 @@ export function changesHtml(
     ...notes.map((line) => html`<p>${line}</p>`),
     listUnder(headings.provisions, provisions),
     listUnder(agreedHeading(record, allActs, changes), acts),
-    listUnder(headings.standstills, standstills),
+    listUnder(headings.outages, outages),
   ]}`
 }
 

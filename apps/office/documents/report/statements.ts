@@ -50,6 +50,6 @@ function byKind(of: (kind: keyof ReportStatements) => readonly Html[]): ReportSt
     notes: of('notes'),
     provisions: of('provisions'),
     acts: of('acts'),
-    standstills: of('standstills'),
+    outages: of('outages'),
   }
 }

@@ -1,5 +1,5 @@
 /** Describes for `psephos election list`, `show` and `result` how an election differs from its draft. */
-import { courseLines, standstillLines, withdrawalLines } from '../../../../client/changes/index.ts'
+import { courseLines, outageLines, withdrawalLines } from '../../../../client/changes/index.ts'
 import { isoTime, present } from '../../../../core/base/index.ts'
 import {
   companionOf,
@@ -26,7 +26,7 @@ export function changedLines(record: ElectionRecord, time: number): readonly str
     ...courseLines(record, ENGLISH_CHANGES),
     ...(successor === undefined ? [] : [`Its corrected copy is election ${successor}.`]),
     ...withdrawalLines(record, ENGLISH_CHANGES),
-    ...standstillLines(record, ENGLISH_CHANGES),
+    ...outageLines(record, ENGLISH_CHANGES),
     ...(made + waiting === 0 ? [] : [`Changes: ${made} made, ${waiting} waiting (psephos change list).`]),
   ].map(oneLine)
 }

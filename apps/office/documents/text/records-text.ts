@@ -56,7 +56,7 @@ export function recordsJson({ read, genesis, acts, blocks }: ElectionRecords, pr
     voted: record.voted,
     ...present({ paper: paperView(record, genesis, time) }),
     ...changedFields(record),
-    ...standstillFields(record),
+    ...outageFields(record),
     acts: acts.map(({ phrase: _, ...act }) => ({ ...act, time: times.get(act.height) })),
     blocks: blocks.map(({ blockId, signers, head, ...block }) => ({
       height: block.height,
@@ -70,7 +70,7 @@ export function recordsJson({ read, genesis, acts, blocks }: ElectionRecords, pr
   }
 }
 
-function standstillFields({ changes }: ElectionRecord): object {
+function outageFields({ changes }: ElectionRecord): object {
   if (changes === undefined || changes.standstills.length === 0) return {}
   return {
     standstills: changes.standstills.map(({ from, to }) => ({ from: isoTime(from), to: isoTime(to) })),

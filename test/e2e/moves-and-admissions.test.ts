@@ -1,10 +1,11 @@
-/** Validators that run as daemons move to another port, and admit a clerk. */
+/** Validators that run as daemons move to another port, and decide together. */
 import assert from 'node:assert/strict'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fingerprintOfCards } from '../../apps/office/founding/reply.ts'
 import { noticeBlocks } from '../../core/ledger/index.ts'
 import { encodeCard } from '../../node/index.ts'
+import { byDepth } from '../support/basics/depth.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { anOffice } from '../support/node/founders.ts'
 import { reservePorts } from '../support/processes/ports.ts'
@@ -16,19 +17,28 @@ interface Decisions {
   readonly motions: readonly { readonly from: number; readonly isLatest?: true }[]
 }
 
-function inTown(options: readonly string[], use: (town: RunningTown) => Promise<void>): Promise<void> {
+function inTown(
+  options: readonly string[],
+  use: (town: RunningTown) => Promise<void>,
+  validators = 2,
+): Promise<void> {
   return inTemporaryDirectory(async (directory) => {
-    const town = await aTownHere(join(directory, 'town'), 2, options)
+    const town = await aTownHere(join(directory, 'town'), validators, options)
     await use(town).finally(() => town.close())
   })
 }
 
-/** Lets both validators admit a registrar, and returns the motion, the decision and the first preview. */
-async function admitClerk({ directory, homes, client }: RunningTown, ...options: readonly string[]) {
-  const card = anOffice('registrar', 'Clerk', new Date(Date.now() - 1000).toISOString())
+/** Returns the command that admits a new registrar. */
+async function admission(directory: string, name: string): Promise<readonly string[]> {
+  const card = anOffice('registrar', name, new Date(Date.now() - 1000).toISOString())
   const file = join(directory, 'clerk.json')
   await writeFile(file, encodeCard(card))
-  const words = ['admit', file, '--check', fingerprintOfCards([card]), ...options, '--home']
+  return ['admit', file, '--check', fingerprintOfCards([card])]
+}
+
+/** Lets both validators admit a registrar, and returns the motion, the decision and the first preview. */
+async function admitClerk({ directory, homes, client }: RunningTown, ...options: readonly string[]) {
+  const words = [...(await admission(directory, 'Clerk')), ...options, '--home']
   const { stdout, stderr } = await psephos([...words, homes[0]!])
   const { motions } = await psephosJson<Decisions>([...words, homes[0]!, '--yes'])
   const { decided } = await psephosJson<Decisions>([...words, homes[1]!, '--yes'])
@@ -58,6 +68,31 @@ describe('validators that run', () => {
       const { stdout } = await psephos(['governance', 'show', '--home', other])
       assert.deepEqual([stdout.includes(`${after}/`), stdout.includes(`${before}/`)], [true, false])
     }))
+
+  it('decide one motion for each wish that all four send at once', () =>
+    inTown(
+      ['--protocol', '5'],
+      async ({ directory, homes, client }) => {
+        const propose = (...words: readonly string[]) => ['governance', 'propose', ...words]
+        const wishes = [
+          (round: number) => admission(directory, `Clerk ${round}`),
+          (round: number) => propose('leave', `Clerk ${round - 1}`),
+          (round: number) => propose('parameter', 'roundTimeoutCapMs', `${20_000 + round}`),
+        ]
+        const rounds = byDepth(4, 20)
+        for (let round = 0; round < rounds; round++) {
+          const wish =
+            round === rounds - 1 ? propose('upgrade', '--protocol', '6') : await wishes[round % 3]!(round)
+          await Promise.all(homes.map((home) => psephosJson([...wish, '--home', home, '--yes'])))
+          const { decisions, motions } = await until('the decision', async () => {
+            const { governance } = await client.governance()
+            return governance.decisions > round ? governance : undefined
+          })
+          assert.deepEqual([decisions, motions], [round + 1, []])
+        }
+      },
+      4,
+    ))
 
   it('count the notice of an admission from the last approval', () =>
     inTown([], async (town) => {

@@ -167,7 +167,8 @@ How to upgrade the protocol: psephos governance propose upgrade --help`
 const PROPOSE_HELP = `
 Without --at, the others have 24 times the network's notice to approve: a day if the notice is an hour. The
 answer says from which height on the change would hold, and up to which height it can be approved. Only one
-validator's seat can change at a time. New addresses need no approval, and hold at once.
+validator's seat can change at a time. New addresses need no approval, and hold at once. If the same change is
+proposed already, the command approves that motion, so all validators can run it, also at the same time.
 
 A change of offices can be at most about eight days ahead. From protocol version 6 on, it overtakes the
 decisions for later heights, and drops those that no longer fit. The command names them first.`

@@ -8,7 +8,7 @@ import {
   type CertifiedGovernance,
   certifiedGenesis,
   heightText,
-  isSameChange,
+  isVacancy,
 } from '../../../client/index.ts'
 import {
   durationText,
@@ -31,6 +31,8 @@ import {
   canMeasureTakeEffectEarly,
   changesValidators,
   findOvertakenAmendments,
+  genesisAt,
+  holdersOf,
   isSame,
   lastChance,
   type Measure,
@@ -43,6 +45,7 @@ import {
   RELEASE,
   SETTLED_AHEAD,
 } from '../../../core/ledger/index.ts'
+import type { Card } from '../../../node/home/index.ts'
 import { indent, localTime, versionIn } from '../../office/base/index.ts'
 import { type NetworkConnection, nameOf } from '../../office/network/index.ts'
 import { addressLines } from './addresses.ts'
@@ -59,6 +62,19 @@ export async function readGovernanceState({ client, trust }: NetworkConnection):
   const read = await client.governance()
   const network = { genesis: trust.genesis, inside: { amendments: read.amendments } }
   return { read, genesis: certifiedGenesis(trust.genesis, read), convictions, network }
+}
+
+/** Whether a card holds its office at a height, in place of the named party. A seat may await its acceptance. */
+export function hasJoined(
+  card: Card,
+  inPlaceOf: string | undefined,
+  { network, read }: GovernanceState,
+  height: number = Number.POSITIVE_INFINITY,
+): boolean {
+  const amendments = read.amendments.map((amendment) => ({ ...amendment, isAccepted: true }))
+  const holders = holdersOf(genesisAt({ ...network, inside: { amendments } }, height), card.office)
+  const others = holders.filter(({ publicKey }) => toHex(publicKey) !== card.publicKey)
+  return others.length < holders.length && others.every(({ name }) => name !== inPlaceOf)
 }
 
 export function governanceJson(state: GovernanceState): object {
@@ -189,6 +205,7 @@ function whoText({ office, leaving, joining }: OfficeChange, { genesis }: Govern
   if (leaving === undefined) return `${joining?.name} joins`
   const before = nameOf(genesis, office, leaving)
   if (joining === undefined) return `${before} leaves`
+  if (isVacancy({ name: before, publicKey: leaving })) return `${joining.name} joins`
   return before === joining.name ? `${before} gets a new key` : `${joining.name} takes the place of ${before}`
 }
 
@@ -211,40 +228,26 @@ function inTime(at: number, { genesis }: GovernanceState): string {
   return `in ${blocks} blocks, ${durationText(blocks * genesis.next.parameters.heartbeatMs)} at most`
 }
 
-/** A motion's id and measure, and the lowest height at which a block can have decided it. */
-export type SentMotion = Pick<OpenMotion, 'id' | 'measure' | 'height'>
-
-/** Finds the amendment that a motion has become. The ledger sets the height of some measures itself. */
-export function findAmendment(
-  { measure, height }: SentMotion,
-  read: CertifiedGovernance,
-): Amendment | undefined {
-  const isExact = measure.kind !== 'addresses' && !canMeasureTakeEffectEarly(measure)
-  return read.amendments.find((amendment) =>
-    isExact
-      ? isSame(amendment.measure, measure)
-      : amendment.decided >= height && isSameChange(amendment.measure, measure),
-  )
-}
-
+/** Says that a measure is decided, or how the others approve it. */
 export function outcomeText(
-  sent: SentMotion,
+  measure: Measure,
   state: GovernanceState,
-  approval: string = shell`psephos governance approve ${toHex(sent.id)} --home DIR`,
+  approval?: string,
   home = 'DIR',
 ): string {
-  const { governance } = state.read
-  const motion = governance.motions.find((openMotion) => equalBytes(openMotion.id, sent.id))
-  if (motion !== undefined) return `${waitingText(motion, state)}\n  ${approval}`
+  const { governance, amendments } = state.read
+  const motion = governance.motions.find((open) => isSame(open.measure, measure))
+  if (motion !== undefined)
+    return `${waitingText(motion, state)}\n  ${approval ?? shell`psephos governance approve ${toHex(motion.id)} --home DIR`}`
 
-  if (sent.measure.kind === 'addresses')
+  if (measure.kind === 'addresses')
     return (
-      `Published: ${measureText(sent.measure, state)}.\n` +
+      `Published: ${measureText(measure, state)}.\n` +
       'If the node still runs with its old settings, restart it now. Then check it: ' +
       shell`psephos doctor --home ${home}`
     )
 
-  const amendment = findAmendment(sent, state.read)
+  const amendment = amendments.find((decided) => isSame(decided.measure, measure))
   if (amendment !== undefined) {
     const { measure: what, awaits } = decidedView(amendment, state)
     const acceptance = awaits ? `\n${awaitsText(awaits, state)}` : ''

@@ -3,26 +3,17 @@
  * verify the state that they read against proofs, and sign with a validator's key.
  */
 
-import { setTimeout as wait } from 'node:timers/promises'
-import { type CertifiedGovernance, defaultHeight } from '../../../client/index.ts'
+import { defaultHeight } from '../../../client/index.ts'
 import { durationText, equalBytes, toHex } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
-import {
-  applies,
-  type Measure,
-  motionStep,
-  type OpenMotion,
-  signTransaction,
-  type TransactionOf,
-} from '../../../core/ledger/index.ts'
+import { applies, type Measure, type OpenMotion } from '../../../core/ledger/index.ts'
 import { type Home, loadHomeWithKeys } from '../../../node/home/index.ts'
-import { OfficeError, POLL_INTERVAL_MS, usageError, versionIn } from '../../office/base/index.ts'
+import { OfficeError, usageError, versionIn } from '../../office/base/index.ts'
 import {
   type ConnectionOptions,
   type NetworkConnection,
   pollUntil,
   type SigningKey,
-  send,
 } from '../../office/network/index.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
@@ -33,15 +24,14 @@ import { withHomePassphrase } from '../setup/stored-passphrase.ts'
 import { wordingOf } from '../wording.ts'
 import { addressLines, requireUsableAddresses } from './addresses.ts'
 import {
-  findAmendment,
   type GovernanceState,
   governanceJson,
   governanceText,
   outcomeText,
   readGovernanceState,
-  type SentMotion,
 } from './decisions.ts'
 import { confirmEffects } from './effects.ts'
+import { findLeader, pursue, type Wish } from './pursue.ts'
 import { confirmUpgrade } from './releases.ts'
 import { requireMeant } from './short-id.ts'
 
@@ -78,13 +68,13 @@ export async function runGovernanceApprove(
         `${MOTION_DIGITS_MIN} to 64 lower-case hexadecimal digits, as in psephos governance list`,
     )
 
-  await withValidator(options, context, async (connection, validator, state) => {
+  await withValidator(options, context, async (connection, validator) => {
     const isNamed = (motion: OpenMotion): boolean => toHex(motion.id).startsWith(id)
-    const { decisions, motions } = await pollUntil(
-      async () => (await connection.client.governance()).governance,
-      (read) => read.motions.some(isNamed),
+    const state = await pollUntil(
+      () => readGovernanceState(connection),
+      ({ read }) => read.governance.motions.some(isNamed),
     )
-    const [namedMotion, ...others] = motions.filter(isNamed)
+    const [namedMotion, ...others] = state.read.governance.motions.filter(isNamed)
     if (namedMotion === undefined)
       throw new OfficeError(
         'unknown-motion',
@@ -99,22 +89,15 @@ export async function runGovernanceApprove(
     else for (const line of addressLines(namedMotion.measure)) context.show(line)
     await confirmEffects(connection, namedMotion.measure, state, options, context)
     await confirmDelay(namedMotion.measure, state, context)
-    await sendApproval(connection, validator, { ...namedMotion, decisions }, options, context)
+    await sendMotion(
+      connection,
+      validator,
+      state,
+      { measure: namedMotion.measure, timing: 'open' },
+      options,
+      context,
+    )
   })
-}
-
-/** Approves a motion, and reports the outcome. */
-export async function sendApproval(
-  connection: NetworkConnection,
-  validator: SigningKey,
-  motion: MotionAtStake,
-  options: DecideOptions,
-  context: CommandContext,
-): Promise<void> {
-  await confirmUpgrade(motion.measure, options, context)
-  const unsigned = { kind: 'approval', validator: validator.publicKey, motion: motion.id } as const
-  const approval = signTransaction(connection.trust.networkId, unsigned, validator.privateKey)
-  await sendAndReport(connection, approval, motion, options, context)
 }
 
 /**
@@ -171,69 +154,18 @@ export async function withValidator(
   })
 }
 
-/** A motion, and the number of decisions that the validators had made before it. */
-type MotionAtStake = SentMotion & { readonly decisions: number }
-
-/** Sends a motion or an approval, waits until it is final, and reports the state of the motion. */
-export async function sendAndReport(
+/** Proposes a wish or approves its motion, and ends the command with the outcome. */
+export async function sendMotion(
   connection: NetworkConnection,
-  transaction: ReturnType<typeof signTransaction>,
-  sent: MotionAtStake,
-  { timeout, approval, home }: DecideOptions,
+  validator: SigningKey,
+  seen: GovernanceState,
+  wish: Wish,
+  options: DecideOptions,
   context: CommandContext,
 ): Promise<void> {
-  const { id, decisions: before } = sent
-  const { validator } = transaction as TransactionOf<'motion' | 'approval'>
-  await send(connection, [transaction])
-  context.progress('sent; waiting until it is final')
-
-  const until = performance.now() + timeout * 1000
-  for (;;) {
-    const read = await connection.client.governance()
-    const { decisions, motions } = read.governance
-    const motion = motions.find((openMotion) => equalBytes(openMotion.id, id))
-    const isDecided = hasDecided(read, sent)
-    if (decisions > before && !isDecided)
-      throw new OfficeError(
-        'stale-motion',
-        'the validators decided another motion first, which ended this one; ' +
-          'see psephos governance list, and propose it again if it is still needed',
-      )
-
-    if (isDecided || (motion !== undefined && hasApproved(read, motion, validator))) {
-      const state = await readGovernanceState(connection)
-      sayAdvice(context, outcomeText(sent, state, approval, home))
-      context.end({ ok: true, motion: toHex(id), decided: isDecided, ...governanceJson(state) })
-      return
-    }
-
-    if (transaction.kind === 'motion' && (transaction.step ?? 0) < nextMotionStep(read))
-      throw new OfficeError('wrong-step', 'an earlier decision took effect before the motion was final')
-    if (performance.now() >= until)
-      throw new OfficeError(
-        'not-final-in-time',
-        `not final within ${timeout} s, but it may still become final; see psephos governance list`,
-      )
-    await wait(POLL_INTERVAL_MS)
-  }
-}
-
-/** Returns the step that a motion must name in the next block. */
-export function nextMotionStep(read: CertifiedGovernance): number {
-  return motionStep(read, read.height + 1)
-}
-
-function hasDecided(read: CertifiedGovernance, sent: SentMotion): boolean {
-  const { measure } = sent
-  if (measure.kind !== 'upgrade') return findAmendment(sent, read) !== undefined
-  const { upgrade } = read.governance
-  return upgrade?.version === measure.version && upgrade.from === measure.from
-}
-
-export function hasApproved(
-  { keys }: CertifiedGovernance,
-  { approvals }: OpenMotion,
-  key: Uint8Array,
-): boolean {
-  return approvals.some((index) => keys[index] !== undefined && equalBytes(keys[index], key))
+  await confirmUpgrade(findLeader(wish, seen)?.measure ?? wish.measure, options, context)
+  context.progress('sending, and waiting until it is final')
+  const { measure, decided, motion, state } = await pursue(connection, validator, seen, wish, options)
+  sayAdvice(context, outcomeText(measure, state, options.approval, options.home))
+  context.end({ ok: true, motion: motion && toHex(motion), decided, ...governanceJson(state) })
 }

@@ -17,8 +17,8 @@ import { requireReachable } from '../founding/genesis.ts'
 import { requireAgreement } from '../setup/prompts.ts'
 import { publicAddresses } from '../setup/settings.ts'
 import { findUnusableAddress } from './addresses.ts'
-import { type DecideOptions, withValidator } from './governance.ts'
-import { sendMotion } from './propose.ts'
+import { readGovernanceState } from './decisions.ts'
+import { type DecideOptions, sendMotion, withValidator } from './governance.ts'
 
 export async function runProposeAddress(
   typed: readonly string[],
@@ -52,8 +52,9 @@ export async function runProposeAddress(
     await requireAgreement(preview, 'Publish these addresses?', context)
 
     // Read again, because the chain has grown while the operator read the preview.
-    const now = await connection.client.governance()
-    await sendMotion(connection, validator, now, { ...measure, from: now.height }, options, context)
+    const now = await readGovernanceState(connection)
+    const wish = { measure: { ...measure, from: now.read.height }, timing: 'exact' } as const
+    await sendMotion(connection, validator, now, wish, options, context)
   })
 }
 

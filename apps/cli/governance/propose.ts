@@ -1,6 +1,6 @@
 /**
  * Implements `psephos governance propose`, with which a validator proposes a measure. Proposing also counts
- * as that validator's approval.
+ * as that validator's approval. If the same is proposed already, the command approves that motion.
  */
 import {
   buildJoining,
@@ -17,28 +17,30 @@ import {
 import { ok, type Result, shell, toHex } from '../../../core/base/index.ts'
 import {
   applies,
-  atStep,
   type Genesis,
+  genesisAt,
+  holdersOf,
   type Measure,
   newestOf,
+  OFFICES,
   type Office,
   PARAMETER_NAMES,
   RELEASE,
-  signTransaction,
-  transactionId,
 } from '../../../core/ledger/index.ts'
-import { isFailure, OfficeError, orFail, usageError, versionIn } from '../../office/base/index.ts'
+import { OfficeError, orFail, usageError, versionIn } from '../../office/base/index.ts'
 import { checkAge } from '../../office/founding/index.ts'
-import { type NetworkConnection, pollUntil, type SigningKey } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
 import { readCard } from '../founding/genesis.ts'
+import { sayAdvice } from '../say-advice.ts'
 import { requireUsableAddresses } from './addresses.ts'
-import type { GovernanceState } from './decisions.ts'
+import { type GovernanceState, governanceJson, governanceText, hasJoined } from './decisions.ts'
 import { confirmEffects } from './effects.ts'
-import { type DecideOptions, nextMotionStep, sendAndReport, withValidator } from './governance.ts'
-import { confirmUpgrade } from './releases.ts'
+import { type DecideOptions, sendMotion, withValidator } from './governance.ts'
+import { findLeader } from './pursue.ts'
 
 type BuildIntent = (decided: Genesis) => Result<MeasureIntent, IntentRejection>
+/** Whether the decisions so far make a wish true at a height. */
+type Holds = (state: GovernanceState, height: number) => boolean
 
 export interface ProposeOptions extends DecideOptions {
   /**
@@ -60,7 +62,11 @@ export async function runProposeUpgrade(
       )
     return ok({ kind: 'upgrade', version })
   }
-  await propose(buildIntent, options, context)
+  const holds: Holds = ({ read: { governance } }, height) =>
+    governance.version === version ||
+    (governance.upgrade?.version === version &&
+      (options.at === undefined || governance.upgrade.from <= height))
+  await propose(buildIntent, holds, options, context)
 }
 
 export async function runProposeJoin(
@@ -70,7 +76,8 @@ export async function runProposeJoin(
 ): Promise<void> {
   const card = await readCard(file)
   orFail(checkAge(card, Date.now()))
-  await propose((decided) => buildJoining(card, options.inPlaceOf, decided), options, context)
+  const holds: Holds = (state, height) => hasJoined(card, options.inPlaceOf, state, height)
+  await propose((decided) => buildJoining(card, options.inPlaceOf, decided), holds, options, context)
 }
 
 export async function runProposeLeave(
@@ -78,7 +85,18 @@ export async function runProposeLeave(
   options: ProposeOptions & { readonly office?: readonly Office[] },
   context: CommandContext,
 ): Promise<void> {
-  await propose((decided) => buildLeaving(name, options.office, decided), options, context)
+  const countOffices = (genesis: Genesis): number =>
+    (options.office ?? OFFICES).filter((office) =>
+      holdersOf(genesis, office).some((party) => party.name === name),
+    ).length
+  const holds: Holds = ({ genesis, read, network }, height) =>
+    countOffices(genesis.at(height)) === 0 &&
+    // A name that never had the office is a mistake.
+    read.amendments.some((_, i) => {
+      const amendments = read.amendments.slice(0, i)
+      return countOffices(genesisAt({ ...network, inside: { amendments } }, Number.POSITIVE_INFINITY)) > 0
+    })
+  await propose((decided) => buildLeaving(name, options.office, decided), holds, options, context)
 }
 
 export async function runProposeParameter(
@@ -90,21 +108,35 @@ export async function runProposeParameter(
   const name = PARAMETER_NAMES.find((parameter) => parameter === text)
   if (name === undefined)
     throw usageError(`there is no parameter "${text}"; there are ${PARAMETER_NAMES.join(', ')}`)
-  await propose((decided) => buildParameterChange(name, value, decided), options, context)
+  const holds: Holds = ({ genesis }, height) => genesis.at(height).parameters[name] === value
+  await propose((decided) => buildParameterChange(name, value, decided), holds, options, context)
 }
 
 async function propose(
   buildIntent: BuildIntent,
+  holds: Holds,
   options: ProposeOptions,
   context: CommandContext,
 ): Promise<void> {
   await withValidator(options, context, async (connection, validator, state) => {
     const { read, genesis } = state
-    const measure = buildMeasure(buildIntent, options.at, state)
+    const { at } = options
+    const usual = defaultHeight(read.height, genesis.next)
+    const isInTime = at === undefined ? holds(state, usual) : holds(state, at) && !holds(state, at - 1)
+    if (isInTime && holds(state, Number.POSITIVE_INFINITY)) {
+      sayAdvice(context, 'Nothing to do: this is decided already.', '', governanceText(state, options.home))
+      return context.end({ ok: true, decided: true, ...governanceJson(state) })
+    }
+
+    const measure = buildMeasure(buildIntent, at, state)
+    // A removal that undoes a later admission needs the height of that admission.
+    const isUsual = at === undefined && (measure.kind === 'upgrade' || measure.from === usual)
+    const wish = { measure, timing: isUsual ? 'usual' : 'exact' } as const
+    const leader = findLeader(wish, state)
     requireUsableAddresses(measure, genesis.at(Number.POSITIVE_INFINITY))
-    if (options.at === undefined) requireNew(measure, read.governance)
-    await confirmEffects(connection, measure, state, options, context, options.at === undefined)
-    await sendMotion(connection, validator, read, measure, options, context)
+    if (at === undefined && leader === undefined) requireNew(measure, read.governance)
+    await confirmEffects(connection, leader?.measure ?? measure, state, options, context, at === undefined)
+    await sendMotion(connection, validator, state, wish, options, context)
   })
 }
 
@@ -133,50 +165,8 @@ function buildMeasure(
   return orFail(scheduleMeasure(orFail(intent), at, { ...read, overtakes }, genesis.next, again))
 }
 
-/**
- * Proposes a measure, and reports the outcome. If an earlier decision takes effect before the motion is final,
- * the motion has an outdated step, and is signed again.
- */
-export async function sendMotion(
-  connection: NetworkConnection,
-  validator: SigningKey,
-  read: CertifiedGovernance,
-  measure: Measure,
-  options: DecideOptions,
-  context: CommandContext,
-): Promise<void> {
-  await confirmUpgrade(measure, options, context)
-  const { decisions } = read.governance
-  const unsigned = { kind: 'motion', validator: validator.publicKey, decisions, measure } as const
-
-  for (let step = nextMotionStep(read); ; ) {
-    const motion = signTransaction(connection.trust.networkId, atStep(unsigned, step), validator.privateKey)
-    const sent = { id: transactionId(motion), measure, height: read.height + 1, decisions }
-    try {
-      return await sendAndReport(connection, motion, sent, options, context)
-    } catch (error) {
-      if (!isFailure(error, 'wrong-step')) throw error
-      const isNewer = (certified: number): boolean => certified > step
-      const newest = await pollUntil(
-        async () => nextMotionStep(await connection.client.governance()),
-        isNewer,
-      )
-      if (!isNewer(newest)) throw error
-      step = newest
-    }
-  }
-}
-
-/**
- * Refuses a proposal that differs from an open motion only in its height, because the two motions would split
- * the approvals. This check is skipped if the user gives `--at`.
- */
-function requireNew(measure: Measure, { motions, upgrade }: CertifiedGovernance['governance']): void {
-  if (measure.kind === 'upgrade' && upgrade?.version === measure.version)
-    throw new OfficeError(
-      'motion-exists',
-      `this is already decided, from height ${upgrade.from} on; to move it, give --at`,
-    )
+/** Refuses a proposal that an open motion has for a much earlier height, because it would split the approvals. */
+function requireNew(measure: Measure, { motions }: CertifiedGovernance['governance']): void {
   // Ignore open motions that take effect later than this proposal. Otherwise a party could propose its own
   // removal for next year, and this error would tell the other validators to approve that motion.
   const same = motions.find(({ measure: open }) => open.from <= measure.from && isSameChange(open, measure))

@@ -3,13 +3,7 @@
  * `psephos governance`.
  */
 
-import {
-  buildJoining,
-  isSameChange,
-  type MeasureIntent,
-  scheduleMeasure,
-  vacancy,
-} from '../../../client/index.ts'
+import { buildJoining, isSameChange, isVacancy, scheduleMeasure, vacancy } from '../../../client/index.ts'
 import { quorum } from '../../../consensus/index.ts'
 import { durationText, equalBytes, optionArgs, shell, toHex } from '../../../core/base/index.ts'
 import {
@@ -21,16 +15,15 @@ import {
   type Measure,
   noticeBlocks,
   type OfficeChange,
-  type OpenMotion,
 } from '../../../core/ledger/index.ts'
 import type { Card } from '../../../node/home/index.ts'
 import { orFail, REPLY_BYTES_MAX, readBytesAs, usageError, versionIn } from '../../office/base/index.ts'
 import { checkAge, decodeReply, fingerprintOfCards, mismatchOf } from '../../office/founding/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { addressLines, requireUsableAddresses } from '../governance/addresses.ts'
-import { type GovernanceState, outcomeText, readGovernanceState } from '../governance/decisions.ts'
-import { type DecideOptions, hasApproved, sendApproval, withValidator } from '../governance/governance.ts'
-import { sendMotion } from '../governance/propose.ts'
+import { type GovernanceState, hasJoined } from '../governance/decisions.ts'
+import { type DecideOptions, sendMotion, withValidator } from '../governance/governance.ts'
+import { findLeader, hasApproved } from '../governance/pursue.ts'
 import { ADMISSION_BLOCKS_MIN } from '../limits.ts'
 import { requireAgreement, requireDictated } from './prompts.ts'
 
@@ -52,28 +45,26 @@ export async function runAdmit(
   await withValidator(options, context, async (connection, validator, state) => {
     const { read, genesis } = state
     const decided = genesis.at(Number.POSITIVE_INFINITY)
-    const missing = cards.filter((card) => !isAdmitted(card, state))
+    const missing = cards.filter((card) => !hasJoined(card, options.inPlaceOf, state))
     if (missing.length === 0) {
       context.say(`"${cards[0]!.name}" is admitted already. psephos governance list shows what is to come.`)
-      return context.end({ ok: true, decided: true })
+      return context.end({ ok: true, decided: true, changed: false })
     }
 
     const changes = missing.flatMap((card) => buildChanges(card, options.inPlaceOf, decided))
     const isEarly = applies('membership', versionIn(read)) && !changes.some(removesHolder)
     const intent = { kind: 'offices', changes, ...(isEarly && { isLatest: true as const }) } as const
     const delay = delayBlocks(options.within, genesis.next, isEarly)
-    const open = findOpenMotion(read.governance.motions, intent, isEarly, read.height + delay)
-    if (open !== undefined && hasApproved(read, open, validator.publicKey)) {
-      context.say(outcomeText(open, state, approval))
-      return context.end({ ok: true, motion: toHex(open.id), decided: false })
-    }
-
+    const wish = { measure: { ...intent, from: read.height + delay }, timing: 'latest' } as const
+    const leader = findLeader(wish, state)
     const again = `then run: ${commandLine(files, cards, options)}`
     const measure =
-      open?.measure ?? orFail(scheduleMeasure(intent, read.height + delay, read, genesis.next, again))
+      leader?.measure ??
+      read.governance.motions.find((open) => isSameChange(open.measure, intent))?.measure ??
+      orFail(scheduleMeasure(intent, wish.measure.from, read, genesis.next, again))
     requireUsableAddresses(measure, decided)
     const time = durationText((measure.from - read.height) * genesis.next.parameters.heartbeatMs)
-    if (measure.from > read.height + delay)
+    if (measure.from > wish.measure.from)
       throw usageError(
         `another validator has proposed this for height ${measure.from}, in about ${time}; ` +
           'if you agree to wait that long, give a longer --within; else see psephos governance propose join',
@@ -81,19 +72,11 @@ export async function runAdmit(
 
     const lines = changes.flatMap((change) => changeLines(change, decided))
     const final = `This applies ${whenText(measure, time, state)}. You cannot take back your approval.`
-    await requireAgreement([...lines, ...addressLines(measure), final], 'Sign this admission?', context)
-    // Read again, because the chain has grown while the operator read the preview.
-    const now = (await readGovernanceState(connection)).read
-    if (open !== undefined)
-      await sendApproval(
-        connection,
-        validator,
-        { ...open, decisions: read.governance.decisions },
-        options,
-        context,
-      )
-    else
-      await sendMotion(connection, validator, now, { ...intent, from: now.height + delay }, options, context)
+    const changed = leader === undefined || !hasApproved(state, leader, validator)
+    if (changed)
+      await requireAgreement([...lines, ...addressLines(measure), final], 'Sign this admission?', context)
+    context.include({ changed })
+    await sendMotion(connection, validator, state, wish, options, context)
   })
 }
 
@@ -125,15 +108,6 @@ async function loadCheckedCards(
   return cards
 }
 
-/** Whether the card holds its office, or the validators have decided that it will. */
-function isAdmitted(card: Card, { read, genesis }: GovernanceState): boolean {
-  const awaited = read.amendments
-    .flatMap(({ measure, isAccepted }) => (!isAccepted && measure.kind === 'offices' ? measure.changes : []))
-    .flatMap(({ office, joining }) => (office === card.office && joining ? [joining] : []))
-  const holders = holdersOf(genesis.at(Number.POSITIVE_INFINITY), card.office)
-  return [...holders, ...awaited].some(({ publicKey }) => toHex(publicKey) === card.publicKey)
-}
-
 function buildChanges(card: Card, inPlaceOf: string | undefined, decided: Genesis): readonly OfficeChange[] {
   orFail(checkAge(card, Date.now()))
   const intent = orFail(buildJoining(card, inPlaceOf, decided))
@@ -153,25 +127,6 @@ function delayBlocks(withinS: number, members: Genesis, isEarly: boolean): numbe
   const isAtOnce = members.validators.length === 1 && !isEarly
   const approving = isAtOnce ? 0 : (withinS * 1000) / members.parameters.heartbeatMs
   return Math.max(Math.ceil(approving), ADMISSION_BLOCKS_MIN) + noticeBlocks(members)
-}
-
-/**
- * Finds the open motion to approve. Prefers the form that this command would propose, and then the earliest
- * height, so that one validator cannot put off the admission with a late motion.
- */
-function findOpenMotion(
-  motions: readonly OpenMotion[],
-  intent: MeasureIntent,
-  isEarly: boolean,
-  latest: number,
-): OpenMotion | undefined {
-  const same = motions
-    .filter(({ measure }) => isSameChange(measure, intent))
-    .sort((first, second) => first.measure.from - second.measure.from)
-  return (
-    same.find(({ measure }) => canMeasureTakeEffectEarly(measure) === isEarly && measure.from <= latest) ??
-    same[0]
-  )
 }
 
 /** Returns this command with the fingerprint that was compared, so that no second call is needed. */
@@ -199,7 +154,7 @@ function whenText(measure: Measure, time: string, { read, genesis }: GovernanceS
 function changeLines({ office, joining, leaving }: OfficeChange, decided: Genesis): readonly string[] {
   const holders = holdersOf(decided, office)
   const before = leaving && holders.find(({ publicKey }) => toHex(publicKey) === toHex(leaving))
-  const line = `"${joining!.name}" becomes ${office}${before ? `, in place of "${before.name}"` : ''}.`
+  const line = `"${joining!.name}" becomes ${office}${before && !isVacancy(before) ? `, in place of "${before.name}"` : ''}.`
   const n = holders.length + (before ? 0 : 1)
   if (office === 'validator')
     return [line, `The network then stands still unless ${quorum(n)} of its ${n} nodes run.`]

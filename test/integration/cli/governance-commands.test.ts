@@ -270,16 +270,11 @@ describe('psephos governance', () => {
         proposed.stdout,
         /^Proposed: Theatre joins as validator and trustee, from height 252 on, .*\n2 more .* up to height 242, in 240 blocks, 4 min at most:\n/,
       )
-      const again = await run('validator 2', 'propose', 'join', card)
-      assert.match(
-        again.stderr,
-        /^error: motion-exists: this is already proposed, from height 252 on; .* psephos governance approve/,
-      )
       const list = await run(undefined, 'list')
       assert.ok(list.stdout.includes(`key of Theatre as validator: ${toHex(keyOf('Theatre'))}\n`))
       assert.ok(list.stdout.includes(`key of Theatre as trustee: ${toHex(keyOf('trustee of Theatre'))}\n`))
       const id = toHex(governance(chain.state).motions[0]!.id)
-      await run('validator 2', 'approve', id)
+      await run('validator 2', 'propose', 'join', card)
       const decided = await run('validator 3', 'approve', id)
       const awaited = 'Theatre must accept up to height 250, in 246 blocks, 4 min at most. Its node does so'
       assert.match(decided.stdout, /^Decided: Theatre joins .*, from height 252 on\.\n/, decided.stderr)
@@ -347,7 +342,7 @@ describe('psephos governance', () => {
       const propose = () => run('validator 1', 'propose', 'upgrade', '--protocol', '6')
       assert.match((await propose()).stdout, /from height 252 on, .*\nThat is about \w+day.* \d\d:\d\d /)
       approveAll(chain)
-      assert.match((await propose()).stderr, /already decided, from height 252 on/)
+      assert.match((await propose()).stdout, /^Nothing to do.*Version 6 holds from height 252 on/s)
     }, 5))
 
   it('removes a stolen key before its planned retirement, and names the dropped decision', () =>
@@ -416,6 +411,69 @@ describe('psephos governance', () => {
         assert.match(proposed.stdout, /^Proposed: heartbeatMs 500, from height 99 on/, proposed.stderr)
         assert.equal(governance(chain.state).motions.length, 1)
       }))
+
+  const SHORTER = ['propose', 'parameter', 'roundTimeoutCapMs', '20000']
+  const aRival = (chain: TestChain, author: string, from: number) =>
+    aMotionFor(chain, author, { kind: 'parameters', values: { roundTimeoutCapMs: 20_000 }, from })
+
+  it('approves the first of the rivals that have reached the chain beside its own motion', () =>
+    inTown(async ({ chain, run, onSubmit }) => {
+      onSubmit(() => {
+        if (chain.state.head.height === 1)
+          extend(chain, [aRival(chain, 'validator 4', 251), aRival(chain, 'validator 3', 250)])
+      })
+      const { stdout } = await run('validator 1', ...SHORTER, '--json')
+      const { motions } = governance(chain.state)
+      assert.equal(JSON.parse(stdout).motion, toHex(motions[0]!.id))
+      assert.deepEqual(
+        motions.map(({ measure, approvals }) => [measure.from, approvals]),
+        [
+          [251, [3, 0]],
+          [250, [2]],
+          [252, [0]],
+        ],
+      )
+
+      for (const name of ['validator 3', 'validator 2'])
+        assert.equal(JSON.parse((await run(name, ...SHORTER, '--json')).stdout).decided, true)
+      assert.deepEqual([governance(chain.state).decisions, governance(chain.state).motions], [1, []])
+    }))
+
+  it('approves no rival that hurries the change or puts it off', () =>
+    inTown(async ({ chain, run, onSubmit }) => {
+      onSubmit(() => {
+        if (chain.state.head.height === 1)
+          extend(chain, [aRival(chain, 'validator 4', 20), aRival(chain, 'validator 3', 9000)])
+      })
+      for (const name of ['validator 1', 'validator 2'])
+        assert.equal((await run(name, ...SHORTER)).exitCode, 0)
+      const approvals = governance(chain.state).motions.map((motion) => motion.approvals)
+      assert.deepEqual(approvals, [[3], [2], [0, 1]])
+    }))
+
+  for (const [what, value, code] of [
+    ['the same', 20_000, undefined],
+    ['something else', 30_000, 'stale-motion'],
+  ] as const)
+    it(`proposes nothing more if the others decide ${what} while its motion is under way`, () =>
+      inTown(async ({ chain, run, onSubmit }) => {
+        onSubmit(() => {
+          if (chain.state.head.height > 1) return
+          const values = { roundTimeoutCapMs: value }
+          extend(chain, [aMotionFor(chain, 'validator 4', { kind: 'parameters', values, from: 251 })])
+          approveAll(chain)
+        })
+        const { error } = JSON.parse((await run('validator 1', ...SHORTER, '--json')).stdout)
+        assert.deepEqual([error?.code, governance(chain.state).motions], [code, []])
+      }))
+
+  it('takes a removal as done only if that name had the office', () =>
+    inTown(async ({ chain, run }) => {
+      await run('validator 1', 'propose', 'leave', 'registrar 3')
+      approveAll(chain)
+      assert.match((await run('validator 1', 'propose', 'leave', 'registrar 3')).stdout, /^Nothing to do/)
+      assert.match((await run('validator 1', 'propose', 'leave', 'registrar 33')).stderr, /unknown-party/)
+    }))
 
   it('asks before a validator leaves if no node tells who is up, and warns a script', () =>
     inTown(async ({ chain, run, answer }) => {

@@ -276,7 +276,7 @@ export async function startDaemon(options: {
     diagnostics,
     onBlock: (listener) =>
       chain.onCommit(({ block }) => listener({ transactions: block.transactions.length })),
-    reload: createSettingsReloader(home, { logger, keepPeers }),
+    reload: await createSettingsReloader(home, { logger, keepPeers }),
     stop: lifetime.stop,
     done: lifetime.done,
   }

@@ -177,3 +177,8 @@ export const SAMPLE_STEP_S = 900
 
 /** How long a program may take to use the TPM. A slow chip needs many seconds to make a key. */
 export const TPM_WAIT_MS = 120_000
+/** How long a passphrase command may take, and the longest pause before it is tried again. */
+export const PASSPHRASE_COMMAND_MS = 60_000
+export const PASSPHRASE_PAUSE_MS_MAX = 30_000
+/** How long a backup without a terminal tries a failing passphrase command. */
+export const BACKUP_RETRY_MS = 600_000

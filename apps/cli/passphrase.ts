@@ -9,6 +9,7 @@ import { findPassphraseError, type KeyProtection, normalisePassphrase } from '..
 import { OfficeError, readAtMost, readInput, usageError } from '../office/base/index.ts'
 import type { CommandContext } from './context.ts'
 import { PASSPHRASE_BYTES_MAX, SECRET_BYTES_MAX } from './limits.ts'
+import { findCommandFile, loadCommand, runPassphraseCommand } from './passphrase-command.ts'
 import { decryptWithTpm, isTpmFile } from './tpm.ts'
 
 export interface ProtectionOptions {
@@ -100,6 +101,11 @@ export async function readSecret(file: string, sources: Sources): Promise<string
 
 async function readPassphrase(file: string, sources: Sources): Promise<string> {
   if (isTpmFile(file)) return decryptWithTpm(file)
+  const commandFile = findCommandFile(file)
+  if (commandFile !== undefined) {
+    const { command, owner } = await loadCommand(commandFile)
+    return runPassphraseCommand(command, owner)
+  }
 
   const text = await readSecretText(file, PASSPHRASE_BYTES_MAX, sources)
   // Only warn if the passphrase file is world-readable. Users cannot always set the permissions of a file

@@ -20,6 +20,14 @@ const NAME = '--name=passphrase'
 /** A PCR of the dynamic launch. It has the same value after each usual boot, and Linux cannot extend it. */
 const CONSTANT_PCR = '22'
 
+/** What systemd and the TPM's libraries report during a lockout. */
+const LOCKED_OUT = /lockout|No locks available|0x0*921\b/i
+export const LOCKOUT_CURE =
+  'A TPM counts each power cut as a wrong guess. Wait until its lockout ends, or run tpm2_dictionarylockout --clear-lockout'
+
+/** The TPM refuses all work for now, and its files are sound. */
+export class TpmLockoutError extends OfficeError {}
+
 export function isTpmFile(path: string): boolean {
   return path.endsWith(`.passphrase${TPM_SUFFIX}`)
 }
@@ -51,12 +59,14 @@ export function decryptWithTpm(path: string): Promise<string> {
   )
 }
 
-/** Returns the passphrase that a service with these settings gets from systemd. */
-export function loadAsService(settings: readonly string[]): string {
+/** Returns what a script prints as a service with these settings, in the folder of its credentials. */
+export function runAsService(settings: readonly string[], script: string, failure: string): string {
   const properties = settings.map((setting) => `--property=${setting}`)
-  const read = ['sh', '-c', 'cd "$CREDENTIALS_DIRECTORY" && cat passphrase']
-  const command = ['systemd-run', '--quiet', '--pipe', '--wait', '--collect', ...properties, ...read]
-  return runAsRoot(command, 'a service cannot read the encrypted passphrase')
+  const read = ['sh', '-c', `cd "$CREDENTIALS_DIRECTORY" && ${script}`]
+  return runAsRoot(
+    ['systemd-run', '--quiet', '--pipe', '--wait', '--collect', ...properties, ...read],
+    failure,
+  )
 }
 
 /** Returns a program's output. It blocks, so that no other code runs while root's rights are borrowed. */
@@ -69,6 +79,8 @@ function runAsRoot([program, ...words]: readonly string[], failure: string, inpu
     gid: process.getgid?.(),
   })
   if (status === 0) return stdout
+  if (LOCKED_OUT.test(stderr ?? ''))
+    throw new TpmLockoutError('passphrase-missing', `this machine's TPM is locked out. ${LOCKOUT_CURE}`)
 
   const reason = stderr?.trim().split('\n').at(-1) || error?.message || `${program} ended with ${status}`
   throw new OfficeError('passphrase-missing', `${failure} (${reason})`, error)

@@ -55,6 +55,7 @@ export {
   type PassphraseProvider,
   readHttpToken,
   readKeyFile,
+  requireHttpToken,
   saveKey,
 } from './keys/keys.ts'
 export {
@@ -98,6 +99,7 @@ export {
 } from './owner.ts'
 export { type ProtectedKeys, setHomeKeysPassphrase, setKeyFilePassphrase } from './protect-keys.ts'
 export { createSettingsReloader } from './reload.ts'
+export { listOutdatedSettings } from './running-settings.ts'
 export {
   detectStartStopCommands,
   isInSystemdHomesFolder,

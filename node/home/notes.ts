@@ -1,6 +1,6 @@
 /**
- * Saves and loads the notes in a home: the last backup, any damage, and the state of the pages' certificate.
- * They tell the operator what to do (`../monitoring/health/operator-tasks.ts`). A further note carries the operator's
+ * Saves and loads the notes in a home: the last backup, any damage, the settings in use, and the state of the pages'
+ * certificate. They tell the operator what to do (`../monitoring/health/operator-tasks.ts`). A further note carries the operator's
  * confirmation of the clock to the node. A missing or damaged note allows nothing, so it counts as no note.
  * They hold no secret.
  */
@@ -49,6 +49,8 @@ export interface HomeNotes {
   }
   /** What the clock showed when the operator confirmed it (`../safety/clock-check.ts`). */
   readonly clock: { readonly at: number }
+  /** A hash of each setting that the node has taken (`./running-settings.ts`). */
+  readonly running: Readonly<Record<string, string>>
   readonly certificate: {
     /** The certificate that the pages show. Absent if they have none. */
     readonly served?: { readonly beginsAt: number; readonly expiresAt: number } | undefined
@@ -61,6 +63,7 @@ export const NOTE_FILES: Readonly<Record<keyof HomeNotes, string>> = {
   backup: 'last-backup.json',
   damage: 'found-damage.json',
   clock: 'confirmed-clock.json',
+  running: 'running-settings.json',
   certificate: 'pages-certificate.json',
 }
 
@@ -89,6 +92,7 @@ const SCHEMAS: { readonly [K in keyof HomeNotes]: z.ZodType<HomeNotes[K]> } = {
     table: z.string().optional(),
   }),
   clock: z.object({ at: z.number() }),
+  running: z.record(z.string(), z.string()),
   certificate: z.object({
     served: z.object({ beginsAt: z.number(), expiresAt: z.number() }).optional(),
     problem: z.object({ reason: z.string(), advice: z.string() }).optional(),

@@ -10,6 +10,8 @@ import { isDeepStrictEqual } from 'node:util'
 import { Mutex, reasonOf } from '../../core/base/index.ts'
 import type { RootLogger } from '../system/log/logger.ts'
 import { type Home, readSettings } from './home.ts'
+import { removeHomeNote, saveHomeNote } from './notes.ts'
+import { hashSettings } from './running-settings.ts'
 import { type NodeSettings, SETTING_NAMES } from './settings.ts'
 
 export interface ReloadableParts {
@@ -19,17 +21,27 @@ export interface ReloadableParts {
 }
 
 /**
- * Logs the warnings about a home's settings, and returns a function that reloads them and logs the outcome. Calls
- * of the function run one at a time, and never reject.
+ * Notes a home's settings as being in use, and logs their warnings. Returns a function that reloads them and logs
+ * the outcome. Calls of the function run one at a time, and never reject.
  */
-export function createSettingsReloader(
+export async function createSettingsReloader(
   { directory, settings, warnings = [] }: Pick<Home, 'directory' | 'settings' | 'warnings'>,
   { logger, keepPeers }: ReloadableParts,
-): () => Promise<void> {
+): Promise<() => Promise<void>> {
   const warn = (reason: string): void => logger.warn('a setting may be misread', { reason })
   for (const warning of warnings) warn(warning)
 
   let current: NodeSettings = settings
+  const atStart = await hashSettings(directory, settings)
+  const note = async (): Promise<void> => {
+    const running = { ...(await hashSettings(directory, current)), httpTokenFile: atStart.httpTokenFile! }
+    // A full disk must not stop the node, but an old note would ask for a needless restart.
+    await saveHomeNote(directory, 'running', running)
+      .catch(() => removeHomeNote(directory, 'running'))
+      .catch(() => undefined)
+  }
+  await note()
+
   const reload = async (): Promise<void> => {
     let next: NodeSettings
     try {
@@ -52,6 +64,7 @@ export function createSettingsReloader(
 
     current = { ...current, logLevel: next.logLevel }
     if (taken.includes('peers')) current = { ...current, peers: next.peers }
+    await note()
   }
 
   const reloads = new Mutex()

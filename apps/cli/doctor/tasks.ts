@@ -7,6 +7,7 @@ import { type CheckBasis, type DoctorResult, resultMakers } from './check-result
 const BASES: Readonly<Record<OperatorTaskCode, CheckBasis | undefined>> = {
   decryption: 'seen',
   damage: 'seen',
+  restart: 'seen',
   certificate: 'seen',
   backup: 'seen',
   recovery: 'claimed',

@@ -3,8 +3,14 @@
  * registrar. The other two set or remove the passphrase of such a key, or of a node's keys.
  */
 
+import { readFile } from 'node:fs/promises'
+import { toHex } from '../../../core/base/index.ts'
+import { publicKeyOf } from '../../../core/crypto/index.ts'
 import {
+  type Card,
+  isKeystore,
   type KeyProtection,
+  loadKey,
   type OfficeCard,
   type ProtectedKeys,
   readHomeWithOptionalGenesis,
@@ -22,6 +28,7 @@ import {
   requireOneStdin,
 } from '../passphrase.ts'
 import { homePassphrase, updatePassphrase } from '../setup/stored-passphrase.ts'
+import { readCard } from './genesis.ts'
 
 export interface KeysCreateOptions extends ProtectionOptions {
   readonly office: OfficeCard['office']
@@ -32,10 +39,10 @@ export interface KeysCreateOptions extends ProtectionOptions {
 export async function runKeysCreate(options: KeysCreateOptions, context: CommandContext): Promise<void> {
   const { office, name, out } = options
   const cardFile = cardFileOf(out)
-  for (const path of [out, cardFile]) await requireFree(path)
-
-  const protection = await chooseProtection(options, context, out)
-  const card = await createOfficeKey(out, { office, name }, protection)
+  const existing = await loadSameCard(options, context)
+  if (existing === undefined) for (const path of [out, cardFile]) await requireFree(path)
+  const card =
+    existing ?? (await createOfficeKey(out, { office, name }, await chooseProtection(options, context, out)))
 
   const check = fingerprintOfCards([card])
   const keyText =
@@ -48,7 +55,26 @@ export async function runKeysCreate(options: KeysCreateOptions, context: Command
     'If the network is already running, send the card to its institutions. They call you for this fingerprint:',
     `  ${check}`,
   )
-  context.end({ ok: true, key: out, card, cardFile, check, encrypted: protection !== undefined })
+  context.end({
+    ok: true,
+    key: out,
+    card,
+    cardFile,
+    check,
+    encrypted: options.unencrypted !== true,
+    changed: !existing,
+  })
+}
+
+/** Returns the card that an earlier run with these options has made, if its key opens. */
+async function loadSameCard(options: KeysCreateOptions, context: CommandContext): Promise<Card | undefined> {
+  const { office, name, out, unencrypted = false } = options
+  const card = await readCard(cardFileOf(out)).catch(() => undefined)
+  const file = card && (await readFile(out).catch(() => undefined))
+  if (!file || card.office !== office || card.name !== name || isKeystore(file) === unencrypted)
+    return undefined
+  const key = await loadKey(out, office, context.passphrase(out))
+  return toHex(publicKeyOf(key)) === card.publicKey ? card : undefined
 }
 
 export interface KeysOptions extends PromptOptions {

@@ -17,6 +17,7 @@ import {
 import { systemClock } from '../../../node/system/index.ts'
 import { count, throttleProgress, usageError } from '../../office/base/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
+import { BACKUP_RETRY_MS } from '../limits.ts'
 import { sayAdvice } from '../say-advice.ts'
 import { isPassphraseLacking, OLD_PASSPHRASE, withHomePassphrase } from '../setup/stored-passphrase.ts'
 import { wordingOf } from '../wording.ts'
@@ -60,11 +61,14 @@ async function makeBackup(options: BackupOptions, context: CommandContext): Prom
       onHeight: createHeightReporter(context),
     })
 
+  const retryMs = context.terminal === undefined ? BACKUP_RETRY_MS : 0
   // Only --keep needs the passphrase, so an outdated stored one must not prevent other backups.
   const { manifest, history, isLocked, skipped, missingKeys, deleted } =
     keep === undefined && file === undefined
       ? await backUp()
-      : await withHomePassphrase(options, context, (ask, isKept) => backUp(isKept ? ask : undefined))
+      : await withHomePassphrase({ ...options, retryMs }, context, (ask, isKept) =>
+          backUp(isKept ? ask : undefined),
+        )
   for (const path of skipped) context.warn(`${path} is not in the backup: keep a copy if the node needs it`)
   for (const what of missingKeys) context.warn(`${what}, although the card names it: keep the older backups`)
 

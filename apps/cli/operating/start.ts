@@ -105,7 +105,7 @@ export async function prepareDaemon(
           stdin: readFirstLine(input),
         }),
       )
-    : withHomePassphrase(options, context, open))
+    : withHomePassphrase({ ...options, retryMs: Number.POSITIVE_INFINITY }, context, open))
   dropRootPermanently()
 
   const { settings } = home

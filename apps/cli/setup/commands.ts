@@ -16,6 +16,7 @@ export function defineSetup(program: Command): void {
     .option('--domain <name>', "this server's public name, such as vote.athens.example; may end in :PORT")
     .number('--port <port>', 'the TCP port for other nodes (default: 7000)', { min: 1, max: 65_535 })
     .option('--http-listen <host:port>', 'where to serve health and metrics, such as 127.0.0.1:9700')
+    .option('--http-token-file <file>', 'a file with the token that the metrics demand; - is standard input')
     .choice('--service <kind>', 'what runs the node', ['systemd', 'background', 'none'])
     .option(
       '--backup <folder|none>',
@@ -26,10 +27,16 @@ export function defineSetup(program: Command): void {
       'add the address that psephos setup copy prints, in place of any at its host and port; none removes all',
     )
     .passphrase('for the keys (default: a new random one)')
-    .choice('--passphrase-store <kind>', 'systemd: encrypt the stored passphrase with the TPM, or not', [
-      'tpm',
-      'plain',
-    ])
+    .choice(
+      '--passphrase-store <kind>',
+      'store the passphrase encrypted by the TPM (systemd), or in plain text',
+      ['tpm', 'plain'],
+    )
+    .option(
+      '--passphrase-command <command>',
+      'store no passphrase, but take it from this shell command at each start and backup',
+    )
+    .option('--dry-run', 'only say what would change')
     .yes('do not ask after the preview')
     .optionsGroup('The network:')
     .option('--network <name>', 'found, alone: the name of the new network')
@@ -101,7 +108,7 @@ Setup shows what it will do, goes as far as it can, and says what comes next. Ru
 go on after a wait or a failure, or with --tls to change the certificate. It never replaces keys.`
 
 const ADMIT_HELP = `
-Each validator runs this command with the same file, until a quorum has: one of one, three of four. The first
+Each validator runs this command with the same file, also at the same time, until a quorum has. The first
 one sets how long the others have (--within). The network's notice begins with the last approval, or when a
 new validator's node has accepted. Then the sender takes office. With --in-place-of, or before protocol
 version 5, the notice begins only after --within. Both times are counted in blocks, so they are shorter while

@@ -8,7 +8,6 @@ import { usageError } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
 import { BACKUP_FOLDER_BYTES_MAX, DAILY_BACKUPS_MAX } from '../limits.ts'
 import { asHomeOwner, canOwnerBackUp } from '../operating/owner.ts'
-import { isTpmFile } from '../tpm.ts'
 import type { ServiceKind, SetupChoices, SetupOptions } from './options.ts'
 import { canPrompt, promptFor, type SetupPrompt } from './prompts.ts'
 import { findStoredFile, passphrasePath } from './stored-passphrase.ts'
@@ -75,7 +74,7 @@ function resolveLinks(path: string): Promise<string> {
   )
 }
 
-function folderOf({ backup }: SetupChoices): string | undefined {
+export function folderOf({ backup }: SetupChoices): string | undefined {
   return backup === NONE ? undefined : backup
 }
 
@@ -109,7 +108,7 @@ export async function arrangeBackup(
   return [
     '',
     ...lines,
-    `The passphrase is in no backup. Keep ${isTpmFile(stored) ? 'your copy of it' : `a copy of ${stored}`} apart from them.`,
+    `The passphrase is in no backup. Keep ${stored.endsWith('.passphrase') ? `a copy of ${stored}` : 'your copy of it'} apart from them.`,
   ]
 }
 

@@ -18,7 +18,7 @@ import { ALONE, type SetupPlan } from './plan.ts'
 import { publicAddresses } from './settings.ts'
 
 export interface NextStep {
-  readonly waitsFor: 'cards' | 'id' | 'start' | 'admission' | 'seat' | 'clerk' | 'nothing'
+  readonly waitsFor: 'cards' | 'id' | 'start' | 'admission' | 'seat' | 'validators' | 'clerk' | 'nothing'
   readonly lines: readonly string[]
   /** The network id, in hexadecimal. */
   readonly network?: string
@@ -34,7 +34,8 @@ export const COMPARING: readonly string[] = [
   'Check the administrators and registrars above, too: the id does not show who made their cards.',
 ]
 
-const command = (name: string, { home }: SetupPlan): string => shell`  psephos ${name} --home ${home}`
+const command = (name: 'setup' | 'start' | 'status' | 'doctor', { home }: SetupPlan): string =>
+  shell`  psephos ${name} --home ${home}`
 
 export function runningLines(plan: SetupPlan): readonly string[] {
   const { home, choices, settings } = plan
@@ -131,9 +132,20 @@ export function admissionStep(plan: SetupPlan, card: Card, read: CertifiedGovern
 export function invitationStep(
   plan: SetupPlan,
   members: Genesis | undefined,
+  founders: Genesis,
   path: string,
   trust: TrustRoot,
 ): NextStep {
+  if (members === undefined && founders.validators.length > 1) {
+    const lines = [
+      ...standingLines(plan, members),
+      ...copyLines(plan, members, path),
+      'Then go on:',
+      command('setup', plan),
+    ]
+    return { waitsFor: 'validators', lines }
+  }
+
   const needsClerk = members === undefined || hasVacancy(members)
   const lines = [
     ...standingLines(plan, members),
@@ -158,7 +170,7 @@ function standingLines(plan: SetupPlan, members: Genesis | undefined): readonly 
   if (noticeBlocks(members) >= NOTICE_BLOCKS) return [seat]
   return [
     `${seat} Their decisions apply after only ${noticeBlocks(members)} blocks. To make that an hour:`,
-    command(`governance propose parameter noticeBlocks ${NOTICE_BLOCKS}`, plan),
+    shell`  psephos governance propose parameter noticeBlocks ${NOTICE_BLOCKS} --home ${plan.home}`,
   ]
 }
 

@@ -8,7 +8,7 @@ import { SETUP_BYTES_MAX } from '../limits.ts'
 
 export type SetupMode = 'found' | 'join' | 'alone' | 'copy'
 export type ServiceKind = 'systemd' | 'background' | 'none'
-export type PassphraseStore = 'tpm' | 'plain'
+export type PassphraseStore = 'tpm' | 'plain' | 'command'
 export type TlsMode = 'acme' | 'own' | 'proxy' | 'sentry' | 'none'
 
 export interface SetupOptions extends PromptOptions {
@@ -18,7 +18,10 @@ export interface SetupOptions extends PromptOptions {
   readonly port?: number
   readonly httpListen?: string
   readonly service?: ServiceKind
-  readonly passphraseStore?: PassphraseStore
+  readonly httpTokenFile?: string
+  readonly passphraseStore?: Exclude<PassphraseStore, 'command'>
+  readonly passphraseCommand?: string
+  readonly dryRun?: boolean
   readonly backup?: string
   readonly liveCopy?: string
   readonly network?: string
@@ -46,6 +49,8 @@ const CHOICES = z.strictObject({
   backup: z.string().optional(),
   /** For a node without pages: the web address of its sentry, or of the copy's own host. */
   address: z.url().optional(),
+  /** Keeps a restored home from storing in plain text what a command gave before. */
+  hasPassphraseCommand: z.literal(true).optional(),
 })
 
 /** The answers that are not settings of the node. */

@@ -14,6 +14,8 @@ import {
   pathExists,
   readHome,
   readHomeWithOptionalGenesis,
+  readHttpToken,
+  requireHttpToken,
   SERVICE_HOMES,
   settingsPath,
   systemdUnitNameOf,
@@ -43,6 +45,8 @@ import {
 } from '../../office/founding/index.ts'
 import { trustOf } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
+import { asHomeOwner } from '../operating/owner.ts'
+import { readSecret, requireOneStdin } from '../passphrase.ts'
 import { isFree } from '../ports.ts'
 import { type BackupPlan, backupText, promptBackup } from './daily-backup.ts'
 import {
@@ -53,7 +57,8 @@ import {
   type SetupOptions,
 } from './options.ts'
 import { promptChoice, promptFor, requireDictated, type SetupPrompt } from './prompts.ts'
-import { nameError, portOf, promptSettings } from './settings.ts'
+import { nameError, portOf, promptSettings, TOKEN_FILE } from './settings.ts'
+import { choosesCommand } from './store-passphrase.ts'
 import { passphrasePath } from './stored-passphrase.ts'
 import { requireSystemd } from './systemd.ts'
 
@@ -61,6 +66,10 @@ export interface SetupPlan extends BackupPlan {
   readonly settings: NodeSettings
   /** The settings in the home; undefined if the home is new. */
   readonly before: NodeSettings | undefined
+  /** The choices in the home. */
+  readonly stored: SetupChoices | undefined
+  /** The token of the metrics, if it is new. */
+  readonly token: string | undefined
   /** The invitation of an institution that joins now. Its id was compared. */
   readonly invitation: Invited | undefined
   /** Whether this run chooses where the certificate comes from. */
@@ -132,6 +141,8 @@ export async function promptPlan(
         address: stored?.address,
       }
 
+  requireOneStdin(options.passphraseFile, options.httpTokenFile)
+  const hasPassphraseCommand = choosesCommand(home, { ...stored, service }, options) || undefined
   const isInvited = !hasNetwork && (chosen.way === 'join' || chosen.way === 'copy')
   const invitation = isInvited ? await askInvitation(chosen, options, context) : undefined
   const { settings, address } = await promptSettings(options, existing?.settings, chosen, context)
@@ -151,13 +162,27 @@ export async function promptPlan(
   const peers = [...new Set([...settings.peers, ...(invitation ? laterPeers(invitation) : [])])]
   return {
     home,
-    choices: { ...chosen, backup: backup ?? chosen.backup, address },
+    choices: { ...chosen, backup: backup ?? chosen.backup, address, hasPassphraseCommand },
     settings: { ...settings, peers },
     before: existing?.settings,
+    stored,
+    token: await loadNewToken(home, options, context),
     invitation,
     setsCertificate,
     setsBackup: backup !== undefined,
   }
+}
+
+async function loadNewToken(
+  home: string,
+  { httpTokenFile }: SetupOptions,
+  context: CommandContext,
+): Promise<string | undefined> {
+  if (httpTokenFile === undefined) return undefined
+  const token = requireHttpToken(await readSecret(httpTokenFile, context), '--http-token-file')
+  const read = (): Promise<unknown> =>
+    readHttpToken({ directory: home, settings: { httpTokenFile: TOKEN_FILE } })
+  return token === (await asHomeOwner({ home }, [], read).catch(() => undefined)) ? undefined : token
 }
 
 async function requireCertificate(
@@ -275,7 +300,12 @@ export function previewLines({ home, choices, settings, before, invitation }: Se
     ['institution', settings.name],
     ['network', way === undefined || network === undefined ? 'stays' : `"${network}": ${WAYS[way]}`],
     ['home', `${home}, ${before ? 'with the keys that it has' : 'with new keys'}`],
-    ['passphrase', `stored in ${service === 'systemd' ? dirname(passphrase) : passphrase}`],
+    [
+      'passphrase',
+      choices.hasPassphraseCommand
+        ? 'from a command; no file here keeps it'
+        : `stored in ${service === 'systemd' ? dirname(passphrase) : passphrase}`,
+    ],
     ['service', services[service]],
     ['backup', backupText(choices)],
     ...settings.peers.map((peer) => ['connects to', peer] as const),

@@ -22,6 +22,8 @@ import type { SetupChoices, SetupOptions, TlsMode } from './options.ts'
 import { promptChoice, promptFor, type SetupPrompt } from './prompts.ts'
 
 const DEFAULT_PORT = 7000
+/** The file in the home that has the token of the metrics. */
+export const TOKEN_FILE = 'http-token'
 
 const SOURCES: Readonly<Record<TlsMode, string>> = {
   acme: "the node gets and renews it by itself, from Let's Encrypt; needs the ports 80 and 443",
@@ -96,6 +98,7 @@ export async function promptSettings(
           ? before.listen
           : listenAddresses(hasSentry || isLocal(address!), port),
       ...(httpListen !== undefined && { httpListen }),
+      ...(options.httpTokenFile !== undefined && { httpTokenFile: TOKEN_FILE }),
       ...(liveCopy !== undefined && {
         peers: liveCopy === 'none' ? [] : addCopy(otherSettings.peers, liveCopy),
       }),
@@ -110,7 +113,8 @@ export async function promptSettings(
   )
 
   if (settings !== undefined) return { settings, address: pages === undefined ? address : undefined }
-  throw usageError(faults.map(({ setting, reason }) => `${setting}: ${reason}`).join('; '))
+  const reasons = faults.map(({ setting, reason }) => `${setting}: ${reason}`).join('; ')
+  throw usageError(reasons.replace('set httpTokenFile', 'give --http-token-file'))
 }
 
 /** Adds a copy to the peers. It replaces any other node at its host and port, which can never answer again. */

@@ -4,9 +4,8 @@
  */
 
 import { join } from 'node:path'
-import { isDeepStrictEqual } from 'node:util'
 import { asResult, type CertifiedGovernance, certifiedGenesis } from '../../../client/index.ts'
-import { present, toHex } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/index.ts'
 import { PRIVATE_KEY_BYTES } from '../../../core/crypto/index.ts'
 import { DEFAULT_PARAMETERS, genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
 import {
@@ -30,13 +29,13 @@ import {
   joinNetwork,
   loadOwnCard,
 } from '../../office/founding/index.ts'
-import { pollUntil, trustOf, withClient } from '../../office/network/index.ts'
-import { loadNetwork, withNetwork } from '../connect.ts'
+import { pollUntil, trustOf } from '../../office/network/index.ts'
+import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { readCard } from '../founding/genesis.ts'
 import { genesisText } from '../founding/genesis-text.ts'
-import { atTerminal } from '../layout/layout.ts'
-import { LONE_NOTICE_BLOCKS, SETUP_WAIT_MS } from '../limits.ts'
+import { atTerminal, type OutputPassage, plainText, selectPassages } from '../layout/layout.ts'
+import { LONE_NOTICE_BLOCKS } from '../limits.ts'
 import { withNode } from '../operating/ask-node.ts'
 import { asHomeOwner } from '../operating/owner.ts'
 import { taskLines } from '../operating/report-text.ts'
@@ -44,27 +43,64 @@ import { loadTasks } from '../operating/status.ts'
 import { loadNewPassphrase } from '../passphrase.ts'
 import { wordingOf } from '../wording.ts'
 import { loadLastPid, startInBackground } from './background.ts'
+import { type Drift, findDrift, hasNewSettings, isAnswering } from './changes.ts'
 import { arrangeBackup } from './daily-backup.ts'
 import { buildInvitation } from './invite.ts'
 import * as next from './next-steps.ts'
-import { loadChoices, type SetupMode, type SetupOptions, saveChoices } from './options.ts'
+import { type SetupMode, type SetupOptions, saveChoices } from './options.ts'
 import { earlyKeyLines, ID, previewLines, promptPlan, type SetupPlan } from './plan.ts'
 import { canPrompt, requireAgreement, requireDictated } from './prompts.ts'
-import { publicAddresses } from './settings.ts'
+import { publicAddresses, TOKEN_FILE } from './settings.ts'
 import { type StoredPassphrase, storePassphrase } from './store-passphrase.ts'
 import { AS_SERVICE, createServiceUser, requireActive, requireRunnable, startService } from './systemd.ts'
 
 export async function runSetup(
   way: SetupMode | undefined,
   options: SetupOptions,
-  context: CommandContext,
+  around: CommandContext,
 ): Promise<void> {
+  const said: OutputPassage[] = []
+  const context: CommandContext = {
+    ...around,
+    say: (...lines) => {
+      said.push(...lines)
+      around.say(...lines)
+    },
+  }
   const plan = await promptPlan(way, options, context)
-  const { home, choices } = plan
-  const storedChoices = await loadChoices(home)
-  const hasNewChoices = !isDeepStrictEqual(present(choices), storedChoices)
-  if (hasNewChoices || hasNewSettings(plan))
-    await requireAgreement(previewLines(plan), 'Set up the node in this way?', context)
+  const drift = await findDrift(plan, options, context)
+  const outcome = await (options.dryRun ? describe : converge)(plan, drift, options, context)
+  const { changes } = outcome
+  const text = plainText(selectPassages('atTerminal', said)).trim()
+  context.end({ ok: true, home: plan.home, changed: changes.length > 0, ...outcome, text })
+}
+
+/** The fields of the JSON object that differ between a dry run and a real one. */
+type Outcome = Pick<Drift, 'changes' | 'needsRestart'> & Readonly<Record<string, unknown>>
+
+function describe(
+  plan: SetupPlan,
+  { changes, needsRestart }: Drift,
+  _: SetupOptions,
+  context: CommandContext,
+): Outcome {
+  if (changes.length === 0) context.say('Setup would change nothing.')
+  else
+    context.say(...previewLines(plan), '', `Setup would change: ${changes.join(', ')}. This was a dry run.`)
+  if (needsRestart) context.say('The node needs a restart to use these settings.')
+  return { changes, needsRestart }
+}
+
+async function converge(
+  plan: SetupPlan,
+  drift: Drift,
+  options: SetupOptions,
+  context: CommandContext,
+): Promise<Outcome> {
+  const { home, choices, stored: storedChoices } = plan
+  const restarts = drift.changes.includes('restart') ? ['Setup restarts the node.'] : []
+  if (drift.needsAgreement)
+    await requireAgreement([...previewLines(plan), ...restarts], 'Set up the node in this way?', context)
 
   const stored = await writeHome(plan, options, context)
   // A later run takes a stored choice of backup as arranged, so a run that fails must not store a new one.
@@ -76,7 +112,7 @@ export async function runSetup(
   if (choices.service === 'systemd') await tryAsService(plan, context)
   const waiting =
     card && (await isHomeWithoutGenesis(home)) ? await enterNetwork(plan, card, options, context) : undefined
-  const { lines, ...step } = waiting ?? (await runNode(plan, card, stored, context))
+  const { lines, ...step } = waiting ?? (await runNode(plan, drift, card, stored, context))
 
   // Store the choice first, because a restored home takes it from the backup.
   if (plan.setsBackup) await saveBackupChoice(choices.backup)
@@ -90,9 +126,11 @@ export async function runSetup(
   if (waiting === undefined && step.waitsFor !== 'start') await reportState(plan, context)
   context.say('', ...lines)
 
-  context.end({
-    ok: true,
-    home,
+  // Only this run has found out whether the TPM still decrypts its file.
+  const renewed = stored.isChanged ? (['passphrase'] as const) : []
+  return {
+    changes: [...new Set([...drift.changes, ...renewed])],
+    needsRestart: drift.needsRestart && choices.service !== 'systemd',
     passphraseFile: stored.path,
     passphraseStore: stored.store,
     ...(card && { cardFile: cardPath(home), check: fingerprintOfCards([card]) }),
@@ -100,11 +138,7 @@ export async function runSetup(
     ...step,
     backup: backupLines.join('\n').trim() || undefined,
     next: lines.join('\n'),
-  })
-}
-
-function hasNewSettings({ before, settings }: SetupPlan): boolean {
-  return before === undefined || formatSettingsYaml(before) !== formatSettingsYaml(settings)
+  }
 }
 
 function asOwner<T>({ home }: SetupPlan, act: () => Promise<T>): Promise<T> {
@@ -116,9 +150,9 @@ async function writeHome(
   options: SetupOptions,
   context: CommandContext,
 ): Promise<StoredPassphrase> {
-  const { home, choices, settings, before } = plan
+  const { home, choices, settings, before, token } = plan
   if (choices.service === 'systemd') await createServiceUser(home)
-  const store = (): Promise<StoredPassphrase> => storePassphrase(home, choices.service, options, context)
+  const store = (): Promise<StoredPassphrase> => storePassphrase(home, choices, options, context)
   const stored = await (choices.service === 'systemd'
     ? store()
     : asHomeOwner({ ...options, home }, [], store))
@@ -129,7 +163,9 @@ async function writeHome(
     const founder = { settings, addresses: publicAddresses(settings, choices.address), now: Date.now() }
     if (choices.way === 'copy') await asOwner(plan, () => createCopyHome(plan, protection))
     else await asOwner(plan, () => createFounderHome(home, founder, protection))
-  } else if (hasNewSettings(plan))
+  }
+  if (token !== undefined) await asOwner(plan, () => replaceFile(join(home, TOKEN_FILE), `${token}\n`, 0o600))
+  if (before !== undefined && hasNewSettings(plan))
     await asOwner(plan, () => replaceFile(settingsPath(home), formatSettingsYaml(settings)))
   return stored
 }
@@ -152,7 +188,6 @@ async function tryAsService(plan: SetupPlan, context: CommandContext): Promise<v
   try {
     await requireRunnable([...AS_SERVICE, ...context.self], plan, context)
   } catch (error) {
-    // Otherwise the next run would find no new settings, and would not restart the node.
     if (before !== undefined && hasNewSettings(plan))
       await asOwner(plan, () => replaceFile(settingsPath(home), formatSettingsYaml(before)))
     throw error
@@ -200,6 +235,7 @@ async function enterNetwork(
 /** Starts the node unless it runs, and finds out what the network waits for. */
 async function runNode(
   plan: SetupPlan,
+  { isRunning, needsRestart }: Drift,
   card: ValidatorCard | undefined,
   stored: StoredPassphrase,
   context: CommandContext,
@@ -210,9 +246,13 @@ async function runNode(
 
   if (choices.service === 'systemd') {
     context.progress('starting the service')
-    await startService(home, context.self, hasNewSettings(plan) || stored.isChanged)
-  } else if (await isRunning(home, context)) {
-    if (hasNewSettings(plan)) return { ...next.restartStep(plan), network }
+    await startService(
+      home,
+      context.self,
+      needsRestart || hasNewSettings(plan) || plan.token !== undefined || stored.isChanged,
+    )
+  } else if (isRunning) {
+    if (needsRestart) return { ...next.restartStep(plan), network }
   } else if (choices.service === 'background') {
     context.progress('starting the node')
     await startInBackground(home, stored.path, context.self)
@@ -228,7 +268,7 @@ async function runNode(
   const content = await buildInvitation(home, members)
   await asOwner(plan, () => replaceFile(invitation, content))
   return {
-    ...next.invitationStep(plan, offices?.next, invitation, await trustOf({ home })),
+    ...next.invitationStep(plan, offices?.next, genesis, invitation, await trustOf({ home })),
     network,
     invitation,
   }
@@ -239,26 +279,16 @@ async function reportState(plan: SetupPlan, context: CommandContext): Promise<vo
   const { home, choices } = plan
   const report = await withNode({ home }, context, (ask) => ask()).catch(() => undefined)
   if (choices.service === 'systemd') await requireActive(home)
-  else if (report === undefined && !(await isRunning(home, context)))
+  else if (report === undefined && !(await isAnswering(home, context)))
     throw new OfficeError('start-failed', 'the node has stopped; the last line of its log says why')
 
   const tasks = await loadTasks(report, { home })
   const port = tasks.find(({ code }) => code === 'port')
   if (port !== undefined)
     throw new OfficeError('start-failed', `the node runs, but is not ready. ${port.text}`)
+  context.include({ tasks })
   const urgent = tasks.filter(({ urgency }) => urgency === 'now')
   context.say('', ...next.runningLines(plan), atTerminal(...next.watchingLines(plan)), ...taskLines(urgent))
-}
-
-/** Whether the node of this home, and not just any program, answers on its port. */
-async function isRunning(home: string, context: CommandContext): Promise<boolean> {
-  const { trust, ownPeers } = await loadNetwork({ home }, context)
-  return withClient(trust, ownPeers, context, ({ transport }) =>
-    transport.dial(ownPeers[0]!, AbortSignal.timeout(SETUP_WAIT_MS)).then(
-      () => true,
-      () => false,
-    ),
-  )
 }
 
 /** Reads the validators' decisions. Returns undefined if the network has no block yet, or does not answer. */

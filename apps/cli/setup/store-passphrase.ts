@@ -1,11 +1,13 @@
 /**
- * The step of `psephos setup` that stores the passphrase: encrypted by the TPM, or in plain text.
+ * The step of `psephos setup` that stores the passphrase: encrypted by the TPM, or in plain text. Or it stores
+ * a command that gives the passphrase. A failure of the TPM or the command never leads to plain text.
  *
  * A TPM can break, and a lost passphrase cannot be made again. So the plain file goes only after the operator
  * has given the passphrase from a copy, the keys have opened with it, and a service has read the encrypted file.
  */
 import { randomBytes } from 'node:crypto'
-import { lstat, open, readFile, realpath, rm } from 'node:fs/promises'
+import { existsSync } from 'node:fs'
+import { chown, lstat, open, readFile, realpath, rename, rm } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { reasonOf, shell } from '../../../core/base/index.ts'
 import {
@@ -15,6 +17,7 @@ import {
   normalisePassphrase,
   pathExists,
 } from '../../../node/home/index.ts'
+import { syncDirectory } from '../../../node/system/index.ts'
 import {
   makePrivateDirectory,
   OfficeError,
@@ -23,19 +26,24 @@ import {
   writeNewFile,
 } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
+import { findOtherOwner } from '../operating/owner.ts'
 import { loadNewPassphrase, loadPresentPassphrase } from '../passphrase.ts'
-import { encryptWithTpm, isTpmFile, TPM_SUFFIX } from '../tpm.ts'
-import type { PassphraseStore, ServiceKind, SetupOptions } from './options.ts'
+import { COMMAND_SUFFIX, isCommandFile, loadCommand, runPassphraseCommand } from '../passphrase-command.ts'
+import { encryptWithTpm, isTpmFile, TPM_SUFFIX, TpmLockoutError } from '../tpm.ts'
+import type { PassphraseStore, ServiceKind, SetupChoices, SetupOptions } from './options.ts'
 import { canPrompt } from './prompts.ts'
-import { findStoredFile, isUnusable, passphrasePath } from './stored-passphrase.ts'
-import { requireServiceReads, setTpmFile } from './systemd.ts'
+import { findStoredFile, isUnusable, passphraseFiles, passphrasePath } from './stored-passphrase.ts'
+import { requireServiceReads, setPassphraseFile } from './systemd.ts'
 
 const RANDOM_BYTES = 18
+const TPM_DEVICE = '/dev/tpmrm0'
+/** The reason if a person chooses to do without the TPM. */
+const NO_COPY = 'you have entered no copy of the passphrase'
 
 export interface StoredPassphrase {
   readonly path: string
   readonly store: PassphraseStore
-  /** Whether the service now reads another file, which only its restart proves. */
+  /** Whether the file is new. Only a restart proves that the service can use it. */
   readonly isChanged: boolean
   /** Says which protection this machine has. */
   readonly lines: readonly string[]
@@ -49,19 +57,118 @@ interface KnownPassphrase {
   readonly hasCopy: boolean
 }
 
+/** Whether a command is to give the passphrase. Fails if the options contradict each other, or lack that command. */
+export function choosesCommand(home: string, stored: SetupChoices, options: SetupOptions): boolean {
+  const { passphraseCommand: command, passphraseStore: store } = options
+  if (store === 'tpm' && stored.service !== 'systemd')
+    throw usageError('--passphrase-store tpm needs --service systemd')
+  if (command !== undefined && (store ?? options.passphraseFile) !== undefined)
+    throw usageError('give --passphrase-command without --passphrase-store and --passphrase-file')
+  if (command !== undefined || store !== undefined) return command !== undefined
+
+  const isStored = isCommandFile(findStoredFile(home, stored.service) ?? '')
+  if (stored.hasPassphraseCommand && !isStored)
+    throw usageError(
+      'a command gave the passphrase of this home; give --passphrase-command again, or choose a --passphrase-store',
+    )
+  return isStored
+}
+
+/** Whether the passphrase or its command is stored as the options ask. */
+export async function isPassphraseStored(
+  home: string,
+  { service }: SetupChoices,
+  options: SetupOptions,
+): Promise<boolean> {
+  const { passphraseCommand: command, passphraseStore: store } = options
+  const path = findStoredFile(home, service)
+  if (path === undefined) return false
+  if (command !== undefined)
+    return isCommandFile(path) && (await loadCommand(path)).command === command.trim()
+  return store === undefined || path === passphrasePath(home, service) + (store === 'tpm' ? TPM_SUFFIX : '')
+}
+
 /** Stores the passphrase of the keys, or a random one for new keys, and makes the service read that file. */
 export async function storePassphrase(
+  home: string,
+  choices: SetupChoices,
+  options: SetupOptions,
+  context: CommandContext,
+): Promise<StoredPassphrase> {
+  const { service } = choices
+  const plain = passphrasePath(home, service)
+  await makePrivateDirectory(dirname(plain))
+  const stored = choices.hasPassphraseCommand
+    ? await storeCommand(home, choices, options, context)
+    : await storeInFile(home, service, options, context)
+
+  if (service === 'systemd') await setPassphraseFile(home, stored.path)
+  for (const path of passphraseFiles(home, service))
+    if (path !== stored.path && existsSync(path)) await eraseFile(path)
+  return stored
+}
+
+/** Runs the command, and stores it if its passphrase opens the keys. */
+async function storeCommand(
+  home: string,
+  choices: SetupChoices,
+  options: SetupOptions,
+  context: CommandContext,
+): Promise<StoredPassphrase> {
+  const { service } = choices
+  const plain = passphrasePath(home, service)
+  const path = plain + COMMAND_SUFFIX
+  const lines = [
+    `The command in ${path} gives the passphrase. If its store loses it, only your copy opens the keys.`,
+  ]
+  const isChanged = !(await isPassphraseStored(home, choices, options))
+  const given = { command: options.passphraseCommand!, owner: await findOtherOwner(home) }
+  const { command, owner } = isChanged ? given : await loadCommand(path)
+  const passphrase = await runPassphraseCommand(command, owner)
+  await requireOpensKeys(home, passphrase)
+  if (!isChanged) return { path, store: 'command', isChanged, lines }
+
+  await requireEncryptedKeys(home)
+  const before = findStoredFile(home, service)
+  // Another passphrase may be the only way to open earlier backups.
+  const isOther =
+    before === plain
+      ? (await loadPresentPassphrase(plain, `the keys in ${home}`, context)) !== passphrase
+      : isTpmFile(before ?? '') && !(await pathExists(homeKeyFiles(home).network.path))
+  if (isOther)
+    throw new OfficeError('file-exists', `${before} has another passphrase; rename it, and run this again`)
+
+  await replaceTried(path, `${command}\n`, async (draft) => {
+    if (service !== 'systemd') return
+    requireServiceReads('command', draft, passphrase)
+    // Root's commands run it as the owner of its file. The service cannot reach the file's folder.
+    await chown(draft, owner!.uid, owner!.gid)
+  })
+  return { path, store: 'command', isChanged, lines }
+}
+
+/** Replaces a file, if `check` accepts a draft of it. */
+async function replaceTried(path: string, content: string, check: (draft: string) => unknown): Promise<void> {
+  const draft = `${path}.new`
+  await replaceFile(draft, content, 0o600)
+  try {
+    await check(draft)
+    await rename(draft, path)
+    await syncDirectory(dirname(path))
+  } finally {
+    await rm(draft, { force: true })
+  }
+}
+
+async function storeInFile(
   home: string,
   service: ServiceKind,
   options: SetupOptions,
   context: CommandContext,
 ): Promise<StoredPassphrase> {
-  if (options.passphraseStore === 'tpm' && service !== 'systemd')
-    throw usageError('--passphrase-store tpm needs --service systemd')
   const plain = passphrasePath(home, service)
   const before = findStoredFile(home, service)
   const known = await findPassphrase(home, before, options.passphraseFile, context)
-  await makePrivateDirectory(dirname(plain))
 
   // Only a person's first setup encrypts unasked, because scripts may rely on the plain file.
   const isUsual = before === undefined ? canPrompt(context) && options.yes !== true : isTpmFile(before)
@@ -72,23 +179,26 @@ export async function storePassphrase(
       return await storeEncrypted(home, known, context)
     } catch (error) {
       if (options.passphraseStore === 'tpm' || !isUnusable(error)) throw error
+      const hasNoTpm = before === undefined && !existsSync(TPM_DEVICE) && !(error instanceof TpmLockoutError)
       reason = reasonOf(error)
+      if (!hasNoTpm && reason !== NO_COPY)
+        throw new OfficeError(
+          error.code,
+          `${reason}. To store the passphrase in plain text instead, run this again with --passphrase-store plain`,
+        )
     }
   }
 
+  const replaces = passphraseFiles(home, service).some((path) => path !== plain && existsSync(path))
+  if (replaces) await requireOpensKeys(home, known.passphrase)
   if (known.path !== plain) await writeNewFile(plain, `${known.passphrase}\n`, 0o600)
   const lines = [`The passphrase is in ${plain}, in plain text. A copy of this disk has usable keys.`]
-  if (service !== 'systemd') return { path: plain, store: 'plain', isChanged: false, lines }
-
-  const isChanged = await pathExists(plain + TPM_SUFFIX)
-  if (isChanged) await requireOpensKeys(home, known.passphrase)
-  await setTpmFile(home, undefined)
-  await rm(plain + TPM_SUFFIX, { force: true })
-  lines.push(
-    reason === undefined ? 'If this machine has a TPM, encrypt it:' : `Cause: ${reason}. To try again:`,
-    shell`  psephos setup --home ${home} --passphrase-store tpm`,
-  )
-  return { path: plain, store: 'plain', isChanged, lines }
+  if (service === 'systemd')
+    lines.push(
+      reason === undefined ? 'If this machine has a TPM, encrypt it:' : `Cause: ${reason}. To try again:`,
+      shell`  psephos setup --home ${home} --passphrase-store tpm`,
+    )
+  return { path: plain, store: 'plain', isChanged: replaces, lines }
 }
 
 /** Returns the passphrase in the file `stored`. Without a usable one, takes a given, typed or random one. */
@@ -128,14 +238,15 @@ async function findPassphrase(
   return { passphrase, path: undefined, hasCopy: entered !== undefined }
 }
 
-/** Returns undefined if an encrypted file is of no use, because only setup can replace such a file. */
+/** Returns undefined if an encrypted file or a command is of no use, because only setup can replace such a file. */
 async function readStored(home: string, path: string, context: CommandContext): Promise<string | undefined> {
+  const isPlain = path.endsWith('.passphrase')
   try {
     const passphrase = await loadPresentPassphrase(path, `the keys in ${home}`, context)
-    if (isTpmFile(path)) await requireOpensKeys(home, passphrase)
+    if (!isPlain) await requireOpensKeys(home, passphrase)
     return passphrase
   } catch (error) {
-    if (!isTpmFile(path) || !isUnusable(error)) throw error
+    if (isPlain || !isUnusable(error)) throw error
     context.warn(reasonOf(error))
     return undefined
   }
@@ -146,35 +257,28 @@ async function requireOpensKeys(home: string, passphrase: string): Promise<void>
   if (await pathExists(path)) await loadKey(path, purpose, async () => passphrase)
 }
 
-/** Encrypts the passphrase unless that is done, and deletes the plain file. A failure leaves that file. */
+async function requireEncryptedKeys(home: string): Promise<void> {
+  const key = homeKeyFiles(home).network.path
+  if ((await pathExists(key)) && !isKeystore(await readFile(key)))
+    throw new OfficeError('passphrase-missing', 'the keys are not encrypted; psephos keys protect does that')
+}
+
+/** Encrypts the passphrase unless that is done. */
 async function storeEncrypted(
   home: string,
   known: KnownPassphrase,
   context: CommandContext,
 ): Promise<StoredPassphrase> {
-  const plain = passphrasePath(home, 'systemd')
-  const path = plain + TPM_SUFFIX
-  const key = homeKeyFiles(home).network.path
-  if ((await pathExists(key)) && !isKeystore(await readFile(key)))
-    throw new OfficeError('passphrase-missing', 'the keys are not encrypted; psephos keys protect does that')
+  const path = passphrasePath(home, 'systemd') + TPM_SUFFIX
+  await requireEncryptedKeys(home)
 
   const isChanged = known.path !== path
   if (isChanged) {
     const encrypted = encryptWithTpm(known.passphrase)
     await requireOpensKeys(home, known.passphrase)
     if (!known.hasCopy) await requireCopy(known, context)
-
-    const draft = `${path}.new`
-    await replaceFile(draft, encrypted, 0o600)
-    try {
-      requireServiceReads(draft, known.passphrase)
-    } finally {
-      await rm(draft)
-    }
-    await replaceFile(path, encrypted, 0o600)
+    await replaceTried(path, encrypted, (draft) => requireServiceReads('tpm', draft, known.passphrase))
   }
-  await setTpmFile(home, path)
-  if (known.path === plain) await eraseFile(plain)
 
   const lines = [
     `This machine's TPM encrypts the passphrase, in ${path}. If the TPM fails, only your copy opens the keys.`,
@@ -200,8 +304,7 @@ async function requireCopy({ passphrase, path }: KnownPassphrase, context: Comma
     const question = 'Enter it from your copy, or nothing to do without the TPM: '
     const typed = normalisePassphrase(await context.terminal!.ask(question, 'hidden'))
     if (typed === passphrase) return
-    if (typed === '')
-      throw new OfficeError('passphrase-missing', 'you have entered no copy of the passphrase')
+    if (typed === '') throw new OfficeError('passphrase-missing', NO_COPY)
     context.warn('that is not the passphrase; correct your copy')
   }
 }

@@ -15,7 +15,8 @@ import { NodeError } from '../../../node/system/index.ts'
 import { OfficeError, replaceFile } from '../../office/base/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { loadPresentPassphrase } from '../passphrase.ts'
-import { encryptWithTpm, isTpmFile, TPM_SUFFIX } from '../tpm.ts'
+import { COMMAND_SUFFIX, isCommandFile, retryCommand } from '../passphrase-command.ts'
+import { encryptWithTpm, isTpmFile, TPM_SUFFIX, TpmLockoutError } from '../tpm.ts'
 import { loadChoices, type ServiceKind } from './options.ts'
 
 /** Returns the file for the passphrase in plain text. */
@@ -24,10 +25,10 @@ export function passphrasePath(home: string, service: ServiceKind): string {
   return service === 'systemd' ? `/etc/psephos/${basename(path)}.passphrase` : `${path}.passphrase`
 }
 
-/** Returns the files that may store the passphrase. If both exist, commands read the first, plain one. */
+/** Returns the files that may store the passphrase. If several exist, commands read the first. */
 export function passphraseFiles(home: string, service: ServiceKind): readonly string[] {
   const plain = passphrasePath(home, service)
-  return service === 'systemd' ? [plain, plain + TPM_SUFFIX] : [plain]
+  return [plain, ...(service === 'systemd' ? [plain + TPM_SUFFIX] : []), plain + COMMAND_SUFFIX]
 }
 
 /** Returns the file that stores the passphrase, if there is one. */
@@ -35,13 +36,14 @@ export function findStoredFile(home: string, service: ServiceKind): string | und
   return passphraseFiles(home, service).find(existsSync)
 }
 
-/** Whether the error says that a stored passphrase is wrong, or that the TPM does not decrypt it. */
+/** Whether the error says that a stored passphrase is wrong, or that the TPM or the command does not give it. */
 export function isUnusable(error: unknown): error is NodeError | OfficeError {
   const isOurs = error instanceof NodeError || error instanceof OfficeError
   return isOurs && ['passphrase-wrong', 'passphrase-missing'].includes(error.code)
 }
 
 function adviseStoring(home: string, path: string): string {
+  if (isCommandFile(path)) return 'put the present one where its command reads it'
   return isTpmFile(path)
     ? shell`enter it again with psephos setup --home ${home}`
     : 'write the present one into that file'
@@ -50,23 +52,29 @@ function adviseStoring(home: string, path: string): string {
 /**
  * Calls `open` with the passphrase of a home's keys: that of `--passphrase-file`, else the stored one, else a
  * typed one. If the stored one is wrong, a person at the terminal is asked instead. `isKept` tells `open`
- * whether a file with the passphrase was given or stored.
+ * whether a file with the passphrase was given or stored. A failing command is tried again for `retryMs`.
  */
 export async function withHomePassphrase<T>(
-  { home, passphraseFile }: PromptOptions & { readonly home: string },
+  { home, passphraseFile, retryMs = 0 }: PromptOptions & { readonly home: string; readonly retryMs?: number },
   context: CommandContext,
   open: (ask: PassphraseProvider, isKept: boolean) => Promise<T>,
 ): Promise<T> {
   const of = `the keys in ${home}`
   const [path] = passphraseFile === undefined ? await findReadableFiles(home) : []
-  if (path === undefined) return open(context.passphrase(of), passphraseFile !== undefined)
+  const load = (file?: string): Promise<string> =>
+    retryCommand(() => loadPresentPassphrase(file, of, context), retryMs, context)
+  if (path === undefined) return open(() => load(passphraseFile), passphraseFile !== undefined)
 
   try {
-    return await open(() => loadPresentPassphrase(path, of, context), true)
+    return await open(() => load(path), true)
   } catch (error) {
     if (!isUnusable(error)) throw error
-    const text = `the passphrase in ${path} does not open ${of}; ${adviseStoring(home, path)}`
-    if (context.terminal === undefined) throw new NodeError('passphrase-wrong', text, error)
+    const isAway =
+      error instanceof TpmLockoutError || (isCommandFile(path) && error.code === 'passphrase-missing')
+    const text = isAway
+      ? error.message
+      : `the passphrase in ${path} does not open ${of}; ${adviseStoring(home, path)}`
+    if (context.terminal === undefined) throw isAway ? error : new NodeError('passphrase-wrong', text, error)
     context.warn(text)
     return open(context.passphrase(of), true)
   }
@@ -93,15 +101,18 @@ export async function updatePassphrase(
   context: CommandContext,
 ): Promise<void> {
   for (const path of await findReadableFiles(home))
-    await runAsRootIfPathNamed(path, () =>
-      replaceFile(path, isTpmFile(path) ? encryptWithTpm(passphrase) : `${passphrase}\n`, 0o600),
-    ).then(
-      () => context.say(`${path} has the new passphrase. Keep a copy of the passphrase elsewhere.`),
-      () =>
-        context.warn(
-          `${path} keeps the old passphrase, so the node cannot start; ${adviseStoring(home, path)}`,
-        ),
-    )
+    if (isCommandFile(path))
+      context.warn(`the node starts only if the command in ${path} gives the new passphrase`)
+    else
+      await runAsRootIfPathNamed(path, () =>
+        replaceFile(path, isTpmFile(path) ? encryptWithTpm(passphrase) : `${passphrase}\n`, 0o600),
+      ).then(
+        () => context.say(`${path} has the new passphrase. Keep a copy of the passphrase elsewhere.`),
+        () =>
+          context.warn(
+            `${path} keeps the old passphrase, so the node cannot start; ${adviseStoring(home, path)}`,
+          ),
+      )
 }
 
 export const OLD_PASSPHRASE = 'psephos setup needs the old passphrase of the keys, which is in no backup.'

@@ -9,6 +9,7 @@ import { jsonOf, reasonOf, shell } from '../../../core/base/index.ts'
 import {
   isInSystemdHomesFolder,
   LOCAL_UNITS,
+  normalisePassphrase,
   SERVICE_HOMES,
   systemdUnitNameOf,
 } from '../../../node/home/index.ts'
@@ -16,7 +17,8 @@ import { hasSystemd } from '../../../node/system/index.ts'
 import { OfficeError, replaceFile, usageError } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
 import { handOver } from '../operating/owner.ts'
-import { loadAsService } from '../tpm.ts'
+import { COMMAND_SUFFIX, isCommandFile } from '../passphrase-command.ts'
+import { isTpmFile, LOCKOUT_CURE, runAsService } from '../tpm.ts'
 
 /** The program of the Debian package, which has its own units, and the command that runs it. */
 const PACKAGED = { main: '/usr/lib/psephos/dist/program/main.js', command: '/usr/bin/psephos' }
@@ -25,7 +27,18 @@ const USER = 'psephos'
 export const AS_SERVICE: readonly string[] = ['runuser', '-u', USER, '--']
 /** The first version of systemd that has `LoadCredential`. */
 const OLDEST_SYSTEMD = 247
-const TPM_DROP_IN = '05-tpm.conf'
+const [TPM_DROP_IN, COMMAND_DROP_IN] = ['05-tpm.conf', '05-command.conf']
+/** The limits of the units that decide whether a service gets its passphrase. */
+const SANDBOX = [`User=${USER}`, 'PrivateDevices=yes', 'DevicePolicy=closed', 'NoNewPrivileges=yes']
+const FILE_SANDBOX = [
+  'ProtectSystem=strict',
+  'ProtectHome=yes',
+  'PrivateTmp=yes',
+  `ReadWritePaths=${SERVICE_HOMES}`,
+]
+
+/** The paths of units and drop-ins, with their texts. A file without a text must not exist. */
+type UnitFiles = readonly (readonly [path: string, text: string | undefined])[]
 
 /** The answer of `psephos config check --json` if it finds faults. */
 const FAULTS = z.object({ faults: z.array(z.object({ setting: z.string().optional(), reason: z.string() })) })
@@ -107,13 +120,11 @@ export async function requireRunnable(
 
 const isPackaged = (self: readonly string[]): boolean => self.at(-1) === PACKAGED.main
 
-/** Returns the text of a unit in `ops/systemd`. Copies it into `units`, unless the package has it. */
-async function provideUnit(units: string, name: string, self: readonly string[]): Promise<string> {
+/** Returns the text of a unit in `ops/systemd`. */
+function readUnit(name: string): Promise<string> {
   // The first place is that in the package, the second that in the source.
   const places = ['../..', '../../..'].map((up) => new URL(`${up}/ops/systemd/${name}`, import.meta.url))
-  const unit = await readFile(places.find(existsSync) ?? places[0]!, 'utf8')
-  if (!isPackaged(self)) await replaceFile(join(units, name), unit)
-  return unit
+  return readFile(places.find(existsSync) ?? places[0]!, 'utf8')
 }
 
 /** Quotes a word of a command. There systemd replaces specifiers (%) and variables ($). */
@@ -136,9 +147,24 @@ function dropInPath(units: string, unit: string, name = '10-setup.conf'): string
   return join(units, `${unit}.service.d`, name)
 }
 
-async function writeDropIn(units: string, unit: string, text: string, name?: string): Promise<void> {
-  await mkdir(dirname(dropInPath(units, unit)), { recursive: true })
-  await replaceFile(dropInPath(units, unit, name), text)
+async function writeFiles(files: UnitFiles): Promise<void> {
+  for (const [path, text] of files) {
+    if (text === undefined) await rm(path, { force: true })
+    else await mkdir(dirname(path), { recursive: true }).then(() => replaceFile(path, text))
+  }
+}
+
+/** Whether the files are as listed, and systemd has enabled the unit. */
+async function isInstalled(files: UnitFiles, unit: string): Promise<boolean> {
+  const texts = await Promise.all(files.map(([path]) => readFile(path, 'utf8').catch(() => undefined)))
+  return files.every(([, text], i) => text === texts[i]) && (await succeeds('is-enabled', unit))
+}
+
+function succeeds(...words: readonly string[]): Promise<boolean> {
+  return run('systemctl', ...words).then(
+    () => true,
+    () => false,
+  )
 }
 
 /** Returns the settings with which systemd decrypts a file for a service. */
@@ -147,50 +173,104 @@ function tpmSettings(path: string): readonly string[] {
   return [`LoadCredentialEncrypted=passphrase:${path}`, 'DeviceAllow=/dev/tpmrm0 rw']
 }
 
-/** Fails unless a service with the node's user and devices gets this passphrase from the encrypted file. */
-export function requireServiceReads(path: string, passphrase: string): void {
-  const limits = [`User=${USER}`, 'PrivateDevices=yes', 'DevicePolicy=closed']
-  if (loadAsService([...limits, ...tpmSettings(path)]) !== passphrase)
-    throw new OfficeError('passphrase-wrong', `a service reads another passphrase from ${path}`)
+/** Fails unless a service like the node's gets this passphrase from an encrypted file, or from a command's file. */
+export function requireServiceReads(store: 'tpm' | 'command', path: string, passphrase: string): void {
+  const output =
+    store === 'tpm'
+      ? runAsService(
+          [...SANDBOX, ...tpmSettings(path)],
+          'cat passphrase',
+          'a service cannot read the encrypted passphrase',
+        )
+      : runAsService(
+          [...SANDBOX, ...FILE_SANDBOX, `LoadCredential=command:${path}`],
+          'cd / && sh "$OLDPWD/command"',
+          'the passphrase command fails in a service, which cannot use /home or /root',
+        )
+  if (normalisePassphrase(output.split(/\r?\n/)[0]!) !== passphrase)
+    throw new OfficeError('passphrase-wrong', `a service gets another passphrase from ${path}`)
 }
 
-/** Makes the node and its backup read this encrypted file, or the plain file if `path` is undefined. */
-export async function setTpmFile(home: string, path: string | undefined): Promise<void> {
+/** Makes the node and its backup take their passphrase from this plain, encrypted or command's file. */
+export async function setPassphraseFile(home: string, path: string): Promise<void> {
   const command = shell`psephos setup --home ${home}`
-  const advice = `The TPM does not decrypt ${path}. Enter the passphrase again: ${command}`
+  const advice = `The TPM does not decrypt ${path}. ${LOCKOUT_CURE}. If the TPM was cleared or replaced, enter the passphrase again: ${command}`
   // If systemd cannot decrypt, it reports the status 243, and psephos does not run at all.
   const report = `ExecStopPost=/bin/sh -c '[ "$$EXIT_STATUS" != 243 ] || echo "${advice}"'`
-  for (const unit of [systemdUnitNameOf(home), backupUnitOf(home)]) {
-    if (path === undefined) await rm(dropInPath(LOCAL_UNITS, unit, TPM_DROP_IN), { force: true })
-    else {
-      const lines = ['[Service]', 'LoadCredential=', ...tpmSettings(path), report, '']
-      await writeDropIn(LOCAL_UNITS, unit, lines.join('\n'), TPM_DROP_IN)
-    }
-  }
+  const dropIn = (...lines: readonly string[]): string =>
+    ['[Service]', 'LoadCredential=', ...lines, ''].join('\n')
+  const tpm = isTpmFile(path) ? dropIn(...tpmSettings(path), report) : undefined
+  const program = isCommandFile(path)
+    ? dropIn(`LoadCredential=passphrase${COMMAND_SUFFIX}:${path}`)
+    : undefined
+
+  for (const unit of [systemdUnitNameOf(home), backupUnitOf(home)])
+    await writeFiles([
+      [dropInPath(LOCAL_UNITS, unit, TPM_DROP_IN), tpm],
+      [dropInPath(LOCAL_UNITS, unit, COMMAND_DROP_IN), program],
+    ])
   await run('systemctl', 'daemon-reload')
 }
 
-/** Writes the unit into `units`, and a drop-in with the path of this program. The package needs neither. */
-export async function writeUnit(units: string, home: string, self: readonly string[]): Promise<void> {
-  if (isPackaged(self)) return rm(dropInPath(units, systemdUnitNameOf(home)), { force: true })
-  const unit = await provideUnit(units, 'psephos@.service', self)
-  await writeDropIn(units, systemdUnitNameOf(home), `[Service]\n${startLines(unit, self)}`)
+/** Lists the unit, and a drop-in with the path of this program. The package needs neither. */
+async function listUnitFiles(units: string, home: string, self: readonly string[]): Promise<UnitFiles> {
+  const dropIn = dropInPath(units, systemdUnitNameOf(home))
+  if (isPackaged(self)) return [[dropIn, undefined]]
+  const unit = await readUnit('psephos@.service')
+  return [
+    [join(units, 'psephos@.service'), unit],
+    [dropIn, `[Service]\n${startLines(unit, self)}`],
+  ]
 }
 
-/** Writes the backup's service and timer into `units`, and a drop-in with this program and the folder. */
+export async function writeUnit(units: string, home: string, self: readonly string[]): Promise<void> {
+  await writeFiles(await listUnitFiles(units, home, self))
+}
+
+export async function isServiceInstalled(home: string, self: readonly string[]): Promise<boolean> {
+  return isInstalled(await listUnitFiles(LOCAL_UNITS, home, self), systemdUnitNameOf(home))
+}
+
+/** Lists the backup's service and timer, unless the package has them, and a drop-in with this program and the folder. */
+async function listBackupFiles(
+  units: string,
+  home: string,
+  folder: string,
+  self: readonly string[],
+): Promise<UnitFiles> {
+  const [service, timer] = ['psephos-backup@.service', 'psephos-backup@.timer']
+  const unit = await readUnit(service)
+  const start = startLines(unit, self, (words) => words.replace(/(?<=--into )\S+/, () => quoteWord(folder)))
+  const path = folder.replaceAll('%', '%%')
+  const writable = `ReadWritePaths=\nReadWritePaths="-${path}"\n`
+  const dropIn = [
+    dropInPath(units, backupUnitOf(home)),
+    `[Unit]\nRequiresMountsFor="${path}"\n\n[Service]\n${start}${writable}`,
+  ] as const
+  return isPackaged(self)
+    ? [dropIn]
+    : [[join(units, timer), await readUnit(timer)], [join(units, service), unit], dropIn]
+}
+
 export async function writeBackupUnits(
   units: string,
   home: string,
   folder: string,
   self: readonly string[],
 ): Promise<void> {
-  await provideUnit(units, 'psephos-backup@.timer', self)
-  const unit = await provideUnit(units, 'psephos-backup@.service', self)
-  const start = startLines(unit, self, (words) => words.replace(/(?<=--into )\S+/, () => quoteWord(folder)))
-  const path = folder.replaceAll('%', '%%')
-  const writable = `ReadWritePaths=\nReadWritePaths="-${path}"\n`
-  const text = `[Unit]\nRequiresMountsFor="${path}"\n\n[Service]\n${start}${writable}`
-  await writeDropIn(units, backupUnitOf(home), text)
+  await writeFiles(await listBackupFiles(units, home, folder, self))
+}
+
+export async function areBackupsInstalled(
+  home: string,
+  folder: string,
+  self: readonly string[],
+): Promise<boolean> {
+  const timer = `${backupUnitOf(home)}.timer`
+  return (
+    (await isInstalled(await listBackupFiles(LOCAL_UNITS, home, folder, self), timer)) &&
+    succeeds('is-active', timer)
+  )
 }
 
 /**
@@ -248,9 +328,13 @@ export async function startUnit(home: string, restarts: boolean): Promise<void> 
   )
 }
 
+export function isActive(home: string): Promise<boolean> {
+  return succeeds('is-active', systemdUnitNameOf(home))
+}
+
 /** Fails if the service has stopped. */
 export async function requireActive(home: string): Promise<void> {
-  await run('systemctl', 'is-active', systemdUnitNameOf(home)).catch(() => failAsStopped(home))
+  if (!(await isActive(home))) failAsStopped(home)
 }
 
 function failAsStopped(home: string): never {

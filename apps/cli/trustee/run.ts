@@ -33,7 +33,7 @@ export async function runTrustee(
   const { home, logger, signal } = await prepareDaemon(options, context)
   const { settings } = home
   const trust = await trustOf({ home: home.directory })
-  context.onHangUp?.(createSettingsReloader(home, { logger }))
+  context.onHangUp?.(await createSettingsReloader(home, { logger }))
   const peers = options.peer ?? [...settings.peers, ...knownPeers(trust)]
   const trustee = await startTrustee({ home, peers, pollMs: options.poll * 1000, logger, signal })
 

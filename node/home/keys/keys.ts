@@ -144,7 +144,11 @@ export async function readHttpToken({
   if (settings.httpTokenFile === undefined) return undefined
 
   const path = resolve(directory, settings.httpTokenFile)
-  const token = unicodeText(await readKeyFile(path))?.text.trim() ?? ''
+  return requireHttpToken(unicodeText(await readKeyFile(path))?.text.trim() ?? '', path)
+}
+
+/** Returns the token that was read from `path`, or fails with `key-invalid`. */
+export function requireHttpToken(token: string, path: string): string {
   if (
     !/^[\x21-\x7e]+$/.test(token) ||
     token.length < MIN_PASSPHRASE_LENGTH ||

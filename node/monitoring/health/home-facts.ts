@@ -5,6 +5,7 @@ import { isBackupGone } from '../../home/backup-presence.ts'
 import { checkpointPath } from '../../home/checkpoint.ts'
 import { homeKeyFiles, type PublicHome } from '../../home/home.ts'
 import { loadBackupFolderFromSetup, loadHomeNote } from '../../home/notes.ts'
+import { listOutdatedSettings } from '../../home/running-settings.ts'
 import { detectStartStopCommands } from '../../home/service.ts'
 import { openDecryptionRecords, type WaitingDecryption } from '../../safety/trustee-decryptions.ts'
 import { MAX_TASKS_OF_A_KIND } from './limits.ts'
@@ -41,6 +42,7 @@ export async function loadHomeFacts({
     backupFolder,
     changedAt,
     certificate,
+    outdatedSettings: await listOutdatedSettings(directory),
   }
 }
 

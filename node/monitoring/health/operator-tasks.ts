@@ -50,6 +50,7 @@ export const TASK_CODES = [
   'retired',
   'log',
   'visitors',
+  'restart',
 ] as const
 export type OperatorTaskCode = (typeof TASK_CODES)[number]
 
@@ -85,6 +86,8 @@ export interface HomeFacts {
   /** When a key or the checkpoint last changed. Absent if the home has nothing that needs a backup. */
   readonly changedAt?: number | undefined
   readonly certificate?: HomeNotes['certificate'] | undefined
+  /** The settings that have changed since the node took them. */
+  readonly outdatedSettings?: readonly string[]
 }
 
 export type NodeFacts = Pick<
@@ -137,6 +140,7 @@ const RULES: Readonly<Record<OperatorTaskCode, (facts: Facts) => Tasks>> = {
   retired: listRetirementTasks,
   log: listDroppedLogTasks,
   visitors: listRefusedVisitorTasks,
+  restart: listRestartTasks,
 }
 
 /** Lists the tasks. If the report is not of the home's own node, only its facts about the network count. */
@@ -286,6 +290,12 @@ function listRefusedVisitorTasks({ node, atHome }: Facts): Tasks {
     `The pages had no room for ${refused.count} of their connections, the last one ` +
     `${durationText(refused.agoMs)} ago. ${advice}`
   return [{ urgency: 'soon', text, command: shell`psephos doctor ${atHome}` }]
+}
+
+function listRestartTasks({ home, node, atHome }: Facts): Tasks {
+  if (node === undefined || !home?.outdatedSettings?.length) return []
+  const text = `The node still has its old settings for ${listText(home.outdatedSettings)}. Restart it, once this succeeds:`
+  return [{ urgency: 'soon', text, command: shell`psephos status --can-stop ${atHome}` }]
 }
 
 /** Returns undefined if the certificate has enough time left. */

@@ -23,7 +23,7 @@ function withHome(use: (stage: Stage) => Promise<void>, keepsPeers = true): Prom
     const lines: string[] = []
     const kept: (readonly string[])[] = []
     const logger = createLogger('info', { write: (line) => void lines.push(line) })
-    const reload = createSettingsReloader(
+    const reload = await createSettingsReloader(
       { directory, settings: SETTINGS },
       { logger, ...(keepsPeers && { keepPeers: (peers) => void kept.push(peers) }) },
     )

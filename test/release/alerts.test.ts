@@ -116,6 +116,7 @@ const CASES: Readonly<Record<Exclude<OperatorTaskCode, 'limit' | 'retired'>, Cas
       await lone.start(0)
     },
   ],
+  restart: ['PsephosTask', 'lone', ({ lone }) => addSettings(lone, 'verifierThreads: 3')],
   protocol: ['PsephosTask', 'old', ({ oldNode }) => oldNode()],
   log: ['PsephosTask', 'old', ({ oldNode }) => oldNode().closeLog()],
   clock: ['PsephosTaskNow', 'old', ({ oldNode }) => oldNode().setClock(8 * 3_600_000)],

@@ -167,5 +167,5 @@ export async function sendMotion(
   context.progress('sending, and waiting until it is final')
   const { measure, decided, motion, state } = await pursue(connection, validator, seen, wish, options)
   sayAdvice(context, outcomeText(measure, state, options.approval, options.home))
-  context.end({ ok: true, motion: motion && toHex(motion), decided, ...governanceJson(state) })
+  context.end({ ok: true, motion: motion ? toHex(motion) : null, decided, ...governanceJson(state) })
 }

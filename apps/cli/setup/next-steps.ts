@@ -98,8 +98,12 @@ export function restartStep(plan: SetupPlan): NextStep {
   return { waitsFor: 'start', lines }
 }
 
-export function hasSeat({ validators }: Genesis, card: Card): boolean {
-  return validators.some(({ publicKey }) => toHex(publicKey) === card.publicKey)
+/** Whether the node has a seat, with the key of its card or with a later one. */
+export function hasSeat({ validators }: Genesis, card: Card, peerId: string | undefined): boolean {
+  return validators.some(
+    ({ publicKey, addresses }) =>
+      toHex(publicKey) === card.publicKey || addresses[0]?.endsWith(`/p2p/${peerId}`),
+  )
 }
 
 /** `read` is undefined if the network has not answered. */

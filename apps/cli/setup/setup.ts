@@ -262,7 +262,7 @@ async function runNode(
   const read = await fetchGovernance(home, context)
   const offices = read && certifiedGenesis(genesis, read)
   const members = offices?.next ?? genesis
-  if (!next.hasSeat(members, card)) return { ...next.admissionStep(plan, card, read), network }
+  if (!next.hasSeat(members, card, peerId)) return { ...next.admissionStep(plan, card, read), network }
 
   const invitation = join(home, 'invitation.json')
   const content = await buildInvitation(home, members)

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
+import { chmod, mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { BACKUP_FOLDER_BYTES_MAX } from '../../../apps/cli/limits.ts'
 import { wildcardAddresses } from '../../../apps/cli/ports.ts'
@@ -13,11 +13,12 @@ import { toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { derivePeerName } from '../../../network/index.ts'
 import { isHomeWithoutGenesis, readHome, readSettings } from '../../../node/home/home.ts'
-import { decodeSeedAndMonthKey, loadKey } from '../../../node/home/index.ts'
+import { decodeSeedAndMonthKey, loadKey, readHttpToken } from '../../../node/home/index.ts'
 import { chooseOtherNodeWebAddresses } from '../../../node/web/hosts.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aPerson, runCommand } from '../../support/processes/command-line.ts'
 import { reservePorts } from '../../support/processes/ports.ts'
+import { HERE, startNode } from '../../support/processes/processes.ts'
 
 const setup = (home: string, words: string): ReturnType<typeof runCommand> =>
   runCommand(['setup', ...words.split(' '), '--home', home, '--service', 'none', '--json'])
@@ -108,6 +109,95 @@ describe('psephos setup', () => {
       await writeFile(given, passphrase)
       assert.equal((await setup(home, `--passphrase-file ${given}`)).exitCode, 0)
       assert.deepEqual(await readFile(join(home, 'keys/validator.key')), key)
+    }))
+
+  it('says in a dry run what it would change, and changes that once', () =>
+    inTemporaryDirectory(async (directory) => {
+      const [home, token] = [join(directory, 'node'), join(directory, 'token')]
+      const changesOf = async (words: string): Promise<readonly string[]> => {
+        const { changed, changes } = JSON.parse((await setup(home, words)).stdout)
+        assert.equal(changed, changes.length > 0)
+        return changes
+      }
+      const converges = async (words: string, changes: readonly string[]): Promise<void> => {
+        for (const run of [`${words} --dry-run`, words]) assert.deepEqual(await changesOf(run), changes)
+        for (const run of [`${words} --dry-run`, words]) assert.deepEqual(await changesOf(run), [])
+      }
+
+      const words = `alone --network Votes ${await answers('a')}`
+      await changesOf(`${words} --dry-run`)
+      assert.deepEqual(await readdir(directory), [])
+      await converges(words, ['keys', 'settings', 'passphrase', 'network', 'backup'])
+
+      const metrics = `--http-listen 0.0.0.0:9705 --yes --http-token-file ${token}`
+      await refuses(home, '--http-listen 0.0.0.0:9705 --yes', /give --http-token-file/)
+      await writeFile(token, 'short')
+      await refuses(home, metrics, /is not a token/)
+      await writeFile(token, 'the-first-token-of-all')
+      await converges(metrics, ['settings', 'token'])
+      await writeFile(token, 'the-second-token-of-all')
+      await converges(metrics, ['token'])
+      assert.equal(await readHttpToken(await readHome(home)), 'the-second-token-of-all')
+    }))
+
+  it('remembers that the node needs a restart, until it has had one', () =>
+    inTemporaryDirectory(async (directory) => {
+      const home = join(directory, 'node')
+      const port = await reservePorts(2)
+      await setup(
+        home,
+        `alone --network Votes ${await answers('a')} --port ${port} --domain 127.0.0.1:${port + 1} --tls none`,
+      )
+      const observe = async (): Promise<unknown> => {
+        const { needsRestart, waitsFor } = JSON.parse((await setup(home, '--telephone 5550100 --yes')).stdout)
+        const { tasks } = JSON.parse((await runCommand(['status', '--home', home, '--json'])).stdout)
+        return [needsRestart, waitsFor, tasks.some(({ code }: { code: string }) => code === 'restart')]
+      }
+
+      let node = await startNode(home, [], HERE)
+      try {
+        for (let run = 0; run < 2; run++) assert.deepEqual(await observe(), [true, 'start', true])
+        await node.stop()
+        node = await startNode(home, [], HERE)
+        assert.deepEqual(await observe(), [false, 'clerk', false])
+        assert.match(
+          JSON.parse((await setup(home, '--yes')).stdout).text,
+          /in plain text.*The node runs.*invite your clerk/s,
+        )
+      } finally {
+        await node.stop()
+      }
+    }))
+
+  it('gives up the plain file only for a command that opens the keys, and never goes back by itself', () =>
+    inTemporaryDirectory(async (directory) => {
+      const [home, store] = [join(directory, 'node'), join(directory, 'store')]
+      const files = async (): Promise<unknown> =>
+        (await readdir(directory)).filter((name) => name.startsWith('node.'))
+      const useCommand = async (command: string): Promise<string | undefined> => {
+        const words = ['setup', '--home', home, '--passphrase-command', command, '--yes', '--json']
+        return JSON.parse((await runCommand(words)).stdout).error?.code
+      }
+      await setup(home, `alone --network Votes ${await answers('a')}`)
+      const passphrase = await readFile(`${home}.passphrase`, 'utf8')
+      assert.equal(await useCommand(`cat ${store}`), 'passphrase-missing')
+      assert.equal(await useCommand('true'), 'passphrase-missing')
+      assert.equal(await useCommand('echo another passphrase'), 'passphrase-wrong')
+      assert.deepEqual(await files(), ['node.passphrase'])
+
+      await writeFile(store, `${passphrase}a second line\n`)
+      assert.equal(await useCommand(`cat ${store}`), undefined)
+      assert.deepEqual(await files(), ['node.passphrase.command'])
+      await chmod(`${home}.passphrase.command`, 0o666)
+      await refuses(home, '--yes', /another user can change the command/)
+
+      // A restored home lacks the command.
+      await rm(`${home}.passphrase.command`)
+      await writeFile(store, passphrase)
+      await refuses(home, `--passphrase-file ${store} --yes`, /give --passphrase-command again/)
+      assert.deepEqual(await files(), [])
+      await setup(home, `--passphrase-file ${store} --passphrase-store plain --yes`)
+      assert.equal(await readFile(`${home}.passphrase`, 'utf8'), passphrase)
     }))
 
   it('lets founders and newcomers in only with the id that another institution has', () =>

@@ -41,6 +41,7 @@ describe('the Debian package under systemd', () => {
       await loseBackupFolder(city, root)
       await losePort(city, root)
       await maintain(root)
+      await useCommand(city, root)
       await loseTpm(city, root)
 
       await root.runs(
@@ -86,13 +87,15 @@ async function loseTpm(machine: SystemdMachine, root: TerminalUser): Promise<voi
   await hidesPassphrase(machine, SECRET)
   await machine.removeTpm()
   await root.runs('! systemctl restart psephos@node')
-  await holds(machine, 'journalctl -u psephos@node | grep "Enter the passphrase again"')
-  await root.runs('journalctl -o cat -u psephos@node | grep -m 1 "Enter the passphrase again"')
+  await holds(machine, 'journalctl -u psephos@node | grep "lockout.*enter the passphrase again"')
+  await root.runs('journalctl -o cat -u psephos@node | grep -m 1 "enter the passphrase again"')
   const advice = await root.sees(/psephos setup --home \S+/)
   await root.runs(`echo a wrong passphrase | (! ${advice} --passphrase-file -) && ls /etc/psephos/*.tpm`)
-  await root.runs(advice, PASSPHRASE)
-  await root.sees('in plain text')
+  await root.runs(`! ${advice}`, PASSPHRASE)
   await root.sees('this machine has no usable TPM')
+  assert.equal(await machine.ask('ls /etc/psephos'), 'node.passphrase.tpm\n')
+  await root.runs(`${advice} --passphrase-store plain`, PASSPHRASE)
+  await root.sees('in plain text')
   const convert = root.terminal.advice('psephos setup --home')
   assert.equal(await machine.ask('ls /etc/psephos'), 'node.passphrase\n')
 
@@ -107,6 +110,22 @@ async function loseTpm(machine: SystemdMachine, root: TerminalUser): Promise<voi
   await root.runs(`rm -r ${TRANSIENT_DROP_INS} && systemctl daemon-reload`)
   await root.runs(convert, [FROM_COPY, SECRET])
   await hidesPassphrase(machine, SECRET)
+}
+
+/** Takes the passphrase from a command, which must run as the service's user, and goes back to the TPM. */
+async function useCommand(machine: SystemdMachine, root: TerminalUser): Promise<void> {
+  root.computer.write('/tmp/secret', SECRET)
+  await root.runs('install -o psephos -m 400 /tmp/secret /opt/secret && chown psephos /tmp/secret')
+  await root.isRefused('psephos setup --yes --passphrase-command "cat /tmp/secret"', 'fails in a service')
+  await root.runs(
+    `rm /tmp/secret && psephos setup --yes --passphrase-command 'test $(id -run) = psephos && cat /opt/secret'`,
+  )
+  assert.equal(await machine.ask('ls /etc/psephos'), 'node.passphrase.command\n')
+  await root.runs(
+    'systemctl start psephos-backup@node && psephos keys protect --home DIR --new-passphrase-file /opt/secret',
+  )
+  assert.deepEqual(JSON.parse((await machine.ask('psephos setup --dry-run --json'))!).changes, [])
+  await root.runs('psephos setup --yes --passphrase-store tpm && rm /opt/secret', [FROM_COPY, SECRET])
 }
 
 async function loseBackupFolder(machine: SystemdMachine, root: TerminalUser): Promise<void> {

@@ -236,7 +236,7 @@ export function parseFloors(readme: string): readonly string[] {
  */
 export function checkFloors(
   files: readonly SourceFile[],
-  top: SourceFolder,
+  top: string,
   floors: readonly string[],
 ): readonly string[] {
   const floorOf = (path: string): number | undefined => {

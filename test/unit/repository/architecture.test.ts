@@ -66,7 +66,8 @@ describe('the architecture', () => {
     )
   })
 
-  for (const top of ['node', 'client', 'network', 'apps/office'] as const) {
+  const rooms = ['importing', 'counting', 'register', 'documents'].map((room) => `apps/office/${room}`)
+  for (const top of ['node', 'client', 'network', 'apps/office', ...rooms]) {
     it(`keeps the folders of ${top}/ on the floors that its README shows`, () => {
       const floors = parseFloors(readFileSync(join(ROOT, top, 'README.md'), 'utf8'))
       assert.deepEqual(checkFloors(PRODUCT, top, floors), [])
@@ -168,10 +169,10 @@ describe('the architecture', () => {
   it('has an index.ts in every folder that re-exports and does nothing else', () => {
     // Nothing imports the command line, and other apps import the enrolment server's files directly.
     const folders = SOURCE_FOLDERS.filter((folder) => !/^apps\/(?:cli|enrolment|office)/.test(folder))
-    const rooms = parseFloors(readFileSync(join(ROOT, 'apps/office/README.md'), 'utf8'))
+    const entered = parseFloors(readFileSync(join(ROOT, 'apps/office/README.md'), 'utf8'))
       .filter((room) => room !== 'library')
       .map((room) => `apps/office/${room}`)
-    assert.deepEqual(checkIndexes(PRODUCT, [...folders, ...rooms]), [])
+    assert.deepEqual(checkIndexes(PRODUCT, [...folders, ...entered]), [])
   })
 
   it('bundles all packages except those that it installs', () => {

@@ -1,8 +1,8 @@
 /** Which trustees a draft with return codes may have. */
 import { strict as assert } from 'node:assert'
-import { textOf } from '../../../apps/office/base/diagnostics/message.ts'
-import { trusteesError } from '../../../apps/office/importing/drafts/return-codes.ts'
-import { MAX_HOSTS } from '../../../node/home/limits.ts'
+import { textOf } from '../../../../apps/office/base/diagnostics/message.ts'
+import { trusteesError } from '../../../../apps/office/importing/drafts/return-codes.ts'
+import { MAX_HOSTS } from '../../../../node/home/limits.ts'
 
 function faultWith(count: number): string | undefined {
   const trustees = Array.from({ length: count }, (_, i) => ({

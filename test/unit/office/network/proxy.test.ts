@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { findBypass, proxyFor } from '../../../apps/office/network/proxy.ts'
+import { findBypass, proxyFor } from '../../../../apps/office/network/proxy.ts'
 
 function isProxied(authority: string, NO_PROXY = ''): boolean {
   return proxyFor(new URL(`https://${authority}`), { HTTPS_PROXY: 'proxy:1', NO_PROXY }) !== undefined

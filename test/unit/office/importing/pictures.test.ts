@@ -2,24 +2,24 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { PhotonImage } from '@cf-wasm/photon/node'
-import { convert } from '../../../apps/office/importing/drafts/appearance/convert.ts'
+import { convert } from '../../../../apps/office/importing/drafts/appearance/convert.ts'
 import {
   FRAMES,
   PICTURE_FILE_BYTES_MAX,
   PIXELS_MAX,
-} from '../../../apps/office/importing/drafts/appearance/limits.ts'
-import { fitsFrame, prepareFile } from '../../../apps/office/importing/drafts/appearance/prepare.ts'
-import { paint, shrink } from '../../../apps/office/importing/drafts/appearance/scale.ts'
-import { framesFit } from '../../../apps/office/importing/drafts/appearance/webp.ts'
-import { unwrap, utf8 } from '../../../core/base/index.ts'
-import { decodePicture } from '../../../core/election/files/index.ts'
-import { aLogo, aPortrait } from '../../support/ledger/appearance.ts'
+} from '../../../../apps/office/importing/drafts/appearance/limits.ts'
+import { fitsFrame, prepareFile } from '../../../../apps/office/importing/drafts/appearance/prepare.ts'
+import { paint, shrink } from '../../../../apps/office/importing/drafts/appearance/scale.ts'
+import { framesFit } from '../../../../apps/office/importing/drafts/appearance/webp.ts'
+import { unwrap, utf8 } from '../../../../core/base/index.ts'
+import { decodePicture } from '../../../../core/election/files/index.ts'
+import { aLogo, aPortrait } from '../../../support/ledger/appearance.ts'
 
 /** Red, green, blue and opacity of each quarter, rounded to 0 or 1. */
 const UPRIGHT = '48: 1001 0101 0011 1111'
 
 function fixture(name: string): Buffer {
-  return readFileSync(new URL(`../../fixtures/pictures/${name}`, import.meta.url))
+  return readFileSync(new URL(`../../../fixtures/pictures/${name}`, import.meta.url))
 }
 
 function quartersOf(bytes: Uint8Array): string {

@@ -1,8 +1,8 @@
 /** Fixed quorums in drafts whose voters have decimal weights. */
 import { strict as assert } from 'node:assert'
-import { requireQuorum, writtenVotes } from '../../../apps/office/importing/drafts/shares.ts'
-import * as b from '../../support/ledger/ledger-builders.ts'
-import { inTown } from '../../support/office/town.ts'
+import { requireQuorum, writtenVotes } from '../../../../apps/office/importing/drafts/shares.ts'
+import * as b from '../../../support/ledger/ledger-builders.ts'
+import { inTown } from '../../../support/office/town.ts'
 
 describe('a fixed quorum with decimal weights', () => {
   it('is refused if it can mean thousands, or is in another unit than the list', () =>

@@ -1,16 +1,16 @@
 /** The test of whether the trustees can give voters their check numbers. */
 import { strict as assert } from 'node:assert'
-import { testTrustees } from '../../../apps/office/acts/roll/trustees-test.ts'
-import { withClient } from '../../../apps/office/network/connection.ts'
-import { unwrap } from '../../../core/base/index.ts'
-import { openReturnShare, proveShare } from '../../../core/election/return-codes/index.ts'
-import { viewOf } from '../../support/client/certified-peers.ts'
-import { withPage } from '../../support/client/page-server.ts'
-import { aWebPeer, type WebPeer } from '../../support/client/web-peers.ts'
-import { memberKeys } from '../../support/ledger/ceremony-builders.ts'
-import { presentAttempt } from '../../support/ledger/ceremony-stage.ts'
-import { aChain, aRoll, recordOf, seededRandom } from '../../support/ledger/ledger-builders.ts'
-import { aDraftWithReturnCodes, keyedElection } from '../../support/ledger/return-codes.ts'
+import { testTrustees } from '../../../../apps/office/acts/roll/trustees-test.ts'
+import { withClient } from '../../../../apps/office/network/connection.ts'
+import { unwrap } from '../../../../core/base/index.ts'
+import { openReturnShare, proveShare } from '../../../../core/election/return-codes/index.ts'
+import { viewOf } from '../../../support/client/certified-peers.ts'
+import { withPage } from '../../../support/client/page-server.ts'
+import { aWebPeer, type WebPeer } from '../../../support/client/web-peers.ts'
+import { memberKeys } from '../../../support/ledger/ceremony-builders.ts'
+import { presentAttempt } from '../../../support/ledger/ceremony-stage.ts'
+import { aChain, aRoll, recordOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
+import { aDraftWithReturnCodes, keyedElection } from '../../../support/ledger/return-codes.ts'
 
 describe('the test of the trustees, from an office that reaches them all', () => {
   const [chain, draft] = [aChain(), aDraftWithReturnCodes()]

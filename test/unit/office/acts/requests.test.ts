@@ -1,9 +1,9 @@
 /** The requests that `psephos election show` lists. */
 import { strict as assert } from 'node:assert'
-import { isoTime } from '../../../core/base/index.ts'
-import { succeeded } from '../../support/desk/ballot-papers.ts'
-import { withSpares } from '../../support/desk/spares.ts'
-import { runCommand } from '../../support/processes/command-line.ts'
+import { isoTime } from '../../../../core/base/index.ts'
+import { succeeded } from '../../../support/desk/ballot-papers.ts'
+import { withSpares } from '../../../support/desk/spares.ts'
+import { runCommand } from '../../../support/processes/command-line.ts'
 
 describe('the requests of an election', () => {
   it('say who has signed, who must sign, and by when', () =>

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { toHex } from '../../core/base/index.ts'
 import { type ArchiveEntry, writeArchive } from '../../core/election/index.ts'
-import { archiveTimestamp, boardEntries, resultOf, statusOf } from '../../core/ledger/index.ts'
+import { archiveTimestamp, resultOf, statusOf } from '../../core/ledger/index.ts'
 import { unpack } from '../support/election/archive-files.ts'
 import { isContinuationByTool, refusedByTool } from '../support/election/oracle.ts'
 import {
@@ -13,6 +13,7 @@ import {
 import { atSecond, replacing } from '../support/ledger/changes.ts'
 import { extend, recordOf } from '../support/ledger/ledger-builders.ts'
 import { aCountedElectionWithReturnCodes } from '../support/ledger/return-codes.ts'
+import { boardEntries } from '../support/ledger/whole-state.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 import { aClosedElection, declare, strikeLateAndRelease } from './ended-elections.ts'
 

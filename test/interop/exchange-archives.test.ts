@@ -9,7 +9,7 @@ import {
   publicCredential,
   writeArchive,
 } from '../../core/election/index.ts'
-import { archiveTimestamp, boardEntries } from '../../core/ledger/index.ts'
+import { archiveTimestamp } from '../../core/ledger/index.ts'
 import { refusedByTool } from '../support/election/oracle.ts'
 import { draftExchanges, exchangingVoters, holdExchange, openExchange } from '../support/ledger/exchanges.ts'
 import {
@@ -24,6 +24,7 @@ import {
   seededRandom,
   type TestChain,
 } from '../support/ledger/ledger-builders.ts'
+import { boardEntries } from '../support/ledger/whole-state.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 
 /** The audit of an archive that the official tool accepts, too. */

@@ -11,7 +11,7 @@ import {
   type Question,
   writeArchive,
 } from '../../core/election/index.ts'
-import { archiveTimestamp, boardEntries } from '../../core/ledger/index.ts'
+import { archiveTimestamp } from '../../core/ledger/index.ts'
 import { byDepth } from '../support/basics/depth.ts'
 import { refusedByTool } from '../support/election/oracle.ts'
 import { aCeremonyRun } from '../support/ledger/ceremony-builders.ts'
@@ -36,6 +36,7 @@ import {
   thresholdTrustees,
 } from '../support/ledger/ledger-builders.ts'
 import { aTalliedPoll } from '../support/ledger/polls.ts'
+import { boardEntries } from '../support/ledger/whole-state.ts'
 import {
   inToolDirectory,
   requireBeleniosTool,

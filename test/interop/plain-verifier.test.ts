@@ -15,7 +15,6 @@ import {
   encodeElectionProof,
   encodeTransaction,
   isEncodedBallot,
-  mixedTallyOf,
   proveElection,
   type Transaction,
   transactionsRoot,
@@ -50,6 +49,7 @@ import {
 } from '../support/ledger/plain-evidence.ts'
 import { aCountedElectionWithReturnCodes, returnKeyBy } from '../support/ledger/return-codes.ts'
 import { aClosedCount, workInTurn } from '../support/ledger/review-builders.ts'
+import { mixedTallyOf } from '../support/ledger/whole-state.ts'
 import { VerificationError } from '../support/plain-verifier/basics.ts'
 import { type PlainEvidence, verify } from '../support/plain-verifier/verify.ts'
 import { importsOf } from '../support/source/architecture-rules.ts'

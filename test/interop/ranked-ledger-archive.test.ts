@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { toHex } from '../../core/base/index.ts'
 import { type AnyQuestion, type ArchiveEntry, auditArchive, writeArchive } from '../../core/election/index.ts'
-import { archiveTimestamp, boardEntries, resultOf, type Transaction } from '../../core/ledger/index.ts'
+import { archiveTimestamp, resultOf, type Transaction } from '../../core/ledger/index.ts'
 import { IS_DEEP } from '../support/basics/depth.ts'
 import { isContinuationByTool, refusedByTool } from '../support/election/oracle.ts'
 import {
@@ -24,6 +24,7 @@ import {
   aShuffle,
 } from '../support/ledger/mixing-builders.ts'
 import { aClosedCount, pieceLoader, workInTurn } from '../support/ledger/review-builders.ts'
+import { boardEntries } from '../support/ledger/whole-state.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 
 const GRADES: AnyQuestion = {

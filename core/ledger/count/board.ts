@@ -4,7 +4,7 @@
  * struck-off voters are removed (sorting.ts), and all others if they stay sealed (mixing.ts).
  */
 
-import { assert, equalBytes, toHex, unwrap } from '../../base/index.ts'
+import { assert, equalBytes, unwrap } from '../../base/index.ts'
 import * as belenios from '../../election/index.ts'
 import { anyDecryptionJson, anyResultJson, shuffleJson } from '../../election/internal.ts'
 import { BOARD_DEPTH, ROLL_DEPTH } from '../limits.ts'
@@ -24,7 +24,6 @@ import {
   computeMerkleListRoot,
   copyListValueAt,
   createZeroMerkleList,
-  iterateValues,
 } from '../trees/list-tree.ts'
 import type { ElectionRecord, ReviewedWork } from '../types.ts'
 import { countBoardRebuildProgress } from './sorting.ts'
@@ -32,12 +31,6 @@ import { countBoardRebuildProgress } from './sorting.ts'
 /** Returns the timestamp for an archive's header: the election's opening time in whole seconds since 1970. */
 export function archiveTimestamp(record: ElectionRecord): number {
   return Math.floor(record.draft.opensAt / 1000)
-}
-
-/** Returns the ids of all ballots in board order, including those of voters struck off. */
-export function boardIds(state: State, uuid: string): Iterable<Uint8Array> {
-  const election = findElectionAndRequireLists(state, uuid)
-  return election === undefined ? [] : iterateValues(election.ballots)
 }
 
 /**
@@ -66,29 +59,7 @@ export function ballotsRootOf(ids: Pick<readonly Uint8Array[], 'length' | 'at'>)
 }
 
 /**
- * Yields an election's whole board as archive entries. Yields nothing if the election has not opened yet. The
- * callback `ballot` loads a ballot by its id. `piece` is needed if the record has a `review`.
- */
-export async function* boardEntries(
-  state: State,
-  uuid: string,
-  ballot: (id: Uint8Array) => Promise<belenios.AnyBallot>,
-  piece?: LoadPiece,
-): AsyncIterable<belenios.ArchiveEntry> {
-  const loadBallotJson = async (id: Uint8Array): Promise<string> => {
-    const content = await ballot(id)
-    assert(equalBytes(belenios.ballotId(content), id), `the ballot given is the one asked for: ${toHex(id)}`)
-    return belenios.anyBallotJson(content)
-  }
-
-  for await (const entry of boardStream(state, uuid, loadBallotJson, piece))
-    yield entry.kind === 'long'
-      ? { kind: 'data', json: [...entry.texts].join('') }
-      : { kind: entry.kind, json: entry.json }
-}
-
-/**
- * Streams the same entries as {@link boardEntries}, but yields long files in chunks, for slow readers. `text`
+ * Streams the board as archive entries, and long files in chunks, for slow readers. `text`
  * returns a ballot's JSON, given its id.
  */
 export function boardStream(

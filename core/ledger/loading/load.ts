@@ -44,45 +44,7 @@ import { rebuildElectionLists } from './load-lists.ts'
 import { runInSlices, runSlicesWithoutPause } from './slices.ts'
 import { restoreEndedElectionIfCached, type StartCacheItem } from './start-cache.ts'
 
-type Loaded<T = State> = Result<T, CodedError<'state-damaged'>>
-
-/**
- * Loads the state from its stored entries. For each key, `entries` has the last value that a finalised block
- * wrote.
- */
-export function loadState(
-  genesis: Genesis,
-  networkId: Uint8Array,
-  entries: Iterable<readonly [Uint8Array, Uint8Array]>,
-  release: Release = RELEASE,
-): Loaded {
-  const parts = new ImageParts()
-  try {
-    for (const [key, value] of entries) parts.addStoredKeyValue(key, value)
-    return ok(rebuildState(genesisState(genesis, networkId, release), parts, addStoredElectionWithLists))
-  } catch (error) {
-    return toDamageRefusalOrRethrow(error)
-  }
-}
-
-/**
- * Loads the state like {@link loadState}, from entries that arrive one by one, so that they are never all in
- * memory. Errors thrown by `entries` are not caught.
- */
-export async function loadStateFrom(
-  genesis: Genesis,
-  networkId: Uint8Array,
-  entries: AsyncIterable<readonly [Uint8Array, Uint8Array]>,
-  release: Release = RELEASE,
-): Promise<Loaded> {
-  const parts = new ImageParts()
-  try {
-    for await (const [key, value] of entries) parts.addStoredKeyValue(key, value)
-    return ok(rebuildState(genesisState(genesis, networkId, release), parts, addStoredElectionWithLists))
-  } catch (error) {
-    return toDamageRefusalOrRethrow(error)
-  }
-}
+export type Loaded<T = State> = Result<T, CodedError<'state-damaged'>>
 
 /** Reads the stored entries in a range. */
 export type ReadImage = (range: KeyRange) => AsyncIterable<readonly [Uint8Array, Uint8Array]>
@@ -156,12 +118,12 @@ function prefixErrorWithElectionIndex(index: number, error: unknown): unknown {
     : error
 }
 
-function toDamageRefusalOrRethrow(error: unknown): Loaded<never> {
+export function toDamageRefusalOrRethrow(error: unknown): Loaded<never> {
   if (error instanceof DamagedImageError) return refuse('state-damaged', error.message)
   throw error
 }
 
-function rebuildState(
+export function rebuildState(
   firstState: State,
   { head, elections, convictions, governance, amendments }: ImageParts,
   addElection: AddElection,
@@ -225,7 +187,7 @@ function restoreConvictions(state: State, stored: ReadonlyMap<number, Uint8Array
 }
 
 /** Decodes record and ceremony without verifying their content again, because the state root covers them. */
-function decodeStoredElection(index: number, parts: ElectionParts): ElectionEntry {
+export function decodeStoredElection(index: number, parts: ElectionParts): ElectionEntry {
   const [record, ceremony] = [decodeStoredRecord(parts), decodeStoredCeremony(parts)]
   if (!equalBytes(ceremonyRoot(ceremony), record.ceremonyRoot))
     throwDamagedState('the ceremony has another root')
@@ -234,13 +196,6 @@ function decodeStoredElection(index: number, parts: ElectionParts): ElectionEntr
 
 /** Adds the next election to a state. */
 type AddElection = (state: State, index: number, parts: ElectionParts) => State
-
-function addStoredElectionWithLists(state: State, index: number, parts: ElectionParts): State {
-  return withElection(
-    state,
-    runSlicesWithoutPause(rebuildElectionLists(decodeStoredElection(index, parts), parts)),
-  )
-}
 
 function createListlessElectionAdder(cache: readonly StartCacheItem[]): AddElection {
   const items = new Map(cache.map((item) => [item.index, item]))

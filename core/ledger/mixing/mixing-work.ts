@@ -5,7 +5,7 @@
 
 import { concatAll } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
-import { type EncryptedTally, FACTOR_PROOF_BYTES } from '../../election/index.ts'
+import { FACTOR_PROOF_BYTES } from '../../election/index.ts'
 import { MAX_MIXING_PART_BYTES } from '../limits.ts'
 import { allTrustees, ownerOf, placeOfOwner, trusteePlace } from '../record/trustees.ts'
 import type { Mixnet } from '../state/election-state.ts'
@@ -15,7 +15,6 @@ import { atStep } from '../transactions/steps.ts'
 import type { TransactionOf } from '../transactions/transaction.ts'
 import { transactionId, type Unsigned } from '../transactions/transaction-ssz.ts'
 import type { AcceptedShuffle, Ceremony, ElectionRecord, ReviewedWork } from '../types.ts'
-import { buildTallyToDecrypt } from './mixing.ts'
 import { lastShuffledCiphertextsOf } from './mixnet.ts'
 import { mixingPieces } from './review.ts'
 
@@ -29,15 +28,6 @@ export type MixedRows = Mixnet['rows']
 export function rowsToShuffle(state: State, uuid: string): MixedRows | undefined {
   const mixnet = findElectionAndRequireLists(state, uuid)?.mixnet
   return mixnet && lastShuffledCiphertextsOf(mixnet)
-}
-
-/**
- * Returns the tally that the trustees decrypt after the last shuffle, or undefined if the election has no
- * mixnet, mixing has not begun, or validators review the count.
- */
-export function mixedTallyOf(state: State, uuid: string): EncryptedTally | undefined {
-  const election = findElectionAndRequireLists(state, uuid)
-  return election?.mixnet && buildTallyToDecrypt(election)
 }
 
 /**

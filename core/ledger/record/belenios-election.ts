@@ -3,7 +3,7 @@
 import { equalBytes, present } from '../../base/index.ts'
 import type { Point } from '../../crypto/index.ts'
 import { decodePoint } from '../../crypto/index.ts'
-import { type AnyElection, createAnyElection, type Election, isHomomorphic } from '../../election/index.ts'
+import { type AnyElection, createAnyElection } from '../../election/index.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 
 export function createElectionWithKey(draft: ElectionDraft, publicKey: Point): AnyElection {
@@ -42,12 +42,4 @@ export function electionOf(record: ElectionRecord): AnyElection | undefined {
 
   electionsByDraft.set(draft, election)
   return election
-}
-
-/**
- * Like {@link electionOf}, but returns undefined if a question has lists of candidates, rankings or grades.
- */
-export function choiceElectionOf(record: ElectionRecord): Election | undefined {
-  const election = electionOf(record)
-  return election !== undefined && isHomomorphic(election) ? election : undefined
 }

@@ -7,13 +7,13 @@
  * exchange, whose tickets can be opened (tickets/tickets.ts). It keeps its lists until its election has
  * ended.
  *
- * Only a node evicts. Executing a block and `loadState` keep all lists.
+ * Only a node evicts. Executing a block keeps all lists.
  */
 import { assert, copyWith } from '../../base/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
 import { countMixnetQuestions } from '../record/preconditions.ts'
 import { hasEnded, hasResult } from '../record/status.ts'
-import { elementAt, findChangedIndexes, iterateElements, withVectorElement } from '../trees/vector.ts'
+import { elementAt, findChangedIndexes, withVectorElement } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
 import { summariseElection } from './brief.ts'
 import { type ElectionEntry, type ElectionState, hasElectionListsLoaded } from './election-state.ts'
@@ -33,12 +33,6 @@ export function canEvictElectionLists(state: State, entry: ElectionEntry): boole
 export function areElectionListsEvicted(state: State, uuid: string): boolean {
   const entry = findElectionEntry(state, uuid)
   return entry !== undefined && !hasElectionListsLoaded(entry)
-}
-
-export function listEvictedUuids({ inside }: State): readonly string[] {
-  return [...iterateElements(inside.elections)].flatMap((entry) =>
-    hasElectionListsLoaded(entry) ? [] : summariseElection(entry).uuid,
-  )
 }
 
 /** Evicts the elections that have ended between two states. Returns the later state, and their lists. */

@@ -18,14 +18,7 @@ import {
   toHex,
 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
-import {
-  compareCredentials,
-  flatRoll,
-  type HashedRoll,
-  hashedRoll,
-  type RollEntry,
-  rollEntries,
-} from '../../election/index.ts'
+import { compareCredentials, type HashedRoll, rollEntries } from '../../election/index.ts'
 import { CHUNK_ENTRIES, MAX_ROLL_CHUNKS, MAX_TOTAL_WEIGHT, ROLL_CHUNKS_DEPTH } from '../limits.ts'
 import type { Checked, Rejection, TransactionOf } from '../transactions/transaction.ts'
 import type { Unsigned } from '../transactions/transaction-ssz.ts'
@@ -69,7 +62,7 @@ interface ListPrefix {
   readonly hash: RunningSha256
 }
 
-type Chunk = TransactionOf<'rollChunk'>
+export type Chunk = TransactionOf<'rollChunk'>
 
 export function newPendingRoll({
   registrar,
@@ -218,15 +211,4 @@ export function rollChunk(
     count: chunkCount(roll),
     entries: rollEntries(roll, index * CHUNK_ENTRIES, (index + 1) * CHUNK_ENTRIES),
   }
-}
-
-/** Returns every {@link rollChunk} of a roll. `entries` may have any order. */
-export function splitRoll(
-  uuid: string,
-  registrar: Uint8Array,
-  entries: readonly RollEntry[],
-  isWeighted: boolean,
-): readonly Unsigned<Chunk>[] {
-  const roll = hashedRoll(flatRoll(entries, isWeighted))
-  return Array.from({ length: chunkCount(roll) }, (_, index) => rollChunk(uuid, registrar, roll, index))
 }

@@ -13,7 +13,6 @@ import {
   computeReplacingTransactionId,
   decodeTransaction,
   encodedBallot,
-  encodeTransaction,
   isEncodedBallot,
   toBallotTransaction,
   transactionId,
@@ -70,10 +69,6 @@ export function decodeLazilyWithId(
 ): Result<Decoded, CodedError<'malformed'>> {
   const transaction = decodeLazily(bytes, findElection)
   return transaction.ok ? ok(attachId(transaction.value, bytes)) : transaction
-}
-
-export function encodeWithId(transaction: Transaction): Decoded {
-  return attachId(transaction, encodeTransaction(transaction))
 }
 
 /** Computes the id of a transaction whose encoding `bytes` is at hand, and returns all three together. */

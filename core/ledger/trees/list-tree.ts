@@ -195,10 +195,6 @@ export function withListValuesFrom(list: ListTree, first: number, values: readon
   )
 }
 
-export function* iterateValues(list: ListTree): IterableIterator<Uint8Array> {
-  for (let index = 0; index < list.length; index++) yield copyListValueAt(list, index)
-}
-
 /** Computes the SSZ `hash_tree_root` of the list. */
 export function computeMerkleListRoot(list: ListTree): Uint8Array {
   if (list.root === undefined) hashListsOfSameShape([list], computeListTreeHeight(list), list.depth)

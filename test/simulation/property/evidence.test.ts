@@ -17,7 +17,6 @@ import {
 import { toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import {
-  buildBlock,
   checkTransaction,
   convictions,
   decodeTransaction,
@@ -30,6 +29,7 @@ import { encodeEquivocationStatements } from '../../../core/ledger/state/evidenc
 import { buildEvidenceTransaction } from '../../../node/consensus/evidence.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import { aChain, inputsOf, keyOf, signAs } from '../../support/ledger/ledger-builders.ts'
+import { buildBlock } from '../../support/ledger/plain-transactions.ts'
 
 const NAMES = ['validator 1', 'validator 2'] as const
 const VALIDATORS: ValidatorSet = { keys: NAMES.map(keyOf) }

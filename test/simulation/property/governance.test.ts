@@ -7,10 +7,8 @@ import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import {
-  buildBlock,
   executeBlock,
   governance,
-  loadState,
   type Measure,
   type Transaction,
   type TransactionOf,
@@ -19,6 +17,8 @@ import {
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import { aMotion, anApproval, NEXT_RELEASE } from '../../support/ledger/governance-builders.ts'
 import { aChain, aGenesis, commit, inputsOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
+import { buildBlock } from '../../support/ledger/plain-transactions.ts'
+import { loadState } from '../../support/ledger/whole-state.ts'
 
 const NOTICE = 3
 const RELEASE = { ...NEXT_RELEASE, versions: [0, 1, 2, 3].flatMap(() => NEXT_RELEASE.versions[0]!) }

@@ -9,12 +9,10 @@ import { toHex, unwrap } from '../../../core/base/index.ts'
 import { coefficientPoints, encodeTrusteeCertificate } from '../../../core/election/index.ts'
 import {
   allTrustees,
-  buildBlock,
   type CeremonyFaultKind,
   decodeTransaction,
   encodeTransaction,
   executeBlock,
-  loadState,
   stateRoot,
   type Transaction,
 } from '../../../core/ledger/index.ts'
@@ -46,6 +44,8 @@ import {
   vote,
 } from '../../support/ledger/ceremony-stage.ts'
 import { commit, inputsOf, seededRandom } from '../../support/ledger/ledger-builders.ts'
+import { buildBlock } from '../../support/ledger/plain-transactions.ts'
+import { loadState } from '../../support/ledger/whole-state.ts'
 
 type Step = 'certificates' | 'commitments' | 'dealings' | 'keys'
 

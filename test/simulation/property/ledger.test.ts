@@ -8,11 +8,9 @@ import fc from 'fast-check'
 import { equalBytes, toHex, unwrap } from '../../../core/base/index.ts'
 import { ballotId } from '../../../core/election/index.ts'
 import {
-  buildBlock,
   decodeTransaction,
   encodeTransaction,
   executeBlock,
-  loadState,
   proveCounting,
   stateRoot,
   type Transaction,
@@ -34,6 +32,8 @@ import {
   recordOf,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
+import { buildBlock } from '../../support/ledger/plain-transactions.ts'
+import { loadState } from '../../support/ledger/whole-state.ts'
 
 const VOTERS = 4
 const WEIGHTS = [1n, 10n, 100n, 1000n]

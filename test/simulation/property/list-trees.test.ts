@@ -15,11 +15,11 @@ import {
 import {
   computeMerkleListRoot,
   createZeroMerkleList,
-  iterateValues,
   type ListTree,
   withListValues,
   withListValuesFrom,
 } from '../../../core/ledger/trees/list-tree.ts'
+import { iterateValues } from '../../support/ledger/whole-state.ts'
 
 /** Four pages. */
 const DEPTH = 7

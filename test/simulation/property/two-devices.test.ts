@@ -8,7 +8,6 @@ import { memoize, unwrap } from '../../../core/base/index.ts'
 import { tracker } from '../../../core/election/index.ts'
 import {
   ballotThatCounts,
-  buildBlock,
   checkTransaction,
   decodeTransaction,
   NEWEST_VERSION,
@@ -28,6 +27,7 @@ import {
   seededRandom,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
+import { buildBlock } from '../../support/ledger/plain-transactions.ts'
 import { createMemoryHub } from '../../support/network/memory-hub.ts'
 import { createDice } from '../../tools/simulate/dice.ts'
 import type { Dice } from '../../tools/simulate/types.ts'

@@ -6,10 +6,11 @@ import { strict as assert } from 'node:assert'
 import { decodeMessage, encodeMessage, proposerOf, statementBytes } from '../../../consensus/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { sign } from '../../../core/crypto/index.ts'
-import { blockId, decodeReferring, encodeBlock, encodeWithId } from '../../../core/ledger/index.ts'
+import { blockId, decodeReferring, encodeBlock } from '../../../core/ledger/index.ts'
 import { decodeEnvelope, encodeEnvelope } from '../../../network/index.ts'
 import { aForgedBlock } from '../../support/ledger/forged-blocks.ts'
 import { aBallot, cast, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
+import { encodeWithId } from '../../support/ledger/plain-transactions.ts'
 import { withFaults } from '../../support/network/faulty-transport.ts'
 import {
   aNodeNetwork,

@@ -19,8 +19,6 @@ import {
 import { createExchangeBallot } from '../../../core/election/internal.ts'
 import {
   archiveTimestamp,
-  boardEntries,
-  choiceElectionOf,
   type ElectionDraft,
   type ElectionRecord,
   electionOf,
@@ -30,6 +28,7 @@ import type { Mixer } from '../../../node/chain/verifier/verifier.ts'
 import { SILENT } from '../../../node/index.ts'
 import { type ExchangingVoter, exchangingVoters } from '../../support/ledger/exchanges.ts'
 import { aPreparation, aRoll, cast, seededRandom } from '../../support/ledger/ledger-builders.ts'
+import { boardEntries, choiceElectionOf } from '../../support/ledger/whole-state.ts'
 import { type MortalNodes, mortalNodes } from '../../support/node/mortal-nodes.ts'
 import { aNodeNetwork, minHeight, type NodeNetwork, nameOf } from '../../support/node/node-network.ts'
 import { falseShuffler } from '../../support/trustees/adversaries/false-shuffler.ts'

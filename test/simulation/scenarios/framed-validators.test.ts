@@ -11,12 +11,12 @@ import { unwrap } from '../../../core/base/index.ts'
 import { arithmetic } from '../../../core/crypto/index.ts'
 import { accelerateBallot, type SentBallot, verifySentBallots } from '../../../core/election/index.ts'
 import { awaitedSeat, encodeTransaction, governance, type State } from '../../../core/ledger/index.ts'
-import { encodeWithId } from '../../../core/ledger/transactions/decoded.ts'
 import { encodeEnvelope } from '../../../network/index.ts'
 import type { BallotVerifier } from '../../../node/chain/verifier/verifier.ts'
 import { systemRandom } from '../../../node/system/random.ts'
 import { aChange, aMotionFor, anAcceptance, anApproval } from '../../support/ledger/governance-builders.ts'
 import { aBallot, cast, keyOf, signAs } from '../../support/ledger/ledger-builders.ts'
+import { encodeWithId } from '../../support/ledger/plain-transactions.ts'
 import {
   aNodeNetwork,
   anOpenElection,

@@ -7,7 +7,6 @@ import { strict as assert } from 'node:assert'
 import { toHex } from '../../../core/base/index.ts'
 import { ballotId } from '../../../core/election/index.ts'
 import {
-  buildBlock,
   decodeBlock,
   decodeTransaction,
   encodeBlock,
@@ -18,6 +17,7 @@ import {
 import type { Transport } from '../../../network/index.ts'
 import type { Clock, RunningNode } from '../../../node/index.ts'
 import { aBallot, cast, signAs } from '../../support/ledger/ledger-builders.ts'
+import { buildBlock } from '../../support/ledger/plain-transactions.ts'
 import {
   aDisk,
   electionAt,

@@ -1,6 +1,5 @@
 /** Machines that start with an old disk, beside a twin, or behind a sentry. */
 import { strict as assert } from 'node:assert'
-import { choiceElectionOf } from '../../../core/ledger/index.ts'
 import { dataPaths } from '../../../node/home/home.ts'
 import type { OperatorTask } from '../../../node/monitoring/health/operator-tasks.ts'
 import { formatConsentWarning } from '../../../node/offline/advice.ts'
@@ -11,6 +10,7 @@ import { openDecryptionRecords } from '../../../node/safety/trustee-decryptions.
 import { saveLastSigned, saveWal } from '../../../storage/index.ts'
 import { withMemoized } from '../../support/basics/memoized-arithmetic.ts'
 import { aBallot, cast } from '../../support/ledger/ledger-builders.ts'
+import { choiceElectionOf } from '../../support/ledger/whole-state.ts'
 import { createDice } from '../../tools/simulate/dice.ts'
 import { blockToConfirm, releaseCount, tasksAt } from '../../tools/simulate/rollbacks/operators.ts'
 import { PROFILES, runRollback } from '../../tools/simulate/rollbacks/run.ts'

@@ -2,7 +2,7 @@
 
 import { strict as assert } from 'node:assert'
 import { waitingText } from '../../../client/index.ts'
-import { choiceElectionOf, electionCeremony, type PlanChange } from '../../../core/ledger/index.ts'
+import { electionCeremony, type PlanChange } from '../../../core/ledger/index.ts'
 import { SILENT } from '../../../node/index.ts'
 import {
   createMemoryDecryptionRecords,
@@ -19,6 +19,7 @@ import {
   aStrike,
   cast,
 } from '../../support/ledger/ledger-builders.ts'
+import { choiceElectionOf } from '../../support/ledger/whole-state.ts'
 import { aNodeChain, chainViewOf, type NodeChain } from '../../support/node/node-chain.ts'
 import { type AloneOptions, showChain, startAloneOn } from '../../support/trustees/alone.ts'
 import { heldBy } from '../../support/trustees/material.ts'

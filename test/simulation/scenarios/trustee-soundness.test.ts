@@ -6,10 +6,11 @@
 import { strict as assert } from 'node:assert'
 import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { addToTally, type Ballot, emptyTally, encodeTally } from '../../../core/election/index.ts'
-import { choiceElectionOf, type Transaction } from '../../../core/ledger/index.ts'
+import type { Transaction } from '../../../core/ledger/index.ts'
 import { createMemoryDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
 import { createManualClock, type ManualClock } from '../../support/basics/manual-clock.ts'
 import { aBallot, aGenesis, aStrike, cast } from '../../support/ledger/ledger-builders.ts'
+import { choiceElectionOf } from '../../support/ledger/whole-state.ts'
 import { aCollectedLog } from '../../support/node/collected-log.ts'
 import { aNodeChain, chainViewOf, type NodeChain } from '../../support/node/node-chain.ts'
 import {

@@ -12,7 +12,6 @@ import {
   type Block,
   type BlockHeader,
   type BoardGrowthProof,
-  boardEntries,
   decodeBlock,
   decodeTransaction,
   type ElectionProof,
@@ -83,6 +82,7 @@ import {
 import { aCertificate } from '../ledger/certificates.ts'
 import type { TestChain } from '../ledger/ledger-builders.ts'
 import { pieceLoader } from '../ledger/review-builders.ts'
+import { boardEntries } from '../ledger/whole-state.ts'
 import { createMemoryHub, type MemoryHub } from '../network/memory-hub.ts'
 
 /**

@@ -19,7 +19,6 @@ import {
   allTrustees,
   archiveTimestamp,
   awaitedPlaces,
-  boardEntries,
   type Ceremony,
   type CeremonyStep,
   type ElectionDraft,
@@ -60,6 +59,7 @@ import {
   type TestChain,
   thresholdTrustees,
 } from './ledger-builders.ts'
+import { boardEntries } from './whole-state.ts'
 
 /** The chain, and the election on it. */
 export interface CeremonyStage {

@@ -5,11 +5,11 @@ import {
   type Decoded,
   decodeReferring,
   encodeReferring,
-  encodeWithId,
   type ReferringBlock,
   type WholeBlock,
 } from '../../../core/ledger/index.ts'
 import { aBallot, aChain, anOpenElection, beleniosOf, cast } from './ledger-builders.ts'
+import { encodeWithId } from './plain-transactions.ts'
 
 /** Creates a block with this many ballots, both whole and with references. */
 export function aBlockOfBallots(voters: number): {

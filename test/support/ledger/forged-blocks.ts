@@ -9,17 +9,11 @@ import {
   statementBytes,
 } from '../../../consensus/index.ts'
 import { toHex } from '../../../core/base/index.ts'
-import {
-  type Block,
-  blockId,
-  buildBlock,
-  encodeBlock,
-  type State,
-  type Transaction,
-} from '../../../core/ledger/index.ts'
+import { type Block, blockId, encodeBlock, type State, type Transaction } from '../../../core/ledger/index.ts'
 import { encodeCertifiedBlock, encodeEnvelope } from '../../../network/index.ts'
 import { nameOf } from '../node/node-network.ts'
 import { signAs } from './ledger-builders.ts'
+import { buildBlock } from './plain-transactions.ts'
 
 export { aCertificate } from './certificates.ts'
 

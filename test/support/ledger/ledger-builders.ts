@@ -30,7 +30,6 @@ import {
   type Act,
   applies,
   type Block,
-  buildBlock,
   type Change,
   closingOf,
   commitmentTo,
@@ -43,12 +42,10 @@ import {
   electionOf,
   electionRecord,
   executeBlock,
-  findOrCreateRequestToSign,
   type Genesis,
   genesisAt,
   genesisFile,
   genesisState,
-  loadState,
   MIN_STANDSTILL_MS,
   NEWEST_VERSION,
   neededBallots,
@@ -63,8 +60,6 @@ import {
   registrarSeatOf,
   restsUntil,
   type State,
-  splitRoll,
-  splitStrikes,
   stateRoot,
   type Transaction,
   type TransactionOf,
@@ -75,7 +70,10 @@ import { keyOf, privateKeyOf, seededRandom, signed } from '../basics/parties.ts'
 import { assertAgendaHidesNothing } from './agenda.ts'
 import { aCeremonyRun, shareOf } from './ceremony-builders.ts'
 import { pieceBodies } from './pieces.ts'
+import { buildBlock, splitRoll, splitStrikes } from './plain-transactions.ts'
 import { named, secretOf } from './replacements.ts'
+import { findOrCreateRequestToSign } from './request-to-sign.ts'
+import { loadState } from './whole-state.ts'
 
 export { keyOf, privateKeyOf, seededRandom, signAs, signed } from '../basics/parties.ts'
 export { named, secretOf } from './replacements.ts'

@@ -2,9 +2,10 @@
 
 import { strict as assert } from 'node:assert'
 import { base58Digits } from '../../../core/election/index.ts'
-import { buildBlock, type ElectionDraft, type Transaction } from '../../../core/ledger/index.ts'
+import type { ElectionDraft, Transaction } from '../../../core/ledger/index.ts'
 import { RECENT_MS } from '../../../core/ledger/proofs/selection.ts'
 import { aDraft, commit, extend, inputsOf, keyOf, type TestChain } from './ledger-builders.ts'
+import { buildBlock } from './plain-transactions.ts'
 
 /** Returns drafts without valid signatures. Their uuids are the numbers from `first` on. */
 export function numberedDrafts(

@@ -19,7 +19,6 @@ import {
 import {
   atStep,
   electionCeremony,
-  mixedTallyOf,
   rowsToShuffle,
   splitMixing,
   splitProvedDecryption,
@@ -45,6 +44,7 @@ import {
   thresholdTrustees,
   trusteeScalar,
 } from './ledger-builders.ts'
+import { mixedTallyOf } from './whole-state.ts'
 
 type Part = Unsigned<TransactionOf<'mixingPart'>>
 

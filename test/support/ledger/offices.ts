@@ -1,8 +1,9 @@
 /** Builds what a named administrator or registrar sends. */
 
-import { type ElectionDraft, splitRoll, type Transaction, withStep } from '../../../core/ledger/index.ts'
+import { type ElectionDraft, type Transaction, withStep } from '../../../core/ledger/index.ts'
 import type { SteppedTransaction } from '../../../core/ledger/transactions/steps.ts'
 import { extend, keyOf, recordOf, signed, type TestChain } from './ledger-builders.ts'
+import { splitRoll } from './plain-transactions.ts'
 
 /** Signs a draft as this administrator. */
 export function draftBy(

@@ -1,5 +1,6 @@
 /** Measures the points that a transaction costs (docs/specification/blocks.md, "Order and size"). */
-import { checkArrangement, encodeWithId, type State, type Transaction } from '../../../core/ledger/index.ts'
+import { checkArrangement, type State, type Transaction } from '../../../core/ledger/index.ts'
+import { encodeWithId } from './plain-transactions.ts'
 
 const BLOCK_POINTS = 1024
 const KEY = new Uint8Array(32)

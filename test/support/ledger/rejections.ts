@@ -6,7 +6,6 @@ import { strict as assert } from 'node:assert'
 import { toHex } from '../../../core/base/index.ts'
 import {
   type Block,
-  buildBlock,
   checkTransaction,
   encodeTransaction,
   executeBlock,
@@ -17,6 +16,7 @@ import {
   verifyTransaction,
 } from '../../../core/ledger/index.ts'
 import { inputsOf, type TestChain } from './ledger-builders.ts'
+import { buildBlock } from './plain-transactions.ts'
 
 /**
  * Where a refusal is first detected: in the cheap checks, in the proofs, or only in the execution of a block.

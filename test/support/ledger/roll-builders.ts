@@ -1,8 +1,9 @@
 /** Builds the registrars' transactions that publish and sign a roll, for the chain's current step. */
 import { sha256 } from '../../../core/crypto/index.ts'
-import { splitRoll, type Transaction, type TransactionOf, withStep } from '../../../core/ledger/index.ts'
+import { type Transaction, type TransactionOf, withStep } from '../../../core/ledger/index.ts'
 import { keyOf, signed } from '../basics/parties.ts'
 import { aRoll, recordOf, type TestChain } from './ledger-builders.ts'
+import { splitRoll } from './plain-transactions.ts'
 
 /** Creates the chunks with which a registrar publishes a roll of the given size. */
 export function rollChunksBy(

@@ -24,7 +24,6 @@ import {
   NEWEST_VERSION,
   openedCredentials,
   ownerOf,
-  splitTicketStrikes,
   type TicketBatch,
   type Transaction,
   trusteePlace,
@@ -56,6 +55,7 @@ import {
   trusteeScalar,
 } from './ledger-builders.ts'
 import { aLongDecryption, aShuffle } from './mixing-builders.ts'
+import { splitTicketStrikes } from './plain-transactions.ts'
 
 export const ELECTION: string = aDraft().uuid
 export const TWO_OF_THREE: Partial<ElectionDraft> = thresholdTrustees(3, 2)

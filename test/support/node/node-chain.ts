@@ -2,10 +2,8 @@
 
 import { createUuid } from '../../../core/election/index.ts'
 import {
-  choiceElectionOf,
   type ElectionDraft,
   electionRecord,
-  encodeWithId,
   type Genesis,
   genesisFile,
   networkIdOf,
@@ -34,6 +32,8 @@ import {
   seededRandom,
   type TestChain,
 } from '../ledger/ledger-builders.ts'
+import { encodeWithId } from '../ledger/plain-transactions.ts'
+import { choiceElectionOf } from '../ledger/whole-state.ts'
 import { createInlineVerifier } from './inline-verifier.ts'
 
 export interface NodeChain {

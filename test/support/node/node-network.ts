@@ -9,7 +9,6 @@ import { toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { ballotId, type Election, type RollEntry } from '../../../core/election/index.ts'
 import {
-  choiceElectionOf,
   type ElectionDraft,
   type ElectionRecord,
   electionRecord,
@@ -55,6 +54,7 @@ import {
   type TestChain,
 } from '../ledger/ledger-builders.ts'
 import { named } from '../ledger/replacements.ts'
+import { choiceElectionOf } from '../ledger/whole-state.ts'
 import { createMemoryHub, type MemoryHub } from '../network/memory-hub.ts'
 import type { GossipInFlight } from '../network/memory-transport.ts'
 import { createInlineMixer } from '../trustees/inline-mixer.ts'

@@ -12,7 +12,6 @@ import {
   type ElectionDraft,
   genesisFile,
   hasEnded,
-  loadStateFrom,
   type Transaction,
 } from '../../../core/ledger/index.ts'
 import { createLibp2pTransport } from '../../../network/index.ts'
@@ -24,6 +23,7 @@ import type { Trustee } from '../../../node/trustee/trustee.ts'
 import { inTemporaryDirectory } from '../basics/temporary-directory.ts'
 import { startPeer, viewOf } from '../client/certified-peers.ts'
 import { aChain, aGenesis, privateKeyOf, type TestChain } from '../ledger/ledger-builders.ts'
+import { loadStateFrom } from '../ledger/whole-state.ts'
 import { aNodeChain, type NodeChain } from '../node/node-chain.ts'
 import { type CommandRun, runCommand } from '../processes/command-line.ts'
 import { seedOf } from './material.ts'

@@ -12,6 +12,7 @@ import type { Chain } from '../../../node/chain/chain.ts'
 import { systemRandom } from '../../../node/index.ts'
 import { quickBallots } from '../../support/election/quick-ballots.ts'
 import * as build from '../../support/ledger/ledger-builders.ts'
+import { encodeWithId } from '../../support/ledger/plain-transactions.ts'
 import { withKeptNetwork } from './kept-network.ts'
 import { type Certify, fillingCredentials, type MadeNetwork, withNetwork, YES_OR_NO } from './made-network.ts'
 import { progress } from './report.ts'
@@ -71,7 +72,7 @@ type Extend = (transactions: readonly ledger.Transaction[], time?: number) => Pr
 function extender(chain: Chain, certify: Certify): Extend {
   chain.setVerifiedLookup(() => true)
   return async (transactions, time) => {
-    let left = transactions.map(ledger.encodeWithId)
+    let left = transactions.map(encodeWithId)
     do {
       const { block, rejected } = await chain.buildBlock(left, time ?? chain.state().head.time + 1)
       const taken = new Set(block.transactions)

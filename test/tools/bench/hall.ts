@@ -18,7 +18,7 @@ import { percentile } from '../../../apps/cli/load/recorder.ts'
 import { sendAndWait } from '../../../apps/office/network/transactions.ts'
 import { MEETING_PAUSE_MS, POLL_INTERVAL_MS, WATCHED_PROOFS_MS } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
-import { choiceElectionOf, isDraft } from '../../../core/ledger/index.ts'
+import { isDraft } from '../../../core/ledger/index.ts'
 import {
   decodeChanges,
   encodeUuid,
@@ -30,6 +30,7 @@ import {
 import { systemRandom } from '../../../node/index.ts'
 import { quickBallots } from '../../support/election/quick-ballots.ts'
 import { aPreparation } from '../../support/ledger/ledger-builders.ts'
+import { choiceElectionOf } from '../../support/ledger/whole-state.ts'
 import { withCachedNetwork } from './cached-network.ts'
 import { costedCrowd, withServedPages } from './crowd/served.ts'
 import { type BenchDaemons, draftFor } from './daemons.ts'

@@ -23,11 +23,9 @@ import {
 } from '../../../core/election/index.ts'
 import {
   type AccompaniedDraft,
-  choiceElectionOf,
   DEFAULT_PARAMETERS,
   electionRecord,
   encodeTransaction,
-  encodeWithId,
   genesisFile,
   NEWEST_VERSION,
   networkIdOf,
@@ -48,6 +46,8 @@ import { keyOf, privateKeyOf } from '../../support/basics/parties.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { quickBallots } from '../../support/election/quick-ballots.ts'
 import { aDraft, aGenesis, aPreparation, aTrustee } from '../../support/ledger/ledger-builders.ts'
+import { encodeWithId } from '../../support/ledger/plain-transactions.ts'
+import { choiceElectionOf } from '../../support/ledger/whole-state.ts'
 import { createInlineVerifier } from '../../support/node/inline-verifier.ts'
 import { progress } from './report.ts'
 

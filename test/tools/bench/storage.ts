@@ -22,7 +22,6 @@ import {
   decodeBlock,
   decodeTransaction,
   encodeBallotProof,
-  loadStateFrom,
   proveBallot,
   type TransactionOf,
 } from '../../../core/ledger/index.ts'
@@ -38,6 +37,7 @@ import {
 import { encodeTransactionBatch } from '../../../network/index.ts'
 import { dataPaths } from '../../../node/home/home.ts'
 import { estimateDiskSizeByKind, openChainStore, openLevelDatabase } from '../../../storage/index.ts'
+import { loadStateFrom } from '../../support/ledger/whole-state.ts'
 import { type MadeNetwork, withNetwork } from './made-network.ts'
 import type { BenchOptions, BenchReporter } from './report.ts'
 

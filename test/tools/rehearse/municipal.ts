@@ -8,16 +8,11 @@ import { join } from 'node:path'
 import { setImmediate as others } from 'node:timers/promises'
 import { isoTime, unwrap } from '../../../core/base/index.ts'
 import { createAcceleratedBallot, credentialSecret } from '../../../core/election/index.ts'
-import {
-  choiceElectionOf,
-  eligibleOf,
-  encodeTransaction,
-  memberUuid,
-  type Phase,
-} from '../../../core/ledger/index.ts'
+import { eligibleOf, encodeTransaction, memberUuid, type Phase } from '../../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { type SkipTo, withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
+import { choiceElectionOf } from '../../support/ledger/whole-state.ts'
 import { psephos, psephosJson } from '../../support/processes/processes.ts'
 import { aTown, draft, type RunningTown, skipToClosing } from '../../support/processes/town.ts'
 import { cast } from '../bench/daemons.ts'

@@ -1,10 +1,10 @@
 /** Makes the ballots of a scenario before voting opens. */
 import { setImmediate as others } from 'node:timers/promises'
 import { assert } from '../../../core/base/index.ts'
-import { choiceElectionOf } from '../../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
 import { systemRandom } from '../../../node/index.ts'
 import { quickBallots } from '../../support/election/quick-ballots.ts'
+import { choiceElectionOf } from '../../support/ledger/whole-state.ts'
 import type { BenchDaemons } from '../bench/daemons.ts'
 import { offer } from '../bench/made-network.ts'
 import { progress } from '../bench/report.ts'

@@ -17,7 +17,6 @@ import {
   credentialSecret,
   signReplacement,
 } from '../../../core/election/index.ts'
-import { choiceElectionOf } from '../../../core/ledger/index.ts'
 import { finishEnrolling } from '../../browser/enrolment/copies.ts'
 import { logIn } from '../../browser/enrolment/stage.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
@@ -40,6 +39,7 @@ import {
   signRoll,
 } from '../../support/enrolment/log-in-office.ts'
 import { fetchTokenOf } from '../../support/enrolment/tokens.ts'
+import { choiceElectionOf } from '../../support/ledger/whole-state.ts'
 import { reservePorts } from '../../support/processes/ports.ts'
 import { psephosJson } from '../../support/processes/processes.ts'
 import { skipToOpening, skipToResult } from '../../support/processes/town.ts'

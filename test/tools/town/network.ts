@@ -3,7 +3,6 @@ import type { NetworkConnection } from '../../../apps/office/network/connection.
 import { unwrap } from '../../../core/base/index.ts'
 import {
   type Block,
-  buildBlock,
   checkTransaction,
   type ElectionRecord,
   type ExecutionInputs,
@@ -20,6 +19,7 @@ import { aHub, aPeer, type PeerView, viewOf } from '../../support/client/certifi
 import { createClient } from '../../support/client/client.ts'
 import * as ledger from '../../support/ledger/ledger-builders.ts'
 import { aLongDecryption, aShuffle } from '../../support/ledger/mixing-builders.ts'
+import { buildBlock } from '../../support/ledger/plain-transactions.ts'
 
 export const MINUTE_MS = 60_000
 export const TRUSTEE = 'validator 1'

@@ -8,7 +8,6 @@ import { fetchList } from '../../../client/queries/election-list.ts'
 import { createPeerSet, type PeerQuery } from '../../../client/rpc/peer-set.ts'
 import { ok, toHex, unwrap } from '../../../core/base/index.ts'
 import {
-  buildBlock,
   electionCeremony,
   electionRecord,
   MAX_PROVED_VOTERS,
@@ -34,6 +33,7 @@ import {
   keyOf,
   signed,
 } from '../../support/ledger/ledger-builders.ts'
+import { buildBlock } from '../../support/ledger/plain-transactions.ts'
 import { aVotersElection, CREDENTIALS, VOTERS_UUID } from '../../support/ledger/voters-election.ts'
 import { createMemoryHub } from '../../support/network/memory-hub.ts'
 import { startAloneOn } from '../../support/trustees/alone.ts'

@@ -7,7 +7,6 @@ import {
   encodeMeasure,
   genesisAt,
   governance,
-  loadState,
   MAX_MEASURE_BYTES,
   motionStep,
   proveGovernance,
@@ -30,6 +29,7 @@ import {
 } from '../../support/ledger/governance-builders.ts'
 import { aChain, aGenesis, extend, keyOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
 import { assertLastRefused, assertRefused } from '../../support/ledger/rejections.ts'
+import { loadState } from '../../support/ledger/whole-state.ts'
 
 const [ONE, TWO] = ['validator 1', 'validator 2']
 const at = (host: string, peer = 'One'): string[] => [`/dns4/${host}.example/tcp/7000/p2p/${peer}`]

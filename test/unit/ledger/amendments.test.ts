@@ -9,12 +9,10 @@ import {
   type GenesisValidator,
   genesisAt,
   governance,
-  loadState,
   type Measure,
   type OfficeChange,
   proveGovernance,
   setEnds,
-  splitRoll,
   stateRoot,
   type Transaction,
   validatorsAt,
@@ -40,7 +38,9 @@ import {
   signed,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
+import { splitRoll } from '../../support/ledger/plain-transactions.ts'
 import { assertLastRefused, assertRefused } from '../../support/ledger/rejections.ts'
+import { loadState } from '../../support/ledger/whole-state.ts'
 
 const NOTICE = 3
 

@@ -12,7 +12,6 @@ import {
   parseBallot,
 } from '../../../core/election/index.ts'
 import {
-  buildBlock,
   checkTransaction,
   executeBlock,
   isOnBoard,
@@ -40,6 +39,7 @@ import {
   signed,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
+import { buildBlock } from '../../support/ledger/plain-transactions.ts'
 import { assertLastRefused, forgedBlock } from '../../support/ledger/rejections.ts'
 
 const YES = [[1, 0]]

@@ -4,13 +4,10 @@ import { unwrap } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import {
   blockRoom,
-  buildBlock,
   type Decoded,
   encodeTransaction,
-  encodeWithId,
   executeBlock,
   neededBallots,
-  splitRoll,
   type Transaction,
   transactionsRoot,
   wholeBlock,
@@ -35,6 +32,7 @@ import {
   type TestChain,
   thresholdTrustees,
 } from '../../support/ledger/ledger-builders.ts'
+import { buildBlock, encodeWithId, splitRoll } from '../../support/ledger/plain-transactions.ts'
 import { executeForged } from '../../support/ledger/rejections.ts'
 import { unverifiableChunks } from '../../support/ledger/roll-builders.ts'
 import { aNodeChain, ballotOn, openElectionOn } from '../../support/node/node-chain.ts'

@@ -8,7 +8,7 @@ import {
   payloadHash,
   writeArchive,
 } from '../../../core/election/index.ts'
-import { archiveTimestamp, boardEntries, boardIds } from '../../../core/ledger/index.ts'
+import { archiveTimestamp } from '../../../core/ledger/index.ts'
 import {
   aBallot,
   aChain,
@@ -22,6 +22,7 @@ import {
   recordOf,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
+import { boardEntries, boardIds } from '../../support/ledger/whole-state.ts'
 
 async function boardOf(chain: TestChain, uuid: string): Promise<readonly ArchiveEntry[]> {
   const entries: ArchiveEntry[] = []

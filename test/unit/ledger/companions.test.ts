@@ -25,6 +25,7 @@ import {
   restart,
 } from '../../support/ledger/ledger-builders.ts'
 import { assertRefused, executeForged } from '../../support/ledger/rejections.ts'
+import { loadState } from '../../support/ledger/whole-state.ts'
 
 const ATHENS = aDraftWith({ timeZone: 'Europe/Athens' })
 const TOKYO = aDraftWith({ timeZone: 'Asia/Tokyo' })
@@ -61,7 +62,7 @@ describe('the companion of a draft', () => {
     const chain = aChain()
     extend(chain, [draftBy(chain, ATHENS)])
     assert.ok(chain.image.delete('6f00000000'))
-    assert.ok(!ledger.loadState(chain.genesis, chain.networkId, chain.image.values()).ok)
+    assert.ok(!loadState(chain.genesis, chain.networkId, chain.image.values()).ok)
   })
 
   const exchange = {

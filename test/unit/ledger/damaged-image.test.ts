@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { MAX_COMPANION_BYTES } from '../../../core/election/rules/index.ts'
-import { type ElectionRecord, encodeRecord, loadState } from '../../../core/ledger/index.ts'
+import { type ElectionRecord, encodeRecord } from '../../../core/ledger/index.ts'
 import { CHUNK_ENTRIES } from '../../../core/ledger/limits.ts'
 import { BoardParts } from '../../../core/ledger/loading/image-parts.ts'
 import { extendMixingPartsHashChain } from '../../../core/ledger/mixing/mixing.ts'
@@ -21,6 +21,7 @@ import {
   recordOf,
 } from '../../support/ledger/ledger-builders.ts'
 import { ALL_TYPES, anAnyBallot } from '../../support/ledger/mixing-builders.ts'
+import { loadState } from '../../support/ledger/whole-state.ts'
 
 /** An entry without a value is deleted. */
 type Edit = readonly [key: Uint8Array, value?: Uint8Array]

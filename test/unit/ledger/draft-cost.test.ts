@@ -2,12 +2,7 @@
 
 import { strict as assert } from 'node:assert'
 import { exchangeUuid } from '../../../core/election/internal.ts'
-import {
-  buildBlock,
-  checkTransaction,
-  encodeTransaction,
-  type Transaction,
-} from '../../../core/ledger/index.ts'
+import { checkTransaction, encodeTransaction, type Transaction } from '../../../core/ledger/index.ts'
 import { upgradeToVersion4 } from '../../support/ledger/governance-builders.ts'
 import {
   aChain,
@@ -19,6 +14,7 @@ import {
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
 import { draftBy } from '../../support/ledger/offices.ts'
+import { buildBlock } from '../../support/ledger/plain-transactions.ts'
 import { aNodeNetwork } from '../../support/node/node-network.ts'
 
 const nested = (depth: number): string => '['.repeat(depth) + ']'.repeat(depth)

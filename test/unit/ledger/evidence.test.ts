@@ -4,7 +4,6 @@ import { sha256 } from '../../../core/crypto/index.ts'
 import { type ArchiveEntry, writeArchive } from '../../../core/election/index.ts'
 import {
   archiveTimestamp,
-  boardEntries,
   type ConvictionsProof,
   convictionOf,
   convictions,
@@ -35,6 +34,7 @@ import {
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
 import { assertLastRefused, assertRefused } from '../../support/ledger/rejections.ts'
+import { boardEntries } from '../../support/ledger/whole-state.ts'
 
 const ACCUSED = 'validator 2'
 

@@ -10,7 +10,6 @@ import {
 import { encodeLongDecryption } from '../../../core/election/internal.ts'
 import {
   electionCeremony,
-  mixedTallyOf,
   recount,
   resultOf,
   splitMixing,
@@ -45,6 +44,7 @@ import {
   signer,
 } from '../../support/ledger/mixing-builders.ts'
 import { assertRefused } from '../../support/ledger/rejections.ts'
+import { mixedTallyOf } from '../../support/ledger/whole-state.ts'
 
 const CHEAT = 'trustee 3'
 const VOTERS = [0, 1, 2]

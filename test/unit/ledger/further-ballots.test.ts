@@ -4,7 +4,6 @@ import { ORDER } from '../../../core/crypto/index.ts'
 import { ballotId, MAX_ARCHIVE_BALLOTS, signReplacement } from '../../../core/election/index.ts'
 import {
   ballotThatCounts,
-  buildBlock,
   checkTransaction,
   decodeTransaction,
   encodeTransaction,
@@ -31,6 +30,7 @@ import {
   seededRandom,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
+import { buildBlock } from '../../support/ledger/plain-transactions.ts'
 import { assertLastRefused, assertRefused } from '../../support/ledger/rejections.ts'
 
 type Cast = TransactionOf<'ballot'>

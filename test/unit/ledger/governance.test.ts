@@ -5,7 +5,6 @@ import {
   type Governance,
   type GovernanceProof,
   governance,
-  loadState,
   NEWEST_VERSION,
   proveGovernance,
   proveRecord,
@@ -27,6 +26,7 @@ import {
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
 import { assertLastRefused, assertRefused, executeForged } from '../../support/ledger/rejections.ts'
+import { loadState } from '../../support/ledger/whole-state.ts'
 
 const NOTICE = 4
 const FROM = 10

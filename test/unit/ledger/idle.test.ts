@@ -2,7 +2,6 @@ import { strict as assert } from 'node:assert'
 import {
   computeHeartbeatMs,
   electionCeremony,
-  encodeWithId,
   memberUuid,
   restsUntil,
   seriesId,
@@ -27,6 +26,7 @@ import {
   restart,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
+import { encodeWithId } from '../../support/ledger/plain-transactions.ts'
 
 /** An election that closes at second 3000, and whose last block, at second 70, begins a rest. */
 function aRestingElection(): { readonly chain: TestChain; readonly uuid: string } {

@@ -5,7 +5,6 @@
  */
 import { strict as assert } from 'node:assert'
 import {
-  buildBlock,
   checkTransaction,
   genesisState,
   NEWEST_VERSION,
@@ -42,6 +41,7 @@ import {
 } from '../../support/ledger/ledger-builders.ts'
 import { aLifecycle, type Lifecycle, type LifecycleStation } from '../../support/ledger/lifecycles.ts'
 import { aShuffle } from '../../support/ledger/mixing-builders.ts'
+import { buildBlock } from '../../support/ledger/plain-transactions.ts'
 import { pointsOf } from '../../support/ledger/points.ts'
 import { aReturnKey, returnKeyBy } from '../../support/ledger/return-codes.ts'
 import { aFinding, aWork, workInTurn } from '../../support/ledger/review-builders.ts'

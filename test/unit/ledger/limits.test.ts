@@ -2,13 +2,7 @@
 
 import { strict as assert } from 'node:assert'
 import { toHex } from '../../../core/base/index.ts'
-import {
-  buildBlock,
-  checkTransaction,
-  decodeRecord,
-  decodeTransaction,
-  type State,
-} from '../../../core/ledger/index.ts'
+import { checkTransaction, decodeRecord, decodeTransaction, type State } from '../../../core/ledger/index.ts'
 import { checkTransactionInContext } from '../../../core/ledger/kinds/check.ts'
 import { RELEASE } from '../../../core/ledger/kinds/release.ts'
 import {
@@ -45,6 +39,7 @@ import {
   keyOf,
   restart,
 } from '../../support/ledger/ledger-builders.ts'
+import { buildBlock } from '../../support/ledger/plain-transactions.ts'
 import { assertLastRefused } from '../../support/ledger/rejections.ts'
 
 function codeOf(checked: ReturnType<typeof checkTransaction>): string {

@@ -7,9 +7,7 @@ import {
   electionCeremony,
   encodeRecord,
   loadElectionLists,
-  loadState,
   loadStateWithoutEndedLists,
-  splitRoll,
   stateRoot,
   type Transaction,
   type Unsigned,
@@ -52,6 +50,8 @@ import {
   signed,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
+import { splitRoll } from '../../support/ledger/plain-transactions.ts'
+import { loadState } from '../../support/ledger/whole-state.ts'
 import { openWith } from './changes/stage.ts'
 
 /**

@@ -5,11 +5,9 @@ import { type ArchiveEntry, auditArchive, writeArchive } from '../../../core/ele
 import { shuffleBytes } from '../../../core/election/internal.ts'
 import {
   awaitedTrustees,
-  boardEntries,
   type ElectionDraft,
   type ElectionRecord,
   electionCeremony,
-  loadState,
   resultOf,
   rowsToShuffle,
   splitMixing,
@@ -44,6 +42,7 @@ import {
   signer,
 } from '../../support/ledger/mixing-builders.ts'
 import { assertRefused } from '../../support/ledger/rejections.ts'
+import { boardEntries, loadState } from '../../support/ledger/whole-state.ts'
 
 /** Any two of three trustees can decrypt. */
 const TWO_OF_THREE = thresholdTrustees(3, 2)

@@ -11,18 +11,13 @@ import {
 import {
   agreedTotals,
   archiveTimestamp,
-  boardEntries,
-  boardIds,
-  buildBlock,
   isOnBoard,
-  loadState,
   proveBallot,
   proveBoardGrowth,
   proveCounting,
   proveRecord,
   proveSummary,
   STRUCK_OFF,
-  splitStrikes,
   stateRoot,
   type Transaction,
   undecidedStrikes,
@@ -55,7 +50,9 @@ import {
   recordOf,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
+import { buildBlock, splitStrikes } from '../../support/ledger/plain-transactions.ts'
 import { assertLastRefused, assertRefused } from '../../support/ledger/rejections.ts'
+import { boardEntries, boardIds, loadState } from '../../support/ledger/whole-state.ts'
 
 const YES = [[1, 0]]
 const NO = [[0, 1]]

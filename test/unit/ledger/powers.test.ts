@@ -5,7 +5,6 @@
 import { strict as assert } from 'node:assert'
 import { sign } from '../../../core/crypto/index.ts'
 import {
-  buildBlock,
   electionCeremony,
   encodeRecord,
   proveElection,
@@ -35,6 +34,7 @@ import {
   signed,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
+import { buildBlock } from '../../support/ledger/plain-transactions.ts'
 
 const PARTIES = ['administrator 1', 'registrar 1', 'validator 1', 'validator 3', 'trustee 1', 'nobody']
 

@@ -2,7 +2,6 @@ import { strict as assert } from 'node:assert'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import {
   blockId,
-  buildBlock,
   decodeBlock,
   decodeHeader,
   decodeHeaderOf,
@@ -10,7 +9,6 @@ import {
   encodeHeader,
   executeBlock,
   governance,
-  loadState,
   newestOf,
   protocolVersionAt,
   proveGovernance,
@@ -39,7 +37,9 @@ import {
   recordOf,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
+import { buildBlock } from '../../support/ledger/plain-transactions.ts'
 import { assertRefused } from '../../support/ledger/rejections.ts'
+import { loadState } from '../../support/ledger/whole-state.ts'
 
 const FROM = 5
 

@@ -16,7 +16,7 @@ import {
   publicCredentialsJson,
   type RollEntry,
 } from '../../../core/election/index.ts'
-import { checkTransaction, splitRoll, type Transaction } from '../../../core/ledger/index.ts'
+import { checkTransaction, type Transaction } from '../../../core/ledger/index.ts'
 import { CHUNK_ENTRIES, MAX_ROLL_CHUNKS, MAX_TOTAL_WEIGHT } from '../../../core/ledger/limits.ts'
 import {
   aBallot,
@@ -38,6 +38,7 @@ import {
   signed,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
+import { splitRoll } from '../../support/ledger/plain-transactions.ts'
 import { assertRefused } from '../../support/ledger/rejections.ts'
 import { rollChunksBy } from '../../support/ledger/roll-builders.ts'
 

@@ -7,7 +7,6 @@ import {
   awaitedTrustees,
   checkTransaction,
   electionCeremony,
-  loadState,
   maxMixedVoters,
   mixingTurnMs,
   resultOf,
@@ -37,6 +36,7 @@ import {
   type TestCount,
   workInTurn,
 } from '../../support/ledger/review-builders.ts'
+import { loadState } from '../../support/ledger/whole-state.ts'
 
 const recordIn = ({ chain, uuid }: TestCount) => recordOf(chain, uuid)
 const faultsIn = (count: TestCount) =>

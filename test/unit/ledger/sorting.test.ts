@@ -6,7 +6,7 @@ import { strict as assert } from 'node:assert'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { ballotId, nextEvent } from '../../../core/election/index.ts'
 import { continueRebuildingBoard, countBoardRebuildProgress } from '../../../core/ledger/count/sorting.ts'
-import { boardEntries, loadState, stateRoot } from '../../../core/ledger/index.ts'
+import { stateRoot } from '../../../core/ledger/index.ts'
 import { encodeRecord } from '../../../core/ledger/record/record.ts'
 import {
   computeBoardHeadAfterSetup,
@@ -28,6 +28,7 @@ import {
   recordOf,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
+import { boardEntries, loadState } from '../../support/ledger/whole-state.ts'
 
 /** Five ballots in their order on the board; the voter of the second and the fourth is struck off. */
 function aMixedBoard(): {

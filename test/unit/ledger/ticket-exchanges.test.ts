@@ -12,7 +12,7 @@ import {
 import { MAX_BATCH_TICKETS } from '../../../core/ledger/limits.ts'
 import { findElectionAndRequireLists } from '../../../core/ledger/state/state.ts'
 import { strikesWeight } from '../../../core/ledger/tickets/ticket-evidence.ts'
-import { checkTicketStrikes, splitTicketStrikes } from '../../../core/ledger/tickets/tickets.ts'
+import { checkTicketStrikes } from '../../../core/ledger/tickets/tickets.ts'
 import { upgradeToVersion4 } from '../../support/ledger/governance-builders.ts'
 import {
   aChain,
@@ -22,6 +22,7 @@ import {
   recordOf,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
+import { splitTicketStrikes } from '../../support/ledger/plain-transactions.ts'
 import { assertRefused } from '../../support/ledger/rejections.ts'
 import * as tickets from '../../support/ledger/ticket-builders.ts'
 import {

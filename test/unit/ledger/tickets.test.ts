@@ -22,8 +22,6 @@ import {
 import { decodeRow, encodeLongDecryption, exchangeUuid } from '../../../core/election/internal.ts'
 import {
   archiveTimestamp,
-  boardEntries,
-  loadState,
   MIN_BATCH_TICKETS,
   proveCounting,
   STRUCK_OFF,
@@ -68,6 +66,7 @@ import {
   openTickets,
   ticketOf,
 } from '../../support/ledger/ticket-builders.ts'
+import { boardEntries, loadState } from '../../support/ledger/whole-state.ts'
 
 /** The chain after a restart from its durable image has the same state. */
 function restart({ genesis, networkId, image, state }: TestChain): void {

@@ -7,7 +7,6 @@ import {
   decodeTransaction,
   dependsOnState,
   encodeTransaction,
-  splitRoll,
   type Transaction,
   transactionId,
 } from '../../../core/ledger/index.ts'
@@ -38,6 +37,7 @@ import {
   thresholdTrustees,
 } from '../../support/ledger/ledger-builders.ts'
 import { ALL_TYPES } from '../../support/ledger/mixing-builders.ts'
+import { splitRoll } from '../../support/ledger/plain-transactions.ts'
 
 /** One transaction of each kind, as a node would see them. */
 function oneOfEach(): readonly Transaction[] {

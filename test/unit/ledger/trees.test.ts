@@ -29,7 +29,6 @@ import {
   computeMerkleListRoots,
   copyListValueAt,
   createZeroMerkleList,
-  iterateValues,
   withListValue,
   withListValueAppended,
   withListValues,
@@ -43,6 +42,7 @@ import {
   withVectorElement,
 } from '../../../core/ledger/trees/vector.ts'
 import { aRoll } from '../../support/ledger/ledger-builders.ts'
+import { iterateValues } from '../../support/ledger/whole-state.ts'
 
 const BYTES32 = new ByteVectorType(32)
 const value = (i: number): Uint8Array => sha256(`value ${i}`)

@@ -1,7 +1,7 @@
 /** The limits on rolls that a registrar has published, and that wait for signatures. */
 import { strict as assert } from 'node:assert'
 import { createUuid } from '../../../core/election/index.ts'
-import { checkTransaction, splitRoll, type Transaction, withStep } from '../../../core/ledger/index.ts'
+import { checkTransaction, type Transaction, withStep } from '../../../core/ledger/index.ts'
 import { CHUNK_ENTRIES, MAX_ROLL_CHUNKS } from '../../../core/ledger/limits.ts'
 import { findElectionAndRequireLists, withElection } from '../../../core/ledger/state/state.ts'
 import {
@@ -16,6 +16,7 @@ import {
   signed,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
+import { splitRoll } from '../../support/ledger/plain-transactions.ts'
 
 type Chunk = ReturnType<typeof splitRoll>[number]
 

@@ -18,12 +18,7 @@ import {
   exchangeQuestion,
   exchangeUuid,
 } from '../../../../core/election/internal.ts'
-import {
-  countingExchanges,
-  type ElectionDraft,
-  NEWEST_VERSION,
-  splitTicketStrikes,
-} from '../../../../core/ledger/index.ts'
+import { countingExchanges, type ElectionDraft, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
 import { aHub, aPeer, viewOf } from '../../../support/client/certified-peers.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
 import { createClient } from '../../../support/client/client.ts'
@@ -55,6 +50,7 @@ import {
   takesRequests,
   thresholdTrustees,
 } from '../../../support/ledger/ledger-builders.ts'
+import { splitTicketStrikes } from '../../../support/ledger/plain-transactions.ts'
 import { aTicketChain, ELECTION, openElection, openTickets } from '../../../support/ledger/ticket-builders.ts'
 import { aClientOf } from '../../../support/liars/scene.ts'
 

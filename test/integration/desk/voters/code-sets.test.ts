@@ -18,7 +18,7 @@ import { issueHere } from '../../../../apps/office/register/codes/issue.ts'
 import { readRoll } from '../../../../apps/office/register/codes/roll.ts'
 import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
 import { rollEntries } from '../../../../core/election/index.ts'
-import { splitRoll, type Transaction } from '../../../../core/ledger/index.ts'
+import type { Transaction } from '../../../../core/ledger/index.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
 import {
   atADesk,
@@ -40,6 +40,7 @@ import {
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
 import { publishRollAs, sendAs, signRollAs } from '../../../support/ledger/offices.ts'
+import { splitRoll } from '../../../support/ledger/plain-transactions.ts'
 import { rollSignatureBy } from '../../../support/ledger/roll-builders.ts'
 import { runCommand } from '../../../support/processes/command-line.ts'
 

@@ -5,7 +5,6 @@
 import { strict as assert } from 'node:assert'
 import { equalBytes, toHex } from '../../../../core/base/index.ts'
 import {
-  buildBlock,
   type ElectionRecord,
   electionRecord,
   type State,
@@ -17,6 +16,7 @@ import { MAX_TOTALS_MS } from '../../../../core/ledger/limits.ts'
 import { createElectionFinder, nextBlockRulesOf } from '../../../../core/ledger/state/state.ts'
 import { aChange, aMotionFor, anApproval } from '../../../support/ledger/governance-builders.ts'
 import { aDecryption } from '../../../support/ledger/ledger-builders.ts'
+import { buildBlock } from '../../../support/ledger/plain-transactions.ts'
 import * as account from './model.ts'
 import {
   ELECTORATES,

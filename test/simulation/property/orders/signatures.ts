@@ -4,7 +4,6 @@ import { SIGNATURE_BYTES } from '../../../../core/crypto/index.ts'
 import {
   type Act,
   electionRecord,
-  findOrCreateRequestToSign,
   findOrCreateUnstrikeAct,
   isPlanChange,
   type PaperTotals,
@@ -16,6 +15,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { credentialOf } from '../../../support/ledger/changes.ts'
 import { keyOf, strikeStepOf } from '../../../support/ledger/ledger-builders.ts'
+import { findOrCreateRequestToSign } from '../../../support/ledger/request-to-sign.ts'
 import { FIRST_NEWCOMER, type ModelSignature, type ModelSubject } from './model.ts'
 import { type OrderWorld, recordIn, type SentTransaction } from './network.ts'
 import { atHour, CLOSING_HOUR, CODES, ELECTORATES, LATER_HOUR, type TestElectorate } from './poll.ts'

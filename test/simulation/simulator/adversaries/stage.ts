@@ -17,7 +17,6 @@ import { ballotId } from '../../../../core/election/index.ts'
 import {
   type Block,
   blockId,
-  buildBlock,
   decodeBlock,
   decodeTransaction,
   encodeBlock,
@@ -37,6 +36,7 @@ import {
   recordOf,
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
+import { buildBlock } from '../../../support/ledger/plain-transactions.ts'
 import { type MessageWithBlock, read, write } from '../../../tools/simulate/adversaries/speech.ts'
 import { createDice } from '../../../tools/simulate/dice.ts'
 import type {

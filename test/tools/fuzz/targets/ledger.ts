@@ -20,6 +20,7 @@ import { decodeNamedTicket, encodeNamedTicket } from '../../../../core/ledger/st
 import { stageCeremony, stageRecord } from '../../../support/ledger/ceremony-stage.ts'
 import { aChange, aMotion, anApproval, NEXT_RELEASE } from '../../../support/ledger/governance-builders.ts'
 import { aChain, aGenesis, aTrustee, extend } from '../../../support/ledger/ledger-builders.ts'
+import { loadState } from '../../../support/ledger/whole-state.ts'
 import { aVoterOf, packedEntries, recordings, unpackedEntries } from '../recordings.ts'
 import { ofBytes, ofJson } from '../target.ts'
 import type { FuzzTarget } from '../types.ts'
@@ -330,7 +331,7 @@ export function stateDecoders(): readonly FuzzTarget[] {
         ],
         samples: images,
       },
-      (bytes) => ledger.loadState(chain.genesis, chain.networkId, unpackedEntries(bytes)),
+      (bytes) => loadState(chain.genesis, chain.networkId, unpackedEntries(bytes)),
     ),
     ofBytes(
       {

@@ -4,11 +4,11 @@
  */
 import { MAX_ROUND } from '../../../../consensus/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
-import { choiceElectionOf } from '../../../../core/ledger/index.ts'
 import { BLOCK_PATIENCE_MS } from '../../../../node/safety/limits.ts'
 import { openDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
 import { memoizeByKey, withMemoized } from '../../../support/basics/memoized-arithmetic.ts'
 import { aBallot, cast } from '../../../support/ledger/ledger-builders.ts'
+import { choiceElectionOf } from '../../../support/ledger/whole-state.ts'
 import { createDice } from '../dice.ts'
 import type { JudgedSeed } from '../workers.ts'
 import { hermetic } from '../world/hermetic.ts'

@@ -17,7 +17,6 @@ import {
   rowsToShuffle,
   signTransaction,
   splitMixing,
-  splitTicketStrikes,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
 import {
@@ -36,6 +35,7 @@ import {
   seededRandom,
   signed,
 } from '../../../support/ledger/ledger-builders.ts'
+import { splitTicketStrikes } from '../../../support/ledger/plain-transactions.ts'
 import { VOTERS } from '../plan.ts'
 import { actorOf, ceremonyActs, type Ground } from './ground.ts'
 

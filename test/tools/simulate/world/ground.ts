@@ -8,7 +8,6 @@ import {
   electionCeremony,
   electionRecord,
   encodeTransaction,
-  encodeWithId,
   type Genesis,
   RELEASE,
   type Release,
@@ -22,6 +21,7 @@ import { createDutyTransaction, type TrusteeIdentity } from '../../../../node/tr
 import { type Database, openChainStore } from '../../../../storage/index.ts'
 import { aCertificate } from '../../../support/ledger/forged-blocks.ts'
 import { GENESIS_TIME, seededRandom } from '../../../support/ledger/ledger-builders.ts'
+import { encodeWithId } from '../../../support/ledger/plain-transactions.ts'
 import { createInlineVerifier } from '../../../support/node/inline-verifier.ts'
 import { trusteeSeedAt } from '../../../support/node/node-network.ts'
 import { processClock, VirtualClock } from './clock.ts'

@@ -11,7 +11,6 @@ import { maxFaulty, quorum } from '../../../../consensus/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import type { Election } from '../../../../core/election/index.ts'
 import {
-  choiceElectionOf,
   type ElectionDraft,
   electionRecord,
   type Genesis,
@@ -33,6 +32,7 @@ import {
   aRoll,
   GENESIS_TIME,
 } from '../../../support/ledger/ledger-builders.ts'
+import { choiceElectionOf } from '../../../support/ledger/whole-state.ts'
 import { trusteeAt } from '../../../support/node/node-network.ts'
 import { VOTERS } from '../plan.ts'
 import type { SimulationFacts } from '../types.ts'

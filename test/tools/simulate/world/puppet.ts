@@ -8,7 +8,6 @@ import { decodeMessage } from '../../../../consensus/index.ts'
 import { assert, equalBytes, toHex } from '../../../../core/base/index.ts'
 import type { Ballot } from '../../../../core/election/index.ts'
 import {
-  buildBlock,
   decodeBlock,
   decodeTransaction,
   encodeBlock,
@@ -19,6 +18,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { decodeEnvelope, type Topic } from '../../../../network/index.ts'
 import type { Clock, RunningNode } from '../../../../node/index.ts'
+import { buildBlock } from '../../../support/ledger/plain-transactions.ts'
 import { validatorKey } from '../../../support/node/node-network.ts'
 import { ACTIVE_VOTERS, seatName, VOTERS } from '../plan.ts'
 import type { CreateAdversary, Dice, Hands, Seat, Sending, SimulatedAdversary } from '../types.ts'

@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { missingNames, waitingText } from '../../../../client/index.ts'
 import type { RecordedAct } from '../../../../client/records/types.ts'
-import { electionCeremony, splitProvedDecryption, splitRoll } from '../../../../core/ledger/index.ts'
+import { electionCeremony, splitProvedDecryption } from '../../../../core/ledger/index.ts'
 import { listElectionsAwaitingTrustees } from '../../../../node/monitoring/health/diagnostics.ts'
 import { aHub, aPeer, aSleepClock, viewOf } from '../../../support/client/certified-peers.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
@@ -30,6 +30,7 @@ import {
   signer,
 } from '../../../support/ledger/mixing-builders.ts'
 import { draftBy, sendAs, signRollAs } from '../../../support/ledger/offices.ts'
+import { splitRoll } from '../../../support/ledger/plain-transactions.ts'
 import * as t from '../../../support/ledger/ticket-builders.ts'
 import { aClientOf } from '../../../support/liars/scene.ts'
 

@@ -21,7 +21,7 @@ import { resultHeading, resultRows } from '../../../../client/records/index.ts'
 import { decide } from '../../../../client/verdict/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { type ArchiveEntry, auditArchive, isNumbers, writeArchive } from '../../../../core/election/index.ts'
-import { boardEntries, electionCeremony } from '../../../../core/ledger/index.ts'
+import { electionCeremony } from '../../../../core/ledger/index.ts'
 import { aHub, aPeer, aSleepClock, viewOf } from '../../../support/client/certified-peers.ts'
 import { createClient } from '../../../support/client/client.ts'
 import {
@@ -36,6 +36,7 @@ import {
   thresholdTrustees,
 } from '../../../support/ledger/ledger-builders.ts'
 import { ALL_TYPES, aLongDecryption, anAnyBallot, aShuffle } from '../../../support/ledger/mixing-builders.ts'
+import { boardEntries } from '../../../support/ledger/whole-state.ts'
 
 const VOTERS = 5
 

@@ -2,7 +2,6 @@ import { strict as assert } from 'node:assert'
 import { toHex, unwrap } from '../../../../core/base/index.ts'
 import type { Provisions } from '../../../../core/election/rules/index.ts'
 import {
-  boardEntries,
   cancellationOf,
   decodeTransaction,
   encodeTransaction,
@@ -44,6 +43,7 @@ import {
   signed,
 } from '../../../support/ledger/ledger-builders.ts'
 import { assertLastRefused, assertRefused } from '../../../support/ledger/rejections.ts'
+import { boardEntries } from '../../../support/ledger/whole-state.ts'
 import { assertImpossible, openInVersion4, openWith } from './stage.ts'
 
 const CANCEL = aRequest({ kind: 'cancel' })

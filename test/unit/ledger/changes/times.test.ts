@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert'
 import type { ElectionSeries } from '../../../../core/election/rules/index.ts'
 import {
-  buildBlock,
   CLOSING_NOTICE_MS,
   closingOf,
   MAX_MOVES,
@@ -42,6 +41,7 @@ import {
   signed,
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
+import { buildBlock } from '../../../support/ledger/plain-transactions.ts'
 import { assertRefused } from '../../../support/ledger/rejections.ts'
 import { assertImpossible, openInVersion4, openWith } from './stage.ts'
 

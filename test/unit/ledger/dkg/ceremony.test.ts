@@ -11,10 +11,8 @@ import {
 } from '../../../../core/crypto/index.ts'
 import { trusteesJson, verifyTrustees } from '../../../../core/election/index.ts'
 import {
-  buildBlock,
   type Ceremony,
   executeBlock,
-  loadState,
   proveCeremony,
   stateRoot,
   type Transaction,
@@ -52,6 +50,8 @@ import {
   thresholdTrustees,
   trusteeScalar,
 } from '../../../support/ledger/ledger-builders.ts'
+import { buildBlock } from '../../../support/ledger/plain-transactions.ts'
+import { loadState } from '../../../support/ledger/whole-state.ts'
 
 const STEPS = ['certificates', 'commitments', 'dealings', 'keys', 'done'] as const
 

@@ -4,7 +4,7 @@
  */
 import { strict as assert } from 'node:assert'
 import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
-import { loadState, missingTrusteeParts, stateRoot } from '../../../../core/ledger/index.ts'
+import { missingTrusteeParts, stateRoot } from '../../../../core/ledger/index.ts'
 import { MAX_CEREMONY_STEP_MS, MAX_REASON_BYTES, MAX_TRUSTEES } from '../../../../core/ledger/limits.ts'
 import {
   aCopyOf,
@@ -26,6 +26,7 @@ import {
 } from '../../../support/ledger/ceremony-stage.ts'
 import { aChainOfVersion, extend, GENESIS_TIME, keyOf } from '../../../support/ledger/ledger-builders.ts'
 import { assertLastRefused } from '../../../support/ledger/rejections.ts'
+import { loadState } from '../../../support/ledger/whole-state.ts'
 
 const STEPS = ['certificates', 'commitments', 'dealings', 'keys'] as const
 const SILENCE = {

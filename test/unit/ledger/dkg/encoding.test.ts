@@ -14,14 +14,7 @@ import {
 } from '@chainsafe/ssz'
 import { concat, toHex, unwrap } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
-import {
-  buildBlock,
-  type Ceremony,
-  commitmentTo,
-  loadState,
-  proveShare,
-  sharesRoot,
-} from '../../../../core/ledger/index.ts'
+import { type Ceremony, commitmentTo, proveShare, sharesRoot } from '../../../../core/ledger/index.ts'
 import {
   MAX_BLOCK_POINTS,
   MAX_CEREMONY_BYTES,
@@ -44,7 +37,9 @@ import {
   stageCeremony,
 } from '../../../support/ledger/ceremony-stage.ts'
 import { extend, inputsOf, keyOf } from '../../../support/ledger/ledger-builders.ts'
+import { buildBlock } from '../../../support/ledger/plain-transactions.ts'
 import { executeForged } from '../../../support/ledger/rejections.ts'
+import { loadState } from '../../../support/ledger/whole-state.ts'
 
 const BYTES32 = new ByteVectorType(32)
 const [UINT8, UINT16, UINT64] = [1, 2, 8].map((bytes) => new UintNumberType(bytes as 1 | 2 | 8)) as [

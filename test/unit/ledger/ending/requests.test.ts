@@ -9,7 +9,6 @@ import {
   checkTransaction,
   decodeTransaction,
   encodeTransaction,
-  findOrCreateRequestToSign,
   MAX_CHANGE_ACTS,
   MAX_OTHER_REQUESTS,
   type Request,
@@ -27,6 +26,7 @@ import {
   restart,
 } from '../../../support/ledger/ledger-builders.ts'
 import { assertLastRefused, assertRefused } from '../../../support/ledger/rejections.ts'
+import { findOrCreateRequestToSign } from '../../../support/ledger/request-to-sign.ts'
 import { assertImpossible, opened, reach, UUID } from './stage.ts'
 
 const requestFor = (act: Act, more: Partial<Request> = {}): Request => ({

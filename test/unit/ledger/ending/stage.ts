@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { toHex } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import type { Provisions } from '../../../../core/election/rules/index.ts'
-import { boardEntries, type ElectionDraft, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
+import { type ElectionDraft, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
 import { atSecond } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
 import { type RequestedAct, requestedBy } from '../../../support/ledger/endings.ts'
@@ -16,6 +16,7 @@ import {
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
 import { assertRefused } from '../../../support/ledger/rejections.ts'
+import { boardEntries } from '../../../support/ledger/whole-state.ts'
 
 export const UUID: string = aDraft().uuid
 export const DAY_MS = 86_400_000

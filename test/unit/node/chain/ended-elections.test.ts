@@ -17,6 +17,8 @@ import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import { keyOf } from '../../../support/basics/parties.ts'
 import { aCertificate } from '../../../support/ledger/certificates.ts'
 import { aDecryption, anAct, type TestChain } from '../../../support/ledger/ledger-builders.ts'
+import { encodeWithId } from '../../../support/ledger/plain-transactions.ts'
+import { listEvictedUuids } from '../../../support/ledger/whole-state.ts'
 import {
   aNodeChain,
   ballotOn,
@@ -35,7 +37,7 @@ async function anOldChain(count = 1) {
   await on.extend([], drafts[0]!.closesAt)
   for (const name of ['validator 1', 'validator 2'])
     await on.extend(uuids.map((uuid) => aDecryption(chainViewOf(on) as TestChain, uuid, name)))
-  assert.deepEqual(ledger.listEvictedUuids(on.chain.state()), uuids)
+  assert.deepEqual(listEvictedUuids(on.chain.state()), uuids)
   return { on, uuids, uuid: uuids[0]!, cast: castOf(ballots[0]!) }
 }
 
@@ -131,7 +133,7 @@ describe('a node with ended elections', () => {
     const acts = ['registrar 1', 'registrar 2'].map((name) =>
       anAct(chainViewOf(on), uuid, name, { kind: 'declare', figures, lots: [] }),
     )
-    const { block } = await chain.buildBlock(acts.map(ledger.encodeWithId), chain.state().head.time + 1)
+    const { block } = await chain.buildBlock(acts.map(encodeWithId), chain.state().head.time + 1)
     await chain.commit(block, aCertificate(on.networkId, block, [0, 1]))
     resume()
     const snapshot = await loading

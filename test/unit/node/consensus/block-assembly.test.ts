@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { fromHex, toHex, unwrap } from '../../../../core/base/index.ts'
 import { acceleratorBytes } from '../../../../core/election/index.ts'
-import { type Decoded, encodeWithId, type ReferringBlock } from '../../../../core/ledger/index.ts'
+import type { Decoded, ReferringBlock } from '../../../../core/ledger/index.ts'
 import { decodeIds, NetworkError } from '../../../../network/index.ts'
 import { BlockAssembly } from '../../../../node/consensus/block-assembly.ts'
 import {
@@ -15,6 +15,7 @@ import { streamTransactionBatches } from '../../../../node/rpc/offered.ts'
 import { createManualClock, type ManualClock } from '../../../support/basics/manual-clock.ts'
 import { aBlockOfBallots } from '../../../support/ledger/compact-blocks.ts'
 import { aDraft, aPreparation, aRoll } from '../../../support/ledger/ledger-builders.ts'
+import { encodeWithId } from '../../../support/ledger/plain-transactions.ts'
 import { createMemoryHub } from '../../../support/network/memory-hub.ts'
 
 type Answer = (ids: readonly string[]) => AsyncGenerator<Uint8Array>

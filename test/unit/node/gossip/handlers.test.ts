@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../../core/base/index.ts'
 import { acceleratorBytes, createUuid } from '../../../../core/election/index.ts'
-import { encodeTransaction, encodeWithId, type Transaction } from '../../../../core/ledger/index.ts'
+import { encodeTransaction, type Transaction } from '../../../../core/ledger/index.ts'
 import { decodeTransactionBatch, derivePeerName, encodeTransactionBatch } from '../../../../network/index.ts'
 import { subscribeToGossip } from '../../../../node/gossip/handlers.ts'
 import { MAX_ACCELERATOR_RATIO } from '../../../../node/gossip/limits.ts'
@@ -15,6 +15,7 @@ import {
   privateKeyOf,
   seededRandom,
 } from '../../../support/ledger/ledger-builders.ts'
+import { encodeWithId } from '../../../support/ledger/plain-transactions.ts'
 import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../../support/node/node-chain.ts'
 
 const VALIDATOR = derivePeerName(privateKeyOf('validator'))

@@ -3,15 +3,12 @@ import { strict as assert } from 'node:assert'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import { createUuid } from '../../../../core/election/index.ts'
 import {
-  choiceElectionOf,
   type Decoded,
   type ElectionDraft,
   electionRecord,
   encodeTransaction,
-  encodeWithId,
   MAX_BLOCK_BYTES,
   MAX_BLOCK_TRANSACTIONS,
-  splitRoll,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
 import { CHUNK_ENTRIES } from '../../../../core/ledger/limits.ts'
@@ -28,7 +25,9 @@ import {
   signed,
   thresholdTrustees,
 } from '../../../support/ledger/ledger-builders.ts'
+import { encodeWithId, splitRoll } from '../../../support/ledger/plain-transactions.ts'
 import { unverifiableChunks } from '../../../support/ledger/roll-builders.ts'
+import { choiceElectionOf } from '../../../support/ledger/whole-state.ts'
 import { accept, offer, proposeOn } from '../../../support/node/mempools.ts'
 import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../../support/node/node-chain.ts'
 

@@ -3,12 +3,7 @@
  */
 import { strict as assert } from 'node:assert'
 import { publicCredential } from '../../../../core/election/index.ts'
-import {
-  choiceElectionOf,
-  type Decoded,
-  electionRecord,
-  encodeWithId,
-} from '../../../../core/ledger/index.ts'
+import { type Decoded, electionRecord } from '../../../../core/ledger/index.ts'
 import type { MempoolOptions } from '../../../../node/mempool/mempool.ts'
 import { quickBallots } from '../../../support/election/quick-ballots.ts'
 import {
@@ -21,6 +16,8 @@ import {
   secretOf,
   seededRandom,
 } from '../../../support/ledger/ledger-builders.ts'
+import { encodeWithId } from '../../../support/ledger/plain-transactions.ts'
+import { choiceElectionOf } from '../../../support/ledger/whole-state.ts'
 import { proposeOn } from '../../../support/node/mempools.ts'
 import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
 

@@ -5,11 +5,9 @@ import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import { createUuid, publicCredential } from '../../../../core/election/index.ts'
 import {
-  choiceElectionOf,
   type ElectionDraft,
   electionRecord,
   encodeTransaction,
-  encodeWithId,
   MAX_BLOCK_BYTES,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
@@ -28,6 +26,8 @@ import { quickBallots } from '../../../support/election/quick-ballots.ts'
 import { anAttempt, certificateBy } from '../../../support/ledger/ceremony-builders.ts'
 import { aChange, aMotionFor } from '../../../support/ledger/governance-builders.ts'
 import * as build from '../../../support/ledger/ledger-builders.ts'
+import { encodeWithId } from '../../../support/ledger/plain-transactions.ts'
+import { choiceElectionOf } from '../../../support/ledger/whole-state.ts'
 import { createInlineVerifier } from '../../../support/node/inline-verifier.ts'
 import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
 

@@ -1,9 +1,10 @@
 import { strict as assert } from 'node:assert'
-import { type Act, encodeWithId } from '../../../../core/ledger/index.ts'
+import type { Act } from '../../../../core/ledger/index.ts'
 import type { MempoolEntry } from '../../../../node/mempool/entry.ts'
 import { MAX_RECHECKS } from '../../../../node/mempool/limits.ts'
 import { MempoolRechecks } from '../../../../node/mempool/rechecks.ts'
 import { aDraft, keyOf } from '../../../support/ledger/ledger-builders.ts'
+import { encodeWithId } from '../../../support/ledger/plain-transactions.ts'
 
 function requests(count: number, act: Act): readonly MempoolEntry[] {
   const { uuid } = aDraft()

@@ -1,7 +1,8 @@
 import { strict as assert } from 'node:assert'
 import { ballotId } from '../../../../core/election/index.ts'
-import { encodeTransaction, encodeWithId, type TransactionOf } from '../../../../core/ledger/index.ts'
+import { encodeTransaction, type TransactionOf } from '../../../../core/ledger/index.ts'
 import { flipped } from '../../../support/client/certified-peers.ts'
+import { encodeWithId } from '../../../support/ledger/plain-transactions.ts'
 import { aNodeChain, ballotOn, openElectionOn } from '../../../support/node/node-chain.ts'
 
 /** Returns a node with a voter's first ballot, and that voter's second one. */

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { concatAll } from '../../../../core/base/index.ts'
-import { encodeWithId } from '../../../../core/ledger/index.ts'
 import { canSkipCopyingMessageBytes } from '../../../../node/mempool/entry.ts'
+import { encodeWithId } from '../../../support/ledger/plain-transactions.ts'
 import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../../support/node/node-chain.ts'
 
 /** Offers ballots as views of one message. Returns for each whether the mempool keeps that message for it. */

@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
-import { encodeWithId } from '../../../../core/ledger/index.ts'
 import type { MempoolEntry } from '../../../../node/mempool/entry.ts'
 import { MempoolShares } from '../../../../node/mempool/shares.ts'
 import { aDraft, keyOf, signed } from '../../../support/ledger/ledger-builders.ts'
+import { encodeWithId } from '../../../support/ledger/plain-transactions.ts'
 
 const NETWORK: Uint8Array = new Uint8Array(32)
 

@@ -1,11 +1,12 @@
 import { strict as assert } from 'node:assert'
 import { concatAll, unwrap } from '../../../../core/base/index.ts'
 import { type ArchiveEntry, writeArchive } from '../../../../core/election/index.ts'
-import { archiveTimestamp, boardEntries, electionRecord } from '../../../../core/ledger/index.ts'
+import { archiveTimestamp, electionRecord } from '../../../../core/ledger/index.ts'
 import { decodeCertifiedResponse, encodeUuid, type RequestHandler } from '../../../../network/index.ts'
 import { createBallotArchive } from '../../../../node/chain/ballot-archive.ts'
 import { type RpcDependencies, registerRpcHandlers } from '../../../../node/rpc/handlers.ts'
 import { ARCHIVE_PATIENCE_MS, MAX_ARCHIVES_AT_ONCE } from '../../../../node/rpc/limits.ts'
+import { boardEntries } from '../../../support/ledger/whole-state.ts'
 import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../../support/node/node-chain.ts'
 
 const BLOCKS = 4

@@ -5,7 +5,6 @@ import { ok, toHex, unwrap } from '../../../../core/base/index.ts'
 import { decodePublicPolynomial } from '../../../../core/election/index.ts'
 import { createShuffle, encodeShuffle } from '../../../../core/election/internal.ts'
 import {
-  choiceElectionOf,
   type ElectionDraft,
   electionOf,
   flatRows,
@@ -35,6 +34,7 @@ import {
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
 import { ALL_TYPES, anAnyBallot } from '../../../support/ledger/mixing-builders.ts'
+import { choiceElectionOf } from '../../../support/ledger/whole-state.ts'
 import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
 import { earlierPart } from '../../../support/trustees/earlier.ts'
 import { heldBy, seedOf } from '../../../support/trustees/material.ts'

@@ -1,7 +1,7 @@
 /** A trustee decrypts a tally that shows a voter by weight only after an acceptance. */
 import { strict as assert } from 'node:assert'
 import { DISCLOSURE_ACCEPTED } from '../../../../client/index.ts'
-import { choiceElectionOf, releaseFigures } from '../../../../core/ledger/index.ts'
+import { releaseFigures } from '../../../../core/ledger/index.ts'
 import { SILENT } from '../../../../node/index.ts'
 import {
   createMemoryDecryptionRecords,
@@ -11,6 +11,7 @@ import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import { atSecond } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
 import { aBallot, aPreparation, aRoll, cast, keyOf, signed } from '../../../support/ledger/ledger-builders.ts'
+import { choiceElectionOf } from '../../../support/ledger/whole-state.ts'
 import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
 import { showChain, startAloneOn } from '../../../support/trustees/alone.ts'
 import { heldBy } from '../../../support/trustees/material.ts'

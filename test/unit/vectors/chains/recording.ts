@@ -11,6 +11,7 @@ import type { AnyBallot } from '../../../../core/election/index.ts'
 import * as ledger from '../../../../core/ledger/index.ts'
 import { encodeElectionRecordDbKey, encodeTurnoutDbKey } from '../../../../core/ledger/state/image.ts'
 import { elementAt } from '../../../../core/ledger/trees/vector.ts'
+import { buildBlock } from '../../../support/ledger/plain-transactions.ts'
 import { pointsOf } from '../../../support/ledger/points.ts'
 
 /** What a block did. Each key names a fact in words. */
@@ -89,7 +90,7 @@ export function* replay(chain: RecordedChain, keepsLists = false): Generator<Rep
     assert.ok(parent, `"${chain.name}", height ${header.height}: no earlier block has the id of its parent`)
     const before = parent.state
     const build = (offered: readonly ledger.Transaction[], isVerified = inputs.isVerified) =>
-      ledger.buildBlock(before, offered, header.time, { ...inputs, isVerified })
+      buildBlock(before, offered, header.time, { ...inputs, isVerified })
     const transactions = block.transactions.map(decoded)
     const executed = ledger.executeBlock(before, block, inputs)
     // A refused block is built again, so that the other facts show why its root differs.

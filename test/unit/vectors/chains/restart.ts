@@ -8,7 +8,6 @@ import {
   encodeStartCache,
   findChangedElections,
   hasEnded,
-  listEvictedUuids,
   loadElectionLists,
   loadStateWithoutEndedLists,
   type ReadImage,
@@ -17,6 +16,7 @@ import {
 import { encodeTurnoutDbKey } from '../../../../core/ledger/state/image.ts'
 import { markHistory } from '../../../../node/chain/history.ts'
 import { keepChanges, type TestChain } from '../../../support/ledger/ledger-builders.ts'
+import { listEvictedUuids } from '../../../support/ledger/whole-state.ts'
 import type { ReplayedBlock } from './recording.ts'
 
 /**

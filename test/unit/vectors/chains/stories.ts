@@ -8,7 +8,6 @@ import {
   closingOf,
   type ElectionDraft,
   type Measure,
-  mixedTallyOf,
   type PlanChange,
 } from '../../../../core/ledger/index.ts'
 import { aFalseDecryption } from '../../../support/election/false-factors.ts'
@@ -76,6 +75,7 @@ import {
 } from '../../../support/ledger/review-builders.ts'
 import { rollChunksBy, rollSignatureBy } from '../../../support/ledger/roll-builders.ts'
 import * as tickets from '../../../support/ledger/ticket-builders.ts'
+import { mixedTallyOf } from '../../../support/ledger/whole-state.ts'
 
 export interface ChainStory {
   readonly name: string

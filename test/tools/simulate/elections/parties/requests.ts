@@ -1,6 +1,8 @@
 /** Signs the registrars' acts in the form that the run's elections take. */
 import * as ledger from '../../../../../core/ledger/index.ts'
 import { GENESIS_TIME, keyOf } from '../../../../support/ledger/ledger-builders.ts'
+import { splitStrikes, splitTicketStrikes } from '../../../../support/ledger/plain-transactions.ts'
+import { findOrCreateRequestToSign } from '../../../../support/ledger/request-to-sign.ts'
 import type { ElectionWorld } from '../world/world.ts'
 
 /**
@@ -17,7 +19,7 @@ export function requestFor(
   const records = parts.map(({ uuid }) => world.record(uuid)!)
   const reason = parts.some(({ act }) => ledger.doesActNeedPublicReason(act)) ? 'Too few voted online' : ''
   const wanted = { parts, reason, expiresAt: EXPIRES_AT }
-  return ledger.findOrCreateRequestToSign(records, wanted, keyOf(name), world.clock.now())
+  return findOrCreateRequestToSign(records, wanted, keyOf(name), world.clock.now())
 }
 
 export function signedRequest(
@@ -39,7 +41,7 @@ export function signedStrike(
   isRetraction = false,
 ): ledger.Transaction {
   if (!world.plan.hasEndings) {
-    const split = kind === 'strike' ? ledger.splitStrikes : ledger.splitTicketStrikes
+    const split = kind === 'strike' ? splitStrikes : splitTicketStrikes
     return world.sign(name, split(uuid, keyOf(name), voters)[0]!)
   }
   const act = ledger.chunkVotersIntoStrikeActs(world.record(uuid)!, keyOf(name), kind, voters)[0]!

@@ -20,10 +20,11 @@ import {
 } from '../../../../../core/election/index.ts'
 import { encodeLongDecryption } from '../../../../../core/election/internal.ts'
 import { invert } from '../../../../../core/election/tally/result.ts'
-import { electionOf, mixedTallyOf } from '../../../../../core/ledger/index.ts'
+import { electionOf } from '../../../../../core/ledger/index.ts'
 import { findDueTrusteeDuty } from '../../../../../node/trustee/duty.ts'
 import { deriveDecryptionKey } from '../../../../../node/trustee/transactions.ts'
 import { seededRandom } from '../../../../support/basics/parties.ts'
+import { mixedTallyOf } from '../../../../support/ledger/whole-state.ts'
 import { actorOn } from '../parties/trustees.ts'
 import type { Trick } from './trick.ts'
 

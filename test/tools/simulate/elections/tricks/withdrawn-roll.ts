@@ -1,7 +1,8 @@
 /** A registrar replaces its own roll. */
 import { type RollEntry, rollEntries } from '../../../../../core/election/index.ts'
-import { splitRoll, type TransactionOf, type Unsigned, withStep } from '../../../../../core/ledger/index.ts'
+import { type TransactionOf, type Unsigned, withStep } from '../../../../../core/ledger/index.ts'
 import { keyOf } from '../../../../support/basics/parties.ts'
+import { splitRoll } from '../../../../support/ledger/plain-transactions.ts'
 import { rollOf } from '../parties/registrars.ts'
 import type { Trick, TrickScene } from './trick.ts'
 

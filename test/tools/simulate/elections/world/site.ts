@@ -14,7 +14,6 @@ import {
   genesisAt,
   genesisFile,
   listElectionBriefs,
-  loadStateFrom,
   networkIdOf,
   RELEASE,
   type Release,
@@ -37,6 +36,7 @@ import { createMemoryLastSigned, createMemoryWal, openChainStore } from '../../.
 import { createMemoryDatabase } from '../../../../../storage/memory-database.ts'
 import { seededRandom } from '../../../../support/basics/parties.ts'
 import { aCertificate } from '../../../../support/ledger/forged-blocks.ts'
+import { loadStateFrom } from '../../../../support/ledger/whole-state.ts'
 import { createInlineMixer } from '../../../../support/trustees/inline-mixer.ts'
 import type { HttpGet } from '../types.ts'
 import { VERIFIER } from './verifier.ts'

@@ -7,7 +7,6 @@ import {
   type ElectionRecord,
   electionCeremony,
   electionRecord,
-  encodeWithId,
   protocolVersionAt,
   type State,
   type Transaction,
@@ -17,6 +16,7 @@ import type { SubmitOutcome } from '../../../../../network/index.ts'
 import type { Clock } from '../../../../../node/index.ts'
 import type { TrusteeBoard } from '../../../../../node/trustee/board.ts'
 import { seededRandom } from '../../../../support/basics/parties.ts'
+import { encodeWithId } from '../../../../support/ledger/plain-transactions.ts'
 import type { WriteLine } from '../../world/trace.ts'
 import type {
   AnswerRows,

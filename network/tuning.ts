@@ -13,8 +13,6 @@ export interface TransportTuning {
   readonly maxConnections?: number
   /** Multiplies the limits of connections, for a daemon that may open few files. Default: 1. */
   readonly socketShare?: number
-  /** Replaces `CONNECTIONS_SHARE_OF_HOST`. */
-  readonly shareOfHost?: number
   /**
    * The clock that is used to score peers and to detect duplicate messages, in milliseconds. It must never
    * run backwards. Default: `monotonicNowMs`.
@@ -44,7 +42,6 @@ export function scaleSocketLimit(tuning: TransportTuning | undefined, limit: num
 
 export interface PeerScoreOptions {
   readonly threshold?: number
-  readonly halfLifeMs?: number
   readonly denyMs?: number
   readonly maxPeers?: number
 }

@@ -17,7 +17,7 @@ import {
 } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { promisify } from 'node:util'
-import { reasonOf } from '../core/base/index.ts'
+import { hasErrorCode, reasonOf } from '../core/base/index.ts'
 import { StorageError } from './errors.ts'
 import type { DurableFiles, OpenFile } from './types.ts'
 
@@ -109,7 +109,7 @@ async function readIfPresent(path: string, maxBytes: number): Promise<Uint8Array
     const bytes = await readFile(path)
     return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length)
   } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return undefined
+    if (hasErrorCode(error, 'ENOENT')) return undefined
     throw toStorageError(path, error)
   }
 }

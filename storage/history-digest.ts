@@ -11,7 +11,7 @@
  * spoils the digest and cannot make it fit a damaged database.
  */
 import { hash } from 'node:crypto'
-import { concat, toHex } from '../core/base/index.ts'
+import { concat, sumBigInts, toHex } from '../core/base/index.ts'
 import { BUCKET, buildBucketKey, keyRangeOfBucket } from './buckets.ts'
 import { StorageError } from './errors.ts'
 import type { BatchOperation, Database, DatabaseMaintenance, DatabaseRange, StateChange } from './types.ts'
@@ -49,7 +49,7 @@ export async function hashStoredState(database: Database, stateKeys: readonly Ui
     const value = await readOrEmpty(database, key)
     return value === undefined ? 0n : hashEntry(key, value)
   })
-  return (await Promise.all(terms)).reduce((sum, term) => sum + term, 0n)
+  return sumBigInts(await Promise.all(terms))
 }
 
 /** Loads the stored digest, which is 0 if it is missing or unreadable. */

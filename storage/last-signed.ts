@@ -17,7 +17,8 @@ import {
   type CodedError,
   equalBytes,
   fromHex,
-  fromUtf8,
+  fromJson,
+  isObject,
   Mutex,
   ok,
   type Result,
@@ -199,13 +200,8 @@ function decodeLastSigned(bytes: Uint8Array, path: string): LastSignedContent {
 }
 
 function parseSignedSlot(bytes: Uint8Array): SignedSlot | undefined {
-  let value: unknown
-  try {
-    value = JSON.parse(fromUtf8(bytes) ?? '')
-  } catch {
-    return undefined
-  }
-  if (typeof value !== 'object' || value === null) return undefined
+  const value = fromJson(bytes)
+  if (!isObject(value)) return undefined
 
   const { height, round, step, hash } = value as Readonly<Record<string, unknown>>
   const digest = typeof hash === 'string' ? fromHex(hash, 32) : undefined

@@ -18,6 +18,7 @@
  */
 import * as fs from 'node:fs/promises'
 import { join } from 'node:path'
+import { hasErrorCode, sumOf } from '../core/base/index.ts'
 import { StorageError } from './errors.ts'
 import { toStorageError } from './files.ts'
 import { MAX_COPY_TRIES } from './limits.ts'
@@ -48,7 +49,7 @@ export async function copyLevelDatabase({ from, staging, to, onSize, onCopied }:
     const files = await Promise.all(
       names.map(async (name) => ({ name, size: (await fs.stat(join(staging, name))).size })),
     )
-    await onSize?.(files.reduce((sum, { size }) => sum + size, 0))
+    await onSize?.(sumOf(files, ({ size }) => size))
 
     await fs.mkdir(to, { recursive: true, mode: 0o700 })
     let copiedBytes = 0
@@ -95,7 +96,7 @@ async function tryStageLevelFiles(from: string, staging: string): Promise<boolea
     await fs.writeFile(join(staging, before.manifest), manifest, { mode: 0o600 })
     await fs.writeFile(join(staging, 'CURRENT'), `${before.manifest}\n`, { mode: 0o600 })
   } catch (error) {
-    if (isMissingFileError(error)) return false
+    if (hasErrorCode(error, 'ENOENT')) return false
     throw error
   }
 
@@ -111,7 +112,7 @@ interface ManifestState {
 async function readLevelManifestNameAndSize(path: string): Promise<ManifestState> {
   for (let tries = 0; tries < MAX_COPY_TRIES; tries++) {
     const current = await fs.readFile(join(path, 'CURRENT'), 'utf8').catch((error: unknown) => {
-      throw isMissingFileError(error)
+      throw hasErrorCode(error, 'ENOENT')
         ? new StorageError('missing', `${path}: there is no database yet: start the node first`, error)
         : error
     })
@@ -124,7 +125,7 @@ async function readLevelManifestNameAndSize(path: string): Promise<ManifestState
     } catch (error) {
       // The MANIFEST is gone if the database was reopened after CURRENT was read. Try again to find the new
       // MANIFEST.
-      if (!isMissingFileError(error)) throw error
+      if (!hasErrorCode(error, 'ENOENT')) throw error
     }
   }
   throw new StorageError('damaged', `${path}: the MANIFEST that the file CURRENT names is missing`)
@@ -133,7 +134,7 @@ async function readLevelManifestNameAndSize(path: string): Promise<ManifestState
 /** Hard-links a file, or copies it if the file system has no hard links. */
 async function linkOrCopy(from: string, to: string): Promise<void> {
   await fs.link(from, to).catch((error: unknown) => {
-    if (isMissingFileError(error)) throw error
+    if (hasErrorCode(error, 'ENOENT')) throw error
     return fs.copyFile(from, to)
   })
 }
@@ -149,8 +150,4 @@ async function readFirstBytes(path: string, size: number): Promise<Uint8Array> {
   } finally {
     await file.close()
   }
-}
-
-function isMissingFileError(error: unknown): boolean {
-  return error instanceof Error && 'code' in error && error.code === 'ENOENT'
 }

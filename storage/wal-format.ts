@@ -16,9 +16,9 @@
  * - A body that does not match its checksum counts as damage if another frame follows it.
  */
 import { crc32 } from 'node:zlib'
-import { assert } from '../core/base/index.ts'
+import { assert, utf8 } from '../core/base/index.ts'
 
-const MAGIC: Uint8Array = new TextEncoder().encode('PSEPHOSJ')
+const MAGIC: Uint8Array = utf8('PSEPHOSJ')
 const VERSION = 1
 
 /** The number of bytes that a disk writes atomically. Larger sector sizes are multiples of this. */

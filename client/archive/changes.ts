@@ -4,7 +4,7 @@
  * declaration. The draft allows them, and the number of eligible voters follows from them. Only the times,
  * the order of ballots and changes, and the holders of offices rest on the validators' word.
  */
-import { fromHex, toHex } from '../../core/base/index.ts'
+import { fromHex, sumBigInts, toHex } from '../../core/base/index.ts'
 import type { RollEntry } from '../../core/election/index.ts'
 import {
   agreedTotals,
@@ -274,7 +274,7 @@ function verifyEligible(
     if ('spare' in change) voters.set(take(spares, change.spare), weight)
   }
 
-  const total = [...voters.values()].reduce((sum, weight) => sum + weight, 0n)
+  const total = sumBigInts(voters.values())
   const stated = eligibleOf(record)
   if (stated?.voters !== voters.size || stated.totalWeight !== total)
     throw urnError(

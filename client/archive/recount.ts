@@ -9,7 +9,7 @@
  * peer forged the archive or a quorum certified it.
  */
 
-import { ok, reasonOf, refuse, toHex } from '../../core/base/index.ts'
+import { batchesOf, ok, reasonOf, refuse, toHex } from '../../core/base/index.ts'
 import type { AnyBallot } from '../../core/election/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'
 import { decodeTransaction, MAX_TRANSACTION_BYTES, transactionId } from '../../core/ledger/index.ts'
@@ -152,8 +152,7 @@ async function recountFrom(
 
   if (!isWhole) throw new Error('the archive ends before the certified head of the board')
   const { replaced } = counter
-  for (let from = 0; from < replaced.length; from += RECOUNT_BATCH) {
-    const batch = replaced.slice(from, from + RECOUNT_BATCH)
+  for (const batch of batchesOf(replaced, RECOUNT_BATCH)) {
     const ids = batch.map(({ id }) => id)
     const ballots = await fetchReplaced(source, peer, ids, signal)
     if (ballots === undefined) return refuse('later', 'no peer shows a ballot that its voter has replaced')

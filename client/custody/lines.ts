@@ -1,5 +1,6 @@
 /** Explains in sentences who can decrypt an election. */
 
+import { appendTo } from '../../core/base/index.ts'
 import type { Custody, KeyHolder } from '../api/custody.ts'
 import { type CustodyLocale, ENGLISH_CUSTODY } from './texts.ts'
 
@@ -67,10 +68,10 @@ export function loneRegistrarLines(
   electorates: readonly { readonly name: string; readonly custody: Custody }[],
   { texts, all, name }: CustodyLocale = ENGLISH_CUSTODY,
 ): readonly string[] {
-  const byLine = new Map<string, readonly string[]>()
+  const byLine = new Map<string, string[]>()
   for (const electorate of electorates.filter(({ custody }) => custody.registrarThreshold === 1)) {
     const line = texts.oneRegistrar({ names: all(electorate.custody.registrars.map(name)) })
-    byLine.set(line, [...(byLine.get(line) ?? []), name(electorate.name)])
+    appendTo(byLine, line, name(electorate.name))
   }
 
   return [...byLine].map(([line, names]) =>

@@ -2,6 +2,8 @@
  * Draws the pictures of a result. Screen readers skip them, because tables and sentences say the same. Bars
  * are SVG, because the content security policies forbid `style` attributes and printers drop backgrounds.
  */
+
+import { sumOf } from '../../core/base/index.ts'
 import type { PicturePart, RoundBar, RoundPicture, RoundsPart } from '../counting/parts.ts'
 import type { SeatGroup } from '../verdict/index.ts'
 import { type Drawing, draw } from './tree.ts'
@@ -101,7 +103,7 @@ export function drawGrades({ caption, labels, rows }: PicturePart): Drawing {
 }
 
 function drawSegments(counts: readonly number[], labels: readonly string[]): Drawing {
-  const total = counts.reduce((sum, count) => sum + count, 0)
+  const total = sumOf(counts)
   const drawn: Drawing[] = []
   let from = 0
   for (const [grade, count] of counts.entries()) {

@@ -6,7 +6,7 @@
  * - A server can offer a useless log-in to voters who have letters. A prepared link can make the page show a
  *   false refusal.
  */
-import { jsonOf, reasonOf, utf8 } from '../../core/base/index.ts'
+import { isObject, jsonOf, reasonOf, utf8 } from '../../core/base/index.ts'
 import { buildPostOptions, type Fetch, normaliseWebAddress } from '../../network/index.ts'
 import type { DeskFailure, EnrolmentStanding, HandedIn, LoggedIn } from '../api/enrolment.ts'
 import type { DeskNotice, Entry } from '../api/enrolment-messages.ts'
@@ -132,8 +132,7 @@ async function handInAtOne(
 /** Returns the JSON that is sent to enrolment servers: the entry with the log-in's token. */
 function entryText({ entry, token }: LoggedIn): string {
   const parts = jsonOf(entry)
-  if (typeof parts === 'object' && parts !== null && Array.isArray((parts as Fields).tickets))
-    return JSON.stringify({ ...parts, token })
+  if (isObject(parts) && Array.isArray((parts as Fields).tickets)) return JSON.stringify({ ...parts, token })
   throw new PsephosError('answers-invalid', 'this is not an entry that prepareLogIn has made')
 }
 

@@ -3,7 +3,7 @@
  * every language, to match the voting codes and the translated texts. The text-direction marks that `Intl`
  * puts into Arabic numbers are removed, because the desk's pages would show them as replacement characters.
  */
-import { calendarTime } from '../../core/base/index.ts'
+import { calendarTime, getOrInsert } from '../../core/base/index.ts'
 import { roundShare, type ShareThreshold } from './shares.ts'
 
 /** The formatting functions for one locale. Times are in milliseconds since 1970. */
@@ -62,8 +62,11 @@ export function createFormat(tag: string): LocaleFormat {
   const formatters = new Map<string, Intl.NumberFormat>()
   const number = (value: number | bigint, options: Intl.NumberFormatOptions): string => {
     const key = JSON.stringify(options)
-    const formatter = formatters.get(key) ?? new Intl.NumberFormat(locale, { ...DIGITS, ...options })
-    formatters.set(key, formatter)
+    const formatter = getOrInsert(
+      formatters,
+      key,
+      () => new Intl.NumberFormat(locale, { ...DIGITS, ...options }),
+    )
     return formatter.format(value).replace(/\p{Bidi_Control}/gu, '')
   }
 

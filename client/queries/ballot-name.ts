@@ -6,7 +6,14 @@
  * The format is `psephos:ballot/1/NETWORK/UUID/TRACKER`, where 1 is the version. NETWORK and TRACKER are
  * base64url without padding (RFC 4648, section 5).
  */
-import { type CodedError, fromBase64, ok, type Result, refuse, toBase64 } from '../../core/base/index.ts'
+import {
+  type CodedError,
+  fromBase64Url,
+  ok,
+  type Result,
+  refuse,
+  toBase64Url,
+} from '../../core/base/index.ts'
 import { isUuid } from '../../core/election/index.ts'
 
 /** Identifies a ballot uniquely across all networks. */
@@ -39,8 +46,8 @@ export function parseBallotName(copied: string): Result<BallotName, CodedError<'
   if (!text.startsWith(PREFIX)) return malformed
 
   const [network, uuid, tracker, ...more] = text.slice(PREFIX.length).split('/')
-  const networkId = fromBase64Url(network)
-  const ballotId = fromBase64Url(tracker)
+  const networkId = fromBase64Url(network, HASH_BYTES)
+  const ballotId = fromBase64Url(tracker, HASH_BYTES)
   if (networkId === undefined || ballotId === undefined || more.length > 0) return malformed
   return uuid !== undefined && isUuid(uuid) ? ok({ networkId, uuid, ballotId }) : malformed
 }
@@ -52,13 +59,4 @@ export function withoutBlanks(copied: string): string {
   // The repetition is limited to 4096, because matching an unlimited run of whitespace can overflow the
   // regular expression engine's stack.
   return copied.replace(/^[ \t]*(?:>[ \t]?)+/gm, '').replace(/[ \t\r\n\u00a0\ufeff]{1,4096}/g, '')
-}
-
-function toBase64Url(bytes: Uint8Array): string {
-  return toBase64(bytes).replaceAll('+', '-').replaceAll('/', '_')
-}
-
-function fromBase64Url(text: string | undefined): Uint8Array | undefined {
-  if (text === undefined || /[+/]/.test(text)) return undefined
-  return fromBase64(text.replaceAll('-', '+').replaceAll('_', '/'), HASH_BYTES)
 }

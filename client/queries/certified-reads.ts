@@ -21,7 +21,15 @@
  *   chain with another node's block from the last hour. The voters' page skips this comparison for the
  *   node that served it, if their clocks agree, because that node could serve false code anyway.
  */
-import { type CodedError, concatAll, equalBytes, ok, type Result, refuse } from '../../core/base/index.ts'
+import {
+  type CodedError,
+  concatAll,
+  equalBytes,
+  ok,
+  type Result,
+  refuse,
+  sumOf,
+} from '../../core/base/index.ts'
 import { isNumbers, isUuid } from '../../core/election/index.ts'
 import {
   type BallotProof,
@@ -323,7 +331,7 @@ export function withPieces(record: ElectionRecord, pieces: readonly Uint8Array[]
   const { review, result, draft, voted } = record
   if (review === undefined || result === undefined) return record
   const votes = concatAll(pieces)
-  const answers = draft.questions.filter(isNumbers).reduce((sum, one) => sum + one.answers.length, 0)
+  const answers = sumOf(draft.questions.filter(isNumbers), (one) => one.answers.length)
   if (votes.length !== voted * answers)
     throw new PsephosError('result-wrong', `the certified votes of ${draft.uuid} are not ${voted} ballots`)
   return { ...record, review: { ...review, votes } }

@@ -2,6 +2,8 @@
  * Finds the polls and series in a list of elections. Summaries cannot prove that a poll is genuine or
  * complete, because its id covers the questions. Only the reader in `group.ts` does.
  */
+
+import { appendTo } from '../../core/base/index.ts'
 import {
   type ElectionSummary,
   electorateUuid,
@@ -62,7 +64,7 @@ export function seriesAmong({ elections }: Pick<ElectionList, 'elections'>): rea
   const series = new Map<string, string[]>()
   for (const { uuid } of elections) {
     const id = seriesIdIn(uuid)
-    if (id !== undefined) series.set(id, [...(series.get(id) ?? []), uuid])
+    if (id !== undefined) appendTo(series, id, uuid)
   }
   return [...series].map(([id, members]) => ({ id, members, copies: copiesOf(members, byUuid) }))
 }

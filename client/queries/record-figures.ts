@@ -1,6 +1,6 @@
 /** Reads the figures of an election from its record, and adds up the figures of a poll's electorates. */
 
-import { present } from '../../core/base/index.ts'
+import { present, sumBigInts, sumOf } from '../../core/base/index.ts'
 import { addCounts, isNumbers } from '../../core/election/index.ts'
 import {
   agreedTotals,
@@ -195,9 +195,9 @@ export function addFigures(electorates: readonly ElectionFigures[]): ElectionFig
   const finality = pollFinality(summed)
   const gap = summed.length < counted.length ? 'electorates' : pollGap(electorates)
   const add = (pick: (figures: ElectionFigures) => number): number =>
-    summed.reduce((sum, figures) => sum + pick(figures), 0)
+    sumOf(summed, (figures) => pick(figures))
   const weigh = (pick: (figures: ElectionFigures) => bigint): bigint =>
-    summed.reduce((sum, figures) => sum + pick(figures), 0n)
+    sumBigInts(summed, (figures) => pick(figures))
 
   return {
     ...shared,
@@ -275,21 +275,21 @@ function addPaper(electorates: readonly ElectionFigures[]): PaperFigures {
   const papers = electorates.flatMap(({ paper }) => (paper === undefined ? [] : [paper]))
   const totals = papers.flatMap((paper) => (paper.totals === undefined ? [] : [paper.totals]))
   const [first] = totals
-  const offRoll = papers.reduce((sum, paper) => sum + (paper.offRoll ?? 0), 0)
+  const offRoll = sumOf(papers, (paper) => paper.offRoll ?? 0)
   const isUnfinished = electorates.some(lacksPaperTotals)
   const details = isUnfinished ? undefined : addDetails(totals)
 
   return {
-    struck: papers.reduce((sum, { struck }) => sum + struck, 0),
+    struck: sumOf(papers, ({ struck }) => struck),
     ...(offRoll > 0 && { offRoll }),
-    undecided: papers.reduce((sum, { undecided }) => sum + undecided, 0),
-    leftOut: papers.reduce((sum, { leftOut }) => sum + leftOut, 0),
+    undecided: sumOf(papers, ({ undecided }) => undecided),
+    leftOut: sumOf(papers, ({ leftOut }) => leftOut),
     ...(papers.some(({ isRestated }) => isRestated) && { isRestated: true }),
     ...(papers.some(({ isExpected }) => isExpected) && { isExpected: true }),
     ...(first && {
       ...(isUnfinished && { isUnfinished }),
       totals: {
-        ballots: totals.reduce((sum, { ballots }) => sum + ballots, 0),
+        ballots: sumOf(totals, ({ ballots }) => ballots),
         counts: totals.slice(1).reduce((sum, { counts }) => addCounts(sum, counts), first.counts),
         ...(details && { details }),
       },

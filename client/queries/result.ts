@@ -1,4 +1,6 @@
 /** Recomputes the result of one election on this device. Verifies every partial decryption in its record. */
+
+import { sumOf } from '../../core/base/index.ts'
 import { loadArithmetic } from '../../core/crypto/index.ts'
 import type { Counts } from '../../core/election/index.ts'
 import { hasEndedWithoutResult, recount, statusOf } from '../../core/ledger/index.ts'
@@ -28,7 +30,7 @@ export async function loadKernelFor(reads: readonly CertifiedElection[]): Promis
     ({ record: { decryptions, result = [] } }) => decryptions.length * result.flat().length,
   )
   const isHeavy = reads.some(({ record }) => record.votedWeight > PLAIN_WEIGHT_MAX)
-  if (isHeavy || proofs.reduce((sum, count) => sum + count, 0) > PLAIN_PROOFS_MAX) await loadArithmetic()
+  if (isHeavy || sumOf(proofs) > PLAIN_PROOFS_MAX) await loadArithmetic()
 }
 
 /** Returns the error for an election without a result. */

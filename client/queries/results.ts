@@ -1,5 +1,5 @@
 /** Recomputes the results of an election group on this device, and adds up those of a poll. */
-import { present } from '../../core/base/index.ts'
+import { present, sumOf } from '../../core/base/index.ts'
 import { addCounts, type Counts } from '../../core/election/index.ts'
 import { splitDescription } from '../../core/election/rules/index.ts'
 import {
@@ -125,10 +125,10 @@ export async function countGroup(
 
   const differences = pollDifferences(group)
   if (differences.otherQuestions !== undefined) return { ...counted, ...differences, isComplete: false }
-  const sum = sumOf(members.flatMap(({ result }) => (result === undefined ? [] : [result])))
+  const sum = totalCounts(members.flatMap(({ result }) => (result === undefined ? [] : [result])))
   const papers = members.flatMap(({ paper }) => paper ?? [])
-  const counts = sumOf(papers.map((paper) => paper.counts))
-  const ballots = papers.reduce((all, paper) => all + paper.ballots, 0)
+  const counts = totalCounts(papers.map((paper) => paper.counts))
+  const ballots = sumOf(papers, (paper) => paper.ballots)
   return { ...counted, ...differences, ...present({ sum, paper: counts && { ballots, counts } }) }
 }
 
@@ -154,7 +154,7 @@ function wordingOf(record: ElectionRecord): string {
 }
 
 /** Adds up vote counts for the same questions. Undefined if the list is empty. */
-function sumOf([first, ...others]: readonly Counts[]): Counts | undefined {
+function totalCounts([first, ...others]: readonly Counts[]): Counts | undefined {
   return first && others.reduce(addCounts, first)
 }
 

@@ -1,5 +1,6 @@
 /** Shortens the list of an election's acts for display. */
 
+import { sumOf } from '../../core/base/index.ts'
 import { entriesPhrase, phrase, withPhraseText } from './phrases.ts'
 import type { RecordedAct } from './types.ts'
 
@@ -32,10 +33,7 @@ export function condenseActs(acts: readonly RecordedAct[]): readonly RecordedAct
     if (run.length <= MAX_SHOWN_PARTS || last === undefined) return run
 
     const { transaction: _, ...act } = last
-    const voters = run.reduce(
-      (sum, { roll, struck, tickets }) => sum + (roll?.voters ?? struck?.length ?? tickets ?? 0),
-      0,
-    )
+    const voters = sumOf(run, ({ roll, struck, tickets }) => roll?.voters ?? struck?.length ?? tickets ?? 0)
     const strikes = phrase(act.kind === 'rollStrike' ? 'rollStrike' : 'ticketStrikes', { voters })
     const wording =
       act.kind === 'rollChunk'

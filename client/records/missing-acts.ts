@@ -9,7 +9,7 @@
  * - signatures under a poll's request by registrars who have a seat only in other electorates
  * - key shares from a ceremony attempt that was ended by a complaint
  */
-import { assert, toHex } from '../../core/base/index.ts'
+import { assert, sumOf, toHex } from '../../core/base/index.ts'
 import {
   allTrustees,
   type Ceremony,
@@ -245,7 +245,7 @@ function findMissingRollParts({ roll }: ElectionRecord, acts: readonly RecordedA
     if (part.voters === voters) parts.set(part.index, voters)
   }
 
-  const missing = roll.voters - [...parts.values()].reduce((sum, voters) => sum + voters, 0)
+  const missing = roll.voters - sumOf(parts.values())
   return missing === 0 ? [] : [`parts of the roll with ${countNoun(missing, 'voter')}`]
 }
 

@@ -3,7 +3,7 @@
  * shuffle or decryption may take several transactions, which are shown as a single act. The certified record
  * says whether that act was an accepted shuffle, an accepted decryption, or work that does not count.
  */
-import { toHex } from '../../core/base/index.ts'
+import { sumOf, toHex } from '../../core/base/index.ts'
 import { choiceCount, isNumbers } from '../../core/election/index.ts'
 import { decryptionBytes, shuffleBytes } from '../../core/election/internal.ts'
 import {
@@ -42,7 +42,7 @@ function partCount({ draft: { questions }, voted, review }: ElectionRecord, what
   if (review !== undefined) return 1
 
   const rows = questions.filter(isNumbers).length
-  const sums = questions.reduce((sum, question) => sum + choiceCount(question), 0)
+  const sums = sumOf(questions, (question) => choiceCount(question))
   const bytes = what === 'shuffle' ? shuffleBytes(rows, voted) : decryptionBytes(sums + rows * voted)
   return Math.max(1, Math.ceil(bytes / MAX_MIXING_PART_BYTES))
 }

@@ -6,7 +6,7 @@
  * - the ticket's owner signed the ballot that was cast with the ticket in the exchange, and
  * - the trustees signed each shuffle and decryption.
  */
-import { fromHex, toHex } from '../../core/base/index.ts'
+import { batchesOf, fromHex, toHex } from '../../core/base/index.ts'
 import type { AnyBallot } from '../../core/election/index.ts'
 import { groupOf, isReserveOf } from '../../core/election/internal.ts'
 import {
@@ -150,7 +150,7 @@ function fetchTicketBallots(
 
 async function mapInGroups<T, R>(items: readonly T[], ask: (item: T) => Promise<R>): Promise<readonly R[]> {
   const responses: R[] = []
-  for (let from = 0; from < items.length; from += MAX_PARALLEL_REQUESTS)
-    responses.push(...(await Promise.all(items.slice(from, from + MAX_PARALLEL_REQUESTS).map(ask))))
+  for (const batch of batchesOf(items, MAX_PARALLEL_REQUESTS))
+    responses.push(...(await Promise.all(batch.map(ask))))
   return responses
 }

@@ -4,7 +4,7 @@
  * peers and merges their lists. It then checks against the election's certified state that no act is missing
  * (`missing-acts.ts`).
  */
-import { equalBytes, refuse, toHex } from '../../core/base/index.ts'
+import { appendTo, equalBytes, refuse, toHex } from '../../core/base/index.ts'
 import {
   type Conviction,
   decodeTransaction,
@@ -228,7 +228,7 @@ export async function readHeights(
   const upTo = Math.min(...ends)
   const named = new Map<number, PeerName[]>()
   for (const { peer, value } of responses.answers)
-    for (const height of value) if (height <= upTo) named.set(height, [...(named.get(height) ?? []), peer])
+    for (const height of value) if (height <= upTo) appendTo(named, height, peer)
   return { named, upTo }
 }
 

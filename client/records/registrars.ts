@@ -3,7 +3,7 @@
  * versions have one for each. {@link signatureIn} gives them one form, so that no other file tells them
  * apart.
  */
-import { fromHex, present, toHex } from '../../core/base/index.ts'
+import { appendTo, fromHex, present, toHex } from '../../core/base/index.ts'
 import {
   agreedTotals,
   currentOrFormerRegistrarSeatOf,
@@ -112,11 +112,11 @@ export function agreementsIn(
   record: ElectionRecord,
   acts: readonly RecordedAct[],
 ): readonly RegistrarAgreement[] {
-  const requests = new Map<string, readonly number[]>()
+  const requests = new Map<string, number[]>()
   for (const [index, { request, by }] of acts.entries()) {
     if (request === undefined || by === undefined) continue
     const key = JSON.stringify(request)
-    requests.set(key, [...(requests.get(key) ?? []), index])
+    appendTo(requests, key, index)
   }
 
   const byKind = (kind: string): readonly (readonly number[])[] =>

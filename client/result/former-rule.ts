@@ -3,6 +3,7 @@
  * version 6. Declared results depend on them, so they never change. `../verdict/uncertain.ts` replaces them.
  */
 
+import { sumBigInts } from '../../core/base/index.ts'
 import type { VerdictGap } from '../api/verdict-gap.ts'
 import type { ElectionFigures, QuorumFigures } from './figures.ts'
 
@@ -71,6 +72,6 @@ interface Use {
 
 /** Whether the ballots need more voters than are known, and more than the rules state. */
 function exceeds(uses: readonly Use[], stated = 0): boolean {
-  const needed = uses.reduce((sum, { known, cast }) => sum + (cast > known ? cast : known), 0n)
+  const needed = sumBigInts(uses, ({ known, cast }) => (cast > known ? cast : known))
   return needed > stated && uses.some(({ known, cast }) => cast > known)
 }

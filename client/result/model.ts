@@ -4,6 +4,7 @@
  * those, and computes nothing itself.
  */
 
+import { sumBigInts, sumOf } from '../../core/base/index.ts'
 import type { Question } from '../../core/election/index.ts'
 import type { ListsQuestion, NumbersQuestion } from '../../core/election/internal.ts'
 import type { DecryptedNumbers } from '../counting/count-numbers.ts'
@@ -153,8 +154,8 @@ export function turnoutOf(figures: ElectionFigures): ResultTurnout {
   const { struck = 0, leftOut = 0, totals } = paper ?? {}
 
   const parts = (figures.uncertainParts ?? [figures]).flatMap(({ uncertain }) => uncertain ?? [])
-  const sealed = parts.reduce((sum, part) => sum + part.sealed, 0)
-  const sealedWeight = parts.reduce((sum, part) => sum + part.sealedWeight, 0n)
+  const sealed = sumOf(parts, (part) => part.sealed)
+  const sealedWeight = sumBigInts(parts, (part) => part.sealedWeight)
   const hasWeights = roll?.isWeighted === true && votedWeight !== undefined
   const isByBallots = isTurnoutByBallots(figures)
   const onPaper = isByBallots ? totals?.ballots : struck

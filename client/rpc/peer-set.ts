@@ -6,7 +6,7 @@
  * does not answer goes to the back of the queue for the next query. If the peer also kept the client
  * waiting, it stays at the back for `LATE_FOR_MS`.
  */
-import { type CodedError, type Result, reasonOf } from '../../core/base/index.ts'
+import { appendTo, type CodedError, type Result, reasonOf } from '../../core/base/index.ts'
 import {
   type DeadlineTimer,
   isConnectionLost,
@@ -517,7 +517,7 @@ export function formatPeerFailures(faults: readonly PeerFailure[]): string {
   const peers = new Map<string, string[]>()
   for (const { peer, detail } of faults) {
     const name = peer.replace(/(?<=.)\/p2p\/\w+$/, '')
-    peers.set(detail, [...(peers.get(detail) ?? []), name])
+    appendTo(peers, detail, name)
   }
   return [...peers].map(([detail, names]) => `${names.join(', ')}: ${detail}`).join('; ')
 }

@@ -1,4 +1,6 @@
 /** Chooses the one figure of each answer that the table of a vote shows as a bar. */
+
+import { sumBigInts, sumOf } from '../../core/base/index.ts'
 import { decimalText, type Fraction, remainingAnswers } from '../../core/election/counting/index.ts'
 import { compareVotes } from '../../core/election/verdict/index.ts'
 import type { CountedNumbers } from '../counting/count-numbers.ts'
@@ -93,20 +95,19 @@ function shortenVotesChart(
     votes > 0n
       ? [texts.amount({ name, votes: weightText(votes, localeForRules(decision.rules, locale)) })]
       : []
-  const sumOf = (values: readonly bigint[]): bigint => values.reduce((sum, votes) => sum + votes, 0n)
 
   // The bars are sorted by their votes. Blank and invalid votes follow if they have a share.
   const votes = answerRows(decided)
     .map(({ sum }) => sum)
     .sort(compareVotes)
   const shown = countShown(chart.bars.slice(0, votes.length), maxBars)
-  const hidden = weightText(sumOf(votes.slice(shown)), localeForRules(decision.rules, locale))
+  const hidden = weightText(sumBigInts(votes.slice(shown)), localeForRules(decision.rules, locale))
   const lacksBar = (kind: VotesRow['kind']): boolean =>
     rows.find((row) => row.kind === kind)?.bar === undefined
   const blank = decided.rows.find(({ kind }) => kind === 'blank')?.sum ?? 0n
   const { min, max } = 'type' in question ? { min: 1, max: 1 } : question
   // Without a minimum, a ballot can choose nothing and yet not be blank.
-  const empty = min > 0 ? 0n : (decision.base?.votes ?? 0n) - sumOf([...votes, blank, invalid])
+  const empty = min > 0 ? 0n : (decision.base?.votes ?? 0n) - sumBigInts([...votes, blank, invalid])
   const captions = [
     ...chart.captions,
     ...(shown < votes.length ? [texts.others({ count: votes.length - shown, votes: hidden })] : []),
@@ -125,20 +126,22 @@ function shortenCountChart(
 ): VerdictChart {
   const amount = (name: string, votes: number): readonly string[] =>
     votes > 0 ? [texts.amount({ name, votes: format.number(votes) })] : []
-  const sumOf = (bars: readonly ChartBar[]): number =>
-    Math.round(bars.reduce((sum, { ballots = 0 }) => sum + ballots, 0))
+  const countBallots = (bars: readonly ChartBar[]): number =>
+    Math.round(sumOf(bars, ({ ballots = 0 }) => ballots))
 
   const shown = countShown(chart.bars, maxBars)
   const hidden = chart.bars.slice(shown)
   const areBallots = chart.bars.every(({ ballots }) => ballots !== undefined)
   const others = areBallots
-    ? texts.others({ count: hidden.length, votes: format.number(sumOf(hidden)) })
+    ? texts.others({ count: hidden.length, votes: format.number(countBallots(hidden)) })
     : texts.more({ count: hidden.length })
   const rest = outcome.kind === 'rounds' ? counting.exhausted : texts.noPreference
   const captions = [
     ...chart.captions,
     ...(hidden.length > 0 ? [others] : []),
-    ...(areBallots ? amount(rest, outcome.valid - sumOf(chart.bars)) : amount(texts.valid, outcome.valid)),
+    ...(areBallots
+      ? amount(rest, outcome.valid - countBallots(chart.bars))
+      : amount(texts.valid, outcome.valid)),
     ...amount(t.blank, outcome.blank),
     ...amount(t.invalid, outcome.invalid.length),
   ]
@@ -198,7 +201,7 @@ function chartCount(counted: CountedNumbers, locale: VerdictLocale): VerdictChar
   })
   const amounts = (fractions: readonly (Fraction | undefined)[]): ChartBar[] => {
     const sizes = fractions.map((fraction) => (fraction ? Number(decimalText(fraction, 3)) : 0))
-    const sum = sizes.reduce((total, size) => total + size, 0)
+    const sum = sumOf(sizes)
     return remainingAnswers(settings)
       .filter((i) => fractions[i] !== undefined)
       .map((i) => ({

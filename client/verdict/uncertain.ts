@@ -9,7 +9,8 @@
  * It assumes the fewest mistakes that explain the figures. A wrong strike and a forgotten one in the same
  * electorate hide each other, unless the weights of their voters differ.
  */
-import { sumOf } from '../../core/election/verdict/index.ts'
+
+import { sumBigInts, sumOf } from '../../core/base/index.ts'
 import { MAX_TOTAL_WEIGHT } from '../../core/ledger/index.ts'
 import type { Uncertainty } from '../api/decision.ts'
 import {
@@ -52,13 +53,12 @@ export function boundsOf(whole: ElectionFigures): UncertaintyBounds | undefined 
   })
   if (parts.length === 0) return undefined
 
-  const add = (kind: 'surplus' | 'missing' | 'sealed'): number =>
-    parts.reduce((sum, part) => sum + part[kind], 0)
+  const add = (kind: 'surplus' | 'missing' | 'sealed'): number => sumOf(parts, (part) => part[kind])
   const mixUps = parts.filter(({ figures }) => hasOtherWeight(figures)).length
-  const revoked = parts.reduce((sum, part) => sum + (part.revoked?.ballots ?? 0), 0)
+  const revoked = sumOf(parts, (part) => part.revoked?.ballots ?? 0)
   return {
     mixUps,
-    sealedWeight: sumOf(parts.map(({ sealedWeight }) => sealedWeight)),
+    sealedWeight: sumBigInts(parts, ({ sealedWeight }) => sealedWeight),
     uncertainty: {
       surplus: add('surplus'),
       missing: add('missing'),
@@ -71,8 +71,8 @@ export function boundsOf(whole: ElectionFigures): UncertaintyBounds | undefined 
     surpluses: parts
       .filter(({ tooMany }) => tooMany > 0n)
       .map((part) => ({ ...part, result: resultModel(part.figures) })),
-    tooMany: sumOf(parts.map(({ tooMany }) => tooMany)),
-    tooFew: sumOf(parts.map(({ tooFew, sealedWeight }) => tooFew + sealedWeight)),
+    tooMany: sumBigInts(parts, ({ tooMany }) => tooMany),
+    tooFew: sumBigInts(parts, ({ tooFew, sealedWeight }) => tooFew + sealedWeight),
   }
 }
 

@@ -3,7 +3,7 @@
  * request, whose response has the proof once the ballot is final. The first proof ends all other attempts.
  * `cast.ts` says which refusals the client believes.
  */
-import { type CodedError, ok, type Result } from '../../core/base/index.ts'
+import { type CodedError, getOrInsert, ok, type Result } from '../../core/base/index.ts'
 import { type AnyBallot, ballotId, tracker } from '../../core/election/index.ts'
 import { type BallotQuestion, encodeTransaction } from '../../core/ledger/index.ts'
 import {
@@ -244,8 +244,7 @@ class Delivery {
   async #attempt(index: number, waitMs: number): Promise<void> {
     const { peers } = this.#reader
     const address = this.#addresses[index]!
-    const asked = this.#asked.get(address) ?? {}
-    this.#asked.set(address, asked)
+    const asked = getOrInsert(this.#asked, address, () => ({}))
     let end: AttemptEnd = 'failed'
     const onOutcome = (peer: PeerName, outcome: SubmitOutcome): void => {
       asked.outcome = outcome

@@ -114,6 +114,17 @@ export function readBase64(text: string): Uint8Array {
   return bytes
 }
 
+/** Encodes bytes as base64url without padding (RFC 4648, section 5). */
+export function toBase64Url(bytes: Uint8Array): string {
+  return toBase64(bytes).replaceAll('+', '-').replaceAll('/', '_')
+}
+
+/** Decodes `length` bytes of unpadded base64url; undefined if the text is missing or not canonical. */
+export function fromBase64Url(text: string | undefined, length: number): Uint8Array | undefined {
+  if (text === undefined || /[+/]/.test(text)) return undefined
+  return fromBase64(text.replaceAll('-', '+').replaceAll('_', '/'), length)
+}
+
 export function utf8(text: string): Uint8Array {
   return utf8ToBytes(text)
 }

@@ -7,6 +7,7 @@ export {
   concatAll,
   equalBytes,
   fromBase64,
+  fromBase64Url,
   fromHex,
   fromJson,
   fromUtf8,
@@ -15,13 +16,23 @@ export {
   jsonOf,
   littleEndian,
   toBase64,
+  toBase64Url,
   toBigEndian,
   toHex,
   utf8,
 } from './bytes.ts'
+export {
+  addTo,
+  appendTo,
+  batchesOf,
+  getOrInsert,
+  groupBy,
+  splitBytes,
+  sumBigInts,
+  sumOf,
+} from './collections.ts'
 export { copyWith } from './copy-with.ts'
 export { csvLine, plainCell } from './csv.ts'
-export { groupBy } from './group-by.ts'
 export { isoTime } from './iso-time.ts'
 export { lazyProperties } from './lazy-properties.ts'
 export { LruMap } from './lru-map.ts'
@@ -36,3 +47,4 @@ export { type RunningSha256, runningSha256, sha256, sha256Hex, sha256HexOf, writ
 export { lastArgument, optionArgs, type ShellValue, shell } from './shell.ts'
 export { calendarTime, durationText, listText, megabytes, reasonOf } from './text.ts'
 export { normalised, type UnicodeText, unicodeJson, unicodeText, withPlainLineEnds } from './unicode.ts'
+export { hasErrorCode, isObject } from './unknown.ts'

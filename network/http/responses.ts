@@ -3,6 +3,7 @@
  * response body.
  */
 
+import { sumOf } from '../../core/base/index.ts'
 import { createDeadline } from '../deadline.ts'
 import { PROTOCOL_LIMITS } from '../protocol-limits.ts'
 import { encodeInMemoryResponse, encodeResponse, type WholeResponse } from '../rpc/response-frames.ts'
@@ -79,7 +80,7 @@ export async function* encodeStreamedHttpBody(
 /** Like {@link encodeStreamedHttpBody}, for a response in memory. Returns the parts that make up the body. */
 export function encodeInMemoryHttpBody(protocol: Protocol, response: WholeResponse): readonly Uint8Array[] {
   return encodeInMemoryResponse(response, PROTOCOL_LIMITS[protocol]).flatMap((parts) => [
-    encodeLengthPrefix(parts.reduce((sum, { length }) => sum + length, 0)),
+    encodeLengthPrefix(sumOf(parts, ({ length }) => length)),
     ...parts,
   ])
 }

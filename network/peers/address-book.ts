@@ -11,6 +11,7 @@
  *   host name avoids the wait for a name server.
  */
 
+import { appendTo } from '../../core/base/index.ts'
 import { MAX_ADDRESSES_PER_PEER, MAX_KNOWN_PEERS } from '../limits.ts'
 import type { PeerName } from '../types.ts'
 import { requirePeerIdInAddress } from './addresses.ts'
@@ -34,10 +35,10 @@ export function createAddressBook(maxPeers: number = MAX_KNOWN_PEERS): AddressBo
   let configured = new Map<PeerName, readonly string[]>()
   return {
     setConfigured: (addresses) => {
-      const next = new Map<PeerName, readonly string[]>()
+      const next = new Map<PeerName, string[]>()
       for (const address of addresses) {
         const peer = requirePeerIdInAddress(address)
-        next.set(peer, [...(next.get(peer) ?? []), address])
+        appendTo(next, peer, address)
       }
       configured = next
       return new Set(next.keys())

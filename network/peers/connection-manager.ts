@@ -276,7 +276,7 @@ export class ConnectionManager {
     })
     const pruned = pickConnectionToPrune(
       candidates,
-      tuning?.shareOfHost ?? scaleSocketLimit(tuning, limits.CONNECTIONS_SHARE_OF_HOST),
+      scaleSocketLimit(tuning, limits.CONNECTIONS_SHARE_OF_HOST),
     )
 
     if (pruned === undefined) return

@@ -7,6 +7,7 @@
  */
 import type { Connection } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
+import { getOrInsert } from '../../core/base/index.ts'
 import { awaitUnlessAborted, createDeadline } from '../deadline.ts'
 import { DIAL_TIMEOUT_MS } from '../limits.ts'
 import { peerIdOfMultiaddr } from './addresses.ts'
@@ -42,8 +43,7 @@ export function createDeduplicatingDialer({ libp2p, direct }: Libp2pNode): Dial 
     if (peerIdOfMultiaddr(target) === undefined || address.startsWith('/dnsaddr/'))
       return libp2p.dial(target, { signal })
 
-    const attempt = attempts.get(address) ?? startAttempt(target)
-    attempts.set(address, attempt)
+    const attempt = getOrInsert(attempts, address, () => startAttempt(target))
     attempt.callers++
     try {
       return await awaitUnlessAborted(attempt.connection, signal)

@@ -23,13 +23,13 @@ interface Entry {
 /** Creates an empty table of scores. `now` returns the time in milliseconds and must be monotonic. */
 export function createPeerScores(now: () => number, options: PeerScoreOptions = {}): PeerScores {
   const threshold = options.threshold ?? SCORE_THRESHOLD
-  const halfLifeMs = options.halfLifeMs ?? SCORE_HALF_LIFE_MS
   const denyMs = options.denyMs ?? DENY_MS
   const maxPeers = options.maxPeers ?? MAX_SCORED_PEERS
   const entries = new Map<PeerName, Entry>()
   const deniedUntil = new Map<PeerName, number>()
 
-  const decayedPoints = (entry: Entry): number => entry.points * 0.5 ** ((now() - entry.at) / halfLifeMs)
+  const decayedPoints = (entry: Entry): number =>
+    entry.points * 0.5 ** ((now() - entry.at) / SCORE_HALF_LIFE_MS)
 
   const forgetLightest = (): void => {
     let lightest: PeerName | undefined

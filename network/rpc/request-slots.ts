@@ -3,7 +3,7 @@
  * among the hosts that send the requests. A limit for each peer is not enough, because anyone can create many
  * peer ids, and a peer that reads slowly holds on to its slot.
  */
-import { assert } from '../../core/base/index.ts'
+import { assert, getOrInsert } from '../../core/base/index.ts'
 import { NetworkError } from '../types.ts'
 
 /** A request that occupies one of the slots for concurrent requests. */
@@ -26,8 +26,7 @@ export class RequestSlots<T extends SlotHolder = SlotHolder> {
   }
 
   add(holder: T): void {
-    const ofHost = this.#byHost.get(holder.host) ?? []
-    this.#byHost.set(holder.host, ofHost)
+    const ofHost = getOrInsert(this.#byHost, holder.host, () => [])
     this.#hostsByCount[ofHost.length - 1]?.delete(holder.host)
     this.#hostsByCount[ofHost.length] = (this.#hostsByCount[ofHost.length] ?? new Set()).add(holder.host)
     ofHost.push(holder)

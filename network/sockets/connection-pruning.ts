@@ -9,6 +9,7 @@
  */
 import type { Connection, MultiaddrConnection } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
+import { appendTo } from '../../core/base/index.ts'
 
 export interface PruningCandidate {
   readonly host: string
@@ -27,8 +28,7 @@ export function pickConnectionToPrune<T extends PruningCandidate>(
 ): T | undefined {
   const others = connections.filter(({ isPersistent }) => !isPersistent)
   const byHost = new Map<string, T[]>()
-  for (const connection of others)
-    byHost.set(connection.host, [...(byHost.get(connection.host) ?? []), connection])
+  for (const connection of others) appendTo(byHost, connection.host, connection)
 
   const largest = [...byHost.values()].reduce((a, b) => (b.length > a.length ? b : a), [])
   const candidates = largest.length > share ? largest : others

@@ -10,7 +10,7 @@
  * The recheck has the lowest priority. It runs only while the node has no certified blocks left to import,
  * and the verifier handles all other ballots first.
  */
-import { assert } from '../../core/base/index.ts'
+import { assert, batchesOf } from '../../core/base/index.ts'
 import {
   beleniosElection,
   decodeBlock,
@@ -138,8 +138,7 @@ export class BallotRecheck {
     if (jobs === undefined)
       throw new NodeError('storage-damaged', `the stored block of height ${height} cannot be read`)
 
-    for (let start = 0; start < jobs.length; start += RECHECK_BALLOTS) {
-      const batch = jobs.slice(start, start + RECHECK_BALLOTS)
+    for (const batch of batchesOf(jobs, RECHECK_BALLOTS)) {
       const outcomes = await Promise.race([verifier.verify(batch, 'background'), this.#stopped])
       if (outcomes === 'stopped' || outcomes === 'busy') return undefined
       for (const [index, { verdict }] of outcomes.entries()) {

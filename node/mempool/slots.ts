@@ -2,7 +2,7 @@
  * Tracks the verified transactions in each slot (see `mempoolSlotOf`). Unverified transactions do not count, because
  * an attacker could otherwise fill a slot with forgeries.
  */
-import { assert } from '../../core/base/index.ts'
+import { appendTo, assert } from '../../core/base/index.ts'
 import { MINUTE_MS } from './admission.ts'
 import type { MempoolEntry, MempoolSlot } from './entry.ts'
 import { MAX_MEMPOOL_EVIDENCE, MAX_MEMPOOL_PER_SLOT } from './limits.ts'
@@ -50,9 +50,7 @@ export class MempoolSlots {
 
   add(entry: MempoolEntry): void {
     if (entry.slot === undefined) return
-    const waiting = this.#waiting.get(entry.slot)
-    if (waiting === undefined) this.#waiting.set(entry.slot, [entry])
-    else waiting.push(entry)
+    appendTo(this.#waiting, entry.slot, entry)
   }
 
   remove(entry: MempoolEntry): void {

@@ -1,4 +1,5 @@
 /** Counts the transactions and bytes that each party has in the mempool, and the totals over all parties. */
+import { getOrInsert } from '../../core/base/index.ts'
 
 /** A number of transactions and their total size in bytes. */
 export interface SpaceUsed {
@@ -26,11 +27,7 @@ export class MempoolUsage<Party> {
 
   /** Adds a transaction to a party's usage (`change` is 1) or removes it (-1). */
   adjust(party: Party, size: number, change: 1 | -1): void {
-    let used = this.#byParty.get(party)
-    if (used === undefined) {
-      used = { count: 0, bytes: 0 }
-      this.#byParty.set(party, used)
-    }
+    const used = getOrInsert(this.#byParty, party, () => ({ count: 0, bytes: 0 }))
 
     used.count += change
     used.bytes += change * size

@@ -1,5 +1,5 @@
 /** Runs the costly checks on new transactions: proofs and signatures. Ballots are verified in batches. */
-import { assert } from '../../core/base/index.ts'
+import { assert, batchesOf } from '../../core/base/index.ts'
 import type { BallotOutcome } from '../../core/election/index.ts'
 import {
   applies,
@@ -83,8 +83,7 @@ export function verifyMempoolEntries<T extends Pick<HeldTransaction, 'entry' | '
   const batches: VerificationBatch<T>[] = []
   if (known.length > 0) batches.push({ entries: known, done: Promise.resolve(known.map(() => VALID)) })
 
-  for (let start = 0; start < ballots.length; start += MAX_VERIFIER_BATCH) {
-    const entries = ballots.slice(start, start + MAX_VERIFIER_BATCH)
+  for (const entries of batchesOf(ballots, MAX_VERIFIER_BATCH)) {
     const done = verifyBallots(
       entries.map(({ entry }) => entry),
       entries.some(({ minimumGroup }) => minimumGroup !== undefined),

@@ -1,6 +1,7 @@
 /** Finds out whether a home's database, WAL and last-signed record are sound, missing or damaged. */
 import { readdir } from 'node:fs/promises'
 import type { TrustRoot } from '../../client/index.ts'
+import { hasErrorCode } from '../../core/base/index.ts'
 import type { StartCacheItem } from '../../core/ledger/index.ts'
 import {
   type ChainStore,
@@ -179,7 +180,7 @@ async function catchStorageDamage<T>(check: () => Promise<T>, onDamage: (what: s
 
 export async function isDirectoryEmptyOrMissing(path: string): Promise<boolean> {
   const names = await readdir(path).catch((error: unknown) => {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return []
+    if (hasErrorCode(error, 'ENOENT')) return []
     throw new StorageError('failed', `${path} cannot be read: check the disk's health and permissions`, error)
   })
   return names.length === 0

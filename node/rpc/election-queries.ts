@@ -3,7 +3,7 @@
  * that header, so clients need not trust this node. The cost of a response does not grow with the amount of
  * unrelated data in the state.
  */
-import { type CodedError, LruMap, memoize, type Result } from '../../core/base/index.ts'
+import { type CodedError, getOrInsert, LruMap, memoize, type Result } from '../../core/base/index.ts'
 import {
   encodeBallotProof,
   encodeBoardGrowthProof,
@@ -113,9 +113,7 @@ const getElectionProofCache = memoize((_: State) => new LruMap<Uint8Array>(MAX_C
 
 function getElectionProof(state: State, uuid: string): Uint8Array {
   const cache = getElectionProofCache(state)
-  const proof = cache.get(uuid) ?? encodeElectionProof(proveElection(state, uuid))
-  cache.set(uuid, proof)
-  return proof
+  return getOrInsert(cache, uuid, () => encodeElectionProof(proveElection(state, uuid)))
 }
 
 /**

@@ -4,7 +4,7 @@
  */
 
 import { decodeSigned, encodeSigned, reachedBytes } from '../../consensus/index.ts'
-import { toHex } from '../../core/base/index.ts'
+import { toHex, utf8 } from '../../core/base/index.ts'
 import { subjectOf } from '../../core/ledger/index.ts'
 import {
   decodeActsRequest,
@@ -233,6 +233,6 @@ function serveNodeStatusAndVotes(dependencies: RpcDependencies): void {
 
   transport.handle('around', createHeightQueryRelayHandler(dependencies))
   transport.handle('diagnostics', async function* () {
-    yield new TextEncoder().encode(JSON.stringify(diagnostics()))
+    yield utf8(JSON.stringify(diagnostics()))
   })
 }

@@ -3,6 +3,8 @@
  * Thousands of requests wait at once. They are indexed by subject, so a block touches only those that it
  * answers. The node answers a few at a time. Requests that ask for a voter's proofs go first.
  */
+
+import { sumOf } from '../../core/base/index.ts'
 import { findChangedElections, type State } from '../../core/ledger/index.ts'
 import {
   decodeWatchRequest,
@@ -69,7 +71,7 @@ export function createElectionWatchHandler({
     if (signal.aborted || voter === undefined || !changes.changed.some(({ uuid }) => uuid === voter.uuid))
       return
     const proofs = await loadVoterProofs(voter, host)
-    if (proofs.reduce((sum, { length }) => sum + length, 0) <= MAX_WATCHED_VOTER_BYTES) yield* proofs
+    if (sumOf(proofs, ({ length }) => length) <= MAX_WATCHED_VOTER_BYTES) yield* proofs
   }
 }
 

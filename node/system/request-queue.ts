@@ -3,7 +3,7 @@
  * host with many queries mostly delays itself. A query that cannot be answered soon is refused, because the
  * browser can ask another node.
  */
-import { assert } from '../../core/base/index.ts'
+import { addTo, assert } from '../../core/base/index.ts'
 import { RequestSlots } from '../../network/index.ts'
 import { QUEUE_PATIENCE_MS } from './limits.ts'
 
@@ -193,7 +193,7 @@ export class MemoryQuota {
       newest.end()
     }
 
-    usage.requests.set(request, (usage.requests.get(request) ?? 0) + bytes)
+    addTo(usage.requests, request, bytes)
     usage.bytes += bytes
     this.#hosts.set(request.host, usage)
     this.#bytes += bytes

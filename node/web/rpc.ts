@@ -4,7 +4,7 @@
  * responses wait in separate queues, so that no kind delays another.
  */
 
-import { toHex } from '../../core/base/index.ts'
+import { sumOf, toHex } from '../../core/base/index.ts'
 import {
   encodeIds,
   encodeInMemoryHttpBody,
@@ -103,7 +103,7 @@ export class WebRpc {
 
   /** Number of queries that are waiting in the queues. */
   get waitingQueryCount(): number {
-    return Object.values(this.#queues).reduce((sum, queue) => sum + queue.length, 0)
+    return sumOf(Object.values(this.#queues), (queue) => queue.length)
   }
 
   /** Answers a request. `host` is a pseudonym of the client's address. */

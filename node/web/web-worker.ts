@@ -7,7 +7,7 @@ import { randomBytes } from 'node:crypto'
 import { getPriority, setPriority } from 'node:os'
 import { parentPort, workerData } from 'node:worker_threads'
 import { OWN_HOST, type SiteSettings } from '../../client/site.ts'
-import { assert, present, reasonOf, toHex } from '../../core/base/index.ts'
+import { addTo, assert, present, reasonOf, toHex } from '../../core/base/index.ts'
 import { parseListenAddressOrThrow } from '../system/listen-address.ts'
 import { systemClock } from '../system/time/clock.ts'
 import { openApiReader } from './api/chain-reader.ts'
@@ -69,7 +69,7 @@ async function startServingPages(options: WebThreadOptions): Promise<void> {
     secret: randomBytes(32).toString('hex'),
     countRequest: (kind, outcome) => {
       const key = `${kind} ${outcome}`
-      requestCounts.set(key, (requestCounts.get(key) ?? 0) + 1)
+      addTo(requestCounts, key)
     },
   }
 

@@ -23,7 +23,7 @@
  */
 import { createHash } from 'node:crypto'
 import { compactVerify, decodeJwt, decodeProtectedHeader, importJWK, type JWK } from 'jose'
-import { type CodedError, fromUtf8, ok, type Result, refuse } from '../../../core/base/index.ts'
+import { type CodedError, fromUtf8, isObject, ok, type Result, refuse } from '../../../core/base/index.ts'
 import type { IdentityClaims } from '../entries/people.ts'
 import { BACKDATED_S, CLOCK_SKEW_S, ENTRY_AGE_S, FRESH_S, TOKEN_LENGTH_MAX } from '../limits.ts'
 
@@ -130,7 +130,7 @@ export class ProviderKeys {
           algorithms: [header.alg],
         })
         const claims = JSON.parse(fromUtf8(payload) ?? '') as unknown
-        return typeof claims === 'object' && claims !== null ? (claims as IdentityClaims) : undefined
+        return isObject(claims) ? (claims as IdentityClaims) : undefined
       } catch {
         // This key is of the wrong type or did not sign the token, so try the next key.
       }

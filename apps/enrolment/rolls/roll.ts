@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path'
 import { votesText } from '../../../client/format/index.ts'
-import { toHex } from '../../../core/base/index.ts'
+import { sumOf, toHex } from '../../../core/base/index.ts'
 import { publicCredentialsJson, type RollEntry } from '../../../core/election/index.ts'
 import {
   makePrivateDirectory,
@@ -181,7 +181,7 @@ export async function makeRolls(
     eligible: people.all.length,
     rolls: written,
     empty: allRolls.filter((roll) => !rolls.includes(roll)).map(({ election }) => election),
-    byLetter: letters.reduce((sum, letter) => sum + letter.people.length, 0),
+    byLetter: sumOf(letters, (letter) => letter.people.length),
     ...(absent.length > 0 && { missing }),
     ...(!isExchange && {
       weights: warnOfWeights(

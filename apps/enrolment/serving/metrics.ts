@@ -4,6 +4,7 @@
  * enrolled. So entries and refusals are counted by whole days (UTC), and processor time is not reported.
  */
 
+import { sumOf } from '../../../core/base/index.ts'
 import { type HttpServer, Instruments, startOperatorHttpServer } from '../../../node/monitoring/index.ts'
 import { parseListenAddress } from '../../../node/web/index.ts'
 import { OfficeError } from '../../office/base/index.ts'
@@ -65,8 +66,7 @@ export function createMetrics(server: MeteredServer): () => Promise<string> {
     failing.set(Number(now - server.count.failedAt < FAILURE_LOG_MS))
 
     const states = Object.values(server.exchanges())
-    const sum = (of: 'ballots' | 'onBoard' | 'notOnRoll'): number =>
-      states.reduce((total, state) => total + state[of], 0)
+    const sum = (of: 'ballots' | 'onBoard' | 'notOnRoll'): number => sumOf(states, (state) => state[of])
     ballots.set({ state: 'all' }, sum('ballots'))
     ballots.set({ state: 'on-board' }, sum('onBoard'))
     ballots.set({ state: 'not-on-roll' }, sum('notOnRoll'))

@@ -2,6 +2,7 @@
  * Lists the elections on the network, grouped by their state. A poll or a series appears as one entry.
  */
 import { type ListedGroup, pollsAmong, seriesAmong } from '../../../client/index.ts'
+import { appendTo } from '../../../core/base/index.ts'
 import { exchangesAmong } from '../../../core/election/internal.ts'
 import type { ElectionSeries } from '../../../core/election/rules/index.ts'
 import { closingOf, type ElectionStatus, type ElectionSummary, statusOf } from '../../../core/ledger/index.ts'
@@ -113,7 +114,7 @@ export function listEntries(listed: Listed): readonly ListedVote[] {
     // The prefix prevents a clash with an ordinary election whose uuid equals the id of a poll or series.
     const listedGroup = groups.get(election.uuid)
     const key = listedGroup === undefined ? election.uuid : `all ${listedGroup.id}`
-    byId.set(key, [...(byId.get(key) ?? []), election])
+    appendTo(byId, key, election)
   }
 
   return [...byId.values()]

@@ -178,13 +178,13 @@ async function fetchRecord(id: string): Promise<ElectionRecord> {
   return (await client.election(id)).record
 }
 
-function drawProblem(error: unknown, retry: () => unknown = show): PageScreen {
+function drawProblem(error: unknown): PageScreen {
   const common = commonTexts(translation.language())
   return {
     title: words().texts.elections,
     body: [
       element('p', {}, errorText(error, common)),
-      element('p', { class: 'actions' }, button(common.tryAgain, retry)),
+      element('p', { class: 'actions' }, button(common.tryAgain, show)),
       errorDetails(error, common),
     ],
   }

@@ -24,6 +24,7 @@ import {
   shortageOf,
   ticketSteps,
 } from '../../../client/index.ts'
+import { appendTo } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import {
   allTrustees,
@@ -197,10 +198,9 @@ function mergeLines(
   members: readonly GroupMember[],
   linesOf: (member: GroupMember) => readonly (string | false)[],
 ): readonly string[] {
-  const owners = new Map<string, readonly string[]>()
+  const owners = new Map<string, string[]>()
   for (const member of members)
-    for (const line of new Set(linesOf(member)))
-      if (line) owners.set(line, [...(owners.get(line) ?? []), plans.name(member.name)])
+    for (const line of new Set(linesOf(member))) if (line) appendTo(owners, line, plans.name(member.name))
 
   return [...owners].map(([line, names]) =>
     names.length === members.length ? line : texts.onlyFor({ names: format.all(names), line }),

@@ -1,6 +1,7 @@
 /** Draws the turnout of an election or a poll. */
 import { hasTurnout } from '../../../client/changes/index.ts'
 import { type ElectionFigures, summariseTurnout, turnoutOf } from '../../../client/index.ts'
+import { sumOf } from '../../../core/base/index.ts'
 import { type ElectionRecord, hasEndedWithoutResult } from '../../../core/ledger/index.ts'
 import { type ElementChild, element } from '../parts/element.ts'
 import { type ObserverLocale, pairs } from './parts.ts'
@@ -18,7 +19,7 @@ export function drawTurnoutBar(
   if (live.length === 0 || live.some(({ roll }) => roll === undefined)) return []
 
   const summaries = live.map(summariseTurnout)
-  const all = summaries.reduce((sum, { voters }) => sum + voters, 0)
+  const all = sumOf(summaries, ({ voters }) => voters)
   const voted = summaries.reduce((sum, { electronic, paper }) => sum + electronic + paper, 0)
   if (!live.some(hasTurnout)) return [element('strong', {}, texts.mayVote({ count: all }))]
   return [

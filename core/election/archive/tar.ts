@@ -19,6 +19,7 @@ import {
   ok,
   type Result,
   refuse,
+  sumOf,
 } from '../../base/index.ts'
 import { MAX_ARCHIVE_FILE_BYTES, MAX_ARCHIVE_FILES } from '../limits.ts'
 
@@ -264,7 +265,7 @@ writeAscii(BLANK, 108, '0000000\0')
 writeAscii(BLANK, 116, '0000000\0')
 writeAscii(BLANK, CHECKSUM_AT, '        ')
 writeAscii(BLANK, TYPE_AT, '0')
-const BLANK_SUM: number = BLANK.reduce((sum, byte) => sum + byte, 0)
+const BLANK_SUM: number = sumOf(BLANK)
 /** A reused buffer for the expected header. It saves an allocation for every file that is read. */
 const EXPECTED: Uint8Array = new Uint8Array(BLOCK)
 

@@ -7,6 +7,8 @@
  * wrong, each proof's commitments are recomputed and hashed instead. Both methods accept only ballots that
  * `verifyBallot` accepts.
  */
+
+import { batchesOf } from '../../base/index.ts'
 import {
   arithmetic,
   type BatchRecord,
@@ -96,9 +98,7 @@ function groupUnproven(
   const unproven = Array.from({ length: to - from }, (_, i) => from + i).filter(
     (index) => isProven[index - from] === 0,
   )
-  const groups: (readonly number[])[] = []
-  for (let at = 0; size > 0 && at < unproven.length; at += size) groups.push(unproven.slice(at, at + size))
-  return groups
+  return size > 0 ? batchesOf(unproven, size) : []
 }
 
 function proveByHints(

@@ -2,6 +2,8 @@
  * Defines the numbers and names of the audit's checks, and collects the results for each check. The meaning
  * of a check number never changes.
  */
+
+import { getOrInsert } from '../../base/index.ts'
 import { MAX_AUDIT_FAILURES } from '../limits.ts'
 import type { AuditCheck } from './report.ts'
 
@@ -58,8 +60,7 @@ export function createChecklist(): AuditChecklist {
   let ids = CHECK_IDS
 
   const fail = (id: AuditCheckId, detail: string): void => {
-    const failed = failures.get(id) ?? { details: [], count: 0 }
-    failures.set(id, failed)
+    const failed = getOrInsert(failures, id, () => ({ details: [], count: 0 }))
     failed.count += 1
     if (failed.details.length < MAX_AUDIT_FAILURES) failed.details.push(detail)
   }

@@ -3,7 +3,16 @@
  * archive, the list takes four bytes of memory per ballot (`ballot-run.ts`), and about 50 bytes for each
  * other file.
  */
-import { type CodedError, equalBytes, fromHex, ok, type Result, refuse, toHex } from '../../base/index.ts'
+import {
+  appendTo,
+  type CodedError,
+  equalBytes,
+  fromHex,
+  ok,
+  type Result,
+  refuse,
+  toHex,
+} from '../../base/index.ts'
 import { type ArchiveFile, archiveParts, nameOf } from '../archive/archive.ts'
 import { type ByteSource, TAR_BLOCK_BYTES } from '../archive/tar.ts'
 import { MAX_ARCHIVE_FILES } from '../limits.ts'
@@ -159,7 +168,7 @@ function createTable(): GrowingTable {
    * are free.
    */
   let slots = new Uint32Array(2 * FIRST_FILES)
-  const more = new Map<string, readonly number[]>()
+  const more = new Map<string, number[]>()
   const hash = (index: number): Uint8Array => hashes.subarray(HASH_BYTES * index, HASH_BYTES * (index + 1))
 
   /** Finds the slot of a file, or a free slot for it; undefined if the search takes too long. */
@@ -204,7 +213,7 @@ function createTable(): GrowingTable {
     if (slots[slot] === 0) slots[slot] = count
     else {
       const text = toHex(name)
-      more.set(text, [...(more.get(text) ?? []), count - 1])
+      appendTo(more, text, count - 1)
     }
     return 'new'
   }

@@ -3,7 +3,7 @@
  * decryption, a trustee may have put each of them in the place of a true ballot. So they are uncertain ballots:
  * the other ballots must elect the same winners, whatever these ones said.
  */
-import { toHex } from '../../base/index.ts'
+import { getOrInsert, toHex } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'
 import { countBallots, type NumbersBallot, testMargin } from '../counting/index.ts'
 import { decodeNumbers, isEncodedNumbers } from '../numbers/points.ts'
@@ -49,8 +49,7 @@ function readRegular(points: Uint8Array, answers: number): readonly NumbersBallo
   const ballots: NumbersBallot[] = []
   for (let at = 0; at < points.length; at += POINT_BYTES) {
     const point = points.subarray(at, at + POINT_BYTES)
-    const isRegular = known.get(toHex(point)) ?? isEncodedNumbers(point, answers)
-    known.set(toHex(point), isRegular)
+    const isRegular = getOrInsert(known, toHex(point), () => isEncodedNumbers(point, answers))
     if (isRegular) ballots.push(decodeNumbers(point, answers))
   }
   return ballots

@@ -10,6 +10,7 @@ import {
   type CodedError,
   fromHex,
   fromJson,
+  isObject,
   ok,
   type Result,
   refuse,
@@ -120,7 +121,7 @@ function computeChecksum({ uuid, electionHash, proofs }: FactorProofs): string {
 }
 
 function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {}
+  return isObject(value) ? (value as Record<string, unknown>) : {}
 }
 
 function parseHex(text: unknown, length: number): Uint8Array | undefined {

@@ -6,7 +6,7 @@
  * answer. Each product gives an *eighth*, a point whose eighth power is the wanted point
  * (`core/crypto/eighths.ts`). Accelerators need the eighths, and `octupled` gives the point itself.
  */
-import { fromHex } from '../../base/index.ts'
+import { fromHex, sumBigInts, sumOf } from '../../base/index.ts'
 import { eighthOf, GENERATOR, modOrder, type Point, pointsToHex, type SecretSum } from '../../crypto/index.ts'
 import type { EncodedCiphertext } from '../types.ts'
 
@@ -30,8 +30,8 @@ export function draftCiphertext(y: Point, { r, m }: EncryptionSecret): readonly 
 /** Returns the r and m of a product of ciphertexts. */
 export function addSecrets(secrets: readonly EncryptionSecret[]): EncryptionSecret {
   return {
-    r: modOrder(secrets.reduce((sum, { r }) => sum + r, 0n)),
-    m: secrets.reduce((sum, { m }) => sum + m, 0),
+    r: modOrder(sumBigInts(secrets, ({ r }) => r)),
+    m: sumOf(secrets, ({ m }) => m),
   }
 }
 

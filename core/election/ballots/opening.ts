@@ -15,6 +15,8 @@ import {
   ok,
   type Result,
   refuse,
+  splitBytes,
+  sumOf,
   toHex,
 } from '../../base/index.ts'
 import { type Random, randomScalars } from '../../crypto/index.ts'
@@ -55,7 +57,7 @@ export const DRAW_BYTES = 64
  * Returns the number of random bytes needed to encrypt a ballot. The number does not depend on the answers.
  */
 export function encryptionBytes(questions: readonly AnyQuestion[]): number {
-  return DRAW_BYTES * questions.reduce((sum, question) => sum + countDraws(question), 0)
+  return DRAW_BYTES * sumOf(questions, (question) => countDraws(question))
 }
 
 /**
@@ -68,7 +70,7 @@ function countDraws(question: AnyQuestion): number {
   const statements = isLists(question)
     ? layOutLists(question.answers.map((list) => list.length)).statements
     : listAnswerStatements(question)
-  const branches = statements.reduce((sum, statement) => sum + statement.branches.length, 0)
+  const branches = sumOf(statements.map(({ branches }) => branches.length))
   return choiceCount(question) + 2 * branches + (isLists(question) ? 3 : 0)
 }
 
@@ -133,10 +135,7 @@ export function verifyOpening(
 }
 
 function collectDraws(randomness: Uint8Array): ReadonlySet<string> {
-  const draws = new Set<string>()
-  for (let at = 0; at < randomness.length; at += DRAW_BYTES)
-    draws.add(toHex(randomness.subarray(at, at + DRAW_BYTES)))
-  return draws
+  return new Set(splitBytes(randomness, DRAW_BYTES).map(toHex))
 }
 
 type AnyAnswers = Pick<AnyBallot, 'answers'>

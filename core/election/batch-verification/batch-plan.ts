@@ -18,6 +18,7 @@ import {
   assert,
   bigEndian,
   concatAll,
+  getOrInsert,
   LruMap,
   memoize,
   toBase64,
@@ -120,8 +121,7 @@ export function planBallots(election: Election, encode: EncodeRecord): BallotPla
   const form = extractForm(election)
   const templates = getTemplates(encode)
   const key = JSON.stringify(form)
-  const template = templates.get(key) ?? createTemplate(form, encode)
-  templates.set(key, template)
+  const template = getOrInsert(templates, key, () => createTemplate(form, encode))
 
   const bytes = encode({ ...template.ballot, uuid: election.uuid, electionHash: election.hash })
   assert(

@@ -8,7 +8,7 @@
  * If a ballot passes the batch check, `verifyBallot` would accept it. A ballot that fails the batch check may
  * still be valid; only `verifyBallot` decides that.
  */
-import { assert, ok, type Result } from '../../base/index.ts'
+import { assert, getOrInsert, ok, type Result } from '../../base/index.ts'
 import {
   type BatchGroup,
   type BatchRecord,
@@ -192,8 +192,11 @@ function groupCandidates(sent: readonly SentBallot[]): Iterable<Candidates> {
     const plan = ballotPlan(election)
     if (accelerator.length !== plan.points * COORDINATES_BYTES || !isRecord(plan, encoded)) continue
 
-    const candidates = byElection.get(election) ?? { plan, key: election.publicKey, records: [] }
-    byElection.set(election, candidates)
+    const candidates = getOrInsert(byElection, election, () => ({
+      plan,
+      key: election.publicKey,
+      records: [],
+    }))
     candidates.records.push({ index, bytes: encoded, eighths: accelerator })
   }
   return byElection.values()

@@ -10,6 +10,8 @@
  * currency, counts again, and repeats. The last count before the first one that overspends is the result.
  * All arithmetic is exact. A ballot that is blank or has only withdrawn projects gets no share.
  */
+
+import { sumBigInts, sumOf } from '../../base/index.ts'
 import { type BallotGroup, remainingAnswers } from './ballots.ts'
 import { compareFractions } from './fraction.ts'
 import { tieOrderOf } from './ties.ts'
@@ -75,7 +77,7 @@ export function countEqualShares(
   const count = prepareCount(ballots, settings)
   const eligible = count.projects.map(({ number }) => number)
   const fits = (projects: readonly number[]): boolean =>
-    projects.reduce((sum, project) => sum + costs[project]!, 0) <= amount
+    sumOf(projects, (project) => costs[project]!) <= amount
   // If all projects fit together, no count of Add1 would ever overspend.
   if (eligible.length === 0 || (raise !== undefined && fits(eligible))) return { funded: eligible, ties: [] }
 
@@ -209,5 +211,5 @@ function computeBid(count: Count, project: Project, unit: bigint): Bid | undefin
 }
 
 function countPeople(voters: readonly Voters[]): bigint {
-  return voters.reduce((sum, { count }) => sum + count, 0n)
+  return sumBigInts(voters, ({ count }) => count)
 }

@@ -6,6 +6,8 @@
  * differ. With an even number of ballots there are two middle grades. Balinski and Laraki take the worse one.
  * Belenios takes the better one, which can lead to a different winner.
  */
+
+import { sumOf } from '../../base/index.ts'
 import { remainingAnswers, sortBallots } from './ballots.ts'
 import { fillSeats, groupByRank } from './ties.ts'
 import type { MethodSettings, NumbersBallot, RankedOutcome } from './types.ts'
@@ -76,7 +78,7 @@ function* iterateMiddles(
   middle: GradeSettings['middle'],
 ): Generator<number, undefined> {
   const left = [...counts]
-  for (let ballots = counts.reduce((sum, count) => sum + count, 0); ballots > 0; ballots--) {
+  for (let ballots = sumOf(counts); ballots > 0; ballots--) {
     let before = middle === 'worse' ? Math.floor(ballots / 2) : Math.ceil(ballots / 2) - 1
     const index = left.findIndex((count) => {
       before -= count

@@ -5,6 +5,8 @@
  * an upper bound. If the bounds allow several elections or exclusions, it follows each. An instant runoff has
  * the winner of STV with one seat.
  */
+
+import { sumOf } from '../../base/index.ts'
 import type { BallotGroup } from './ballots.ts'
 import { MAX_ROUND_STEPS } from './limits.ts'
 import type { BallotUncertainty, CountMargin, CountOutcome } from './types.ts'
@@ -121,8 +123,7 @@ function boundVotes({ piles }: Stage, { tooMany, tooFew }: BallotUncertainty): V
   }
 
   return (...answers) => {
-    const sum = (votes: readonly number[]): number =>
-      answers.reduce((total, answer) => total + (votes[answer] ?? 0), 0)
+    const sum = (votes: readonly number[]): number => sumOf(answers, (answer) => votes[answer] ?? 0)
     return { min: Math.max(0, sum(lower) - tooMany * UNIT), max: sum(upper) + tooFew * UNIT }
   }
 }

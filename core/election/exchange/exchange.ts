@@ -26,7 +26,7 @@
  *   fail. A trustee that acts just before each deadline is not blamed.
  * - A voter who is alone in a group can force a reserve, which delays the roll.
  */
-import { bigEndian, equalBytes } from '../../base/index.ts'
+import { bigEndian, equalBytes, isObject } from '../../base/index.ts'
 import { encodePoint, encodePoints, IDENTITY, POINT_BYTES, type Point, sha256 } from '../../crypto/index.ts'
 import { parseJson } from '../formats/json.ts'
 import { MAX_EXTRA_LENGTH, MAX_TOTAL_WEIGHT } from '../limits.ts'
@@ -90,7 +90,7 @@ export function exchangeIn(questions: readonly AnyQuestion[]): ExchangeTerms | u
   if (question === undefined || others.length > 0 || !isNumbers(question)) return undefined
   const { answers, extra } = question
   const json = extra === undefined ? undefined : parseJson(extra, MAX_EXTRA_LENGTH)
-  if (answers.length !== 1 || typeof json !== 'object' || json === null) return undefined
+  if (answers.length !== 1 || !isObject(json)) return undefined
 
   const { type, election, weight, group, groups, reserve, large } = json as Readonly<Record<string, unknown>>
   const isKnown =

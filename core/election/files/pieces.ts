@@ -1,11 +1,9 @@
 /** Cuts files into the pieces in which they travel, and names them by the hashes of these pieces. */
-import { sha256Hex } from '../../base/index.ts'
+import { sha256Hex, splitBytes } from '../../base/index.ts'
 import { type FileReference, PIECE_BYTES } from '../rules/index.ts'
 
 export function piecesOf(file: Uint8Array): readonly Uint8Array[] {
-  return Array.from({ length: Math.ceil(file.length / PIECE_BYTES) }, (_, i) =>
-    file.subarray(i * PIECE_BYTES, (i + 1) * PIECE_BYTES),
-  )
+  return splitBytes(file, PIECE_BYTES)
 }
 
 export function referenceTo(file: Uint8Array): FileReference {

@@ -6,7 +6,16 @@
  * A parsed ballot therefore omits this field, and the writer recomputes it. JSON with a wrong `hash` is
  * refused as not canonical.
  */
-import { type CodedError, equalBytes, ok, type Result, refuse, toBase64, utf8 } from '../../base/index.ts'
+import {
+  type CodedError,
+  equalBytes,
+  isObject,
+  ok,
+  type Result,
+  refuse,
+  toBase64,
+  utf8,
+} from '../../base/index.ts'
 import { POINT_BYTES, sha256 } from '../../crypto/index.ts'
 import { MAX_BALLOT_JSON, MAX_CHOICES, MAX_QUESTIONS, MAX_UUID_LENGTH } from '../limits.ts'
 import {
@@ -255,7 +264,7 @@ function findUnsupportedAnswer(json: unknown): 'Lists' | 'NonHomomorphic' | unde
   const answers = (json as { readonly answers?: unknown } | null | undefined)?.answers
   if (!Array.isArray(answers)) return undefined
   for (const answer of answers) {
-    if (typeof answer !== 'object' || answer === null) continue
+    if (!isObject(answer)) continue
     if (Object.hasOwn(answer, 'list_proofs')) return 'Lists'
     if (Object.hasOwn(answer, 'proof')) return 'NonHomomorphic'
   }

@@ -17,7 +17,7 @@
  * lower case. All other characters are unescaped, including `/`, U+2028 and characters outside the Basic
  * Multilingual Plane. A lone surrogate has no UTF-8 form and is refused.
  */
-import { type CodedError, jsonOf, ok, type Result, refuse } from '../../base/index.ts'
+import { type CodedError, isObject, jsonOf, ok, type Result, refuse } from '../../base/index.ts'
 
 export interface JsonCursor {
   readonly text: string
@@ -295,7 +295,7 @@ export function objectShape<F extends Fields>(fields: F): Shape<ObjectOf<F>> {
 
   return shapeOf({
     arrange: (json) => {
-      if (typeof json !== 'object' || json === null || Array.isArray(json)) return json
+      if (!isObject(json) || Array.isArray(json)) return json
       const object = json as Readonly<Record<string, unknown>>
       const known = declared.filter(({ key }) => Object.hasOwn(object, key))
       return {

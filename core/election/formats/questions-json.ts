@@ -6,7 +6,7 @@
  * able to answer a draft's questions. For example, each list in a `Lists` question needs a candidate, because
  * voters choose a list and at least one of its candidates.
  */
-import { type CodedError, type Result, refuse } from '../../base/index.ts'
+import { type CodedError, isObject, type Result, refuse } from '../../base/index.ts'
 import { MAX_CHOICES, MAX_EXTRA_LENGTH, MAX_NUMBERS, MAX_QUESTIONS, MAX_TEXT_LENGTH } from '../limits.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../question-types.ts'
 import {
@@ -61,7 +61,7 @@ function anyQuestionShape(): Shape<AnyQuestion> {
 
   return shapeOf<AnyQuestion>({
     arrange: (json) => {
-      const type = typeof json === 'object' && json !== null && 'type' in json ? json.type : undefined
+      const type = isObject(json) && 'type' in json ? json.type : undefined
       if (type === 'Lists') return lists.arrange(json)
       return (type === 'NonHomomorphic' ? numbers : homomorphic).arrange(json)
     },

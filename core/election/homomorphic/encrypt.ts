@@ -2,6 +2,8 @@
  * Encrypts the answer to a homomorphic question, and proves that the answer is allowed (specification
  * 4.11.1).
  */
+
+import { sumOf } from '../../base/index.ts'
 import {
   multiplySecrets,
   octupled,
@@ -23,7 +25,7 @@ export function findChoicesError(question: Question, answer: readonly number[]):
     return `${answer.length} numbers for ${choices} choices${question.blank ? ', blank first' : ''}`
   if (!answer.every((value) => value === 0 || value === 1)) return 'every choice is 0 or 1'
 
-  const chosen = answer.slice(firstCounted(question)).reduce<number>((sum, value) => sum + value, 0)
+  const chosen = sumOf(answer.slice(firstCounted(question)))
   if (question.blank && answer[0] === 1) return chosen === 0 ? undefined : 'a blank vote has no other choice'
   return chosen >= question.min && chosen <= question.max
     ? undefined

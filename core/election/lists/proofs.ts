@@ -7,6 +7,8 @@
  * and finally a neutral ciphertext. With this order, every sum covers a contiguous range. If a list has no
  * candidates, the neutral ciphertext serves as the sum of its candidates.
  */
+
+import { sumOf } from '../../base/index.ts'
 import type { CiphertextEquation, CiphertextGroup, EncodedPair } from '../../crypto/index.ts'
 import { encodePoint, IDENTITY } from '../../crypto/index.ts'
 import { buildIntervalPrefix, buildS } from '../homomorphic/proofs.ts'
@@ -43,7 +45,7 @@ export interface ListsLayout {
 
 export function layOutLists(lengths: readonly number[]): ListsLayout {
   const lists = lengths.length
-  const count = lengths.reduce((sum, length) => sum + length, 0)
+  const count = sumOf(lengths)
   let next = lists
   const ranges = lengths.map((length): readonly [number, number] => {
     const from = next

@@ -15,6 +15,7 @@ import {
   ok,
   type Result,
   refuse,
+  sumOf,
   toBigEndian,
 } from '../../base/index.ts'
 import { ORDER, POINT_BYTES } from '../../crypto/index.ts'
@@ -112,7 +113,7 @@ export function decodeLongDecryption(
   bytes: Uint8Array,
   lengths: readonly number[],
 ): Result<PartialDecryption, CodedError<'decryption-malformed'>> {
-  const expected = decryptionBytes(lengths.reduce((sum, length) => sum + length, 0))
+  const expected = decryptionBytes(sumOf(lengths))
   if (bytes.length !== expected)
     return refuse('decryption-malformed', `${bytes.length} bytes, and the ciphertexts need ${expected}`)
 

@@ -3,7 +3,7 @@
  * and big-endian scalars of 32 bytes each. The functions that return `StoredBytes` copy nothing until it is
  * read.
  */
-import { assert, bigEndian, concatAll } from '../../base/index.ts'
+import { assert, bigEndian, concatAll, sumOf } from '../../base/index.ts'
 import { MAX_BULK_PAIRS, ORDER } from '../../crypto/index.ts'
 
 /** Bytes that can be read in any order, such as a `Uint8Array` or a file. They must not change. */
@@ -63,7 +63,7 @@ export function equalParts(stored: StoredBytes, count: number): readonly StoredB
 
 export function joined(parts: readonly StoredBytes[]): StoredBytes {
   return {
-    length: parts.reduce((sum, { length }) => sum + length, 0),
+    length: sumOf(parts, ({ length }) => length),
     subarray: (from, to) => {
       const pieces: Uint8Array[] = []
       let start = 0

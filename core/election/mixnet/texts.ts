@@ -2,7 +2,7 @@
  * Writes Belenios' JSON of flat tallies, shuffles, decryptions and results in chunks of UTF-8. The bytes are
  * those of `shuffle.ts` and `formats/tally-json.ts`. Each text can be read any number of times.
  */
-import { bigEndian, toHex, utf8 } from '../../base/index.ts'
+import { bigEndian, sumOf, toHex, utf8 } from '../../base/index.ts'
 import { naturalShape } from '../formats/json-values.ts'
 import { byList } from '../formats/rows.ts'
 import { MAX_TOTAL_WEIGHT } from '../limits.ts'
@@ -96,8 +96,7 @@ export function decryptionText(
 }
 
 export function resultText(questions: Questions, { counts, votes }: FlatResult): Iterable<Uint8Array> {
-  const ballots =
-    votes.length / questions.filter(isNumbers).reduce((sum, { answers }) => sum + answers.length, 0)
+  const ballots = votes.length / sumOf(questions.filter(isNumbers), ({ answers }) => answers.length)
   const natural = naturalShape(MAX_TOTAL_WEIGHT)
 
   let end = 0

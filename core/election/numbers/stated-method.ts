@@ -25,6 +25,8 @@
  * Validators use {@link statedMethod} to check an election's rules. So a change in what it accepts, such as a
  * new method, needs a new protocol version.
  */
+
+import { isObject } from '../../base/index.ts'
 import type { CountingMethod, CountSettings } from '../counting/index.ts'
 import { parseJson } from '../formats/json.ts'
 import { MAX_EXTRA_LENGTH } from '../limits.ts'
@@ -63,7 +65,7 @@ const MAX_POINTS = 255
  */
 export function statedMethod({ answers, extra }: NumbersQuestion): StatedMethod | undefined {
   const json = extra === undefined ? undefined : parseJson(extra, MAX_EXTRA_LENGTH)
-  if (typeof json !== 'object' || json === null) return undefined
+  if (!isObject(json)) return undefined
 
   const stated = json as Readonly<Record<string, unknown>>
   const method = (Object.keys(NAMES) as CountingMethod[]).find(

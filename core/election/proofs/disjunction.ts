@@ -19,7 +19,7 @@
  * response, and this code draws w, which gives the same distribution. So true and false branches perform the
  * same operations on secret scalars.
  */
-import { toHex } from '../../base/index.ts'
+import { sumBigInts, toHex } from '../../base/index.ts'
 import {
   eighthOf,
   GENERATOR,
@@ -75,7 +75,7 @@ export function draftDisjunction(
       ],
     ]),
     complete: (hashed) => {
-      const simulated = branches.reduce((sum, { challenge }) => sum + challenge, 0n)
+      const simulated = sumBigInts(branches, ({ challenge }) => challenge)
       const trueChallenge = modOrder(hashToScalar(hashed) - simulated)
       return branches.map(({ r, w, challenge: drafted }, j) => {
         const challenge = j === i ? trueChallenge : drafted

@@ -1,4 +1,6 @@
 /** Computes with the amounts of a budget. They can have two decimal places, so it adds whole cents. */
+
+import { sumOf } from '../../base/index.ts'
 import type { BudgetRule } from './types.ts'
 
 type Amounts = Pick<BudgetRule, 'amount' | 'costs'>
@@ -21,5 +23,5 @@ export function leftAfter(rule: Amounts, projects: readonly number[]): number {
 function addExactly(amounts: readonly number[]): number {
   // Whole amounts can be too large to be counted in cents.
   const scale = amounts.every(Number.isInteger) ? 1 : 100
-  return amounts.reduce((sum, amount) => sum + Math.round(amount * scale), 0) / scale
+  return sumOf(amounts, (amount) => Math.round(amount * scale)) / scale
 }

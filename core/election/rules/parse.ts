@@ -5,6 +5,7 @@
  * Validators run these checks on each draft. Any change of what they accept needs a new protocol version.
  */
 import type { CodedError, Result } from '../../base/index.ts'
+import { isObject } from '../../base/index.ts'
 import { checkedJson, list, object, oneOf, text, throwJsonError, wholeNumber } from '../../base/json/index.ts'
 import { MISTAKES } from '../counting/preferences.ts'
 import { statedMethod } from '../numbers/stated-method.ts'
@@ -69,7 +70,7 @@ export function requireRules(json: unknown, questions: readonly AnyQuestion[]): 
 }
 
 function requireRule(json: unknown, where: string, question: AnyQuestion): QuestionRule {
-  const kind = typeof json === 'object' && json !== null && 'kind' in json ? json.kind : undefined
+  const kind = isObject(json) && 'kind' in json ? json.kind : undefined
   switch (oneOf(kind, `${where}, kind`, KINDS)) {
     case 'none':
       object(json, where, ['kind'])
@@ -222,7 +223,7 @@ function requireThreshold(fields: Fields, where: string, question: AnyQuestion):
 }
 
 function requireBase(json: unknown, where: string): StatedBase {
-  if (typeof json !== 'object' || json === null) return oneOf(json, where, BASES)
+  if (!isObject(json)) return oneOf(json, where, BASES)
   const { counts, plus } = object(json, where, ['counts', 'plus'])
   return statedBase(
     oneOf(counts, `${where}, counts`, ['ballots', 'votes-per-seat']),

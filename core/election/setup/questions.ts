@@ -10,7 +10,7 @@
  * This module refuses the other two question types, `NonHomomorphic` and `Lists` (4.9.2, 4.9.3).
  * `core/election/formats/questions-json.ts` reads all types.
  */
-import { type CodedError, ok, type Result, refuse } from '../../base/index.ts'
+import { type CodedError, isObject, ok, type Result, refuse, sumOf } from '../../base/index.ts'
 import {
   arrayShape,
   booleanShape,
@@ -76,7 +76,7 @@ export function parseQuestions(json: unknown): Result<readonly Question[], Quest
 
 /** Puts a question's fields in the order of the specification, with unknown fields last. */
 function orderFields(question: unknown): unknown {
-  if (typeof question !== 'object' || question === null || Array.isArray(question)) return question
+  if (!isObject(question) || Array.isArray(question)) return question
   const fields = Object.entries(question)
   const known = Object.keys(QUESTION_FIELDS).flatMap((name) => fields.filter(([key]) => key === name))
   return Object.fromEntries([...known, ...fields])
@@ -160,7 +160,7 @@ export function checkQuestionLimits<Q extends { readonly answers: readonly unkno
   const empty = questions.findIndex(({ answers }) => answers.length === 0)
   if (empty >= 0) return refuse('questions-invalid', `question ${empty + 1} has no answers`)
 
-  const choices = questions.reduce((sum, question) => sum + costOf(question), 0)
+  const choices = sumOf(questions, (question) => costOf(question))
   return choices > MAX_CHOICES
     ? refuse('questions-invalid', `${choices} choices over all questions, at most ${MAX_CHOICES}`)
     : ok(questions)
@@ -170,7 +170,7 @@ export function checkQuestionLimits<Q extends { readonly answers: readonly unkno
 export function findUnsupportedQuestion(questions: unknown): string | undefined {
   if (!Array.isArray(questions)) return undefined
   for (const [index, question] of questions.entries()) {
-    if (typeof question !== 'object' || question === null || !Object.hasOwn(question, 'type')) continue
+    if (!isObject(question) || !Object.hasOwn(question, 'type')) continue
     const { type } = question as { readonly type: unknown }
     const name = type === 'Lists' || type === 'NonHomomorphic' ? type : 'unknown'
     return `question ${index + 1} is of type ${name}; only homomorphic questions are supported`

@@ -7,7 +7,7 @@
  * up. If there are no ballots, every ciphertext is a pair of neutral elements, as in the official Belenios
  * tool (found by running the tool).
  */
-import { assert, type CodedError, concatAll, ok, type Result, refuse } from '../../base/index.ts'
+import { assert, type CodedError, concatAll, ok, type Result, refuse, sumOf } from '../../base/index.ts'
 import {
   arithmetic,
   decodePoint,
@@ -125,7 +125,7 @@ export function decodeTally(
   questions: readonly AnyQuestion[],
   bytes: Uint8Array,
 ): Result<EncryptedTally, CodedError<'tally-malformed'>> {
-  const expected = 2 * POINT_BYTES * questions.reduce((sum, question) => sum + choiceCount(question), 0)
+  const expected = 2 * POINT_BYTES * sumOf(questions, (question) => choiceCount(question))
   if (bytes.length !== expected)
     return refuse('tally-malformed', `a tally of ${expected} bytes has ${bytes.length}`)
 

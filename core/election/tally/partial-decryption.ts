@@ -10,7 +10,7 @@
  * (T19). The hash does not cover the factor, so a false factor can pass this module's checks. If an election
  * has safeguards, the ledger therefore also requires `../proofs/factor-proof.ts`.
  */
-import { assert, type CodedError, memoize, ok, type Result } from '../../base/index.ts'
+import { assert, type CodedError, memoize, ok, type Result, sumOf } from '../../base/index.ts'
 import {
   arithmetic,
   decodePoint,
@@ -139,7 +139,7 @@ export function* findDecryptionFaults(
   }
 
   const prefix = buildDecryptionPrefix(election, publicKey)
-  const count = ciphertexts.reduce((sum, length) => sum + length, 0)
+  const count = sumOf(ciphertexts)
   for (const chunk of chunksOf(count, VERIFIED_AT_ONCE)) {
     const chunkStatements = statements(chunk)
     const commitments = arithmetic().powerCommitments(publicKey, chunkStatements)

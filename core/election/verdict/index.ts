@@ -4,5 +4,5 @@ export { apportionSeats, type ListSeats, type ListsVerdict, type ListVotes } fro
 export { type SummedVotes, verdictStands } from './margins.ts'
 export { decideMotion, type MotionVerdict } from './motion.ts'
 export { electAnswers, type SeatsVerdict } from './seats.ts'
-export { type BaseTotals, hurdlesOf, type MajorityHurdle, neededFor, sizeOf, sumOf } from './shares.ts'
+export { type BaseTotals, hurdlesOf, type MajorityHurdle, neededFor, sizeOf } from './shares.ts'
 export { compareVotes, groupByVotes, type SeatTie } from './ties.ts'

@@ -7,8 +7,10 @@
  *
  * A list in an open tie for a seat has no substitutes yet.
  */
+
+import { sumBigInts } from '../../base/index.ts'
 import type { ListsRule } from '../rules/index.ts'
-import { type MajorityHurdle, sumOf } from './shares.ts'
+import type { MajorityHurdle } from './shares.ts'
 import {
   compareVotes,
   groupByVotes,
@@ -107,7 +109,7 @@ function apportionUpTo(
 }
 
 function apportion(rule: ListsRule & WithLot, votes: readonly bigint[]): SeatAssignment {
-  const total = sumOf(votes)
+  const total = sumBigInts(votes)
   if (total === 0n) return { seated: [] }
   if (rule.method !== 'largest-remainder')
     return seatGroups(iterateHighestQuotients(votes, rule.method === 'dhondt' ? 1n : 2n), rule.seats, rule)

@@ -8,6 +8,8 @@
  * each ballot has one vote and each base counts ballots. Otherwise it can refuse a close verdict that would
  * hold. Declared results depend on its answers, so a sharper test needs a new protocol version.
  */
+
+import { sumBigInts } from '../../base/index.ts'
 import {
   abstentionsOf,
   type BudgetRule,
@@ -20,7 +22,7 @@ import {
 import { fundProjects } from './budget.ts'
 import { apportionSeats, type ListVotes } from './lists.ts'
 import { electAnswers } from './seats.ts'
-import { type BaseTotals, type MajorityHurdle, sizeOf, sumOf } from './shares.ts'
+import { type BaseTotals, type MajorityHurdle, sizeOf } from './shares.ts'
 
 /** The votes on a question. `lists` has each answer or list, with no votes if it cannot win. */
 export interface SummedVotes {
@@ -68,7 +70,7 @@ export function verdictStands(rule: QuestionRule, votes: UncertainVotes): boolea
 }
 
 function boundVotes(index: number, votes: UncertainVotes, of: (votes: SummedVotes) => bigint): Range {
-  const lost = sumOf(votes.surpluses.map((part) => smaller(part.tooMany, of(part))))
+  const lost = sumBigInts(votes.surpluses.map((part) => smaller(part.tooMany, of(part))))
   return { index, min: of(votes) - lost, max: of(votes) + votes.tooFew }
 }
 
@@ -110,7 +112,7 @@ function boundMargin(
     sizeWithBallot([], { invalid: 1n }),
   ].reduce((max, size) => (size > max ? size : max))
 
-  const othersLost = sumOf(
+  const othersLost = sumBigInts(
     surpluses.map((part) =>
       smaller(part.tooMany * forOthers, size(part.totals) - forAnswer * part.totals.votes[answer]!),
     ),
@@ -190,9 +192,9 @@ function apportionmentStands(rule: ListsRule, votes: UncertainVotes, sharing: re
 /** Bounds the sum of the votes of those lists that reach the threshold. */
 function boundTotal(running: readonly Prospect[], votes: UncertainVotes): Omit<Range, 'index'> {
   const sum = (lists: readonly Prospect[]): bigint =>
-    sumOf(lists.map(({ index }) => votes.lists[index]!.votes))
+    sumBigInts(lists.map(({ index }) => votes.lists[index]!.votes))
   const perBallot = BigInt(votes.totals.question.max ?? 1)
-  const tooMany = sumOf(votes.surpluses.map((part) => part.tooMany))
+  const tooMany = sumBigInts(votes.surpluses.map((part) => part.tooMany))
   return {
     min: sum(running.filter(({ mustQualify }) => mustQualify)) - tooMany * perBallot,
     max: sum(running) + votes.tooFew * perBallot,

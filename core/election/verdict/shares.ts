@@ -1,4 +1,6 @@
 /** Turns the shares that rules demand into numbers of votes. */
+
+import { sumBigInts } from '../../base/index.ts'
 import {
   abstentionsOf,
   BASE_PARTS,
@@ -44,9 +46,9 @@ export function sizeOf(stated: StatedBase, rule: QuestionRule, totals: BaseTotal
   if (counts === 'eligible') return { of: eligible, per: 1 }
 
   const isSingle = (question.max ?? 1) <= 1
-  const abstentions = sumOf(abstentionsOf(rule, question).map((answer) => votes[answer]!))
+  const abstentions = sumBigInts(abstentionsOf(rule, question).map((answer) => votes[answer]!))
   // An empty ballot is a blank one that is not marked as such.
-  const blank = isSingle ? subtractParts(ballots, [invalid, sumOf(votes)]) : totals.blank
+  const blank = isSingle ? subtractParts(ballots, [invalid, sumBigInts(votes)]) : totals.blank
   const parts = { abstentions, blank, invalid }
   if (counts === 'ballots' && (!isSingle || plus.includes('blank'))) {
     const leftOut = BASE_PARTS.filter((part) => !plus.includes(part)).map((part) => parts[part])
@@ -55,7 +57,7 @@ export function sizeOf(stated: StatedBase, rule: QuestionRule, totals: BaseTotal
   }
 
   const per = counts === 'votes-per-seat' && 'seats' in rule ? rule.seats : 1
-  let of = sumOf(votes) - abstentions
+  let of = sumBigInts(votes) - abstentions
   for (const part of plus) {
     const size = parts[part]
     if (size === undefined) return undefined
@@ -68,7 +70,9 @@ function subtractParts(
   whole: bigint | undefined,
   parts: readonly (bigint | undefined)[],
 ): bigint | undefined {
-  return whole !== undefined && parts.every((part) => part !== undefined) ? whole - sumOf(parts) : undefined
+  return whole !== undefined && parts.every((part) => part !== undefined)
+    ? whole - sumBigInts(parts)
+    : undefined
 }
 
 /**
@@ -90,9 +94,4 @@ export function hurdlesOf(rule: QuestionRule, totals: BaseTotals): readonly Majo
     return { ...majority, ...size, needed }
   })
   return hurdles.every((hurdle) => hurdle !== undefined) ? hurdles : undefined
-}
-
-/** Adds up votes or amounts. */
-export function sumOf(values: readonly bigint[]): bigint {
-  return values.reduce((sum, value) => sum + value, 0n)
 }

@@ -12,6 +12,7 @@ import {
   ok,
   type Result,
   refuse,
+  sumOf,
 } from '../../base/index.ts'
 import {
   encodePoints,
@@ -46,7 +47,7 @@ export function randomBase58(random: Random, length: number): string {
 }
 
 const GROUPS = [5, 6, 5, 6]
-const CHARACTERS = GROUPS.reduce((sum, length) => sum + length, 0)
+const CHARACTERS = sumOf(GROUPS)
 const CREDENTIAL = new RegExp(`^${GROUPS.map((length) => `[${BASE58}]{${length}}`).join('-')}$`)
 
 /** Draws a new private credential of 128 bits: `XXXXX-XXXXXX-XXXXX-XXXXXX`. */

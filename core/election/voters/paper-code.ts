@@ -7,7 +7,15 @@
  * the election and the polling station, so a code made for one station is invalid at every other station.
  * Belenios has no such codes.
  */
-import { type CodedError, fromBase64, ok, type Result, refuse, toBase64, toHex } from '../../base/index.ts'
+import {
+  type CodedError,
+  fromBase64Url,
+  ok,
+  type Result,
+  refuse,
+  toBase64Url,
+  toHex,
+} from '../../base/index.ts'
 import { decodePoint, POINT_BYTES, type Random } from '../../crypto/index.ts'
 import { decodeProof, encodeProof, PROOF_BYTES } from '../formats/compact.ts'
 import { proveKnowledge, verifyKnowledge } from '../proofs/schnorr.ts'
@@ -108,13 +116,4 @@ export function parsePaperCode(copied: string): Result<PaperCode, CodedError<'pa
     'paper-code-invalid',
     `a code for voting on paper has the form ${PREFIX}UUID/CREDENTIAL/PROOF`,
   )
-}
-
-function toBase64Url(bytes: Uint8Array): string {
-  return toBase64(bytes).replaceAll('+', '-').replaceAll('/', '_')
-}
-
-function fromBase64Url(text: string | undefined, length: number): Uint8Array | undefined {
-  if (text === undefined || /[+/=]/.test(text)) return undefined
-  return fromBase64(text.replaceAll('-', '+').replaceAll('_', '/'), length)
 }

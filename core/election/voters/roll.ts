@@ -20,6 +20,7 @@ import {
   type Result,
   refuse,
   runningSha256,
+  sumBigInts,
   toHex,
   utf8,
 } from '../../base/index.ts'
@@ -74,7 +75,7 @@ export function flatRoll(entries: readonly RollEntry[], isWeighted: boolean): Fl
   return {
     voters: sorted.length,
     isWeighted,
-    totalWeight: sorted.reduce((sum, { weight }) => sum + weight, 0n),
+    totalWeight: sumBigInts(sorted, ({ weight }) => weight),
     credentials: concatAll(sorted.map(({ credential }) => credential)),
     weights: Float64Array.from(sorted, ({ weight }) => Number(weight)),
   }

@@ -7,7 +7,7 @@
  * weight). A Schnorr proof then shows that the author knows the secret behind the sum of these products.
  * Without the weights, a forger could choose one credential that cancels all the others in the sum.
  */
-import { concatAll, toHex } from '../../base/index.ts'
+import { batchesOf, concatAll, toHex } from '../../base/index.ts'
 import {
   arithmetic,
   IDENTITY,
@@ -70,8 +70,8 @@ export function verifySeal(register: SealedRegister, seal: Uint8Array): boolean 
   const { lines } = register
   const digest = hashRegister(register)
   let key = IDENTITY
-  for (let from = 0; from < lines.length; from += POINTS_AT_ONCE) {
-    const credentials = lines.slice(from, from + POINTS_AT_ONCE).map(({ credential }) => credential)
+  for (const batch of batchesOf(lines, POINTS_AT_ONCE)) {
+    const credentials = batch.map(({ credential }) => credential)
     const weights = credentials.map((credential) => deriveWeight(digest, credential))
     const part = arithmetic().sumOfMultiples(concatAll(credentials), weights)
     if (part === undefined) return false

@@ -31,7 +31,7 @@
  * - A voter with a rare weight can get a victim to vote with that voter's code, and read the victim's choice
  *   in the result.
  */
-import { assert } from '../../base/index.ts'
+import { assert, sumOf } from '../../base/index.ts'
 
 export interface WeightGroup {
   readonly weight: number
@@ -151,7 +151,7 @@ function countReadable(groups: readonly WeightGroup[], ways: number): number {
  * of voting that give this total.
  */
 function countReadableAt(groups: readonly WeightGroup[], ways: Uint32Array, chances: Float64Array): number {
-  const chance = ways.reduce((sum, way) => sum + chances[way]!, 0)
+  const chance = sumOf(ways, (way) => chances[way]!)
   let readable = 0
   let stride = 1
   for (const { voters } of groups) {
@@ -265,7 +265,7 @@ export function coarserWeights(
   const heaviest = groups.at(-1)?.weight ?? 0
   if (groups.length < 2 || !isTooReadable(readable)) return undefined
 
-  const voters = groups.reduce((sum, group) => sum + group.voters, 0)
+  const voters = sumOf(groups, (group) => group.voters)
   const enough = Math.max(FEW_VOTES, readableVotes([{ weight: 1, voters }]) * 1.5)
   for (let power = 1; power <= heaviest; power *= 10)
     for (const step of [2 * power, 5 * power, 10 * power]) {
@@ -304,7 +304,7 @@ function listChanges(
 ): CoarserWeights['changes'] {
   assert(groups.length === rounded.length, 'every weight is rounded')
   const sumWeights = (weighted: readonly WeightGroup[]): number =>
-    weighted.reduce((sum, { weight, voters }) => sum + weight * voters, 0)
+    sumOf(weighted, ({ weight, voters }) => weight * voters)
   const before = sumWeights(groups)
   const after = sumWeights(rounded)
   return groups.map(({ weight, voters }, i) => ({

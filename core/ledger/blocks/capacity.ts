@@ -1,6 +1,6 @@
 /** Checks the size, the cost and the order of a block's transactions. */
 
-import { compareBytes, ok, type Result, refuse } from '../../base/index.ts'
+import { addTo, compareBytes, ok, type Result, refuse } from '../../base/index.ts'
 import { rulesOfKind } from '../kinds/kinds.ts'
 import * as limits from '../limits.ts'
 import { applies } from '../protocol-version.ts'
@@ -56,8 +56,7 @@ export function blockRoom(state?: State): BlockRoom {
     count += 1
     bytes += encoded.length + limits.TRANSACTION_OVERHEAD_BYTES
     points += costOf(transaction)
-    if (transaction.kind === 'ceremonyKey')
-      ceremonyKeyCounts.set(transaction.uuid, (ceremonyKeyCounts.get(transaction.uuid) ?? 0) + 1)
+    if (transaction.kind === 'ceremonyKey') addTo(ceremonyKeyCounts, transaction.uuid)
     return true
   }
   return { fits, takes }

@@ -8,6 +8,7 @@ import {
   assert,
   copyWith,
   equalBytes,
+  getOrInsert,
   isSameValue,
   ok,
   type Result,
@@ -145,8 +146,7 @@ function createTallyChangeCollector(
   { inputs, counted }: BlockWorkspace,
   { index }: ElectionEntry,
 ): TallyChanges {
-  const changes = counted.get(index) ?? []
-  counted.set(index, changes)
+  const changes = getOrInsert(counted, index, () => [])
 
   const addStoredBallot = (id: Uint8Array, weight: bigint): void => {
     const ballot = inputs.ballots.get(toHex(id))

@@ -8,7 +8,7 @@
  * three times as fast.
  */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
-import { assert } from '../../base/index.ts'
+import { appendTo, assert } from '../../base/index.ts'
 import { MAX_BLOCK_TRANSACTIONS, MAX_TRANSACTION_BYTES } from '../limits.ts'
 import { encodeSszLengthChunk, hashLevel, hashPair, ROOT_BYTES } from '../trees/merkle.ts'
 
@@ -33,9 +33,7 @@ export function transactionsRoot(transactions: readonly Uint8Array[]): Uint8Arra
 function computeRootOfEachTransaction(transactions: readonly Uint8Array[]): Uint8Array {
   const byLength = new Map<number, number[]>()
   for (const [index, { length }] of transactions.entries()) {
-    const indexes = byLength.get(length)
-    if (indexes === undefined) byLength.set(length, [index])
-    else indexes.push(index)
+    appendTo(byLength, length, index)
   }
 
   const roots = new Uint8Array(transactions.length * ROOT_BYTES)

@@ -8,7 +8,7 @@
  * - The time of a change can show whose credential it concerns.
  * - One registrar's requests can tie up spares, and voters who complain falsely can use them up.
  */
-import { assert, equalBytes, ok, refuse, toHex } from '../../base/index.ts'
+import { assert, equalBytes, ok, refuse, sumBigInts, toHex } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import { excludeCredentialFromTally, withoutWaitingStrike } from '../paper/paper.ts'
 import { eligibleOf, isUnusedSpare, provisionsOf } from '../record/course.ts'
@@ -102,7 +102,7 @@ export function markSparesUnused(
 ): ElectionState {
   if (spares.length === 0) return election
 
-  const weight = spares.reduce((sum, rollIndex) => sum + voterWeightAt(roll, rollIndex), 0n)
+  const weight = sumBigInts(spares, (rollIndex) => voterWeightAt(roll, rollIndex))
   const aside = withPlanChanges(election, () => ({ unusedSpares: spares }))
   return addToEligibleTotals(aside, -spares.length, -weight)
 }

@@ -2,7 +2,7 @@
  * Parses drafts from JSON, and checks the rules for a draft that do not depend on the ledger state.
  * `new-draft.ts` checks the other rules.
  */
-import { fromUtf8, ok, type Result, refuse, toHex, utf8 } from '../../base/index.ts'
+import { fromUtf8, ok, type Result, refuse, sumOf, toHex, utf8 } from '../../base/index.ts'
 import { checkedJson, list, object, text, throwJsonError } from '../../base/json/index.ts'
 import { PUBLIC_KEY_BYTES } from '../../crypto/index.ts'
 import {
@@ -128,7 +128,7 @@ function findQuestionsError(questions: readonly AnyQuestion[]): string | undefin
 
   if (estimateJsonBallotBytes(questions) > limits.MAX_BALLOT_BYTES)
     return 'a ballot with so many lists is too large'
-  const choices = questions.reduce((sum, question) => sum + choiceCount(question), 0)
+  const choices = sumOf(questions, (question) => choiceCount(question))
   return choices > limits.MAX_CHOICES
     ? `${choices} choices over all questions, at most ${limits.MAX_CHOICES}`
     : undefined
@@ -168,7 +168,7 @@ function findQuestionError(question: AnyQuestion, label: string): string | undef
  */
 function estimateJsonBallotBytes(questions: readonly AnyQuestion[]): number {
   if (!questions.some((question) => isLists(question) || isNumbers(question))) return 0
-  const ciphertexts = questions.reduce((sum, question) => sum + Math.max(1, choiceCount(question)), 0)
+  const ciphertexts = sumOf(questions, (question) => Math.max(1, choiceCount(question)))
   const proofs = questions.reduce((sum, question) => sum + 2 + question.answers.length, 0)
   return 1024 + 560 * ciphertexts + 400 * proofs
 }

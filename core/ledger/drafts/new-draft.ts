@@ -1,6 +1,6 @@
 /** Adds a new election. `draft.ts` has the rules for a draft that do not depend on the state. */
 
-import { equalBytes, memoize, ok, present, refuse, toHex, utf8 } from '../../base/index.ts'
+import { appendTo, equalBytes, memoize, ok, present, refuse, toHex, utf8 } from '../../base/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../election/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
 import { ENDING_PROVISIONS, findNewerForms } from '../../election/rules/index.ts'
@@ -231,10 +231,10 @@ function findPollIdCollisionError({ uuid }: ElectionDraft, find: FindElection): 
 
 /** Groups the network's validators and trustees by name, normalised with `toLowerAsciiWithoutSpaces`. */
 const groupInstitutionsByName = memoize(({ validators, trustees }: Genesis) => {
-  const byName = new Map<string, readonly Party[]>()
+  const byName = new Map<string, Party[]>()
   for (const party of [...validators, ...trustees]) {
     const name = toLowerAsciiWithoutSpaces(party.name)
-    byName.set(name, [...(byName.get(name) ?? []), party])
+    appendTo(byName, name, party)
   }
   return byName
 })

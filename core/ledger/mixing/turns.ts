@@ -2,7 +2,7 @@
  * Passes the turn from trustee to trustee, and notes accepted work and faults in an election's record. The
  * rules are the same whether blocks verify the work (mixing.ts) or validators review it (review.ts).
  */
-import { assert, present } from '../../base/index.ts'
+import { assert, present, sumOf } from '../../base/index.ts'
 import { nextEvent, ownedDecryptionJson, payloadHash, sizedTallyJson } from '../../election/index.ts'
 import { shuffleBytes } from '../../election/internal.ts'
 import { FURTHER_MIXING_MS, MAX_MIXED, MAX_MIXING_PART_BYTES, MIXING_MS } from '../limits.ts'
@@ -40,7 +40,7 @@ export function beginNextShuffleTurn(election: ElectionState, moment: BlockMomen
   const mixing = mixingProgressOf(election)
   const { record, ceremony } = election
   const countFaults = (owner: number): number =>
-    mixing.faults.reduce((sum, fault) => sum + (fault.owner === owner ? fault.times : 0), 0)
+    sumOf(mixing.faults, (fault) => (fault.owner === owner ? fault.times : 0))
   const needed = neededOwners({ draft: record.draft, decryptions: mixing.shuffles }, ceremony)
   const [turn = 0] = [...needed].sort((a, b) => countFaults(a) - countFaults(b) || a - b)
 

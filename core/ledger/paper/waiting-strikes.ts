@@ -7,6 +7,8 @@
  * A waiting strike lapses four days after its first signature, and its signatures are then void. But its
  * voter may have voted on paper, so the record counts it until it is made or retracted.
  */
+
+import { addTo } from '../../base/index.ts'
 import { MAX_REQUEST_MS, STRIKE_LAPSE_STEP_MS } from '../limits.ts'
 import { currentOrFormerRegistrarSeatOf, successionsOf } from '../record/registrars.ts'
 import type { ElectionState } from '../state/election-state.ts'
@@ -103,7 +105,7 @@ export function mergeLapsedStrikeCounts(strikes: Requests['strikes'], time: numb
 
 function sumStrikeCountsByLapseTime(strikes: Requests['strikes']): Requests['strikes'] {
   const counts = new Map<number, number>()
-  for (const { lapsesAt, voters } of strikes) counts.set(lapsesAt, (counts.get(lapsesAt) ?? 0) + voters)
+  for (const { lapsesAt, voters } of strikes) addTo(counts, lapsesAt, voters)
 
   const nonEmpty = [...counts].filter(([, voters]) => voters > 0).sort(([a], [b]) => a - b)
   return nonEmpty.map(([lapsesAt, voters]) => ({ lapsesAt, voters }))

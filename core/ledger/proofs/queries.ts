@@ -7,7 +7,7 @@
  * The verifiers are safe to call with hostile input. They return undefined if the proof shows that the
  * election does not exist.
  */
-import { equalBytes, LruMap, memoize, ok, present, refuse } from '../../base/index.ts'
+import { equalBytes, getOrInsert, LruMap, memoize, ok, present, refuse } from '../../base/index.ts'
 import type { State } from '../state/state.ts'
 import type { AbsenceProof } from '../trees/id-trie.ts'
 import type { ProofResult } from '../trees/merkle.ts'
@@ -174,8 +174,7 @@ const outlineCacheOf = memoize((_: State) => new LruMap<SummaryProof>(MAX_CACHED
 
 export function proveBallot(state: State, { uuid, ballotId, credential }: BallotQuestion): BallotProof {
   const cache = outlineCacheOf(state)
-  const election = cache.get(uuid) ?? proveElectionFields(state, uuid, BALLOT_FIELDS)
-  cache.set(uuid, election)
+  const election = getOrInsert(cache, uuid, () => proveElectionFields(state, uuid, BALLOT_FIELDS))
   if (election.outline === undefined) return election
   return present({
     ...election,

@@ -3,7 +3,7 @@
  * taken from the election's record that was hashed last. That is only a cache: any record gives its own root.
  */
 import { hashInto } from '@chainsafe/persistent-merkle-tree'
-import { assert, isSameValue } from '../../base/index.ts'
+import { assert, getOrInsert, isSameValue } from '../../base/index.ts'
 import type { SszSchema } from '../../base/ssz/index.ts'
 import { ROOT_BYTES } from '../trees/merkle.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
@@ -26,8 +26,10 @@ const NODES: Uint8Array = /* @__PURE__ */ new Uint8Array(LEAVES * ROOT_BYTES)
 
 /** Returns the roots of a record's fields, one after the other. They are valid only until the next call. */
 export function computeRecordFieldRoots(record: AnnexedRecord): Uint8Array {
-  const hashed = lastHashed.get(record.draft) ?? { values: [], roots: new Uint8Array(NODES.length) }
-  lastHashed.set(record.draft, hashed)
+  const hashed = getOrInsert(lastHashed, record.draft, () => ({
+    values: [],
+    roots: new Uint8Array(NODES.length),
+  }))
 
   const { values, roots } = hashed
   const count = countEncodedRecordFields(record)

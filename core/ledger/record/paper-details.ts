@@ -2,7 +2,7 @@
  * Checks and encodes the details of paper totals. With details, the totals account for every paper ballot in
  * every question, so a verdict can compute its majorities from them.
  */
-import { equalBytes } from '../../base/index.ts'
+import { equalBytes, sumBigInts } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import {
   type AnyQuestion,
@@ -126,8 +126,4 @@ function arePaperListCountsPossible(
     sum += list
   }
   return sum === valid
-}
-
-function sumBigInts(counts: readonly bigint[]): bigint {
-  return counts.reduce((sum, count) => sum + count, 0n)
 }

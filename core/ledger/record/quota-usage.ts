@@ -3,7 +3,7 @@
  * has used. `draft-quota.ts` enforces the limits.
  */
 
-import { toHex, utf8 } from '../../base/index.ts'
+import { sumOf, toHex, utf8 } from '../../base/index.ts'
 import { choiceCount } from '../../election/index.ts'
 import type { ElectionRecord } from '../types.ts'
 import { memoizeByDraft, type WithCompanion } from './companion.ts'
@@ -22,7 +22,7 @@ export function measureElectionQuotaCost(election: SizedRecord): number {
 
 const memoryCostOf = memoizeByDraft(({ draft, companion }) => {
   const bytes = draftCodec.encode(draft).length + utf8(companion ?? '').length
-  const choices = draft.questions.reduce((sum, question) => sum + choiceCount(question), 0)
+  const choices = sumOf(draft.questions, (question) => choiceCount(question))
   const coefficients = draft.trustees.length * draft.trusteeThreshold
   const parts = [bytes / 4096, choices / 16, allTrustees(draft).length / 8, coefficients / 256]
   return parts.reduce((sum, part) => sum + Math.floor(part), 1)

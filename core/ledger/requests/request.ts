@@ -15,7 +15,7 @@
  * Strikes add up for each voter instead (strikes.ts). A roll is signed by `rollSignature`, which belongs to
  * the roll's steps and lapses at the opening; a request only retracts that signature.
  */
-import { assert, equalBytes, ok, refuse, toHex, unreachable } from '../../base/index.ts'
+import { assert, equalBytes, ok, refuse, sumOf, toHex, unreachable } from '../../base/index.ts'
 import { isVoterChange } from '../changes/allowed.ts'
 import { applyAndRecordPlanChange } from '../changes/effects.ts'
 import { findConcurrentRequestsError, findReasonError, maxRequestsPerRegistrar } from '../changes/requests.ts'
@@ -96,8 +96,7 @@ export const SIGNED_REQUEST: KindRules<'request'> = {
   proofs: 'none',
   apply: applyRegistrarRequest,
   withdraws: findBallotsAffectedByRequest,
-  cost: ({ request }) =>
-    capCostAtBlockLimit(request.parts.reduce((sum, { act }) => sum + estimateActCost(act), 0)),
+  cost: ({ request }) => capCostAtBlockLimit(sumOf(request.parts, ({ act }) => estimateActCost(act))),
 }
 
 /** The work of storing one more election's record, in the unit of `MAX_BLOCK_POINTS`. */

@@ -1,5 +1,5 @@
 /** Takes the chunks in which a registrar publishes a roll. */
-import { equalBytes, memoize, ok, refuse, toHex } from '../../base/index.ts'
+import { addTo, equalBytes, memoize, ok, refuse, toHex } from '../../base/index.ts'
 import { encodePoint, findPointFaults, IDENTITY } from '../../crypto/index.ts'
 import { CHUNK_ENTRIES, MAX_PENDING_CHUNKS, MAX_ROLL_REPLACEMENTS } from '../limits.ts'
 import { maxMixedVoters } from '../mixing/mixnet.ts'
@@ -133,7 +133,7 @@ const countPendingChunks = memoize(({ elections, live }: StateInternals): Readon
   for (const index of live)
     for (const { registrar, chunks } of elementAt(elections, index).rolls) {
       const key = toHex(registrar)
-      counts.set(key, (counts.get(key) ?? 0) + chunks.size)
+      addTo(counts, key, chunks.size)
     }
   return counts
 })

@@ -5,6 +5,7 @@
  * The election's record stores the minute in which the latest ballot was cast, and the board position of the
  * first ballot in that period. The count for each voter can be derived from the board, so it is not stored.
  */
+import { addTo, sumOf } from '../../base/index.ts'
 
 export const MINUTE_MS = 60_000
 
@@ -35,7 +36,7 @@ export function countVoterBallotsThisMinute(
   time: number,
 ): number {
   if (minute !== minuteOf(time)) return 0
-  return counts.reduce((sum, blockCounts) => sum + (blockCounts.get(rollIndex) ?? 0), 0)
+  return sumOf(counts, (blockCounts) => blockCounts.get(rollIndex) ?? 0)
 }
 
 /** Whether the ballot at this position was cast in the present period, which began at the time `since`. */
@@ -78,7 +79,7 @@ export function rebuildRecentBallots(
   const counts = new Map<number, number>()
   for (let position = from; position < length; position++) {
     const rollIndex = voterAt(position)
-    counts.set(rollIndex, (counts.get(rollIndex) ?? 0) + 1)
+    addTo(counts, rollIndex)
   }
   return { minute, from, counts: [counts] }
 }

@@ -10,7 +10,7 @@
  * The roll's root is the SSZ root of List[RollEntry{credential: Bytes32, weight: uint64}, 2^20].
  */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
-import { assert, concat, toHex } from '../../base/index.ts'
+import { assert, concat, sumBigInts, sumOf, toHex } from '../../base/index.ts'
 import { type AnyBallot, compareCredentials, isEncoded, type RollEntry } from '../../election/index.ts'
 import { CHUNK_DEPTH, CHUNK_ENTRIES, MAX_VOTERS, ROLL_DEPTH } from '../limits.ts'
 import {
@@ -242,14 +242,14 @@ export function buildRollFromChunks(chunks: readonly HashedChunk[]): StoredRoll 
     chunks.every(({ bytes }, i) => i === chunks.length - 1 || bytes.length === CHUNK_ENTRIES * ENTRY_BYTES),
     'all chunks but the last are full',
   )
-  const voters = chunks.reduce((sum, { bytes }) => sum + bytes.length, 0) / ENTRY_BYTES
+  const voters = sumOf(chunks, ({ bytes }) => bytes.length) / ENTRY_BYTES
   assert(voters >= 1 && voters <= MAX_VOTERS, 'a roll has its limits')
 
   const tops = [concat(...chunks.map(({ nodes }) => nodes.subarray(ROOT_BYTES, 2 * ROOT_BYTES)))]
   for (let depth = CHUNK_DEPTH; depth < ROLL_DEPTH; depth++) tops.push(hashLevel(tops.at(-1)!, depth))
   const root = hashPair(tops.at(-1)!, encodeSszLengthChunk(voters))
 
-  const totalWeight = chunks.reduce((sum, { bytes }) => sum + sumWeights(bytes), 0n)
+  const totalWeight = sumBigInts(chunks, ({ bytes }) => sumWeights(bytes))
   return { voters, totalWeight, chunks, tops, root, sections: buildRollSearchIndex(chunks, voters) }
 }
 

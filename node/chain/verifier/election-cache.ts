@@ -4,6 +4,8 @@
  * same order. So both caches evict the same elections, and the main thread knows when it must send an
  * election's JSON again.
  */
+
+import { sumOf } from '../../../core/base/index.ts'
 import { type AnyElection, isHomomorphic } from '../../../core/election/index.ts'
 import { MAX_WORKER_ELECTIONS_BYTES } from './limits.ts'
 
@@ -49,7 +51,7 @@ export class VerifierElectionCache<V> {
 
 function estimateElectionMemoryBytes(election: AnyElection): number {
   const answers = isHomomorphic(election)
-    ? election.questions.reduce((sum, question) => sum + question.answers.length, 0)
+    ? sumOf(election.questions, (question) => question.answers.length)
     : 0
   return ELECTION_BYTES + ANSWER_BYTES * answers + election.json.length
 }

@@ -15,7 +15,7 @@
  * code.
  */
 import type { Worker } from 'node:worker_threads'
-import { assert, concatAll, equalBytes, ok, toHex } from '../../../core/base/index.ts'
+import { appendTo, assert, concatAll, equalBytes, ok, toHex } from '../../../core/base/index.ts'
 import type {
   AnyElection,
   BallotOutcome,
@@ -455,9 +455,7 @@ function groupBallotsByElection(
 ): ReadonlyMap<AnyElection, readonly PendingBallot[]> {
   const groups = new Map<AnyElection, PendingBallot[]>()
   for (const ballot of ballots) {
-    const group = groups.get(ballot.job.election)
-    if (group === undefined) groups.set(ballot.job.election, [ballot])
-    else group.push(ballot)
+    appendTo(groups, ballot.job.election, ballot)
   }
   return groups
 }

@@ -40,8 +40,6 @@ export interface Vitals extends MachineReadings, Strain {
   readonly progressAgeMs: number
   readonly progressLimitMs: number
   readonly isResting: boolean
-  /** The part of `progressAgeMs` during which the node rested. `progressLimitMs` includes it. */
-  readonly restedMs: number
   readonly peers: number
   readonly validators: readonly ValidatorPresence[]
   readonly quorum: number
@@ -128,7 +126,6 @@ export function measureVitals(sources: VitalsSources): Vitals {
     progressAgeMs: clock.monotonic() - chain.lastCommittedAt(),
     progressLimitMs: restedMs + computeStallLimitMs(genesis.parameters, n),
     isResting: rest.isResting && canWake && sync.isCaughtUp,
-    restedMs,
     peers: nodes.length,
     validators,
     quorum: quorum(n),

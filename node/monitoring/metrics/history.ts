@@ -4,7 +4,7 @@
  */
 
 import type { Registry } from 'prom-client'
-import { memoize, present } from '../../../core/base/index.ts'
+import { memoize, present, sumOf } from '../../../core/base/index.ts'
 import { listElectionBriefs, type State } from '../../../core/ledger/index.ts'
 import { measureResidentBytes } from '../../system/process/resident-memory.ts'
 import type { Clock, Timer } from '../../system/time/clock.ts'
@@ -104,5 +104,5 @@ async function collectSeriesOfMetric(registry: Registry, name: string): Promise<
 }
 
 function sumMetricValues(series: readonly Series[]): number {
-  return series.reduce((total, { value }) => total + value, 0)
+  return sumOf(series, ({ value }) => value)
 }

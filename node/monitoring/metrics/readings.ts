@@ -4,6 +4,8 @@
  * small. No label names an election, a voter, a peer or a client (T38), and no metric concerns the answers
  * that voters choose (T36).
  */
+
+import { sumOf } from '../../../core/base/index.ts'
 import type { ElectionBrief } from '../../../core/ledger/index.ts'
 import type { QueueFill } from '../../system/meter.ts'
 import { CONDITION_CODES } from '../health/conditions.ts'
@@ -70,7 +72,7 @@ const findMinOrMaxPeerHeight = (
   return heights.length === 0 ? undefined : pick(...heights)
 }
 
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
+const sum = (values: readonly number[]): number => sumOf(values)
 
 /** Counts the ballots on the boards of these elections, replaced ones included. */
 export function countBallotsOnBoards(elections: readonly ElectionBrief[]): number {

@@ -25,6 +25,7 @@ import {
 } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
+import { hasErrorCode } from '../../../core/base/index.ts'
 import { createDirectoryDurably, writeAllBytes } from '../../../storage/writes.ts'
 import { NodeError } from '../error.ts'
 
@@ -307,8 +308,4 @@ export async function syncDirectory(path: string, system: FileSystem = SYSTEM): 
 async function syncPath(path: string, flags: 'r' | 'r+'): Promise<void> {
   const file = await open(path, flags)
   await file.sync().finally(() => file.close())
-}
-
-function hasErrorCode(error: unknown, ...codes: readonly string[]): boolean {
-  return error instanceof Error && 'code' in error && codes.includes(String(error.code))
 }

@@ -6,7 +6,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import BUNDLED from 'moment-timezone/data/packed/latest.json' with { type: 'json' }
-import { assert } from '../../../core/base/index.ts'
+import { assert, getOrInsert } from '../../../core/base/index.ts'
 
 /** Returns how many milliseconds a zone's clocks are ahead of UTC. */
 type Offsets = (ms: number) => number
@@ -71,10 +71,11 @@ const formatters = new Map<string, Intl.DateTimeFormat>()
 function getZoneOffsetFormatter(timeZone: string): Intl.DateTimeFormat {
   // A name can be written in any case, so only the lower case keeps the map small.
   const key = timeZone.toLowerCase()
-  const formatter =
-    formatters.get(key) ?? new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' })
-  formatters.set(key, formatter)
-  return formatter
+  return getOrInsert(
+    formatters,
+    key,
+    () => new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' }),
+  )
 }
 
 /** Reads a zone in the format of https://momentjs.com/timezone/docs/#/data-formats/packed-format/. */

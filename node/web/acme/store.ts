@@ -3,12 +3,12 @@
  * `acme/`. Only the node's user can read them. A certificate shares one file with its key, so a crash cannot
  * separate the two.
  */
-import { createHash, createPrivateKey, generateKeyPairSync, X509Certificate } from 'node:crypto'
+import { createPrivateKey, generateKeyPairSync, X509Certificate } from 'node:crypto'
 import { mkdir, readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { createSecureContext } from 'node:tls'
 import * as z from 'zod'
-import { fromJson } from '../../../core/base/index.ts'
+import { fromJson, sha256Hex } from '../../../core/base/index.ts'
 import type { AcmeSettings } from '../../home/pages-settings.ts'
 import { replaceFileAtomically } from '../../system/files/durable-writes.ts'
 import type { DatedCertificate } from '../tls-certificate.ts'
@@ -59,7 +59,7 @@ export class AcmeStore {
 
   /** Each name and authority have their own folder, so a change of either brings a new certificate. */
   constructor(home: string, name: string, { directory }: AcmeSettings) {
-    const authority = createHash('sha256').update(directory).digest('hex').slice(0, 8)
+    const authority = sha256Hex(directory).slice(0, 8)
     this.folder = join(home, 'acme', `${name}-${authority}`)
     this.#name = name
   }

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import { roundShare } from '../../../client/format/shares.ts'
+import { sumBigInts } from '../../../core/base/index.ts'
 import {
   APPORTIONMENTS,
   BASES,
@@ -17,7 +18,6 @@ import {
   fundProjects,
   hurdlesOf,
   neededFor,
-  sumOf,
 } from '../../../core/election/verdict/index.ts'
 
 const RUNS = { numRuns: 500 }
@@ -46,7 +46,7 @@ type Case = typeof CASE extends fc.Arbitrary<infer T> ? T : never
 
 /** Returns the hurdles if each ballot has one answer, and two more ballots are blank. */
 function hurdlesAt(rule: QuestionRule, votes: readonly bigint[]) {
-  const ballots = sumOf(votes) + 2n
+  const ballots = sumBigInts(votes) + 2n
   return hurdlesOf(rule, {
     question: { answers: votes },
     votes,

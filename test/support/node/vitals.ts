@@ -24,7 +24,6 @@ export function someVitals({ count = 4, silent = [], ...changes }: VitalsOverrid
     progressAgeMs: 900,
     progressLimitMs: 9000,
     isResting: false,
-    restedMs: 0,
     peers: count - 1,
     validators,
     quorum: quorum(count),

@@ -1,6 +1,7 @@
 /** Counts the rankings, grades or points in one or more files. */
 import { type CountedNumbers, mistakesOf } from '../../../../client/counting/index.ts'
 import { cutAtTie, withoutWinners } from '../../../../client/verdict/index.ts'
+import { appendTo } from '../../../../core/base/index.ts'
 import {
   countBallots,
   findDecisiveTie,
@@ -116,10 +117,10 @@ function findLackingVotes(files: readonly LoadedFile[], options: CountOptions): 
  * because the last ones leave no hole. A saved file does not say which electorates it has, but only how many.
  */
 function lacksElectorate(files: readonly LoadedFile[], stated = 0): boolean {
-  const polls = new Map<string | undefined, readonly LoadedFile[]>()
+  const polls = new Map<string | undefined, LoadedFile[]>()
   for (const file of files.filter(isPartOfPoll)) {
     const id = pollIdIn(file.electorate ?? '')
-    polls.set(id, [...(polls.get(id) ?? []), file])
+    appendTo(polls, id, file)
   }
 
   return [...polls].some(([id, parts]) => {

@@ -1,4 +1,6 @@
 /** Checks that a counting method fits the ballots of a file, and converts them to what the method needs. */
+
+import { sumOf } from '../../../../core/base/index.ts'
 import type { CountingMethod, NumbersBallot } from '../../../../core/election/counting/index.ts'
 import { listText } from '../../base/terminal/figures.ts'
 import { isAmong, isMark, memoizeCells, wordKey } from './cells.ts'
@@ -92,7 +94,7 @@ function rejectKind(
 
 /** Whether a ballot can tell places from points. A blank ballot or a single 1 fits both. */
 function showsKind(ballot: NumbersBallot): boolean {
-  return ballot.reduce((sum, number) => sum + number, 0) > 1
+  return sumOf(ballot) > 1
 }
 
 /** Turns grades into marks. Of two grades such as "Yes" and "No", the first is the mark by default. */

@@ -1,5 +1,6 @@
 /** Reads ballots that name their answers, from the first place to the last. */
 
+import { sumOf } from '../../../../core/base/index.ts'
 import { count } from '../../base/format/text.ts'
 import { listText } from '../../base/terminal/figures.ts'
 import { isDitto } from '../../importing/tables/table.ts'
@@ -93,7 +94,7 @@ const FEW_ROWS = 4
 
 /** Refuses names that may be no answers, or two spellings of one answer. */
 function refuseUnclear(names: readonly SeenName[], rows: number): void {
-  if (rows > FEW_ROWS && names.reduce((sum, { times }) => sum + times, 0) < 1.5 * names.length)
+  if (rows > FEW_ROWS && sumOf(names, ({ times }) => times) < 1.5 * names.length)
     rejectFile('nearly every row has other texts, so these are no rankings; if they are, give --answers')
   checkSize(names.length)
 

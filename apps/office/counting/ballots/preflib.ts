@@ -8,6 +8,8 @@
  * Files from before 2022 have another layout: the number of answers, a line such as `1,Ann` for each answer,
  * a line with three sums, and then rankings such as `12,1,{2,3}`.
  */
+
+import { sumOf } from '../../../../core/base/index.ts'
 import {
   expandBallots,
   type FileRankings,
@@ -53,7 +55,7 @@ export function readPrefLib(text: string): FileRankings {
     return { line: line.line, count: Number(count), places }
   })
 
-  const sum = entries.reduce((total, { count }) => total + count, 0)
+  const sum = sumOf(entries, ({ count }) => count)
   if (voters !== undefined && Number(voters) !== sum)
     rejectFile(`it states ${voters} voters, but has ${sum} ballots; is the file complete?`)
 

@@ -1,5 +1,6 @@
 /** Checks the quorum of a count that has archives. Their companions state it. */
 import { lowerHurdles } from '../../../../client/verdict/index.ts'
+import { sumOf } from '../../../../core/base/index.ts'
 import { MAX_SPARES } from '../../../../core/election/rules/index.ts'
 import type { FileRankings } from './rankings.ts'
 
@@ -20,12 +21,9 @@ export function findUnreachedQuorum(
   const rules = archives.find(({ companion }) => companion?.rules?.quorum)?.companion?.rules
   if (rules?.quorum === undefined) return undefined
 
-  const voters = archives.reduce(
-    (sum, archive) => sum + Math.max(archive.voters ?? 0, archive.ballots.length),
-    0,
-  )
+  const voters = sumOf(archives, (archive) => Math.max(archive.voters ?? 0, archive.ballots.length))
   const roll = { voters, totalWeight: BigInt(voters), isWeighted: false }
-  const voted = archives.reduce((sum, archive) => sum + archive.ballots.length, 0)
+  const voted = sumOf(archives, (archive) => archive.ballots.length)
   // In each election, the ledger allows as many removals as spares.
   const removed = Math.min(voters - voted, archives.length * MAX_SPARES)
   const { needs } = rules.quorum

@@ -1,6 +1,6 @@
 /** Types and helpers for the rankings, grades or points that are read from a file. */
 
-import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, ok, type Result, refuse, sumOf } from '../../../../core/base/index.ts'
 import type {
   CountingMethod,
   CountSettings,
@@ -137,7 +137,7 @@ export function expandBallots(
 ): Pick<FileRankings, 'answers' | 'ballots' | 'lines' | 'irregular'> {
   checkSize(
     answers.length,
-    entries.reduce((sum, { count }) => sum + count, 0),
+    sumOf(entries, ({ count }) => count),
   )
 
   const ballots: NumbersBallot[] = []

@@ -6,6 +6,7 @@
  * All other columns and lines are named as left out.
  */
 
+import { sumOf } from '../../../../core/base/index.ts'
 import { count } from '../../base/format/text.ts'
 import { kindOf } from '../../importing/tables/headings.ts'
 import { takeEndRows } from '../../importing/tables/mapping.ts'
@@ -104,7 +105,7 @@ function warnOfEmptyRows(rows: readonly TableRow[]): readonly string[] {
     const from = number + lineCount
     return from < next.number ? { from, size: next.number - from } : []
   })
-  const empty = gaps.reduce((sum, { size }) => sum + size, 0)
+  const empty = sumOf(gaps, ({ size }) => size)
   const lines = gaps.map(({ from, size }) => (size === 1 ? from : `${from} to ${from + size - 1}`))
   if (empty === 0) return []
   return [

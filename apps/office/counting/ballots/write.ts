@@ -1,7 +1,7 @@
 /** Writes ballots as BLT or CSV, so that other programs can count them again. */
 
 import { mistakesOf } from '../../../../client/counting/index.ts'
-import { csvLine } from '../../../../core/base/index.ts'
+import { addTo, csvLine } from '../../../../core/base/index.ts'
 import { listPreferences, type NumbersBallot } from '../../../../core/election/counting/index.ts'
 import { type CountNote, formatNote, OWN_HEADING } from './count-note.ts'
 import { KINDS } from './kinds.ts'
@@ -40,7 +40,7 @@ export function formatBallotsBlt(content: BallotsToWrite): string | undefined {
     const places = listCountingPlaces(ballot, content)
     if (places === undefined) continue
     const line = [...places.map((equal) => equal.map((answer) => answer + 1).join('=')), 0].join(' ')
-    counts.set(line, (counts.get(line) ?? 0) + 1)
+    addTo(counts, line)
   }
 
   return [

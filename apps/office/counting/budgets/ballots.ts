@@ -1,4 +1,6 @@
 /** Reads the ballots of a Pabulib file, and checks them against the limits that the file states. */
+
+import { sumOf } from '../../../../core/base/index.ts'
 import {
   cellOf,
   malformed,
@@ -30,9 +32,9 @@ export interface BallotForm {
 /** The properties of a ballot that META can limit, with the prefixes `min_` and `max_`. */
 const MEASURES: Readonly<Record<string, (ballot: BudgetBallot, form: BallotForm) => readonly number[]>> = {
   length: ({ projects }) => [projects.length],
-  sum_cost: ({ projects }, { costs }) => [projects.reduce((sum, project) => sum + costs[project]!, 0)],
+  sum_cost: ({ projects }, { costs }) => [sumOf(projects, (project) => costs[project]!)],
   points: ({ points }) => points,
-  sum_points: ({ points }) => [points.reduce((sum, added) => sum + added, 0)],
+  sum_points: ({ points }) => [sumOf(points)],
 }
 
 /** The keys of META that limit a ballot. */

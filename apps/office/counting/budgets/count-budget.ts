@@ -1,6 +1,6 @@
 /** Decides which projects of a budget file are funded, by votes or by Equal Shares. */
 
-import { shell } from '../../../../core/base/index.ts'
+import { shell, sumOf } from '../../../../core/base/index.ts'
 import {
   countEqualShares,
   countPreferring,
@@ -158,7 +158,7 @@ function fundByEqualShares(
 }
 
 function buildVerdict({ amount, costs }: BudgetRule, funded: readonly number[]): BudgetVerdict {
-  const spent = funded.reduce((sum, project) => sum + costs[project]!, 0)
+  const spent = sumOf(funded, (project) => costs[project]!)
   const status = funded.length === 0 ? 'nobody' : 'funded'
   return { kind: 'budget', status, funded, spent, left: amount - spent, ties: [], undecided: [] }
 }

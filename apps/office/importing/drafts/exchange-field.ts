@@ -4,7 +4,7 @@
  * and the file can give the number of voters for each electorate.
  */
 import type * as z from 'zod'
-import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, isObject, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import { ELECTION, type EXCHANGE, EXCHANGE_SIZE, type EXCHANGE_TIMES } from './schema.ts'
 
 /** Opening and closing times as they are written in the file, not yet parsed. */
@@ -29,7 +29,7 @@ type FieldRefusal = CodedError<'draft-invalid'>
  * and the removed settings.
  */
 export function splitExchange(json: unknown): Result<DividedFile, FieldRefusal> {
-  if (typeof json !== 'object' || json === null || !('exchange' in json)) return ok({ draft: json })
+  if (!isObject(json) || !('exchange' in json)) return ok({ draft: json })
 
   const { exchange: written, ...draft } = json
   const read = ELECTION.shape.exchange.unwrap().safeParse(written)
@@ -64,8 +64,7 @@ function splitElectorate(
   { voters, weights, ...times }: ExchangeFields,
 ): Result<Required<Pick<DividedFile, 'draft' | 'exchange'>>, FieldRefusal> {
   const common = { ...times, voters, weights }
-  if (typeof electorate !== 'object' || electorate === null || !('exchange' in electorate))
-    return ok({ draft: electorate, exchange: common })
+  if (!isObject(electorate) || !('exchange' in electorate)) return ok({ draft: electorate, exchange: common })
 
   const { exchange, ...draft } = electorate
   const sizes = EXCHANGE_SIZE.safeParse(exchange)

@@ -4,7 +4,15 @@
  */
 
 import * as z from 'zod'
-import { bigEndian, type CodedError, ok, type Result, refuse, utf8 } from '../../../../core/base/index.ts'
+import {
+  bigEndian,
+  type CodedError,
+  isObject,
+  ok,
+  type Result,
+  refuse,
+  utf8,
+} from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import { base58Digits } from '../../../../core/election/index.ts'
 import type { PaperSeries } from '../../../../core/election/rules/index.ts'
@@ -49,7 +57,7 @@ export interface SeriesOrigin {
 type Planned<T> = Result<T, CodedError<'draft-invalid'>>
 
 export function isPapersFile(json: unknown): boolean {
-  return typeof json === 'object' && json !== null && 'papers' in json
+  return isObject(json) && 'papers' in json
 }
 
 /**

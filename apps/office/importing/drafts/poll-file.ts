@@ -4,7 +4,7 @@
  * maker, printer, trustees and thresholds. Questions, rules, texts and times are the same for all of them.
  */
 import * as z from 'zod'
-import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, isObject, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import {
   type AccompaniedDraft,
   checkDraft,
@@ -46,7 +46,7 @@ export interface PollDraft {
 
 /** Whether a draft file describes a poll. */
 export function isPollFile(json: unknown): boolean {
-  return typeof json === 'object' && json !== null && 'electorates' in json
+  return isObject(json) && 'electorates' in json
 }
 
 /**

@@ -9,6 +9,7 @@
  *   there is no blank vote, and no vote for a list alone.
  */
 import type * as z from 'zod'
+import { isObject } from '../../../../core/base/index.ts'
 import { throwJsonError } from '../../../../core/base/json/index.ts'
 import { type AnyQuestion, isLists, isNumbers, parseAnyQuestions } from '../../../../core/election/index.ts'
 import { methodExtra, type NumbersQuestion, statedMethod } from '../../../../core/election/internal.ts'
@@ -46,7 +47,7 @@ function numberOf({ path }: DraftField): number {
 
 /** Converts a question to Belenios' format. Returns an error message if its short form is invalid. */
 function toBeleniosForm(question: unknown, field: DraftField): object | string | undefined {
-  if (typeof question !== 'object' || question === null) return question as undefined
+  if (!isObject(question)) return question as undefined
   if ('method' in question) {
     const read = RANKED.safeParse(question)
     return read.success ? toCountedForm(read.data, field) : describeIssue(read.error)

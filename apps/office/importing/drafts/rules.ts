@@ -5,6 +5,7 @@
  */
 
 import type { Result } from '../../../../core/base/index.ts'
+import { isObject } from '../../../../core/base/index.ts'
 import { object, oneOf, throwJsonError } from '../../../../core/base/json/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
 import {
@@ -135,7 +136,7 @@ export function splitRule(written: unknown): { readonly question: unknown; reado
 }
 
 export function isFields(json: unknown): json is Fields {
-  return typeof json === 'object' && json !== null && !Array.isArray(json)
+  return isObject(json) && !Array.isArray(json)
 }
 
 /** The question to which a rule belongs. */

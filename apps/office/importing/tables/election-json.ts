@@ -1,5 +1,13 @@
 /** Reads the saved output of `election show --json`, or a draft file in its place. */
-import { assert, type CodedError, ok, type Result, refuse, unicodeJson } from '../../../../core/base/index.ts'
+import {
+  assert,
+  type CodedError,
+  isObject,
+  ok,
+  type Result,
+  refuse,
+  unicodeJson,
+} from '../../../../core/base/index.ts'
 import { MAX_SERIES } from '../../../../core/election/rules/index.ts'
 import { MAX_TRANSACTION_BYTES } from '../../../../core/ledger/index.ts'
 import { readTextBytes } from '../../base/files/decode-text.ts'
@@ -30,7 +38,7 @@ function readShown(bytes: Uint8Array, warn: (line: string) => void): Result<obje
   if (!text.ok) return text
 
   const json = unicodeJson(bytes)
-  if (typeof json === 'object' && json !== null && 'sheets' in json) return ok(json)
+  if (isObject(json) && 'sheets' in json) return ok(json)
   if (bytes.length > DRAFT_BYTES_MAX)
     return refuse(
       'file-malformed',

@@ -3,6 +3,7 @@
  * as a postal address, to span several lines. But if one person's row has an opening quotation mark and a
  * later row has the closing one, all rows between them become one cell.
  */
+import { addTo } from '../../../../core/base/index.ts'
 
 interface Span {
   readonly from: number
@@ -72,7 +73,7 @@ export class QuotedLines {
     this.#pairLine = undefined
 
     this.#widest = Math.max(this.#widest, width)
-    this.#widths.set(width, (this.#widths.get(width) ?? 0) + 1)
+    addTo(this.#widths, width)
   }
 
   /**

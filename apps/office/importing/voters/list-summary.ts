@@ -3,6 +3,7 @@
  */
 
 import { votesText } from '../../../../client/format/index.ts'
+import { sumBigInts } from '../../../../core/base/index.ts'
 import { textOf } from '../../base/diagnostics/message.ts'
 import { describeEncoding } from '../../base/files/decode-text.ts'
 import { count } from '../../base/format/text.ts'
@@ -43,7 +44,7 @@ export function describeLayout({
 export function listSummary(list: VoterList): readonly string[] {
   const { voters, leftOut, weightScale } = list
   const { selection, headings } = list.layout
-  const total = voters.reduce((sum, { weight }) => sum + weight, 0n)
+  const total = sumBigInts(voters, ({ weight }) => weight)
   return [
     `${count(voters.length, 'voter')}, ${weightScale === 1n ? count(Number(total), 'vote') : `${votesText(total, weightScale)} votes`}; ` +
       `the first is "${voters[0]?.name}", the last "${voters.at(-1)?.name}"`,

@@ -1,6 +1,6 @@
 /** Reduces verified blocks to what the page shows. Of a ballot, nothing is kept but that it is one. */
 import { type CertifiedGenesis, type LightBlock, PsephosError, proposerOf } from '../../../../client/index.ts'
-import { equalBytes, unwrap } from '../../../../core/base/index.ts'
+import { addTo, equalBytes, unwrap } from '../../../../core/base/index.ts'
 import {
   decodeTransaction,
   isEncodedBallot,
@@ -85,7 +85,7 @@ export function countSubjects(transactions: readonly Uint8Array[]): ReadonlyMap<
   const counts = new Map<Subject, number>()
   for (const bytes of transactions) {
     const kind = isEncodedBallot(bytes) ? 'ballot' : unwrap(decodeTransaction(bytes)).kind
-    counts.set(SUBJECTS[kind], (counts.get(SUBJECTS[kind]) ?? 0) + 1)
+    addTo(counts, SUBJECTS[kind])
   }
   return counts
 }

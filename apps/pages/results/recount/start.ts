@@ -5,6 +5,7 @@
 
 import { joinSentences } from '../../../../client/format/index.ts'
 import { ballotsOnBoard } from '../../../../client/index.ts'
+import { sumOf } from '../../../../core/base/index.ts'
 import { choiceCount, isNumbers } from '../../../../core/election/index.ts'
 import { type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
 import { button, element } from '../../parts/element.ts'
@@ -103,7 +104,7 @@ export function drawStart(
  * ballot's size grows with the number of answers.
  */
 function estimateArchiveBytes({ draft, ballots }: ElectionRecord): number {
-  const choices = draft.questions.reduce((sum, question) => sum + choiceCount(question), 0)
+  const choices = sumOf(draft.questions, (question) => choiceCount(question))
   // For rankings and grades, each trustee's shuffle and decryption also add data for every ballot.
   const ranked = draft.questions.filter(isNumbers).length
   const trustees = draft.mandatoryTrustees.length + draft.trusteeThreshold

@@ -20,6 +20,7 @@ import {
   resultView,
   type VerdictLocale,
 } from '../../../../client/verdict/index.ts'
+import { getOrInsert } from '../../../../core/base/index.ts'
 import { type AnyQuestion, isNumbers } from '../../../../core/election/index.ts'
 import type { ElectionRules } from '../../../../core/election/rules/index.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
@@ -78,9 +79,7 @@ export async function loadDrawer({
   // Counting rankings can take seconds, so all parts of a screen share one decision.
   const decisions = new WeakMap<ElectionFigures, DecidedElection>()
   const decideOnce = (figures: ElectionFigures): DecidedElection => {
-    const decision = decisions.get(figures) ?? decide(figures)
-    decisions.set(figures, decision)
-    return decision
+    return getOrInsert(decisions, figures, () => decide(figures))
   }
 
   return {

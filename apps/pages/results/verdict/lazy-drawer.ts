@@ -1,4 +1,6 @@
 /** Loads the code and the texts of rules and verdicts when a screen first needs them. */
+
+import { getOrInsert } from '../../../../core/base/index.ts'
 import type { Language } from '../../../locales/index.ts'
 import { element } from '../../parts/element.ts'
 import { errorText, PageError } from '../../parts/errors.ts'
@@ -22,8 +24,7 @@ export function drawLater(locale: ObserverLocale, fill: (drawer: VerdictDrawer) 
     .then(async ({ loadDrawer }) => {
       const created = await loadDrawer(locale)
       // All parts of a screen share the first drawer, so that they share its count.
-      const drawer = drawers.get(locale.language) ?? created
-      drawers.set(locale.language, drawer)
+      const drawer = getOrInsert(drawers, locale.language, () => created)
       container.replaceChildren(...fill(drawer))
     })
     .catch((cause: unknown) => {

@@ -1,5 +1,6 @@
 /** Finds the column that says how many equal ballots each row stands for. */
 
+import { sumOf } from '../../../../../core/base/index.ts'
 import { headingKey } from '../../../importing/tables/headings.ts'
 import { isAmong, isEmptyRank, isStamp, isWholeNumber, memoizeCells, numberIn } from '../cells.ts'
 import { isCopiesHeading, isLabel } from '../headings.ts'
@@ -81,7 +82,7 @@ function areRowNumbers(numbers: readonly number[]): boolean {
 /** Whether each number above 1 in a column is the sum of its row, in which a name counts as 1. */
 function addsUpRows({ cells }: BallotColumn, used: readonly BallotColumn[]): boolean {
   const pointsIn = memoizeCells((cell: string) => numberIn(cell) ?? 1)
-  const sumRow = (row: number): number => used.reduce((sum, column) => sum + pointsIn(column.cells[row]!), 0)
+  const sumRow = (row: number): number => sumOf(used, (column) => pointsIn(column.cells[row]!))
   return cells.every((cell, row) => pointsIn(cell) === 0 || Number(cell) <= 1 || Number(cell) === sumRow(row))
 }
 

@@ -1,5 +1,6 @@
 /** Finds rows that may be no ballots: sums, invalid ballots and further headings. */
 
+import { sumOf } from '../../../../../core/base/index.ts'
 import type { NumbersBallot } from '../../../../../core/election/counting/index.ts'
 import type { TableRow } from '../../../importing/tables/table.ts'
 import { columnsOption, optionText } from '../advice.ts'
@@ -36,7 +37,7 @@ function suggestSkipping({ number }: TableRow): string {
 /** Whether the last row has the sums of the other rows. */
 function hasSumRow(ballots: readonly NumbersBallot[], options: RankingOptions): boolean {
   const last = ballots.at(-1)!
-  const isSum = last.every((sum, i) => ballots.reduce((total, ballot) => total + ballot[i]!, 0) === 2 * sum)
+  const isSum = last.every((sum, i) => sumOf(ballots, (ballot) => ballot[i]!) === 2 * sum)
   const max = ballots.slice(0, -1).reduce((highest, ballot) => Math.max(highest, ...ballot), 0)
   return isSum && Math.max(...last) > max && !(neededKind(options) === 'places' && isStrictRanking(last))
 }

@@ -2,6 +2,8 @@
  * Recognises marks, such as yes and no, x and empty, or a date. No list of words can be complete, so
  * `open-columns.ts` also doubts the columns that have none of these.
  */
+
+import { sumOf } from '../../../../../core/base/index.ts'
 import { type ValueGroup, valueKey } from '../values.ts'
 
 const keysOf = (words: string): ReadonlySet<string> => new Set(words.split(/\s+/).map(valueKey))
@@ -49,8 +51,7 @@ export function areMarks(groups: readonly ValueGroup[]): boolean {
   // Beside other numbers, 1 is a ward or a station.
   if (keys.includes('1') && keys.some((key) => Number(key) > 1)) return false
 
-  const countRows = (counted: readonly ValueGroup[]): number =>
-    counted.reduce((sum, group) => sum + group.places.length, 0)
+  const countRows = (counted: readonly ValueGroup[]): number => sumOf(counted, (group) => group.places.length)
   const marks = filled.filter((_, i) => [YES, NO, SHORT_NO].some((words) => words.has(keys[i]!)))
   if (2 * countRows(marks) <= countRows(filled)) return false
   return keys.some((key) => NO.has(key)) || (groups.length > 1 && keys.some(isTick))

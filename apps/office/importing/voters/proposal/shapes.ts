@@ -1,4 +1,6 @@
 /** Describes the cells of a column by their form alone, without knowing any word. */
+
+import { addTo } from '../../../../../core/base/index.ts'
 import type { TableRow } from '../../tables/table.ts'
 import { isWeight } from '../weights.ts'
 
@@ -37,7 +39,7 @@ export function profileColumn(rows: readonly TableRow[], column: number): Column
   const filled = rows.filter(({ cells }) => cells[column])
   const values = sampleRows(filled).map(({ cells, stored = cells }) => stored[column] ?? '')
   const counts = new Map<CellShape, number>([['empty', 0]])
-  for (const shape of values.map(shapeOf)) counts.set(shape, (counts.get(shape) ?? 0) + 1)
+  for (const shape of values.map(shapeOf)) addTo(counts, shape)
   return {
     shape: [...counts].sort((a, b) => b[1] - a[1])[0]![0],
     isFilled: 2 * filled.length > rows.length,

@@ -1,4 +1,6 @@
 /** Finds the rows whose number is the sum of other rows, by arithmetic alone. */
+
+import { sumBigInts } from '../../../../../core/base/index.ts'
 import type { TableRow } from '../../tables/table.ts'
 import { isWeight, readWeights, withoutUnit } from '../weights.ts'
 
@@ -14,7 +16,7 @@ export function findSums(
   isLabelled: (row: TableRow) => boolean,
 ): readonly TableRow[] {
   const values = parseColumn(rows, column)
-  const total = values.reduce((sum, value) => sum + value, 0n)
+  const total = sumBigInts(values)
 
   const ofAll: TableRow[] = []
   const ofSections: TableRow[] = []

@@ -16,8 +16,8 @@ const LOADING =
  */
 const ROOTS = `
 import { ByteVectorType, UintNumberType } from '@chainsafe/ssz'
-import { toHex } from '../../../core/base/index.ts'
-import { ByteListType, codec, ListBasicType, ListCompositeType } from '../../../core/base/ssz/index.ts'
+import { toHex } from './core/base/index.ts'
+import { ByteListType, codec, ListBasicType, ListCompositeType } from './core/base/ssz/index.ts'
 const bytes = Uint8Array.from({ length: 70 }, (_, i) => i)
 globalThis.roots = [
   toHex(codec(new ByteListType(300), 1000).root(bytes)),

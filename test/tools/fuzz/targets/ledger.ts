@@ -325,7 +325,7 @@ export function stateDecoders(): readonly FuzzTarget[] {
       {
         name: 'image of a state',
         covers: [
-          'core/ledger/loading/load.ts loadState',
+          'core/ledger/loading/load.ts decodeStoredElection',
           'core/ledger/loading/image-parts.ts decodeStoredRecord',
           'core/ledger/loading/image-parts.ts decodeStoredCeremony',
         ],

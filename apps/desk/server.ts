@@ -37,7 +37,7 @@ import { showUnlocked, submitUnlocked } from './pages/frame/locked.ts'
 import { goToPage, messageScreen } from './pages/frame/patterns.ts'
 import { PLAN_FIELD } from './pages/frame/signing.ts'
 import { workNotice } from './pages/frame/working.ts'
-import { MOVED_PAGES, PAGES } from './pages/index.ts'
+import { PAGES } from './pages/index.ts'
 import { findNetworkNotices } from './pages/invitation/notices.ts'
 import { findKeyNotices } from './pages/keys/replace.ts'
 import {
@@ -403,9 +403,8 @@ function isAvailable(page: DeskPage, { network }: DeskPageRequest): boolean {
 }
 
 /** Draws a page, or the kept answer to one of its forms. */
-async function showPage({ request, page, path, url }: Visit, answers: FormAnswers): Promise<PageResponse> {
+async function showPage({ request, page, url }: Visit, answers: FormAnswers): Promise<PageResponse> {
   const { texts, query, now } = request
-  if (MOVED_PAGES.has(path)) return { goTo: `${MOVED_PAGES.get(path)}${url.slice(path.length)}` }
   if (page === undefined) return messageScreen(texts.noPage, linkButton('elections', texts.elections.title))
   if (!isAvailable(page, request)) return { goTo: 'network' }
   if (query.answer === undefined) return showUnlocked(request, url, page.show)

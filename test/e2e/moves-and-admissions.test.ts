@@ -103,14 +103,10 @@ describe('validators that run', () => {
       assert.ok(from < motion.from)
     }))
 
-  for (const [when, network, options] of [
-    ['before protocol version 5', ['--protocol', '4'], []],
-    ['if a holder leaves', [], ['--in-place-of', 'registrar-1']],
-  ] as const)
-    it(`keep the exact height of an admission ${when}`, () =>
-      inTown(network, async (town) => {
-        const { preview, motion, decision } = await admitClerk(town, ...options)
-        assert.match(preview, /This applies in about/)
-        assert.deepEqual([motion.isLatest, decision.measure.from], [undefined, motion.from])
-      }))
+  it('keep the exact height of an admission if a holder leaves', () =>
+    inTown([], async (town) => {
+      const { preview, motion, decision } = await admitClerk(town, '--in-place-of', 'registrar-1')
+      assert.match(preview, /This applies in about/)
+      assert.deepEqual([motion.isLatest, decision.measure.from], [undefined, motion.from])
+    }))
 })

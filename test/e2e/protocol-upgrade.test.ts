@@ -30,10 +30,9 @@ describe('an upgrade of the protocol that a daemon does not know', () => {
 
   it('is announced by status, stops the daemon in order at its height, and leaves the home whole', () =>
     inTemporaryDirectory(async (directory) => {
-      const { homes, transport } = await someOffices(join(directory, 'town'), 1, [
-        '--protocol',
-        `${NEWEST_VERSION - 1}`,
-      ])
+      const { homes, transport } = await someOffices(join(directory, 'town'), 1, [], {
+        protocolVersion: NEWEST_VERSION - 1,
+      })
       await transport.stop()
       const home = homes[0] ?? ''
       const genesis = join(home, 'genesis.json')

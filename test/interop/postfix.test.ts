@@ -35,7 +35,7 @@ describe('e-mails through Postfix', () => {
         const returned = await mailbox('vote@athens.example', /(?:Dear \w+, ask.*){3}/s)
 
         assert.match(await post({ does: 'returned', returned }), /Returned<\/dt><dd>3</)
-        assert.match((await browser.open(`unreached?election=${election}`)).text, />Pia<.*>Max<.*>Zoe</s)
+        assert.match((await browser.open(`mail?election=${election}`)).text, />Pia<.*>Max<.*>Zoe</s)
       }),
     ))
 })

@@ -159,7 +159,7 @@ async function aStage(directory: string, skipTo: SkipTo): Promise<Stage> {
   execFileSync('cp', ['-a', offices.homes[0]!, `${offices.homes[0]}.snapshot`])
   const lone = await aStartedTown(offices, [HERE])
   const pair = await aTownHere(join(directory, 'pair'), 2)
-  const old = await someOffices(join(directory, 'old'), 1, ['--protocol', `${NEWEST_VERSION - 1}`])
+  const old = await someOffices(join(directory, 'old'), 1, [], { protocolVersion: NEWEST_VERSION - 1 })
   const oldPages = await reservePorts(1)
   addSettings(old, `pages: { listen: '127.0.0.1:${oldPages}' }`)
   for (const home of [...lone.homes, ...pair.homes, ...old.homes]) await saveGoodBackup(home)

@@ -75,15 +75,11 @@ describe('what the released version wrote', () => {
     assert.ok(keys.every((key) => key.length === 32))
   })
 
-  it('is a trustee that keeps its key file and its kind of backup, and gets no month keys on an old network', async () => {
+  it('is a trustee that keeps its key file and its kind of backup', async () => {
     const home = ['--home', path('town', 'node-1')]
     const before = readFileSync(path('town', 'node-1', 'keys', 'trustee.seed'))
     const out = ['--out', path('trustee.backup'), '--backup-passphrase-file', '-']
     const trustee = (...args: readonly string[]) => runCommand(['trustee', ...args], 'a passphrase for tests')
-    assert.match(
-      (await trustee('month-keys', ...home, ...out)).stderr,
-      /^error: version-too-old: .* version 1,/,
-    )
     assert.match((await trustee('forget', ...home)).stderr, /^error: no-month-keys: .*trustee month-keys/)
     assert.equal((await trustee('backup', ...home, ...out)).exitCode, 0)
     assert.match(readFileSync(path('trustee.backup'), 'utf8'), /^{"version":1,.*"secret":"[0-9a-f]{64}"}\n$/)

@@ -7,7 +7,6 @@ import { type ElectionRecord, madeChanges } from '../../../core/ledger/index.ts'
 import {
   type DisclosureOptions,
   electionName,
-  isRetractable,
   notesOf,
   outcomeJson,
   outcomeLines,
@@ -94,8 +93,7 @@ function listText(
         ? shell`psephos roll strike ${uuid} FILE --register REGISTER --retract`
         : shell`psephos change retract ${uuid} ${ROLL}`
     const signer = shell`--key REGISTRAR.key ${context.given.network}`
-    const advice = isRetractable(record) ? [indent(`To take your signature back: ${command} ${signer}`)] : []
-    return ['', requestText(request, genesis), ...advice]
+    return ['', requestText(request, genesis), indent(`To take your signature back: ${command} ${signer}`)]
   })
 
   const waiting = [...asked, ...others]

@@ -1,4 +1,5 @@
 /** Implements `psephos change successor`. */
+
 import { currentRecords } from '../../../client/index.ts'
 import { shell, toHex } from '../../../core/base/index.ts'
 import {
@@ -7,11 +8,10 @@ import {
   planSuccession,
   readDecisions,
   readGroupForActs,
-  requireSuccessors,
   vacanciesOf,
 } from '../../office/acts/index.ts'
 import { OfficeError, oneLine, usageError } from '../../office/base/index.ts'
-import { nameOf } from '../../office/network/index.ts'
+import { nameOf, requireCurrent } from '../../office/network/index.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { confirmAndSign } from './signing.ts'
@@ -31,9 +31,9 @@ export function runSuccessor(id: string, options: Options, context: CommandConte
     async (session) => {
       const { client, genesis, key } = session
       const decisions = await readDecisions(session)
-      requireSuccessors(decisions)
 
       const records = currentRecords(await readGroupForActs(client, id))
+      requireCurrent(records)
       const vacancies = vacanciesOf(records, decisions)
       if (vacancies.length === 0) {
         context.say(

@@ -16,7 +16,6 @@ import {
   faultText,
   hasEndedWithoutResult,
   isBeforeClosing,
-  NEWEST_VERSION,
   signTransaction,
 } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/system/index.ts'
@@ -96,7 +95,7 @@ async function draftElection(
     opensAt,
     closesAt: opensAt + openForMs,
   }
-  const draft = orFail(attachCompanion(plain, { rules: election.rules }, NEWEST_VERSION))
+  const draft = orFail(attachCompanion(plain, { rules: election.rules }))
 
   const body = draftBody(draft, party.publicKey)
   const transaction = signTransaction(connection.trust.networkId, body, privateKey)

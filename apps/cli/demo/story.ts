@@ -13,7 +13,6 @@ import {
 } from '../../../core/election/index.ts'
 import { createAnyBallot } from '../../../core/election/internal.ts'
 import {
-  applies,
   awaitsCount,
   type ElectionDraft,
   type ElectionRecord,
@@ -66,7 +65,7 @@ export async function castBallots(
 
   const hasOpened = (record: ElectionRecord): boolean => !isUpcoming(record)
   const openingMs = Math.max(0, draft.opensAt - Date.now()) + STEP_TIMEOUT_S * 1000
-  const { record } = await client.waitFor(uuid, hasOpened, openingMs)
+  await client.waitFor(uuid, hasOpened, openingMs)
   context.show('open: ballots are accepted')
   await submitBallots(
     stage,
@@ -89,13 +88,10 @@ export async function castBallots(
 
   const { archive } = await withRetries(context, async () => await client.export(uuid))
   const firstIds = [...first.map(({ transaction }) => ballotId(transaction.ballot)), fromBase64(tracker)!]
-  const further = again.map(({ voter, secret, transaction }) => {
-    if (!applies('replacements', record)) return transaction
-    return {
-      ...transaction,
-      replacement: signReplacement(transaction.ballot, firstIds[voter]!, secret, systemRandom),
-    }
-  })
+  const further = again.map(({ voter, secret, transaction }) => ({
+    ...transaction,
+    replacement: signReplacement(transaction.ballot, firstIds[voter]!, secret, systemRandom),
+  }))
   await submitBallots(stage, draft, further, { before: first.length + 1, total })
   return { cast: total, halfWay: archive, receipt }
 }

@@ -1,9 +1,9 @@
 /** Checks the newest block and the protocol version, by a node's certified answers. */
+
 import type { TrustRoot } from '../../../client/index.ts'
 import { durationText, reasonOf } from '../../../core/base/index.ts'
 import { amendedAt, type Genesis, longestRestMs, NEWEST_VERSION } from '../../../core/ledger/index.ts'
-import { risksOf, versionIn } from '../../office/base/index.ts'
-import { withClient } from '../../office/network/index.ts'
+import { isTooOld, versionIn, withClient } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
 import { type CheckBasis, type DoctorResult, resultMakers } from './check-results.ts'
 import { BLOCK_DELAY_MS } from './limits.ts'
@@ -59,9 +59,9 @@ function judgeVersion(version: number, basis: CheckBasis): DoctorResult {
   const protocol = resultMakers('protocol', basis)
   const text = `the network has protocol version ${version}`
   if (version > NEWEST_VERSION) return protocol.warn(text, 'install a newer psephos on this machine')
-  if (risksOf(version).length === 0) return protocol.ok(text)
+  if (!isTooOld(version)) return protocol.ok(text)
   return protocol.warn(
-    `${text}, whose risks psephos status lists`,
+    `${text}, in which this release cannot hold elections`,
     `ask the validators to upgrade to version ${NEWEST_VERSION}: psephos governance --help`,
   )
 }

@@ -16,20 +16,11 @@ import {
 import {
   checkedReason,
   electionName,
-  isPollWithoutCopies,
-  offersOf,
   planDraftWithdrawal,
   selectedRecords,
   signChange,
 } from '../../office/acts/index.ts'
-import {
-  OfficeError,
-  oneLine,
-  requireFree,
-  usageError,
-  versionIn,
-  writeNewFile,
-} from '../../office/base/index.ts'
+import { OfficeError, oneLine, requireFree, usageError, writeNewFile } from '../../office/base/index.ts'
 import {
   copyOf,
   copyWithFiles,
@@ -37,7 +28,7 @@ import {
   pollCopyOf,
   whyUncorrectable,
 } from '../../office/importing/index.ts'
-import type { ConnectionOptions } from '../../office/network/index.ts'
+import { type ConnectionOptions, requireCurrent } from '../../office/network/index.ts'
 import { requireAgreement } from '../change/signing.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
@@ -110,7 +101,7 @@ function adviseAfterWithdrawal(
       `Correct the file of this copy, and draft it again. It still corrects election ${corrects}.`,
       'Letters that were printed for the withdrawn copy do not lead to the next one.',
     ]
-  if (id === uuid && group.kind === 'poll' && !isPollWithoutCopies(group))
+  if (id === uuid && group.kind === 'poll')
     return [`To hold only this electorate again, in its place in the poll: ${copy}`]
   if (group.kind === 'poll')
     return [
@@ -139,7 +130,8 @@ export async function runCopy(
 
     const poll = group.kind === 'poll' ? group : undefined
     const reads = group.selected
-    const isElectorate = poll === undefined && isCopiedAlone(await client.wholeGroup(id), id)
+    requireCurrent(reads.map(({ record }) => record))
+    const isElectorate = poll === undefined && (await client.wholeGroup(id)).kind === 'poll'
     for (const { record } of reads) requireCorrectable(record)
 
     const { record } = reads[0]!
@@ -164,8 +156,7 @@ export async function runCopy(
     const check = isElectorate
       ? 'Check the times in the file. Keep its texts, rules and registrars, so that it fits the poll.'
       : 'Correct the file, and check its times. Keep its registrars.'
-    const { letsCopiesChangeTrustees } = offersOf(versionIn(await client.governance()))
-    const trustees = `You can name other trustees${letsCopiesChangeTrustees ? '' : ' only from protocol version 6 on'}.`
+    const trustees = 'You can name other trustees.'
     const keepsCodes = poll === undefined && !hasExchange
     const votersNote = 'Tell the voters. Those who have voted must vote again.'
     context.say(
@@ -220,14 +211,6 @@ function codesNotes(original: ElectionRecord, roll: string): readonly string[] {
       : `Old letters stay valid only if ${roll} is made from the same codes.`,
     ...(maker ? ['If the maker cannot do that, name another registrar under "maker".'] : []),
   ]
-}
-
-/** Whether an election is an electorate whose copy takes its place. Fails for one of an older protocol version. */
-function isCopiedAlone(group: ElectionGroup, uuid: string): boolean {
-  if (!isPollWithoutCopies(group)) return group.kind === 'poll'
-  throw usageError(
-    `${uuid} is one electorate, and its copy would not be in the sum; copy the poll ${group.id}`,
-  )
 }
 
 function requireCorrectable(record: ElectionRecord): void {

@@ -37,7 +37,7 @@ import {
   sheetOf,
 } from '../../office/counting/index.ts'
 import { fateText, paperText, paperView } from '../../office/documents/index.ts'
-import { nameOf, type SigningSession, totalsOutcome } from '../../office/network/index.ts'
+import { nameOf, requireCurrent, type SigningSession, totalsOutcome } from '../../office/network/index.ts'
 import { requireApproval } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
@@ -52,6 +52,7 @@ export async function runPaper(
   await withOffice('registrar', options, context, async (session) => {
     const { client, genesis, key } = session
     let { record, time } = await client.election(uuid)
+    requireCurrent([record])
     const stated = await readBytesAs(file, PAPER_COUNT_BYTES_MAX, (bytes) =>
       readPaperCount(bytes, (line) => context.warn(`${file}: ${oneLine(line)}`), sheetOf(record).weightScale),
     )

@@ -45,7 +45,7 @@ export function defineTestnet(program: Command): void {
       '--protocol <version>',
       `protocol version, which every node must know (default: ${PROTOCOL_VERSION_MAX})`,
       {
-        min: 1,
+        min: PROTOCOL_VERSION_MAX,
         max: PROTOCOL_VERSION_MAX,
       },
     )
@@ -128,17 +128,13 @@ function defineCreate(genesis: Command): void {
     .requiredOption('--administrator <file...>', 'cards of administrators (`psephos keys create`)')
     .requiredOption('--registrar <file...>', 'cards of registrars (`psephos keys create`)')
     .number('--protocol <version>', 'protocol version; all nodes need a release that knows it', {
-      min: 1,
+      min: PROTOCOL_VERSION_MAX,
       max: PROTOCOL_VERSION_MAX,
       preset: PROTOCOL_VERSION_MAX,
     })
     .option('--out <file>', 'the file to write', 'genesis.json')
     .explain(`
-The same name, protocol version and cards, in any order, give the same bytes on every machine. So anybody can
-check the file: \`psephos genesis show\` names the version to give as --protocol.
-
-Choose an older version only if a founder cannot install this release: in versions 1 to 3, one trustee can
-falsify a decryption. A running network can upgrade later (psephos governance propose upgrade).`)
+The same name and cards, in any order, give the same bytes on every machine. So anybody can check the file.`)
     .examples(
       'psephos genesis create --name "Votes of Athens" --card city.json university.json ' +
         'bar.json paper.json --administrator clerk.card.json --registrar registrar.card.json',

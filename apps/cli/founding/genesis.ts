@@ -16,7 +16,6 @@ import {
   ofFile,
   orFail,
   readInput,
-  risksText,
   writeNewFile,
 } from '../../office/base/index.ts'
 import {
@@ -129,8 +128,6 @@ export async function runGenesisCreate(
   const networkId = networkIdOf(file)
 
   const { isForPerson } = wordingOf(context)
-  const risks = risksText(options.protocol)
-  if (risks !== undefined) context.warn(risks)
   context.say(
     `${options.out} begins the network:`,
     '',

@@ -1,7 +1,7 @@
 /** Implements `psephos testnet DIR`, which creates a network on this machine, and with `--start` runs it. */
 import { join, relative, resolve } from 'node:path'
 import { shell, toHex } from '../../../core/base/index.ts'
-import { applies, type ElectionRecord, NEWEST_VERSION, takesBallots } from '../../../core/ledger/index.ts'
+import { type ElectionRecord, takesBallots } from '../../../core/ledger/index.ts'
 import {
   genesisPath,
   homeKeyFiles,
@@ -40,9 +40,6 @@ interface Opened extends Testnet {
   readonly isNew: boolean
 }
 
-const SAMPLE_VERSION =
-  '--sample needs protocol version 4 or later; leave out --sample, or use a newer network'
-
 export async function runTestnet(
   directory: string,
   options: CommandOptions,
@@ -50,7 +47,6 @@ export async function runTestnet(
 ): Promise<void> {
   const { start = false, sample = false, passphraseFile = '-' } = options
   if (sample && !start) throw usageError('--sample needs a running network; add --start')
-  if (sample && !applies('limits', options.protocol ?? NEWEST_VERSION)) throw usageError(SAMPLE_VERSION)
   const isThere = await pathExists(genesisPath(directory))
   if (isThere && !start && !context.isJson)
     throw new OfficeError('file-exists', `${directory} already has a network; to run it, add --start`)
@@ -60,7 +56,6 @@ export async function runTestnet(
   const unlock = passphraseFile === '-' ? [] : ['--passphrase-file', resolve(passphraseFile)]
   if (!start) return describeNetwork(testnet, unlock, context)
 
-  if (sample && !applies('limits', testnet.genesis.protocolVersion ?? 1)) throw usageError(SAMPLE_VERSION)
   if (sample) await requireUnchangedSample(testnet)
   await runNodes({ ...testnet, opensSample: sample }, unlock, context)
 }
@@ -229,13 +224,12 @@ async function describeNetwork(
       ? 'All its keys are unencrypted: ' +
         'use it only for tests on this machine (--passphrase-file FILE encrypts them).'
       : 'All its keys are encrypted with the passphrase.'
-  const sample = applies('limits', testnet.genesis.protocolVersion ?? 1) ? ['--sample'] : []
 
   const brief = atTerminal(
     `A network of ${count(nodes.length, 'validator')} is in ${shortPath(directory)}.`,
     keys,
-    sample.length > 0 ? 'Start it, with a sample election:' : 'Start it:',
-    startAdvice(testnet, [...sample, ...unlock]),
+    'Start it, with a sample election:',
+    startAdvice(testnet, ['--sample', ...unlock]),
   )
 
   const full = inPipe(

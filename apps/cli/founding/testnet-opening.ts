@@ -23,14 +23,14 @@ import { createQuestions } from '../prompter.ts'
 import { runPublish } from '../roll/roll.ts'
 import { runVote } from '../voting/vote.ts'
 import type { Testnet } from './testnet.ts'
-import { SAMPLE_DAYS, SAMPLE_ID, sampleSparesOf } from './testnet-sample.ts'
+import { SAMPLE_DAYS, SAMPLE_ID } from './testnet-sample.ts'
 
 /** These two ballots tie, so the user's ballot decides. */
 const FIRST_BALLOTS = { '2-Ben': '[[1,0]]', '3-Cy': '[[0,1]]' } as const
 
 /** Publishes the sample and its roll, opens it, and casts the first ballots. Returns its record. */
 export function openSample(
-  { directory, genesis, nodes, administratorKey, registrarKeys }: Testnet,
+  { directory, nodes, administratorKey, registrarKeys }: Testnet,
   passphrase: string | undefined,
   context: CommandContext,
 ): Promise<ElectionRecord> {
@@ -47,15 +47,7 @@ export function openSample(
 
     context.progress('publishing the sample election')
     if (!(await pathExists(roll)))
-      await runGenerate(
-        {
-          voters: join(directory, 'voters.csv'),
-          election: SAMPLE_ID,
-          out: letters,
-          ...sampleSparesOf(genesis),
-        },
-        quiet(),
-      )
+      await runGenerate({ voters: join(directory, 'voters.csv'), election: SAMPLE_ID, out: letters }, quiet())
     if ((await unlessUnknown(client.election(SAMPLE_ID))) === undefined)
       await publishFile(
         join(directory, 'election.json'),

@@ -7,8 +7,8 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { letterLink } from '../../../client/index.ts'
-import { optionArgs, shell } from '../../../core/base/index.ts'
-import { applies, type ElectionRecord, isUpcoming, takesBallots } from '../../../core/ledger/index.ts'
+import { shell } from '../../../core/base/index.ts'
+import { type ElectionRecord, isUpcoming, takesBallots } from '../../../core/ledger/index.ts'
 import { pathExists } from '../../../node/home/index.ts'
 import { usageError, writeNewFile } from '../../office/base/index.ts'
 import type { Testnet } from './testnet.ts'
@@ -17,36 +17,31 @@ export const SAMPLE_ID = 'MyFirstTownVote'
 export const SAMPLE_DAYS = 30
 /** An early closing needs three ballots. */
 const VOTERS = 'name\nAda\nBen\nCy\n'
-const QUESTION = { question: 'Shall the pool be rebuilt?', answers: ['Yes', 'No'], min: 1, max: 1 }
-const RULE = { motion: { for: 'Yes', against: 'No' }, majority: 'more than 1/2 of valid votes' }
+const QUESTION = {
+  question: 'Shall the pool be rebuilt?',
+  answers: ['Yes', 'No'],
+  min: 1,
+  max: 1,
+  motion: { for: 'Yes', against: 'No' },
+  majority: 'more than 1/2 of valid votes',
+}
 
-function sampleDraft({ genesis, nodes }: Testnet): string {
+function sampleDraft({ nodes }: Testnet): string {
   // The key ceremony takes longer with more trustees, who all share this machine.
   const opensInS = Math.max(30, Math.ceil(nodes.length ** 2 / 2))
-  const version = genesis.protocolVersion ?? 1
-  const plain = {
+  const draft = {
     uuid: SAMPLE_ID,
     name: 'The town pool',
     questions: [QUESTION],
     registrars: ['registrar-1'],
     opensAt: `+${opensInS}s`,
-    closesAt: `+${opensInS + 3600}s`,
-  }
-  const ruled = {
-    ...plain,
-    questions: [{ ...QUESTION, ...RULE }],
     closesAt: `+${SAMPLE_DAYS}d`,
     earliestClosing: `+${opensInS + 1}s`,
     leastVoters: 3,
+    paper: false,
+    leastBallots: 3,
   }
-  const safe = { ...ruled, paper: false, leastBallots: 3 }
-  const draft = applies('endings', version) ? safe : applies('limits', version) ? ruled : plain
   return `${JSON.stringify(draft, undefined, 2)}\n`
-}
-
-/** Returns the option for the sample's codes on an older network, whose drafts get no default terms. */
-export function sampleSparesOf({ protocolVersion = 1 }: Testnet['genesis']): { readonly spares?: 0 } {
-  return applies('reconciliation', protocolVersion) ? {} : { spares: 0 }
 }
 
 function sampleFiles(testnet: Testnet): readonly (readonly [path: string, text: string])[] {
@@ -90,7 +85,7 @@ export async function invitationLines(
  * the options that open encrypted keys.
  */
 export async function sampleAdvice(
-  { directory, genesis }: Testnet,
+  { directory }: Testnet,
   unlock: readonly string[],
   record?: ElectionRecord,
 ): Promise<readonly string[]> {
@@ -112,8 +107,7 @@ export async function sampleAdvice(
       'To hold it again, start a network in a new directory.',
     ]
 
-  const spares = optionArgs('--spares', sampleSparesOf(genesis).spares)
-  const generate = shell`psephos credentials generate --voters voters.csv --election ${SAMPLE_ID} --out letters ${spares}`
+  const generate = shell`psephos credentials generate --voters voters.csv --election ${SAMPLE_ID} --out letters`
   return steps(
     'hold the sample election',
     ...((await pathExists(join(directory, 'letters/roll.json'))) ? [] : [generate]),

@@ -26,7 +26,6 @@ import {
   type Amended,
   type Amendment,
   APPROVAL_NOTICES,
-  applies,
   type Conviction,
   canMeasureTakeEffectEarly,
   changesValidators,
@@ -46,7 +45,7 @@ import {
   SETTLED_AHEAD,
 } from '../../../core/ledger/index.ts'
 import type { Card } from '../../../node/home/index.ts'
-import { indent, localTime, versionIn } from '../../office/base/index.ts'
+import { indent, localTime } from '../../office/base/index.ts'
 import { type NetworkConnection, nameOf } from '../../office/network/index.ts'
 import { addressLines } from './addresses.ts'
 
@@ -368,10 +367,7 @@ export function noticeLines(measure: Measure, { genesis }: GovernanceState): rea
 
 /** Names the decisions that a measure would drop. */
 export function overtakenLines(measure: Measure, state: GovernanceState): readonly string[] {
-  const dropped = applies('overtaking', versionIn(state.read))
-    ? findOvertakenAmendments(state.network, measure)
-    : []
-  return dropped.map(
+  return findOvertakenAmendments(state.network, measure).map(
     (amendment) =>
       `This drops the decision: ${measureText(amendment.measure, state)}, ${heightText(amendment.measure)}.`,
   )

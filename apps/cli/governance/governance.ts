@@ -6,9 +6,9 @@
 import { defaultHeight } from '../../../client/index.ts'
 import { durationText, equalBytes, toHex } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
-import { applies, type Measure, type OpenMotion } from '../../../core/ledger/index.ts'
+import { type Measure, type OpenMotion } from '../../../core/ledger/index.ts'
 import { type Home, loadHomeWithKeys } from '../../../node/home/index.ts'
-import { OfficeError, usageError, versionIn } from '../../office/base/index.ts'
+import { OfficeError, usageError } from '../../office/base/index.ts'
 import {
   type ConnectionOptions,
   type NetworkConnection,
@@ -102,12 +102,11 @@ export async function runGovernanceApprove(
 
 /**
  * Warns if a measure takes effect later than the default height. At a terminal, also asks the operator
- * whether to continue. A late measure is risky, because before protocol version 6 no other decision can
- * overtake it. Protocol upgrades skip this check.
+ * whether to continue. Protocol upgrades skip this check.
  */
 async function confirmDelay(
   measure: Measure,
-  { read, genesis }: GovernanceState,
+  { genesis }: GovernanceState,
   context: CommandContext,
 ): Promise<void> {
   const { from } = measure
@@ -115,10 +114,7 @@ async function confirmDelay(
 
   const delay = durationText((from - genesis.height) * genesis.next.parameters.heartbeatMs)
   context.warn(`this motion applies only from height ${from} on, in about ${delay} on a quiet network`)
-  const what = applies('overtaking', versionIn(read))
-    ? 'Nothing changes until then, and the network does not rest.'
-    : 'It cannot be moved, and the party that it concerns cannot be removed before then. ' +
-      "If it changes a validator's seat, no other seat can change until then."
+  const what = 'Nothing changes until then, and the network does not rest.'
   if (await context.confirms([what], 'Sign it with this delay?')) return
   throw new OfficeError('not-confirmed', 'nothing was signed. Propose the same with an earlier height')
 }

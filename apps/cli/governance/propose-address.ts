@@ -1,17 +1,17 @@
 /** Implements `psephos governance propose address`, with which a validator publishes where its node is. */
+
 import { listValidatorPageUrls, multiaddrToPageUrl } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import {
-  applies,
   encodeMeasure,
   type GenesisValidator,
   isBeforeCount,
   MAX_MEASURE_BYTES,
 } from '../../../core/ledger/index.ts'
 import type { Home } from '../../../node/home/index.ts'
-import { OfficeError, usageError, versionIn } from '../../office/base/index.ts'
+import { usageError } from '../../office/base/index.ts'
 import { withPeerId } from '../../office/founding/index.ts'
-import type { NetworkConnection } from '../../office/network/index.ts'
+import { type NetworkConnection, requireCurrentNetwork } from '../../office/network/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { requireReachable } from '../founding/genesis.ts'
 import { requireAgreement } from '../setup/prompts.ts'
@@ -29,15 +29,7 @@ export async function runProposeAddress(
     const self = genesis.next.validators.find(({ publicKey }) => equalBytes(publicKey, validator.publicKey))!
     const addresses = chooseAddresses(typed, home, self)
     requireReachable(addresses, context, '')
-
-    const version = versionIn(read)
-    if (!applies('membership', version))
-      throw new OfficeError(
-        'wrong-version',
-        `publishing an address needs protocol version 5, and the network has ${version}; ` +
-          'see psephos help governance propose upgrade. ' +
-          `Until then, ask the other operators to add this to peers in their node.yaml: ${addresses[0]}`,
-      )
+    requireCurrentNetwork(read)
 
     const measure = { kind: 'addresses', validator: validator.publicKey, addresses, from: 0 } as const
     if (encodeMeasure(measure).length > MAX_MEASURE_BYTES)

@@ -2,6 +2,7 @@
  * Implements `psephos governance propose`, with which a validator proposes a measure. Proposing also counts
  * as that validator's approval. If the same is proposed already, the command approves that motion.
  */
+import { requireCurrentNetwork } from '../../office/network/index.ts'
 import {
   buildJoining,
   buildLeaving,
@@ -16,7 +17,6 @@ import {
 } from '../../../client/index.ts'
 import { ok, type Result, shell, toHex } from '../../../core/base/index.ts'
 import {
-  applies,
   type Genesis,
   genesisAt,
   holdersOf,
@@ -27,7 +27,7 @@ import {
   PARAMETER_NAMES,
   RELEASE,
 } from '../../../core/ledger/index.ts'
-import { OfficeError, orFail, usageError, versionIn } from '../../office/base/index.ts'
+import { OfficeError, orFail, usageError, } from '../../office/base/index.ts'
 import { checkAge } from '../../office/founding/index.ts'
 import type { CommandContext } from '../context.ts'
 import { readCard } from '../founding/genesis.ts'
@@ -129,13 +129,14 @@ async function propose(
     }
 
     const measure = buildMeasure(buildIntent, at, state)
+    if (measure.kind !== 'upgrade') requireCurrentNetwork(read)
     // A removal that undoes a later admission needs the height of that admission.
     const isUsual = at === undefined && (measure.kind === 'upgrade' || measure.from === usual)
     const wish = { measure, timing: isUsual ? 'usual' : 'exact' } as const
     const leader = findLeader(wish, state)
     requireUsableAddresses(measure, genesis.at(Number.POSITIVE_INFINITY))
     if (at === undefined && leader === undefined) requireNew(measure, read.governance)
-    await confirmEffects(connection, leader?.measure ?? measure, state, options, context, at === undefined)
+    await confirmEffects(connection, leader?.measure ?? measure, state, options, context)
     await sendMotion(connection, validator, state, wish, options, context)
   })
 }
@@ -146,23 +147,20 @@ function buildMeasure(
   at: number | undefined,
   { read, genesis }: GovernanceState,
 ): Measure {
-  const overtakes = applies('overtaking', versionIn(read))
   const from = at ?? defaultHeight(read.height, genesis.next)
   const afterAll = buildIntent(genesis.at(Number.POSITIVE_INFINITY))
   const isOffices = !afterAll.ok || afterAll.value.kind === 'offices'
-  const inTime = overtakes && isOffices ? buildIntent(genesis.at(from)) : afterAll
+  const inTime = isOffices ? buildIntent(genesis.at(from)) : afterAll
   const intent = inTime.ok ? inTime : afterAll
 
-  const sooner = overtakes
-    ? 'to overtake it, give an earlier height with --at'
-    : 'protocol version 6 can overtake it'
+  const sooner = 'to overtake it, give an earlier height with --at'
   if (!intent.ok && intent.error.code === 'unknown-party' && buildIntent(genesis.next).ok)
     throw new OfficeError(
       'unknown-party',
       `this party's departure is decided already (psephos governance list); ${sooner}`,
     )
-  const again = overtakes ? `${sooner}, or propose this again then` : undefined
-  return orFail(scheduleMeasure(orFail(intent), at, { ...read, overtakes }, genesis.next, again))
+  const again = `${sooner}, or propose this again then`
+  return orFail(scheduleMeasure(orFail(intent), at, { ...read, overtakes: true }, genesis.next, again))
 }
 
 /** Refuses a proposal that an open motion has for a much earlier height, because it would split the approvals. */

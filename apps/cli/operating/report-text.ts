@@ -12,7 +12,7 @@ import {
   tellStory,
   URGENCIES,
 } from '../../../node/monitoring/index.ts'
-import { count, oneLine, pairs, risksText, table } from '../../office/base/index.ts'
+import { count, oneLine, pairs, table } from '../../office/base/index.ts'
 import { FOR_SCRIPTS, type Wording } from '../wording.ts'
 import type { StatusReport } from './report.ts'
 
@@ -66,11 +66,9 @@ export function reportText(report: StatusReport, tasks: readonly OperatorTask[] 
   return parts.join('\n')
 }
 
-/** Describes risks, rounds, failed dials, contradictions and waiting elections, each after an empty line. */
+/** Describes rounds, failed dials, contradictions and waiting elections, each after an empty line. */
 export function detailLines(report: StatusReport, { time }: Wording): readonly string[] {
   const parts: string[] = []
-  const risks = risksText(report.protocol.version)
-  if (risks !== undefined) parts.push('', `At risk: ${risks}`)
   const rounds = roundsTable(report)
   if (rounds !== undefined) parts.push('', rounds)
 

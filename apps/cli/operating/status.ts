@@ -15,7 +15,6 @@ import {
   tellStory,
 } from '../../../node/monitoring/index.ts'
 import { parseListenAddress } from '../../../node/system/index.ts'
-import { risksOf } from '../../office/base/index.ts'
 import type { ConnectionOptions } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
 import { arePeersNamed, peerName } from '../peer-names.ts'
@@ -57,7 +56,7 @@ export async function runStatus(
   if (isTerminal) sayAdvice(context, ...reportView(report, tasks, (peer) => peerName(validators, peer)))
   else context.say(reportText(report, tasks))
   const story = tellStory(report, tasks)
-  context.end({ ok: true, ...report, tasks, story, risks: risksOf(report.protocol.version) })
+  context.end({ ok: true, ...report, tasks, story })
 }
 
 /**

@@ -23,7 +23,6 @@ import { rankingsText, votersAre, withdrawnOnPaper } from '../../office/document
 import { mapVoters, statedScale, type VoterFileOptions } from '../../office/importing/index.ts'
 import type { SigningSession } from '../../office/network/index.ts'
 import {
-  canStrikesLapse,
   findPaperVoters,
   loadKnownVoters,
   matchColumns,
@@ -290,7 +289,7 @@ export function reportElection({ lists, record }: StrikeOutcome, context: Comman
 
   const { tickets } = record
   const opening = tickets && { tickets: { named: tickets.named, waiting, absent, opened: tickets.opened } }
-  // From protocol version 5 on, the record counts only the made strikes as named.
-  const namedInAll = named + (canStrikesLapse(record) && tickets === undefined ? undecided : 0)
+  // The record counts only the made strikes as named.
+  const namedInAll = named + (tickets === undefined ? undecided : 0)
   return { lists, named: namedInAll, struck, withdrawn, undecided, registrarThreshold, ...opening }
 }

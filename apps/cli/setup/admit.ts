@@ -7,7 +7,6 @@ import { buildJoining, isSameChange, isVacancy, scheduleMeasure, vacancy } from 
 import { quorum } from '../../../consensus/index.ts'
 import { durationText, equalBytes, optionArgs, shell, toHex } from '../../../core/base/index.ts'
 import {
-  applies,
   canMeasureTakeEffectEarly,
   findBlockingAmendmentHeight,
   type Genesis,
@@ -17,8 +16,9 @@ import {
   type OfficeChange,
 } from '../../../core/ledger/index.ts'
 import type { Card } from '../../../node/home/index.ts'
-import { orFail, REPLY_BYTES_MAX, readBytesAs, usageError, versionIn } from '../../office/base/index.ts'
+import { orFail, REPLY_BYTES_MAX, readBytesAs, usageError } from '../../office/base/index.ts'
 import { checkAge, decodeReply, fingerprintOfCards, mismatchOf } from '../../office/founding/index.ts'
+import { requireCurrentNetwork } from '../../office/network/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { addressLines, requireUsableAddresses } from '../governance/addresses.ts'
 import { type GovernanceState, hasJoined } from '../governance/decisions.ts'
@@ -44,6 +44,7 @@ export async function runAdmit(
   const cards = await loadCheckedCards(files, options, context)
   await withValidator(options, context, async (connection, validator, state) => {
     const { read, genesis } = state
+    requireCurrentNetwork(read)
     const decided = genesis.at(Number.POSITIVE_INFINITY)
     const missing = cards.filter((card) => !hasJoined(card, options.inPlaceOf, state))
     if (missing.length === 0) {
@@ -52,7 +53,7 @@ export async function runAdmit(
     }
 
     const changes = missing.flatMap((card) => buildChanges(card, options.inPlaceOf, decided))
-    const isEarly = applies('membership', versionIn(read)) && !changes.some(removesHolder)
+    const isEarly = !changes.some(removesHolder)
     const intent = { kind: 'offices', changes, ...(isEarly && { isLatest: true as const }) } as const
     const delay = delayBlocks(options.within, genesis.next, isEarly)
     const wish = { measure: { ...intent, from: read.height + delay }, timing: 'latest' } as const

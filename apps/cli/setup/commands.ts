@@ -110,6 +110,6 @@ go on after a wait or a failure, or with --tls to change the certificate. It nev
 const ADMIT_HELP = `
 Each validator runs this command with the same file, also at the same time, until a quorum has. The first
 one sets how long the others have (--within). The network's notice begins with the last approval, or when a
-new validator's node has accepted. Then the sender takes office. With --in-place-of, or before protocol
-version 5, the notice begins only after --within. Both times are counted in blocks, so they are shorter while
+new validator's node has accepted. Then the sender takes office. With --in-place-of, the notice
+begins only after --within. Both times are counted in blocks, so they are shorter while
 many people vote. psephos governance list shows who has approved.`

@@ -151,9 +151,7 @@ whose key ceremony comes later, so do it once, before the next election. The tru
 part in all elections, also in those under way.
 
 Stop the node or trustee first. The trustee uses the new keys only when the backup is written and read back.
-That one file serves all future elections; older backups do not. If the command is interrupted, repeat it.
-
-The network must run protocol version 5, because only releases that know it can open the home afterwards.`)
+That one file serves all future elections; older backups do not. If the command is interrupted, repeat it.`)
     .examples('psephos trustee month-keys --home ./notary --out notary.backup')
     .runs(async () => (await import('./forget.ts')).runMonthKeys)
 }

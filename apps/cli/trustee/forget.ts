@@ -1,7 +1,6 @@
 /** `psephos trustee month-keys` prepares a trustee to destroy old keys, and `forget` destroys them. */
 
 import { shell, toHex } from '../../../core/base/index.ts'
-import { applies, OLDEST_VERSION } from '../../../core/ledger/index.ts'
 import {
   dataPaths,
   deriveTrusteePublicKey,
@@ -54,19 +53,6 @@ export async function runMonthKeys(
 ): Promise<void> {
   const { home: directory, out } = options
   await withStoppedHome(directory, passphraseOf(options, context), async (stopped) => {
-    const { home, database } = stopped
-    const isNew = home.keys.trusteeMonths === undefined
-    const allows = (version: number = OLDEST_VERSION): boolean => applies('monthKeys', version)
-    if (isNew && !allows(home.genesis.protocolVersion)) {
-      const version = await withView(home, database, options, context, async (view) => view.version)
-      if (!allows(version))
-        throw new OfficeError(
-          'version-too-old',
-          `the network runs protocol version ${version}, so you may still need an earlier release, which ` +
-            'cannot read month keys. Repeat the command after the upgrade to version 5',
-        )
-    }
-
     const { card, months } = await beginMonthKeys(stopped, await askBackupTarget(out, options, context))
     sayAdvice(
       context,
@@ -79,7 +65,7 @@ export async function runMonthKeys(
         shell`  psephos trustee forget --home ${directory}`,
       ),
     )
-    const network = toHex(home.networkId)
+    const network = toHex(stopped.home.networkId)
     const firstMonth = formatMonth(months.month)
     context.end({ ok: true, backup: out, network, card, firstMonth })
   })

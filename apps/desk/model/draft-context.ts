@@ -1,44 +1,18 @@
-/** Finds out what the network allows a new draft to have. */
+/** Collects what the office needs to read and plan a draft. */
 
 import { createUuid } from '../../../core/election/index.ts'
-import { type ElectionRecord, NEWEST_VERSION } from '../../../core/ledger/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/system/index.ts'
 import { isChangeable, type PlanContext } from '../../office/acts/index.ts'
-import { versionIn } from '../../office/base/index.ts'
-import { type DraftFileContext, draftFeatures, loadDraftFiles } from '../../office/importing/index.ts'
+import { type DraftFileContext, loadDraftFiles } from '../../office/importing/index.ts'
 import { fieldsIn } from '../store/draft.ts'
 import { heldKey } from '../store/keys.ts'
 import type { Desk } from './desk.ts'
 
 /** Returns what the desk needs to read a draft as `psephos election draft` does. */
-export async function fetchDraftContext(
-  desk: Desk,
-): Promise<DraftFileContext & { readonly version: number }> {
-  const { network, now } = desk
-  const [offices, version] = await Promise.all([network!.offices(), fetchVersion(desk)])
-  const genesis = offices.value?.next ?? network!.trust.genesis
-  return { genesis, version, now, newUuid: () => createUuid(systemRandom) }
-}
-
-/** Whether the network can certify an election's rules. */
-export async function takesRules(desk: Desk): Promise<boolean> {
-  return draftFeatures(await fetchVersion(desk)).hasCompanion
-}
-
-/** Whether the network keeps a draft's terms for the count, such as its minimum of ballots. */
-export async function takesEndings(desk: Desk): Promise<boolean> {
-  return draftFeatures(await fetchVersion(desk)).hasEndings
-}
-
-/** Whether a lot can decide the ties of rankings and grades in this network. */
-export async function takesLots(desk: Desk): Promise<boolean> {
-  return draftFeatures(await fetchVersion(desk)).hasReconciliation
-}
-
-/** Assumes the newest version while the network is silent, so that no draft loses its rules then. */
-async function fetchVersion({ network }: Desk): Promise<number> {
-  const governance = (await network?.governance())?.value
-  return governance === undefined ? NEWEST_VERSION : versionIn(governance)
+export async function fetchDraftContext({ network, now }: Desk): Promise<DraftFileContext> {
+  const genesis = (await network!.offices()).value?.next ?? network!.trust.genesis
+  return { genesis, now, newUuid: () => createUuid(systemRandom) }
 }
 
 /** Returns the record as a cancellation would leave it; unchanged if the registrars cannot cancel it. */

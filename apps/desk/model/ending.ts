@@ -9,7 +9,6 @@ import {
   readGroupForActs,
   type ValidatorDecisions,
 } from '../../office/acts/index.ts'
-import { versionIn } from '../../office/base/index.ts'
 import type { Desk } from './desk.ts'
 import { type PublishedElection, uuidsOf } from './members.ts'
 import type { NetworkCache } from './network-cache.ts'
@@ -45,5 +44,5 @@ export function declaredAt(records: readonly ElectionRecord[]): number {
 export async function fetchDecisions(network: NetworkCache): Promise<ValidatorDecisions | undefined> {
   const { value } = await network.governance()
   const { genesis } = network.trust
-  return value && { genesis, inside: { amendments: value.amendments }, version: versionIn(value) }
+  return value && { genesis, inside: { amendments: value.amendments } }
 }

@@ -21,7 +21,6 @@ import {
   registrarsOf,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import { isPollWithoutCopies } from '../../office/acts/index.ts'
 import { OfficeError } from '../../office/base/index.ts'
 import { isPaperGroup, type PaperGroup } from '../../office/network/index.ts'
 import type { ElectionFolder } from '../store/election.ts'
@@ -127,7 +126,7 @@ export function unpublished(
 }
 
 function jointGroup(group: ElectionGroup, read: CertifiedElection): ElectionGroup {
-  if (isRoster(read.record) || (group.kind === 'poll' && !isPollWithoutCopies(group))) return group
+  if (isRoster(read.record) || group.kind === 'poll') return group
   const { uuid: id, name } = read.record.draft
   const members = [{ number: 0, name, read, corrected: [] }]
   return { id, name, kind: 'election', members, missing: [], selected: [read] }

@@ -30,9 +30,11 @@ import type { Reporter } from '../../office/base/index.ts'
 import { hasOtherValidators, newerCheckpoint } from '../../office/founding/index.ts'
 import {
   foundersOf,
+  isTooOld,
   type MoreOptions,
   type NetworkConnection,
   openClient,
+  versionIn,
   withClient,
 } from '../../office/network/index.ts'
 import {
@@ -309,6 +311,12 @@ export class NetworkCache {
     this.#moving ??= move()
       .catch(() => undefined)
       .finally(() => (this.#moving = undefined))
+  }
+
+  /** Whether the network is known to have a protocol version in which the desk signs nothing. */
+  async isTooOld(): Promise<boolean> {
+    const { value } = await this.governance()
+    return value !== undefined && isTooOld(versionIn(value))
   }
 
   /** Reads the validators' decisions, such as the protocol version. */

@@ -75,13 +75,6 @@ import { comparePage } from './voters/compare.ts'
 import { votersPage } from './voters/page.ts'
 import { voterTablePage } from './voters/table.ts'
 
-/** The former paths of pages that are now a part of another page. */
-export const MOVED_PAGES: ReadonlyMap<string, string> = new Map([
-  ['voting', 'all-voters'],
-  ['unreached', 'mail'],
-  ['papers-result', 'result'],
-])
-
 export const PAGES: readonly DeskPage[] = [
   electionsPage,
   newElectionPage,

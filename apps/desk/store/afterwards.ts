@@ -12,7 +12,7 @@ import {
   statusOf,
   votersOnPaper,
 } from '../../../core/ledger/index.ts'
-import { takesAcceptance } from '../../office/acts/index.ts'
+import { isTooOld } from '../../office/network/index.ts'
 import { deletePrivate } from '../../office/register/index.ts'
 import { CONTEST_MS } from '../limits.ts'
 import { ElectionFolder } from './election.ts'
@@ -81,7 +81,7 @@ export function stateOf(record: ElectionRecord): string {
  * accepted a difference.
  */
 function mayBeMiscounted(record: ElectionRecord): boolean {
-  if (!takesAcceptance(record)) return false
+  if (isTooOld(record)) return false
   if (companionOf(record).rules?.quorum?.counts !== 'people') return false
 
   const isAcceptedPoll =

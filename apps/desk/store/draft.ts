@@ -16,9 +16,9 @@ import {
   isYes,
   ORGANISER as ORGANISER_IN_FILE,
   PROFILE as PROFILE_IN_FILE,
-  PROVISIONS,
+  type PROVISIONS,
   RANKED,
-  RULE,
+  type RULE,
   type RuledQuestions,
   readRuled,
   wholeIn,
@@ -243,11 +243,6 @@ export const NO_DRAFT: Omit<DraftContent, 'uuid' | 'timeZone'> = {
 export const TEMPLATES = ['yes-no', 'one', 'several', 'ranking', 'grades', 'budget', 'parties'] as const
 export type QuestionTemplate = (typeof TEMPLATES)[number]
 
-/** Returns the kinds that a network offers. Budgets and party lists need rules. */
-export function templatesFor(hasRules: boolean): readonly QuestionTemplate[] {
-  return TEMPLATES.filter((template) => hasRules || (template !== 'budget' && template !== 'parties'))
-}
-
 /** The default answers and grades of a new question, in the language of the desk. */
 export interface UsualTexts {
   readonly yesNo: readonly string[]
@@ -255,11 +250,7 @@ export interface UsualTexts {
 }
 
 /** Returns a new question from a template, with its usual rule if the network has rules. */
-export function createQuestion(
-  template: QuestionTemplate,
-  { yesNo, counted }: UsualTexts,
-  hasRules: boolean,
-): DraftQuestion {
+export function createQuestion(template: QuestionTemplate, { yesNo, counted }: UsualTexts): DraftQuestion {
   const answers = template === 'yes-no' ? yesNo : ['', '', '']
   if (template === 'ranking') return { question: '', answers, ...methodFor(1) }
   if (template === 'grades')
@@ -285,7 +276,7 @@ export function createQuestion(
     several: { max: 2, seats: 2 },
     budget: { max: 3, budget: '', currency: '', costs: ['', '', ''], tooCostly: 'skip' },
   }[template]
-  return { question: '', answers, blank: true, min: 1, max, ...(hasRules && rule) }
+  return { question: '', answers, blank: true, min: 1, max, ...rule }
 }
 
 /** Returns the default counting method for a ranking question with this number of seats. */

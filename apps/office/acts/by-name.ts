@@ -18,6 +18,7 @@ import { OfficeError, usageError } from '../base/error.ts'
 import { machineTimeZone } from '../base/format/local-time.ts'
 import { readTime } from '../importing/tables/times.ts'
 import { nameKey } from '../importing/voters/names.ts'
+import { requireCurrent } from '../network/require-version.ts'
 import type { SigningSession } from '../network/session.ts'
 import { type CosigningPlan, isOfAllElectorates, narrowToRequest, planSignature } from './cosign.ts'
 import { type DeclarationPlan, planDeclaration } from './declaration/declaration.ts'
@@ -82,6 +83,7 @@ export async function planNamedRelease(
   const whole = await session.client.wholeGroup(id)
   const group = groupForActs(whole)
   const records = selectedRecords(group)
+  requireCurrent(records)
   if (files && whole.kind !== 'papers')
     throw usageError('--register is only for several ballot papers; give the id of their series')
 
@@ -114,6 +116,7 @@ export async function planNamedDeclaration(
   }: NamedDeclaration,
 ): Promise<DeclarationPlan> {
   const group = await readWithPoll(client, await client.group(id))
+  requireCurrent(selectedRecords(group))
   const plan = planDeclaration(group, key, {
     lots: lotsFrom(group, lot),
     leavesTies,
@@ -176,7 +179,7 @@ async function readWithPoll(client: Client, named: ElectionGroup): Promise<Elect
   return groupForActs(around.kind === 'poll' ? around : named)
 }
 
-/** Whether all voting has ended, and a count of protocol version 5 waits. */
+/** Whether all voting has ended, and a count waits. */
 function isOnlyCountLeft(records: readonly ElectionRecord[]): boolean {
   const isVoting = records.some((record) => isBeforeClosing(record) && !isRoster(record))
   return !isVoting && records.some((record) => statusOf(record) === 'closed')

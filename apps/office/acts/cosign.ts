@@ -18,7 +18,6 @@ import {
 } from './declaration/declaration.ts'
 import { planTotals } from './paper/paper-count.ts'
 import { checkRelease, planRevocation, type ReleaseOptions, type ReleasePlan } from './release/release.ts'
-import { takesAcceptance } from './requests/older-acts.ts'
 import { changePlan, planCosigning, requestsCalled, signable } from './requests/plan.ts'
 import type { RequestSigner } from './requests/requests.ts'
 import { narrowGroup, selectedRecords } from './requests/subjects.ts'
@@ -68,9 +67,9 @@ export function planSignature(
     record.draft.uuid,
     'lots' in change ? change.lots : [],
   ])
-  // The declaration itself accepts the ballots of revoked codes, and before protocol version 6 all others, too.
+  // The declaration itself accepts the ballots of revoked codes.
   const needsAcceptance = (record: ElectionRecord): boolean =>
-    takesAcceptance(record) && (group.kind === 'poll' || hasUnmatchedOrSealedBallots(record))
+    group.kind === 'poll' || hasUnmatchedOrSealedBallots(record)
   const accepted = parts.flatMap(({ record, request }) =>
     isDeclarationAcceptingDifference(request.change) || !needsAcceptance(record) ? [record] : [],
   )

@@ -23,11 +23,8 @@ import {
   type SuccessionAct,
 } from '../../../core/ledger/index.ts'
 import type { Problem } from '../base/diagnostics/problem.ts'
-import { versionIn } from '../base/diagnostics/protocol-risks.ts'
-import { OfficeError } from '../base/error.ts'
 import { PROMPT_REQUEST_MS } from '../base/limits.ts'
 import type { NetworkConnection } from '../network/connection.ts'
-import { offersOf } from './requests/older-acts.ts'
 import { type ChangePlan, changePlan } from './requests/plan.ts'
 import {
   checkedReason,
@@ -37,9 +34,8 @@ import {
   rejectionError,
 } from './requests/requests.ts'
 
-/** The validators' decisions, and the protocol version that is in force. */
+/** The validators' decisions. */
 export interface ValidatorDecisions extends Amended {
-  readonly version: number
   /** The height of the next block. Default: one at which all decisions are in force. */
   readonly height?: number
 }
@@ -71,28 +67,15 @@ export async function readDecisions({
   return {
     genesis: trust.genesis,
     inside: { amendments: read.amendments },
-    version: versionIn(read),
     height: read.height + 1,
   }
 }
 
-/** Fails unless the network's protocol version has successors. */
-export function requireSuccessors({ version }: ValidatorDecisions): void {
-  if (offersOf(version).hasSuccessors) return
-  throw new OfficeError(
-    'wrong-version',
-    `successors need protocol version 5, but this network has version ${version}. ` +
-      'Ask its validators to upgrade (psephos governance --help)',
-  )
-}
-
-/** Lists the vacant seats of these elections. There are none before protocol version 5. */
+/** Lists the vacant seats of these elections. */
 export function vacanciesOf(
   elections: readonly ElectionRecord[],
   decisions: ValidatorDecisions,
 ): readonly VacantSeat[] {
-  if (!offersOf(decisions.version).hasSuccessors) return []
-
   const seats = elections.filter(needsOfficers).flatMap((record) =>
     OFFICES.flatMap((office) =>
       listOfficeSeatHolders(record, office)
@@ -117,8 +100,7 @@ export function vacanciesOf(
 
 /** Returns the seats without which a registrar's succession is made. */
 function findVacantSeats(record: ElectionRecord, decisions: ValidatorDecisions): readonly number[] {
-  const { version, height = Infinity } = decisions
-  return offersOf(version).skipsVacantSeats ? findVacantRegistrarSeatsAt(decisions, record, height) : []
+  return findVacantRegistrarSeatsAt(decisions, record, decisions.height ?? Infinity)
 }
 
 function isOrphan(record: ElectionRecord, decisions: ValidatorDecisions): boolean {
@@ -155,7 +137,6 @@ export function planSuccession(
   signer: RequestSigner,
   { reason, now = Date.now() }: { readonly reason?: string | undefined; readonly now?: number } = {},
 ): SuccessionPlan {
-  requireSuccessors(decisions)
   const change = { kind: 'succeed', office, leaving, joining } as const
   const seated = elections.filter((record) =>
     listOfficeSeatHolders(record, office).some((key) => equalBytes(key, leaving)),

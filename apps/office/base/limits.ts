@@ -4,11 +4,6 @@
 export const DRAFT_BYTES_MAX: number = 1 << 20
 /** Maximum size of the saved output of `election show --json`, which can have all texts of a series. */
 export const SHOWN_BYTES_MAX: number = 400 * 1024 * 1024
-/**
- * Maximum number of voters that a plan puts into one exchange before protocol version 4. The ledger then
- * allows 16,384, but voters choose their groups at random.
- */
-export const GROUP_VOTERS_MAX = 10_000
 /** The number of voters that sets the length of a missed turn to shuffle, if the draft states no number. */
 export const ASSUMED_VOTERS = 10_000
 /** Minimum number of voters who must have the same weight. Among fewer, an exchange cannot hide who voted. */

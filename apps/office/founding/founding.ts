@@ -12,7 +12,6 @@ import {
   type Genesis,
   genesisFile,
   NEWEST_VERSION,
-  OLDEST_VERSION,
   type Parameters,
   type Party,
   parseGenesis,
@@ -73,7 +72,7 @@ export function foundNetwork(
     registrars: offices('registrar'),
     trustees: validators.map(({ name, trustee }) => party(name, trustee)),
     parameters,
-    ...(protocol !== OLDEST_VERSION && { protocolVersion: protocol }),
+    protocolVersion: protocol,
   }
 
   // Encode and parse the genesis, because `parseGenesis` checks all limits.

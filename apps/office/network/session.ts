@@ -8,6 +8,7 @@ import { loadKey, requireNonPracticeKey } from '../../../node/home/index.ts'
 import type { Reporter } from '../base/diagnostics/reporter.ts'
 import { OfficeError } from '../base/error.ts'
 import type { NetworkConnection } from './connection.ts'
+import { isTooOld, requireCurrentNetwork } from './require-version.ts'
 
 export interface SigningKey {
   readonly publicKey: Uint8Array
@@ -33,16 +34,15 @@ interface OfficeKey {
   readonly path: string
 }
 
-/**
- * Checks that a key holds its office now. The ledger takes the signatures of a removed registrar before protocol
- * version 5, but the office never gives one.
- */
+/** Checks that a key holds its office now, on a network that officers can use. */
 export async function openSession(
   connection: NetworkConnection,
   { office, privateKey, path }: OfficeKey,
   waiting: Pick<SigningSession, 'timeoutS' | 'reporter'>,
 ): Promise<SigningSession> {
   if (!connection.trust.genesis.practice) requireNonPracticeKey(privateKey)
+  if (isTooOld(connection.trust.genesis.protocolVersion ?? 1))
+    requireCurrentNetwork(await connection.client.governance())
   const genesis = await connection.client.genesis()
   refuseOtherOffice({ office, privateKey, path }, genesis)
 

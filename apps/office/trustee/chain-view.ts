@@ -1,15 +1,14 @@
 /** Shows a trustee's commands all elections of the network, from a validator's own chain or from peers. */
 import type { Client, ElectionWithCeremony, TrustRoot } from '../../../client/index.ts'
-import { electionCeremony, elections, protocolVersionAt } from '../../../core/ledger/index.ts'
+import { electionCeremony, elections } from '../../../core/ledger/index.ts'
 import { loadCheckedState, openAndMigrateChainStore } from '../../../node/offline/index.ts'
 import type { Database } from '../../../storage/index.ts'
 import { type Reporter, throttleProgress } from '../base/diagnostics/reporter.ts'
 
 export interface ChainView {
-  /** The height, time and protocol version of a finalised block. */
+  /** The height and time of a finalised block. */
   readonly height: number
   readonly time: number
-  readonly version: number
   /** Yields each election that was drafted up to that block. Throws if one cannot be read. */
   elections(): AsyncIterable<ElectionWithCeremony> | Iterable<ElectionWithCeremony>
 }
@@ -24,7 +23,6 @@ export async function loadChainView(database: Database, trust: TrustRoot): Promi
   return {
     height,
     time,
-    version: protocolVersionAt(state, height),
     elections: () =>
       elections(state).map((record) => ({ record, ceremony: electionCeremony(state, record.draft.uuid)! })),
   }

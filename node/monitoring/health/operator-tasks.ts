@@ -478,11 +478,11 @@ function listOutdatedProtocolTasks({ node, network, atHome }: Facts): Tasks {
   if (network === undefined || network.isCatchingUp) return []
   const { version, upgrade, knownTo } = network.protocol
   const decided = upgrade?.version ?? version
-  const hasRisks = !applies('factorProofs', decided)
-  if (!hasRisks && (decided >= knownTo || node?.role !== 'validator')) return []
+  const isTooOld = !applies('reconciliation', decided)
+  if (!isTooOld && (decided >= knownTo || node?.role !== 'validator')) return []
 
-  const why = hasRisks
-    ? 'has known risks, which psephos status lists'
+  const why = isTooOld
+    ? 'is too old for the clerks and commands of this release'
     : `lacks the protections of version ${knownTo}, which CHANGELOG.md lists`
   const advise = (advice: string, command = ['list']): Tasks => [
     {

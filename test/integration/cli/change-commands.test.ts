@@ -106,16 +106,13 @@ describe('psephos change', () => {
       assert.ok(closingOf(recordOf(chain, uuid)) < atSecond(17))
     }))
 
-  it('shows a hold of protocol version 4, and reopens the voting', () =>
-    inTown(async ({ chain, change, run }) => {
+  it('shows a hold of protocol version 4', () =>
+    inTown(async ({ chain, run }) => {
       const uuid = anOpenOne(chain)
       extend(chain, [], atSecond(100))
       await says(run('election', 'list'), /on hold/)
       await says(run('election', 'show', uuid), /phase +on hold.*count waits until.*stood still from/s)
       await says(run('election', 'result', uuid), /count is on hold until/, 1)
-      await change(1, 'closing', uuid, ...LATER, ...WHY)
-      await says(change(2, 'closing', uuid, ...LATER, ...WHY), /reopens the voting.*is made/s)
-      extend(chain, [aVote(chain, uuid, 0)])
     }, aChainOfVersion(4)))
 
   it('reopens a closed election, or releases its count by closing it now', () =>
@@ -174,24 +171,6 @@ describe('psephos change', () => {
       await says(change(2, 'sign', uuid, id), /psephos change replace/, 2)
     }))
 
-  it('changes a poll of protocol version 4, and names the electorate that has other registrars', () =>
-    inTown(async ({ chain, change, run, administer, path }) => {
-      const other = aDraft({ registrars: [keyOf('registrar 3')], registrarThreshold: 1 })
-      const { id, drafts } = pollDrafts(chain.networkId, keyOf('administrator 1'), COMMUNES, [
-        aDraft(),
-        aDraft(),
-        other,
-      ])
-      for (const draft of drafts) extend(chain, [draftBy(chain, draft)])
-      await says(change(1, 'cancel', id, ...WHY), /NOT CHANGED: .*Marathon/)
-      await says(change(2, 'cancel', id, '--json'), /"made":false.*"state":"made".*own registrars/)
-      await says(run('election', 'show', id), /Athens .*cancelled.*\nPiraeus .*cancelled.*\nMarathon .*draft/)
-      await says(administer('withdraw', id, ...WHY), /Marathon" is withdrawn.*new poll .* new letters/s)
-      await says(run('election', 'copy', drafts[0]!.uuid, '--out', path('a.json')), /copy the poll/, 2)
-      await says(run('election', 'copy', id, '--out', path('a.json')), /old codes .* not valid/)
-      await says(administer('draft', path('a.json')), /has ended.*another name or other times/, 1)
-    }, aChainOfVersion(4)))
-
   it('changes a poll in one step, once the registrars of each electorate have signed', () =>
     inTown(async ({ chain, change }) => {
       const other = aDraft({ registrars: [keyOf('registrar 3')], registrarThreshold: 1 })
@@ -224,14 +203,6 @@ describe('psephos change', () => {
       await says(change(2, 'sign', id, request, '--json'), /"made":true/)
       assert.equal(JSON.parse((await run('change', 'list', id, '--json')).stdout).changes.length, 2)
     }))
-
-  it('says that an older network cannot do it', () =>
-    inTown(async ({ chain, change, administer, write }) => {
-      extend(chain, [draftBy(chain, aDraft())])
-      await says(change(1, 'cancel', aDraft().uuid, ...WHY), /before protocol version 4/, 1)
-      const file = write('a.json', JSON.stringify({ ...FILE, oneBallot: true }))
-      await says(administer('draft', file), /oneBallot need protocol version 4/, 1)
-    }, aChainOfVersion(3)))
 })
 
 const CHOICE = { question: 'Who?', answers: ['Ada', '1.10', 'No'], min: 1, max: 1 }

@@ -9,7 +9,7 @@ import { drawGroup } from '../../../apps/pages/results/group.ts'
 import { DECLARATION_PROOF } from '../../../client/index.ts'
 import { pollRows } from '../../../client/records/index.ts'
 import { toHex } from '../../../core/base/index.ts'
-import { compareCredentials, createUuid } from '../../../core/election/index.ts'
+import { createUuid } from '../../../core/election/index.ts'
 import { type ElectionDraft, pollDrafts } from '../../../core/ledger/index.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { drawnText } from '../../support/client/drawn-text.ts'
@@ -82,10 +82,9 @@ function aCountedPoll(answers = NAMES, seats = 1, chain = aChainOfVersion(5), mo
 describe('a ward that was copied before its poll was complete', () => {
   it('with another order of answers gives no command a sum, and can still be exported', () => {
     const { chain, id } = aCountedPoll(SWAPPED)
-    return withChainCommands(chain, async ({ run, path, key }) => {
+    return withChainCommands(chain, async ({ run, path }) => {
       for (const command of [
         ['election', 'result', id],
-        ['election', 'declare', id, '--yes', '--key', await key('registrar 1')],
         ['verify', id],
         ['records', id, '--html', path('report.html')],
         ['records', id, '--declaration', path('declaration.html')],
@@ -185,29 +184,5 @@ describe('a ward that was copied before its poll was complete', () => {
       ])
       assert.match((await run('election', 'result', copy.uuid)).stdout, /Only all groups together decide/)
     })
-  })
-
-  it('gets a roll only once the poll is complete, and only with its questions and texts', async () => {
-    const swapped = { translations: { de: { Ada: 'Herr Ben', Ben: 'Frau Ada' } } }
-    for (const [answers, more] of [
-      [NAMES, undefined],
-      [SWAPPED, undefined],
-      [NAMES, swapped],
-    ] as const) {
-      const { chain, north, copy } = anEarlyCopy(answers, 1, aChainOfVersion(5), more)
-      await withChainCommands(chain, async ({ run, write, key }) => {
-        const credentials = aRoll(3)
-          .map(({ credential }) => credential)
-          .sort(compareCredentials)
-        const roll = write('roll.json', JSON.stringify(credentials.map(toHex)))
-        const publish = ['roll', 'publish', copy.uuid, roll, '--yes', '--key', await key('registrar 1')]
-        assert.match((await run(...publish)).stderr, /poll-incomplete/)
-        extend(chain, [draftBy(chain, north)])
-        const { exitCode, stderr } = await run(...publish)
-        if (more) assert.match(stderr, /another description, translation/)
-        else if (answers === NAMES) assert.equal(exitCode, 0, stderr)
-        else assert.match(stderr, CAUSE)
-      })
-    }
   })
 })

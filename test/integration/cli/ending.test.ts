@@ -98,16 +98,12 @@ describe('psephos election release', () => {
       assert.notEqual(b.recordOf(chain, uuid).phase, 'open')
     }))
 
-  it('refuses too few ballots in protocol version 5, and the failed election can be held again', () =>
+  it('lets a cancelled election be held again, with a short roll only if it has paper', () =>
     inTown(async ({ chain, as, run, path, write, administer }) => {
       const provisions = { paper: true, leastBallots: 3, releaseMs: 2000, countMs: 7_200_000 } as const
       const uuid = anOpenOne(chain, { provisions })
-      b.extend(chain, [c.aVote(chain, uuid, 0)])
-      b.closeElection(chain, uuid)
-      await says(as(1, 'election', 'release', uuid), /needs 3 ballots/, 1)
-      b.runUntil(chain, c.atSecond(23))
-      await says(run('election', 'result', uuid, '--wait'), /has failed/, 1)
-      await says(run('election', 'copy', uuid, '--out', path('a.json')), /opensAt has passed/)
+      for (const seat of [1, 2] as const) await as(seat, 'change', 'cancel', uuid, ...WHY)
+      await says(run('election', 'copy', uuid, '--out', path('a.json')), /is a copy of/)
       const file = { ...JSON.parse(readFileSync(path('a.json'), 'utf8')), opensAt: '+1h', closesAt: '+2h' }
       const drafted = await says(
         administer('draft', write('b.json', JSON.stringify(file)), '--json'),
@@ -139,7 +135,7 @@ describe('psephos election release', () => {
       )
       const { election } = JSON.parse(await says(administer('draft', plain, '--json'), /"ok":true/))
       await says(publish(election), /2 voters, but .* at least 3/, 1)
-    }, b.aChainOfVersion(5)))
+    }))
 })
 
 describe('psephos election declare', () => {
@@ -234,35 +230,6 @@ describe('a poll of which one electorate has closed early', () => {
         ['declared', 'declared'],
       )
     }))
-
-  it('loses a candidate nowhere in protocol version 4', () =>
-    inTown(async ({ chain, change }) => {
-      const { id, uuids } = aPoll(chain)
-      const request = c.aRequest({ kind: 'withdraw', question: 0, answer: 2 })
-      b.extend(
-        chain,
-        uuids.map((uuid) => c.aSignature(chain, uuid, 1, request)),
-      )
-      const asked = idIn(await says(change(1, 'withdraw', id, 'Cy'), /NOT MADE/))
-      closeEarly(chain, uuids[1])
-      for (const named of [id, uuids[0]]) {
-        await says(change(2, 'withdraw', named, 'Cy'), /Village.*none of the elections was changed/, 1)
-        await says(change(2, 'sign', named, asked), /reopen it first/, 1)
-      }
-      assert.deepEqual(withdrawalsOf(b.recordOf(chain, uuids[0])), [])
-    }, b.aChainOfVersion(4)))
-
-  it('is cancelled in protocol version 4 before any part is counted', () =>
-    inTown(async ({ chain, change }) => {
-      const { id, uuids } = aPoll(chain)
-      closeEarly(chain, uuids[1])
-      await change(1, 'cancel', id, ...WHY)
-      await says(change(2, 'cancel', id, '--json'), /"made":true/)
-      assert.deepEqual(
-        uuids.map((uuid) => statusOf(b.recordOf(chain, uuid))),
-        ['cancelled', 'cancelled'],
-      )
-    }, b.aChainOfVersion(4)))
 })
 
 describe('the copy of one electorate', () => {

@@ -8,13 +8,7 @@ import {
   type RollEntry,
 } from '../../../core/election/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
-import {
-  type ElectionDraft,
-  elections,
-  exchangeFault,
-  NEWEST_VERSION,
-  type Transaction,
-} from '../../../core/ledger/index.ts'
+import { type ElectionDraft, elections, exchangeFault, type Transaction } from '../../../core/ledger/index.ts'
 import { answersFile } from '../../support/basics/answers-file.ts'
 import { aCopy } from '../../support/client/certified-peers.ts'
 import { type ChainCommands, withChainCommands } from '../../support/client/chain-commands.ts'
@@ -35,8 +29,7 @@ import {
 import { aPerson, type CommandRun, runCommand } from '../../support/processes/command-line.ts'
 
 const TRUSTEES = [1, 2, 3].map((i) => aTrustee(`trustee ${i}`))
-const aTown = (protocolVersion = NEWEST_VERSION): TestChain =>
-  aChain(aGenesis({ trustees: TRUSTEES, registrars: 3, protocolVersion }))
+const aTown = (): TestChain => aChain(aGenesis({ trustees: TRUSTEES, registrars: 3 }))
 
 const hours = (count: number): string => new Date(Date.now() + count * 3_600_000).toISOString()
 const aFile = (exchange: unknown, more: object = {}): string =>
@@ -93,8 +86,8 @@ describe('psephos election draft with an exchange', () => {
     })
   })
 
-  it('drafts one exchange and its reserve for 250,000 voters on a network with protocol version 4', async () => {
-    const chain = aTown(4)
+  it('drafts one exchange and its reserve for 250,000 voters', async () => {
+    const chain = aTown()
     await withChainCommands(chain, async (commands) => {
       const drafted = await draft(commands, aFile({ voters: 250_000 }))
       assert.match(drafted.stderr, /250000 voters: shuffled together/)
@@ -135,8 +128,7 @@ describe('psephos election draft with an exchange', () => {
   })
 
   it('drafts exchanges for each electorate of a poll, and goes on after an interruption', async () => {
-    // Version 3 splits 12,000 voters into groups.
-    const chain = aTown(3)
+    const chain = aTown()
     const sizes = { weights: { 1: 12_000, 5: 30 } }
     const file = aFile(
       { voters: 240 },
@@ -154,7 +146,7 @@ describe('psephos election draft with an exchange', () => {
         const drafted = await again(file, '--json')
         assert.equal(drafted.exitCode, 0, drafted.stderr)
         assert.match(drafted.stderr, /Athens: 240 voters: shuffled together/)
-        assert.match(drafted.stderr, /Piraeus: 12000 voters of weight 1: shuffled in 2 groups/)
+        assert.match(drafted.stderr, /Piraeus: 12000 voters of weight 1: shuffled together/)
         const { poll, electorates } = JSON.parse(drafted.stdout) as {
           poll: string
           electorates: { name: string; election: string; exchanges: { uuid: string }[] }[]
@@ -163,12 +155,12 @@ describe('psephos election draft with an exchange', () => {
           electorates.map(({ name, exchanges }) => [name, exchanges.length]),
           [
             ['Athens', 2],
-            ['Piraeus', 6],
+            ['Piraeus', 4],
             ['Delphi', 2],
           ],
         )
         const records = new Map(elections(chain.state).map((record) => [record.draft.uuid, record]))
-        assert.equal(records.size, 13)
+        assert.equal(records.size, 11)
         for (const { election, exchanges } of electorates)
           for (const { uuid } of exchanges)
             assert.equal(exchangeFault(records.get(uuid)!, records.get(election)!), undefined)
@@ -218,18 +210,16 @@ describe('psephos election draft with an exchange', () => {
     })
   })
 
-  for (const [what, file, version, error] of [
-    ['in a network without mixnets', aFile(true), 1, /wrong-version: .*this network has protocol version 1/],
-    ['without time', aFile({ closesAt: hours(241) }), 2, /draft-invalid: .*json: the exchange closes when/],
+  for (const [what, file, error] of [
+    ['without time', aFile({ closesAt: hours(241) }), /draft-invalid: .*json: the exchange closes when/],
     [
       'for a poll that names other times for an electorate',
       aFile(true, { electorates: ['A', { name: 'B', exchange: { opensAt: '+1d' } }] }),
-      2,
       /draft-invalid: .*"exchange" of electorate "B" has voters .* the same for all/,
     ],
   ] as const)
     it(`drafts nothing ${what}`, async () => {
-      const chain = aTown(version)
+      const chain = aTown()
       await withChainCommands(chain, async (commands) => {
         const refused = await draft(commands, file)
         assert.equal(refused.exitCode, 1)

@@ -213,12 +213,13 @@ describe('psephos genesis', () => {
       await done('genesis join --home @city @again.json')
     }))
 
-  it('begins with the newest protocol version, and says what is at risk in an older one', () =>
+  it('begins with the newest protocol version, and with no older one', () =>
     withFounders(async ({ create, done, run }) => {
       assert.equal((await done(`${CREATE} @newest.json ${create}`)).protocolVersion, NEWEST_VERSION)
-      const { stdout, stderr } = await run(`${CREATE} @first.json ${create} --protocol 1`)
-      assert.match(stdout, /with protocol version 1\n/)
-      assert.match(stderr, /one trustee can falsify a decryption/)
+      assert.match(
+        (await run(`${CREATE} @first.json ${create} --protocol 5`)).stderr,
+        /^error: usage: .*--protocol/,
+      )
     }))
 
   it('refuses cards that were altered, are of another office, or are none', () =>

@@ -1,4 +1,3 @@
-/** What validators decide by commands, against peers on real connections whose chain is the test's. */
 import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -370,14 +369,23 @@ describe('psephos governance', () => {
         assert.equal(genesisAt(chain.state, 9000).registrars.length, 3)
       }, version))
 
-  it("plans no departure of an election's last registrar in version 5, but removes a stolen key", () =>
+  it('proposes only upgrades on an older network, and approves the motion of an older release with a warning', () =>
     inTown(async ({ chain, run }) => {
-      anOpenElection(chain, { draft: { registrars: [keyOf('registrar 1')], registrarThreshold: 1 } })
-      const leave = (...more: readonly string[]) =>
-        run('validator 1', 'propose', 'leave', 'registrar 1', ...more)
-      assert.match((await leave()).stderr, /measure-invalid: too few registrars would remain/)
-      const { stderr, stdout } = await leave('--at', '30')
-      assert.match(stderr + stdout, /can hand over its seat.*Proposed: /s)
+      for (const words of [
+        ['leave', 'registrar 1'],
+        ['address', '/dns4/new.example/tcp/26656', '--yes'],
+      ])
+        assert.match(
+          (await run('validator 1', 'propose', ...words)).stderr,
+          /^error: wrong-version: .*version 5/m,
+        )
+
+      const changes = [{ office: 'registrar', leaving: keyOf('registrar 1') }] as const
+      const motion = aMotionFor(chain, 'validator 2', { kind: 'offices', changes, from: 30 })
+      extend(chain, [motion])
+      const { stderr, exitCode } = await run('validator 1', 'approve', toHex(transactionId(motion)))
+      assert.equal(exitCode, 0, stderr)
+      assert.match(stderr, /Only psephos 0.9 checks/)
     }, 5))
 
   it('changes a parameter, from a height of the proposer’s choice', () =>
@@ -567,10 +575,4 @@ describe('psephos governance propose address', () => {
         assert.match((await run('validator 1', 'propose', 'address', ...addresses, '--yes')).stderr, reason)
       assert.deepEqual(publishedIn(chain), ADDRESSES)
     }))
-
-  it('says what to do before protocol version 5', () =>
-    inTown(async ({ run }) => {
-      const { stderr } = await run('validator 1', 'propose', 'address', NODE, '--yes')
-      assert.match(stderr, /wrong-version: .*the network has 4.*peers in their node.yaml: \/dns4\/new/)
-    }, 4))
 })

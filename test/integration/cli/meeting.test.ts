@@ -12,7 +12,6 @@ import {
   companionOf,
   madeChanges,
   memberUuid,
-  NEWEST_VERSION,
   openRequests,
   provisionsOf,
   statusOf,
@@ -144,7 +143,7 @@ describe('psephos meeting', () => {
       const rules = { ...companionOf(record(1)).rules!, eligible: { people: 900, weight: 900 } }
       const early = { ...draft, uuid: memberUuid(id, 2), description: '', closesAt: draft.opensAt + 1000 }
       const unusual = unwrap(
-        attachCompanion(early, { series, rules, provisions: { ...provisions, spares: 9 } }, NEWEST_VERSION),
+        attachCompanion(early, { series, rules, provisions: { ...provisions, spares: 9 } }),
       )
       extend(chain, [aPreparation(chain.networkId, unusual, aRoll(4)).draft])
       assert.match(
@@ -253,7 +252,7 @@ describe('psephos meeting', () => {
         name: '2. Raise the dues?',
         description: '',
       }
-      const slow = unwrap(attachCompanion(draft, { ...others, provisions: late }, NEWEST_VERSION))
+      const slow = unwrap(attachCompanion(draft, { ...others, provisions: late }))
       extend(chain, [aPreparation(chain.networkId, slow, aRoll(4)).draft])
       assert.match((await act(2, 'sign', 2)).stderr, /motion 2 has other provisions than the meeting;/)
     }),

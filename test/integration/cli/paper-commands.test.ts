@@ -296,15 +296,6 @@ describe('psephos roll strike, if the roll comes from an exchange', () => {
       assert.match(again.stdout, /You had already struck off all of them/)
     }, chain)
   })
-
-  it('says that the network must be upgraded first', async () => {
-    const chain = anExchangedElection({ voters: 3 }, 2)
-    await inTown(async ({ run, file }) => {
-      const list = file('paper.csv', `${tickets[0]}\n`)
-      const refused = await run(['roll', 'strike', ELECTION, list, '--yes'], 1)
-      assert.match(refused.stderr, /^error: wrong-version: .*decide on protocol version 3/m)
-    }, chain)
-  })
 })
 
 describe('psephos roll voted', () => {

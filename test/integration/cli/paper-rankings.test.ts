@@ -6,7 +6,7 @@ import { readPaperRankings } from '../../../apps/office/counting/ballots/paper-f
 import { rankingsText } from '../../../apps/office/documents/text/paper-text.ts'
 import { statedTotals } from '../../../apps/office/network/queries/totals-status.ts'
 import { utf8 } from '../../../core/base/index.ts'
-import { agreedTotals, type Changes, maxPaperPiles, NEWEST_VERSION } from '../../../core/ledger/index.ts'
+import { agreedTotals, type Changes, maxPaperPiles } from '../../../core/ledger/index.ts'
 import { saveKey } from '../../../node/home/keys/keys.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { atADesk } from '../../support/desk/desk.ts'
@@ -24,22 +24,18 @@ type State = (count: object, ballots?: string, ...options: readonly string[]) =>
 function counting(
   options: b.ChainElectionOptions,
   use: (state: State, chain: b.TestChain) => Promise<void>,
-  protocolVersion = NEWEST_VERSION,
 ): Promise<void> {
-  return atADesk(
-    async ({ folder, peer, chain }) => {
-      aPaperElection(chain, options)
-      const [key, file] = [join(folder, 'plain.key'), join(folder, 'count.json')]
-      await saveKey(key, b.privateKeyOf('registrar 1'), 'registrar')
-      const network = ['--key', key, '--genesis', join(folder, 'genesis.json'), '--peer', peer]
-      await use(async (count, ballots = MAYOR_CSV, ...more) => {
-        await writeFile(file, JSON.stringify(count))
-        await writeFile(join(folder, 'ballots.csv'), ballots)
-        return runCommand(['election', 'paper', uuid, file, ...network, ...more])
-      }, chain)
-    },
-    { protocolVersion },
-  )
+  return atADesk(async ({ folder, peer, chain }) => {
+    aPaperElection(chain, options)
+    const [key, file] = [join(folder, 'plain.key'), join(folder, 'count.json')]
+    await saveKey(key, b.privateKeyOf('registrar 1'), 'registrar')
+    const network = ['--key', key, '--genesis', join(folder, 'genesis.json'), '--peer', peer]
+    await use(async (count, ballots = MAYOR_CSV, ...more) => {
+      await writeFile(file, JSON.stringify(count))
+      await writeFile(join(folder, 'ballots.csv'), ballots)
+      return runCommand(['election', 'paper', uuid, file, ...network, ...more])
+    }, chain)
+  })
 }
 
 describe('psephos election paper, with details', () => {
@@ -111,16 +107,6 @@ describe('psephos election paper, with details', () => {
       assert.match(stdout + stderr, /4 x Ada: Good, Ben: Poor, <Cy>: Poor/)
     })
   })
-
-  it('says that a network before version 4 takes no rankings', () =>
-    counting(
-      {},
-      async (state, chain) => {
-        assert.match((await state(MAYOR_COUNT)).stderr, /protocol version before 4/)
-        assert.match(rankingsText(b.recordOf(chain, uuid)).join(), /not counted in/)
-      },
-      3,
-    ))
 })
 
 describe('paper rankings', () => {

@@ -113,15 +113,6 @@ describe('a quorum of five people', () => {
       const file = await declared(town, aCountedMotion(town.chain, [2, 0], [3, 0], 3, 5))
       assert.match(file, /is carried.*"psephos":"declaration","version":2,/s)
     }))
-
-  it('keeps the turnout and the layout of a result of protocol version 5', () =>
-    inTown(async (town) => {
-      const file = await declared(town, aCountedMotion(town.chain, [2, 0], [4, 0], 3, 5))
-      assert.match(
-        file,
-        /is carried.*paper ballots \(4\) and of voters on paper \(3\).*took part: 5\..*"version":1,/s,
-      )
-    }, aChainOfVersion(5)))
 })
 
 describe('a poll with a quorum of people', () => {

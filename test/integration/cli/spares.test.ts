@@ -106,21 +106,6 @@ describe('spare codes by commands', () => {
       assert.deepEqual([scene.record().voted, eligibleOf(scene.record())?.voters], [1, 5])
     }))
 
-  it('are not given out after the closing, even where protocol version 5 would allow it', () =>
-    withSpares(
-      async (scene) => {
-        await signed(scene)
-        succeeded(await run(scene, 1, 'change', 'replace', scene.uuid, 'Ada', '--reason', 'Lost'))
-        extend(scene.chain, [], scene.record().draft.closesAt)
-        assert.match(
-          told(await run(scene, 2, 'change', 'replace', scene.uuid, 'Ada')),
-          /voting has not ended/,
-        )
-      },
-      { opensAt: '+100s', closesAt: '+110s' },
-      { protocolVersion: 5 },
-    ))
-
   it('are not signed if the roll file marks others than the register', () =>
     withSpares(async (scene) => {
       await scene.publish('registrar 1')
@@ -405,38 +390,31 @@ describe('spare codes by commands', () => {
       { spares: 3 },
     ))
 
-  for (const [version, counted] of [
-    [5, [0, 0]],
-    [4, [1, 0]],
-  ] as const)
-    it(`revoke a stolen code while only one ballot paper still votes, in protocol version ${version}`, () =>
-      withPapers(
-        async (scene) => {
-          const { id, as, chain, records } = scene
-          const codes = await generated(scene)
-          const zip = join(codes, 'registers.zip')
-          succeeded(await as('registrar 1', 'roll', 'publish', id, zip))
-          succeeded(
-            await as('registrar 2', 'roll', 'sign', id, zip, '--voters', join(codes, '../voters.csv')),
-          )
-          openPapers(scene)
-          const both = async (...args: readonly string[]): Promise<string> => {
-            succeeded(await as('registrar 1', 'change', ...args, '--reason', 'Decided', '--yes'))
-            return told(await as('registrar 2', 'change', ...args, '--reason', 'Decided', '--yes'))
-          }
-          const { uuid: south, closesAt } = records()[2]!.draft
-          await both('closing', south, '--to', isoTime(closesAt + 3_600_000))
-          await voteOn(scene, codes, 3, 0)
-          extend(chain, [], closesAt)
-          await voteOn(scene, codes, 3, 2)
-          const said = await both('replace', id, 'Cy', '--register', zip)
-          assert.match(said, /Give spare letter 1 to Cy/)
-          assert.equal(/"Mayor" has ended, so this change misses it/.test(said), version === 4)
-          assert.deepEqual([records()[0]!.voted, records()[2]!.voted], counted)
-        },
-        { spares: 2, oneBallot: true, latestClosing: isoTime(Date.now() + 7_200_000) },
-        { protocolVersion: version },
-      ))
+  it('revoke a stolen code while only one ballot paper still votes', () =>
+    withPapers(
+      async (scene) => {
+        const { id, as, chain, records } = scene
+        const codes = await generated(scene)
+        const zip = join(codes, 'registers.zip')
+        succeeded(await as('registrar 1', 'roll', 'publish', id, zip))
+        succeeded(await as('registrar 2', 'roll', 'sign', id, zip, '--voters', join(codes, '../voters.csv')))
+        openPapers(scene)
+        const both = async (...args: readonly string[]): Promise<string> => {
+          succeeded(await as('registrar 1', 'change', ...args, '--reason', 'Decided', '--yes'))
+          return told(await as('registrar 2', 'change', ...args, '--reason', 'Decided', '--yes'))
+        }
+        const { uuid: south, closesAt } = records()[2]!.draft
+        await both('closing', south, '--to', isoTime(closesAt + 3_600_000))
+        await voteOn(scene, codes, 3, 0)
+        extend(chain, [], closesAt)
+        await voteOn(scene, codes, 3, 2)
+        const said = await both('replace', id, 'Cy', '--register', zip)
+        assert.match(said, /Give spare letter 1 to Cy/)
+        assert.doesNotMatch(said, /misses it/)
+        assert.deepEqual([records()[0]!.voted, records()[2]!.voted], [0, 0])
+      },
+      { spares: 2, oneBallot: true, latestClosing: isoTime(Date.now() + 7_200_000) },
+    ))
 
   it('carry the strikes of a cancelled election into its copy', () =>
     withSigned(async (scene) => {

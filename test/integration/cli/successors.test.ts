@@ -22,8 +22,8 @@ function amend(chain: b.TestChain, change: OfficeChange): void {
   for (const block of [[motion, anApproval(chain, 'validator 2', motion)], [], []]) b.extend(chain, block)
 }
 
-const aNetwork = (protocolVersion = 5): b.TestChain =>
-  b.aChain(b.aGenesis({ trustees: [b.aTrustee('trustee 1')], noticeBlocks: 2, protocolVersion }))
+const aNetwork = (): b.TestChain =>
+  b.aChain(b.aGenesis({ trustees: [b.aTrustee('trustee 1')], noticeBlocks: 2 }))
 
 const LEAVES = aChange('registrar', { leaving: 'registrar 3' })
 
@@ -71,15 +71,7 @@ describe('psephos change successor', () => {
       agreeOn(chain, uuid, declaring(), ['registrar 4', 'registrar 5'])
       await says(run('verify', uuid), /Enough registrars have signed the declaration/)
       await says(run('records', uuid), /administrator 1.* signed a request.*as signed by the administrator/s)
-    }, aNetwork(6)))
-
-  it('is refused before protocol version 5, where commands refuse a removed key, too', () =>
-    inTown(async ({ chain, change }) => {
-      const uuid = frozenWith(chain, b.aDraft())
-      amend(chain, LEAVES)
-      await says(change(3, 'cancel', uuid, '--reason', 'Spite'), /validators have removed/, 1)
-      await says(change(1, 'successor', uuid), /need protocol version 5/, 1)
-    }, aNetwork(4)))
+    }, aNetwork()))
 })
 
 describe('after a change of officers', () => {
@@ -138,7 +130,7 @@ describe('after a change of officers', () => {
         /DIFFERENCES.*mandatoryTrustees 1 name: "Notary" ->/s,
       )
       assert.deepEqual(b.recordOf(chain, election).draft.mandatoryTrustees, [])
-    }, aNetwork(6)))
+    }, aNetwork()))
 
   for (const joining of [undefined, 'registrar 4'])
     it(`a cancelled election gets a copy with ${joining ? 'the successor' : 'the vacant seat'}`, () =>

@@ -44,7 +44,6 @@ describe('a test network', () => {
       const others = [
         '--registrars 2',
         '--name x',
-        '--protocol 1',
         '--base-port 2000',
         '--websockets',
         '--pages',

@@ -6,7 +6,6 @@ import { ballotId } from '../../../core/election/index.ts'
 import { aCountedMotion, aLateList, aTiedRanking } from '../../support/client/uncertain-scenes.ts'
 import { aVote } from '../../support/ledger/changes.ts'
 import { agreeOn, CANCEL, declaring } from '../../support/ledger/endings.ts'
-import { aChainOfVersion } from '../../support/ledger/ledger-builders.ts'
 import { idIn, inTown, type OfficeTown, says } from '../../support/office/town.ts'
 
 const ACCEPT = ['--accept-difference', '--reason', 'The court allows it']
@@ -19,28 +18,24 @@ async function declaration({ run, path }: OfficeTown, uuid: string): Promise<str
 }
 
 describe('a motion that a late list of paper voters would carry', () => {
-  for (const version of [5, 6])
-    it(`has no verdict until both registrars accept the difference, in version ${version}`, () =>
-      inTown(async (town) => {
-        const { chain, as, run, change } = town
-        const uuid = aLateList(chain)
-        const declare = ['election', 'declare', uuid]
-        await says(
-          run('election', 'result', uuid),
-          /No decision: some ballots.*voter: 2.*--accept-difference/s,
-        )
-        await says(run('election', 'result', uuid, '--json'), /"reason":"uncertain".*"surplus":2/)
-        const { stderr } = await as(1, ...declare, '--reason', 'A remark')
-        assert.match(stderr, /difference-open.*--accept-difference/)
-        assert.equal(stderr.includes('change cancel'), version === 6)
-        await says(as(1, ...declare, '--accept-difference'), /give a --reason/, 2)
-        const asked = await says(as(1, ...declare, ...ACCEPT), /is carried.*accept the difference/s)
-        await says(as(2, ...declare), /difference-open/, 1)
-        await says(change(2, 'sign', uuid, idIn(asked)), /With your signature, you accept/)
-        const page = await declaration(town, uuid)
-        assert.match(page, /is carried.*The court allows it/s)
-        assert.equal(page.includes('The registrars accept the difference'), version === 6)
-      }, aChainOfVersion(version)))
+  it('has no verdict until both registrars accept the difference', () =>
+    inTown(async (town) => {
+      const { chain, as, run, change } = town
+      const uuid = aLateList(chain)
+      const declare = ['election', 'declare', uuid]
+      await says(run('election', 'result', uuid), /No decision: some ballots.*voter: 2.*--accept-difference/s)
+      await says(run('election', 'result', uuid, '--json'), /"reason":"uncertain".*"surplus":2/)
+      const { stderr } = await as(1, ...declare, '--reason', 'A remark')
+      assert.match(stderr, /difference-open.*--accept-difference/)
+      assert.match(stderr, /change cancel/)
+      await says(as(1, ...declare, '--accept-difference'), /give a --reason/, 2)
+      const asked = await says(as(1, ...declare, ...ACCEPT), /is carried.*accept the difference/s)
+      await says(as(2, ...declare), /difference-open/, 1)
+      await says(change(2, 'sign', uuid, idIn(asked)), /With your signature, you accept/)
+      const page = await declaration(town, uuid)
+      assert.match(page, /is carried.*The court allows it/s)
+      assert.match(page, /The registrars accept the difference/)
+    }))
 
   it('gets none from a declaration that accepts nothing, nor from an older layout', () =>
     inTown(async (town) => {

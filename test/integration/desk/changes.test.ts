@@ -224,35 +224,6 @@ describe('changes of plans at the desk', () => {
       },
     ))
 
-  it('show the request of another registrar, and sign it in version 4 only for the groups that were shown', () =>
-    withPublished(
-      { lists: 'several', groups: 'A\nB' },
-      async ({ chain, restart }, election, other) => {
-        const request = aRequest({ kind: 'cancel' }, { expiresAt: Date.now() + 3_600_000 })
-        extend(chain, [aSignature(chain, other, 2, request)])
-        const browser = await restart()
-        for (const page of ['elections', `election?election=${other}`])
-          assert.match(
-            (await browser.open(page)).text,
-            /not yet in force: (?:<[^>]*>)*Cancellation of the election/,
-          )
-        const preview = await browser.open(
-          `request?election=${election}&request=${requestId(request)}&does=sign`,
-        )
-        assert.match(preview.text, /does not apply to all parts/)
-        const again = await assertStaleSignsNothing({ browser, chain }, preview, () =>
-          extend(chain, [aSignature(chain, election, 2, request)]),
-        )
-        assert.match(again.text, /Nothing was signed/)
-        assert.match(
-          (await confirm(browser, again)).text,
-          /The registrars cancelled.*registrar 2, registrar 1/s,
-        )
-        assert.equal(recordOf(chain, other).phase, 'abandoned')
-      },
-      { protocolVersion: 4 },
-    ))
-
   it('sign the request of another registrar for all groups in one step', () =>
     withPublished({ lists: 'several', groups: 'A\nB' }, async ({ chain, restart }, ...uuids) => {
       extend(chain, [requestedBy(chain, 'registrar 2', uuids, CANCEL)])

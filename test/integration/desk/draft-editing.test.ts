@@ -39,7 +39,6 @@ const draftWith = (questions: readonly object[], more: Partial<DraftContent> = {
 const pressed = (draft: DraftContent, does: string, typed: Typed = {}): DraftContent =>
   applyDraftForm(addPastedAnswers(formFor(draft, { ...typed, does }), TEXTS).form, draft, {
     texts: TEXTS,
-    hasRules: true,
   })
 
 describe('pasted answers', () => {
@@ -149,9 +148,9 @@ describe('editing a draft', () => {
   it('moves a question with the settings of its file, even if the form is sent twice', () => {
     const draft = draftWith([PLAIN, RANKED])
     const form = formFor(draft, { does: 'up-question-2' })
-    const once = applyDraftForm(form, draft, { texts: TEXTS, hasRules: true })
+    const once = applyDraftForm(form, draft, { texts: TEXTS })
     assert.deepEqual(once.questions, [RANKED, PLAIN])
-    assert.deepEqual(applyDraftForm(form, once, { texts: TEXTS, hasRules: true }), once)
+    assert.deepEqual(applyDraftForm(form, once, { texts: TEXTS }), once)
   })
 
   it('never moves a question to the voters of another ballot paper', () => {

@@ -34,7 +34,7 @@ const draftWith = (rule: RuleFields, more: Partial<DraftContent> = {}): DraftCon
 
 /** Draws a draft's form, and submits it with these changes. */
 function edited(draft: DraftContent, changes: Typed = {}): DraftContent {
-  return applyDraftForm(formFor(draft, changes), draft, { texts: TEXTS, hasRules: true })
+  return applyDraftForm(formFor(draft, changes), draft, { texts: TEXTS })
 }
 
 /** Publishes a yes/no question with the form's defaults and these changes. Returns the draft's page. */
@@ -200,16 +200,4 @@ describe("the rules in a draft's form", () => {
       const copy = allFields(await wholeForm(browser, 'a'.repeat(14)))
       assert.deepEqual([copy['decides-1'], copy.quorum, copy.eligible], ['motion', 'half', ''])
     }))
-
-  it('are not offered on an older network, and the form says why', () =>
-    atADesk(
-      async ({ browser }) => {
-        const { election } = await beginDraft(browser)
-        const text = await wholeForm(browser, election)
-        assert.match(text, /cannot certify majorities/)
-        assert.doesNotMatch(text, /decides-1/)
-        assert.match(await published(browser), /is published/)
-      },
-      { protocolVersion: 3 },
-    ))
 })

@@ -1,8 +1,6 @@
 /** The steps of a draft, their suggestions, the town's profile and translations. */
 
 import { strict as assert } from 'node:assert'
-import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { splitTelephone } from '../../../client/index.ts'
 import { MAX_SPARES } from '../../../core/election/rules/index.ts'
 import { companionOf, provisionsOf } from '../../../core/ledger/index.ts'
@@ -133,36 +131,15 @@ describe('the steps of a draft', () => {
       assert.match(text, /data-code="label-twice"/)
     }))
 
-  it("leave translations that an older network cannot hold in the desk's folder", () =>
-    atADesk(
-      async (scene) => {
-        const editor = await anEditor(scene)
-        await press(scene.browser, await editor.press('translate-de'), 'save', { translation0: 'Brücke' })
-        await editor.publish()
-        const directory = join(scene.folder, 'translations')
-        assert.match(readFileSync(join(directory, readdirSync(directory)[0]!), 'utf8'), /Brücke/)
-      },
-      { protocolVersion: 3 },
-    ))
-
-  it("begin with the town's profile, and without options that an older network lacks", () =>
-    atADesk(
-      async (scene) => {
-        const town = { name: 'Ashby', telephone: TELEPHONE, zone: 'Asia/Tokyo', does: 'save' }
-        assert.equal((await scene.browser.send('look', { ...town, telephone: '12' })).status, 422)
-        await scene.browser.send('look', town)
-        await begin(scene.browser, 'a')
-        const { telephone, timeZone, organiser, spares, latestClosing } = editorOf(
-          scene,
-          'a'.repeat(14),
-        ).stored()
-        assert.deepEqual(
-          [telephone, timeZone, organiser ?? spares ?? latestClosing],
-          [TELEPHONE, town.zone, undefined],
-        )
-      },
-      { protocolVersion: 3 },
-    ))
+  it("begin with the town's profile", () =>
+    atADesk(async (scene) => {
+      const town = { name: 'Ashby', telephone: TELEPHONE, zone: 'Asia/Tokyo', does: 'save' }
+      assert.equal((await scene.browser.send('look', { ...town, telephone: '12' })).status, 422)
+      await scene.browser.send('look', town)
+      await begin(scene.browser, 'a')
+      const { telephone, timeZone, organiser } = editorOf(scene, 'a'.repeat(14)).stored()
+      assert.deepEqual([telephone, timeZone, organiser?.name], [TELEPHONE, town.zone, town.name])
+    }))
 
   it('leave out the spares for which a weighted list has no room', () =>
     atADesk(async (s) => {

@@ -6,7 +6,6 @@ import { toHex } from '../../../core/base/index.ts'
 import {
   buildDraftWithCurrentOfficers,
   companionOf,
-  elections,
   pollDrafts,
   pollIdIn,
   provisionsOf,
@@ -113,20 +112,6 @@ describe('the question about paper in a draft', () => {
       await browser.sign(review)
       assert.deepEqual(provisionsOf(recordOf(chain, election)), { ...PAPER, reconcile: true })
     }))
-
-  for (const [protocolVersion, terms] of [
-    [4, {}],
-    [5, { paper: true, release: true }],
-  ] as const)
-    it(`adds no terms that a network of version ${protocolVersion} would refuse`, () =>
-      atADesk(
-        async ({ browser, chain }) => {
-          const election = await aDraftAtTheDesk(browser, { paper: 'yes' })
-          await browser.sign(await browser.open(`publish?election=${election}`))
-          assert.deepEqual(provisionsOf(recordOf(chain, election)), terms)
-        },
-        { protocolVersion },
-      ))
 
   it('leaves no way to strikes or totals after a "no"', () =>
     atADesk(async ({ browser, chain }) => {
@@ -311,39 +296,6 @@ describe('a strike that lacks signatures', () => {
         assert.ok(!(await duePages(await restart(), election)).includes('paper'))
       })
     }))
-})
-
-describe('an election of protocol version 5 with too few ballots', () => {
-  it('offers a reopening before any totals, and a copy once it has failed', () =>
-    atADesk(
-      async ({ browser: first, chain, restart }) => {
-        const terms = soon(chain)
-        const closing = {
-          earliest: terms.closesAt!,
-          latest: terms.closesAt! + DAY_MS,
-          reopenMs: 0,
-          leastVoters: 3,
-        }
-        const draft = aDraftWith({ provisions: { ...PAPER, closing, releaseMs: 5000 } }, terms)
-        const [election = ''] = voted(chain, [draft], 1, 1)
-        extend(chain, [], draft.closesAt)
-        assert.deepEqual(await duePages(first, election), ['changes'])
-        const { text } = await first.open(`changes?election=${election}`)
-        assert.match(text, /too few ballots.*act=reopen.*act=cancel/s)
-        assert.equal(signingForm((await first.open(`release?election=${election}`)).text), undefined)
-
-        runUntil(chain, draft.closesAt + 6000)
-        const browser = await restart()
-        const failed = await browser.open(`election?election=${election}`)
-        assert.match(failed.text, /too few ballots were cast.*Hold the election again/s)
-        await publishCopy(browser, failed)
-        assert.deepEqual(
-          elections(chain.state).flatMap((one) => companionOf(one).corrects ?? []),
-          [election],
-        )
-      },
-      { protocolVersion: 5 },
-    ))
 })
 
 describe('a motion that has closed with too few ballots', () => {

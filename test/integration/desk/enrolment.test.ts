@@ -105,30 +105,26 @@ describe('an election whose voters log in, at the desk', () => {
       }
     }))
 
-  it('plans the exchanges from the list: one for each number of votes, several for many voters in version 3, and all in reserve', () =>
-    atADesk(
-      async ({ browser, chain }) => {
-        const election = await aDraftAtTheDesk(browser, { access: 'hidden' })
-        const rows = Array.from({ length: 12_000 }, (_, i) => `Voter ${i};${i < 30 ? 5 : 1}`)
-        const list = Buffer.from(`Name;Votes\n${rows.join('\n')}\n`)
-        const page = await previewList(browser, { election, list })
-        const seen = /name="seen" value="(\w+)"/.exec(page.text)?.[1] ?? ''
-        await browser.send('voters', { election, does: 'take', seen })
-        await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
-        const exchanges = elections(chain.state).flatMap(({ draft }) => exchangeIn(draft.questions) ?? [])
-        assert.deepEqual(
-          exchanges.map(({ weight, group, groups, isReserve }) => [weight, group, groups, isReserve]),
-          [false, true].flatMap((isReserve) => [
-            [1n, 0, 2, isReserve],
-            [1n, 1, 2, isReserve],
-            [5n, 0, 1, isReserve],
-          ]),
-        )
-        const tasks = await browser.open(`election?election=${election}`)
-        assert.match(tasks.text, /See who has enrolled, and sign the list/)
-      },
-      { protocolVersion: 3 },
-    ))
+  it('plans the exchanges from the list: one for each number of votes, and all in reserve', () =>
+    atADesk(async ({ browser, chain }) => {
+      const election = await aDraftAtTheDesk(browser, { access: 'hidden' })
+      const rows = Array.from({ length: 60 }, (_, i) => `Voter ${i};${i < 30 ? 5 : 1}`)
+      const list = Buffer.from(`Name;Votes\n${rows.join('\n')}\n`)
+      const page = await previewList(browser, { election, list })
+      const seen = /name="seen" value="(\w+)"/.exec(page.text)?.[1] ?? ''
+      await browser.send('voters', { election, does: 'take', seen })
+      await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
+      const exchanges = elections(chain.state).flatMap(({ draft }) => exchangeIn(draft.questions) ?? [])
+      assert.deepEqual(
+        exchanges.map(({ weight, group, groups, isReserve }) => [weight, group, groups, isReserve]),
+        [false, true].flatMap((isReserve) => [
+          [1n, 0, 1, isReserve],
+          [5n, 0, 1, isReserve],
+        ]),
+      )
+      const tasks = await browser.open(`election?election=${election}`)
+      assert.match(tasks.text, /See who has enrolled, and sign the list/)
+    }))
 
   it('shows who has enrolled and who is missing, and signs the list only with files from after the end', () =>
     atADesk(async ({ browser, chain }) => {

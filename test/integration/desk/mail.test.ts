@@ -254,7 +254,7 @@ describe('e-mails at the desk', () => {
         /Returned<\/dt><dd>2</,
       )
 
-      const list = await browser.open(`unreached?election=${election}`)
+      const list = await browser.open(`mail?election=${election}`)
       const voterOf = (name: string): string =>
         new RegExp(`<bdi>${name}</bdi>.*?name="voter" value="(\\w+)"`, 's').exec(list.text)?.[1] ?? ''
       const ben = await browser.send('mail', { election, voter: voterOf('Ben') })

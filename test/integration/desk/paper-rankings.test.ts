@@ -165,22 +165,15 @@ describe('paper rankings at the desk', () => {
       assert.match((await (await restart()).open(PAGE)).text, />123\n32<\/textarea>/)
     }))
 
-  for (const [protocolVersion, next] of [
-    [3, /Sign the totals of 5/],
-    [4, /<textarea id="lines-1"/],
-  ] as const)
-    it(`go on from a folder of release 0.5, on version ${protocolVersion}`, () =>
-      atADesk(
-        async ({ browser, chain, folder }) => {
-          const path = join(folder, 'elections', aPaperElection(chain))
-          await mkdir(path, { recursive: true })
-          await writeFile(join(path, 'totals.json'), '{"version":1,"settled":{"ballots":5},"isAgain":false}')
-          const { text } = await browser.open(PAGE)
-          assert.match(text, next)
-          assert.doesNotMatch(text, /different numbers/)
-        },
-        { protocolVersion },
-      ))
+  it('go on from a folder of release 0.5', () =>
+    atADesk(async ({ browser, chain, folder }) => {
+      const path = join(folder, 'elections', aPaperElection(chain))
+      await mkdir(path, { recursive: true })
+      await writeFile(join(path, 'totals.json'), '{"version":1,"settled":{"ballots":5},"isAgain":false}')
+      const { text } = await browser.open(PAGE)
+      assert.match(text, /<textarea id="lines-1"/)
+      assert.doesNotMatch(text, /different numbers/)
+    }))
 })
 
 describe('paper totals of a weighted election with rules', () => {

@@ -121,7 +121,7 @@ describe('the desk while people vote', () => {
       for (const registrar of ['registrar 1', 'registrar 2'])
         extend(chain, [aVoterOnPaper(scene, await credentialsOf(scene), 2, registrar)])
       const browser = await scene.restart()
-      const page = await browser.open(`voting?election=${election}`)
+      const page = await browser.open(`all-voters?election=${election}`)
       assert.equal(page.page, `all-voters?election=${election}`)
       assert.match(page.text, /2 of 5 voters \(40\.0%\) had voted on &quot;The &lt;b&gt;bridge/)
       const namesakes = await browser.send('all-voters', { election, search: 'ada' })

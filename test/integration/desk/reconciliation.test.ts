@@ -93,37 +93,30 @@ const withAdaStruck = sharedScene<[SparesScene]>((use) =>
 )
 
 describe('the release of an election with paper', () => {
-  for (const [protocolVersion, provisions] of [
-    [6, RECONCILED],
-    [5, { paper: true, release: true }],
-  ] as const)
-    it(`needs the totals, and an answer about a late list, in protocol version ${protocolVersion}`, () =>
-      atADesk(
-        async (scene) => {
-          const { browser: first, chain, restart } = scene
-          const election = aClosedVote(chain, provisions, [3, 2])
-          assert.deepEqual(await duePages(first, election), ['totals'])
-          const { text } = await first.open(`release?election=${election}`)
-          assert.match(text, /must first agree on the totals/)
-          assert.equal(/Deadline/.test(text), protocolVersion === 5)
+  it('needs the totals, and an answer about a late list', () =>
+    atADesk(async (scene) => {
+      const { browser: first, chain, restart } = scene
+      const election = aClosedVote(chain, RECONCILED, [3, 2])
+      assert.deepEqual(await duePages(first, election), ['totals'])
+      const { text } = await first.open(`release?election=${election}`)
+      assert.match(text, /must first agree on the totals/)
+      assert.doesNotMatch(text, /Deadline/)
 
-          agreeOnTotals(chain, election, 1, 0)
-          const browser = await restart()
-          const asking = await browser.open(`release?election=${election}`)
-          assert.deepEqual([problemCodes(asking), signingForm(asking.text)], [['paper-differs'], undefined])
-          const answered = await browser.post('release', formFields(asking.text))
-          const more = await assertStaleSignsNothing({ browser, chain }, answered, () =>
-            agreeOnTotals(chain, election, 2, 0),
-          )
-          assert.match(more.text, /Can you still put this right/)
+      agreeOnTotals(chain, election, 1, 0)
+      const browser = await restart()
+      const asking = await browser.open(`release?election=${election}`)
+      assert.deepEqual([problemCodes(asking), signingForm(asking.text)], [['paper-differs'], undefined])
+      const answered = await browser.post('release', formFields(asking.text))
+      const more = await assertStaleSignsNothing({ browser, chain }, answered, () =>
+        agreeOnTotals(chain, election, 2, 0),
+      )
+      assert.match(more.text, /Can you still put this right/)
 
-          strikeOff(chain, election, 0, 1)
-          const reconciled = await browser.post('release', { election })
-          assert.deepEqual(problemCodes(reconciled), [])
-          assert.match((await browser.sign(reconciled)).text, /You have signed/)
-        },
-        { protocolVersion },
-      ))
+      strikeOff(chain, election, 0, 1)
+      const reconciled = await browser.post('release', { election })
+      assert.deepEqual(problemCodes(reconciled), [])
+      assert.match((await browser.sign(reconciled)).text, /You have signed/)
+    }))
 
   it('offers to reopen short wards, shows each ward, and lets no differences cancel out', () =>
     atADesk(async ({ browser: first, chain, restart }) => {

@@ -48,25 +48,21 @@ describe('the page that declares', () => {
 })
 
 describe('the ties of a new ranking', () => {
-  for (const [title, protocolVersion, typed, hasLot] of [
-    ['go to a lot', 6, {}, true],
-    ['go to the first answer if the clerk says so', 6, { 'ties-1': 'answer-order' }, false],
-    ['go to the first answer in an older network', 5, {}, false],
+  for (const [title, typed, hasLot] of [
+    ['go to a lot', {}, true],
+    ['go to the first answer if the clerk says so', { 'ties-1': 'answer-order' }, false],
   ] as const)
     it(title, () =>
-      atADesk(
-        async (scene) => {
-          const { election, press, publish } = await anEditor(scene, 'ranking')
-          await press('save', { 'answer-1-1': 'A', 'answer-1-2': 'B', 'answer-1-3': 'C', ...typed })
-          const review = await scene.browser.open(`publish?election=${election}`)
-          assert.match(shown(review), hasLot ? /a lot decides it/ : /listed first wins/)
-          await publish()
-          assert.equal(
-            /lot\W+true/.test(JSON.stringify(recordOf(scene.chain, election).draft.questions)),
-            hasLot,
-          )
-        },
-        { protocolVersion },
-      ),
+      atADesk(async (scene) => {
+        const { election, press, publish } = await anEditor(scene, 'ranking')
+        await press('save', { 'answer-1-1': 'A', 'answer-1-2': 'B', 'answer-1-3': 'C', ...typed })
+        const review = await scene.browser.open(`publish?election=${election}`)
+        assert.match(shown(review), hasLot ? /a lot decides it/ : /listed first wins/)
+        await publish()
+        assert.equal(
+          /lot\W+true/.test(JSON.stringify(recordOf(scene.chain, election).draft.questions)),
+          hasLot,
+        )
+      }),
     )
 })

@@ -23,7 +23,6 @@ import {
   electionCeremony,
   findOrCreateUnstrikeAct,
   memberUuid,
-  NEWEST_VERSION,
   type PlanChange,
   seriesId,
 } from '../../../core/ledger/index.ts'
@@ -306,7 +305,7 @@ describe('an outstanding signature, spare letter or message to voters', () => {
     for (const signer of [...REGISTRARS, undefined]) {
       const record = recordOf(chain, uuid)
       const election = singleMember({ record, ceremony: electionCeremony(chain.state, uuid)! })
-      const vacancies = vacanciesOf([record], { ...chain.state, version: NEWEST_VERSION })
+      const vacancies = vacanciesOf([record], chain.state)
       const files = { hasDraft: false, isDraftComplete: false, isPrinted: false }
       for (const registrar of REGISTRARS.map(keyOf)) {
         const due = dueTasks({

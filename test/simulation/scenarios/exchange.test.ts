@@ -57,7 +57,7 @@ async function draftAll(network: NodeNetwork, threshold = 3): Promise<Drafted> {
   const held = heldBy(threshold, VALIDATORS)
   const election = aDraftFor(network, 600_000, { ...held, closesAt: now + 610_000 })
   const [first, reserve] = exchangeDrafts(election, {
-    sizes: [{ weight: 1n, groups: 1 }],
+    sizes: [{ weight: 1n }],
     first: { opensAt: now + 60_000, closesAt: now + 65_000 },
     reserve: { opensAt: now + 300_000, closesAt: now + 305_000 },
   })

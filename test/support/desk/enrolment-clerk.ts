@@ -14,7 +14,8 @@ import {
   preparedElection,
 } from '../../../core/ledger/index.ts'
 import { mergeFiles, THREE_VOTERS } from '../enrolment/evidence-files.ts'
-import { aPreparation, aRoll, extend, keyOf, recordOf } from '../ledger/ledger-builders.ts'
+import { groupedExchanges } from '../ledger/exchanges.ts'
+import { aDraft, aPreparation, aRoll, extend, keyOf, recordOf } from '../ledger/ledger-builders.ts'
 import { publishRollAs } from '../ledger/offices.ts'
 import { atADesk, type DeskBrowser, type DeskScene, type DeskSceneOptions, PASSPHRASE } from './desk.ts'
 import { aDraftAtTheDesk, WRITTEN } from './desk-drafts.ts'
@@ -44,8 +45,13 @@ export function withEnrolmentClerk(
   {
     access,
     list = THREE_VOTERS,
+    groups,
     ...options
-  }: DeskSceneOptions & { readonly access: 'log-in' | 'hidden'; readonly list?: string },
+  }: DeskSceneOptions & {
+    readonly access: 'log-in' | 'hidden'
+    readonly list?: string
+    readonly groups?: number
+  },
   use: (clerk: EnrolmentClerk) => Promise<void>,
 ): Promise<void> {
   const run = async (scene: DeskScene): Promise<void> => {
@@ -53,7 +59,17 @@ export function withEnrolmentClerk(
     // These tests have rolls of one voter.
     const election = await aDraftAtTheDesk(browser, { access, leastBallots: '1' })
     await bringList(browser, election, list)
-    await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
+    if (groups === undefined)
+      await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
+    else {
+      // No desk divides the voters of one weight, but the ledger lets an administrator do so.
+      const inDays = (days: number): number => Date.now() + days * 86_400_000
+      const draft = aDraft({ uuid: election, opensAt: inDays(10), closesAt: inDays(12) })
+      const [first, reserve] = [7, 8].map((day) => ({ opensAt: inDays(day), closesAt: inDays(day + 0.5) }))
+      const sizes = [{ weight: 1n, groups }]
+      for (const one of [...groupedExchanges(draft, { sizes, first: first!, reserve: reserve! }), draft])
+        extend(chain, [aPreparation(chain.networkId, one, aRoll(1)).draft])
+    }
     const record = (id: string) => recordOf(chain, id)
     const drafts = elections(chain.state).flatMap(({ draft }) => (exchangeIn(draft.questions) ? draft : []))
     for (const draft of drafts) extend(chain, aPreparation(chain.networkId, draft, aRoll(1)).keys)

@@ -1,9 +1,15 @@
 /** Runs exchanges of tickets for credentials on a test chain, from the drafts to the resulting roll. */
 
 import { exchangeDrafts } from '../../../apps/office/importing/drafts/exchange-drafts.ts'
-import type { PlannedExchangeSize } from '../../../apps/office/importing/drafts/exchange-plan.ts'
+import type { ExchangePlan } from '../../../apps/office/importing/drafts/exchange-plan.ts'
 import { publicCredential } from '../../../core/election/index.ts'
-import { createExchangeBallot, exchangeIn, groupOf } from '../../../core/election/internal.ts'
+import {
+  createExchangeBallot,
+  exchangeIn,
+  exchangeQuestion,
+  exchangeUuid,
+  groupOf,
+} from '../../../core/election/internal.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import {
   aDraft,
@@ -36,16 +42,38 @@ export interface TestExchanges {
   readonly exchanges: readonly ElectionDraft[]
 }
 
+interface GroupedSize {
+  readonly weight: bigint
+  readonly groups?: number
+}
+
+/** Builds exchanges that every protocol version takes, and that can divide a weight's voters, as no plan does. */
+export function groupedExchanges(
+  election: ElectionDraft,
+  plan: ExchangePlan & { readonly sizes: readonly GroupedSize[] },
+): readonly ElectionDraft[] {
+  return exchangeDrafts(election, plan)
+    .flatMap((draft, i) => {
+      const { isLarge: _, ...terms } = exchangeIn(draft.questions)!
+      const { groups = 1 }: GroupedSize = plan.sizes[i % plan.sizes.length]!
+      return Array.from({ length: groups }, (_, group) => ({
+        ...draft,
+        questions: [exchangeQuestion({ ...terms, group, groups })],
+      }))
+    })
+    .map((draft, number) => ({ ...draft, uuid: exchangeUuid(election.uuid, number) }))
+}
+
 /** Drafts an election with its exchanges. Two of three trustees can decrypt. All keys are made at once. */
 export function draftExchanges(
   chain: TestChain,
-  sizes: readonly PlannedExchangeSize[] = [{ weight: 1n, groups: 1 }],
+  sizes: readonly GroupedSize[] = [{ weight: 1n }],
 ): TestExchanges {
   const at = (seconds: number): number => GENESIS_TIME + 1000 * seconds
   const election = aDraft({ ...thresholdTrustees(3, 2), opensAt: at(1000), closesAt: at(2000) })
   const first = { opensAt: at(100), closesAt: at(110) }
   const reserve = { opensAt: at(400), closesAt: at(410) }
-  const exchanges = exchangeDrafts(election, { sizes, first, reserve })
+  const exchanges = groupedExchanges(election, { sizes, first, reserve })
   for (const draft of [...exchanges, election]) {
     const { draft: transaction, keys } = aPreparation(chain.networkId, draft, aRoll(1))
     extend(chain, [transaction])

@@ -2,7 +2,6 @@
 
 import type { PlanContext } from '../../../apps/office/acts/draft/plan.ts'
 import { certifiedGenesis } from '../../../client/index.ts'
-import { NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import { aDraft, keyOf, type TestChain } from '../ledger/ledger-builders.ts'
 
 export function aPlanContext({ genesis, networkId }: TestChain, now: number = Date.now()): PlanContext {
@@ -10,7 +9,6 @@ export function aPlanContext({ genesis, networkId }: TestChain, now: number = Da
     genesis,
     networkId,
     now,
-    version: NEWEST_VERSION,
     administrator: keyOf('administrator 1'),
     offices: certifiedGenesis(genesis, { amendments: [], height: 1, time: 0 }),
     newUuid: () => aDraft().uuid,

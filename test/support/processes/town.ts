@@ -55,6 +55,7 @@ export interface RunningTown extends TownOffices {
 
 /** Changes to the genesis file of a test network. */
 interface GenesisChanges {
+  readonly protocolVersion?: number
   readonly registrarNames?: readonly string[]
   readonly parameters?: Readonly<Record<string, number>>
   /** The IP address of each validator, in place of the loopback address. */
@@ -78,7 +79,14 @@ export async function someOffices(
   directory: string,
   validators: number,
   options: readonly string[] = [],
-  { registrarNames, parameters, hosts, publish, ...run }: ProcessRunOptions & GenesisChanges = {},
+  {
+    registrarNames,
+    parameters,
+    hosts,
+    publish,
+    protocolVersion,
+    ...run
+  }: ProcessRunOptions & GenesisChanges = {},
 ): Promise<TownOffices> {
   const made = await psephosJson<{
     genesis: string
@@ -89,13 +97,14 @@ export async function someOffices(
   let text = readFileSync(made.genesis, 'utf8')
   if (registrarNames !== undefined) text = text.replace(/registrar-(\d)/g, (_, n) => registrarNames[n - 1]!)
   if (parameters !== undefined) text = JSON.stringify({ ...JSON.parse(text), parameters })
+  if (protocolVersion !== undefined) text = JSON.stringify({ ...JSON.parse(text), protocolVersion })
   const addresses = made.nodes.map(({ address }, place) =>
     address.replace('127.0.0.1', hosts?.[place] ?? '$&'),
   )
   for (const [place, { address }] of made.nodes.entries()) text = text.replace(address, addresses[place]!)
   if (publish !== undefined)
     for (const address of addresses) text = text.replace(address, publish(address).join('", "'))
-  if ((registrarNames ?? parameters ?? hosts ?? publish) !== undefined)
+  if ((registrarNames ?? parameters ?? hosts ?? publish ?? protocolVersion) !== undefined)
     for (const folder of [directory, ...made.nodes.map(({ home }) => home)])
       writeFileSync(join(folder, 'genesis.json'), text)
   const file = new Uint8Array(readFileSync(made.genesis))

@@ -8,7 +8,6 @@ import {
   isCorrectedElectionCopy,
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
-import { canStrikesLapse } from '../../../office/register/index.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
@@ -27,7 +26,6 @@ export interface UncopiedVoters {
 
 /** Counts the voters whose strike has at least one signature. */
 export function namedIn(record: ElectionRecord): number {
-  if (!canStrikesLapse(record)) return (record.paper?.named ?? 0) + (record.tickets?.named ?? 0)
   return reconciliationOf(record).struckOff + undecidedStrikes(record)
 }
 

@@ -45,7 +45,7 @@ export async function loadCountings(
     const sheet = sheetOf(record)
     const stated = lastTotals(record, registrar, now)
     const fate = stated && totalsOutcome(record, stated)
-    let step = stepOf(sheet, typed, stated?.totals, fate === 'overruled' ? stated?.number : undefined)
+    let step = stepOf(sheet, typed, stated?.totals)
     // Registrars who sign at the same moment can make two requests with equal totals. One must join the other.
     if (
       step === 'stated' &&

@@ -180,23 +180,14 @@ export function totalsOf(sheet: CountingSheet, typed: Settled): PaperTotals | un
 /** The next step on the page of totals. */
 export type TotalsStep = Typist | 'sign' | 'stated'
 
-/**
- * Returns the next step. `stated` holds the totals that this registrar signed most recently.
- *
- * `overruled` is set if the registrars later agreed on different totals; its value is the sequence number of
- * `stated`. The registrar can then sign the same totals again, but only after confirming the numbers anew.
- */
+/** Returns the next step. `stated` holds the totals that this registrar signed most recently. */
 export function stepOf(
   sheet: CountingSheet,
   typed: TypedTotals,
   stated: PaperTotals | undefined,
-  overruled?: number,
 ): TotalsStep {
   const totals = totalsOf(sheet, typed)
-  if (totals !== undefined) {
-    if (stated === undefined || !areSameTotals(stated, totals)) return 'sign'
-    return overruled !== undefined && typed.after === overruled ? 'sign' : 'stated'
-  }
+  if (totals !== undefined) return stated !== undefined && areSameTotals(stated, totals) ? 'stated' : 'sign'
 
   const isBegun = typed.first !== undefined || Object.keys(typed.settled).length > 0
   if (stated !== undefined && !typed.isAgain && !isBegun) return 'stated'

@@ -4,7 +4,6 @@ import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { canStrikeVotersOff, type ElectionRecord } from '../../../../core/ledger/index.ts'
 import type { Reporter } from '../../../office/base/index.ts'
 import {
-  canStrikesLapse,
   credentialIn,
   type RegisterElection,
   type StruckKeys,
@@ -16,7 +15,7 @@ import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { recordsOf } from '../members.ts'
 import { loadBoxes } from './boxes.ts'
-import { mayLackStrikes, unlapsedIn } from './status.ts'
+import { unlapsedIn } from './status.ts'
 import { isOverdue, unsigned, waitingIn } from './ticks.ts'
 
 function sentIn({ takenBack = [] }: DeskElection, file: PaperFile): readonly KnownVoter[] {
@@ -25,10 +24,8 @@ function sentIn({ takenBack = [] }: DeskElection, file: PaperFile): readonly Kno
 
 /** Returns the voters who are ticked off here, and whose strike this desk cannot be sure of. */
 export function unconfirmedIn(election: DeskElection, file: PaperFile): readonly KnownVoter[] {
-  const records = recordsOf(election)
-  // From protocol version 5 on, a strike can lapse, and the strikes of other registrars hide that in the counters.
-  const isSure = !records.some(canStrikesLapse) && !mayLackStrikes(records, file.sent.length)
-  return waitingIn({ waiting: [...file.waiting, ...(isSure ? [] : sentIn(election, file))] })
+  // A strike can lapse, and the strikes of other registrars hide that in the counters.
+  return waitingIn({ waiting: [...file.waiting, ...sentIn(election, file)] })
 }
 
 /** Returns the doubtful voters who are not struck off. Other registrars may have struck them off. */

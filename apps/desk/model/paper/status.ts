@@ -14,7 +14,6 @@ import {
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
 import { requestDeadline, requestsOf } from '../../../office/network/index.ts'
-import { canStrikesLapse } from '../../../office/register/index.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
@@ -136,7 +135,7 @@ function lapsedAmong(records: readonly ElectionRecord[], sent: number, holding: 
   // A corrected ballot paper starts anew, so its counters say nothing about earlier signatures.
   const isComparable =
     records.length === 1 || (live.length === records.length && !records.some(isCorrectedElectionCopy))
-  if (!isComparable || !live.some(canStrikesLapse)) return 0
+  if (!isComparable || live.length === 0) return 0
   const made = live.reduce((sum, record) => sum + reconciliationOf(record).struckOff, 0)
   return Math.max(0, sent - made - holding)
 }

@@ -59,8 +59,8 @@ export async function sampleDraft(texts: Texts, directory: string): Promise<obje
     spares: 0,
     latestClosing: false,
     questions: [
-      { ...createQuestion('one', texts.draft, true), question: t.mayor, answers: await Promise.all(answers) },
-      { ...createQuestion('yes-no', texts.draft, true), question: t.bridge },
+      { ...createQuestion('one', texts.draft), question: t.mayor, answers: await Promise.all(answers) },
+      { ...createQuestion('yes-no', texts.draft), question: t.bridge },
     ],
     organiser: {
       name: t.town,

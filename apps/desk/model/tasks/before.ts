@@ -10,7 +10,6 @@ import {
   missingPieces,
 } from '../../../../core/ledger/index.ts'
 import { rollsLeft } from '../../../office/acts/index.ts'
-import { keepsCosignedRolls } from '../../../office/register/index.ts'
 import { recordsOf, type SignedRoll } from '../members.ts'
 import { hasOtherMaker, isOffered, makerOf, namesMaker } from '../voters/maker.ts'
 import { ENROLMENT, logsIn, mayPublishRoll, onlyWithCodes } from './enrolment.ts'
@@ -83,7 +82,7 @@ export function hasSignedOthersRoll(snapshot: ElectionSnapshot): boolean {
 export function isCosigned(snapshot: ElectionSnapshot): boolean {
   if (namesMaker(snapshot)) return false
   return recordsOf(snapshot)
-    .flatMap((record) => (keepsCosignedRolls(record) ? record.rolls : []))
+    .flatMap((record) => record.rolls)
     .filter((roll) => isOwnKey(snapshot, roll.registrar))
     .some((roll) => roll.signers.some((key) => !isOwnKey(snapshot, key)))
 }

@@ -6,6 +6,7 @@
 
 import { hasEndedWithoutResult, isRoster } from '../../../../core/ledger/index.ts'
 import { awaitsAdministrator } from '../../../office/acts/index.ts'
+import { isTooOld } from '../../../office/network/index.ts'
 import { AFTER, BEFORE_RESULT } from './after.ts'
 import { BEFORE } from './before.ts'
 import { deadlineOf } from './deadlines.ts'
@@ -40,7 +41,6 @@ export type { ClerkTask, DeskFiles, ElectionSnapshot, TaskId, TaskObstacle } fro
 const URGENT: readonly TaskId[] = [
   'successor',
   'requests',
-  'finish-move',
   'finish-change',
   'hold',
   'too-few',
@@ -57,6 +57,8 @@ const AFTER_THE_END: readonly TaskId[] = [
 ]
 /** The tasks that remain for a registrar whose key is removed. */
 const WITHOUT_KEY: readonly TaskId[] = ['delete-codes', 'put-away', 'attendance']
+/** The tasks that remain for an election from before protocol version 6, which the desk only shows. */
+const READ_ONLY: readonly TaskId[] = [...WITHOUT_KEY, 'provisional', 'result', 'declaration']
 
 const meeting: TaskRule = (snapshot) => {
   if (snapshot.acceptedRoll === undefined) return blocked('meeting', 'not-ready')
@@ -72,9 +74,10 @@ export function tasksOf(snapshot: ElectionSnapshot): readonly ClerkTask[] {
     during: [successor, restore, requestTasks, ...(isMeeting ? [meeting] : DURING), passRegister],
     after: [...BEFORE_RESULT, cast, deleteCodes, ...AFTER],
   } as const
-  return (['before', 'during', 'after'] as const).flatMap((part) =>
-    parts[part].flatMap((rule) => rule(snapshot) ?? []).map((task) => ({ part, ...task })),
-  )
+  const isReadOnly = snapshot.slowest !== undefined && isTooOld(snapshot.slowest.record)
+  return (['before', 'during', 'after'] as const)
+    .flatMap((part) => parts[part].flatMap((rule) => rule(snapshot) ?? []).map((task) => ({ part, ...task })))
+    .filter(({ id }) => !isReadOnly || READ_ONLY.includes(id))
 }
 
 /**

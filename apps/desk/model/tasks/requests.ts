@@ -7,7 +7,7 @@ import {
   madeChanges,
 } from '../../../../core/ledger/index.ts'
 import { findHeldUpPapers } from '../../../office/acts/index.ts'
-import { requestId, type SignatureRequest, unfinishedMove } from '../../../office/network/index.ts'
+import { requestId, type SignatureRequest } from '../../../office/network/index.ts'
 import { beginsCorrection } from '../changes/reason.ts'
 import { recordsOf } from '../members.ts'
 import {
@@ -29,13 +29,8 @@ export function requestTasks(snapshot: ElectionSnapshot): readonly TaskStatus[] 
     if (task !== undefined && tasks.get(key)?.state !== 'todo') tasks.set(key, task)
   }
 
-  const request = isRegistrar(snapshot) && unfinishedMove(recordsOf(snapshot), snapshot.now)
   const lags = isRegistrar(snapshot) && snapshot.files.lagging?.[0] !== undefined
-  return [
-    ...tasks.values(),
-    ...(lags ? [todo('finish-change')] : []),
-    ...(request ? [{ ...todo('finish-move'), request }] : []),
-  ]
+  return [...tasks.values(), ...(lags ? [todo('finish-change')] : [])]
 }
 
 /** Returns an id that the requests of one task share. One spare letter has a request on each ballot paper. */

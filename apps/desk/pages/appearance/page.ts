@@ -6,7 +6,6 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { canShowTimesIn, html } from '../../../office/base/index.ts'
 import { checkTelephone, DraftField } from '../../../office/importing/index.ts'
 import { checkLabel } from '../../model/draft.ts'
-import { takesRules } from '../../model/draft-context.ts'
 import { isSent } from '../../model/draft-editing.ts'
 import type { DraftOrganiser } from '../../store/draft.ts'
 import { carryOrganiser, loadFormFiles } from '../../store/draft-files.ts'
@@ -75,8 +74,6 @@ async function drawAppearance(
   const back: DeskScreen['back'] = draft
     ? [linkTo('draft', draft.uuid), texts.draft.title]
     : ['elections', texts.elections.title]
-  const hasRules = await takesRules(request)
-  if (draft && !hasRules) return { title: t.title, back, body: paragraph(texts.needsUpgrade) }
 
   const { name = '', colour = '', logo = '' } = organiser ?? {}
   const files = await loadFormFiles({ organiser }, (draft ?? request.folder).path)
@@ -102,7 +99,6 @@ async function drawAppearance(
 
   const body = [
     paragraph(joinSentences([t.story, !draft && t.forNew])),
-    !hasRules && paragraph(texts.needsUpgrade),
     organiser && sheet(organiserHtml(organiser, pictureIn(files.get(`logo ${logo}`)))),
     postForm(draft ? 'draft-look' : 'look', fields, uploading(texts)),
   ]
@@ -141,7 +137,7 @@ async function submit(
     errors,
     isForAll: draft === undefined || form.isYes('forAll'),
   }
-  if (hasErrors(errors) || (draft && !(await takesRules(request)))) return drawAppearance(request, view)
+  if (hasErrors(errors)) return drawAppearance(request, view)
 
   if (town) await desk.settings.set(town)
   await draft?.draft.set({ organiser })

@@ -13,7 +13,7 @@ import {
   type Withdrawal,
   withdrawalsOf,
 } from '../../../../core/ledger/index.ts'
-import { isChangeable, isPollWithoutCopies, offersOf } from '../../../office/acts/index.ts'
+import { isChangeable } from '../../../office/acts/index.ts'
 import { type Html, userText } from '../../../office/base/index.ts'
 import { lineHtml } from '../../../office/documents/index.ts'
 import {
@@ -23,10 +23,10 @@ import {
   whyUncorrectable,
   withTerms,
 } from '../../../office/importing/index.ts'
+import { isTooOld } from '../../../office/network/index.ts'
 import { loadOwnCopies } from '../../model/changes/copies.ts'
 import { withReachableOpening } from '../../model/changes/correction.ts'
 import { asIfCancelled, fetchDraftContext } from '../../model/draft-context.ts'
-import { fetchDecisions } from '../../model/ending.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { ownRecord } from '../../model/members.ts'
 import { isAdministratorOf, isCorrectable } from '../../model/tasks/correction.ts'
@@ -115,12 +115,9 @@ async function prepareCorrection(
   record: ElectionRecord,
 ): Promise<CopySource['copyInto'] | undefined> {
   const { uuid, closesAt } = record.draft
-  if (!record.safeguards || !isAdministratorOf(record, snapshot) || !isCorrectable(record, request.now))
+  if (isTooOld(record) || !isAdministratorOf(record, snapshot) || !isCorrectable(record, request.now))
     return undefined
   if (whyUncorrectable(asIfCancelled(record, request.now)) !== undefined) return undefined
-
-  const client = await request.network!.client()
-  if (isPollWithoutCopies(await client.wholeGroup(uuid))) return undefined
 
   const officers = await loadOfficers(request, record)
   const certified = closingOf(record) !== closesAt && recordToDraft(record)
@@ -220,7 +217,7 @@ export async function copyOffer(
     lettersOfCopyHtml(texts, election.snapshot, record),
     electionForm('copy', record.draft.uuid, [
       newId('copy'),
-      statusOf(record) !== 'cancelled' && (await trusteesField(request)),
+      statusOf(record) !== 'cancelled' && trusteesField(request),
       submitRow(
         statusOf(record) === 'failed' || isCancelledAfterCount(record)
           ? texts.ending.again
@@ -270,7 +267,6 @@ export function lettersOfCopyHtml(
 }
 
 /** Lets a copy have other trustees, because its original can have failed for lack of one. */
-export async function trusteesField({ texts, network }: DeskPageRequest): Promise<PageContent> {
-  const { letsCopiesChangeTrustees } = offersOf((await fetchDecisions(network!))?.version ?? 0)
-  return letsCopiesChangeTrustees && checkbox('trustees', texts.successor.otherTrustees, false)
+export function trusteesField({ texts }: DeskPageRequest): PageContent {
+  return checkbox('trustees', texts.successor.otherTrustees, false)
 }

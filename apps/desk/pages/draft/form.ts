@@ -15,11 +15,10 @@ import {
   NEW_HEAD,
   NO_HEAD,
   TEMPLATES,
-  templatesFor,
 } from '../../store/draft.ts'
 import { organiserHtml, pictureIn, uploading } from '../appearance/parts.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, block, facts, type PageContent, paragraph, remark } from '../frame/components.ts'
+import { actions, block, facts, type PageContent, paragraph } from '../frame/components.ts'
 import { button, electionForm, field, foldedFields, hidden, selectField } from '../frame/fields.ts'
 import { drawSavingStatus, submitRow } from '../frame/patterns.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
@@ -57,7 +56,7 @@ export interface DraftView extends ProvisionsView, FormLocation {
   readonly version: string
 }
 
-type Context = Pick<DraftView, 'hasRules'> & { readonly texts: Texts }
+type Context = { readonly texts: Texts }
 
 interface StepForm {
   readonly draw: (texts: Texts, view: DraftView) => PageContent
@@ -104,7 +103,7 @@ export function applyDraftForm(form: SubmittedForm, before: DraftContent, contex
     for (const { read } of step ? [FORMS[step]] : Object.values(FORMS))
       draft = { ...draft, ...read(form, draft, context) }
 
-  if (context.hasRules) draft = followDates(draft, before)
+  draft = followDates(draft, before)
   if (form.does === DROP_TRANSLATIONS)
     draft = {
       ...draft,
@@ -116,7 +115,7 @@ export function applyDraftForm(form: SubmittedForm, before: DraftContent, contex
   return draftContent.parse(present(draft))
 }
 
-function drawDetails(texts: Texts, { draft, errors, hasRules, files }: DraftView): PageContent {
+function drawDetails(texts: Texts, { draft, errors, files }: DraftView): PageContent {
   const t = texts.draft
   return [
     field({ name: 'name', label: t.name, value: draft.name }, errors),
@@ -125,14 +124,14 @@ function drawDetails(texts: Texts, { draft, errors, hasRules, files }: DraftView
       timeFields(texts, { name, label: t[name], value: draft[`${name}At`] }, errors),
     ),
     drawTownFields(texts, draft, errors),
-    hasRules && [
+    [
       organiserHtml(draft.organiser, pictureIn(files?.get(`logo ${draft.organiser?.logo}`))),
       paragraph(button(texts.look.title, 'look', 'plain')),
     ],
   ]
 }
 
-function readDetails(form: SubmittedForm, draft: DraftContent, { hasRules }: Context): Partial<DraftContent> {
+function readDetails(form: SubmittedForm, draft: DraftContent): Partial<DraftContent> {
   return {
     name: form.text('name').replace(/\s+/g, ' '),
     description: form.text('description'),
@@ -140,13 +139,12 @@ function readDetails(form: SubmittedForm, draft: DraftContent, { hasRules }: Con
     closesAt: timeFrom(form, 'closes'),
     timeZone: form.text('zone') || draft.timeZone,
     telephone: form.text('telephone') || undefined,
-    ...(!hasRules && { organiser: undefined }),
   }
 }
 
 function drawBallot(texts: Texts, view: DraftView): PageContent {
-  const { draft, hasRules } = view
-  const options = templatesFor(hasRules).map((value) => ({
+  const { draft } = view
+  const options = TEMPLATES.map((value) => ({
     value,
     text: texts.elections.templates[value].name,
   }))
@@ -157,24 +155,19 @@ function drawBallot(texts: Texts, view: DraftView): PageContent {
     drawQuestions(texts, view),
     selectField({ name: 'template', label: texts.editor.kind, chosen, options }),
     submitRow(texts.draft.addQuestion, 'add-question', 'secondary'),
-    !hasRules && remark(texts.decision.noRules),
     draft.paperHeads && hidden('lists', 'papers'),
     drawTranslations(texts, draft),
   ]
 }
 
 /** Reads the ballot. Adds, removes or moves a question or an answer at the press of a button. */
-function readBallot(
-  form: SubmittedForm,
-  _draft: DraftContent,
-  { texts, hasRules }: Context,
-): Partial<DraftContent> {
+function readBallot(form: SubmittedForm, _draft: DraftContent, { texts }: Context): Partial<DraftContent> {
   const papers = orderQuestions(form)
   const questions = papers
     .flatMap((paper) => paper.questions)
     .map((number) => takeQuestion(addAbstention(form, texts), number, texts.tag))
   const template = TEMPLATES.find((name) => name === form.text('template')) ?? 'one'
-  if (form.does === 'add-question') questions.push(createQuestion(template, texts.draft, hasRules))
+  if (form.does === 'add-question') questions.push(createQuestion(template, texts.draft))
 
   if (form.text('lists') !== 'papers') return { questions, paperHeads: undefined }
   const heads = papers.flatMap((paper) =>
@@ -183,7 +176,7 @@ function readBallot(
   return { questions, paperHeads: questions.map((_, i) => heads[i] ?? NEW_HEAD) }
 }
 
-function drawElectorate(texts: Texts, { draft, errors, hasRules, voters }: DraftView): PageContent {
+function drawElectorate(texts: Texts, { draft, errors, voters }: DraftView): PageContent {
   const list =
     voters === undefined
       ? [drawListFields(texts, errors), paragraph(texts.draft.importNow)]
@@ -192,14 +185,14 @@ function drawElectorate(texts: Texts, { draft, errors, hasRules, voters }: Draft
   const hasScale = draft.weightScale !== undefined
   const rare = [
     drawAccessField(texts, draft, errors),
-    hasRules && drawEligibleFields(texts, draft, errors),
-    hasRules && (!hasList || hasScale) && drawScaleField(texts, draft.weightScale, errors),
+    drawEligibleFields(texts, draft, errors),
+    (!hasList || hasScale) && drawScaleField(texts, draft.weightScale, errors),
   ]
 
   return [
     block({ class: 'one-list' }, list),
-    draft.corrects === undefined && drawGroupFields(texts, draft, errors, hasRules),
-    hasRules && drawQuorumField(texts, draft, errors),
+    draft.corrects === undefined && drawGroupFields(texts, draft, errors),
+    drawQuorumField(texts, draft, errors),
     foldedFields(texts.draft.more, rare, hasScale || (draft.eligible ?? draft.exchange) !== undefined),
   ]
 }

@@ -23,16 +23,11 @@ import type { FieldErrors } from '../page.ts'
  * Draws the field that asks whether there are several groups of voters. A second field, for the groups'
  * names, is hidden until the clerk chooses several groups.
  */
-export function drawGroupFields(
-  texts: Texts,
-  draft: DraftContent,
-  errors: FieldErrors,
-  hasPapers: boolean,
-): Html {
+export function drawGroupFields(texts: Texts, draft: DraftContent, errors: FieldErrors): Html {
   const t = texts.draft
   const options = [
     { value: 'one', text: t.oneList },
-    ...(hasPapers ? [{ value: 'papers', text: texts.papers.choice, hint: texts.papers.choiceHint }] : []),
+    { value: 'papers', text: texts.papers.choice, hint: texts.papers.choiceHint },
     { value: 'several', text: t.severalGroups, hint: t.severalGroupsHint },
   ]
   const ofOneList = draft.paperHeads === undefined ? 'one' : 'papers'

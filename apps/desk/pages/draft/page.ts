@@ -7,7 +7,7 @@ import { LANGUAGES } from '../../../locales/index.ts'
 import { isChangeable } from '../../../office/acts/index.ts'
 import { userText } from '../../../office/base/index.ts'
 import { draftProblems } from '../../model/draft.ts'
-import { fetchDraftContext, takesEndings, takesLots, takesRules } from '../../model/draft-context.ts'
+import { fetchDraftContext } from '../../model/draft-context.ts'
 import { isSent, saveDraft } from '../../model/draft-editing.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { loadAcceptedList } from '../../model/voters/list.ts'
@@ -97,9 +97,6 @@ async function showForm(
     version: versionOf(draft),
     ...shown,
     files: await loadFormFiles(draft, folder.path),
-    hasRules: await takesRules(request),
-    hasLots: await takesLots(request),
-    hasEndings: await takesEndings(request),
     printers: await loadPrinters(request, draft),
     voters: progress.voters?.voters,
     wards: list && wardColumns(list),
@@ -152,7 +149,7 @@ async function submit(
   const form =
     Object.keys(errors).length + pictures.length > 0 ? withFields(filled, { does: 'save' }) : filled
 
-  const context = { texts, hasRules: await takesRules(request), voters: election.progress.voters?.voters }
+  const context = { texts, voters: election.progress.voters?.voters }
   const edit = (draft: DraftContent): DraftContent =>
     markedDraft(request, applyDraftForm(form, draft, context))
   const open = Number(form.text('open')) || undefined

@@ -44,14 +44,12 @@ const REOPEN_HOURS = [1, 2, 6, 12, 24, 72, MAX_REOPEN_MS / HOUR_MS]
 export interface ProvisionsView extends QuestionsView {
   /** The number of voters on the imported list, if there is one. */
   readonly voters?: number | undefined
-  /** Whether the network keeps a minimum of ballots, and lets a draft name its maker. */
-  readonly hasEndings?: boolean
   /** The registrars who could make the codes and print the letters. */
   readonly printers: Pick<SelectField, 'chosen' | 'options'>
 }
 
 export function drawProvisions(texts: Texts, view: ProvisionsView): PageContent {
-  const { draft, errors, hasRules, printers } = view
+  const { draft, errors, printers } = view
   const t = texts.provisions
   const digits = texts.digits.draft
   const suggested = usualLimitsOf(draft)
@@ -72,10 +70,9 @@ export function drawProvisions(texts: Texts, view: ProvisionsView): PageContent 
   const isNew = draft.corrects === undefined
   const hasOwnSpares = draft.spares !== 0 && draft.spares !== DEFAULT_TERMS.spares
   const spares = { name: 'spares', ...t.spares, value: hasOwnSpares ? textIn(draft.spares) : '', ...COUNT }
-  const asksMaker = view.hasEndings === true && (printers.options.length > 1 || Boolean(draft.maker))
+  const asksMaker = printers.options.length > 1 || Boolean(draft.maker)
   const paper = drawPaperQuestion(texts, view)
   const printer = selectField({ name: 'printer', label: digits.printer, ...printers })
-  if (!hasRules) return [paper, printer]
 
   const rare = [
     drawReopening(texts, draft),
@@ -119,16 +116,18 @@ export function drawPaperLocation({ draft: t }: Texts, value: string): Html {
   return field({ name: 'paperPlace', label: t.paperPlace, hint: t.paperHint, value, more })
 }
 
-/** Draws the one minimum of ballots. An older network keeps it only for an early end. */
-function drawMinimum(texts: Texts, { draft, errors, hasEndings }: ProvisionsView): Html {
+/** Draws the one minimum of ballots. */
+function drawMinimum(texts: Texts, { draft, errors }: ProvisionsView): Html {
   const t = texts.provisions
-  const name = hasEndings ? 'leastBallots' : 'leastVoters'
-  const value = hasEndings ? findStatedMinimum(draft) : draft.leastVoters
+  const value = findStatedMinimum(draft)
   const hint = joinSentences([
     t.leastVotersHint,
     t.minimumHint({ count: DEFAULT_TERMS.leastBallots, early: DEFAULT_MIN_VOTERS }),
   ])
-  return field({ name, label: texts.publish.leastBallots, hint, value: textIn(value), ...COUNT }, errors)
+  return field(
+    { name: 'leastBallots', label: texts.publish.leastBallots, hint, value: textIn(value), ...COUNT },
+    errors,
+  )
 }
 
 /** Returns the minimum that a clerk has chosen. A copy states the default, which is no choice. */
@@ -140,13 +139,11 @@ function findStatedMinimum({ leastBallots, leastVoters }: DraftContent): unknown
 
 /** Reads the minimum for the count and for an early end. A draft keeps two different ones until the field changes. */
 function readMinimum(form: SubmittedForm, draft: DraftContent): Partial<DraftContent> {
-  const hasEndings = form.names.includes('leastBallots')
-  const text = form.text(hasEndings ? 'leastBallots' : 'leastVoters')
+  const text = form.text('leastBallots')
   const typed = text === '' ? undefined : storedNumber(text)
   const early = typeof typed === 'number' ? Math.max(typed, MIN_EARLY_VOTERS) : undefined
   const endsEarly = form.isYes('has-earliest')
 
-  if (!hasEndings) return { leastVoters: endsEarly ? typed : undefined }
   if (text === textIn(findStatedMinimum(draft)))
     return { leastVoters: endsEarly ? (draft.leastVoters ?? early) : undefined }
   return { leastBallots: typed ?? DEFAULT_TERMS.leastBallots, leastVoters: endsEarly ? early : undefined }
@@ -186,25 +183,20 @@ export async function loadPrinters(
 }
 
 /** Reads the step. An option that is on by default is written down if it is off. */
-export function takeProvisions(
-  form: SubmittedForm,
-  draft: DraftContent,
-  { hasRules }: Pick<ProvisionsView, 'hasRules'>,
-): Partial<DraftContent> {
+export function takeProvisions(form: SubmittedForm, draft: DraftContent): Partial<DraftContent> {
   const ifTicked = <T>(name: string, value: T): T | undefined => (form.isYes(name) ? value : undefined)
   const { latestClosing, earliestClosing } = usualLimitsOf(draft)
   const paper = form.text('paper') === '' ? paperSetting(draft) : form.isYes('paper')
 
   // A term that follows from the codes stays unwritten if it can, so that it goes when the clerk chooses log-ins.
   const ofCodes = (name: 'spares' | 'maker', on: unknown, off: unknown): unknown => {
-    if (!form.isYes(`has-${name}`)) return hasRules && hasCodes(draft) ? off : undefined
+    if (!form.isYes(`has-${name}`)) return hasCodes(draft) ? off : undefined
     return draft.corrects === undefined && hasCodes(draft) ? undefined : on
   }
   const typedSpares = ifTicked('has-spares', form.text('spares'))
 
   return {
-    latestClosing:
-      ifTicked('has-latest', timeFrom(form, 'latest') || latestClosing) ?? (hasRules ? false : undefined),
+    latestClosing: ifTicked('has-latest', timeFrom(form, 'latest') || latestClosing) ?? false,
     reopenWithin: ifTicked('has-latest', form.text('reopenWithin') || undefined),
     earliestClosing: ifTicked('has-earliest', timeFrom(form, 'earliest') || earliestClosing),
     ...readMinimum(form, draft),

@@ -54,10 +54,6 @@ import {
 } from './rule-fields.ts'
 
 export interface QuestionsView extends FilesView, Pick<PaperFieldsView, 'wards'> {
-  /** Whether the network's protocol version has rules and files. If not, the form has no fields for them. */
-  readonly hasRules: boolean
-  /** Whether a lot can decide the ties of rankings and grades. */
-  readonly hasLots?: boolean
   /** The number of the question whose fields are shown. */
   readonly open?: number | undefined
   /** The submitted form, if the page answers one. */
@@ -91,13 +87,13 @@ export function drawQuestions(texts: Texts, view: QuestionsView): PageContent {
 }
 
 function drawQuestionFields(texts: Texts, i: number, view: QuestionsView): PageContent {
-  const { draft, errors, hasRules } = view
+  const { draft, errors } = view
   const t = texts.draft
   const asked = bareOf(draft.questions[i]!)
   const number = i + 1
   const count = draft.questions.length
   const hasLists = 'lists' in draft.questions[i]!
-  const ruled = hasRules && !isCounted(asked) && { texts, question: asked, number, errors, hasLists }
+  const ruled = !isCounted(asked) && { texts, question: asked, number, errors, hasLists }
   const isYesOrNo = 'motion' in asked && asked.answers.length === 2
   const answers = [
     drawAnswers(texts, i, view, ruled),
@@ -105,7 +101,7 @@ function drawQuestionFields(texts: Texts, i: number, view: QuestionsView): PageC
   ]
 
   return [
-    hasRules && paperFields(texts, view, number),
+    paperFields(texts, view, number),
     field({ name: `question-${number}`, label: t.questionText, value: asked.question, lines: 2 }, errors),
     hidden(`unshown-${number}`, JSON.stringify(asked, UNSHOWN[isCounted(asked) ? 'counted' : 'plain'])),
     !isYesOrNo && answers,
@@ -116,12 +112,8 @@ function drawQuestionFields(texts: Texts, i: number, view: QuestionsView): PageC
       !hasLists && !isCounted(asked) && checkbox(`blank-${number}`, t.blank, asked.blank),
       ruled && drawRareDecisionFields(ruled),
       isCounted(asked) &&
-        drawCountingRules(
-          { texts, question: asked, number, errors },
-          view.hasLots ? drawsLot(asked, draft) : undefined,
-          hasRules,
-        ),
-      hasRules && presentationFields(texts, i, view),
+        drawCountingRules({ texts, question: asked, number, errors }, drawsLot(asked, draft)),
+      presentationFields(texts, i, view),
     ]),
     count > 1 &&
       block({ class: 'moves' }, [
@@ -138,7 +130,7 @@ function drawAnswers(
   view: QuestionsView,
   ruled: QuestionFormView | false,
 ): PageContent {
-  const { draft, errors, hasRules } = view
+  const { draft, errors } = view
   const number = i + 1
   const hasLists = 'lists' in draft.questions[i]!
   const answers = answersOf(draft.questions[i]!)
@@ -150,7 +142,7 @@ function drawAnswers(
       block({ class: 'answer' }, [
         drawAnswerRow(texts, [number, k + 1], answer, answers.length, errors),
         ruled && [!hasLists && drawCostField(ruled, k), drawCannotWin(ruled, k)],
-        hasRules && profileFields(texts, [number, k + 1], answer, view),
+        profileFields(texts, [number, k + 1], answer, view),
         drawCandidates(texts, [number, k + 1], answer, view),
       ]),
     ),
@@ -161,13 +153,7 @@ function drawAnswers(
     ),
     hasLists
       ? hidden(`parties-${number}`, 'yes')
-      : drawPasteFields(
-          texts,
-          `${number}`,
-          hasRules ? ['answer', 'statement', 'cost'] : ['answer'],
-          view,
-          isEmpty,
-        ),
+      : drawPasteFields(texts, `${number}`, ['answer', 'statement', 'cost'], view, isEmpty),
   ]
 }
 
@@ -210,10 +196,10 @@ function drawCandidates(
   return block({ class: 'list-candidates' }, [
     candidates.map((candidate, k) => [
       drawAnswerRow(texts, [...list, k + 1], candidate, candidates.length, view.errors),
-      view.hasRules && profileFields(texts, [...list, k + 1], candidate, view),
+      profileFields(texts, [...list, k + 1], candidate, view),
     ]),
     submitRow(add, `add-answer-${list.join('-')}`, 'plain'),
-    drawPasteFields(texts, list.join('-'), view.hasRules ? ['answer', 'statement'] : ['answer'], view),
+    drawPasteFields(texts, list.join('-'), ['answer', 'statement'], view),
   ])
 }
 

@@ -245,25 +245,17 @@ function drawTieFields(
 
 /**
  * Draws the rules of a ranking or of grades: for ties, and for rankings with a mistake, which only methods with
- * rounds have. `isByLot` is undefined if the network has no lots.
+ * rounds have.
  */
 export function drawCountingRules(
   view: AnyQuestionView & { readonly question: CountedQuestion },
-  isByLot: boolean | undefined,
-  hasRules: boolean,
+  isByLot: boolean,
 ): PageContent {
   const t = view.texts.decision
   const { method, tieOrder } = view.question
   return [
-    drawTieFields(
-      view,
-      'ties',
-      isByLot === undefined ? [] : ['lot'],
-      isByLot ? 'lot' : 'answer-order',
-      tieOrder,
-    ),
-    hasRules &&
-      ['instant-runoff', 'stv', 'scottish-stv'].includes(method) &&
+    drawTieFields(view, 'ties', ['lot'], isByLot ? 'lot' : 'answer-order', tieOrder),
+    ['instant-runoff', 'stv', 'scottish-stv'].includes(method) &&
       drawChoice(view, 'mistakes', t.ranking, ['usual', ...MISTAKES], t.rankings),
   ]
 }

@@ -112,10 +112,7 @@ async function drawStart(
     return electionForm('letters', election.uuid, submitRow(label, 'propose', kind))
 
   if (!correction || address) return paragraph(linkButton(address!, label, kind))
-  return editForm(correction.original.draft.uuid, [
-    correction.hasLapsed && (await trusteesField(request)),
-    submit,
-  ])
+  return editForm(correction.original.draft.uuid, [correction.hasLapsed && trusteesField(request), submit])
 }
 
 /** Names a task, and its ballot paper if that has letters of its own. */

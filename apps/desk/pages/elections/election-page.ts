@@ -3,6 +3,7 @@
  * deadline of the page's task, the error of its last background work, and a link back to all tasks.
  */
 
+import { isTooOld } from '../../../office/network/index.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { linkButton } from '../frame/components.ts'
@@ -50,6 +51,10 @@ export interface ElectionPage {
   readonly readsAnew?: boolean
 }
 
+/** The pages of an election from before protocol version 6. They show it, archive it, and delete its files. */
+const READ_ONLY =
+  /^(result|series-report|declaration(-file)?|kept|put-away|destroy|attendance(-file)?|all-voters|rules|document)$/
+
 /** The subjects of the visited elections, so that a progress page need not ask the network. */
 const subjects = new Map<string, PageSubject>()
 
@@ -92,6 +97,8 @@ async function withElection(
 ): Promise<PageResponse> {
   const election = await loadElection(request, uuid, settles)
   if (election === undefined) return unknownElection(request)
+  if (election.slowest && isTooOld(election.slowest.record) && !READ_ONLY.test(path))
+    return messageScreen(election.name, request.texts.errors['wrong-version'])
 
   subjects.set(uuid, { name: election.name, timeZone: election.timeZone })
   return about(request, election, async (local): Promise<PageResponse> => {

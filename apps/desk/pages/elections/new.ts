@@ -5,9 +5,8 @@ import { createUuid } from '../../../../core/election/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
 import { machineTimeZone, userText } from '../../../office/base/index.ts'
-import { takesRules } from '../../model/draft-context.ts'
 import { copyVoters } from '../../model/voters/copy-voters.ts'
-import { createQuestion, type DraftContent, NO_DRAFT, TEMPLATES, templatesFor } from '../../store/draft.ts'
+import { createQuestion, type DraftContent, NO_DRAFT, TEMPLATES } from '../../store/draft.ts'
 import { carryOrganiser } from '../../store/draft-files.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { organiserFile } from '../../store/profile.ts'
@@ -35,7 +34,6 @@ export const newElectionPage: DeskPage = {
     if (request.query.from !== undefined) return drawCopyForm(request, request.query.from)
 
     const t = request.texts.elections
-    const hasRules = await takesRules(request)
     return {
       title: t.template,
       back: ['elections', t.title],
@@ -43,7 +41,7 @@ export const newElectionPage: DeskPage = {
         newId(),
         paragraph(t.templateHint),
         list(
-          templatesFor(hasRules).map((value) => [
+          TEMPLATES.map((value) => [
             button(t.templates[value].name, undefined, 'secondary', { name: 'template', value }),
             quiet(t.templates[value].example),
           ]),
@@ -110,16 +108,14 @@ async function copyOrganiser(
   request: DeskPageRequest,
   { path }: ElectionFolder,
 ): Promise<DraftContent['organiser']> {
-  if (!(await takesRules(request))) return undefined
   const { organiser } = await organiserFile(request.folder).read()
   return carryOrganiser(organiser, { from: request.folder.path, to: path })
 }
 
 async function beginDraft(request: DeskPageRequest, form: SubmittedForm): Promise<DraftContent> {
   const template = TEMPLATES.find((one) => one === form.text('template')) ?? 'yes-no'
-  const hasRules = await takesRules(request)
   const { telephone, timeZone = machineTimeZone() } = await request.folder.settings.read()
-  const questions = [createQuestion(template, request.texts.draft, hasRules)]
+  const questions = [createQuestion(template, request.texts.draft)]
   return { ...NO_DRAFT, uuid: '', questions, telephone, timeZone }
 }
 

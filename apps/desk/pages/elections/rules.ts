@@ -6,14 +6,12 @@ import { isNumbers } from '../../../../core/election/index.ts'
 import { companionOf, provisionsOf, type WithCompanion } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/base/index.ts'
-import { takesRules } from '../../model/draft-context.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { planDraft } from '../../model/publication.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { stepLink } from '../draft/steps.ts'
 import { heading, list, type PageContent, paragraph, stack } from '../frame/components.ts'
 import { isolatedParagraphs } from '../frame/patterns.ts'
-import { drawRisks } from '../network/risks.ts'
 import type { DeskPage, DeskPageRequest, PageResponse } from '../page.ts'
 import { custodySection } from './custody.ts'
 import { electionPage } from './election-page.ts'
@@ -43,25 +41,23 @@ export async function rulesHtml(
   request: DeskPageRequest,
   elections: readonly CustodySubject[],
 ): Promise<PageContent> {
-  const { texts, network } = request
-  const hasProvisions = await takesRules(request)
-
+  const { texts } = request
   const sections = new Map<string, Html>()
   for (const election of elections) {
     const { record } = election
     const hasBudget = companionOf(record).rules?.questions.some(({ kind }) => kind === 'budget')
     const parts = [
-      hasProvisions && (await provisionsHtml(texts, record)),
+      await provisionsHtml(texts, record),
       await custodySection(request, election),
       record.draft.questions.some(isNumbers) && paragraph(texts.draft.counted.published),
       hasBudget && paragraph(texts.decision.unlimited),
     ]
     for (const section of parts.map(stack)) sections.set(section.text, section)
   }
-  return [...sections.values(), await drawRisks(texts, network!)]
+  return [...sections.values()]
 }
 
-/** Says what will and will not be possible in an election of protocol version 4. */
+/** Says what will and will not be possible in an election. */
 async function provisionsHtml(texts: Texts, election: WithCompanion): Promise<Html> {
   const t = texts.provisions
   const words = await loadChangeLocale(texts, election)

@@ -3,7 +3,6 @@
 import { joinSentences } from '../../../../client/format/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/base/index.ts'
-import { actOf } from '../../model/changes/acts.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import type { CachedRead } from '../../model/network-cache.ts'
 import { deadlineOf } from '../../model/tasks/deadlines.ts'
@@ -45,8 +44,6 @@ export function addressOf(
   if (correction?.edit && state === 'todo') return linkTo('correction', correction.edit)
   if (request && (id === 'requests' || id === 'correction') && state === 'todo')
     return linkTo('request', uuid, { request: request.id, does: 'sign' })
-  if (request?.asked && id === 'finish-move')
-    return linkTo('change', uuid, { act: actOf({ record: request.record, request: request.asked })! })
   if (id === 'finish-change') return linkTo('spares', uuid, { request: snapshot.files.lagging![0]! })
   if (request && id === 'signatures') return snapshot.files.roll && linkTo('codes', uuid)
 

@@ -15,6 +15,7 @@ import { loadTexts as loadCauses } from '../../../locales/compiled/causes.ts'
 import { isChangeable } from '../../../office/acts/index.ts'
 import { type Html, html } from '../../../office/base/index.ts'
 import { isolated, lineHtml } from '../../../office/documents/index.ts'
+import { isTooOld } from '../../../office/network/index.ts'
 import { READING_FRESH_MS } from '../../limits.ts'
 import { finishFollowUp } from '../../model/follow-ups.ts'
 import { type DeskElection, findTakenId, loadElection } from '../../model/load-election.ts'
@@ -148,6 +149,7 @@ async function drawElection(request: DeskPageRequest, election: CurrentElection)
     back,
     body: [
       staleHtml(request, reading),
+      record && isTooOld(record) && paragraph(texts.errors['wrong-version']),
       record && (await standingHtml(request, election, record)),
       first,
       obstacles.map((obstacle) => paragraph(t.obstacles[obstacle])),
@@ -183,7 +185,8 @@ function drawWays(
   const record = slowest?.record
   const wayTo = (path: string, text: string): Html => linkButton(linkTo(path, uuid), text, 'secondary')
   const hasVoters = snapshot.files.voters !== undefined || record?.roll !== undefined
-  const canChange = record !== undefined && (isChangeable(record, now) || madeChanges(record).length > 0)
+  const canChange =
+    record !== undefined && !isTooOld(record) && (isChangeable(record, now) || madeChanges(record).length > 0)
   const search = block({ class: 'sides search' }, [
     block({}, drawSearchField({ name: 'search', label: texts.voting.name }, {})),
     button(texts.voting.find, undefined, 'secondary'),

@@ -66,6 +66,8 @@ export async function signingPage<P extends ActPlan>(
   form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { texts, folder, network, work } = request
+  if (await network!.isTooOld()) return messageScreen(view.title, texts.errors['wrong-version'])
+
   const plan = await addConsequences(request, view.plan)
   const signing = { ...view, plan }
   const { next = linkTo(view.path, view.fields.election) } = view

@@ -20,7 +20,7 @@ import {
 import { machineTimeZone } from '../../../office/base/index.ts'
 import { DEFAULT_TERMS, findFinerScale, wholeIn } from '../../../office/importing/index.ts'
 import { draftProblems } from '../../model/draft.ts'
-import { planContext, takesEndings, takesRules } from '../../model/draft-context.ts'
+import { planContext } from '../../model/draft-context.ts'
 import { deleteDraft } from '../../model/draft-editing.ts'
 import { copyVoters } from '../../model/voters/copy-voters.ts'
 import { loadAcceptedList } from '../../model/voters/list.ts'
@@ -136,7 +136,6 @@ async function drawMeetingForm(
   const { texts } = request
   const t = texts.meeting
   const frame = { title: t.new, back: ['elections', texts.elections.title] as const, errors }
-  if (!(await takesRules(request))) return messageScreen(frame, texts.needsUpgrade)
   if (!(await heldKey(request.folder, 'administrator')))
     return messageScreen(frame, texts.elections.obstacles['not-administrator'])
 
@@ -213,8 +212,7 @@ async function checkMeeting(request: DeskPageRequest, form: SubmittedForm): Prom
   const file: Record<string, unknown> = { ...basics, ...look, oneBallot: form.isYes('oneBallot') }
   // As in an election, this desk's registrar makes the codes.
   const registrars = await loadPrinters(request, { ...NO_DRAFT, uuid: '', ...basics })
-  if (registrars.options.length > 1 && registrars.chosen !== '' && (await takesEndings(request)))
-    file.maker = registrars.chosen
+  if (registrars.options.length > 1 && registrars.chosen !== '') file.maker = registrars.chosen
   for (const { name, min, max } of NUMBERS) {
     const number = wholeIn(form.text(name) || USUAL[name]) ?? -1
     if (number < min || number > max) errors[name] = texts.numberRange({ min, max })

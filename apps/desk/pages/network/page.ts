@@ -14,6 +14,7 @@ import {
   details,
   facts,
   heading,
+  largePanel,
   link,
   linkButton,
   paragraph,
@@ -34,7 +35,6 @@ import {
 } from '../page.ts'
 import { entranceForm } from '../practice/entrance.ts'
 import { checkpointForm, renewCheckpoint } from './checkpoint.ts'
-import { drawRisks } from './risks.ts'
 
 export const networkPage: DeskPage = { path: 'network', needsNoNetwork: true, show, submit }
 
@@ -96,7 +96,7 @@ async function drawNetwork(
   const t = texts.network
   const { trust, addresses } = network!
   const { peers } = addresses.isUnsaved ? addresses : await folder.settings.read()
-  const [reading, risks] = await Promise.all([network!.offices(), drawRisks(texts, network!)])
+  const [reading, isOld] = await Promise.all([network!.offices(), network!.isTooOld()])
   const parties = reading.value?.next ?? trust.genesis
 
   const names = (members: readonly { readonly name: string }[]): string =>
@@ -112,7 +112,7 @@ async function drawNetwork(
       reading.value &&
         reading.problem === undefined &&
         paragraph(t.reachable({ time: formatOf(texts).recentTime(reading.value.time, now) })),
-      risks,
+      isOld && largePanel(paragraph(texts.errors['wrong-version'])),
       facts([
         [t.name, trust.genesis.network],
         [t.validators, names(parties.validators)],

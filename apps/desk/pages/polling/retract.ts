@@ -3,7 +3,6 @@
 import { canStrikeVotersOff } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { StrikePlan } from '../../../office/acts/index.ts'
-import { canStrikesLapse } from '../../../office/register/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { fetchUnfinished } from '../../model/paper/late.ts'
@@ -24,7 +23,7 @@ export const retractStrikePage: DeskPage = actPage(PATH, showRetraction, ['paper
 
 /** Whether signatures under this election's strikes can lapse, and can be retracted. */
 export function canRetract(election: DeskElection): boolean {
-  return recordsOf(election).some((one) => canStrikesLapse(one) && canStrikeVotersOff(one))
+  return recordsOf(election).some(canStrikeVotersOff)
 }
 
 /** Offers to sign lapsed strikes again, or to take one back. */

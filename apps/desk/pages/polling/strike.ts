@@ -11,7 +11,6 @@ import { isNumbers } from '../../../../core/election/index.ts'
 import { type ElectionRecord, registrarsOf, undecidedStrikes } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, userText } from '../../../office/base/index.ts'
-import { takesPaperRankings } from '../../../office/counting/index.ts'
 import { requestDeadline, signaturesOf } from '../../../office/network/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import {
@@ -96,13 +95,9 @@ async function showOrSignStrikes(
   return signingPage(request, view, form)
 }
 
-/**
- * Says that rankings and grades on paper become public, or that an older network cannot count them. Returns
- * undefined if the election has no questions of these kinds.
- */
+/** Says that rankings and grades on paper become public, if the election has any. */
 export function warnOfRankings(texts: Texts, record: ElectionRecord): Html | undefined {
-  if (takesPaperRankings(record)) return paragraph(texts.paperTotals.published)
-  return record.draft.questions.some(isNumbers) ? paragraph(texts.paper.rankings) : undefined
+  return record.draft.questions.some(isNumbers) ? paragraph(texts.paperTotals.published) : undefined
 }
 
 /** Asks whether the clerk relies on the names that this desk cannot check. */

@@ -3,9 +3,9 @@
 import { registrarsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { planTotals, type TotalsPlan } from '../../../office/acts/index.ts'
-import { type Html, html, textOf, userText } from '../../../office/base/index.ts'
+import { type Html, html, userText } from '../../../office/base/index.ts'
 import { countPiledBallots } from '../../../office/counting/index.ts'
-import { lastTotals, totalsOutcome } from '../../../office/network/index.ts'
+import { lastTotals, type TotalsOutcome, totalsOutcome } from '../../../office/network/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import type { TotalsProgress } from '../../model/paper/counting.ts'
 import { rankedOf } from '../../model/paper/double-entry.ts'
@@ -88,23 +88,18 @@ export function totalsStatusHtml(
   })
 
   const isUniform = parts.every(({ fate }) => fate === parts[0]!.fate)
-  const verdicts = {
-    agreed: t.agreed,
-    waiting: t.stated,
-    challenging: t.challenging,
-    overruled: t.overruled,
-    'over-roll': textOf((all) => all.totals['over-roll'], texts.tag),
-  }
+  const verdictOf = (fate: TotalsOutcome): string =>
+    fate === 'agreed' ? t.agreed : fate === 'waiting' ? t.stated : t.challenging
   const task = findTask(snapshot, 'totals')
 
   return stack([
-    isUniform && lead(verdicts[parts[0]!.fate]),
+    isUniform && lead(verdictOf(parts[0]!.fate)),
     task && awaitedHtml(request, election, task),
     parts
       .sort((a, b) => Number(b.isDisputed) - Number(a.isDisputed))
       .map(({ one, totals, fate, plan, isDisputed }) => [
         paperHeading(one),
-        !isUniform && paragraph(verdicts[fate]),
+        !isUniform && paragraph(verdictOf(fate)),
         isDisputed && drawMessage(texts, (all) => all.totals.differ),
         fate === 'agreed'
           ? details(texts.ending.figures, totalsHtml(texts, one.sheet, totals))

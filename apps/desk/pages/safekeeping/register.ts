@@ -64,7 +64,7 @@ async function drawRegister(
   }
 }
 
-/** Lists every way to save or open a file without encryption, for the commands and for older desks. */
+/** Lists every way to save or open a file without encryption, for the commands. */
 async function drawPlainFiles(request: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
   const { texts } = request
   const { uuid, snapshot } = election

@@ -30,6 +30,7 @@ import { oneLine } from '../../base/format/text.ts'
 import { type ListedPerson, personKey } from '../../importing/voters/directory.ts'
 import { fetchPapersAround, memberOf, type PaperGroup } from '../../network/queries/papers.ts'
 import { waitingRequests } from '../../network/queries/request-status.ts'
+import { requireCurrent } from '../../network/require-version.ts'
 import { lookalikesIn } from '../../register/codes/changes/added.ts'
 import { buildChange, chooseLetter, progressOf } from '../../register/codes/changes/next-letter.ts'
 import { labelOf } from '../../register/codes/compare.ts'
@@ -78,6 +79,7 @@ export async function planVoterChange(
   decision: VoterDecision,
   signer: RequestSigner,
 ): Promise<VoterPlan> {
+  requireCurrent(register.elections.map(({ record }) => record))
   const { kind, person, weight = 1n, newReason } = decision
   const motions = await fetchAffectedMotions(client, register.elections[0]!.record, kind)
   const { elections, spare, problems, removed } = await chooseCodes(client, register, decision, signer)
@@ -155,7 +157,6 @@ async function chooseCodes(
   const { held, begun, elections } = progressOf(register, decision, targets)
   if (elections.length === 0) return { elections, spare: held, problems }
 
-  // Protocol version 5 would void the ballot, and give out a code that cannot vote.
   if (kind !== 'remove' && !targets.some(({ record }) => givesCodes(record)))
     throw new ImpossibleError((t) => t.spares.fixed)
   if (kind === 'add') {

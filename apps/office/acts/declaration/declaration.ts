@@ -36,7 +36,6 @@ import { ENGLISH_VERDICTS } from '../../base/format/english.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { requireSameQuestions } from '../../network/queries/other-questions.ts'
 import { obstacleTo, waitingActs } from '../../network/queries/request-status.ts'
-import { takesAcceptance, takesDeclaration } from '../requests/older-acts.ts'
 import { type ChangePlan, changePlan, withLeftOut } from '../requests/plan.ts'
 import { electionName, planRequests, type RequestSigner, rejectionError } from '../requests/requests.ts'
 import { narrowGroup } from '../requests/subjects.ts'
@@ -171,8 +170,11 @@ export function planDeclaration(
   )
 }
 
-function buildDeclaration(record: ElectionRecord, lots: readonly Lot[], accepts = false): DeclarationAct {
-  const acceptsDifference = accepts && takesAcceptance(record)
+function buildDeclaration(
+  record: ElectionRecord,
+  lots: readonly Lot[],
+  acceptsDifference = false,
+): DeclarationAct {
   return {
     kind: 'declare',
     figures: resultFigures(record),
@@ -183,7 +185,7 @@ function buildDeclaration(record: ElectionRecord, lots: readonly Lot[], accepts 
 
 /** Whether an election needs a declaration, or has one. */
 export function isDeclarable(record: ElectionRecord): boolean {
-  return takesDeclaration(record) && !isRoster(record) && !hasEndedWithoutResult(record)
+  return !isRoster(record) && !hasEndedWithoutResult(record)
 }
 
 /** Whether the registrars can void a contest instead of accepting its difference. */

@@ -7,7 +7,6 @@ import { isUuid } from '../../../../core/election/index.ts'
 import { exchangeIn, exchangeUuid } from '../../../../core/election/internal.ts'
 import {
   type AccompaniedDraft,
-  applies,
   type ElectionDraft,
   type ElectionRecord,
   type ElectionSummary,
@@ -17,7 +16,6 @@ import {
   registrarsOf,
 } from '../../../../core/ledger/index.ts'
 import { type Problem, problemLine } from '../../base/diagnostics/problem.ts'
-import { risksText } from '../../base/diagnostics/protocol-risks.ts'
 import { isMidnight, machineTimeZone } from '../../base/format/local-time.ts'
 import { changesMaker, correctionRejection, mustCopyAwaitRelease } from '../../importing/drafts/copy.ts'
 import {
@@ -51,7 +49,6 @@ import {
   type ExchangePlanRejection,
   planExchanges,
 } from '../../importing/drafts/exchange-plan.ts'
-import { draftFeatures } from '../../importing/drafts/features.ts'
 import { labelProblems, listLabels } from '../../importing/drafts/labels.ts'
 import {
   isPapersFile,
@@ -67,6 +64,7 @@ import { DESCRIBED } from '../../importing/drafts/translations.ts'
 import { scaleOf } from '../../importing/voters/scale.ts'
 import type { VoterList } from '../../importing/voters/voter-list.ts'
 import { nameOf } from '../../network/party-names.ts'
+import { requireCurrent } from '../../network/require-version.ts'
 import { weightWarning } from '../../register/codes/weight-report.ts'
 import { allot } from '../../register/rolls/series/allot.ts'
 import type { ActPlan } from '../plan.ts'
@@ -100,7 +98,6 @@ export interface PublicationPlan extends ActPlan<Publication>, Omit<Elections, '
 }
 
 export interface PlanContext extends DraftFileContext, SeriesOrigin {
-  readonly version: number
   readonly offices: Parameters<typeof custodyOf>[1]
   /** The weights on the list of voters, if there is one. */
   readonly listed?: readonly bigint[] | undefined
@@ -132,7 +129,8 @@ export async function planPublication(
 ): Promise<Planned<PublicationPlan>> {
   const { corrects } = CORRECTS.safeParse(json).data ?? {}
   const original = corrects === undefined ? undefined : await context.findRecord(corrects)
-  const file = withRelease(json, original, context)
+  requireCurrent(original ? [original] : [])
+  const file = withRelease(json, original)
   const reading = { ...context, written: file, vacantSeats: listVacantSeats(original, context) }
   const read = await readElections(withDefaults(file, context, original), reading)
   let elections = await readEarlierRun(file, read, reading)
@@ -173,8 +171,8 @@ export function withDefaults(
   original?: ElectionRecord,
   published?: ElectionRecord,
 ): unknown {
-  const { version, genesis, now, listed, listedScale } = context
-  if (!isFields(json) || !applies('reconciliation', version)) return json
+  const { genesis, now, listed, listedScale } = context
+  if (!isFields(json)) return json
   const termed = withTerms(json, original ? keptTermsOf(original) : defaultTermsOf(json, genesis), now)
 
   // The list of a poll can be that of one electorate, and the ledger derives a poll's id from its terms.
@@ -229,8 +227,8 @@ async function readEarlierRun(json: unknown, usual: Planned, context: Reading): 
 }
 
 /** Lets a copy wait for its release if it must, unless its file says otherwise. */
-function withRelease(json: unknown, original: ElectionRecord | undefined, { version }: PlanContext): unknown {
-  if (!original || !mustCopyAwaitRelease(original) || !draftFeatures(version).hasEndings) return json
+function withRelease(json: unknown, original: ElectionRecord | undefined): unknown {
+  if (!original || !mustCopyAwaitRelease(original)) return json
   const file = CORRECTS.parse(json)
   return { ...(json as object), release: file.release ?? 'true' }
 }
@@ -249,9 +247,9 @@ function findMakerProblems(
 /** Returns the removed registrars of a copy's original, if the copy can name them. */
 function listVacantSeats(
   original: ElectionRecord | undefined,
-  { genesis, version }: PlanContext,
+  { genesis }: PlanContext,
 ): readonly Uint8Array[] {
-  if (original === undefined || !draftFeatures(version).copiesKeepVacantSeats) return []
+  if (original === undefined) return []
   return registrarsOf(original).filter(
     (key) => !genesis.registrars.some(({ publicKey }) => equalBytes(publicKey, key)),
   )
@@ -320,12 +318,9 @@ export function byElectorate<T>(
 function findCommonProblems(
   draft: AccompaniedDraft,
   timeZone: string,
-  { now, version }: PlanContext,
+  { now }: PlanContext,
 ): readonly Problem[] {
   const problems: Problem[] = []
-  const risks = risksText(version)
-  if (risks !== undefined)
-    problems.push({ code: 'old-protocol', message: (t) => t.publish.oldProtocol, advice: risks })
   if (isMidnight(draft.closesAt, timeZone))
     problems.push({ code: 'midnight', field: ['closesAt'], message: (t) => t.publish.midnight })
   if (provisionsOf({ ...draft, draft }).returnCodes && isSoonForReturnKey(now, draft.opensAt))
@@ -422,28 +417,18 @@ async function addExchanges(
   fields: readonly ExchangeFields[],
   context: PlanContext & { readonly weightScale: number },
 ): Promise<Planned> {
-  const { version, genesis, administrator, findRecord } = context
-  const { hasExchanges, hasLargeExchanges } = draftFeatures(version)
-  if (!hasExchanges)
-    return refuse(
-      'wrong-version',
-      `this network has protocol version ${version}, and an exchange needs version 2; its validators ` +
-        'decide on that (psephos governance --help). Without "exchange", registrars can see who voted',
-    )
-
+  const { genesis, administrator, findRecord } = context
   const findExchange = async (number: number): Promise<ElectionDraft | undefined> => {
     const record = await findRecord(exchangeUuid(plan.drafts[0]!.uuid, number))
     return record && equalBytes(record.administrator, administrator) ? record.draft : undefined
   }
   const drafted = await findExchange(0)
-  // A run that began before an upgrade goes on with its groups.
-  const isLarge = drafted ? exchangeIn(drafted.questions)?.isLarge === true : hasLargeExchanges
 
   const elections = plan.drafts.map((election, i) => ({ election, exchange: fields[i]! }))
-  const settings = { ...context, parameters: genesis.parameters, timeZone: timeZoneOf(plan.json), isLarge }
+  const settings = { ...context, parameters: genesis.parameters, timeZone: timeZoneOf(plan.json) }
   let plans = planExchanges(elections, { ...settings, drafted })
   if (plans.ok && drafted) {
-    const reserve = await findExchange(plans.value[0]!.sizes.reduce((sum, { groups }) => sum + groups, 0))
+    const reserve = await findExchange(plans.value[0]!.sizes.length)
     if (reserve && exchangeIn(reserve.questions)?.isReserve)
       plans = planExchanges(elections, { ...settings, drafted, draftedReserve: reserve })
   }

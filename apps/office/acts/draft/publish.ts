@@ -25,7 +25,6 @@ import {
   missingPieces,
 } from '../../../../core/ledger/index.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
-import { versionIn } from '../../base/diagnostics/protocol-risks.ts'
 import { OfficeError } from '../../base/error.ts'
 import { count } from '../../base/format/text.ts'
 import { hasUnequalWeights } from '../../importing/drafts/default-terms.ts'
@@ -49,7 +48,6 @@ export async function fetchPlanContext(
     administrator: key.publicKey,
     offices: genesis,
     genesis: genesis.next,
-    version: versionIn(await client.governance()),
     liveElections: (await client.currentElections(1)).elections,
     list,
     listed: list?.voters.map(({ weight }) => weight),

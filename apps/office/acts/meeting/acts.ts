@@ -3,6 +3,7 @@
  * open a motion before the meeting's stated beginning, for example as a trial. A motion expires if the
  * trustees have not made its key within `MOTION_PREPARATION_MS`.
  */
+
 import {
   currentMotion,
   isOnFloor,
@@ -25,6 +26,7 @@ import {
   outcomeOf,
   waitingRequests,
 } from '../../network/queries/request-status.ts'
+import { requireCurrent } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { acceptedRoll, MOTIONS_FILE } from '../../register/codes/motion-rolls.ts'
 import type { RollFile } from '../../register/codes/roll.ts'
@@ -68,6 +70,7 @@ export function planWording(
   reason: string,
   number: number = meeting.motions.length + 1,
 ): WordingPlan {
+  requireCurrent([meeting.roster.record])
   const elections = meeting.uuids.slice(number - 1, number)
   return {
     act: 'word',
@@ -115,6 +118,7 @@ export function planMotion(
   reason: string,
   roll?: RollFile,
 ): MotionPlan {
+  requireCurrent([meeting.roster.record])
   const content = { reason, roll: act === 'sign' || act === 'open' ? roll?.hash : undefined }
   return {
     act,

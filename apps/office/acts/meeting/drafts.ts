@@ -20,7 +20,6 @@ import {
   draftedAt,
   type ElectionRecord,
   memberUuid,
-  NEWEST_VERSION,
   provisionsOf,
   seriesId,
 } from '../../../../core/ledger/index.ts'
@@ -31,7 +30,6 @@ import { readRuled } from '../../importing/drafts/rules.ts'
 import { MEETING_FIELDS } from '../../importing/drafts/schema.ts'
 import { attachCompanion } from '../../importing/drafts/translations.ts'
 import { type PlanContext, type PublicationPlan, publicationOf, withDefaults } from '../draft/plan.ts'
-import { hasQuickMotions, offersOf } from '../requests/older-acts.ts'
 import { MOTION_NAME_MAX, MOTION_PREPARATION_MS, MOTION_RELEASE_MS, USUAL_MOTIONS } from './limits.ts'
 
 const FILE = z.strictObject({
@@ -63,12 +61,13 @@ export function planMeeting(json: unknown, around: PlanContext): PublicationPlan
   const series = { kind: 'meeting', name, nonce: plain.uuid, motions } as const
   const uuid = memberUuid(seriesId(around.networkId, around.administrator, plain, series), 0)
   const closing = { earliest: around.now, latest: plain.closesAt, reopenMs: 0, leastVoters }
-  const ending = { paper: false, releaseMs: MOTION_RELEASE_MS, leastBallots: leastVoters }
   const provisions = {
-    opensByHand: true as const,
+    opensByHand: true,
     closing,
-    ...(offersOf(around.version).hasReleases && ending),
-  }
+    paper: false,
+    releaseMs: MOTION_RELEASE_MS,
+    leastBallots: leastVoters,
+  } as const
 
   const roster = readDraft({ ...file, uuid }, { ...around, series, provisions })
   return publicationOf({ json, drafts: [orFail(roster)] }, around)
@@ -137,17 +136,13 @@ export function buildMotionDraft(meeting: MeetingProceedings, wording: MotionWor
 
   const { series, timeZone } = companionOf(record)
   return orFail(
-    attachCompanion(
-      draft,
-      {
-        rules,
-        series,
-        timeZone,
-        provisions: motionProvisions(record, time),
-        appearance: motionAppearance(record),
-      },
-      NEWEST_VERSION,
-    ),
+    attachCompanion(draft, {
+      rules,
+      series,
+      timeZone,
+      provisions: motionProvisions(record, time),
+      appearance: motionAppearance(record),
+    }),
   )
 }
 
@@ -178,7 +173,7 @@ export function listUnusualTerms(
 function motionProvisions(roster: ElectionRecord, wordedAt: number): Provisions {
   const { spares: _spares, maker: _maker, ...provisions } = provisionsOf(roster)
   const { closing } = provisions
-  if (closing === undefined || !hasQuickMotions(roster)) return provisions
+  if (closing === undefined) return provisions
   const earliest = Math.min(Math.max(closing.earliest, wordedAt), roster.draft.closesAt)
   return { ...provisions, closing: { ...closing, earliest } }
 }

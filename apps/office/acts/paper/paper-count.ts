@@ -21,10 +21,10 @@ import {
   totalsOutcome,
   totalsWarnings,
 } from '../../network/queries/totals-status.ts'
+import { requireCurrent } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { byElectorate } from '../draft/plan.ts'
 import type { ActPlan, ApprovedPlan } from '../plan.ts'
-import { isJoint, publishOlderTotals } from '../requests/older-acts.ts'
 import { reopeningProblems } from '../requests/reopening.ts'
 import { planRequests } from '../requests/requests.ts'
 import { sendRequests, timeAfter } from '../requests/send.ts'
@@ -59,13 +59,12 @@ export function planTotals(
   time: number,
   group: readonly ElectionRecord[] = [record],
 ): TotalsPlan {
+  requireCurrent([record])
   const fault = totals.details && faultOfTotals(record, totals)
   if (fault !== undefined) throw new OfficeError('totals-invalid', fault)
 
   const last = lastTotals(record, registrar, time)
-  const standing = statedTotals(record, time).filter(
-    (stated) => totalsOutcome(record, stated) !== 'overruled',
-  )
+  const standing = statedTotals(record, time)
   const same = standing.filter((stated) => areSameTotals(stated.totals, totals))
   const rivals = standing.filter((stated) => stated.registrar !== last?.registrar && !same.includes(stated))
   const ifOther = (other?: PaperTotals): PaperTotals | undefined =>
@@ -79,8 +78,7 @@ export function planTotals(
   if (sheetOf(record).hasDetails && totals.details === undefined) warnings.push(WITHOUT_RANKINGS)
 
   const signers = same.map((stated) => stated.registrar)
-  const isRequest = isJoint({ record, change: { kind: 'totals', totals } })
-  const next = isRequest ? findNextSignature(record, registrar, totals, time) : undefined
+  const next = findNextSignature(record, registrar, totals, time)
   const reason = next && 'asked' in next && !next.isRetraction ? next.asked.request.reason : ''
   return {
     act: 'totals',
@@ -90,7 +88,7 @@ export function planTotals(
     problems,
     warnings,
     acts: [{ record, act: { kind: 'totals', totals }, reason }],
-    isStated: isRequest ? next === undefined : signers.includes(registrarSeatOf(record, registrar)),
+    isStated: next === undefined,
     replaced: ifOther(last?.totals),
     agreed: ifOther(agreedTotals(record)),
     rivals,
@@ -166,9 +164,6 @@ export async function signJointTotals(
 
 async function publishTotals(plan: TotalsPlan, session: SigningSession): Promise<ElectionRecord> {
   const { record, time } = await session.client.election(plan.elections[0]!)
-  const older = await publishOlderTotals(session, record, plan.content)
-  if (older !== undefined) return older
-
   const reason = plan.disclosure?.elections.includes(record.draft.uuid) ? plan.disclosure.reason : undefined
   const next = findNextSignature(record, session.key.publicKey, plan.content.totals, timeAfter(time), reason)
   if (next !== undefined && 'fault' in next) throw new OfficeError('totals-invalid', next.fault)

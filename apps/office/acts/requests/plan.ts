@@ -41,9 +41,9 @@ import {
   pendingIn,
   type RequestedChange,
 } from '../../network/queries/request-status.ts'
+import { requireCurrent } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
 import type { ActPlan, ApprovedPlan } from '../plan.ts'
-import { isJoint } from './older-acts.ts'
 import {
   checkedReason,
   electionName,
@@ -52,7 +52,6 @@ import {
   type RequestSigner,
   registrarIndex,
   rejectionError,
-  requirePossible,
   requireWithdrawable,
 } from './requests.ts'
 import { sendRequests } from './send.ts'
@@ -83,6 +82,7 @@ export function changePlan<A extends WholeAct = PlanChange>(
   requests: readonly RequestedChange<A>[],
   act: ChangePlan['act'] = 'change',
 ): ChangePlan<A> {
+  requireCurrent(requests.map(({ record }) => record))
   const hasCallers = requests
     .filter(hastensCount)
     .some(({ record }) => provisionsOf(record).returnCodes && statusOf(record) !== 'on-hold')
@@ -128,7 +128,7 @@ export function hastensCount({ request: { change } }: AnyRequested): boolean {
 
 /**
  * Plans a change of all these elections. It leaves out only those that do not need it, and fails if another one
- * cannot take it. Before protocol version 5, it also leaves out those in which the signer has no seat.
+ * cannot take it.
  */
 export function planChange(
   records: Records,
@@ -136,6 +136,7 @@ export function planChange(
   reason: string | undefined,
   signer: RequestSigner,
 ): ChangePlan {
+  requireCurrent(records)
   if (intent.kind === 'cancel') requireVoidable(records, records)
 
   const wishes = wishesOf(records, intent)
@@ -151,10 +152,7 @@ export function planChange(
         record,
         wishes.length > 1 ? `${fault}. So none of the elections was changed` : fault,
       )
-
-    const isForeign = !isJoint(wish) && registrarIndex(record, signer) < 0
-    const why = fault ?? (isForeign ? 'its own registrars must sign' : undefined)
-    return why === undefined ? [] : [{ record, why }]
+    return fault === undefined ? [] : [{ record, why: fault }]
   })
 
   const possible = wanted.filter(({ record }) => !leftOut.some((omitted) => omitted.record === record))
@@ -188,6 +186,7 @@ function findFulfilment({ record, change }: ProposedChange): MadeChange | undefi
  * names. Fails if none has it.
  */
 export function requestsCalled(id: string, records: Records, now: number = Date.now()): readonly AnyStatus[] {
+  requireCurrent(records)
   const requests = records.flatMap((record): readonly AnyRequested[] => [
     ...madeChanges(record).map(({ request }) => ({ record, request })),
     ...pendingIn(record),
@@ -248,12 +247,6 @@ export function planCosigning(group: ElectionGroup, id: string, signer: RequestS
       records,
     )
 
-  // Before protocol version 5, the first signer may have asked in only some electorates of a poll.
-  if (change.kind === 'withdraw' && group.kind === 'poll')
-    for (const record of records)
-      if (!hasEndedWithoutResult(record) && !findFulfilment({ record, change }))
-        requirePossible({ record, change }, Date.now())
-
   const leftOut = records
     .filter((record) => !hasEndedWithoutResult(record) && !signed.some((part) => part.record === record))
     .filter(
@@ -267,28 +260,17 @@ export function planCosigning(group: ElectionGroup, id: string, signer: RequestS
 export function signable<T extends AnyStatus>(statuses: readonly T[], signer: RequestSigner): readonly T[] {
   const open = statuses.filter(({ state }) => state !== 'made')
 
-  // Before protocol version 5, an election whose voting has ended can no longer follow the others.
-  const lapsed = open.find(
-    (part) =>
-      part.state === 'lapsed' &&
-      (part.whole !== undefined || part.outdatedBy !== undefined || !isChange(part) || !canWaive(part)),
-  )
-  if (lapsed !== undefined || open.every(({ state }) => state === 'lapsed'))
+  const lapsed = open.find(({ state }) => state === 'lapsed')
+  if (lapsed !== undefined || open.length === 0)
     throw new OfficeError('change-invalid', lapseLine(lapsed ?? statuses[0]!))
 
-  const wholes = splitIntoRequests(open.filter(({ state }) => state === 'waiting')).filter((parts) =>
+  // Equal changes of different elections have one id. The signer gets the widest of their requests.
+  const widest = splitIntoRequests(open).find((parts) =>
     parts.some(({ record }) => registrarIndex(record, signer) >= 0),
   )
-  if (wholes.length === 0)
+  if (widest === undefined)
     throw new OfficeError('unknown-registrar', 'this request waits for other registrars')
-
-  // Equal changes of different elections have one id. The signer gets the widest of their requests.
-  const widest = wholes.find((parts) => parts[0]!.whole)
-  return wholes.filter((parts) => parts === widest || !parts[0]!.whole).flat()
-}
-
-function canWaive({ record, request: { change } }: RequestedChange): boolean {
-  return faultOfChange(record, change, Date.now()) === undefined || canDoWithout({ record, change })
+  return widest
 }
 
 /** Plans to take a signature back, whatever the request asks for. */

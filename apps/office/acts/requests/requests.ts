@@ -28,8 +28,8 @@ import {
   retractorsOf,
   waitingActs,
 } from '../../network/queries/request-status.ts'
+import { requireCurrent } from '../../network/require-version.ts'
 import type { SigningKey } from '../../network/session.ts'
-import { isJoint } from './older-acts.ts'
 
 /** An act that a registrar wants in one election. */
 export interface ProposedChange<A extends WholeAct = PlanChange> {
@@ -51,28 +51,20 @@ export function planRequests<A extends WholeAct>(
 ): readonly RequestedChange<A>[] {
   const stated = reason === undefined ? undefined : checkedReason(reason)
   const records = wishes.map(({ record }) => record)
+  requireCurrent(records)
+  if (wishes.length === 0) return []
 
-  const planned = groupJointWishes(wishes).flatMap((group) => {
-    const { record, change } = group[0]!
-    if (group.every((wish) => registrarIndex(wish.record, signer) < 0))
-      throw new OfficeError('unknown-registrar', `you are no registrar of ${electionName(record)}`)
-    for (const wish of group) requirePossible(wish, now)
+  const { record, change } = wishes[0]!
+  if (records.every((member) => registrarIndex(member, signer) < 0))
+    throw new OfficeError('unknown-registrar', `you are no registrar of ${electionName(record)}`)
+  for (const wish of wishes) requirePossible(wish, now)
 
-    const joined = findWaitingRequest(group, stated, signer, now)
-    if (joined !== undefined) return joined
+  const joined = findWaitingRequest(wishes, stated, signer, now)
+  if (joined !== undefined) return joined
 
-    if (stated === undefined && doesActNeedPublicReason(change))
-      throw usageError(`${electionName(record)}: no request for this change waits; give a --reason`)
-    return newRequest(group, stated ?? '', chooseExpiry(records, change.kind, now))
-  })
-
-  return wishes.map(({ record }) => planned.find((part) => part.record === record)!)
-}
-
-function groupJointWishes<T extends ProposedChange<WholeAct>>(
-  wishes: readonly T[],
-): readonly (readonly T[])[] {
-  return [...groupBy(wishes, (wish) => (isJoint(wish) ? '' : wish.record.draft.uuid)).values()]
+  if (stated === undefined && doesActNeedPublicReason(change))
+    throw usageError(`${electionName(record)}: no request for this change waits; give a --reason`)
+  return newRequest(wishes, stated ?? '', chooseExpiry(records, change.kind, now))
 }
 
 /** Returns the waiting request for exactly these wishes that lacks the fewest signatures after the signer's. */
@@ -90,8 +82,7 @@ function findWaitingRequest<A extends WholeAct>(
       )
       .filter((status) => !retractorsOf(status).includes(registrarIndex(record, signer)))
       .filter(
-        (status) =>
-          awaitedBy(status).length >= status.missing && (status.whole?.elections ?? 1) === wishes.length,
+        (status) => awaitedBy(status).length >= status.missing && status.whole!.elections === wishes.length,
       )
       .map((status) => ({ ...status, request: { ...status.request, change } })),
   )
@@ -101,9 +92,7 @@ function findWaitingRequest<A extends WholeAct>(
       const seat = registrarIndex(record, signer)
       return sum + Math.max(0, seat < 0 || signers.includes(seat) ? missing : missing - 1)
     }, 0)
-  const requests = groupBy(alike, ({ whole, request }) =>
-    whole ? toHex(whole.id) : `${request.expiresAt} ${request.reason}`,
-  )
+  const requests = groupBy(alike, ({ whole }) => toHex(whole!.id))
   return [...requests.values()]
     .filter((parts) => parts.length === wishes.length)
     .sort((a, b) => countMissing(a) - countMissing(b))[0]
@@ -121,7 +110,7 @@ export function newRequest<A extends WholeAct>(
 
   for (let expiresAt = earliest; ; expiresAt++) {
     const id = requestId({ parts, reason, expiresAt })
-    const whole = isJoint(wishes[0]!) ? { id, elections: parts.length } : undefined
+    const whole = { id, elections: parts.length }
     const asked = wishes.map(({ record, change }) => ({
       record,
       request: { change, reason, expiresAt },

@@ -8,25 +8,16 @@ import {
   registrarSeatOf,
 } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../base/error.ts'
+import { requireCurrent } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { sendAndWait } from '../../network/transactions.ts'
 import type { ActPlan, ApprovedPlan } from '../plan.ts'
-import { isRetractable } from './older-acts.ts'
 import { electionName, type RequestSigner, rejectionError } from './requests.ts'
 import { signImmediateAct } from './send.ts'
 
 /** `content` has the hash of the signed roll in each election. */
 export interface RollRetractionPlan extends ActPlan<readonly Uint8Array[]> {
   readonly records: readonly ElectionRecord[]
-}
-
-/** Fails unless signatures under this election's roll and strikes can be retracted. */
-export function requireRetractable(record: ElectionRecord): void {
-  if (isRetractable(record)) return
-  throw new OfficeError(
-    'wrong-version',
-    `${electionName(record)} was drafted before protocol version 5, so this signature cannot be retracted`,
-  )
 }
 
 /** Returns the hash of the waiting roll that has this registrar's signature; undefined if none has. */
@@ -40,13 +31,13 @@ export function planRollRetraction(
   candidates: readonly ElectionRecord[],
   signer: RequestSigner,
 ): RollRetractionPlan {
+  requireCurrent(candidates)
   const records = candidates.filter((record) => signedRollOf(record, signer) !== undefined)
   if (records.length === 0)
     throw rejectionError(
       candidates[0]!,
       candidates[0]!.roll ? 'the roll is accepted already' : 'no roll has a signature of yours',
     )
-  for (const record of records) requireRetractable(record)
 
   const dropsOthers = (record: ElectionRecord): boolean =>
     isNamedCodeMaker(record, signer.publicKey) && record.rolls.some(({ signers }) => signers.length > 1)

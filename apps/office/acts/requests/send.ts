@@ -8,19 +8,13 @@ import { groupBy, toHex } from '../../../../core/base/index.ts'
 import {
   type Act,
   type ElectionRecord,
-  hasEnded,
   isAdminStandInForRegistrars,
-  isDecryptingOrTallied,
-  isPlanChange,
   isRequestSpent,
-  isSameRegistrarAct,
   MAX_REQUEST_MS,
-  madeChanges,
   type Request,
   registrarSeatOf,
   type Strike,
   signTransaction,
-  statusOf,
   supportersOf,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
@@ -38,7 +32,6 @@ import {
 } from '../../network/queries/request-status.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { send } from '../../network/transactions.ts'
-import { toOlderBody } from './older-acts.ts'
 import { rejectionError } from './requests.ts'
 
 type Author = Pick<SigningSession, 'trust' | 'key'>
@@ -51,16 +44,8 @@ export function timeAfter(blockTime: number): number {
   return Math.min(Math.max(blockTime, Date.now()), blockTime + CLOCK_AHEAD_MS)
 }
 
-/** Signs a request in the form that its first election takes. */
-function signRequest(
-  { trust, key }: Author,
-  first: ElectionRecord,
-  request: Request,
-  isRetraction: boolean,
-): Transaction {
-  const registrar = key.publicKey
-  const older = toOlderBody(first, registrar, request, isRetraction)
-  const body = older ?? { kind: 'request', registrar, request, isRetraction }
+function signRequest({ trust, key }: Author, request: Request, isRetraction: boolean): Transaction {
+  const body = { kind: 'request', registrar: key.publicKey, request, isRetraction } as const
   return signTransaction(trust.networkId, body, key.privateKey)
 }
 
@@ -77,7 +62,7 @@ export function signImmediateAct(
   // A network that rests has no recent block, and this machine's clock may be wrong.
   const expiresAt = Math.min(Math.max(time, Date.now()) + PROMPT_REQUEST_MS, time + MAX_REQUEST_MS)
   const parts = [{ uuid: record.draft.uuid, act }]
-  return signRequest(author, record, { parts, reason: '', expiresAt }, isRetraction)
+  return signRequest(author, { parts, reason: '', expiresAt }, isRetraction)
 }
 
 /**
@@ -96,21 +81,15 @@ export async function sendRequests<A extends AnyRequested['request']['change']>(
     )
       throw rejectionError(signing.record, 'you have retracted from this request; ask for the change again')
 
-  // In protocol version 4, the end of another election can end a hold. The count would then overtake the request.
-  const isHeld = ({ record }: AnyRequested): boolean => statusOf(record) === 'on-hold'
+  const open = signings.filter((signing) => !isDone(signing, session, isRetraction))
+  const transactions = signTransactions(session, signings, open, isRetraction)
+  if (transactions.length > 0)
+    await send(session, transactions).catch((error) => rethrowPartial(error, transactions.length))
+
+  // Only an election in which the signer has a seat shows that the signature is final.
   const outcomes = new Map<AnyRequested, ChangeStatus<A>>()
-  for (const group of [signings.filter(isHeld), signings.filter((signing) => !isHeld(signing))]) {
-    const open = group.filter((signing) => !isDone(signing, session, isRetraction))
-    const transactions = signTransactions(session, group, open, isRetraction)
-    const size = outcomes.size + transactions.length
-    if (transactions.length > 0)
-      await send(session, transactions).catch((error) => rethrowPartial(error, size))
-
-    // Only an election in which the signer has a seat shows that the signature is final.
-    for (const signing of [...open, ...group.filter((part) => !open.includes(part))])
-      outcomes.set(signing, await awaitOutcome(session, signing, isRetraction))
-  }
-
+  for (const signing of new Set([...open, ...signings]))
+    outcomes.set(signing, await awaitOutcome(session, signing, isRetraction))
   return signings.map((signing) => outcomes.get(signing)!)
 }
 
@@ -124,7 +103,7 @@ function signTransactions(
   const requests = groupBy(signings, ({ record, whole }) => (whole ? toHex(whole.id) : record.draft.uuid))
   return [...requests.values()]
     .filter((parts) => parts.some((part) => open.includes(part)))
-    .map((parts) => signRequest(author, parts[0]!.record, joinParts(parts), isRetraction))
+    .map((parts) => signRequest(author, joinParts(parts), isRetraction))
 }
 
 function joinParts(parts: readonly AnyRequested[]): Request {
@@ -153,19 +132,12 @@ async function awaitOutcome<A extends AnyRequested['request']['change']>(
   signing: RequestedChange<A>,
   isRetraction: boolean,
 ): Promise<ChangeStatus<A>> {
-  const { record: before, request } = signing
-  const act = request.change
   // The count can begin, or another request can make the same change, before the signature is in a block.
-  const isOvertaken = (record: ElectionRecord): boolean => {
-    if (signing.whole !== undefined)
-      return !isRetraction && obstacleTo(record, act, timeAfter(session.genesis.time)) !== undefined
-    const since = madeChanges(record).slice(madeChanges(before).length)
-    const isMade = isPlanChange(act) && since.some((made) => isSameRegistrarAct(made.request.change, act))
-    return isDecryptingOrTallied(record) || hasEnded(record) || (!isRetraction && isMade)
-  }
+  const isOvertaken = (record: ElectionRecord): boolean =>
+    !isRetraction && obstacleTo(record, signing.request.change, timeAfter(session.genesis.time)) !== undefined
 
   const { record, time } = await session.client.waitFor(
-    before.draft.uuid,
+    signing.record.draft.uuid,
     (now) => isDone({ ...signing, record: now }, session, isRetraction) || isOvertaken(now),
     session.timeoutS * 1000,
   )

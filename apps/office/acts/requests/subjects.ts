@@ -19,21 +19,15 @@ import {
 import { namesOn } from '../../importing/drafts/labels.ts'
 import type { ProposedChange } from './requests.ts'
 
-/**
- * Returns a group as acts see it. The loose copy of an old electorate stands in its place, because changes must
- * reach it. A selected election without a place, such as a copy without a roll, is a group of one.
- */
+/** Returns a group as acts see it. A selected election without a place, such as a copy without a roll, is alone. */
 export function groupForActs(group: ElectionGroup): ElectionGroup {
-  const members = group.members.map(({ looseCopy, ...member }) => ({
-    ...member,
-    read: looseCopy ?? member.read,
-  }))
+  const { members } = group
   const [read, ...others] = group.selected
   if (read === undefined || others.length > 0)
-    return { ...group, members, selected: members.map((member) => member.read) }
+    return { ...group, selected: members.map((member) => member.read) }
 
   const { uuid, name } = read.record.draft
-  if (members.some((member) => member.read.record.draft.uuid === uuid)) return { ...group, members }
+  if (members.some((member) => member.read.record.draft.uuid === uuid)) return group
   const alone = [{ number: 0, name, read, corrected: [] }]
   return { id: uuid, name, kind: 'election', members: alone, missing: [], selected: [read] }
 }
@@ -54,11 +48,6 @@ export function selectedRecords(group: ElectionGroup): readonly ElectionRecord[]
 /** Returns a group with only the members that have one of these records. */
 export function narrowGroup(group: ElectionGroup, records: readonly ElectionRecord[]): ElectionGroup {
   return { ...group, members: group.members.filter(({ read }) => records.includes(read.record)) }
-}
-
-/** Whether a group is a poll from before protocol version 5, in which no copy takes an electorate's place. */
-export function isPollWithoutCopies({ kind, members: [first] }: ElectionGroup): boolean {
-  return kind === 'poll' && (first?.corrected[0] ?? first?.read)?.record.ending?.electorates === undefined
 }
 
 export function isChangeable(record: ElectionRecord, now: number): boolean {

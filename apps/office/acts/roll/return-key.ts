@@ -3,6 +3,7 @@
  * draft's first registrar, makes the codes with their secret, and shares that secret among the trustees in
  * the *return key*. Without this key, the election is abandoned at its opening.
  */
+
 import type { CertifiedElection, Client } from '../../../../client/index.ts'
 import { equalBytes, shell } from '../../../../core/base/index.ts'
 import {
@@ -22,6 +23,7 @@ import { OfficeError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { returnCodesError } from '../../importing/drafts/return-codes.ts'
 import { namesOf } from '../../network/party-names.ts'
+import { requireCurrent } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { pollUntil, sendAndWait } from '../../network/transactions.ts'
 import {
@@ -118,6 +120,7 @@ export async function planReturnKeys(client: Client, directory: string): Promise
       read: await client.election(returnSecret.election),
     })),
   )
+  requireCurrent(secrets.map(({ read }) => read.record))
   const content = await Promise.all(
     secrets.map((returnSecret) => fetchKeyState(returnSecret.read, returnSecret)),
   )

@@ -8,8 +8,8 @@ import {
   allRecords,
   type Client,
   type Custody,
+  currentRecords,
   type ElectionGroup,
-  readOriginals,
 } from '../../../../client/index.ts'
 import { equalBytes, shell, toHex } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
@@ -17,11 +17,9 @@ import {
   type ElectionRecord,
   eligibleOf,
   hasEndedWithoutResult,
-  haveSameTexts,
   isCorrectedElectionCopy,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
-import { isElectorateOfIncompletePoll } from '../../../../core/ledger/record/electorate.ts'
 import { pathExists } from '../../../../node/home/index.ts'
 import { ImpossibleError } from '../../base/diagnostics/impossible-error.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
@@ -30,7 +28,6 @@ import { OfficeError, usageError } from '../../base/error.ts'
 import { requiredScale, requireScale, rescale, scaleOf } from '../../importing/voters/scale.ts'
 import type { VotersFile } from '../../importing/voters/voters-file.ts'
 import { listWarnings } from '../../importing/voters/warnings.ts'
-import { requireSameQuestions } from '../../network/queries/other-questions.ts'
 import {
   fetchCodeGroup,
   fetchPapersAround,
@@ -41,6 +38,7 @@ import {
   requireSameTerms,
 } from '../../network/queries/papers.ts'
 import { warnOfDescriptions } from '../../network/queries/polls.ts'
+import { requireCurrent } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { pollUntil } from '../../network/transactions.ts'
 import { findRevivedVoters, type OldFiles } from '../../register/codes/changes/copy.ts'
@@ -141,6 +139,7 @@ export async function planRolls(
 ): Promise<RollPlan> {
   const { list, registrar, publishes = false } = input
   const group = await fetchCodeGroup(client, id)
+  requireCurrent(currentRecords(group))
   const papers = isPaperGroup(group) ? group : undefined
   if (papers && registrar && !publishes && list === undefined)
     throw usageError('only your own list of voters shows who must get which ballot paper; add --voters FILE')
@@ -271,7 +270,6 @@ async function checkMemberRoll(
 
   const accepted = { ...offered, ...asAccepted(offered, record) }
   requireTakes(record, accepted, input)
-  await requireFitForPoll(client, record)
   const roll = await withScale(client, record, accepted, input)
 
   const papers = isCorrectedElectionCopy(record) ? undefined : input.around
@@ -306,22 +304,6 @@ async function checkMemberRoll(
     record,
   )
   return { ...comparison, roll: fingerprinted, record, terms, weights, isExchanged }
-}
-
-/**
- * Fails for the copy of an electorate unless its poll is complete and has the same questions and texts.
- * The ledger ensures all this only from protocol version 6 on.
- */
-async function requireFitForPoll(client: Client, record: ElectionRecord): Promise<void> {
-  const originals = record.roll === undefined ? await readOriginals(client, record) : []
-  const origin = originals[0]?.record
-  const original = originals.at(-1)?.record
-  if (origin === undefined || original === undefined) return
-
-  if (isElectorateOfIncompletePoll(origin)) throw new ImpossibleError((t) => t.earlyCopy, 'poll-incomplete')
-  if (origin.ending?.electorates === undefined) return
-  requireSameQuestions([origin, record])
-  if (!haveSameTexts(record, original)) throw new ImpossibleError((t) => t.otherTexts)
 }
 
 /** Fails unless the roll has the scale that its election needs. A roll without one has that of the list. */

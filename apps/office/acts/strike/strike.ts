@@ -45,6 +45,7 @@ import { isFailure, OfficeError, orFail } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { PROPAGATION_MS } from '../../base/limits.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
+import { requireCurrent } from '../../network/require-version.ts'
 import type { SigningKey, SigningSession } from '../../network/session.ts'
 import { send, UnconfirmedRejectionError } from '../../network/transactions.ts'
 import { quotedNames } from '../../register/codes/compare.ts'
@@ -54,13 +55,11 @@ import {
   heldExchanges,
   loadFixedRegisters,
 } from '../../register/codes/fixed-registers.ts'
-import { canUndoStrikes } from '../../register/codes/older-elections.ts'
 import { linesIn, type RegisterReader, readRegisterFile } from '../../register/codes/register.ts'
 import { credentialIn, type RegisterElection } from '../../register/codes/voter-register.ts'
 import { takesPaperCodes } from '../../register/turnout/paper-codes.ts'
 import { type CopyDecisions, joinErrors, type PaperVoter } from '../../register/turnout/paper-voters.ts'
 import type { ActPlan, ApprovedPlan, PlannedAct } from '../plan.ts'
-import { requireRetractable } from '../requests/retract.ts'
 import { signImmediateAct } from '../requests/send.ts'
 
 /** Maximum number of lists to send before waiting until they are final. That many take up a few blocks. */
@@ -154,6 +153,7 @@ async function planOpenBoxes(
   voters: readonly PaperVoter[],
   reporter?: Reporter,
 ): Promise<StrikePlan> {
+  requireCurrent(boxes.map(({ read }) => read.record))
   const strangers = voters.filter(({ credential }) => !boxes.some((box) => credentialIn(box, credential)))
   if (strangers.length > 0)
     throw new OfficeError(
@@ -183,7 +183,7 @@ async function planOpenBoxes(
   const content = await Promise.all(open.map((box) => lookUpKeys(connection, box, voters, reporter)))
   const records = open.map(({ read }) => read.record)
   const elections = records.map(({ draft }) => draft.uuid)
-  const canBeUndone = records.every(canUndoStrikes) && content.every(({ tickets }) => tickets.length === 0)
+  const canBeUndone = content.every(({ tickets }) => tickets.length === 0)
   const acts = records.map((record, i): PlannedAct => {
     const named = (content[i]?.credentials ?? []).map(({ voter, key }) => ({
       name: voter.label ?? voter.name,
@@ -295,7 +295,6 @@ export async function planStrikeRetraction(
 ): Promise<StrikePlan> {
   // An earlier release may have signed a strike for a paper code, which must stay retractable.
   const plan = await planOpenBoxes(connection, boxes, voters, reporter)
-  for (const record of plan.records) requireRetractable(record)
   return { ...plan, act: 'strike-retraction', acts: [] }
 }
 
@@ -430,15 +429,8 @@ async function sendList(session: SigningSession, list: Transaction): Promise<rea
     await send(session, [list])
     return [list]
   } catch (error) {
-    if (!isFailure(error)) throw error
-    if (error.code === 'already-struck' && !(error instanceof UnconfirmedRejectionError)) return []
-    if (error.code !== 'wrong-version') throw error
-    throw new OfficeError(
-      error.code,
-      'the network does not know tickets yet: its validators must decide on protocol version 3 (psephos ' +
-        'governance propose upgrade). Until then, only voters who bring their credential can vote on paper',
-      error,
-    )
+    if (isFailure(error, 'already-struck') && !(error instanceof UnconfirmedRejectionError)) return []
+    throw error
   }
 }
 

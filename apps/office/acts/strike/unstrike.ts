@@ -12,7 +12,6 @@ import {
 import { ImpossibleError } from '../../base/diagnostics/impossible-error.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
 import { quotedNames } from '../../register/codes/compare.ts'
-import { canUndoStrikes } from '../../register/codes/older-elections.ts'
 import type { RegisterElection } from '../../register/codes/voter-register.ts'
 import { struckKeys } from '../../register/turnout/double-votes.ts'
 import type { PaperVoter } from '../../register/turnout/paper-voters.ts'
@@ -24,7 +23,7 @@ export type UnstrikePlan = ChangePlan<Unstrike>
 
 /** Whether an election has strikes that its registrars can take back now. */
 export function takesUnstrikes(record: ElectionRecord): boolean {
-  return canUndoStrikes(record) && canStrikeVotersOff(record) && reconciliationOf(record).struckOff > 0
+  return canStrikeVotersOff(record) && reconciliationOf(record).struckOff > 0
 }
 
 /**

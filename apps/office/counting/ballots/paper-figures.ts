@@ -10,7 +10,6 @@ import {
 } from '../../../../core/election/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
 import {
-  applies,
   type ElectionRecord,
   needsDetails,
   type PaperPile,
@@ -29,16 +28,11 @@ export interface CountingSheet {
   readonly weightScale?: bigint | undefined
 }
 
-/** Whether the election has rankings or grades, and the ledger takes them from paper ballots. */
-export function takesPaperRankings(record: ElectionRecord): boolean {
-  return applies('longerForms', record) && record.draft.questions.some(isNumbers)
-}
-
 /** Returns the figures that registrars are asked for. */
 export function sheetOf(record: ElectionRecord): CountingSheet {
   return {
     questions: record.draft.questions,
-    hasDetails: needsDetails(record) || takesPaperRankings(record),
+    hasDetails: needsDetails(record) || record.draft.questions.some(isNumbers),
     isWeighted: record.roll?.isWeighted === true,
     weightScale: statedScale(record),
   }

@@ -252,12 +252,7 @@ function describeWrongLength(counts: PaperTotals['counts'], { draft }: ElectionR
 function findCountFault(countFile: PaperCountFile, record: ElectionRecord): string | undefined {
   const { ballots, counts, weight, invalid, rankings = {} } = countFile
   const { questions, hasDetails, isWeighted } = sheetOf(record)
-  if (!hasDetails) {
-    const reason = questions.some(isNumbers)
-      ? 'the election follows a protocol version before 4'
-      : 'the election has no rules, rankings or grades'
-    return `${reason}, so give only "ballots" and "result"`
-  }
+  if (!hasDetails) return 'the election has no rules, rankings or grades, so give only "ballots" and "result"'
 
   for (const [name, list] of Object.entries({ result: counts, invalid }))
     if (list !== undefined && list.length !== questions.length)

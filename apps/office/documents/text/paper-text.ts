@@ -22,7 +22,6 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { toIntegers } from '../../base/format/text.ts'
 import type { Wording } from '../../base/format/wording.ts'
-import { takesPaperRankings } from '../../counting/ballots/paper-figures.ts'
 import { namesOf } from '../../network/party-names.ts'
 import { statedTotals, type TotalsOutcome, totalsOutcome } from '../../network/queries/totals-status.ts'
 
@@ -81,15 +80,9 @@ function totalsView({ ballots, counts, details }: PaperTotals): object {
 /** Tells a registrar before a strike what happens to rankings and grades on paper, if there are any. */
 export function rankingsText(record: ElectionRecord): readonly string[] {
   if (!record.draft.questions.some(isNumbers)) return []
-  if (takesPaperRankings(record))
-    return [
-      'After the closing, registrars state the rankings and grades on paper (psephos election paper). ' +
-        'These count with the electronic ones, and each becomes public.',
-    ]
   return [
-    'Rankings and grades on paper are not counted in before protocol version 4. ' +
-      'Unless the network upgrades, print the electronic ones after the election (psephos print), ' +
-      'and count them by hand with those on paper.',
+    'After the closing, registrars state the rankings and grades on paper (psephos election paper). ' +
+      'These count with the electronic ones, and each becomes public.',
   ]
 }
 
@@ -176,15 +169,9 @@ function countText(record: ElectionRecord, wording: Wording, time: number): stri
  */
 export function fateText(record: ElectionRecord, fate: TotalsOutcome): readonly string[] {
   const { draft } = record
-  if (fate === 'over-roll')
-    return ['Your totals exceed the roll, so they cannot count. State the right ones.']
   if (fate === 'agreed' || fate === 'waiting') return []
-  const again =
-    applies('standingTotals', record) && !applies('requests', record)
-      ? ' A registrar who stated them before the agreement must state them again.'
-      : ''
   return [
     'Your totals do not count: the registrars have agreed on others. ' +
-      `These stand until ${draft.registrarThreshold} registrars state yours.${again}`,
+      `These stand until ${draft.registrarThreshold} registrars state yours.`,
   ]
 }

@@ -29,13 +29,13 @@ import {
   hasFinalTally,
   haveSameTexts,
   madeChanges,
+  NEWEST_VERSION,
   type Party,
   provisionsOf,
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
 import { DEFAULT_TERMS, keptTermsOf, withTerms } from './default-terms.ts'
 import { writtenEligible } from './eligible.ts'
-import { draftFeatures } from './features.ts'
 import { writtenDuration } from './provisions.ts'
 import { SWITCH_NAMES } from './schema.ts'
 import { COMPARISON_WORDS, QUORUM_WORDS, writtenBase, writtenVotes } from './shares.ts'
@@ -54,7 +54,7 @@ export function copyOf(record: ElectionRecord, genesis: Parties): Fields {
   return {
     corrects: originalOf(record),
     ...keptFields(record),
-    ...(record.ending && mustCopyAwaitRelease(record) && { release: true }),
+    ...(mustCopyAwaitRelease(record) && { release: true }),
     ...officerFields(record, genesis),
   }
 }
@@ -89,12 +89,9 @@ export function pollCopyOf(
 export function correctionRejection(
   record: ElectionRecord,
   draft: AccompaniedDraft,
-  { administrator, version }: { readonly administrator: Uint8Array; readonly version: number },
+  { administrator }: { readonly administrator: Uint8Array },
 ): string | undefined {
-  const isSame = doesCopyKeepOfficers({ administrator, draft }, record, version)
-  const others = draftFeatures(version).copiesChangeTrustees
-    ? ' or other registrars'
-    : ', other registrars or other trustees'
+  const isSame = doesCopyKeepOfficers({ administrator, draft }, record, NEWEST_VERSION)
   const keepsTexts = record.ending?.electorates === undefined || haveSameTexts(record, { ...draft, draft })
   const original = originalOf(record)
 
@@ -103,7 +100,7 @@ export function correctionRejection(
     (original === record.draft.uuid
       ? undefined
       : `is a copy without a roll; name its original, ${original}`) ??
-    (isSame ? undefined : `has another administrator${others}; a copy keeps them`) ??
+    (isSame ? undefined : 'has another administrator or other registrars; a copy keeps them') ??
     (keepsTexts
       ? undefined
       : 'is an electorate, so its copy must keep its description, translations, statements and files')

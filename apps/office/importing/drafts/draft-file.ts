@@ -13,7 +13,6 @@ import {
   type ElectionDraft,
   type Genesis,
   MAX_DESCRIPTION_BYTES,
-  NEWEST_VERSION,
   type Party,
   pollIdIn,
 } from '../../../../core/ledger/index.ts'
@@ -25,7 +24,6 @@ import type { DraftFiles } from './appearance/load.ts'
 import { splitAppearance } from './appearance/written.ts'
 import { collectProblems, type DraftField, type DraftRejection } from './draft-field.ts'
 import { findParty, readTrustees } from './draft-trustees.ts'
-import { checkRulesFor, provisionsFor } from './features.ts'
 import { makerNameOf, timeIn, type WrittenProvisions, writtenProvisions } from './provisions.ts'
 import { checkText } from './questions.ts'
 import { returnCodesError } from './return-codes.ts'
@@ -40,8 +38,6 @@ const FILE = ELECTION.extend({
 /** The context that is needed to read a draft file. */
 export interface DraftFileContext {
   readonly genesis: Genesis
-  /** The network's protocol version. The default is the newest one. */
-  readonly version?: number
   /**
    * The current time in milliseconds since 1970. Relative times such as "+10m" count from it, and the
    * election must open after it.
@@ -68,7 +64,6 @@ export function readDraft(
     genesis,
     now,
     newUuid,
-    version = NEWEST_VERSION,
     series,
     provisions: added,
     files: loaded,
@@ -82,12 +77,9 @@ export function readDraft(
 
   const split = splitAppearance(file, loaded)
   if (!split.ok) return split
-  const content = collectProblems((root) => {
-    const read = checkContent({ ...file, questions: split.value.questions }, now, root)
-    if (read === undefined) return undefined
-    checkRulesFor(version, read, root)
-    return { ...read, provisions: provisionsFor(version, read.provisions, file, root) }
-  })
+  const content = collectProblems((root) =>
+    checkContent({ ...file, questions: split.value.questions }, now, root),
+  )
   if (!content.ok) return content
   const { questions, rules, opensAt, closesAt } = content.value
 
@@ -135,7 +127,7 @@ export function readDraft(
   const { timeZone, corrects } = file
   const { appearance, statements, files } = split.value
   const attachments = { rules, translations, timeZone, provisions, series, corrects, appearance }
-  return attachCompanion({ ...draft, ...(files.length > 0 && { files }) }, attachments, version, statements)
+  return attachCompanion({ ...draft, ...(files.length > 0 && { files }) }, attachments, statements)
 }
 
 type TextField = 'name' | 'description' | 'telephone' | 'opensAt' | 'closesAt'

@@ -61,13 +61,11 @@ export function exchangeDrafts(
 ): readonly ElectionDraft[] {
   const rounds = [{ ...first, isReserve: false }, ...(reserve ? [{ ...reserve, isReserve: true }] : [])]
   const exchanges = rounds.flatMap((round) =>
-    sizes.flatMap(({ voters: _voters, ...size }) =>
-      Array.from({ length: size.groups }, (_, group) => ({ ...round, ...size, group })),
-    ),
+    sizes.map(({ voters: _voters, ...size }) => ({ ...round, ...size })),
   )
 
   return exchanges.map(({ opensAt, closesAt, ...facts }, number) => {
-    const exchange: ExchangeTerms = { ...facts, election: election.uuid }
+    const exchange: ExchangeTerms = { ...facts, group: 0, groups: 1, isLarge: true, election: election.uuid }
     return {
       ...election,
       uuid: exchangeUuid(election.uuid, number),
@@ -80,10 +78,10 @@ export function exchangeDrafts(
   })
 }
 
-/** Names an exchange after its election, and adds its weight, its group and "in reserve" if they apply. */
+/** Names an exchange after its election, and adds its weight and "in reserve" if they apply. */
 function exchangeName(
   election: string,
-  { weight, group, groups, isReserve }: ExchangeTerms,
+  { weight, isReserve }: ExchangeTerms,
   sizes: readonly PlannedExchangeSize[],
 ): string {
   const characters = [...election]
@@ -92,7 +90,6 @@ function exchangeName(
   const parts = [
     'exchange of credentials',
     ...(sizes.length > 1 ? [`weight ${votesText(weight, scaleOf(sizes))}`] : []),
-    ...(groups > 1 ? [`group ${group + 1} of ${groups}`] : []),
     ...(isReserve ? ['in reserve'] : []),
   ]
   return `${name} (${parts.join(', ')})`
@@ -131,12 +128,10 @@ export function sizesPreview({ sizes }: Pick<ExchangePlan, 'sizes'>): readonly s
   return sizes.map((size) => `   ${sizeText(size, sizes.length > 1)}`)
 }
 
-function sizeText({ weight, weightScale, voters, groups }: PlannedExchangeSize, isWeighted: boolean): string {
+function sizeText({ weight, weightScale, voters }: PlannedExchangeSize, isWeighted: boolean): string {
   const voterCount = voters === undefined ? 'all voters' : count(voters, 'voter')
   const ofWeight = isWeighted ? ` of weight ${votesText(weight, weightScale)}` : ''
-  const who = `${voterCount}${ofWeight}`
-  const how = groups === 1 ? 'shuffled together' : `shuffled in ${groups} groups`
-  return `${who}: ${how}`
+  return `${voterCount}${ofWeight}: shuffled together`
 }
 
 /** Returns the risks of a plan that the ledger would accept. */
@@ -165,11 +160,10 @@ export function exchangeProblems(
     problems.push({ code: 'short-signing', message: (t) => t.publish.shortSigning })
 
   // Released programs accept both of these under one code.
-  const unsized = sizes.find(({ voters }) => voters === undefined)
-  if (unsized !== undefined)
+  if (sizes.some(({ voters }) => voters === undefined))
     problems.push({
       code: 'exchanges',
-      message: (t) => t.publish.unsized({ isLarge: unsized.isLarge === true }),
+      message: (t) => t.publish.unsized,
       advice: 'say how many with "exchange": {"voters": 240}',
     })
   if (isKeyGapLong(first.opensAt, opensAt))

@@ -1,13 +1,10 @@
 /**
  * Plans the exchanges of an election from the settings in its draft file (see `exchange-field.ts`). Voters
- * are split by weight, and before protocol version 4 also into groups of limited size. Each group gets one
- * exchange, and by default also a reserve exchange. See `core/election/exchange/exchange.ts`.
+ * are split by weight. Each weight gets one exchange, and by default also a reserve exchange. See `core/election/exchange/exchange.ts`.
  */
 
-import { EXCHANGES_MAX } from '../../../../client/index.ts'
 import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import { MAX_TICKETS } from '../../../../core/election/index.ts'
-import { MAX_EXCHANGE_GROUPS } from '../../../../core/election/internal.ts'
 import {
   type ElectionDraft,
   leastStepMs,
@@ -16,7 +13,7 @@ import {
   type Parameters,
   reserveFault,
 } from '../../../../core/ledger/index.ts'
-import { ASSUMED_VOTERS, EXCHANGE_SIGNING_MS, GROUP_VOTERS_MAX, HAND_SIGNING_MS } from '../../base/limits.ts'
+import { ASSUMED_VOTERS, EXCHANGE_SIGNING_MS, HAND_SIGNING_MS } from '../../base/limits.ts'
 import { weightIn } from '../voters/weights.ts'
 import { readTimeField } from './draft-file.ts'
 import type { ExchangeFields, WrittenTimes } from './exchange-field.ts'
@@ -27,18 +24,12 @@ export interface ExchangePeriod {
   readonly closesAt: number
 }
 
-/**
- * How many voters have a given weight, and how many groups they are split into. Voters with different weights
- * are never shuffled together.
- */
+/** How many voters have a given weight. Voters with different weights are never shuffled together. */
 export interface PlannedExchangeSize {
   readonly weight: bigint
   readonly weightScale?: bigint
   /** The number of voters; undefined if the file does not specify it. */
   readonly voters?: number
-  readonly groups: number
-  /** Set if one exchange holds any number of voters. */
-  readonly isLarge?: true
 }
 
 export interface ExchangePlan {
@@ -72,7 +63,7 @@ export interface ElectionWithExchange {
  * The part of a refused draft that the administrator must change. The clerk's desk uses this value to explain
  * the refusal in the clerk's language.
  */
-type Obstacle = 'weights' | 'size' | 'times'
+type Obstacle = 'weights' | 'times'
 
 export type ExchangePlanRejection = CodedError<'draft-invalid'> & { readonly obstacle?: Obstacle }
 
@@ -85,8 +76,6 @@ export interface ExchangePlanContext {
   readonly now: number
   readonly timeZone?: string | undefined
   readonly parameters: Parameters
-  /** Whether one exchange holds any number of voters, as it does from protocol version 4 on. */
-  readonly isLarge?: boolean
   readonly weightScale?: number
   /** The weight of each voter, if a list of voters was given. */
   readonly listed?: readonly bigint[] | undefined
@@ -139,14 +128,6 @@ function checkSizes(
       'weights',
       `"exchange": ${sizes.value.length} different weights, at most ${weightsMax}, ` +
         'because each needs an exchange of its own; round the weights, or leave out the exchange',
-    )
-
-  const exchanges = rounds * sizes.value.reduce((sum, { groups }) => sum + groups, 0)
-  if (exchanges > EXCHANGES_MAX || sizes.value.some(({ groups }) => groups > MAX_EXCHANGE_GROUPS))
-    return refusePlan(
-      'size',
-      `"exchange": so many voters need ${exchanges} exchanges, at most ${EXCHANGES_MAX}; ` +
-        'say reserve: false, or leave out the exchange',
     )
   return sizes
 }
@@ -314,7 +295,7 @@ const isList = (weights: ExchangeFields['weights']): weights is (number | string
 
 function planSizes(
   { voters, weights }: ExchangeFields,
-  { listed, isLarge, weightScale = 1 }: ExchangePlanContext,
+  { listed, weightScale = 1 }: ExchangePlanContext,
 ): Result<readonly PlannedExchangeSize[], ExchangePlanRejection> {
   if (listed !== undefined && (voters ?? weights) !== undefined)
     return refuse(
@@ -346,9 +327,6 @@ function planSizes(
         weight,
         ...(weightScale > 1 && { weightScale: BigInt(weightScale) }),
         ...(of !== undefined && { voters: of }),
-        ...(isLarge
-          ? ({ groups: 1, isLarge: true } as const)
-          : { groups: Math.ceil((of ?? 1) / GROUP_VOTERS_MAX) }),
       })),
   )
 }
@@ -384,7 +362,7 @@ function safeRoomMs(
   const missed = election.trustees.length - election.trusteeThreshold
   if (missed <= 0) return 0
   // A trustee's turn to shuffle takes longer with more ballots.
-  const largest = Math.max(...sizes.map(({ voters = ASSUMED_VOTERS, groups }) => Math.ceil(voters / groups)))
+  const largest = Math.max(...sizes.map(({ voters = ASSUMED_VOTERS }) => voters))
   const turnMs = mixingTurnMs(1, largest, parameters)
   // Allow for the missed turns, and for one more turn to decrypt.
   const ms = mixingTimes(election, sizes, parameters).mostMs + (missed + 1) * turnMs + EXCHANGE_SIGNING_MS

@@ -1,5 +1,5 @@
 /**
- * Attaches rules, provisions, translations and the time zone to a draft. From protocol version 4 on, they
+ * Attaches rules, provisions, translations and the time zone to a draft. They
  * form the draft's companion. Translations that no companion can carry go into a file
  * (`client/queries/translations.ts`).
  */
@@ -30,7 +30,6 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { replaceFileAtomically } from '../../../../node/system/index.ts'
 import type { DraftField } from './draft-field.ts'
-import { draftFeatures } from './features.ts'
 import { ELECTION } from './schema.ts'
 import { plainDigits } from './shares.ts'
 
@@ -99,15 +98,10 @@ export type DraftAttachments = { readonly [Part in keyof Companion]?: Companion[
 
 type Accompanied = Result<AccompaniedDraft, CodedError<'draft-invalid'>>
 
-/**
- * Returns the draft as a network with this protocol version takes it, checked against the ledger's limits.
- * Before version 4, it refuses rules and provisions, and leaves out the time zone. The translations of
- * `statements` stay out of the companion, because the booklet has them.
- */
+/** Returns the draft with its companion, checked against the ledger's limits. The booklet translates `statements`. */
 export function attachCompanion(
   draft: ElectionDraft,
   attachments: DraftAttachments,
-  version: number,
   statements: readonly string[] = [],
 ): Accompanied {
   if (lacksCompanion({ draft }))
@@ -119,30 +113,9 @@ export function attachCompanion(
   if (!description.ok) return description
 
   const withFile = { ...draft, description: description.value }
-  if (!draftFeatures(version).hasCompanion) {
-    const part = BINDING_PARTS.find(([key]) => attachments[key] !== undefined)
-    return part === undefined ? checkForm(withFile) : refuse('draft-invalid', needsUpgrade(part[1], version))
-  }
-
   const short = statements.length === 0 ? translations : selectTranslations(new Set(texts), translations)
   const whole = addCompanion(draft, { ...attachments, translations: short })
   return whole.ok ? whole : addCompanion(withFile, { ...attachments, translations: undefined })
-}
-
-/** The parts that only a companion can carry, with their names in an error. */
-const BINDING_PARTS: readonly (readonly [keyof Companion, string])[] = [
-  ['series', 'several ballot papers and meetings'],
-  ['rules', 'rules such as seats, a majority or a quorum'],
-  ['provisions', 'earliestClosing, latestClosing, spares, withdrawals and oneBallot'],
-  ['corrects', 'links to a corrected election ("corrects")'],
-  ['appearance', 'organiser, randomOrder, statements, pictures and documents'],
-]
-
-function needsUpgrade(what: string, version: number): string {
-  return (
-    `${what} need protocol version 4, but this network has version ${version}. ` +
-    'Ask its validators to upgrade (psephos governance --help), or leave them out'
-  )
 }
 
 function addCompanion(draft: ElectionDraft, attachments: DraftAttachments): Accompanied {

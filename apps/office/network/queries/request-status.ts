@@ -6,7 +6,6 @@ import type { CertifiedGenesis } from '../../../../client/index.ts'
 import { equalBytes, sha256Hex, toHex, utf8 } from '../../../../core/base/index.ts'
 import {
   agreedTotals,
-  applies,
   type ChangeRequest,
   closingOf,
   countMissingSignatures,
@@ -185,11 +184,11 @@ export function countDeadline(record: ElectionRecord, isHeld: boolean): number |
 export function lapsesAt({ record, request: { expiresAt, change } }: AnyRequested): number {
   if (['totals', 'declare', 'succeed'].includes(change.kind) || !isBeforeCount(record)) return expiresAt
 
-  // From protocol version 5 on, a count waits for a request that lacks signatures.
-  const holdsCount = applies('endings', record) && change.kind !== 'open' && change.kind !== 'close'
+  // A count waits for a request that lacks signatures.
+  const holdsCount = change.kind !== 'open' && change.kind !== 'close'
   const end = countDeadline(record, holdsCount) ?? (holdsCount ? Infinity : closingOf(record))
   // The network gives out no code after the closing, even while the count waits.
-  const codesEnd = 'spare' in change && applies('removals', record) ? closingOf(record) : Infinity
+  const codesEnd = 'spare' in change ? closingOf(record) : Infinity
   return Math.min(expiresAt, end, codesEnd, change.kind === 'move' ? change.to : Infinity)
 }
 

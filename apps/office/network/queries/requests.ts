@@ -2,9 +2,9 @@
  * Lists what registrars must sign, by when, and what follows from it. Requests are derived from certified
  * records alone, so all desks and commands agree on them.
  */
+
 import { equalBytes } from '../../../../core/base/index.ts'
 import {
-  applies,
   buildDraftWithCurrentOfficers,
   type ChangeRequest,
   canStrikeVotersOff,
@@ -12,11 +12,9 @@ import {
   companionOf,
   currentOrFormerRegistrarSeatOf,
   type ElectionRecord,
-  faultOfChange,
   findActStatusError,
   findNamedCodeMaker,
   findRegistrarActError,
-  hasCountBegun,
   hasEnded,
   isBeforeClosing,
   isBeforeCount,
@@ -35,9 +33,9 @@ import {
   resultFigures,
   revocationOf,
   undecidedStrikes,
-  votersOnPaper,
   type WholeAct,
 } from '../../../../core/ledger/index.ts'
+import { isTooOld } from '../require-version.ts'
 import {
   type AnyStatus,
   countDeadline,
@@ -48,7 +46,6 @@ import {
   waitingActs,
 } from './request-status.ts'
 import { type SignatureProgress, signaturesOf, signaturesUnder } from './signatures.ts'
-import { statedTotals, totalsOutcome, totalsStatus } from './totals-status.ts'
 
 /** A `motion` is the roll, opening, closing or cancellation of a meeting's motion. */
 export type SignatureRequestKind =
@@ -87,11 +84,11 @@ export function requestsOf(
   group: readonly ElectionRecord[] = records,
 ): readonly SignatureRequest[] {
   return records
+    .filter((record) => !isTooOld(record))
     .flatMap((record) => [
       findRollRequest(record),
       findKeyRequest(record),
       findStrikesRequest(record, now),
-      findTotalsRequest(record, now),
       ...listChangeRequests(record, now, group),
       ...listEndingRequests(record, records, now),
     ])
@@ -104,26 +101,6 @@ export function lastSpareLetters(record: ElectionRecord, now: number): readonly 
   return listChangeRequests(record, now, []).filter(
     (request) => request.missing === 0 && request.follows === 'spare-letter' && !isRevoked(request),
   )
-}
-
-/**
- * Returns a move that only some ballot papers have made, as an unsigned request for one that still can. From
- * protocol version 5 on, a move is made in all the papers that it is meant for.
- */
-export function unfinishedMove(papers: readonly ElectionRecord[], now: number): SignatureRequest | undefined {
-  const moves = requestsOf(papers, now).filter(({ asked }) => asked?.change.kind === 'move')
-  for (const made of moves.filter(({ missing }) => missing === 0))
-    for (const record of papers.filter((paper) => !applies('requests', paper))) {
-      const change = { kind: 'move', from: closingOf(record), to: closingOf(made.record) } as const
-      const isBehind = madeChanges(made.record).some(
-        ({ request }) => request.change.kind === 'move' && request.change.from === change.from,
-      )
-      const isAsked = moves.some((request) => request.record === record && request.missing > 0)
-      if (!isBehind || isAsked || faultOfChange(record, change, now) !== undefined) continue
-      const asked = { ...made.asked!, change, expiresAt: change.to }
-      return { ...made, record, asked, ...signaturesOf(record, [], requestDeadline(asked, [record])) }
-    }
-  return undefined
 }
 
 /** Returns the time from which an act can no longer be signed in all these elections. Totals have none. */
@@ -188,25 +165,6 @@ function findStrikesRequest(record: ElectionRecord, now: number): SignatureReque
   return { kind: 'strikes', id: `strikes-${record.draft.uuid}`, record, ...signatures, missing: 1 }
 }
 
-/** Before protocol version 5, each registrar states the paper totals by itself. */
-function findTotalsRequest(record: ElectionRecord, now: number): SignatureRequest | undefined {
-  if (applies('requests', record)) return undefined
-  const stated = statedTotals(record, now)
-  if (!hasCountBegun(record) || votersOnPaper(record) + stated.length === 0) return undefined
-  const { agreed, needed } = totalsStatus(record, now)
-
-  const open = stated.filter((statement) =>
-    ['waiting', 'challenging'].includes(totalsOutcome(record, statement)),
-  )
-  if (agreed !== undefined && open.length === 0) return undefined
-
-  // If all registrars have stated totals and too few agree, each of them must count again.
-  const signers = open.length === record.draft.registrars.length ? [] : open.map(({ registrar }) => registrar)
-  const signatures = signaturesOf(record, signers)
-  const missing = Math.max(1, needed, signers.length === 0 ? 0 : signatures.missing)
-  return { kind: 'totals', id: `totals-${record.draft.uuid}`, record, ...signatures, missing }
-}
-
 function listChangeRequests(
   record: ElectionRecord,
   now: number,
@@ -268,14 +226,12 @@ function listEndingRequests(
   ]
 }
 
-/** Returns the acts for which an election of protocol version 5 waits. */
+/** Returns the acts for which an election waits. */
 function listDueActs(
   record: ElectionRecord,
   records: readonly ElectionRecord[],
   now: number,
 ): readonly EndingKind[] {
-  if (!applies('endings', record)) return []
-
   const { awaits } = record.ending!
   const isPossible = (act: WholeAct): boolean => findRegistrarActError(record, act, now) === undefined
   const poll = record.ending?.electorates && pollIdIn(record.draft.uuid)

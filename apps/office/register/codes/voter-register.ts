@@ -28,7 +28,6 @@ import {
   tagOf,
 } from './changes/added.ts'
 import { finderOf, labelOf } from './compare.ts'
-import { takesSparesWhenClosed } from './older-elections.ts'
 import { type RegisterEntry, readRegisterFile, type SpareLine } from './register.ts'
 
 /** The codes of one election or ballot paper. */
@@ -197,7 +196,7 @@ export function isUnusedOn({ record, spares }: ElectionCodes, number: number): b
 
 /** Whether an election still takes this kind of change. One whose count waits may have to reopen first. */
 export function isLive({ record }: ElectionCodes, kind: VoterChange['kind']): boolean {
-  if (statusOf(record) === 'closed') return kind === 'remove' || takesSparesWhenClosed(record)
+  if (statusOf(record) === 'closed') return kind === 'remove'
   return isBeforeCount(record) && statusOf(record) !== 'on-hold'
 }
 

@@ -27,9 +27,6 @@ describe('the report of a node', () => {
       waiting,
       /elections +1 closed, 2 declared\n.*xVDErXArD7asnG +standstill +1970-01-01T00:00:00/s,
     )
-    const older = reportText({ ...report, protocol: { version: 1, knownTo: 4 } })
-    assert.match(older, /At risk: .*one trustee can falsify a decryption.*upgrade to version/s)
-    assert.doesNotMatch(text, /At risk/)
     for (const blockTime of [1e300, -1e300, 8.65e15])
       assert.throws(() => readReport(utf8(JSON.stringify({ ...report, blockTime }))), /has an unknown form/)
   })

@@ -2,7 +2,6 @@
 
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { exchangeDrafts } from '../../../../apps/office/importing/drafts/exchange-drafts.ts'
 import { writeRoll } from '../../../../apps/office/register/codes/credentials.ts'
 import { asResult } from '../../../../client/index.ts'
 import { toHex, unwrap } from '../../../../core/base/index.ts'
@@ -27,6 +26,7 @@ import { aChainWithExchanges, anExchangeDraft, ENROLLED } from '../../../support
 import {
   draftExchanges,
   exchangingVoters,
+  groupedExchanges,
   holdExchange,
   openExchange,
 } from '../../../support/ledger/exchanges.ts'
@@ -301,7 +301,7 @@ describe('groups of voters that the administrator leaves out', () => {
     const election = aDraft({ ...thresholdTrustees(3, 2), opensAt: at(1000), closesAt: at(2000) })
     const sizes = [1n, 99n, 5n, 7n, 9n].map((weight) => ({ weight, groups: weight === 9n ? 2 : 1 }))
     // Other times keep the exchange of weight 7, and the second one of weight 9, from counting.
-    const all = exchangeDrafts(election, { sizes, first: { opensAt: at(100), closesAt: at(110) } }).map(
+    const all = groupedExchanges(election, { sizes, first: { opensAt: at(100), closesAt: at(110) } }).map(
       (one, i) => (i === 3 || i === 5 ? { ...one, closesAt: one.closesAt + 1 } : one),
     )
     for (const one of [...all, election]) {

@@ -27,12 +27,11 @@ interface Scene extends OfficeTown {
   sign(by: Seat, directory: string, register?: string, uuid?: string): Promise<CommandRun>
 }
 
-const aNetwork = (protocolVersion = 5): b.TestChain =>
+const aNetwork = (): b.TestChain =>
   b.aChain(
     b.aGenesis({
       trustees: [1, 2].map((n) => b.aTrustee(`trustee ${n}`)),
       noticeBlocks: 2,
-      protocolVersion,
     }),
   )
 const uuidIn = (run: CommandRun): string => JSON.parse(succeeded(run)).election
@@ -290,11 +289,6 @@ describe('the field "maker" of a draft file', () => {
         1,
       )
     }))
-
-  it('is refused before protocol version 5', () =>
-    inTown(async ({ administer, write }) => {
-      await says(administer('draft', write('draft.json', JSON.stringify(FILE))), /"maker".*version 5/, 1)
-    }, aNetwork(4)))
 
   it('binds the roster of a meeting, but not its motions', () =>
     withMaker(async ({ chain, voters, run, as, write, path, publish, sign }) => {

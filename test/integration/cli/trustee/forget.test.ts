@@ -14,9 +14,8 @@ import { createLocalTrusteeBoard } from '../../../../node/trustee/board.ts'
 import { openChainStore, openLevelDatabase } from '../../../../storage/index.ts'
 import { archiveOf, viewOf } from '../../../support/client/certified-peers.ts'
 import { anExchangeDraft, ENROLLED } from '../../../support/ledger/exchange-builders.ts'
-import { aMotion, anApproval } from '../../../support/ledger/governance-builders.ts'
 import { privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
-import { ballotOn, chainViewOf } from '../../../support/node/node-chain.ts'
+import { ballotOn } from '../../../support/node/node-chain.ts'
 import { aPerson, type CommandRun, runCommand } from '../../../support/processes/command-line.ts'
 import { storeBlocks } from '../../../support/storage/stored-chain.ts'
 import {
@@ -331,20 +330,4 @@ describe('psephos trustee month-keys', () => {
       await restore(scene, 'third', 'A')
       assert.deepEqual(await keysIn(at('A')), keys)
     }))
-
-  it('waits until the network runs protocol version 5', () =>
-    withHomes(
-      ['A'],
-      async (scene) => {
-        const { on, at } = scene
-        const begin = () => scene.run('month-keys', 'A', '--out', at('backup'))
-        assert.match((await begin()).stderr, /^error: version-too-old: .*version 4/)
-        assert.equal((await keysIn(at('A'))).months, undefined)
-        const motion = aMotion(chainViewOf(on), 'validator 1', { version: 5, from: on.chain.height() + 4 })
-        await on.extend([motion, anApproval(chainViewOf(on), 'validator 2', motion)])
-        for (let block = 0; block < 3; block++) await on.extend([])
-        succeeds(await begin())
-      },
-      { protocolVersion: 4 },
-    ))
 })

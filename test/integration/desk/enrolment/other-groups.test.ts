@@ -15,13 +15,9 @@ import { extend, recordOf } from '../../../support/ledger/ledger-builders.ts'
 import { signRollAs } from '../../../support/ledger/offices.ts'
 import { rollChunksBy } from '../../../support/ledger/roll-builders.ts'
 
+const EQUAL_LIST = 'Name;E-mail\nada;ada@x.example\nben;ben@x.example\nmal;mal@x.example\n'
 const LIST =
   'Name;Email;Votes\nAda;ada@x.example;1\nBen;ben@x.example;1\nCy;cy@x.example;5\nHal;hal@x.example;5\n'
-/** So many people with one vote each that they need two groups. */
-const LONG_LIST = ['ada', 'ben', 'mal', ...Array.from({ length: 10_000 }, (_, i) => `p${i}`)].reduce(
-  (text, name) => `${text}${name};${name}@x.example\n`,
-  'Name;Email\n',
-)
 
 /** Makes entries and files of enrolment servers. */
 function desksOf(network: string, election: string, exchanges: readonly string[]) {
@@ -97,45 +93,45 @@ interface Clerk extends EnrolmentClerk, ReturnType<typeof desksOf> {
 }
 
 /**
- * With the long list, the network has protocol version 3, which splits it into groups. The clerk's functions
+ * The voters of the equal list are split into two groups. The clerk's functions
  * then take the number of a group in place of a weight.
  */
 function withClerkOf(list: string, use: (clerk: Clerk) => Promise<void>): Promise<void> {
-  const version = list === LIST ? {} : { protocolVersion: 3 }
-  return withEnrolmentClerk({ access: 'hidden', list, ...version }, async (clerk) => {
-    // The groups are published now, and a short list makes each count quicker.
-    if (list === LONG_LIST) await clerk.takeList(list.slice(0, list.indexOf('p0;')))
-    const { chain, place, drafts, exchanges } = clerk
-    const record = (id: string): ElectionRecord => recordOf(chain, id)
-    const idOf = (weight: number): string =>
-      drafts.find(({ questions }) => {
-        const stated = exchangeIn(questions)!
-        return !stated.isReserve && (list === LIST ? Number(stated.weight) : stated.group) === weight
-      })!.uuid
-    return use({
-      ...clerk,
-      ...desksOf(place.network, place.election, exchanges),
-      accept: (weight, files) => clerk.signElsewhere(idOf(weight), files, 'registrar 2', 'registrar 3'),
-      coSign: (weight) => {
-        const uuid = idOf(weight)
-        for (const { hash } of record(uuid).rolls.filter(({ signers }) => signers.length > 0))
-          signRollAs(chain, uuid, hash, 'registrar 3')
-        return record(uuid).roll?.voters
-      },
-      exhaust: (weight) => {
-        for (let voters = 1; voters <= 9; voters++)
-          extend(chain, rollChunksBy(chain, idOf(weight), 'registrar 1', voters))
-      },
-      published: () =>
-        drafts
-          .filter(({ uuid }) => record(uuid).rolls.length > 0)
-          .map(({ questions }) => exchangeIn(questions)!.isReserve),
-    })
-  })
+  return withEnrolmentClerk(
+    { access: 'hidden', list, ...(list !== LIST && { groups: 2 }) },
+    async (clerk) => {
+      const { chain, place, drafts, exchanges } = clerk
+      const record = (id: string): ElectionRecord => recordOf(chain, id)
+      const idOf = (weight: number): string =>
+        drafts.find(({ questions }) => {
+          const stated = exchangeIn(questions)!
+          return !stated.isReserve && (list === LIST ? Number(stated.weight) : stated.group) === weight
+        })!.uuid
+      return use({
+        ...clerk,
+        ...desksOf(place.network, place.election, exchanges),
+        accept: (weight, files) => clerk.signElsewhere(idOf(weight), files, 'registrar 2', 'registrar 3'),
+        coSign: (weight) => {
+          const uuid = idOf(weight)
+          for (const { hash } of record(uuid).rolls.filter(({ signers }) => signers.length > 0))
+            signRollAs(chain, uuid, hash, 'registrar 3')
+          return record(uuid).roll?.voters
+        },
+        exhaust: (weight) => {
+          for (let voters = 1; voters <= 9; voters++)
+            extend(chain, rollChunksBy(chain, idOf(weight), 'registrar 1', voters))
+        },
+        published: () =>
+          drafts
+            .filter(({ uuid }) => record(uuid).rolls.length > 0)
+            .map(({ questions }) => exchangeIn(questions)!.isReserve),
+      })
+    },
+  )
 }
 
 const withClerk = sharedScene<[Clerk]>((use) => withClerkOf(LIST, use))
-const withTwoGroups = sharedScene<[Clerk]>((use) => withClerkOf(LONG_LIST, use))
+const withTwoGroups = sharedScene<[Clerk]>((use) => withClerkOf(EQUAL_LIST, use))
 
 describe('a person whose number of votes is corrected after the roll of the old number was accepted', () => {
   it('does not get on the roll of the new number, although a desk has kept that ballot', () =>

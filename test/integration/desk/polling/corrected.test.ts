@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { namedIn, withClerkDecision } from '../../../../apps/desk/model/paper/copies.ts'
 import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../../../apps/desk/store/paper.ts'
-import { type ElectionRecord, signTransaction } from '../../../../core/ledger/index.ts'
+import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import type { PapersScene } from '../../../support/desk/ballot-papers.ts'
 import {
   answer,
@@ -21,14 +21,7 @@ import {
 import { strike } from '../../../support/desk/registrar.ts'
 import { sharedScene } from '../../../support/desk/shared-scene.ts'
 import { LIST, withSpares } from '../../../support/desk/spares.ts'
-import {
-  aChain,
-  anOpenElection,
-  extend,
-  keyOf,
-  privateKeyOf,
-  recordOf,
-} from '../../../support/ledger/ledger-builders.ts'
+import { aChain, anOpenElection, recordOf } from '../../../support/ledger/ledger-builders.ts'
 
 const withPapersOpen = sharedScene<[PapersScene]>(withOpenPapers)
 
@@ -128,36 +121,4 @@ describe('an act that is partly made', () => {
       )
       assert.match(await strike(browser, scene.id), /Send your file.*value="take-over".*view=handover/s)
     }))
-
-  it('names only the extended ballot papers, and in version 4 asks to extend the others', () =>
-    withOpenPapers(
-      async (scene) => {
-        const { chain, id } = scene
-        const { uuid, closesAt: from } = scene.records()[0]!.draft
-        const request = {
-          change: { kind: 'move', from, to: from + 3_600_000 },
-          reason: 'Storm',
-          expiresAt: from,
-        } as const
-        const move = (uuid: string): void => {
-          for (const name of ['registrar 1', 'registrar 2']) {
-            const body = {
-              kind: 'change',
-              uuid,
-              registrar: keyOf(name),
-              request,
-              isRetraction: false,
-            } as const
-            extend(chain, [signTransaction(chain.networkId, body, privateKeyOf(name))])
-          }
-        }
-        move(uuid)
-        assert.match(await see(scene, 'election', id), /act=move.*Mayor\s+The registrars moved/s)
-        for (const { draft } of scene.records().slice(1)) move(draft.uuid)
-        const page = await see(scene, 'election', id)
-        assert.match(page, /Town day\s+The registrars moved/)
-        assert.doesNotMatch(page, /other ballot papers, too/)
-      },
-      { protocolVersion: 4 },
-    ))
 })

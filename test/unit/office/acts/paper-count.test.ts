@@ -2,8 +2,6 @@
 
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { writeFile } from 'node:fs/promises'
-import { join } from 'node:path'
 import { noticeText } from '../../../../apps/desk/pages/results/tables.ts'
 import { stateOf } from '../../../../apps/desk/store/afterwards.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
@@ -11,16 +9,9 @@ import { labelParts, listTotalsRows } from '../../../../apps/office/counting/bal
 import { recordFigures } from '../../../../client/index.ts'
 import { ballotName } from '../../../../client/queries/ballot-name.ts'
 import { auditArchive } from '../../../../core/election/index.ts'
-import {
-  agreedTotals,
-  checkTransaction,
-  type PaperTotals,
-  transactionId,
-} from '../../../../core/ledger/index.ts'
-import { saveKey } from '../../../../node/home/keys/keys.ts'
+import { checkTransaction, type PaperTotals, transactionId } from '../../../../core/ledger/index.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
-import { atADesk, type DeskBrowser, type DeskScene, PASSPHRASE } from '../../../support/desk/desk.ts'
-import { seenIn } from '../../../support/desk/registrar.ts'
+import { atADesk } from '../../../support/desk/desk.ts'
 import {
   aBallot,
   aChain,
@@ -36,7 +27,6 @@ import {
   closeElection,
   extend,
   keyOf,
-  privateKeyOf,
   recordOf,
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
@@ -49,7 +39,6 @@ import {
   openElection,
   openTickets,
 } from '../../../support/ledger/ticket-builders.ts'
-import { runCommand } from '../../../support/processes/command-line.ts'
 
 describe('an open election in which a voter who has cast a ballot is struck off', () => {
   it('passes `verify`, which does not count that ballot', async () => {
@@ -161,58 +150,7 @@ const YES: PaperTotals = { ballots: 1, counts: [[1n, 0n]] }
 const NO: PaperTotals = { ballots: 1, counts: [[0n, 1n]] }
 const { uuid: election } = aDraft()
 
-/**
- * Closes an election with one voter on paper. The first registrar states "Yes", then the second one has "No"
- * agreed.
- */
-function overrule({ chain }: DeskScene): void {
-  const registrars = [keyOf('registrar 1'), keyOf('registrar 2')]
-  const questions = [{ question: 'Build it?', answers: ['Yes', 'No'], blank: false, min: 1, max: 1 }]
-  anOpenElection(chain, { draft: { registrars, registrarThreshold: 1, questions }, voters: 4 })
-  extend(chain, [aStrike(chain, election, 'registrar 1', [1])])
-  closeElection(chain, election)
-  while (recordOf(chain, election).phase === 'sorting') extend(chain, [])
-  extend(chain, [aPaperCount(chain, election, 'registrar 1', YES)])
-  extend(chain, [aPaperCount(chain, election, 'registrar 2', NO)])
-}
-
-async function send(browser: DeskBrowser, fields: Readonly<Record<string, string>>): Promise<string> {
-  const { text } = await browser.open(`totals?election=${election}`)
-  const seen = seenIn(text)
-  return (await browser.send('totals', { election, seen, ...fields })).text
-}
-
 const VERSION_4 = { protocolVersion: 4 }
-
-describe('a registrar whose paper totals were overruled in protocol version 4', () => {
-  it('reads at the desk that other totals count, and signs again after both people have typed again', () =>
-    atADesk(async (scene) => {
-      const { browser, chain } = scene
-      overrule(scene)
-      const { text } = await browser.open(`totals?election=${election}`)
-      assert.match(text, /they do not count.*sign again.*which count now/s)
-      await send(browser, { does: 'restart' })
-      const typed = { does: 'type', ballots: '1', 'votes-1-1': '1', 'votes-1-2': '0' }
-      assert.match(await send(browser, { ...typed, ballots: '5' }), /more ballots or votes than the list/)
-      await send(browser, typed)
-      await send(browser, typed)
-      assert.match(await send(browser, { does: 'sign', passphrase: PASSPHRASE }), /The registrars agree on/)
-      assert.deepEqual(agreedTotals(recordOf(chain, election)), YES)
-    }, VERSION_4))
-
-  it('states them again with the same command', () =>
-    atADesk(async (scene) => {
-      const { folder, peer, chain } = scene
-      overrule(scene)
-      const [key, count] = [join(folder, 'plain.key'), join(folder, 'count.json')]
-      await saveKey(key, privateKeyOf('registrar 1'), 'registrar')
-      await writeFile(count, '{"ballots": 1, "result": [[1, 0]]}')
-      const network = ['--genesis', join(folder, 'genesis.json'), '--peer', peer]
-      const run = await runCommand(['election', 'paper', election, count, '--key', key, '--json', ...network])
-      assert.equal(JSON.parse(run.stdout).fate, 'agreed')
-      assert.deepEqual(agreedTotals(recordOf(chain, election)), YES)
-    }, VERSION_4))
-})
 
 describe('a registrar who states paper totals by a request', () => {
   const { now } = Date

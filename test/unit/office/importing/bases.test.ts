@@ -3,7 +3,6 @@ import { strict as assert } from 'node:assert'
 import { draftPreview } from '../../../../apps/office/acts/draft/preview.ts'
 import { collectProblems } from '../../../../apps/office/importing/drafts/draft-field.ts'
 import { readDraft } from '../../../../apps/office/importing/drafts/draft-file.ts'
-import { checkRulesFor } from '../../../../apps/office/importing/drafts/features.ts'
 import { checkRuled } from '../../../../apps/office/importing/drafts/rules.ts'
 import { decide, ENGLISH_VERDICTS, resultView } from '../../../../client/verdict/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'
@@ -21,15 +20,11 @@ const QUESTION = { question: 'Who?', answers: ['Ada', 'Bo', 'Cy'], blank: true, 
 const COUNCIL = { seats: 21, method: 'dhondt' }
 const BUDGET = { budget: 1, currency: 'EUR', costs: [1, 1, 1], tooCostly: 'skip' }
 
-const read = (rule: object, version?: number) =>
-  collectProblems((draft) => {
-    const ruled = checkRuled({ questions: [{ ...QUESTION, ...rule }] }, draft)
-    if (ruled && version) checkRulesFor(version, ruled, draft)
-    return ruled
-  })
+const read = (rule: object) =>
+  collectProblems((draft) => checkRuled({ questions: [{ ...QUESTION, ...rule }] }, draft))
 
-function faultOf(rule: object, version?: number): string {
-  const result = read(rule, version)
+function faultOf(rule: object): string {
+  const result = read(rule)
   return result.ok ? 'accepted' : result.error.detail
 }
 
@@ -133,8 +128,8 @@ describe('a rule that says what it counts', () => {
       assert.match(faultOf(rule), reason)
   })
 
-  it('needs protocol version 5, at the office and in the ledger', () => {
-    for (const [field, rule] of Object.entries({
+  it('needs protocol version 5 in the ledger', () => {
+    for (const rule of Object.values({
       threshold: { ...COUNCIL, threshold: 'at least 5% of all ballots' },
       majority: { seats: 2, majority: `${HALF} per seat` },
       'majority 1': { motion: { for: 'Ada', against: 'Bo' }, majority: `${HALF} plus abstentions` },
@@ -142,7 +137,6 @@ describe('a rule that says what it counts', () => {
       budget: { ...BUDGET, budget: 1.5 },
       'costs 2': { ...BUDGET, costs: [1, 0.5, 1] },
     })) {
-      assert.match(faultOf(rule, 4), new RegExp(`^question 1, ${field}: .*needs protocol version 5`))
       const { questions, rules } = unwrap(read(rule))
       const draft = aDraftWith({ rules: rules! }, { questions })
       const [older, newer] = [aChainOfVersion(4), aChainOfVersion(5)]
@@ -153,8 +147,8 @@ describe('a rule that says what it counts', () => {
 
   it('has one encoding, which is that of version 4 if there is one', () => {
     const all = `${HALF} plus invalid ballots plus abstentions plus blank ballots`
-    assert.equal(faultOf({ seats: 1, majority: all }, 4), 'accepted')
-    assert.equal(faultOf({ ...BUDGET, budget: '1.00' }, 4), 'accepted')
+    assert.equal(faultOf({ seats: 1, majority: all }), 'accepted')
+    assert.equal(faultOf({ ...BUDGET, budget: '1.00' }), 'accepted')
     const { companion, questions } = draftOf({ ...COUNCIL, threshold: HALF })
     const isAccepted = (ending: string): boolean => {
       const text = companion!.replace('"denominator":2}', `"denominator":2${ending}}`)

@@ -27,14 +27,14 @@ const FILE = {
 }
 
 describe('the fields that say how an election ends', () => {
-  const readIn = (version: number, fields: object) =>
-    readDraft({ ...FILE, ...fields }, { genesis, now: NOW, newUuid: () => 'aaaaaaaaaaaaaa', version })
-  const provisionsIn = (fields: object, version = 5): object => {
-    const draft = unwrap(readIn(version, fields))
+  const readIn = (fields: object) =>
+    readDraft({ ...FILE, ...fields }, { genesis, now: NOW, newUuid: () => 'aaaaaaaaaaaaaa' })
+  const provisionsIn = (fields: object): object => {
+    const draft = unwrap(readIn(fields))
     return provisionsOf({ ...draft, draft })
   }
-  const problemsOf = (fields: object, version = 5): string => {
-    const draft = readIn(version, fields)
+  const problemsOf = (fields: object): string => {
+    const draft = readIn(fields)
     return draft.ok ? '' : draft.error.problems!.map(({ code, field }) => `${field} ${code}`).join()
   }
 
@@ -45,12 +45,11 @@ describe('the fields that say how an election ends', () => {
     assert.deepEqual(provisionsIn({ paper: false, release: true }), { paper: false, release: true })
   })
 
-  it('reconcile only with paper, a release and no deadline, from protocol version 6 on', () => {
+  it('reconcile only with paper, a release and no deadline', () => {
     const fields = { paper: true, reconcile: true }
-    assert.deepEqual(provisionsIn(fields, 6), { ...fields, release: true })
+    assert.deepEqual(provisionsIn(fields), { ...fields, release: true })
     for (const other of [{ paper: false }, { release: false }, { releaseWithin: '3d' }])
-      assert.match(JSON.stringify(readIn(6, { ...fields, ...other })), /"ok":false.*reconcile/)
-    assert.match(JSON.stringify(readIn(5, fields)), /needs protocol version 6/)
+      assert.match(JSON.stringify(readIn({ ...fields, ...other })), /"ok":false.*reconcile/)
   })
 
   it('take values at their limits, and name the field of each one past them', () => {
@@ -68,15 +67,6 @@ describe('the fields that say how an election ends', () => {
         leastBallots: 0,
       }),
       'paper paper-contradicts,leastBallots least-ballots-invalid,releaseWithin wait-invalid,countWithin wait-invalid',
-    )
-  })
-
-  it('are refused by an older network, which only does not store paper', () => {
-    assert.deepEqual(provisionsIn({ paper: true }, 4), {})
-    assert.deepEqual(provisionsIn({ paper: false }, 3), {})
-    assert.equal(
-      problemsOf({ release: true, leastBallots: 3 }, 4),
-      'release needs-upgrade,leastBallots needs-upgrade',
     )
   })
 })

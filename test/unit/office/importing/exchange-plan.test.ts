@@ -51,7 +51,7 @@ describe('the exchange of a draft file', () => {
   it('opens three days before the election, with a reserve a day later, and less before an election that opens soon', () => {
     const hour = 3_600_000
     assert.deepEqual(unwrap(plan(true)), {
-      sizes: [{ weight: 1n, groups: 1 }],
+      sizes: [{ weight: 1n }],
       first: { opensAt: OPENS - 3 * DAY, closesAt: OPENS - 3 * DAY + hour },
       reserve: { opensAt: OPENS - 2 * DAY, closesAt: OPENS - 2 * DAY + hour },
     } satisfies ExchangePlan)
@@ -60,16 +60,16 @@ describe('the exchange of a draft file', () => {
     assert.deepEqual([soon - first.opensAt, soon - reserve!.opensAt], [hour / 2, hour / 3])
   })
 
-  it('has an exchange for each weight and group, all of which fit the ledger', () => {
+  it('has an exchange for each weight, all of which fit the ledger', () => {
     const made = unwrap(plan({ weights: { 1: 25_000, 7: 30 }, reserve: false }))
     const drafts = exchangeDrafts({ ...ELECTION, name: 'é'.repeat(500) }, made)
     assert.deepEqual(
-      drafts.map(({ questions }) => exchangeIn(questions)!).map((one) => [one.weight, one.group, one.groups]),
+      drafts
+        .map(({ questions }) => exchangeIn(questions)!)
+        .map((one) => [one.weight, one.groups, one.isLarge]),
       [
-        [1n, 0, 3],
-        [1n, 1, 3],
-        [1n, 2, 3],
-        [7n, 0, 1],
+        [1n, 1, true],
+        [7n, 1, true],
       ],
     )
     for (const [number, draft] of drafts.entries()) {
@@ -79,27 +79,18 @@ describe('the exchange of a draft file', () => {
     }
   })
 
-  it('has groups from 10,001 voters on, but never from protocol version 4 on', () => {
-    const stated = (voters: number, isLarge: boolean) =>
-      exchangeDrafts(ELECTION, unwrap(plan({ voters, reserve: false }, { isLarge }))).map(
-        ({ questions }) => exchangeIn(questions)!.isLarge === true,
-      )
-    assert.deepEqual([stated(10_000, false), stated(10_001, false)], [[false], [false, false]])
-    assert.deepEqual([stated(10_001, true), stated(MAX_VOTERS, true)], [[true], [true]])
-    assert.match(faultOf(plan({ voters: MAX_VOTERS + 1 }, { isLarge: true })), /"exchange" is true/)
-  })
-
   it('fits the largest roll into a large exchange, also with the most trustees', () => {
     const trustees = Array.from({ length: MAX_TRUSTEES }, () => ELECTION.trustees[0]!)
-    const [draft] = exchangeDrafts({ ...ELECTION, trustees }, unwrap(plan(true, { isLarge: true })))
+    const [draft] = exchangeDrafts({ ...ELECTION, trustees }, unwrap(plan(true)))
     assert.equal(
       maxMixedVoters({ draft: draft!, safeguards: createNewDraftSafeguards(draft!, NOW) }),
       MAX_VOTERS,
     )
+    assert.match(faultOf(plan({ voters: MAX_VOTERS + 1 })), /"exchange" is true/)
   })
 
   it('promises no number of voters for the times of a large exchange whose size is unknown', () => {
-    const problems = exchangeProblems(unwrap(plan(true, { isLarge: true })), ELECTION, 'UTC')
+    const problems = exchangeProblems(unwrap(plan(true)), ELECTION, 'UTC')
     assert.match(
       problems.map(problemLine).join(),
       /the times may be too short to shuffle their ballots.*say how many/,
@@ -109,8 +100,8 @@ describe('the exchange of a draft file', () => {
   it('takes the sizes from the list of voters', () => {
     const { sizes } = unwrap(plan(true, { listed: [1n, 5n, 1n] }))
     assert.deepEqual(sizes, [
-      { weight: 1n, voters: 2, groups: 1 },
-      { weight: 5n, voters: 1, groups: 1 },
+      { weight: 1n, voters: 2 },
+      { weight: 5n, voters: 1 },
     ])
     assert.match(faultOf(plan({ voters: 3 }, { listed: [1n] })), /the list of voters has them/)
   })

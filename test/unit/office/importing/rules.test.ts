@@ -147,7 +147,6 @@ describe('the rules in a draft file', () => {
       [`${PLAIN}, seats: 1`, /electorates of a poll/, `uuid: ${'a'.repeat(30)}`],
     ] as const)
       assert.match(faultOf(read(question, more)), message, question)
-    assert.match(faultOf(readDraft(fileOf(`${PLAIN}, seats: 1`), { ...AROUND, version: 3 })), /version 4/)
   })
 
   it('must state the eligible voters if the roll will not have them all', () => {

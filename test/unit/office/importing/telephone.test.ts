@@ -1,4 +1,5 @@
 /** The telephone number of a draft, from its file to the voters' page and to a copy. */
+
 import { strict as assert } from 'node:assert'
 import { basename } from 'node:path'
 import { contentFields } from '../../../../apps/office/importing/drafts/copy.ts'
@@ -6,6 +7,7 @@ import { readDraft } from '../../../../apps/office/importing/drafts/draft-file.t
 import { saveTranslations } from '../../../../apps/office/importing/drafts/translations.ts'
 import { readDescription, splitTelephone, withoutTelephone, withTelephone } from '../../../../client/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'
+import { MAX_COMPANION_BYTES } from '../../../../core/election/rules/index.ts'
 import { companionOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aGenesis, aTrustee } from '../../../support/ledger/ledger-builders.ts'
@@ -36,10 +38,9 @@ describe('the telephone number of a draft', () => {
 
   it('leaves the name of a translation file in the description', () =>
     inTemporaryDirectory(async (home) => {
-      const { description, telephone } = splitTelephone(
-        unwrap(readDraft(FILE, { ...AROUND, version: 3 })).description,
-      )
-      const file = basename((await saveTranslations(FILE, home))!)
+      const large = { ...FILE, translations: { de: { [FILE.name]: 'a'.repeat(MAX_COMPANION_BYTES) } } }
+      const { description, telephone } = splitTelephone(unwrap(readDraft(large, AROUND)).description)
+      const file = basename((await saveTranslations(large, home))!)
       assert.deepEqual(
         [telephone, readDescription(description)],
         [FILE.telephone, { text: FILE.description, file }],

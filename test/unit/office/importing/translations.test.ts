@@ -18,12 +18,15 @@ import { COMPANION, RULED_QUESTIONS } from '../../../support/ledger/companions.t
 import { aDraft, keyOf } from '../../../support/ledger/ledger-builders.ts'
 
 const DRAFT = aDraft({ questions: RULED_QUESTIONS })
-const TRANSLATIONS = { de: { 'The bridge': 'Die Brücke', Yes: 'Ja' }, 'pt-BR': { No: 'Não' } }
+const TRANSLATIONS = {
+  de: { 'The bridge': 'Die Brücke', Yes: 'Ja' },
+  'pt-BR': { No: 'Não'.repeat(MAX_COMPANION_BYTES / 4) },
+}
 
 describe('translations of an election', () => {
   it('are certified by the description, saved in the home, and served from there', () =>
     inTemporaryDirectory(async (home) => {
-      const { description } = unwrap(attachCompanion(DRAFT, { translations: TRANSLATIONS }, 3))
+      const { description } = unwrap(attachCompanion(DRAFT, { translations: TRANSLATIONS }))
       const { text, file = '' } = readDescription(description)
       assert.equal(text, DRAFT.description)
       const path = (await saveTranslations({ ...DRAFT, translations: TRANSLATIONS }, home)) ?? ''
@@ -55,7 +58,7 @@ describe('translations of an election', () => {
 
   it('are refused if the election has no such text, or a language does not exist', () => {
     const refusal = (translations: Readonly<Record<string, Readonly<Record<string, string>>>>): string => {
-      const result = attachCompanion(DRAFT, { translations }, 4)
+      const result = attachCompanion(DRAFT, { translations })
       return result.ok ? '' : result.error.detail
     }
     assert.match(refusal({ de: { yes: 'Ja' } }), /no text "yes"/)
@@ -64,7 +67,7 @@ describe('translations of an election', () => {
   })
 
   it('leave a description without any as it is', () => {
-    assert.deepEqual(unwrap(attachCompanion(DRAFT, {}, 4)), DRAFT)
+    assert.deepEqual(unwrap(attachCompanion(DRAFT, {})), DRAFT)
     assert.deepEqual(readDescription('Translations: none'), { text: 'Translations: none' })
   })
 })
@@ -72,22 +75,16 @@ describe('translations of an election', () => {
 describe('the attachments of a draft', () => {
   const administrator = keyOf('administrator 1')
 
-  it('form one companion in version 4, which no description shows', () => {
-    const draft = unwrap(attachCompanion(DRAFT, COMPANION, 4))
+  it('form one companion, which no description shows', () => {
+    const draft = unwrap(attachCompanion(DRAFT, COMPANION))
     assert.deepEqual(companionOf(draftBody(draft, administrator)), COMPANION)
     assert.deepEqual(readDescription(draft.description), { text: DRAFT.description })
-  })
-
-  it('have no rules and no time zone before version 4', () => {
-    const refused = attachCompanion(DRAFT, COMPANION, 3)
-    assert.match(refused.ok ? '' : refused.error.detail, /need protocol version 4.*psephos governance/)
-    assert.deepEqual(unwrap(attachCompanion(DRAFT, { timeZone: 'UTC' }, 3)), DRAFT)
   })
 
   it('keep translations in a file if they are a byte too large for the companion', () => {
     const { rules } = COMPANION
     const sized = (length: number) =>
-      unwrap(attachCompanion(DRAFT, { rules, translations: { de: { Yes: 'a'.repeat(length) } } }, 4))
+      unwrap(attachCompanion(DRAFT, { rules, translations: { de: { Yes: 'a'.repeat(length) } } }))
     const room = 1 + MAX_COMPANION_BYTES - sized(1).companion!.length
     assert.equal(readDescription(sized(room).description).file, undefined)
     const large = sized(room + 1)
@@ -99,16 +96,16 @@ describe('the attachments of a draft', () => {
 
   it('drop a time zone, but never rules, if the description has no room for their line', () => {
     const full = { ...DRAFT, description: 'a'.repeat(8192) }
-    assert.deepEqual(unwrap(attachCompanion(full, { timeZone: 'UTC' }, 4)), full)
-    assert.ok(!attachCompanion(full, { rules: COMPANION.rules }, 4).ok)
+    assert.deepEqual(unwrap(attachCompanion(full, { timeZone: 'UTC' })), full)
+    assert.ok(!attachCompanion(full, { rules: COMPANION.rules }).ok)
   })
 
   it('cannot be named by hand', () => {
-    assert.ok(!attachCompanion({ ...DRAFT, description: withCompanionLine('Text', '') }, {}, 4).ok)
+    assert.ok(!attachCompanion({ ...DRAFT, description: withCompanionLine('Text', '') }, {}).ok)
   })
 
   it('cannot hide a translation file from registrars behind a repeated line', () => {
-    const { description } = unwrap(attachCompanion(DRAFT, { translations: TRANSLATIONS }, 3))
+    const { description } = unwrap(attachCompanion(DRAFT, { translations: TRANSLATIONS }))
     const twice = withCompanionLine(withCompanionLine(description, 'one'), 'other')
     assert.deepEqual(readDescription(twice), readDescription(splitDescription(twice).text))
   })

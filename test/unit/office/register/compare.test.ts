@@ -29,7 +29,6 @@ import {
 } from '../../../support/desk/registrar.ts'
 import {
   aDraft,
-  anOpenElection,
   aPreparation,
   aRoll,
   extend,
@@ -184,20 +183,6 @@ describe('the comparison of people: the desk of a second registrar', () => {
         assert.equal(/not checked/.test(await takeOver(browser, election, `Ada,11,${ADA}`)), isOpen)
       }, SECOND)
   })
-
-  it('warns before the first strike that rankings on paper are not counted in, before protocol version 4', () =>
-    atADesk(
-      async (scene) => {
-        const { browser, chain } = scene
-        const questions = [{ question: 'Who?', answers: ['A', 'B', 'C'], type: 'NonHomomorphic' } as const]
-        const registrars = [keyOf('registrar 1'), keyOf('registrar 2')]
-        anOpenElection(chain, { draft: { registrars, questions, closesAt: Date.now() + 300_000 } })
-        const warning = /includes electronic rankings and grades, but not those on paper/
-        assert.match(await takeOver(browser, election, `Ada,11,${ADA}`), warning)
-        assert.match((await browser.send('strike', { election, trust: 'yes' })).text, warning)
-      },
-      { ...SECOND, protocolVersion: 3 },
-    ))
 
   it('makes codes of its own beside a false roll, and replaces them for a newer list', () =>
     atADesk(async (scene) => {

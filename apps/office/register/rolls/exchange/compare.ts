@@ -23,7 +23,6 @@ import { localTime } from '../../../base/format/local-time.ts'
 import { count } from '../../../base/format/text.ts'
 import { EXCHANGE_FAIR_MS, EXCHANGE_VOTERS_MIN } from '../../../base/limits.ts'
 import { heldExchanges } from '../../codes/fixed-registers.ts'
-import { takesDividedReserves } from '../../codes/older-elections.ts'
 import type { ProblemCollector } from '../problem-collector.ts'
 import { type ExchangedRoll, exchangedRoll, type ListedExchangeOptions, rollHash } from './credentials.ts'
 
@@ -73,8 +72,7 @@ export async function requireExchanged(
  * group has published, and void their owners' ballots by voting on paper. Only older elections need groups.
  */
 function requireUndividedReserves(record: ElectionRecord, held: readonly ElectionRecord[]): void {
-  if (takesDividedReserves(record) || provisionsOf(record).paper === false || record.roll !== undefined)
-    return
+  if (provisionsOf(record).paper === false || record.roll !== undefined) return
   for (const { draft } of held) {
     const stated = exchangeIn(draft.questions)
     if (stated?.isReserve && stated.groups > 1)

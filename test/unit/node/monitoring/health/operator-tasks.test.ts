@@ -1,6 +1,5 @@
 import { strict as assert } from 'node:assert'
 import { taskLines } from '../../../../../apps/cli/operating/report-text.ts'
-import { risksOf } from '../../../../../apps/office/base/diagnostics/protocol-risks.ts'
 import { NEWEST_VERSION } from '../../../../../core/ledger/index.ts'
 import { buildPackageInstallCommand } from '../../../../../node/home/service.ts'
 import {
@@ -154,11 +153,11 @@ describe("the operator's tasks", () => {
     }
   })
 
-  it('ask a validator for the newest protocol version, and an observer for one without listed risks', () => {
+  it('ask validators and observers for a protocol version that clerks can use', () => {
     for (let version = 1; version <= NEWEST_VERSION; version++) {
       const protocol = { version, knownTo: NEWEST_VERSION }
       assert.equal(tasks({ protocol }).length > 0, version < NEWEST_VERSION)
-      assert.equal(tasks({ protocol, role: 'observer' }).length > 0, risksOf(version).length > 0)
+      assert.equal(tasks({ protocol, role: 'observer' }).length > 0, version < 6)
     }
     const lacking = { ...NODE.validators[1]!, name: 'University', knownTo: 3 }
     assert.match(tasks({ ...AT_RISK, validators: [lacking] })[0]!.text, /First ask University to install/)

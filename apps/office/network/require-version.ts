@@ -1,0 +1,43 @@
+/**
+ * Officers need protocol version 6; nodes, voters and readers do not. Each plan assumes the rules of that version,
+ * so older networks and elections are refused here. An election keeps the rules under which it was drafted.
+ */
+import type { CertifiedGovernance } from '../../../client/index.ts'
+import { applies, type ElectionRecord } from '../../../core/ledger/index.ts'
+import { OfficeError } from '../base/error.ts'
+import { oneLine } from '../base/format/text.ts'
+
+/** Returns the protocol version in force at the height of this certified answer. */
+export function versionIn({ governance, height }: CertifiedGovernance): number {
+  const { upgrade, version } = governance
+  return upgrade !== undefined && height >= upgrade.from ? upgrade.version : version
+}
+
+/** Whether a network's version, or the one under which an election was drafted, is below 6. */
+export function isTooOld(subject: number | ElectionRecord): boolean {
+  return !(typeof subject === 'number'
+    ? applies('reconciliation', subject)
+    : applies('reconciliation', subject))
+}
+
+/** Fails with `wrong-version` on an older network. */
+export function requireCurrentNetwork(read: CertifiedGovernance): void {
+  const version = versionIn(read)
+  if (!isTooOld(version)) return
+  throw new OfficeError(
+    'wrong-version',
+    `this network has protocol version ${version}, and this step needs version 6. ` +
+      'Upgrade the network (psephos governance propose upgrade --help), or use psephos 0.9',
+  )
+}
+
+/** Fails with `wrong-version` if one of these elections is older. */
+export function requireCurrent(records: readonly ElectionRecord[]): void {
+  const draft = records.find(isTooOld)?.draft
+  if (draft === undefined) return
+  throw new OfficeError(
+    'wrong-version',
+    `${draft.uuid} "${oneLine(draft.name)}" was drafted before protocol version 6. ` +
+      'Finish this election with psephos 0.9',
+  )
+}

@@ -1,0 +1,71 @@
+/** Officers need protocol version 6. Readers do not. */
+import { strict as assert } from 'node:assert'
+import { isoTime, toHex } from '../../../core/base/index.ts'
+import { compareCredentials } from '../../../core/election/index.ts'
+import { atADesk } from '../../support/desk/desk.ts'
+import { atSecond, frozenWith, RANGE } from '../../support/ledger/changes.ts'
+import { aDraftWith } from '../../support/ledger/companions.ts'
+import { upgradeTo } from '../../support/ledger/governance-builders.ts'
+import { aChainOfVersion, aRoll, extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
+import { inTown, says } from '../../support/office/town.ts'
+
+const WHY = ['--reason', 'A mishap']
+const QUESTION = { question: 'Build it?', answers: ['Yes', 'No'], min: 1, max: 1 }
+const FILE = { name: 'The pool', opensAt: '+1d', closesAt: '+3d', questions: [QUESTION] }
+
+function anOpenOne(chain: TestChain): string {
+  const uuid = frozenWith(chain, aDraftWith({ provisions: { closing: RANGE } }))
+  extend(chain, [], atSecond(10))
+  return uuid
+}
+
+describe('protocol version 5', () => {
+  it('lets officers sign nothing, and after the upgrade only for new elections', () =>
+    inTown(async ({ chain, run, as, administer, write, path }) => {
+      const uuid = anOpenOne(chain)
+      const draft = write('draft.json', JSON.stringify(FILE))
+      await says(administer('draft', draft), /^error: wrong-version: .*has protocol version 5.*Upgrade/ms, 1)
+
+      upgradeTo(chain, 6)
+      extend(chain, [])
+      const height = chain.state.head.height
+      const keys = aRoll(3).map(({ credential }) => credential)
+      const roll = write('roll.json', JSON.stringify(keys.sort(compareCredentials).map(toHex)))
+      const old = /^error: wrong-version: .*before protocol version 6.*psephos 0\.9/ms
+      for (const words of [
+        ['change', 'cancel', uuid, ...WHY],
+        ['change', 'closing', uuid, '--to', isoTime(atSecond(240)), ...WHY],
+        ['change', 'sign', uuid, 'a'.repeat(40)],
+        ['change', 'retract', uuid, 'roll'],
+        ['change', 'successor', uuid],
+        ['roll', 'publish', uuid, roll],
+        ['election', 'paper', uuid, write('totals.json', '{}')],
+        ['election', 'release', uuid],
+        ['election', 'declare', uuid],
+      ])
+        await says(as(1, ...words), old, 1)
+      await says(run('election', 'copy', uuid, '--out', path('copy.json')), old, 1)
+      await says(administer('draft', write('copy.json', JSON.stringify({ ...FILE, corrects: uuid }))), old, 1)
+      assert.equal(chain.state.head.height, height)
+
+      await says(run('election', 'show', uuid), /phase +open/)
+      await says(run('change', 'list', uuid), /No request waits/)
+      await says(administer('draft', draft, '--json'), /"ok":true/)
+    }, aChainOfVersion(5)))
+
+  it('has elections that the desk only shows', () =>
+    atADesk(
+      async ({ browser, chain }) => {
+        const election = anOpenOne(chain)
+        const old = /can only show it/
+        assert.match((await browser.open('network')).text, old)
+        const { text } = await browser.open(`election?election=${election}`)
+        assert.match(text, /The bridge.*can only show it/s)
+        assert.doesNotMatch(text, /href="(changes|paper)\?/)
+        for (const page of ['changes', 'paper', 'release'])
+          assert.match((await browser.open(`${page}?election=${election}`)).text, old, page)
+        assert.match((await browser.post('change', { election, act: 'cancel', reason: 'No' })).text, old)
+      },
+      { protocolVersion: 5, registrars: 3 },
+    ))
+})

@@ -19,7 +19,7 @@ import { FACTS_PAUSE_MS } from './limits.ts'
 import { importClientKey } from './log-in/authentication.ts'
 import type { SubmitterOptions } from './serving/ballot-submitter.ts'
 import type { EnrolmentSigner } from './serving/enrolment-server.ts'
-import { type ElectionFacts, loadFacts, readFacts, refusesMisread, saveFacts } from './serving/facts.ts'
+import { type ElectionFacts, loadFacts, readFacts, saveFacts } from './serving/facts.ts'
 import type { EnrolmentSettings } from './settings.ts'
 import { type EnrolmentOptions, type RunningEnrolmentServer, startEnrolmentServer } from './start.ts'
 
@@ -198,9 +198,8 @@ async function fetchFacts(
       return saved
     })
     if (facts !== undefined) {
-      const noted = { ...facts, refusesMisread: refusesMisread(saved) }
-      await saveFacts(data, noted)
-      return noted
+      await saveFacts(data, facts)
+      return facts
     }
     if (!isTold) logger.info('waiting for the trustees, who are still making the keys of the exchange')
     await wait(FACTS_PAUSE_MS, undefined, { signal: reporter.signal() }).catch(interrupted)

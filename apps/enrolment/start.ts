@@ -40,8 +40,6 @@ export interface EnrolmentOptions {
    */
   readonly exchanges?: readonly string[]
   readonly voters: VoterList
-  /** Whether to refuse a log-in that fits a voter only as release 0.5 read the list. */
-  readonly refusesMisread?: boolean
   readonly key: EnrolmentSigner
   /** The secret that the identity provider shares with this enrolment server. */
   readonly clientSecret?: string | undefined
@@ -133,7 +131,7 @@ export async function startEnrolmentServer(
     clientId: idp.clientId,
     key,
     pages: settings.pages,
-    check: new EntryCheck(terms, people, keys.keys, options.refusesMisread),
+    check: new EntryCheck(terms, people, keys.keys),
     book,
     keys,
     provider,

@@ -14,7 +14,6 @@ import { TRIAL_STATE } from './log-in/log-in-state.ts'
 import { OidcProvider, ProviderError } from './log-in/provider.ts'
 import { ageError, ProviderKeys, unverifiedParts, verifyToken } from './log-in/token.ts'
 import type { ServerFiles } from './open.ts'
-import { loadFacts, refusesMisread } from './serving/facts.ts'
 import type { EnrolmentSettings } from './settings.ts'
 import type { SettingsCheck } from './trial.ts'
 
@@ -94,7 +93,7 @@ async function judgeLogIn(
     return refuse('not-on-list', `the provider has not signed ${listText(missing)}, which person names`)
 
   const people = new VoterIndex(files.voters, terms.person, terms.assignsAddresses)
-  return findPerson(people, claims, refusesMisread(await loadFacts(settings.data, settings.election)))
+  return findPerson(people, claims)
 }
 
 function failedTrial(text: string): TrialLogIn {

@@ -176,7 +176,7 @@ export async function openPaperFile(
       const list = await confirmStationList(source, options, prompter, (read) =>
         matchColumns(read, known, known),
       )
-      return { list, voters: findPaperVoters(uuid, list, known, paper, prompter) }
+      return { list, voters: findPaperVoters(uuid, list, known, paper) }
     },
   }
 }

@@ -26,8 +26,6 @@ export interface IdentifiedEntry {
   readonly entry: Entry
   readonly nonce: string
   readonly person: IndexedVoter
-  /** Set if the log-in fits the person only as release 0.5 read the list. */
-  readonly isMisread?: true
   /** When the person logged in, in seconds since 1970. */
   readonly at: number
   /** When the provider made the token, in seconds since 1970. The provider has known the nonce since then. */
@@ -70,11 +68,7 @@ export function readEntry(value: unknown): Result<Entry, EntryRejection> {
 }
 
 /** Returns the one person on the list who fits the verified claims of a log-in. */
-export function findPerson(
-  people: VoterIndex,
-  claims: IdentityClaims,
-  refusesMisread = false,
-): Result<IndexedVoter, EntryRejection> {
+export function findPerson(people: VoterIndex, claims: IdentityClaims): Result<IndexedVoter, EntryRejection> {
   if (people.isUnverified(claims))
     return refuse('not-on-list', 'the provider does not say that it has verified the e-mail address')
 
@@ -82,9 +76,6 @@ export function findPerson(
   if (person === undefined) return refuse('not-on-list', 'nobody on the list of voters fits this log-in')
   if (person === 'several')
     return refuse('several-on-list', 'several people on the list of voters fit this log-in')
-  if (refusesMisread && people.isMisread(claims, person))
-    return refuse('not-on-list', 'this log-in fits no single voter as the cells of the list are shown')
-
   return ok(person)
 }
 
@@ -94,10 +85,8 @@ export class EntryCheck {
   readonly people: VoterIndex
   readonly #keys: ProviderKeys
   readonly #exchanges: ReadonlyMap<string, KnownExchange>
-  readonly #refusesMisread: boolean
 
-  constructor(terms: EnrolmentTerms, people: VoterIndex, keys: ProviderKeys, refusesMisread = false) {
-    this.#refusesMisread = refusesMisread
+  constructor(terms: EnrolmentTerms, people: VoterIndex, keys: ProviderKeys) {
     this.terms = terms
     this.people = people
     this.#keys = keys
@@ -125,10 +114,9 @@ export class EntryCheck {
     if (at * 1000 < terms.opensAt || at * 1000 > terms.closesAt)
       return refuse('not-open', 'the person logged in before enrolment began or after it ended')
 
-    const person = findPerson(this.people, claims, this.#refusesMisread)
+    const person = findPerson(this.people, claims)
     if (!person.ok) return person
-    const isMisread = this.people.isMisread(claims, person.value)
-    return ok({ entry, nonce, person: person.value, at, issuedAt, client, ...(isMisread && { isMisread }) })
+    return ok({ entry, nonce, person: person.value, at, issuedAt, client })
   }
 
   /**

@@ -4,9 +4,6 @@
  * that column, ignoring case and spacing. There is no fuzzy matching: if nobody matches, or several people
  * do, a human must decide.
  *
- * A log-in also matches the texts that release 0.5 read from a workbook, because the entries of a running
- * election were accepted by these. `isMisread` tells such log-ins apart.
- *
  * `assignsAddresses` also applies to stored entries, once the server has restarted and exported them again.
  */
 import { cleanName, headingKey, type ListedVoter, type VoterList } from '../../office/importing/index.ts'
@@ -27,7 +24,7 @@ export interface IndexedVoter extends ListedVoter {
 }
 
 /** Returns the text in one column of the voter at index `index`. */
-type Reader = (voter: Omit<ListedVoter, 'weight'>, index: number) => string
+type Reader = (voter: ListedVoter, index: number) => string
 
 /** People on the list who cannot be matched to a log-in, or cannot be told apart. */
 export interface UnmatchedPeople {
@@ -36,6 +33,8 @@ export interface UnmatchedPeople {
   readonly reason: 'same' | 'empty'
 }
 
+const GROUPED_NUMBER = /^\d[\d ./-]*$/
+
 export class VoterIndex {
   readonly all: readonly IndexedVoter[]
   /** The list's column headings, except those for the name, weight, voter number and e-mail address. */
@@ -43,11 +42,8 @@ export class VoterIndex {
   readonly #claims: readonly string[]
   readonly #assignsAddresses: boolean
   readonly #dateOf: (date: string) => string
-  readonly #cells: readonly Reader[]
   readonly #lines: readonly number[]
   readonly #found = new Map<string, IndexedVoter[]>()
-  /** The people by their earlier texts. Texts that several people shared matched no log-in. */
-  readonly #earlier = new Map<string, IndexedVoter | undefined>()
   readonly #empty: IndexedVoter[] = []
 
   /**
@@ -66,27 +62,25 @@ export class VoterIndex {
       ([claim, column]) =>
         createNamePartReader(list, claim, column) ?? createCellReader(list, column) ?? (() => ''),
     )
-    this.#cells = cells
 
+    const formatted = new Set(list.layout.rows.flatMap(({ number, stored }) => (stored ? number : [])))
     for (const voter of this.all) {
-      const key = this.#keyOf(cells.map((cellOf) => cellOf(voter, voter.place)))
-      const alike = key === undefined ? this.#empty : (this.#found.get(key) ?? [])
-      alike.push(voter)
-      if (key !== undefined) this.#found.set(key, alike)
-    }
+      const texts = cells.map((cellOf) => cellOf(voter, voter.place))
+      const key = this.#keyOf(texts)
+      if (key === undefined) {
+        this.#empty.push(voter)
+        continue
+      }
 
-    if (this.all.every(({ earlier }) => earlier === undefined)) return
-    for (const voter of this.all) {
-      const key = this.#keyOf(cells.map((cellOf) => cellOf(voter.earlier ?? voter, voter.place)))
-      if (key !== undefined) this.#earlier.set(key, this.#earlier.has(key) ? undefined : voter)
-    }
-
-    for (const [key, voter] of this.#earlier) {
-      const shown = this.#found.get(key)
-      if (voter === undefined || shown === undefined || shown.includes(voter)) continue
-      // The earlier text of this person is now that of another, so the log-in could mean either.
-      shown.push(voter)
-      this.#earlier.delete(key)
+      // A workbook can show the number 1042 as 10-42.
+      const digits = (text: string, i: number): string =>
+        this.#claims[i] !== 'birthdate' && GROUPED_NUMBER.test(text) ? text.replace(/\D/g, '') : text
+      const plain = formatted.has(list.lines[voter.place]!) ? this.#keyOf(texts.map(digits))! : key
+      for (const form of new Set([key, plain])) {
+        const alike = this.#found.get(form) ?? []
+        alike.push(voter)
+        this.#found.set(form, alike)
+      }
     }
   }
 
@@ -97,20 +91,7 @@ export class VoterIndex {
     if (key === undefined) return undefined
 
     const [person, another] = this.#found.get(key) ?? []
-    return this.#earlier.get(key) ?? (another === undefined ? person : 'several')
-  }
-
-  /**
-   * Whether `find` returned this person only because release 0.5 read other letters or digits than the list
-   * shows. The account 00042 may not belong to M00042, but 1042 and 10-42 are one number.
-   */
-  isMisread(claims: IdentityClaims, person: IndexedVoter): boolean {
-    if (this.#earlier.size === 0) return false
-
-    const claimed = this.#keyOf(this.#claims.map((claim) => readClaim(claims, claim)))
-    const shown = this.#keyOf(this.#cells.map((cellOf) => cellOf(person, person.place)))
-    const bare = (key = ''): string => key.replace(/[.,]00?$|[^\p{L}\p{N}\n]/gmu, '')
-    return bare(claimed) !== bare(shown) || this.#found.get(shown ?? '')?.length !== 1
+    return another === undefined ? person : 'several'
   }
 
   /**

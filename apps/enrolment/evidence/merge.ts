@@ -59,7 +59,6 @@ export interface MergeWarning {
     | 'files-differ'
     | 'entries-invalid'
     | 'entries-missing'
-    | 'log-in-misread'
     | 'other-group'
     | 'group-full'
     | 'ballots-needed'
@@ -169,7 +168,7 @@ export async function mergeChoices(
   const { standing, common, faults: conflicts } = resolveConflicts(held, files.length)
   const { kept, dropped } = capGroups(standing, terms)
   for (const conflict of conflicts) faults.push(conflict)
-  faults.push(...warnOfFullGroups(dropped), ...warnOfMisread(valid))
+  faults.push(...warnOfFullGroups(dropped))
   for (const [file, { registrar }] of heads.entries()) faults.push(...warnOfMissing(file, registrar, kept))
 
   const merged = {
@@ -351,17 +350,6 @@ function warnOfReplaced(registrar: string, replaced: ReadonlySet<IndexedVoter>):
   const people = [...replaced].sort((a, b) => a.place - b.place).map(({ name }) => name)
   const detail = 'it has had entries with different keys in their names. Ask them whether they enrolled again'
   return [{ code: 'entries-replaced', desk: registrar, people, detail }]
-}
-
-function warnOfMisread(entries: readonly VerifiedEntry[]): readonly MergeWarning[] {
-  const misread = new Set(entries.filter(({ isMisread }) => isMisread).map(({ person }) => person))
-  if (misread.size === 0) return []
-
-  const people = [...misread].sort((a, b) => a.place - b.place).map(({ name }) => name)
-  const detail =
-    'a log-in fits them only as release 0.5 read the workbook, such as 00042 for M00042. It counts. ' +
-    'If such accounts belong to other people, all registrars must make the roll from the list saved as CSV'
-  return [{ code: 'log-in-misread', detail, people }]
 }
 
 function warnOfFullGroups(dropped: readonly VerifiedEntry[]): readonly MergeWarning[] {

@@ -3,6 +3,7 @@
  * exchanges. A quorum of the validators has certified these facts. The server saves them in its directory, so
  * that it can restart while the network is unreachable.
  */
+
 import { join } from 'node:path'
 import * as z from 'zod'
 import type { Client } from '../../../client/index.ts'
@@ -17,7 +18,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { OfficeError, readInput, replaceFile } from '../../office/base/index.ts'
 import { requireEligible } from '../../office/importing/index.ts'
-import { nameOf } from '../../office/network/index.ts'
+import { nameOf, requireCurrent } from '../../office/network/index.ts'
 import { listPreparedExchanges } from '../entries/terms.ts'
 import { FACTS_BYTES_MAX } from '../limits.ts'
 
@@ -31,8 +32,6 @@ const FACTS = z.object({
   /** Each exchange as a Belenios election in JSON. */
   exchanges: z.array(z.string()).readonly(),
   weightScale: z.int().min(1).exactOptional(),
-  /** The server's own note of {@link refusesMisread}. Release 0.5 saved none. */
-  refusesMisread: z.boolean().exactOptional(),
 })
 
 export type ElectionFacts = Readonly<z.infer<typeof FACTS>>
@@ -46,6 +45,7 @@ export async function readFacts(
 ): Promise<ElectionFacts | undefined> {
   const election = await client.election(uuid)
   const { draft, reason } = election.record
+  requireCurrent([election.record])
 
   const cancelled = cancellationOf(election.record)
   if (cancelled !== undefined)
@@ -75,14 +75,6 @@ export async function readFacts(
       registrars: registrarsOf(election.record).map((key) => [toHex(key), nameOf(genesis, 'registrar', key)]),
     }
   )
-}
-
-/**
- * Whether the server with these saved facts refuses log-ins that fit a voter only as release 0.5 read the
- * list. It does unless that release has opened it.
- */
-export function refusesMisread(saved: ElectionFacts | undefined): boolean {
-  return saved === undefined || saved.refusesMisread === true
 }
 
 const fileIn = (directory: string): string => join(directory, 'election.json')

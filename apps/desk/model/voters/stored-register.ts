@@ -7,7 +7,7 @@
 import { existsSync } from 'node:fs'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { changeFile, csvChunks, OfficeError } from '../../../office/base/index.ts'
-import { type ListedVoter, readingsOf } from '../../../office/importing/index.ts'
+import type { ListedVoter } from '../../../office/importing/index.ts'
 import {
   type ComparedVoter,
   finderOf,
@@ -19,7 +19,7 @@ import {
 import { type ElectionFolder, type StoredList, storedRegisterPath } from '../../store/election.ts'
 import type { PublishedElection } from '../members.ts'
 
-type KeptLine = Pick<ComparedVoter, 'name' | 'id' | 'email' | 'earlier' | 'credential'>
+type KeptLine = Pick<ComparedVoter, 'name' | 'id' | 'email' | 'credential'>
 
 /**
  * Stores the register of a roll. If one is already stored, it is overwritten only if `replaces` is set.
@@ -85,7 +85,7 @@ export async function adoptIfFitting(
   const people = await readRegister(election.folder.uuid, register)
   const isOnList = (person: RegisterEntry): boolean => {
     const voter = find(person)
-    return voter !== undefined && readingsOf(voter).some((reading) => marksOf(reading) === marksOf(person))
+    return voter !== undefined && marksOf(voter) === marksOf(person)
   }
   if (voters.length === people.length && people.every(isOnList))
     await noteComparedList(election.folder, fromHex(election.acceptedRoll!)!, list, true)

@@ -3,14 +3,13 @@
  * voter, and which are unclear. If a correction has ruled out paper ballots, it asks when the voters voted.
  */
 
-import type { Html, TranslatableMessage } from '../../../office/base/index.ts'
+import type { Html } from '../../../office/base/index.ts'
 import type { VoterList } from '../../../office/importing/index.ts'
 import {
   labelOf,
   type MatchOptions,
   matchColumns,
   matchPaperList,
-  readingWarnings,
   type UnmatchedReason,
 } from '../../../office/register/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -26,7 +25,6 @@ import { versionOf } from '../../store/json-file.ts'
 import { type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { countedLines, details, facts, heading, type PageContent, paragraph } from '../frame/components.ts'
-import { drawMessage } from '../frame/errors.ts'
 import { electionFileForm, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
 import { answerButtons, paragraphs, submitRow } from '../frame/patterns.ts'
@@ -49,7 +47,6 @@ interface Matches {
   readonly voters: readonly RegisteredVoter[]
   /** The lines that do not clearly identify one voter. `name` includes the voter number or address. */
   readonly unclear: readonly { readonly name: string; readonly doubt: UnmatchedReason }[]
-  readonly warnings: readonly TranslatableMessage[]
 }
 
 function chooseMatchOptions({ layout }: VoterList): MatchOptions {
@@ -77,7 +74,7 @@ function matchLines(electorate: DeskElectorate, list: VoterList): Matches {
     if ('voter' in row) voters.add(row.voter)
     else unclear.push({ name: labelOf(row.written), doubt: row.doubt })
   }
-  return { voters: [...voters], unclear, warnings: readingWarnings(rows) }
+  return { voters: [...voters], unclear }
 }
 
 function describeDoubt({ paper: t }: LocalTexts, { name, doubt }: Matches['unclear'][number]): string {
@@ -145,7 +142,7 @@ export async function showPreview(
   const isTicked = tickedIn(paper, copiesAmong(recordsOf(snapshot)))
   const starts = await loadStartTimes(request, election, paper)
   const periods = periodsOf(election, starts)
-  const { voters, unclear, warnings } = matchLines(electorate, current.ready)
+  const { voters, unclear } = matchLines(electorate, current.ready)
   const added = voters.filter((voter) => !isTicked(voter))
   const count = voters.length - added.length
 
@@ -162,7 +159,6 @@ export async function showPreview(
       ],
     ]),
     paragraphs(describeRows(texts, current.ready.layout)),
-    warnings.map((warning) => drawMessage(texts, warning)),
     unclear.length > 0 && paragraph(t.unclearStory),
     electionForm('paper', uuid, [
       hidden('seen', versionOf([offered, starts])),

@@ -79,10 +79,7 @@ export async function encodeWorkbook(
 const STRINGS = 'xl/sharedStrings.xml'
 const INSIDE_ESCAPE = /(?<=_)(?=x[\dA-Fa-f]{4}_)/
 
-/**
- * Splits a text such as `_x0041_` into two runs, so that it is not read as the escape for "A". The usual way
- * is to escape the underscore, but release 0.5 would then read another text from a sealed register.
- */
+/** Splits a text such as `_x0041_` into two runs, so that no release reads it as the escape for "A". */
 function splitEscapes(file: Uint8Array): Uint8Array {
   const strings = new TextDecoder().decode(
     unzipSync(file, { filter: ({ name }) => name === STRINGS })[STRINGS],

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto'
 import type { Separator } from '../../importing/tables/delimited.ts'
 import { asciiDigits } from '../../importing/tables/numbers.ts'
 import type { TableFile } from '../../importing/tables/read.ts'
-import { rowsAs, type TableRow, type TableSheet, unclearText } from '../../importing/tables/table.ts'
+import { type TableRow, type TableSheet, unclearText } from '../../importing/tables/table.ts'
 import { layOutTable } from './layout.ts'
 import { proposeColumns } from './proposal/propose.ts'
 import { warnOfSecondHeading } from './proposal/row-warnings.ts'
@@ -25,7 +25,10 @@ export function readBallotSheet(file: SheetFile, options: RankingOptions): FileR
   const { mapping: stated } = options
   const shown = chooseSheet(file, options.sheet ?? stated?.sheet)
   // A format can round places and points.
-  const sheet = { ...shown, rows: rowsAs('stored', shown.rows).map(withAsciiNumbers) }
+  const sheet = {
+    ...shown,
+    rows: shown.rows.map((row) => withAsciiNumbers({ ...row, cells: row.stored ?? row.cells })),
+  }
 
   const fileHash = createHash('sha256').update(file.bytes).digest('hex')
   // Another sheet of the same workbook has other rows, too.

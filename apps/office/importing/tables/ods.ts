@@ -1,5 +1,4 @@
 /** Reads the sheets of an OpenDocument spreadsheet from its `content.xml`. */
-import { formatEarlierNumber } from './legacy-cells.ts'
 import { numberCell, plainNumber } from './numbers.ts'
 import { SheetBuilder, type TableCell, type TableSheet } from './table.ts'
 import { readXml } from './xml.ts'
@@ -50,7 +49,7 @@ export function readOds(content: Uint8Array): readonly TableSheet[] {
       else if (tag === 'table-cell' || tag === 'covered-table-cell') {
         const times = Number(cell?.['table:number-columns-repeated'] ?? 1)
         const content = convertCell(cell ?? {}, paragraphs)
-        // A hidden sheet is not skipped, because an election of release 0.5 may rely on it.
+        // A hidden sheet is not skipped, because a running election may rely on it.
         const isHidden = isSheetHidden && content.text !== ''
         cells.push({ content: isHidden ? { ...content, fault: 'hidden' } : content, times })
         cell = undefined
@@ -101,10 +100,9 @@ function convertCell(cell: Attributes, paragraphs: readonly string[]): TableCell
   }
 
   if (NUMBER_TYPES.includes(type) && value && Number.isFinite(Number(value))) {
-    const earlier = formatEarlierNumber(type, value, shown).trim()
     // Some programs write no text, and a narrow cell shows only ###.
     const isPlain = paragraphs.length === 0 || /^#+$/.test(text)
-    return { ...numberCell(Number(value), isPlain ? plainNumber(Number(value)) : text), earlier }
+    return numberCell(Number(value), isPlain ? plainNumber(Number(value)) : text)
   }
 
   const stored = cell['office:string-value']?.trim()
@@ -112,18 +110,18 @@ function convertCell(cell: Attributes, paragraphs: readonly string[]): TableCell
     return stored && !text.replace(/\s/g, '').includes(stored.replace(/\s/g, ''))
       ? { text, fault: 'ambiguous' }
       : { text }
-  if (stored !== undefined) return { text: stored, earlier: '' }
+  if (stored !== undefined) return { text: stored }
   return cell['table:formula'] === undefined ? { text } : { text, fault: 'formula' }
 }
 
 /** Writes a date in the form of ISO 8601, with its time of day only if the cell shows one. */
 function convertDate(stored: string, shown: string): TableCell {
-  const earlier = stored.replace(/T00:00:00$/, '').replace('T', ' ')
+  const whole = stored.replace(/T00:00:00$/, '').replace('T', ' ')
   const [, day, time = '00:00:00'] = /^(\d{4}-\d\d-\d\d)(?:T(.+))?$/.exec(stored) ?? []
   const numbers = shown.match(/\d+/g)?.length
-  if (day === undefined || numbers === undefined) return { text: earlier }
-  if (/\d:\d/.test(shown)) return { text: `${day} ${time}`, earlier }
-  return { text: numbers <= 3 ? day : earlier, earlier }
+  if (day === undefined || numbers === undefined) return { text: whole }
+  if (/\d:\d/.test(shown)) return { text: `${day} ${time}` }
+  return { text: numbers <= 3 ? day : whole }
 }
 
 const NUMBER_TYPES = ['float', 'percentage', 'currency']

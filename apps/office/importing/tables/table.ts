@@ -17,8 +17,6 @@ export interface TableCell {
   readonly text: string
   /** The value without its format, such as 2.5 for a cell that shows "3 votes". By default, `text`. */
   readonly stored?: string
-  /** The text that release 0.5 read (`legacy-cells.ts`). By default, `text`. */
-  readonly earlier?: string
   readonly fault?: keyof typeof FAULTS
 }
 
@@ -58,8 +56,6 @@ export interface TableRow {
   readonly cells: readonly string[]
   /** The cells without their formats, if any differs. Calculate only with these. */
   readonly stored?: readonly string[]
-  /** The cells as release 0.5 read them, if any differs. */
-  readonly earlier?: readonly string[]
   /** Whether the row is hidden in the spreadsheet program, either by a filter or by hand. */
   readonly isHidden?: boolean
 }
@@ -71,11 +67,6 @@ export interface TableSheet {
   readonly rows: readonly TableRow[]
   /** The cells with a fault, also in rows that seem empty. The caller knows which of them matter. */
   readonly unclear?: readonly UnclearCell[]
-}
-
-/** Returns the rows with another reading of their cells. */
-export function rowsAs(reading: 'stored' | 'earlier', rows: readonly TableRow[]): readonly TableRow[] {
-  return rows.map((row) => (row[reading] === undefined ? row : { ...row, cells: row[reading] }))
 }
 
 /** Returns the rows that begin with # or //. If all do, it is part of their ids, and none is returned. */
@@ -122,8 +113,8 @@ export class SheetBuilder {
   /** Sets a cell of the current row. `column` counts from 0. */
   set(column: number, cell: TableCell): void {
     if (++this.#count > CELLS_MAX) throw new TooManyCellsError(`a sheet has more than ${CELLS_MAX} cells`)
-    const { text, stored = '', earlier = '', fault } = cell
-    const length = Math.max(text.length, stored.length, earlier.length)
+    const { text, stored = '', fault } = cell
+    const length = Math.max(text.length, stored.length)
     if (length > CELL_LENGTH_MAX)
       throw new TooManyCellsError(`a cell has more than ${CELL_LENGTH_MAX} characters`)
 
@@ -147,15 +138,9 @@ export class SheetBuilder {
       if (this.#rows.length >= ROWS_MAX) throw new TooManyCellsError(`a sheet has more than ${ROWS_MAX} rows`)
       this.#take(ROW_CELLS)
       const cells = this.#cells.map((cell) => cell?.text ?? '')
-      const stored = this.#reading('stored')
-      const earlier = this.#reading('earlier')
-      this.#rows.push({
-        number,
-        cells,
-        ...(stored && { stored }),
-        ...(earlier && { earlier }),
-        ...(isHidden && { isHidden }),
-      })
+      const differs = this.#cells.some((cell) => cell?.stored !== undefined && cell.stored !== cell.text)
+      const stored = differs && this.#cells.map((cell) => cell?.stored ?? cell?.text ?? '')
+      this.#rows.push({ number, cells, ...(stored && { stored }), ...(isHidden && { isHidden }) })
     }
     this.#cells = []
   }
@@ -167,11 +152,6 @@ export class SheetBuilder {
     this.#faults = []
     this.#count = 0
     return { name, rows: this.#rows.splice(0), ...(unclear.length > 0 && { unclear }) }
-  }
-
-  #reading(kind: 'stored' | 'earlier'): readonly string[] | undefined {
-    if (this.#cells.every((cell) => cell?.[kind] === undefined || cell[kind] === cell.text)) return undefined
-    return this.#cells.map((cell) => cell?.[kind] ?? cell?.text ?? '')
   }
 
   #take(cells: number): void {

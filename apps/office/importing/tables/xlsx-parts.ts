@@ -10,8 +10,6 @@ export interface XlsxParts {
   readonly styles: Uint8Array | undefined
   /** Whether dates count from 1904. */
   readonly is1904: boolean
-  /** The same, as release 0.5 read it (`legacy-cells.ts`). */
-  readonly was1904: boolean
   /** Whether the file asks Excel to calculate all formulas when it is opened. */
   readonly isUncalculated: boolean
 }
@@ -27,13 +25,13 @@ export function findXlsxParts(archive: WorkbookZip): XlsxParts | undefined {
   const relations = readRelations(archive, path)
   const names = new Map<string, string>()
   // Excel adds a second `workbookPr` from another namespace, which says nothing about dates.
-  const from1904: boolean[] = []
+  let is1904 = false
   let root: string | undefined
   let isUncalculated = false
   readXml(main, {
     open: (tag, attributes) => {
       root ??= tag
-      if (tag === 'workbookPr') from1904.push(isTrue(attributes.date1904))
+      if (tag === 'workbookPr') is1904 ||= isTrue(attributes.date1904)
       if (tag === 'calcPr') isUncalculated = isTrue(attributes.fullCalcOnLoad)
       if (tag !== 'sheet' || (attributes.state ?? 'visible') !== 'visible') return
       const id = Object.entries(attributes).find(([name]) => name.endsWith(':id'))?.[1]
@@ -55,9 +53,7 @@ export function findXlsxParts(archive: WorkbookZip): XlsxParts | undefined {
       `the workbook is damaged: its sheet "${name}" is missing; export it again`,
     )
   })
-  const is1904 = from1904.includes(true)
-  const was1904 = from1904.at(-1) === true
-  return { sheets, strings, styles, is1904, was1904, isUncalculated }
+  return { sheets, strings, styles, is1904, isUncalculated }
 }
 
 type Relations = ReadonlyMap<string, { readonly type: string; readonly target: string }>

@@ -1,7 +1,6 @@
 /** Reads the cells of an .xlsx file. */
 import { FORMATS_MAX } from '../../base/limits.ts'
 import { type CellFormat, createCellFormat, FORMAT_LENGTH_MAX } from './formats.ts'
-import { createEarlierFormat, formatEarlierDate } from './legacy-cells.ts'
 import { isoToDays } from './numbers.ts'
 import { cellName, SheetBuilder, type TableCell, type TableSheet } from './table.ts'
 import { UnreadableWorkbookError } from './workbook-zip.ts'
@@ -21,11 +20,7 @@ export function readXlsx(book: XlsxParts): readonly TableSheet[] {
 /** A workbook, with the tables to which its cells refer by index. */
 interface Tables extends XlsxParts {
   readonly texts: readonly Runs[]
-  readonly styleOf: (index: number) => Style
-}
-
-interface Style extends CellFormat {
-  readonly earlier: (value: number) => string
+  readonly styleOf: (index: number) => CellFormat
 }
 
 /** A text as the file has it. It has several runs if its letters have different fonts. */
@@ -81,7 +76,7 @@ function readStrings(part: Uint8Array | undefined): readonly Runs[] {
   return strings
 }
 
-function readStyles({ styles: part, is1904, was1904 }: XlsxParts): Tables['styleOf'] {
+function readStyles({ styles: part, is1904 }: XlsxParts): Tables['styleOf'] {
   const codes = new Map<number, string>()
   const ids: number[] = []
   let list: string | undefined
@@ -98,15 +93,11 @@ function readStyles({ styles: part, is1904, was1904 }: XlsxParts): Tables['style
       },
     })
 
-  const styles = new Map<string | number, Style>()
+  const styles = new Map<string | number, CellFormat>()
   return (index) => {
     const id = ids[index] ?? 0
     const code = codes.get(id)
-    if (!styles.has(code ?? id))
-      styles.set(code ?? id, {
-        ...createCellFormat(id, code, is1904),
-        earlier: createEarlierFormat(id, code, was1904),
-      })
+    if (!styles.has(code ?? id)) styles.set(code ?? id, createCellFormat(id, code, is1904))
     if (styles.size <= FORMATS_MAX) return styles.get(code ?? id)!
     throw new UnreadableWorkbookError(
       `it has more than ${FORMATS_MAX} number formats; save the list as "CSV UTF-8"`,
@@ -216,7 +207,7 @@ function convertCell(
   if (value === '' && inline === '') return { text: '' }
 
   const style = styleOf(written.style)
-  if (inline !== '') return convertText(inline, style, value)
+  if (inline !== '') return convertText(inline, style)
   if (type === 's') {
     const runs = texts[Number(value)]
     return runs === undefined ? undefined : convertText(runs, style)
@@ -226,30 +217,25 @@ function convertCell(
 
   const number = type === 'd' ? isoToDays(value, is1904) : type === 'n' ? Number(value) : Number.NaN
   if (!Number.isFinite(number)) return convertText([value], style)
-  if (type === 'n') return withEarlier(style.number(number), style.earlier(number))
-  const earlier = formatEarlierDate(value)
-  return style.isDate ? withEarlier(convertIsoDate(value, style, is1904), earlier) : { text: earlier }
+  if (type === 'n') return style.number(number)
+  return style.isDate
+    ? convertIsoDate(value, style, is1904)
+    : { text: value.replace(/T00:00:00(?:\.0+)?Z?$/, '') }
 }
 
 /**
  * Shows a date or time in the form of ISO 8601 as Excel does. LibreOffice takes a time without a day for a
  * text, and cuts off the fraction of a second that Excel rounds.
  */
-function convertIsoDate(iso: string, style: Style, is1904: boolean): TableCell {
+function convertIsoDate(iso: string, style: CellFormat, is1904: boolean): TableCell {
   const cell = style.number(isoToDays(iso, is1904), true)
   const cut = style.number(isoToDays(iso.replace(/\.\d+/, ''), is1904), true)
   const hasDay = /^\d{4}-/.test(iso)
   return hasDay && cut.text === cell.text ? cell : { ...cell, fault: 'ambiguous' }
 }
 
-/** `copy` is a `v` element beside an inline text. Excel ignores it, but release 0.5 read both. */
-function convertText(runs: Runs, style: Style, copy = ''): TableCell {
-  if (typeof runs === 'string') return withEarlier(style.text(runs), copy + runs)
-  return withEarlier(style.text(runs.map(decodeEscapes).join('').trim()), copy + runs.join('').trim())
-}
-
-function withEarlier(cell: TableCell, earlier: string): TableCell {
-  return earlier === cell.text ? cell : { ...cell, earlier }
+function convertText(runs: Runs, style: CellFormat): TableCell {
+  return style.text(typeof runs === 'string' ? runs : runs.map(decodeEscapes).join('').trim())
 }
 
 /** Whether a cell has no reference, or a valid one such as `AB12` that names this row. */

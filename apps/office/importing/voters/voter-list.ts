@@ -3,12 +3,10 @@
  * (`layout.ts`), and this module reads each row strictly by that mapping.
  */
 import { createHash } from 'node:crypto'
-import { isDeepStrictEqual } from 'node:util'
 import { type CodedError, ok, present, type Result, refuse, shell } from '../../../../core/base/index.ts'
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
 import { problemLine } from '../../base/diagnostics/problem.ts'
 import { ambiguousListError } from '../../base/files/ambiguous-list.ts'
-import { toEarlierSheet } from '../tables/legacy-cells.ts'
 import { optionValue } from '../tables/mapping.ts'
 import { expandExponent, hasAmbiguousSign, wholeNumberIn } from '../tables/numbers.ts'
 import { readList, type TableFileRejection } from '../tables/read.ts'
@@ -37,10 +35,8 @@ export interface ListedVoter {
   readonly email?: string
   /** The cells of all other columns, in the order of {@link VoterList.otherColumns}. */
   readonly others?: readonly string[]
-  /**
-   * The voter as release 0.5 read them from a workbook, if that differs (`importing/tables/legacy-cells.ts`).
-   */
-  readonly earlier?: Omit<ListedVoter, 'weight'>
+  /** The voter's number without the signs that a workbook's format adds, such as 42 for M42. */
+  readonly digits?: string
 }
 
 export interface VoterOptions extends MappingOptions {
@@ -104,21 +100,13 @@ export function readVoterList(
   const cells = readCells(bytes, options)
   if (!cells.ok) return cells
 
-  const read = (source: FileCells, isByWords: boolean): Result<VoterList, VoterListRejection> => {
-    const layout = findLayout(source, options, isByWords)
+  const read = (byWords: boolean): Result<VoterList, VoterListRejection> => {
+    const layout = findLayout(cells.value, options, byWords)
     return layout.ok ? extractVoters(layout.value, options) : layout
   }
-
-  if (options.isByWords ?? (options.isInUse && options.mapping === undefined)) {
-    const shown = read(cells.value, true)
-    if (shown.ok) return shown
-    // A running election must go on with every list that release 0.5 accepted.
-    const earlier = options.isInUse
-      ? read({ ...cells.value, sheets: cells.value.sheets.map(toEarlierSheet) }, true)
-      : shown
-    if (earlier.ok) return earlier
-  }
-  return read(cells.value, false)
+  const isByWords = options.isByWords ?? (options.isInUse && options.mapping === undefined)
+  const list = isByWords ? read(true) : undefined
+  return list?.ok ? list : read(false)
 }
 
 /** Returns the mapping and its warnings without reading the voters, so that the user can correct it first. */
@@ -197,10 +185,10 @@ function extractVoters(
         `line ${row.number}: ${voter.error.detail}${skipAdvice([row.number])}${orAddColumn}`,
       )
     }
-
-    const earlier = row.earlier && extractVoter(row.earlier, columns, votes)
-    const differs = earlier?.ok && !isDeepStrictEqual(earlier.value, voter.value)
-    voters.push(differs ? { ...voter.value, earlier: earlier.value } : voter.value)
+    const column = columns.id ?? columns.name[0]!
+    const shown = row.cells[column] ?? ''
+    const digits = (row.stored?.[column] ?? shown) === shown ? shown : shown.replace(/\D/g, '')
+    voters.push(digits === shown ? voter.value : { ...voter.value, digits })
   }
 
   const fault = checkLimits(voters, scale)

@@ -7,13 +7,12 @@ const WHOLE = /^(?:\d+|\d+(?:,\d\d)*(?:[\s.,'’٬]\d{3})+)$/
 
 /**
  * Returns a sheet whose whole numbers have the digits 0 to 9, no thousands separators and no zero decimals.
- * Leading zeros stay. So do typed texts, and all other cells that release 0.5 read as shown.
+ * Leading zeros stay. So do typed texts.
  */
 export function withPlainNumbers(sheet: TableSheet): TableSheet {
   const rows = sheet.rows.map((row) => {
-    const { cells, stored, earlier } = row
-    if (stored === undefined || earlier === undefined) return row
-    return { ...row, cells: cells.map((text, i) => (text === earlier[i] ? text : plain(text, stored[i]!))) }
+    const { cells, stored } = row
+    return stored ? { ...row, cells: cells.map((text, i) => plain(text, stored[i]!)) } : row
   })
   return { ...sheet, rows }
 }

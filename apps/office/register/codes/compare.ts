@@ -11,13 +11,7 @@ import type { FlatRoll, RollEntry } from '../../../../core/election/index.ts'
 import type { ExchangeTerms } from '../../../../core/election/internal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { PAPER_ERRORS_MAX } from '../../base/limits.ts'
-import {
-  indexByReadings,
-  type ListedPerson,
-  PersonDirectory,
-  personKey,
-  readingsOf,
-} from '../../importing/voters/directory.ts'
+import { type ListedPerson, PersonDirectory, personKey } from '../../importing/voters/directory.ts'
 import { nameKey } from '../../importing/voters/names.ts'
 import type { ListedVoter } from '../../importing/voters/voter-list.ts'
 import type { RegisterEntry } from './register.ts'
@@ -162,10 +156,8 @@ export function cellsOf({
   id = '',
   email = '',
   others = [],
-  earlier,
 }: ListedPerson & Pick<ListedVoter, 'others'>): readonly string[] {
-  const keys = [name, id, email, ...others].map(nameKey).filter((key) => key !== '')
-  return earlier === undefined ? keys : [...keys, ...cellsOf(earlier)]
+  return [name, id, email, ...others].map(nameKey).filter((key) => key !== '')
 }
 
 /**
@@ -216,7 +208,7 @@ export function finderOf<T extends ListedPerson>(
   list: readonly T[],
   known?: PersonDirectory<T>,
 ): (person: ListedPerson) => T | undefined {
-  const exact = indexByReadings(list, personKey)
+  const exact = new Map(list.map((person) => [personKey(person), person]))
   let directory = known
   return (person) => {
     const same = exact.get(personKey(person))
@@ -224,9 +216,7 @@ export function finderOf<T extends ListedPerson>(
     // Built only if needed, because it takes seconds for a long list.
     directory ??= new PersonDirectory(list)
     const match = directory.find(person)
-    return typeof match === 'object' && readingsOf(match).some((reading) => isSamePerson(person, reading))
-      ? match
-      : undefined
+    return typeof match === 'object' && isSamePerson(person, match) ? match : undefined
   }
 }
 

@@ -17,6 +17,7 @@ import { readList } from '../../importing/tables/read.ts'
 import type { TableRow, TableSheet } from '../../importing/tables/table.ts'
 import type { ListedPerson } from '../../importing/voters/directory.ts'
 import { cleanName, voterNameError } from '../../importing/voters/names.ts'
+import { withPlainNumbers } from '../../importing/voters/whole-numbers.ts'
 import { SPARE_CODES_FILE } from './spare-lines.ts'
 import { credentialsOf, proofsOf, type ReadEntry, unreadLineError, unreadText } from './unread.ts'
 
@@ -72,7 +73,7 @@ export function convertHolders<T>(
 ): Result<readonly T[], CredentialsRefusal> {
   if (!list.ok) return refuse('credentials-invalid', list.error.detail)
 
-  const { rows, heading, nameAt, credentialAt } = findLayout(list.value.sheets)
+  const { rows, heading, nameAt, credentialAt } = findLayout(list.value.sheets.map(withPlainNumbers))
   const findColumn = (kind: 'id' | 'email'): number =>
     heading.findIndex((cell, i) => i !== nameAt && i !== credentialAt && kindOf(cell) === kind)
   const id = findColumn('id')
@@ -82,8 +83,7 @@ export function convertHolders<T>(
   const holders: T[] = []
   const read: ReadEntry[] = []
   const width = Math.max(heading.length, credentialAt + 1)
-  // Seals and fingerprints cover name, number and address, so every release must read these alike.
-  for (const { number, cells: shown, earlier: cells = shown } of rows) {
+  for (const { number, cells } of rows) {
     if (cells.slice(width).some(hasCredential)) return refuse('credentials-invalid', unreadText(number))
     const credential = cells[credentialAt] ?? ''
     const text = cells.join()
@@ -104,7 +104,7 @@ export function convertHolders<T>(
       ...(id >= 0 && cells[id] !== undefined && { id: cells[id] }),
       ...(email >= 0 && cells[email] !== undefined && { email: cells[email] }),
     }
-    holders.push(convert(holder, { heading, cells: shown }))
+    holders.push(convert(holder, { heading, cells }))
   }
 
   // If a row has no credential, skip the check for missed rows. The caller reports that row with its line

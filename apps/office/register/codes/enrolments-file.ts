@@ -5,6 +5,7 @@
  * A file of entries is CSV, a JSON array, or one JSON object per line. It may be several voters' files joined
  * together.
  */
+
 import * as z from 'zod'
 import {
   type CodedError,
@@ -27,8 +28,8 @@ import {
 import { readTextBytes } from '../../base/files/decode-text.ts'
 import { headingKey, kindOf } from '../../importing/tables/headings.ts'
 import { readList } from '../../importing/tables/read.ts'
-import { rowsAs } from '../../importing/tables/table.ts'
 import { cleanName, voterNameError } from '../../importing/voters/names.ts'
+import { withPlainNumbers } from '../../importing/voters/whole-numbers.ts'
 import { credentialsOf, unreadLineError } from './unread.ts'
 
 /** An entry and its position in the file. `enrolment` is undefined if the entry is malformed. */
@@ -127,8 +128,7 @@ function parseListEntries(bytes: Uint8Array): ReturnType<typeof readEnrolments> 
   const list = readList(bytes)
   if (!list.ok) return refuse('enrolments-invalid', list.error.detail)
 
-  // An entry's proof covers its name, so every release must read it alike.
-  const rows = rowsAs('earlier', list.value.sheets[0]?.rows ?? [])
+  const rows = list.value.sheets.map(withPlainNumbers)[0]?.rows ?? []
   const first = rows.findIndex(({ cells }) => credentialsOf(cells.join()).length > 0)
   // Look for the header row only above the first entry. A header row further down was pasted in with one
   // voter's file, and does not describe the other rows.

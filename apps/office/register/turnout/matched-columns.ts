@@ -6,7 +6,6 @@
 import { fromHex } from '../../../../core/base/index.ts'
 import { isPaperCode } from '../../../../core/election/index.ts'
 import { ADDRESS_ROLES } from '../../importing/voters/addresses/address-roles.ts'
-import { joinName } from '../../importing/voters/columns.ts'
 import type { ColumnMatch, VoterListLayout } from '../../importing/voters/layout.ts'
 import { unorderedKey } from '../../importing/voters/names.ts'
 import { isFilled, valueKey } from '../../importing/voters/values.ts'
@@ -43,14 +42,9 @@ export function matchColumns(
   if (isDeskFile(layout)) return { ...layout, matches: headings.map(() => 'identifies') }
 
   const rowsAt = new Map(rows.map((row) => [row.number, row]))
-  const matched = matchPaperList(list, electorate, options).flatMap((row) => {
-    if (!('voter' in row)) return []
-    const { cells, earlier = cells } = rowsAt.get(row.line)!
-    // A register can know the voter as release 0.5 read the workbook.
-    return [
-      { cells: row.written.name === joinName(cells, layout.columns) ? cells : earlier, voter: row.voter },
-    ]
-  })
+  const matched = matchPaperList(list, electorate, options).flatMap((row) =>
+    'voter' in row ? [{ cells: rowsAt.get(row.line)!.cells, voter: row.voter }] : [],
+  )
   // If no row names a voter, nothing can be compared, and no voter is struck off.
   const isUnknown =
     matched.length === 0 && !list.voters.some(({ name }) => isCredential(name) || isPaperCode(name))

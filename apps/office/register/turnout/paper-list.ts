@@ -7,14 +7,13 @@
  * their rows, so a number never overrules a name unless the clerk has named its column.
  */
 import { fromHex, memoize } from '../../../../core/base/index.ts'
-import { someOf, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { mayNumberRows } from '../../importing/tables/headings.ts'
 import type { TableRow } from '../../importing/tables/table.ts'
 import { joinName } from '../../importing/voters/columns.ts'
-import { type ListedPerson, personKey, readingsOf } from '../../importing/voters/directory.ts'
+import type { ListedPerson } from '../../importing/voters/directory.ts'
 import { nameKey, numberKey, unorderedKey } from '../../importing/voters/names.ts'
 import type { ListedVoter, VoterList } from '../../importing/voters/voter-list.ts'
-import { finderOf, labelOf } from '../codes/compare.ts'
+import { finderOf } from '../codes/compare.ts'
 import { CREDENTIAL_BYTES } from '../codes/register.ts'
 import { createKeySearch } from './key-search.ts'
 
@@ -66,7 +65,7 @@ export function electorateWithMissing<T extends ListedPerson>(
   // only in their voter number.
   const marksOf = ({ id, email }: ListedPerson): string => keysOf([id, email]).join('\n')
   const isSame = (person: ListedPerson, voter: ListedVoter | undefined): boolean =>
-    voter !== undefined && readingsOf(voter).some((variant) => marksOf(person) === marksOf(variant))
+    voter !== undefined && marksOf(person) === marksOf(voter)
   const matchedVoters = new Set(registered.filter((person) => isSame(person, find(person))).map(find))
   return { people: registered, absent: missing.filter((voter) => !matchedVoters.has(voter)) }
 }
@@ -95,8 +94,6 @@ type Meaning<T> = { readonly voter: T } | { readonly doubt: UnmatchedReason; rea
 export type PaperRow<T> = {
   readonly line: number
   readonly written: ListedPerson
-  /** The reading of a matched row that was not used, if the workbook shows it or it fits another voter. */
-  readonly rival?: ListedPerson
 } & Meaning<T>
 
 /**
@@ -131,15 +128,13 @@ export function matchPaperList<T extends RegisteredPerson>(
   }
 
   const { voters, nameHeading } = namedRows(list, index)
-  const reading = chooseReading(voters, index)
-  const unnumbered = withoutRowNumbers(reading, index, options)
+  const unnumbered = withoutRowNumbers(voters, index, options)
   // A desk's file has no row numbers, and its other columns are in no register.
   const rivals = list.otherColumns.includes('credential')
     ? []
-    : findRivalNames(reading, nameHeading, index, options)
+    : findRivalNames(voters, nameHeading, index, options)
 
-  const rows = reading.map((written, i): PaperRow<T> => {
-    const shown = voters[i]!
+  const rows = voters.map((written, i): PaperRow<T> => {
     const row = { line: list.lines[i]!, written, ...matchRow(written, index, options, mayLook) }
     if (!('voter' in row)) return row
 
@@ -153,15 +148,7 @@ export function matchPaperList<T extends RegisteredPerson>(
       )
     if (names.length > 0 && ![...names, names.join(' ')].some(confirms))
       return { line: row.line, written, doubt: 'unknown', owner: row.voter }
-
-    const cell = formattedCell(written, row.voter.listed)
-    if (cell !== undefined) return { ...row, rival: { name: cell } }
-    if (shown.earlier === undefined) return row
-    if (personKey(written) !== personKey(shown)) return { ...row, rival: shown }
-    const earlierMeaning = matchRow(shown.earlier, index, options, mayLook)
-    return 'voter' in earlierMeaning && earlierMeaning.voter !== row.voter
-      ? { ...row, rival: shown.earlier }
-      : row
+    return row
   })
 
   const matchedVoters = new Set(rows.flatMap((row) => ('voter' in row ? [row.voter] : [])))
@@ -192,11 +179,10 @@ function namedRows<T>(
   if (!isGuessed || voters.some((row) => !row.id || byName(row.name).length > 0))
     return { voters, nameHeading: headings[columns.name[0]!] ?? '' }
 
-  const numbered = <R extends Omit<ListedVoter, 'weight'>>(row: R): R => ({
+  const numbered = (row: ListedVoter): ListedVoter => ({
     ...row,
     name: row.id ?? row.name,
     others: [row.name, ...(row.others ?? [])],
-    ...(row.earlier && { earlier: numbered(row.earlier) }),
   })
   return { voters: voters.map(numbered), nameHeading: headings[id]! }
 }
@@ -265,40 +251,6 @@ function findRivalNames<T>(
   return table.map((cells) => cells.filter((cell, at) => differ[at] && cell !== ''))
 }
 
-/** Returns a warning about the rows with two readings, if any. A register does not say which release made it. */
-export function readingWarnings<T>(rows: readonly PaperRow<T>[]): readonly TranslatableMessage[] {
-  const pairs = rows.flatMap(({ written, rival }) =>
-    rival === undefined ? [] : [{ used: labelOf(written), other: labelOf(rival) }],
-  )
-  if (pairs.length === 0) return []
-  return [(t) => t.list.twoReadings({ readings: someOf(t, pairs, (pair) => t.list.reading(pair)) })]
-}
-
-/**
- * Returns a station's voters as release 0.5 read them, if the registers know the texts that differ only in
- * that form. One known F42 shows that an unknown F43 does not mean the voter 43.
- */
-function chooseReading<T>(shown: readonly ListedVoter[], { byAny }: Index<T>): readonly ListedVoter[] {
-  if (shown.every(({ earlier }) => earlier === undefined)) return shown
-  const earlier = shown.map((voter) => ({ ...(voter.earlier ?? voter), weight: voter.weight }))
-  const isKnown = (reading: readonly ListedVoter[]): boolean =>
-    (['name', 'id', 'email'] as const).some((field) =>
-      reading.some(
-        (voter, i) => shown[i]![field] !== earlier[i]![field] && byAny(voter[field] ?? '').length > 0,
-      ),
-    )
-  return isKnown(earlier) && !isKnown(shown) ? earlier : shown
-}
-
-/** Returns the voter's cell in another column, such as M00042, that a row has only as release 0.5 read it. */
-function formattedCell({ name, id }: ListedPerson, listed: ListedVoter | undefined): string | undefined {
-  if (listed?.earlier?.others === undefined) return undefined
-  const { others = [] } = listed
-  const shown = keysOf([listed.name, listed.id, listed.email, ...others])
-  const keys = keysOf([name, id]).filter((key) => !shown.includes(key))
-  return others[listed.earlier.others.findIndex((text) => keys.includes(nameKey(text)))]
-}
-
 /** A person and their details from the register and the list of voters, normalised with `nameKey`. */
 interface Candidate<T> {
   readonly person: ListedPerson
@@ -310,7 +262,7 @@ interface Candidate<T> {
   readonly ids: readonly string[]
   readonly emails: readonly string[]
   readonly cells: readonly string[]
-  readonly earlier: ListedPerson | undefined
+  readonly digits: string | undefined
 }
 
 type Lookup<T> = (text: string) => readonly Candidate<T>[]
@@ -343,8 +295,8 @@ function buildIndex<T extends RegisteredPerson>({ people, absent }: PaperElector
       unordered: keysOf([person.name, listed?.name], unorderedKey),
       ids: keysOf([person.id, listed?.id]),
       emails: keysOf([person.email, listed?.email]),
-      cells: keysOf([...(listed?.others ?? []), ...(listed?.earlier?.others ?? [])]),
-      earlier: listed?.earlier,
+      cells: keysOf(listed?.others ?? []),
+      digits: listed?.digits,
     }
   }
   const candidates: Candidate<T>[] = new Array(people.length + absent.length)
@@ -380,9 +332,9 @@ function buildIndex<T extends RegisteredPerson>({ people, absent }: PaperElector
     ),
     byNamePart: lookupBy(({ unordered }) => unordered.join(' ').match(/(?<!\S)\p{L}\S+/gu) ?? []),
     byCell: lookupBy(({ cells }) => cells, nameKey, search),
-    byNumber: lookupBy(({ names, ids, earlier }) => [
+    byNumber: lookupBy(({ names, ids, digits }) => [
       ...[...names, ...ids].filter((key) => !/^\d+$|\p{L}/u.test(key)).map(numberKey),
-      ...(earlier ? keysOf([earlier.name, earlier.id]) : []),
+      ...keysOf([digits]),
     ]),
   }
 }

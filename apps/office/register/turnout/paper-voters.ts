@@ -14,8 +14,6 @@
  */
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { isPaperCode } from '../../../../core/election/index.ts'
-import { textOf } from '../../base/diagnostics/message.ts'
-import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { OfficeError } from '../../base/error.ts'
 import { PAPER_ERRORS_MAX } from '../../base/limits.ts'
 import { optionValue } from '../../importing/tables/mapping.ts'
@@ -41,7 +39,6 @@ import {
   type PaperElectorate,
   type PaperRow,
   type RegisteredPerson,
-  readingWarnings,
   type UnmatchedReason,
 } from './paper-list.ts'
 import { readPeople } from './registered-list.ts'
@@ -165,12 +162,10 @@ export function findPaperVoters(
   list: VotersFile,
   known: KnownVoters,
   options: PaperOptions,
-  reporter: Pick<Reporter, 'warn'>,
 ): readonly PaperVoter[] {
   const { path: file } = list
   const holderOf = holdersAmong(known.people)
   const rows = matchPaperList(list, known, known)
-  for (const doubt of readingWarnings(rows)) reporter.warn(`${file}: ${textOf(doubt)}`)
 
   const notes = rows.flatMap((row) =>
     'doubt' in row && row.doubt === 'note' ? [`line ${row.line}: "${row.written.name}"`] : [],

@@ -1,32 +1,21 @@
 import { strict as assert } from 'node:assert'
-import { readFile, writeFile } from 'node:fs/promises'
+import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { Prompter } from '../../../../apps/cli/prompter.ts'
-import { openPaperFile } from '../../../../apps/cli/roll/strike.ts'
-import { confirmVoters } from '../../../../apps/cli/voters.ts'
-import { textsFor } from '../../../../apps/desk/languages.ts'
 import { viewList } from '../../../../apps/desk/model/voters/list.ts'
-import { showPreview } from '../../../../apps/desk/pages/polling/paper-list.ts'
 import type { ElectionFolder } from '../../../../apps/desk/store/election.ts'
-import { findPerson } from '../../../../apps/enrolment/entries/entry.ts'
 import { VoterIndex } from '../../../../apps/enrolment/entries/people.ts'
 import { readPeople } from '../../../../apps/enrolment/open.ts'
-import { makeRolls } from '../../../../apps/enrolment/rolls/roll.ts'
-import { loadFacts, refusesMisread, saveFacts } from '../../../../apps/enrolment/serving/facts.ts'
 import { encodeWorkbook } from '../../../../apps/office/base/files/spreadsheet.ts'
 import { readRankings } from '../../../../apps/office/counting/ballots/read.ts'
-import { PersonDirectory } from '../../../../apps/office/importing/voters/directory.ts'
 import { readVoterList, type VoterList } from '../../../../apps/office/importing/voters/voter-list.ts'
-import { comparePeople } from '../../../../apps/office/register/codes/compare.ts'
 import { readHolders } from '../../../../apps/office/register/codes/credentials-file.ts'
 import { electorateOf, matchPaperList } from '../../../../apps/office/register/turnout/paper-list.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
-import { anEnrolment, SERVERS } from '../../../support/enrolment/merged-servers.ts'
 import { anOds, anXlsx, edited, FORMULA, type TestCell } from '../../../support/office/workbooks.ts'
 
-const FORMATS = ['"M"00000', '0', '#,##0" votes"', '"1"00', '"F"00000']
-const [MEMBER, WHOLE, VOTES, AFTER_ONE, FRIEND] = [1, 2, 3, 4, 5]
+const FORMATS = ['"M"00000', '0', '#,##0" votes"', '"F"00000']
+const [MEMBER, WHOLE, VOTES, FRIEND] = [1, 2, 3, 4]
 const n = (value: number, style = MEMBER): TestCell => ({ value, style })
 const bookOf = (...rows: TestCell[][]): Uint8Array => anXlsx([{ name: 'A', rows }], FORMATS)
 const inUse = (book: Uint8Array): VoterList => unwrap(readVoterList(book, { isInUse: true }))
@@ -148,7 +137,7 @@ describe('a list in a workbook with formats and formulas', () => {
   })
 })
 
-describe('an election for which release 0.5 read 00042 instead of M00042', () => {
+describe('a list that shows the number 42 as M00042', () => {
   const book = bookOf(['name', 'number', 'email'], ['Ada_x000D_', n(42), FORMULA], ['Ben', n(43)])
   const person = { sub: 'number' }
   const register = [
@@ -161,7 +150,7 @@ describe('an election for which release 0.5 read 00042 instead of M00042', () =>
       await use(join(directory, 'voters.xlsx'), directory)
     })
 
-  it('keeps its enrolment server, at which both numbers mean one voter', () =>
+  it('opens an enrolment server, at which only the shown number means the voter', () =>
     withList(async (file) => {
       const people = new VoterIndex(
         await readPeople({ voters: { file }, person, confirmation: 'post' }),
@@ -169,35 +158,8 @@ describe('an election for which release 0.5 read 00042 instead of M00042', () =>
       )
       assert.deepEqual(
         ['00042', 'M00042', '42'].map((sub) => people.find({ sub })),
-        [people.all[0], people.all[0], undefined],
+        [undefined, people.all[0], undefined],
       )
-    }))
-
-  it('has each enrolled voter on its roll, and is warned of unclear cells', () =>
-    withList(async (voters, directory) => {
-      const town = anEnrolment()
-      const entries = await Promise.all(
-        ['00042', 'M00043'].map((sub) => town.entry(sub, [town.ticket(0)], { sub })),
-      )
-      const head = { terms: { ...town.terms, person } }
-      const files = await Promise.all(
-        SERVERS.map((desk) => town.evidence(directory, desk, { entries, head })),
-      )
-      const warnings: string[] = []
-      const prompter = {
-        warn: (text: string) => warnings.push(text),
-        show() {},
-        include() {},
-        confirms: async () => true,
-      }
-      const made = await makeRolls(
-        files,
-        { list: await confirmVoters(voters, { isInUse: true }, prompter), out: join(directory, 'out') },
-        prompter as unknown as Prompter,
-      )
-      assert.match(await readFile(made.rolls[0]!.register, 'utf8'), /Ada,\w+,M00042,\nBen,\w+,M00043/)
-      assert.deepEqual(made.faults.find(({ code }) => code === 'log-in-misread')?.people, ['Ada'])
-      assert.match(warnings.join(), /may show these cells differently.*C2/)
     }))
 
   it("keeps the accepted list at the clerk's desk, which would refuse it as a new one", () =>
@@ -207,115 +169,21 @@ describe('an election for which release 0.5 read 00042 instead of M00042', () =>
       assert.equal((await viewList(folder, offered)).list.ok, false)
     }))
 
-  it('keeps a list in which two names now read alike', () => {
-    const namesakes = bookOf(['name'], ['Ada'], ['Ada_x000D_'])
-    assert.match(refusalOf(namesakes), /"Ada" is on lines 2 and 3/)
-    const { voters, unclear } = inUse(namesakes)
-    assert.deepEqual([voters.length, unclear?.[0]?.row], [2, 3])
-  })
-
-  it('keeps an .ods list with fees in a column without a heading', () => {
-    const fees = edited(anOds([['name'], ['Ada', '12 €']]), (text) =>
-      text.replace('"string"><text:p>12', '"currency" office:value="12"><text:p>12'),
-    )
-    assert.equal(inUse(fees).voters.length, 1)
-  })
-
-  it('is told from a new election by what its desk has saved', () =>
-    inTemporaryDirectory(async (data) => {
-      const facts = { election: 'e', electionName: 'E', opensAt: 0, registrars: [], exchanges: [] }
-      const refuses = async () => refusesMisread(await loadFacts(data, 'e'))
-      assert.equal(await refuses(), true)
-      await saveFacts(data, facts)
-      assert.equal(await refuses(), false)
-      await saveFacts(data, { ...facts, refusesMisread: true })
-      assert.equal(await refuses(), true)
-    }))
-
-  it("does not make a new desk take another account for a voter's", () => {
-    const admits = (list: Uint8Array, sub: string) =>
-      findPerson(new VoterIndex(inUse(list), person), { sub }, true).ok
-    assert.deepEqual([admits(book, 'M00042'), admits(book, '00042')], [true, false])
-    assert.equal(admits(numbered('M00042', n(42)), 'M00042'), false)
-    const rows = [
-      ['name', 'number'],
-      ['Ada', n(1042)],
-    ]
-    assert.equal(admits(anXlsx([{ name: 'A', rows }], ['#,##0.00']), '1042'), true)
-  })
-
-  it('takes no log-in for a voter if it can mean another', () => {
-    const shared = new VoterIndex(inUse(numbered(n(42), n(42, FRIEND))), person)
-    assert.deepEqual(
-      [shared.find({ sub: '00042' }), shared.find({ sub: 'F00042' })],
-      [undefined, shared.all[1]],
-    )
-    const crossed = new VoterIndex(inUse(numbered(n(5, AFTER_ONE), n(105, AFTER_ONE))), person)
-    assert.equal(crossed.find({ sub: '105' }), 'several')
-    assert.deepEqual(crossed.unfindable()[0]?.names, ['Ada', 'Ben'])
-  })
-
-  it('finds the people of its register and entries on the list, but no voter twice', () => {
-    const { voters } = inUse(book)
-    const compare = (people: typeof register) => {
-      const lines = people.map((one, i) => ({ ...one, credentialOf: () => Uint8Array.of(i) }))
-      return comparePeople(
-        lines.map((one) => ({ credential: one.credentialOf(), weight: 1n })),
-        lines,
-        voters,
-      )
+  it('takes a log-in without the signs of a number format, unless that fits another voter', () => {
+    const find = (other: TestCell, sub: string) => {
+      const rows = [
+        ['name', 'number'],
+        ['Ada', n(1042)],
+        ['Ben', other],
+      ]
+      const found = new VoterIndex(inUse(anXlsx([{ name: 'A', rows }], ['00\\-00'])), person).find({ sub })
+      return typeof found === 'object' ? found.name : found
     }
-    assert.deepEqual(compare(register).aliased, [])
-    assert.throws(() => compare([...register, { name: 'Ben', id: 'M00043' }]), /twice on the roll/)
-    assert.equal(new PersonDirectory(voters).find({ name: '00043' }), voters[1])
-  })
-
-  it("does not give one voter's entry to another whose cell now shows that number", () => {
-    const { voters } = inUse(numbered(n(42, AFTER_ONE), n(142, AFTER_ONE)))
     assert.deepEqual(
-      ['142', '1142', 'Ada'].map((name) => new PersonDirectory(voters).find({ name })),
-      ['several', voters[1], voters[0]],
+      [find('7', '10-42'), find('7', '1042'), find('1042', '1042'), find('20-42', '2042')],
+      ['Ada', 'Ada', 'several', undefined],
     )
   })
-
-  it("strikes off by a polling station's workbook, with and without the list of voters", () => {
-    const station = inUse(bookOf(['number'], [n(43)]))
-    for (const list of [[], inUse(book).voters]) {
-      const rows = matchPaperList(station, electorateOf(register, list))
-      assert.deepEqual(
-        rows.map((row) => 'voter' in row && row.voter.name),
-        ['Ben'],
-      )
-    }
-  })
-
-  for (const [style, ids, warning] of [
-    [MEMBER, ['00042'], /00042 instead of M00042/],
-    [AFTER_ONE, ['42', '142'], /142 instead of 42/],
-    [MEMBER, ['M00042'], /^$/],
-  ] as const)
-    it(`warns only if a station's number can mean another voter, with a register of ${ids}`, () =>
-      withList(async (file, path) => {
-        await writeFile(file, bookOf(['number'], [n(42, style)]))
-        const added = ids.map((id, i) => ({ name: `Ada ${i}`, id, credentialOf: () => Uint8Array.of(i) }))
-        const warnings: string[] = []
-        const prompter = {
-          show() {},
-          include() {},
-          confirms: async () => true,
-          warn: (text: string) => warnings.push(text),
-        }
-        const { findVoters } = await openPaperFile('', file, {}, prompter)
-        assert.equal((await findVoters([], { added })).voters.length, 1)
-        assert.match(warnings.join(), warning)
-        const { body } = await showPreview(
-          { texts: await textsFor('en') } as never,
-          { uuid: '', folder: { path }, members: [], snapshot: { members: [] } } as never,
-          { people: added.map((one) => ({ ...one, about: '' })), absent: [] } as never,
-          { version: 1, waiting: [], sent: [], unclear: [], offered: { file: 'voters.xlsx', options: {} } },
-        )
-        assert.match(/Some cells.*/.exec(JSON.stringify(body))?.[0] ?? '', warning)
-      }))
 
   it('does not strike off other voters of a new register because one number is unknown', () => {
     const station = inUse(bookOf(['number'], [n(42, FRIEND)], [n(43, FRIEND)]))
@@ -326,14 +194,12 @@ describe('an election for which release 0.5 read 00042 instead of M00042', () =>
     )
   })
 
-  it('reads the texts that a seal covers as they were written, then and now', async () => {
+  it('reads the texts that a seal covers as they were written', async () => {
     const [heading, row] = [
       ['name', 'credential', 'number'],
       ['Ada_x000D_', 'ab'.repeat(32), '_x005F_x0041_'],
     ]
-    for (const file of [bookOf(heading, row), await encodeWorkbook(heading, [row])]) {
-      const [ada] = unwrap(readHolders(file))
-      assert.deepEqual([ada?.name, ada?.credential, ada?.id], row)
-    }
+    const [ada] = unwrap(readHolders(await encodeWorkbook(heading, [row])))
+    assert.deepEqual([ada?.name, ada?.credential, ada?.id], row)
   })
 })

@@ -11,11 +11,11 @@ const listOf = (format: string, ...rows: TestCell[][]): readonly ListedVoter[] =
   unwrap(readVoterList(anXlsx([{ name: 'A', rows: [['name', 'number', 'locker'], ...rows] }], [format])))
     .voters
 
-/** Returns the doubt about a station's first line, or its voter and the reading that the warning names. */
+/** Returns the doubt about a station's first line, or its voter. */
 function meaningOf(station: string, voters: readonly ListedVoter[], list = voters): string {
   const register = voters.map(({ name, id = '' }) => ({ name, id }))
   const row = matchPaperList(unwrap(readVoterList(utf8(station))), electorateOf(register, list))[0]!
-  return 'doubt' in row ? row.doubt : `${row.voter.name} ${row.rival?.name ?? ''}`.trim()
+  return 'doubt' in row ? row.doubt : row.voter.name
 }
 
 function odsList(heading: string, shown: string, type: string) {
@@ -48,9 +48,9 @@ describe('a number with a format', () => {
     assert.equal(meaningOf('number\n1042', listOf('0', ['Ada', '1.042'], ['Ben', '2', '1042'])), 'several')
   })
 
-  it('causes a warning if a station finds it in another column without its letters', () => {
+  it('is found in another column only with its letters', () => {
     const voters = listOf('"M"00000', ['Ada', '1', n(42)])
-    assert.equal(meaningOf('name\n00042', voters), 'Ada M00042')
+    assert.equal(meaningOf('name\n00042', voters), 'unknown')
     assert.equal(meaningOf('name\nM00042', voters), 'Ada')
   })
 
@@ -78,7 +78,7 @@ describe('a number with a format', () => {
 
   it('fits a log-in and a station if an .ods file shows Arabic digits', () => {
     const list = odsList('number', '٤٢', '"float" office:value="42"')
-    assert.ok(findPerson(new VoterIndex(list, { sub: 'number' }), { sub: '42' }, true).ok)
+    assert.ok(findPerson(new VoterIndex(list, { sub: 'number' }), { sub: '42' }).ok)
     assert.equal(meaningOf('number\n42', list.voters, []), 'Ada')
   })
 

@@ -47,58 +47,58 @@ describe('a workbook', () => {
     ])
   })
 
-  for (const [format, value, shown, earlier, fault] of [
-    ['"M"00000', 42, 'M00042', '00042'],
-    ['000\\-0000', 42, '000-0042', '0000042'],
-    ['00000_ ', 42, '00042', '42'],
-    ['0.000E+00', 42, '4.200E+01', '1900-02-10'],
-    ['_-* #,##0\\ _l_e_i_-', 120, '120', '1900-04-29'],
-    ['[Magenta]0', 42, '42', '1900-02-10'],
-    ['General', 123456789012345, '123456789012345', '123456789012345'],
-    ['[$-411]ge.m.d', 46144, '2026-05-02', '2026-05-02'],
-    ['d.m.yyyy', 1, '1900-01-01', '1899-12-31', 'ambiguous'],
-    ['d.m.yyyy', 61, '1900-03-01', '1900-03-01'],
-    ['h:mm:ss AM/PM', 0.7501, '18:00:09', '18:00'],
-    ['[h]:mm', 1.5, '36:00', '12:00'],
-    ['0', 42.4, '42', '42.4', 'rounded'],
-    ['0,', 42000, '42', '42000', 'rounded'],
-    ['General', 1234567890123456, '1234567890123460', '1234567890123460', 'rounded'],
-    [';;;', 42, '42', '42', 'format'],
-    ['[DBNum1]0', 42, '42', '42', 'format'],
-    ['[ENG][$-409]d-mmm-yy', 32995, '1990-05-02', '1990-05-02'],
-    ['[~buddhist]D/M/YYYY', 32995, '1990-05-02', '1990-05-02'],
-    ['NN, D. MMM YY', 32995, '1990-05-02', '1990-05-02'],
-    ['yyyy-mm-dd hh:mm:ss.000000', 32995.5, '1990-05-02 12:00:00', '1990-05-02 12:00'],
-    ['[ENG]"[ABC]"00000', 42, '[ABC]00042', '00042'],
-    ['[$-2010000]00000', 42, '00042', '00042'],
-    ['[$-2000000]0', 42, '42', '42'],
-    ['[$-2000401]0', 42, '42', '42'],
-    ['[$-1E000000]00000', 42, '00042', '00042', 'format'],
-    ['dd/mm/yyyy;;', 0, '0', '1899-12-30', 'format'],
-    ['dd/mm/yyyy;;"-"', 0, '0', '1899-12-30', 'format'],
-    ['dd/mm/yyyy;;', 32995, '1990-05-02', '1990-05-02'],
-    ['dd/mm/yyyy;@', -1, '1899-12-29', '1899-12-29'],
-    ['h:mm;@', 0, '00:00', '00:00'],
-    ['Standard', 42, '42', '1900-02-10 00:00'],
-    ['G/標準', 42, '42', '1900-02-10'],
-    ['Geral', 42, '42', '1900-02-10'],
-    ['Generale', 42, '42', '42'],
-    ['Estándar', 42, '42', '1900-02-10 00:00'],
-    ['Основной', 42, '42', '42'],
-    ['Padrão', 42, '42', '1900-02-10', 'format'],
-    ['Γενικός', 42, '42', '42', 'format'],
-    ['"M"Geral;-Geral', 42, '42', '1900-02-10', 'format'],
-    ['"M"General', 42, 'M42', '42'],
-    ['ggge"年"m"月"d"日";@', 32995, '1990-05-02', '1990-05-02'],
-    ['dd/mm/yyyy', 0, '1899-12-30', '1899-12-30', 'ambiguous'],
-    ['t0', 42, '42', '42', 'format'],
-    ['0 EUR', 42, '42', '1900-02-10', 'format'],
-    ['M00000', 42, '42', '42', 'format'],
+  for (const [format, value, shown, fault] of [
+    ['"M"00000', 42, 'M00042'],
+    ['000\\-0000', 42, '000-0042'],
+    ['00000_ ', 42, '00042'],
+    ['0.000E+00', 42, '4.200E+01'],
+    ['_-* #,##0\\ _l_e_i_-', 120, '120'],
+    ['[Magenta]0', 42, '42'],
+    ['General', 123456789012345, '123456789012345'],
+    ['[$-411]ge.m.d', 46144, '2026-05-02'],
+    ['d.m.yyyy', 1, '1900-01-01', 'ambiguous'],
+    ['d.m.yyyy', 61, '1900-03-01'],
+    ['h:mm:ss AM/PM', 0.7501, '18:00:09'],
+    ['[h]:mm', 1.5, '36:00'],
+    ['0', 42.4, '42', 'rounded'],
+    ['0,', 42000, '42', 'rounded'],
+    ['General', 1234567890123456, '1234567890123460', 'rounded'],
+    [';;;', 42, '42', 'format'],
+    ['[DBNum1]0', 42, '42', 'format'],
+    ['[ENG][$-409]d-mmm-yy', 32995, '1990-05-02'],
+    ['[~buddhist]D/M/YYYY', 32995, '1990-05-02'],
+    ['NN, D. MMM YY', 32995, '1990-05-02'],
+    ['yyyy-mm-dd hh:mm:ss.000000', 32995.5, '1990-05-02 12:00:00'],
+    ['[ENG]"[ABC]"00000', 42, '[ABC]00042'],
+    ['[$-2010000]00000', 42, '00042'],
+    ['[$-2000000]0', 42, '42'],
+    ['[$-2000401]0', 42, '42'],
+    ['[$-1E000000]00000', 42, '00042', 'format'],
+    ['dd/mm/yyyy;;', 0, '0', 'format'],
+    ['dd/mm/yyyy;;"-"', 0, '0', 'format'],
+    ['dd/mm/yyyy;;', 32995, '1990-05-02'],
+    ['dd/mm/yyyy;@', -1, '1899-12-29'],
+    ['h:mm;@', 0, '00:00'],
+    ['Standard', 42, '42'],
+    ['G/標準', 42, '42'],
+    ['Geral', 42, '42'],
+    ['Generale', 42, '42'],
+    ['Estándar', 42, '42'],
+    ['Основной', 42, '42'],
+    ['Padrão', 42, '42', 'format'],
+    ['Γενικός', 42, '42', 'format'],
+    ['"M"Geral;-Geral', 42, '42', 'format'],
+    ['"M"General', 42, 'M42'],
+    ['ggge"年"m"月"d"日";@', 32995, '1990-05-02'],
+    ['dd/mm/yyyy', 0, '1899-12-30', 'ambiguous'],
+    ['t0', 42, '42', 'format'],
+    ['0 EUR', 42, '42', 'format'],
+    ['M00000', 42, '42', 'format'],
   ] as const)
-    it(`has ${shown} for ${value} in the format ${format}, and knows what release 0.5 read`, () => {
+    it(`has ${shown} for ${value} in the format ${format}`, () => {
       const [sheet] = unwrap(readWorkbook(anXlsx([{ name: 'A', rows: [[{ value, style: 1 }]] }], [format])))
-      const { cells, earlier: old = cells } = sheet!.rows[0]!
-      assert.deepEqual([cells[0], old[0], sheet!.unclear?.[0]?.fault], [shown, earlier, fault])
+      const { cells } = sheet!.rows[0]!
+      assert.deepEqual([cells[0], sheet!.unclear?.[0]?.fault], [shown, fault])
     })
 
   it('counts days from 1904 even if Excel has added further properties', () => {
@@ -106,9 +106,7 @@ describe('a workbook', () => {
     const from1904 = edited(book, (text) =>
       text.replace(/<sheets>.*<\/sheets>/, '<workbookPr date1904="1"/>$&<x15:workbookPr/>'),
     )
-    assert.deepEqual(unwrap(readWorkbook(from1904))[0]?.rows, [
-      { number: 1, cells: ['1990-05-02'], earlier: ['1986-05-01'] },
-    ])
+    assert.deepEqual(unwrap(readWorkbook(from1904))[0]?.rows, [{ number: 1, cells: ['1990-05-02'] }])
   })
 
   it('has its texts without escapes and copies, and with the prefix of their format', () => {
@@ -150,7 +148,7 @@ describe('a workbook', () => {
         .replace('table:number-columns-repeated="1000"', 'table:formula="of:=1"'),
     )
     const [sheet] = unwrap(readWorkbook(book))
-    assert.deepEqual(sheet?.rows, [{ number: 1, cells: ['M00042'], stored: ['42'], earlier: ['42'] }])
+    assert.deepEqual(sheet?.rows, [{ number: 1, cells: ['M00042'], stored: ['42'] }])
     assert.deepEqual(sheet?.unclear, [{ row: 1, column: 1, fault: 'formula' }])
   })
 

@@ -32,7 +32,7 @@ import { OfficeError } from '../../../base/error.ts'
 import { changeFile } from '../../../base/files/change-file.ts'
 import { makePrivateDirectory, readText, replaceFile } from '../../../base/files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../../base/limits.ts'
-import { indexByReadings, type ListedPerson, personKey } from '../../../importing/voters/directory.ts'
+import { type ListedPerson, personKey } from '../../../importing/voters/directory.ts'
 import type { ListedVoter } from '../../../importing/voters/voter-list.ts'
 import type { SigningKey } from '../../../network/session.ts'
 import { comparePeople, finderOf, labelOf, quotedNames } from '../../codes/compare.ts'
@@ -222,7 +222,7 @@ async function loadNotedHolders(
       const path = notePath(signer, uuid, hash)
       if (!(await pathExists(path))) continue
 
-      voters ??= indexByReadings(list, (voter) => computeMark(signer, exchange, voter))
+      voters ??= new Map(list.map((voter) => [computeMark(signer, exchange, voter), voter]))
       const marks = (await readText(path, ROLL_BYTES_MAX)).split('\n')
       const people = marks.flatMap((mark) => voters?.get(mark) ?? [])
       const lost = new Set((await loadLines(`${path}.names`)).filter((_, i) => !voters?.has(marks[i]!)))

@@ -72,7 +72,6 @@ export type {
   KeyHolder,
   ListedElection,
   LoggedIn,
-  LogInOptions,
   LogInVoter,
   MemberDecision,
   NamedAnswer,

@@ -6,7 +6,7 @@
  * `safety/` says whether the node may sign and decrypt. Its `onMayAct` turns all parts that sign on and off.
  */
 
-import { reasonOf, toHex } from '../core/base/index.ts'
+import { toHex } from '../core/base/index.ts'
 import { arithmetic, createSigner, publicKeyOf, type Random } from '../core/crypto/index.ts'
 import type { Genesis, Release } from '../core/ledger/index.ts'
 import type { SentLightBlock, Transport } from '../network/index.ts'
@@ -25,7 +25,7 @@ import { CountReviewer } from './chain/count-reviewer.ts'
 import { catchDamagedBlock } from './chain/damaged-block.ts'
 import { watchAndLogChainChanges } from './chain/election-log.ts'
 import type { ListDamage } from './chain/list-loader.ts'
-import { downgradeStoredTurnouts, openAndMigrateChainStore } from './chain/migration.ts'
+import { openAndMigrateChainStore } from './chain/migration.ts'
 import { UpgradeWatch } from './chain/protocol-upgrade.ts'
 import type { StartCacheFile } from './chain/start-cache-file.ts'
 import { StoredBlocks } from './chain/stored-blocks.ts'
@@ -516,11 +516,6 @@ async function stopNodeComponents(parts: Parts, hasFailed: boolean, showsFork: b
   await parts.safety.saveCleanStop()
   await parts.lastSigned.close()
   await parts.wal.close()
-  await downgradeStoredTurnouts(parts.store).catch((error: unknown) =>
-    parts.logger.warn('release 0.7 cannot open this database until psephos db compact has run', {
-      reason: reasonOf(error),
-    }),
-  )
   await parts.store.close()
   parts.machine?.stop()
   parts.logger.info('stopped', { height: parts.chain.height() })

@@ -197,11 +197,6 @@ class DatabaseChainStore implements ChainStore {
     await this.#database.write(buildBlockAndCertificateWrites(encodeUint64(height), stored))
   }
 
-  async writeStateChanges(changes: FinalisedHeight['changes']): Promise<void> {
-    assert(!this.#isAppending, 'the state is rewritten between blocks')
-    await this.#database.write(changes.map(buildStateChangeWrite))
-  }
-
   async findTransactionLocations(id: Uint8Array): Promise<readonly TransactionLocation[]> {
     return id.length === ID_BYTES ? this.#readTransactionLocations(transactionIndexRangeOf(id), id) : []
   }

@@ -134,8 +134,6 @@ export interface ChainStore {
   loadBlock(
     height: number,
   ): Promise<{ readonly block: Uint8Array; readonly certificate: Uint8Array } | undefined>
-  /** Changes entries of the saved state durably, all or none. They must still describe the same state. */
-  writeStateChanges(changes: FinalisedHeight['changes']): Promise<void>
   /** Overwrites the block and certificate of a stored height durably, to mend damage. */
   replaceBlock(height: number, stored: Pick<FinalisedHeight, 'block' | 'certificate'>): Promise<void>
   /**

@@ -23,11 +23,6 @@ export interface PreparedLogIn {
   readonly hidesWhoVotes: boolean
 }
 
-/** @deprecated Every log-in returns a reference, so these options have no effect. */
-export interface LogInOptions {
-  readonly isByReference?: boolean
-}
-
 /** An entry to hand in, and the token of the voter's log-in. */
 export interface LoggedIn {
   /** The `entry` field of {@link PreparedLogIn}. */
@@ -138,7 +133,7 @@ export interface LogInVoter {
    * trade REFERENCE for the token with {@link LogInVoter.takeToken}. So the token stays out of the browser's
    * history. `returnTo` must be one of the pages listed in the enrolment server's configuration.
    */
-  logInAddress(desk: string, nonce: string, returnTo: string, options?: LogInOptions): string
+  logInAddress(desk: string, nonce: string, returnTo: string): string
   /**
    * Fetches the log-in token from the enrolment server at which the voter logged in. A reference works only
    * once and expires after five minutes. If it is used up or expired, this method fails with `desk-failed`.

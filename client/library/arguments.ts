@@ -128,7 +128,7 @@ export const VOTER: Methods<Voter> = {
   verify: [TEXT],
   prepareLogIn: [{ election: TEXT, earlierEntry: [TEXT], ...SIGNAL }],
   readDesk: [TEXT, SIGNAL],
-  logInAddress: [TEXT, TEXT, TEXT, { isByReference: ['a boolean'] }],
+  logInAddress: [TEXT, TEXT, TEXT],
   takeToken: [{ desk: TEXT, reference: TEXT, ...SIGNAL }],
   handIn: [{ ...ENTRY, desks: 'an array of strings' }],
   askStanding: [{ ...ENTRY, desk: TEXT }],

@@ -78,6 +78,3 @@ export const MAX_LIST_WAITERS = 48
  * Minimum number of ended elections that the start cache must lack to be written. Fewer hardly delay a start.
  */
 export const MIN_UNCACHED_ELECTIONS = 32
-
-/** Maximum number of changes in one write that merges turnouts. With the largest drafts, that is 16 MB. */
-export const MAX_MERGED_CHANGES = 256

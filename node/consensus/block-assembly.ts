@@ -38,7 +38,7 @@ import {
 } from './limits.ts'
 import { type FetchedTransactions, PartialBlocks } from './partial-blocks.ts'
 import { SharedStreams } from './shared-streams.ts'
-import { TransactionsById } from './transactions-by-id.ts'
+import { fetchTransactions } from './transactions-by-id.ts'
 
 export interface BlockAssemblyDependencies extends Omit<CommonDependencies, 'chain'> {
   readonly find: (id: string) => Decoded | undefined
@@ -48,7 +48,6 @@ export interface BlockAssemblyDependencies extends Omit<CommonDependencies, 'cha
 
 export class BlockAssembly {
   readonly #dependencies: BlockAssemblyDependencies
-  readonly #transactions: TransactionsById
   readonly #stopping = new AbortController()
   /**
    * The most recently completed blocks, by id. They are cached because several peers send the same block, and
@@ -68,7 +67,6 @@ export class BlockAssembly {
 
   constructor(dependencies: BlockAssemblyDependencies) {
     this.#dependencies = dependencies
-    this.#transactions = new TransactionsById(dependencies)
     // Lift the listener limit, because each fetch adds a listener. The number of fetches has its own limits.
     setMaxListeners(Number.POSITIVE_INFINITY, this.#stopping.signal)
   }
@@ -257,7 +255,7 @@ export class BlockAssembly {
     const askedAt = clock.monotonic()
     let bytes = 0
     try {
-      for await (const offered of this.#transactions.fetch(peer, wanted, signal)) {
+      for await (const offered of fetchTransactions(this.#dependencies.transport, peer, wanted, signal)) {
         if (bytes === 0) this.#noteResponseTime(peer, clock.monotonic() - askedAt)
         bytes += offered.bytes.length
 

@@ -176,11 +176,6 @@ export const ASSEMBLY_TIMEOUT_MS = 2000
  */
 export const ASSEMBLY_HEDGE_MS = 150
 export const ASSEMBLY_HEDGE_PEERS = 3
-/**
- * How long the node remembers that a peer does not support the `offered` protocol. During this time, the node
- * uses the older `transactions` protocol with that peer.
- */
-export const OLDER_PEER_MS = 60_000
 
 /**
  * Round changes travel in the short form (`short-round-change.ts`) from this many validators on. Fewer

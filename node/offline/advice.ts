@@ -94,9 +94,9 @@ function formatStartInstruction(steps: readonly RepairStep[], context: RepairCon
 
 /** Says what the operator confirms, and what is lost if that is wrong. */
 export function formatConsentWarning(wait: ConsentWait): string {
-  const { copies, validators = [], elections = [] } = wait
+  const { copies, validators, elections } = wait
   return [
-    `The chain ends with block ${wait.block ?? wait.height} of ${formatUtcTime(wait.time)}.`,
+    `The chain ends with block ${wait.block} of ${formatUtcTime(wait.time)}.`,
     ...copies.map((address) => `The live copy ${address} has not confirmed it.`),
     // Such a home was not restored. It only waits for a missing validator.
     ...(wait.keepsTrustee ? [NO_LATER_BLOCK] : formatRecoveryPrecautions(validators)),

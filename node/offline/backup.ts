@@ -13,7 +13,6 @@ import { readdir, rm } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { shell, toHex } from '../../core/base/index.ts'
 import { copyLevelDatabase, StorageError, systemFiles } from '../../storage/index.ts'
-import { downgradeStoredTurnouts } from '../chain/migration.ts'
 import { createStartCacheFile } from '../chain/start-cache-file.ts'
 import { loadAncestorDirectoryIds } from '../home/backup-presence.ts'
 import {
@@ -167,10 +166,7 @@ async function createVerifiedHomeCopy(options: BackupOptions): Promise<Omit<Back
       since,
       original: home.directory,
     })
-
-    // Release 0.7 can restore only a copy without turnouts.
-    const { store, count, close } = checked.chain
-    await (store && count === 0 ? downgradeStoredTurnouts(store).finally(close) : close())
+    await checked.chain.close()
 
     const withHomePaths = (what: string): string => what.replaceAll(draft, home.directory)
     const [damage] = listBackupDamage(checked)

@@ -17,7 +17,7 @@ import {
   openLevelDatabase,
   requireWellFormedLevelTables,
 } from '../../storage/index.ts'
-import { downgradeStoredTurnouts, openAndMigrateChainStore } from '../chain/migration.ts'
+import { openAndMigrateChainStore } from '../chain/migration.ts'
 import { dataPaths, type PublicHome, pathExists } from '../home/home.ts'
 import { NodeError } from '../system/error.ts'
 import { toNodeErrorWithAdvice } from '../system/process/lifetime.ts'
@@ -72,7 +72,7 @@ export async function compactDatabase(
 ): Promise<{ readonly before: number; readonly after: number }> {
   const before = await measureDatabaseSizeOnDisk(home)
   await withHomeDatabase(home, async (database) => {
-    await downgradeStoredTurnouts(await openAndMigrateChainStore(database, home.networkId))
+    await openAndMigrateChainStore(database, home.networkId)
     await database.compact()
   })
   return { before, after: await measureDatabaseSizeOnDisk(home) }

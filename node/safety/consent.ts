@@ -21,44 +21,38 @@ export interface LiveElection {
   readonly hasClosed: boolean
 }
 
-/** Nodes of release 0.7 write only the first five fields. */
 export interface ConsentWait {
   readonly run: string
   /** The addresses of the live copies that have not confirmed the chain. */
   readonly copies: readonly string[]
   /** The addresses of the copies that were behind this disk, although they may have caught up since. */
-  readonly lagged?: readonly string[] | undefined
+  readonly lagged: readonly string[]
   /** The height, time and name of the node's last block. */
   readonly height: number
   readonly time: number
-  readonly block?: string | undefined
+  readonly block: string
   /** The names of the other validators. */
-  readonly validators?: readonly string[] | undefined
+  readonly validators: readonly string[]
   /** The last block that is known to have been final, if the chain lacks it. */
   readonly lostUpTo?: number | undefined
-  readonly elections?: readonly LiveElection[] | undefined
+  readonly elections: readonly LiveElection[]
   /** Whether the consent leaves the trustee without a mark. */
-  readonly keepsTrustee?: boolean | undefined
+  readonly keepsTrustee: boolean
 }
 
 const NAMES = z.array(z.string())
 const WAIT = z.object({
   run: z.string(),
   copies: NAMES,
-  lagged: NAMES.optional(),
+  lagged: NAMES,
   height: z.number(),
   time: z.number(),
-  block: z.string().optional(),
-  validators: NAMES.optional(),
+  block: z.string(),
+  validators: NAMES,
   lostUpTo: z.number().optional(),
-  elections: z.array(ELECTION).optional(),
-  keepsTrustee: z.boolean().optional(),
+  elections: z.array(ELECTION),
+  keepsTrustee: z.boolean(),
 })
-
-/** The command of release 0.7 writes only `run`. It names no block, so it cannot consent among several. */
-function consentTokenOf({ run, validators = [] }: ConsentWait): string {
-  return validators.length === 0 ? run : `${run} confirmed`
-}
 
 /** Returns the name by which operators compare a block: its height, and the start of its id. */
 export function formatShortBlockName(height: number, blockId: string): string {
@@ -100,11 +94,11 @@ export class OperatorConsent {
   }
 
   confirmLastBlock(wait: ConsentWait): Promise<void> {
-    return this.#files.replace(this.#paths.consent, utf8(consentTokenOf(wait)))
+    return this.#files.replace(this.#paths.consent, utf8(`${wait.run} confirmed`))
   }
 
   async isLastBlockConfirmed(wait: ConsentWait): Promise<boolean> {
     const bytes = await this.#files.read(this.#paths.consent, MAX_MARK_BYTES)
-    return bytes !== undefined && fromUtf8(bytes) === consentTokenOf(wait)
+    return bytes !== undefined && fromUtf8(bytes) === `${wait.run} confirmed`
   }
 }

@@ -11,21 +11,18 @@ import { loadHomeNote } from '../../node/home/notes.ts'
 import { hashAndCompareChainHistory } from '../../node/offline/verified-history.ts'
 import { loadCleanStopRecord } from '../../node/safety/clean-stop.ts'
 import { openChainStore, openLevelDatabase, systemFiles } from '../../storage/index.ts'
-import { requireBuild, until } from '../support/processes/processes.ts'
-import { statusOf } from '../support/processes/town.ts'
+import { requireBuild } from '../support/processes/processes.ts'
 import { program, skipWithout } from '../support/programs/needs.ts'
 import { withTpm } from '../support/programs/tpm.ts'
 import { DAEMONS, type FinishedTown, fetchResult, listElections } from './town/finished.ts'
 import { inFixture } from './town/fixture.ts'
-import { HOME, letterOf, PASSPHRASE, voting } from './town/plan.ts'
+import { HOME, PASSPHRASE } from './town/plan.ts'
 import type { ReleaseStage } from './town/stage.ts'
-import { theDesk, untilReady } from './town/steps.ts'
+import { theDesk } from './town/steps.ts'
 
 const GENESIS = '--genesis ./town/genesis.json'
 /** The hour at which the towns are opened. */
 const HOUR = 6
-/** How far ahead an upgrade is proposed. The notice of ten blocks must remain after the approval. */
-const BLOCKS_AHEAD = 30
 
 describe('a town of an older protocol version', () => {
   before(requireBuild)
@@ -64,34 +61,7 @@ describe('a town of an older protocol version', () => {
         assert.match((await browser.open(`result?election=${plain}`)).text, /Yes/)
         assert.match((await browser.open(`draft?election=${unpublished}`)).text, /value="unpublished"/)
       }))
-
-  it('moves from version 4 to 6 while an election runs, and counts the ballots of before and after', () =>
-    inFixture('released-0.5-late', HOUR, async (stage, setHour) => {
-      const { plain } = JSON.parse(stage.read('ids.json'))
-      for (const line of DAEMONS['0.5-late']) await stage.start(line)
-      await untilReady(stage)
-      await stage.run(voting(plain, letterOf('plain', 0), '[[1,0]]'))
-      for (const version of [5, 6]) await upgrade(stage, version)
-      await stage.run(voting(plain, letterOf('plain', 1), '[[0,1]]'))
-
-      setHour(12)
-      await stage.reach(HOME, 'tallied', plain)
-      assert.deepEqual(await stage.outcome(HOME, plain), [[1, 1]])
-      await stage.run(`verify ${plain} ${HOME}`)
-    }))
 })
-
-/** Has both validators decide on a version, and waits for a block of it. */
-async function upgrade(stage: ReleaseStage, version: number): Promise<void> {
-  const status = (): ReturnType<typeof statusOf> => statusOf(stage.path('town/node-1'))
-  const at = (await status()).height + BLOCKS_AHEAD
-  const { motion } = await stage.run<{ motion: string }>(
-    `governance propose upgrade --protocol ${version} --at ${at} ${HOME}`,
-  )
-  await stage.run(`governance approve ${motion} --home ./town/node-2`)
-  await until('the version has begun', async () => (await status()).height > at || undefined)
-  assert.equal((await status()).protocol.version, version)
-}
 
 describe('the files of release 0.9', () => {
   const inTown = (use: (stage: ReleaseStage) => Promise<void>): Promise<void> =>

@@ -1,4 +1,5 @@
 /** A network of the newest release is upgraded one node at a time, while its elections are under way. */
+
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
@@ -9,8 +10,11 @@ import { MAIN, type NodeProcess, requireBuild, until } from '../support/processe
 import { statusOf, testnet } from '../support/processes/town.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 import { NEWEST_RELEASE, requireReleased } from '../support/releases/released.ts'
-import { ADMINISTRATOR, HOME, letterOf, MOTION, SIGNED, voting } from './town/plan.ts'
+import { DAEMONS } from './town/finished.ts'
+import { inFixture } from './town/fixture.ts'
+import { ADMINISTRATOR, HOME, letterOf, MOTION, PASSPHRASE, SIGNED, voting } from './town/plan.ts'
 import { ReleaseStage } from './town/stage.ts'
+import { theDesk, untilReady } from './town/steps.ts'
 
 const SECOND = '--home ./town/node-2'
 const GENESIS = '--genesis ./town/genesis.json'
@@ -57,6 +61,63 @@ describe(`a rolling upgrade from release ${NEWEST_RELEASE}`, () => {
     )
   })
 })
+
+describe('a network of protocol version 4 with a running election', () => {
+  it('is upgraded by the steps of the changelog, and loses no ballot and no strike', function () {
+    requireBuild()
+    const released = requireReleased(this)
+    return inFixture('released-0.5-late', 6, async (young, setHour) => {
+      const old = new ReleaseStage(young.directory, released)
+      const { plain } = JSON.parse(young.read('ids.json'))
+      const folder = `./desk/elections/${plain}`
+      const strike = `roll strike ${plain} ./ada.csv --register ${folder}/credentials/register.csv ${SIGNED}`
+      young.write('ada.csv', 'Ada\n')
+      young.write('count.json', { ballots: 1, result: [[1, 0]] })
+      young.write('next.json', { name: 'Next', opensAt: '+1d', closesAt: '+2d', questions: [MOTION] })
+      const draftNext = `election draft ./next.json ${ADMINISTRATOR}`
+
+      for (const line of DAEMONS['0.5-late']) await young.start(line)
+      await untilReady(young)
+      await young.run(voting(plain, letterOf('plain', 0), '[[0,1]]'))
+      await assert.rejects(young.run(draftNext), /wrong-version/)
+      for (const version of [5, 6]) await upgrade(young, version)
+      await young.run(voting(plain, letterOf('plain', 1), '[[0,1]]'))
+      await young.run(draftNext)
+
+      // A clerk who opens the new desk too early can go back, even after typing the passphrase.
+      const files = (): readonly Buffer[] =>
+        ['journal.json', 'draft.json', 'voters.csv'].map((name) =>
+          readFileSync(young.path(`${folder}/${name}`)),
+        )
+      const before = files()
+      const browser = await theDesk(young)
+      await browser.post('unlock', { passphrase: PASSPHRASE })
+      assert.match((await browser.open(`paper?election=${plain}`)).text, /can only show it/)
+      assert.deepEqual(files(), before)
+      await assert.rejects(young.run(strike), /wrong-version/)
+      await old.run(strike)
+
+      setHour(12)
+      await young.reach(HOME, 'tallied', plain)
+      await old.run(`election paper ${plain} ./count.json ${SIGNED}`)
+      assert.deepEqual(await young.outcome(HOME, plain), [[1, 1]])
+      await young.run(`verify ${plain} ${HOME}`)
+    })
+  })
+})
+
+/** Has both validators decide on a version, and waits for a block of it. */
+async function upgrade(stage: ReleaseStage, version: number): Promise<void> {
+  const status = (): ReturnType<typeof statusOf> => statusOf(stage.path('town/node-1'))
+  // The notice of ten blocks must remain after the approval.
+  const at = (await status()).height + 30
+  const { motion } = await stage.run<{ motion: string }>(
+    `governance propose upgrade --protocol ${version} --at ${at} ${HOME}`,
+  )
+  await stage.run(`governance approve ${motion} ${SECOND}`)
+  await until('the version has begun', async () => (await status()).height > at || undefined)
+  assert.equal((await status()).protocol.version, version)
+}
 
 /** Starts two validators, and returns the second. Every block and every decryption needs both. */
 async function startOld(old: ReleaseStage): Promise<NodeProcess> {

@@ -91,10 +91,10 @@ A key that the validators have removed signs nothing. Its seat stays vacant unti
   1. The validators admit the successor (\`psephos governance --help\`). A trustee's successor is the one that
      they put in its place, such as the same trustee with new keys.
   2. The election's registrars give this command: as many as must sign the roll, or all the others if those
-     are fewer. From protocol version 6 on, those who remain in office are enough to seat a registrar. If
+     are fewer. Those who remain in office are enough to seat a registrar. If
      none remains, the election's administrator gives the command.
 The seat changes in the whole poll, series or meeting. Later motions and corrected copies then have the
-successor. Keys that are made already stay with their trustees. It needs protocol version 5.`
+successor. Keys that are made already stay with their trustees.`
 
 const CHANGE_HELP = `
 A change needs the signatures of as many registrars as must sign the roll. The first registrar asks for it
@@ -104,7 +104,7 @@ command names the missing registrars. Each change stays public with its reason a
 A poll or series changes as a whole or not at all, and a request expires after three days. \`list\`, \`sign\` and
 \`retract\` also work for paper totals, releases, declarations and successors.
 
-Registrars can cancel any election that was drafted under protocol version 4 or later. The draft must allow all other
+Registrars can cancel any election. The draft must allow all other
 changes (\`psephos election draft --help\`). Without a terminal, a command signs only with --yes.
 
 Examples:

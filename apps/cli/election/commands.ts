@@ -145,7 +145,7 @@ else at the deadline. With "reconcile" there is no deadline, and the paper total
 struck off or anything changes in between, all must sign again.
 
 With paper ballots or in a poll, fewer electronic ballots than the draft's leastBallots stay sealed. In other
-elections, and before protocol version 6, such a count cannot be released. It needs protocol version 5.`
+elections, such a count cannot be released.`
 
 const DECLARE_HELP = `
 A result is provisional until as many registrars as must sign the roll have declared it. Afterwards nothing can
@@ -157,14 +157,14 @@ sealed. If they could change a verdict, give --accept-difference with a public -
 with \`psephos change cancel\`.
 
 If the rules leave a tie open, draw a lot and give it with --lot, or give --leave-tie. For several ties, write
-the names of one tie after those of the other. All registrars must give the same lot. It needs protocol version 5.`
+the names of one tie after those of the other. All registrars must give the same lot.`
 
 const PAPER_HELP = `
 "ballots" is the number of paper ballots in the box, invalid ones included. "result" has a list for each
 question, with the votes for each answer. If blank votes are allowed, their number comes first. \`election
 result --json\` prints results in the same form. For rankings and grades, the list is empty.
 
-An election with rules, rankings or grades takes more fields, from protocol version 4 on:
+An election with rules, rankings or grades takes more fields:
   "rankings": {"2": "mayor.csv"}   a ballot file for each ranked or graded question, by its number. The path
                                    starts at the count file. These ballots become public
   "mappings": {"2": "mayor.json"}  the mapping of such a file, as psephos count --save-mapping writes it
@@ -174,8 +174,7 @@ An election with rules, rankings or grades takes more fields, from protocol vers
 
 As many registrars as must sign the roll give this command, each with the count that they have seen. The
 totals are valid once these registrars agree. They cannot exceed the roll. A registrar who made a mistake
-gives the command again. From protocol version 4 on, agreed totals stand until as many registrars state
-others after that agreement.
+gives the command again. Agreed totals stand until as many registrars state others after that agreement.
 
 Examples:
   $ psephos election paper UUID count.json --key ./town/registrar-1.key --home ./town/node-1`
@@ -252,7 +251,7 @@ for: {Ward: [3, 4]}}, ...]. To draft the same papers again, add nonce: 2
 and no maker
   exchange                 true, so that not even registrars learn who votes (optional, see below)
 
-These optional fields provide for changes of plans (\`psephos change\`). They need protocol version 4:
+These optional fields provide for changes of plans (\`psephos change\`):
   latestClosing            registrars can extend the voting until this time, or false (default: a day after closesAt)
   reopenWithin             such as 2h: how long after a standstill the count waits, so that they can reopen
   earliestClosing          they can end the voting early, from this time on
@@ -268,7 +267,7 @@ and printed letters from the printer. No cryptographer outside the project has r
 the registrars (default: the first)
   corrects                 the cancelled or failed election that this one corrects (\`psephos election copy\`)
 
-These optional fields say how the election ends. They need protocol version 5; an older network ignores paper:
+These optional fields say how the election ends:
   paper                    true: voters can also vote on paper, so the result needs paper totals, and the count \
 waits for a release. false: registrars can neither strike off voters nor add paper totals
   paperPlace               where and until when people vote on paper, for the letters. It includes paper: true, as \
@@ -282,10 +281,9 @@ the deprecated votingOnPaper does
 
 The trustees make the key in a ceremony of four steps before the opening. A step lasts a third of the time
 that is left, and at most a day; it is shorter after a trustee was left out. A trustee who misses a step is
-left out. The ceremony waits for mandatory trustees until the opening; from protocol version 2 on, it only
-waits as long as the remaining steps still fit. The election is abandoned if fewer trustees than the
-threshold remain, or if a mandatory trustee is still missing then. From version 4 on, a step of an exchange
-ends sooner once enough trustees have answered. A card is what \`psephos trustee init\` prints.
+left out. The ceremony waits for mandatory trustees as long as the remaining steps still fit. The election
+is abandoned if fewer trustees than the threshold remain, or if a mandatory trustee is still missing then. A step of an
+exchange ends sooner once enough trustees have answered. A card is what \`psephos trustee init\` prints.
 
 A question is one of these, or has Belenios' own form:
   {question, answers, min, max, blank}                 voters choose some of the answers
@@ -296,17 +294,16 @@ also "score" with points: 10, and "approval"
   {question, lists: [{name: "Engineers", candidates: ["Ada", "Bo"]}, ...]}             voters choose a list, \
 and candidates of it
 \`psephos count --help\` explains the methods. Rankings and grades become public one by one, without names,
-and all voters must have the same weight. All but the first kind need protocol version 2 (\`psephos
-governance show\`). In rankings and grades, registrars draw a lot for a tie that changes who wins.
+and all voters must have the same weight. In rankings and grades, registrars draw a lot for a tie that changes who wins.
 Ties can instead go by tieOrder: [all answers in the order in which they win], or with lot: false to the
 first answer. With ties: "earlier-rounds", those rounds decide first.
 
-These optional fields need protocol version 4. Paths count from FILE. The files stay public for good:
+These fields are optional, too. Paths count from FILE. The files stay public for good:
   organiser                {name: "Town of Marathon", colour: "#1d4f91", logo: "logo.png"}
   in a question            randomOrder: true, and document: "Notice.pdf" (at most 4 MB)
   as an answer or list     {name: "Ada", statement: "I will ...", picture: "ada.jpg"} (JPEG, PNG or WebP)
 
-Rules say what the votes decide. They need protocol version 4. Add one of these to a question:
+Rules say what the votes decide. Add one of these to a question:
   seats: 2                 the most votes win; optionally with a majority that each winner needs
   motion: {for: "Yes", against: "No"}, majority: "at least 2/3 of valid votes"
                            "more than" or "at least"; a fraction or an exact percentage; then "of valid \
@@ -322,7 +319,7 @@ Optionally minimumVotes. The cost of one ballot is not limited
 Seats, lists and budgets leave ties open, unless they have a tieOrder, ties: "answer-order", or for a budget
 ties: "cheaper-first".
 
-These forms of rules need protocol version 5:
+Further forms of rules:
   cannotWin: ["Abstain"]   answers that get no seat and no money; their votes are abstentions
   majority: "more than 1/2 of valid votes per seat"
                            the votes for all candidates, divided by the number of seats
@@ -334,8 +331,7 @@ ballots" and "plus abstentions"
 With an exchange, voters log in before the election, and hand in a credential that only they know, encrypted.
 The trustees shuffle and decrypt all credentials, and these are the roll (\`psephos roll exchange\`). The
 command drafts the election and its exchanges together: one for each weight of the voters, and the same in
-reserve, in case that one is abandoned. It shows first what happens when. They need protocol version 2.
-Before version 4, more than 10,000 voters of a weight are split into groups. Instead of true:
+reserve, in case that one is abandoned. It shows first what happens when. Instead of true:
   {opensAt, closesAt, voters: 240, weights: {1: 200, 5: 40}, reserve: {opensAt, closesAt}}     all optional
 weights says how many voters have which weight, and voters is for equal ones; --voters LIST has both. The
 first exchange opens three days before the election, or less if that is soon. reserve: false drafts none.

@@ -159,7 +159,7 @@ the node of an institution that has left. Never copy a key to another home.
        $ psephos governance propose join ./new-theatre/card.json --in-place-of "The theatre" --home ./theatre
 
 Administrators and registrars join, leave and get new keys in the same way, with their cards (psephos keys
-create) and without a node. From protocol version 5 on, a removed key signs nothing, so give its seats in
+create) and without a node. A removed key signs nothing, so give its seats in
 unfinished elections and meetings to successors: psephos change successor --help
 
 How to upgrade the protocol: psephos governance propose upgrade --help`
@@ -170,11 +170,11 @@ answer says from which height on the change would hold, and up to which height i
 validator's seat can change at a time. New addresses need no approval, and hold at once. If the same change is
 proposed already, the command approves that motion, so all validators can run it, also at the same time.
 
-A change of offices can be at most about eight days ahead. From protocol version 6 on, it overtakes the
+A change of offices can be at most about eight days ahead. It overtakes the
 decisions for later heights, and drops those that no longer fit. The command names them first.`
 
 const ADDRESS_HELP = `
-How a node moves to another domain or port, from protocol version 5 on:
+How a node moves to another domain or port:
 
   1. Change listen or pages.address in node.yaml. If you bring your own
      certificate, get one for the new domain.

@@ -62,7 +62,7 @@ function withSchedule(command: Command): Command {
 
 const LOAD_HELP = `
 A load is a rehearsal, for a test network. The ballots are real: in any network every one of them counts. Each is
-a first ballot, so from protocol version 5 on it is refused if its voter has voted.
+a first ballot, so it is refused if its voter has voted.
 
 Examples:
   $ psephos load prepare UUID --credentials ./letters/credentials.csv --out load.ballots --home ./town/node-1

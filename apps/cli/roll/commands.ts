@@ -128,8 +128,8 @@ The other registrars must then sign again.`)
 Voters can be struck off from the time when the election is ready until its count begins. A
 voter is struck off when as many registrars as must sign the roll have given this command, each with a list
 that they have checked. If your list grows, give the longer file again: the command only adds the new voters.
-From protocol version 5 on, a strike that lacks signatures lapses after four days, and can be retracted.
-From version 6 on, the registrars can take back a strike that is made (\`psephos roll unstrike\`).
+A strike that lacks signatures lapses after four days, and can be retracted.
+The registrars can take back a strike that is made (\`psephos roll unstrike\`).
 
 Give the register with which you signed the roll, never a newer file from another registrar: the register
 decides whose ballot is taken out. If you signed with --register, the command refuses any other.
@@ -236,7 +236,7 @@ function defineUnstrike(roll: Command): void {
 As many registrars as must sign the roll give this command with the same voters, before the count begins. Then
 correct the station's list, because \`roll strike\` with the old one would strike these voters off again.
 
-It needs an election of protocol version 6. A ticket that the trustees have begun to open stays struck off.`)
+A ticket that the trustees have begun to open stays struck off.`)
     .examples(
       'psephos roll unstrike UUID wrong.csv --reason "Wrong line ticked" --register ./letters/register.csv ' +
         '--key ./town/registrar-1.key --home ./town/node-1',

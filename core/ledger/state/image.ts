@@ -103,7 +103,6 @@ export interface KeyRange {
 const LIST_KINDS = ['b', 'c', 'm', 'n', 'p', 's', 't']
 
 export const buildHeadDbKeyRange = (): KeyRange => ({ from: encodeHeadDbKey(), to: encodeDbKey('i') })
-export const buildTurnoutDbKeyRange = (): KeyRange => ({ from: encodeDbKey('u'), to: encodeDbKey('v') })
 
 /** Returns the ranges with the lists of the elections from `first` up to, but not including, `end`. */
 export function buildElectionListDbKeyRanges(

@@ -7,7 +7,6 @@ import { BUCKET, buildBucketKey, encodeUint64 } from '../../../storage/buckets.t
 import { openLevelDatabase } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
-import { hasTurnout } from '../../support/storage/has-turnout.ts'
 import { aStoredHome } from '../../support/storage/stored-home.ts'
 
 type Report = Readonly<Record<string, unknown>>
@@ -77,28 +76,6 @@ describe('psephos db', () => {
       assert.equal(Number(before) - Number(after), freed)
       assert.ok(Number(freed) > 100_000, `${freed} bytes`)
       await db('check', home)
-    }))
-
-  it('compact and each backup merge the turnouts of a killed node, which release 0.7 cannot read', () =>
-    inTemporaryDirectory(async (directory) => {
-      const home = join(directory, 'home')
-      // Without the closing and the two decryptions, the election is open.
-      const { height } = await aStoredHome(home, 4, 3)
-      const assertMerged = async (merged: string): Promise<void> => {
-        assert.equal(await hasTurnout(merged), false)
-        assert.deepEqual(await db('check', merged), { ok: true, height })
-      }
-
-      for (const name of ['first', 'second']) {
-        const [backup, restored] = [join(directory, name), join(directory, `${name}-restored`)]
-        assert.equal((await runCommand(['backup', '--home', home, '--out', backup])).exitCode, 0)
-        assert.equal((await runCommand(['restore', backup, '--home', restored])).exitCode, 0)
-        await assertMerged(restored)
-      }
-
-      assert.equal(await hasTurnout(home), true)
-      await db('compact', home)
-      await assertMerged(home)
     }))
 
   for (const [what, keyOf, why] of [

@@ -139,14 +139,10 @@ describe('a ward that was copied before its poll was complete', () => {
   it('may reword its answers in a translation, but not reorder them', async () => {
     const translated = (de: object) => aCountedPoll(NAMES, 1, aChainOfVersion(5), { translations: { de } })
     const { chain, id } = translated({ Ada: 'Ben', Ben: 'Ada' })
-    await withChainCommands(chain, async ({ run, key }) => {
+    await withChainCommands(chain, async ({ run }) => {
       for (const command of [['election', 'result'], ['records']])
         assert.doesNotMatch((await run(...command, id)).stdout, /(Ada|Ben) is elected/)
       assert.equal((await run('verify', id)).exitCode, 1)
-      assert.match(
-        (await run('election', 'declare', id, '--yes', '--key', await key('registrar 1'))).stderr,
-        CAUSE,
-      )
     })
     const reworded = translated({ Ada: 'Frau Ada' })
     await withChainCommands(reworded.chain, async ({ run }) =>

@@ -358,16 +358,15 @@ describe('psephos governance', () => {
       assert.equal(genesisAt(chain.state, 20).registrars.length, 2)
     }))
 
-  for (const version of [5, 6])
-    it(`keeps an admitted registrar from taking office, in version ${version}`, () =>
-      inTown(async ({ chain, run }) => {
-        const changes = [aChange('registrar', { joining: 'registrar 4' })]
-        extend(chain, [aMotionFor(chain, 'validator 1', { kind: 'offices', changes, from: 9000 })])
-        approveAll(chain)
-        await run('validator 1', 'propose', 'leave', 'registrar 4', '--at', '20')
-        approveAll(chain)
-        assert.equal(genesisAt(chain.state, 9000).registrars.length, 3)
-      }, version))
+  it('keeps an admitted registrar from taking office', () =>
+    inTown(async ({ chain, run }) => {
+      const changes = [aChange('registrar', { joining: 'registrar 4' })]
+      extend(chain, [aMotionFor(chain, 'validator 1', { kind: 'offices', changes, from: 9000 })])
+      approveAll(chain)
+      await run('validator 1', 'propose', 'leave', 'registrar 4', '--at', '20')
+      approveAll(chain)
+      assert.equal(genesisAt(chain.state, 9000).registrars.length, 3)
+    }))
 
   it('proposes only upgrades on an older network, and approves the motion of an older release with a warning', () =>
     inTown(async ({ chain, run }) => {

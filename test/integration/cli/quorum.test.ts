@@ -107,12 +107,6 @@ describe('a quorum of five people', () => {
           [status, 2 + paper, 2 + paper],
         )
       }))
-
-  it('keeps a layout that older releases verify if ballots and strikes agree', () =>
-    inTown(async (town) => {
-      const file = await declared(town, aCountedMotion(town.chain, [2, 0], [3, 0], 3, 5))
-      assert.match(file, /is carried.*"psephos":"declaration","version":2,/s)
-    }))
 })
 
 describe('a poll with a quorum of people', () => {

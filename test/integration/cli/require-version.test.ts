@@ -1,4 +1,5 @@
 /** Officers need protocol version 6. Readers do not. */
+
 import { strict as assert } from 'node:assert'
 import { isoTime, toHex } from '../../../core/base/index.ts'
 import { compareCredentials } from '../../../core/election/index.ts'
@@ -6,7 +7,14 @@ import { atADesk } from '../../support/desk/desk.ts'
 import { atSecond, frozenWith, RANGE } from '../../support/ledger/changes.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
 import { upgradeTo } from '../../support/ledger/governance-builders.ts'
-import { aChainOfVersion, aRoll, extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
+import {
+  aChain,
+  aGenesis,
+  aRoll,
+  aTrustee,
+  extend,
+  type TestChain,
+} from '../../support/ledger/ledger-builders.ts'
 import { inTown, says } from '../../support/office/town.ts'
 
 const WHY = ['--reason', 'A mishap']
@@ -21,37 +29,48 @@ function anOpenOne(chain: TestChain): string {
 
 describe('protocol version 5', () => {
   it('lets officers sign nothing, and after the upgrade only for new elections', () =>
-    inTown(async ({ chain, run, as, administer, write, path }) => {
-      const uuid = anOpenOne(chain)
-      const draft = write('draft.json', JSON.stringify(FILE))
-      await says(administer('draft', draft), /^error: wrong-version: .*has protocol version 5.*Upgrade/ms, 1)
+    inTown(
+      async ({ chain, run, as, administer, write, path }) => {
+        const uuid = anOpenOne(chain)
+        const draft = write('draft.json', JSON.stringify(FILE))
+        await says(
+          administer('draft', draft),
+          /^error: wrong-version: .*has protocol version 5.*Upgrade/ms,
+          1,
+        )
 
-      upgradeTo(chain, 6)
-      extend(chain, [])
-      const height = chain.state.head.height
-      const keys = aRoll(3).map(({ credential }) => credential)
-      const roll = write('roll.json', JSON.stringify(keys.sort(compareCredentials).map(toHex)))
-      const old = /^error: wrong-version: .*before protocol version 6.*psephos 0\.9/ms
-      for (const words of [
-        ['change', 'cancel', uuid, ...WHY],
-        ['change', 'closing', uuid, '--to', isoTime(atSecond(240)), ...WHY],
-        ['change', 'sign', uuid, 'a'.repeat(40)],
-        ['change', 'retract', uuid, 'roll'],
-        ['change', 'successor', uuid],
-        ['roll', 'publish', uuid, roll],
-        ['election', 'paper', uuid, write('totals.json', '{}')],
-        ['election', 'release', uuid],
-        ['election', 'declare', uuid],
-      ])
-        await says(as(1, ...words), old, 1)
-      await says(run('election', 'copy', uuid, '--out', path('copy.json')), old, 1)
-      await says(administer('draft', write('copy.json', JSON.stringify({ ...FILE, corrects: uuid }))), old, 1)
-      assert.equal(chain.state.head.height, height)
+        upgradeTo(chain, 6)
+        extend(chain, [])
+        const height = chain.state.head.height
+        const keys = aRoll(3).map(({ credential }) => credential)
+        const roll = write('roll.json', JSON.stringify(keys.sort(compareCredentials).map(toHex)))
+        const old = /^error: wrong-version: .*before protocol version 6.*psephos 0\.9/ms
+        for (const words of [
+          ['change', 'cancel', uuid, ...WHY],
+          ['change', 'closing', uuid, '--to', isoTime(atSecond(240)), ...WHY],
+          ['change', 'sign', uuid, 'a'.repeat(40)],
+          ['change', 'retract', uuid, 'roll'],
+          ['change', 'successor', uuid],
+          ['roll', 'publish', uuid, roll],
+          ['election', 'paper', uuid, write('totals.json', '{}')],
+          ['election', 'release', uuid],
+          ['election', 'declare', uuid],
+        ])
+          await says(as(1, ...words), old, 1)
+        await says(run('election', 'copy', uuid, '--out', path('copy.json')), old, 1)
+        await says(
+          administer('draft', write('copy.json', JSON.stringify({ ...FILE, corrects: uuid }))),
+          old,
+          1,
+        )
+        assert.equal(chain.state.head.height, height)
 
-      await says(run('election', 'show', uuid), /phase +open/)
-      await says(run('change', 'list', uuid), /No request waits/)
-      await says(administer('draft', draft, '--json'), /"ok":true/)
-    }, aChainOfVersion(5)))
+        await says(run('election', 'show', uuid), /phase +open/)
+        await says(run('change', 'list', uuid), /No request waits/)
+        await says(administer('draft', draft, '--json'), /"ok":true/)
+      },
+      aChain(aGenesis({ protocolVersion: 5, noticeBlocks: 2, trustees: [aTrustee('trustee 1')] })),
+    ))
 
   it('has elections that the desk only shows', () =>
     atADesk(

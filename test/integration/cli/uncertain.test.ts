@@ -43,7 +43,7 @@ describe('a motion that a late list of paper voters would carry', () => {
       agreeOn(town.chain, uuid, declaring())
       const page = await declaration(town, uuid)
       assert.match(page, /No decision: some ballots are uncertain/)
-      const older = town.write('older.html', page.replace('"version":2', '"version":1'))
+      const older = town.write('older.html', page.replace('"version":3', '"version":1'))
       await says(town.run('verify', older), /layout 1 would hide/, 1)
     }))
 

@@ -9,14 +9,12 @@ import { OperatorConsent } from '../../../node/safety/consent.ts'
 import { atHour, type SetHour } from '../../support/basics/shifted-clock.ts'
 import { allFields } from '../../support/desk/draft-editor.ts'
 import { until } from '../../support/processes/processes.ts'
-import { hasTurnout } from '../../support/storage/has-turnout.ts'
 import { LANGUAGES, publish } from './declared.ts'
 import { restartNode } from './founding.ts'
 import { addressOf, HOME, letterOf, PORTS, PASSPHRASE as passphrase, SIGNED, voting } from './plan.ts'
 import type { ReleaseStage } from './stage.ts'
 import { codeOf, theDesk } from './steps.ts'
 
-const NODE = 'town/node-1'
 const PAIR = ['pair/node-1', 'pair/node-2'] as const
 const CONSENT = 'pair/node-1/data/consent'
 
@@ -123,9 +121,6 @@ export async function killDuringVoting(stage: ReleaseStage, setHour: SetHour): P
 
 /** The node starts without a repair and has both ballots. Ben changes his vote, and Cy votes. */
 export async function voteAfterCrash(stage: ReleaseStage): Promise<void> {
-  // Opening a database recovers its log, which the node must do itself.
-  cpSync(stage.path(NODE), stage.path('killed'), { recursive: true })
-  assert.equal(await hasTurnout(stage.path('killed')), true)
   assert.ok(existsSync(lockFileOf(stage.path('desk'))))
 
   await restartNode(stage)

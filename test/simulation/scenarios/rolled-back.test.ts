@@ -277,20 +277,6 @@ describe('T31 validators that may not vote at the next height', () => {
       await world.until(() => first.height > height)
     }),
   )
-
-  it(
-    'take no consent from the command of release 0.7, which names no block',
-    inWorld(4, async (world, first, second) => {
-      const barredTo = first.height + 9
-      for (const machine of [first, second]) await bar(machine, barredTo)
-      await world.until(() => blockToConfirm(first) !== undefined)
-      const consent = new OperatorConsent(HOME, first.files)
-      const { run, copies, height, time } = (await consent.loadRequest())!
-      await consent.confirmLastBlock({ run, copies, height, time })
-      await world.run(30_000)
-      assert.equal(first.height, height)
-    }),
-  )
 })
 
 describe('the only validator, whose clock is wrong at the start', () => {

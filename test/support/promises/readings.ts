@@ -55,7 +55,7 @@ function read({ reader, bytes, options: noted }: ReaderInput, readers: ReleaseRe
   switch (reader) {
     case 'readVoterList':
       return shown(readers[reader](file, options), ({ voters, lines, isWeighted, otherColumns }) => ({
-        voters,
+        voters: voters.map(({ digits: _, ...voter }) => voter),
         lines,
         isWeighted,
         otherColumns,

@@ -37,7 +37,6 @@ import {
 import { derivePeerName, type OfferedTransaction } from '../../../network/index.ts'
 import { createBallotArchive } from '../../../node/chain/ballot-archive.ts'
 import { Chain } from '../../../node/chain/chain.ts'
-import { downgradeStoredTurnouts } from '../../../node/chain/migration.ts'
 import { dataPaths } from '../../../node/home/home.ts'
 import type { NodeSettings } from '../../../node/home/settings.ts'
 import { createHome, deriveTrusteePublicKey, systemClock, systemRandom } from '../../../node/index.ts'
@@ -275,7 +274,6 @@ async function makeChain(
       toldAt = performance.now()
       progress(`${at + count} of ${ballots} ballots on the chain`)
     }
-    await downgradeStoredTurnouts(store)
     const offered = offerAll(election, make, { from: ballots, count: spare, cycle })
     const { height, id } = chain.state().head
     return {

@@ -209,7 +209,6 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/desk/model/voters/comparison.ts readPart': 'nothing: what the desk itself has stored',
   'apps/desk/store/keys.ts openKey': 'loadKey',
   'apps/desk/assets.ts readAsset': 'nothing: files of psephos itself',
-  'core/ledger/loading/merge-turnouts.ts readTurnoutMergeChanges': 'decodeRecord',
   'client/rpc/query.ts fetchResponseIntoReader': 'nothing: the query brings its own reader',
   'network/patches/gossip-openings.ts openGossipStreamsInParallel': 'nothing: it opens streams',
   'node/home/home.ts parseGenesisOrThrow': 'parseGenesis',

@@ -109,9 +109,7 @@ export async function fetchDeclarationPage(
 
   const statedZone = companionOf(first).timeZone
   const timeZone = statedZone !== undefined && canShowTimesIn(statedZone) ? statedZone : machineTimeZone()
-  const proved = orFail(verifyDeclarationProof(proof, trust))
-  const needsBallots = findResults(id, proved.elections, trust).some(decisionByStrikes)
-  const version = needsBallots ? QUORUM_BY_BALLOTS : oldestLayoutFor(needed)
+  const version = canBeUncertain(needed) ? QUORUM_BY_BALLOTS : 1
   const shown = LAYOUTS[version - 1]!.hasLanguage(language) ? language : 'en'
   const stated: Stated = {
     psephos: 'declaration',
@@ -126,9 +124,9 @@ export async function fetchDeclarationPage(
   return hasMarks ? drawFile({ ...stated, version: WITHOUT_MARKS }, trust).text : text
 }
 
-/** Returns the number of the first layout that shows all of these results. The most releases can verify it. */
-function oldestLayoutFor(records: readonly ElectionRecord[]): number {
-  return records.some((record) => applies('reconciliation', record)) ? 2 : 1
+/** Whether a result can have uncertain ballots, which layout 1 does not show. */
+function canBeUncertain(records: readonly ElectionRecord[]): boolean {
+  return records.some((record) => applies('reconciliation', record))
 }
 
 function isDeclared(record: ElectionRecord): boolean {
@@ -199,7 +197,7 @@ function drawFile(
     throw malformed(`the language "${oneLine(language)}" or the time zone ${timeZone} is unknown here`)
 
   const { elections, genesis } = orFail(verifyDeclarationProof(proof, trust))
-  if (version < oldestLayoutFor(elections.map(({ record }) => record)))
+  if (version === 1 && canBeUncertain(elections.map(({ record }) => record)))
     throw malformed('layout 1 would hide the uncertain ballots of an election of protocol version 6')
 
   const results = findResults(id, elections, trust).map((result) =>

@@ -91,7 +91,7 @@ const SEATS = {
   ),
   cannotWin: optional(
     z.union([TEXT, z.array(TEXT)]),
-    'Answers that never win, such as Abstain. Their votes are abstentions. It needs protocol version 5.',
+    'Answers that never win, such as Abstain. Their votes are abstentions.',
   ),
   ties: optional(
     z.enum(['open', 'answer-order', 'cheaper-first']),

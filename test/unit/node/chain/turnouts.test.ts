@@ -1,13 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { toHex, unwrap } from '../../../../core/base/index.ts'
-import {
-  electionRecord,
-  encodeRecord,
-  loadStateWithoutEndedLists,
-  stateRoot,
-} from '../../../../core/ledger/index.ts'
-import { encodeElectionRecordDbKey, encodeTurnoutDbKey } from '../../../../core/ledger/state/image.ts'
-import { downgradeStoredTurnouts } from '../../../../node/chain/migration.ts'
+import { loadStateWithoutEndedLists, stateRoot } from '../../../../core/ledger/index.ts'
 import { aNodeChain, ballotOn, type NodeChain, openElectionsOn } from '../../../support/node/node-chain.ts'
 
 describe('the stored state of elections that get ballots', () => {
@@ -17,27 +10,6 @@ describe('the stored state of elections that get ballots', () => {
     const kinds = changed.map(([key]) => String.fromCharCode(Number.parseInt(key.slice(0, 2), 16)))
     assert.deepEqual(kinds, ['b', 'b', 'h', 'u', 'u'])
     await assertLoads(on)
-  })
-
-  it('has whole records after a merge, as release 0.7 stores them, and takes further ballots', async () => {
-    const { on, uuids } = await afterBallots()
-    await downgradeStoredTurnouts(on.store)
-
-    const entries = await entriesOf(on)
-    for (const [index, uuid] of uuids.entries()) {
-      const record = electionRecord(on.chain.state(), uuid) ?? assert.fail()
-      assert.equal(entries.get(toHex(encodeElectionRecordDbKey(index))), toHex(encodeRecord(record)))
-      assert.equal(entries.has(toHex(encodeTurnoutDbKey(index))), false)
-    }
-    await on.extend(uuids.map((uuid) => ballotOn(on, uuid, 1).transaction))
-    await assertLoads(on)
-  })
-
-  it('keeps a damaged turnout through a merge, so that loading reports it', async () => {
-    const { on } = await afterBallots()
-    await on.store.writeStateChanges([{ key: encodeTurnoutDbKey(0), value: Uint8Array.of(1) }])
-    await downgradeStoredTurnouts(on.store)
-    await assert.rejects(assertLoads(on), /election 0: turnout/)
   })
 })
 

@@ -3,6 +3,7 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { isDeepStrictEqual } from 'node:util'
 import { brotliDecompressSync } from 'node:zlib'
+import { unzipSync } from 'fflate'
 import { hasCodePage, listSpellings, readTextBytes } from '../../../../apps/office/base/files/decode-text.ts'
 import { readRankings } from '../../../../apps/office/counting/ballots/read.ts'
 import { readPabulib } from '../../../../apps/office/counting/budgets/read.ts'
@@ -31,8 +32,9 @@ const READERS: ReleaseReaders = {
 }
 
 function loadReadings(release: string): readonly RecordedReading[] {
-  return JSON.parse(brotliDecompressSync(readFileSync(readingsFile(release))).toString())
-    .filter((one: RecordedReading) => !wasUnclear(one))
+  const text = brotliDecompressSync(readFileSync(readingsFile(release))).toString()
+  return JSON.parse(text, (key, value) => (key === 'earlier' ? undefined : value))
+    .filter((one: RecordedReading) => !wasUnclear(one) && !wasMisread(one))
     .map(withSpelling)
 }
 
@@ -46,6 +48,15 @@ const outcomeToday = memoizeByKey(
 function wasUnclear({ bytes, options, outcome }: RecordedReading): boolean {
   const isRefused = isDeepStrictEqual(outcome, { refused: 'file-unreadable' })
   return isRefused && !('encoding' in options) && hasCodePage(Buffer.from(bytes, 'latin1'))
+}
+
+/** Whether a release read a workbook with the mistakes of 0.5: with its escapes, or with a fee as a bare number. */
+function wasMisread({ bytes, options, outcome }: RecordedReading): boolean {
+  if (JSON.stringify(outcome).includes('"name":"Ada_x000D_"')) return true
+  if (!('isInUse' in options) || !bytes.startsWith('PK') || !bytes.includes('content.xml')) return false
+  return Buffer.from(unzipSync(Buffer.from(bytes, 'latin1'))['content.xml']!).includes(
+    '"currency" office:value="12"',
+  )
 }
 
 /** Adds the encoding that a user would choose, if today's reader asks for one and an earlier one did not. */

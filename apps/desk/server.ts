@@ -85,8 +85,10 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
   const folder = await openRealFolder(path ?? defaultFolder())
   const session = createSession(systemRandom)
   const work = new BackgroundWork()
-  const keyring = new Keyring(folder)
   const connection = openNetwork(folder)
+  const keyring = new Keyring(folder, KEYS_OPEN_MS, async (uuid) =>
+    Boolean(await (await connection.current())?.mayNeedOlderDesk(uuid)),
+  )
   const practice = new Practice(folder)
 
   const server = fastify({ bodyLimit: FORM_BYTES_MAX, exposeHeadRoutes: false })

@@ -86,7 +86,7 @@ describe('a network of protocol version 4 with a running election', () => {
 
       // A clerk who opens the new desk too early can go back, even after typing the passphrase.
       const files = (): readonly Buffer[] =>
-        ['journal.json', 'draft.json', 'voters.csv'].map((name) =>
+        ['journal.json', 'draft.json', 'voters-1.csv'].map((name) =>
           readFileSync(young.path(`${folder}/${name}`)),
         )
       const before = files()

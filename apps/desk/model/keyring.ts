@@ -8,18 +8,20 @@ import type { SigningKey } from '../../office/network/index.ts'
 import { KEYS_OPEN_MS } from '../limits.ts'
 import type { DeskFolder } from '../store/folder.ts'
 import { type DeskOffice, OFFICES, openKey } from '../store/keys.ts'
-import { encryptLists } from '../store/plain-lists.ts'
+import { encryptLists, type OlderNeed } from '../store/plain-lists.ts'
 
 export class Keyring {
   readonly #folder: DeskFolder
   readonly #openMs: number
+  readonly #isNeeded: OlderNeed | undefined
   readonly #open = new Map<DeskOffice, { readonly privateKey: Uint8Array; readonly until: number }>()
   readonly #separate: Keyring[] = []
   readonly #held = new Set<SigningKey>()
   /** The keys of the files that stay open until the clerk locks. */
   readonly #lasting = new Map<SecretKind, Uint8Array>()
 
-  constructor(folder: DeskFolder, openMs: number = KEYS_OPEN_MS) {
+  constructor(folder: DeskFolder, openMs: number = KEYS_OPEN_MS, isNeeded?: OlderNeed) {
+    this.#isNeeded = isNeeded
     this.#folder = folder
     this.#openMs = openMs
   }
@@ -50,7 +52,7 @@ export class Keyring {
       this.#try(second, passphrase).catch(() => {}),
     )
     await Promise.all([this.#try(office, passphrase), ...others])
-    if (this.#lasting.size > 0) await encryptLists(this.#folder)
+    if (this.#lasting.size > 0) await encryptLists(this.#folder, this.#isNeeded)
     return this.key(office)
   }
 
@@ -71,7 +73,7 @@ export class Keyring {
 
   /** Returns a keyring for one purpose, such as a meeting. It is unlocked apart, but also locks with this one. */
   separate(openMs: number): Keyring {
-    this.#separate.push(new Keyring(this.#folder, openMs))
+    this.#separate.push(new Keyring(this.#folder, openMs, this.#isNeeded))
     return this.#separate.at(-1)!
   }
 

@@ -12,7 +12,7 @@ import { ROLL_BYTES_MAX, readText, VOTERS_BYTES_MAX } from '../../office/base/in
 import { isRollOf } from '../../office/register/index.ts'
 import type { ElectionFolder } from './election.ts'
 import { fileIn } from './files.ts'
-import { JsonFile, STRINGS } from './json-file.ts'
+import { JsonFile, migratedSchema, STRINGS } from './json-file.ts'
 
 /**
  * The states of the evidence.
@@ -31,11 +31,10 @@ export type EnrolmentStatus = (typeof STANDINGS)[number]
 export type MadeRoll = CountedEvidence['rolls'][number]
 
 export type CountedEvidence = Readonly<z.infer<typeof COUNTED>>
-export type WarningValues = NonNullable<CountedEvidence['faultValues']>[number]
+export type WarningValues = CountedEvidence['faultValues'][number]
 
 /** The result of counting the evidence, as stored in `enrolment.json`. */
-export const COUNTED = z.object({
-  version: z.literal(1),
+const FIELDS = {
   /** The name of the folder that holds the rolls. The name is empty until a voter has enrolled. */
   lists: z.string().default(''),
   isExchange: z.boolean().default(false),
@@ -43,38 +42,30 @@ export const COUNTED = z.object({
   closesAt: z.number().default(0),
   /** More than half of the enrolment servers exported their evidence files at or after this time. */
   at: z.number().default(0),
-  /**
-   * Whether the evidence files are sufficient for signing the rolls. Undefined if an earlier release of
-   * psephos counted the evidence.
-   */
-  standing: z.enum(STANDINGS).exactOptional(),
+  /** Whether the evidence files are sufficient for signing the rolls. */
+  standing: z.enum(STANDINGS).default('few'),
   /**
    * The state of the network when the evidence was counted: the hashes of the accepted rolls, and the ids of
    * the elections that still needed a roll. Empty if no roll was accepted.
    */
-  accepted: z.string().exactOptional(),
-  /**
-   * The version of the list of voters that this count used (see `versionOf`). Undefined if an earlier release
-   * of psephos counted the evidence.
-   */
-  list: z.string().exactOptional(),
+  accepted: z.string().default(''),
+  /** The version of the list of voters that this count used (see `versionOf`). */
+  list: z.string().default(''),
   /** The keys of the registrars whose files are missing, or were exported before enrolment ended. */
-  awaited: STRINGS.readonly().exactOptional(),
-  /** The keys of the registrars whose files do not say when they were exported. */
-  undated: STRINGS.readonly().exactOptional(),
+  awaited: STRINGS.readonly().default([]),
   /** When the clerk imported each evidence file, keyed by the registrar's public key. */
-  brought: z.record(z.string(), z.number()).exactOptional(),
-  /** The evidence files in the folder `enrolment`, and whether the rolls were made from each. Earlier releases omit it. */
+  brought: z.record(z.string(), z.number()).default({}),
+  /** The evidence files in the folder `enrolment`, and whether the rolls were made from each. */
   files: z
     .array(
       z.object({ name: z.string(), registrar: z.string(), fingerprint: z.string(), isUsed: z.boolean() }),
     )
-    .exactOptional(),
+    .default([]),
   /**
    * The keys of the registrars whose evidence is ignored, because their enrolment servers exported
    * contradictory files after enrolment ended.
    */
-  leftOut: STRINGS.readonly().exactOptional(),
+  leftOut: STRINGS.readonly().default([]),
   /** The names of the registrars whose evidence files were counted. */
   desks: STRINGS.default([]),
   enrolled: z.int().default(0),
@@ -86,16 +77,27 @@ export const COUNTED = z.object({
    * affected.
    */
   faults: STRINGS.default([]),
-  /** The `faults` for translation; `more` counts the people who are not named. Earlier releases omit it. */
+  /** The `faults` for translation; `more` counts the people who are not named. */
   faultValues: z
     .array(z.object({ code: z.string(), registrar: z.string(), people: STRINGS, more: z.int() }))
-    .exactOptional(),
-})
+    .default([]),
+}
 
-// Returns the file `enrolment.json`. Its size limit is high, because earlier releases did not limit the
-// length of the `faults` that they stored.
+// Release 0.5 stored only sufficient counts, and their faults only in English.
+export const COUNTED = migratedSchema(
+  FIELDS,
+  {
+    standing: z.string().default('agreed'),
+    faults: STRINGS.default([]),
+    faultValues: z.unknown().optional(),
+  },
+  ({ faults, faultValues = faults.map((code) => ({ code, registrar: '', people: [], more: 0 })) }) => ({
+    faultValues,
+  }),
+)
+
 export const enrolmentFile = ({ path }: ElectionFolder): JsonFile<CountedEvidence> =>
-  new JsonFile(fileIn(path, 'enrolment.json'), COUNTED, { version: 1 }, VOTERS_BYTES_MAX)
+  new JsonFile(fileIn(path, 'enrolment.json'), COUNTED, { version: 2 }, VOTERS_BYTES_MAX)
 
 export const evidenceFolder = ({ path }: ElectionFolder): string => fileIn(path, 'enrolment')
 
@@ -115,7 +117,7 @@ export function exchangesWithVoters({
   closesAt,
   isExchange,
   rolls,
-  standing = 'agreed',
+  standing,
 }: CountedEvidence): readonly string[] | undefined {
   return isExchange && standing === 'agreed' && at >= closesAt
     ? rolls.map(({ election }) => election)
@@ -175,7 +177,7 @@ export async function findMatchingRolls(
   // A cheating enrolment server can attach false names to the keys on a roll. The only way to detect this is
   // a file that another server exported after enrolment ended. So if some files might be missing
   // (`doubtful`), require that at least two servers exported their files after enrolment ended.
-  const { standing = 'agreed', desks, at } = counted
+  const { standing, desks, at } = counted
   const isWitnessed = standing === 'doubtful' && desks.length >= 2 && at >= finalFrom(counted)
   if (standing !== 'agreed' && !isWitnessed) return []
 

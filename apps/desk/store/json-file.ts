@@ -91,3 +91,22 @@ export function fileSchema<Shape extends z.ZodRawShape>(
 ): z.ZodObject<{ version: z.ZodLiteral<1> } & Shape, z.core.$loose> {
   return z.looseObject({ version: z.literal(1), ...shape })
 }
+
+/**
+ * Describes a file of version 2. `migrate` gives the fields that replace those of a file of version 1. Such a file is
+ * converted when it is read, and stored with its next change. So a desk that only looks leaves it to release 0.9.
+ */
+export function migratedSchema<Shape extends z.ZodRawShape, Old extends z.ZodRawShape>(
+  shape: Shape,
+  old: Old,
+  migrate: (fields: z.infer<z.ZodObject<Old>>) => object,
+): z.ZodType<z.infer<z.ZodObject<{ version: z.ZodLiteral<2> } & Shape>>> {
+  const first = fileSchema(old)
+  return z.preprocess(
+    (json) => {
+      const { data } = first.safeParse(json)
+      return data ? { ...data, ...migrate(data as z.infer<z.ZodObject<Old>>), version: 2 } : json
+    },
+    z.looseObject({ version: z.literal(2), ...shape }),
+  ) as never
+}

@@ -4,6 +4,7 @@
  * - `mail.json`, one per election: the texts of the e-mails.
  * - `mail.jsonl`, one per election: the log of all e-mails.
  */
+
 import { join } from 'node:path'
 import * as z from 'zod'
 import { toHex } from '../../../core/base/index.ts'
@@ -14,7 +15,7 @@ import { readRoll, rollOfPeople } from '../../office/register/index.ts'
 import type { ElectionFolder } from './election.ts'
 import { fileIn } from './files.ts'
 import type { DeskFolder } from './folder.ts'
-import { fileSchema, JsonFile } from './json-file.ts'
+import { fileSchema, JsonFile, migratedSchema } from './json-file.ts'
 
 const SERVER = fileSchema({
   host: z.string().default(''),
@@ -36,11 +37,20 @@ export function serverFile({ path }: DeskFolder): JsonFile<ServerSettings> {
 }
 
 const TEXT = z.object({ subject: z.string(), text: z.string() })
-const SETTINGS = fileSchema({
-  texts: z.partialRecord(z.enum(MAILINGS), TEXT).default({}),
-  /** The mailings whose warning the clerk has accepted. */
-  agreed: z.array(z.enum(MAILINGS)).default([]),
-})
+const TEXTS = { texts: z.partialRecord(z.enum(MAILINGS), TEXT).default({}) }
+const SETTINGS = migratedSchema(
+  {
+    ...TEXTS,
+    /** The mailings whose warning the clerk has accepted. */
+    agreed: z.array(z.enum(MAILINGS)).default([]),
+  },
+  TEXTS,
+  // Before release 0.10, the link had the code.
+  ({ texts, texts: { codes } }) =>
+    codes && !codes.text.includes('{code}')
+      ? { texts: { ...texts, codes: { ...codes, text: `${codes.text}\n{code}\n` } } }
+      : {},
+)
 export type DeskMailSettings = z.infer<typeof SETTINGS>
 
 export function mailFile({ path }: ElectionFolder): JsonFile<DeskMailSettings> {

@@ -17,19 +17,16 @@ export function finalFrom({ closesAt }: Pick<EnrolmentTerms, 'closesAt'>): numbe
  * Returns the latest time at which a file could have been exported, given that it arrived at `receivedAt`.
  */
 export function exportTime({ exportedAt }: EvidenceHead, receivedAt: number): number {
-  return Math.min(exportedAt ?? receivedAt, receivedAt)
+  return Math.min(exportedAt, receivedAt)
 }
 
-/**
- * Whether `head` was exported before `other`. A file without an export time comes from an older release, so it
- * counts as the older of the two.
- */
+/** Whether `head` was exported before `other`. */
 export function isOlder(head: EvidenceHead, other: EvidenceHead): boolean {
-  return (head.exportedAt ?? -1) < (other.exportedAt ?? -1)
+  return head.exportedAt < other.exportedAt
 }
 
 /**
- * Returns warnings about evidence files that are missing, were exported too early, or have no export time.
+ * Returns warnings about evidence files that are missing, or were exported too early.
  * `heads` covers all files, including those whose terms differ from `terms`.
  */
 export function checkCompleteness(
@@ -63,14 +60,6 @@ export function checkCompleteness(
         `that were exported after ${isoTime(Math.max(0, end - 1))}.`,
     )
 
-  const undated = heads.filter(({ exportedAt }) => exportedAt === undefined)
-  if (undated.length > 0)
-    warnings.push(
-      'The files of these servers are from an earlier release, and have no time of export: ' +
-        `${namesOf(undated)}. ` +
-        'They count. Get each from its own registrar, and ask whether it is the last one.',
-    )
-
   return warnings
 }
 
@@ -79,7 +68,7 @@ export function checkCompleteness(
  * whose key is listed in any file, so one enrolment server cannot hide the existence of another.
  */
 function findAbsentRegistrars(heads: readonly EvidenceHead[]): readonly string[] {
-  const keys = new Set(heads.flatMap(({ registrars = [] }) => registrars))
+  const keys = new Set(heads.flatMap(({ registrars }) => registrars))
   for (const { key } of heads) keys.delete(key.registrar)
 
   // The warning names only the first few registrars. Sort by how many files list each key, so that keys
@@ -90,7 +79,7 @@ function findAbsentRegistrars(heads: readonly EvidenceHead[]): readonly string[]
     .sort((a, b) => countMentions(b) - countMentions(a))
     .map((key) => {
       const statedNames = new Set(
-        heads.map(({ names }) => names?.[key]).filter((name) => typeof name === 'string'),
+        heads.map(({ names }) => names[key]).filter((name) => typeof name === 'string'),
       )
       return quoted(statedNames.size === 1 ? [...statedNames][0]! : `the registrar with the key ${key}`)
     })

@@ -40,6 +40,7 @@ const TERMS: z.ZodType<EnrolmentTerms> = z.object({
   signedUserinfo: z.boolean().exactOptional(),
   assignsAddresses: z.boolean().exactOptional(),
 })
+/** A file of release 0.5 lacks three fields. It names no registrars, and counts as exported too early. */
 const HEAD = z.object({
   kind: z.literal('psephos enrolment evidence'),
   version: z.literal(1),
@@ -47,18 +48,12 @@ const HEAD = z.object({
   electionName: z.string(),
   /** The name of the registrar, as the enrolment server itself states it. */
   registrar: z.string(),
-  /**
-   * Public keys of all registrars of the election, in hexadecimal, as the network certified them. Older files
-   * have none.
-   */
-  registrars: listOf(z.string()).readonly().exactOptional(),
-  /** Maps each registrar's key to its name in the genesis file. Missing in older files. */
-  names: recordOf(z.string()).exactOptional(),
-  /**
-   * When the export began, by the enrolment server's clock, in milliseconds since 1970. Missing in older
-   * files.
-   */
-  exportedAt: z.int().min(0).exactOptional(),
+  /** Public keys of all registrars of the election, in hexadecimal, as the network certified them. */
+  registrars: listOf(z.string()).readonly().default([]),
+  /** Maps each registrar's key to its name in the genesis file. */
+  names: recordOf(z.string()).default({}),
+  /** When the export began, by the enrolment server's clock, in milliseconds since 1970. */
+  exportedAt: z.int().min(0).default(0),
   key: z.object({
     publicKey: z.string(),
     registrar: z.string(),
@@ -78,11 +73,11 @@ const END = 'psephos/enrolment-evidence/1'
 /** Writes the evidence of an enrolment server into a new file, and returns the number of entries. */
 export async function writeEvidence(
   path: string,
-  head: Omit<EvidenceHead, 'kind' | 'version' | 'key' | 'providerKeys'>,
+  head: Omit<z.input<typeof HEAD>, 'kind' | 'version' | 'key' | 'providerKeys'>,
   store: EntryStore,
   { privateKey, ...key }: EnrolmentSigner,
 ): Promise<number> {
-  const first: EvidenceHead = {
+  const first = {
     kind: 'psephos enrolment evidence',
     version: 1,
     ...head,

@@ -233,8 +233,7 @@ function warnOfSessions({ acceptsSessions }: EnrolmentTerms): readonly MergeWarn
 }
 
 function sourceOf(head: EvidenceHead, isCounting: boolean): EvidenceSource {
-  const isEarly = head.exportedAt !== undefined && !isFinal(head)
-  return { registrar: head.key.registrar, isCounting, isEarly }
+  return { registrar: head.key.registrar, isCounting, isEarly: !isFinal(head) }
 }
 
 /** Returns the files whose terms match the majority's, and a note about each of the other files. */
@@ -296,16 +295,11 @@ function findCommonName(heads: readonly EvidenceHead[]): string {
   return quoted(names.toSorted((first, other) => countUses(other) - countUses(first))[0]!)
 }
 
-/**
- * Throws if two files come from the same enrolment server, and either both lack an export time or they are
- * for different elections or networks.
- */
+/** Throws if two files come from the same enrolment server, and are for different elections or networks. */
 function refuseDoubles(files: readonly File[]): void {
   const isDouble = (first: EvidenceHead, other: EvidenceHead): boolean =>
     first.key.registrar === other.key.registrar &&
-    ((first.exportedAt ?? other.exportedAt) === undefined ||
-      first.terms.election !== other.terms.election ||
-      first.terms.network !== other.terms.network)
+    (first.terms.election !== other.terms.election || first.terms.network !== other.terms.network)
 
   const double = files.find((file, i) => files.slice(0, i).some(({ head }) => isDouble(head, file.head)))
   if (double === undefined) return
@@ -325,8 +319,8 @@ function refuseDoubles(files: readonly File[]): void {
  */
 function refuseStrangers(files: readonly File[], certified: readonly string[] | undefined): void {
   for (const { path, head } of files) {
-    const lacks = (keys: readonly string[] | undefined): boolean =>
-      keys?.includes(head.key.registrar) === false
+    const lacks = (keys: readonly string[] = []): boolean =>
+      keys.length > 0 && !keys.includes(head.key.registrar)
     const witness = certified === undefined ? files.find((file) => lacks(file.head.registrars)) : undefined
     if (witness === undefined && !lacks(certified)) continue
 

@@ -35,7 +35,7 @@ export function withAgreedNames(heads: readonly EvidenceHead[]): readonly Eviden
 
 function findAgreedName(subject: EvidenceHead, heads: readonly EvidenceHead[]): string | undefined {
   const statedNames = heads
-    .map((head) => (head === subject ? subject.registrar : head.names?.[subject.key.registrar]))
+    .map((head) => (head === subject ? subject.registrar : head.names[subject.key.registrar]))
     .filter((name) => name !== undefined)
   return statedNames.find(
     (name) => 2 * statedNames.filter((other) => other === name).length > statedNames.length,

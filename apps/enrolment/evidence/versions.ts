@@ -26,13 +26,10 @@ export interface ChosenEvidence<T> {
 
 /** Whether the file says that it was exported after its server had stopped accepting entries. */
 export function isFinal({ exportedAt, terms }: EvidenceHead): boolean {
-  return exportedAt !== undefined && exportedAt >= finalFrom(terms)
+  return exportedAt >= finalFrom(terms)
 }
 
-/**
- * Chooses one file for each enrolment server. The order of `files` matters only if none of a server's files
- * has an export time. In that case the server's last file is chosen.
- */
+/** Chooses one file for each enrolment server. */
 export async function chooseFiles<T extends EvidenceFile>(files: readonly T[]): Promise<ChosenEvidence<T>> {
   const counting: T[] = []
   const leftOut: T[] = []
@@ -46,9 +43,7 @@ export async function chooseFiles<T extends EvidenceFile>(files: readonly T[]): 
 }
 
 async function chooseNewest<T extends EvidenceFile>(files: readonly T[]): Promise<T> {
-  const time = Math.max(...files.map(({ head }) => head.exportedAt ?? -1))
-  if (time < 0) return files.at(-1)!
-
+  const time = Math.max(...files.map(({ head }) => head.exportedAt))
   const tied = files.filter(({ head }) => head.exportedAt === time)
   const final = tied.filter(({ head }) => isFinal(head))
   const latest = final.length > 0 ? final : tied

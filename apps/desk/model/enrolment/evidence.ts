@@ -142,10 +142,8 @@ async function addFile(
       throw new OfficeError('evidence-older', `a newer file of ${expected.registrarName(registrar)} is here`)
 
     const fingerprint = await computeFingerprint(path)
-    const isReplaced = (file: Stored): boolean =>
-      isOlder(file.head, head) || file.head.exportedAt === undefined
     const dropped = earlier.filter(
-      (file) => file.fingerprint === fingerprint || (!isKept(file.head) && isReplaced(file)),
+      (file) => file.fingerprint === fingerprint || (!isKept(file.head) && isOlder(file.head, head)),
     )
     const brought = { path, head, registrar, fingerprint, broughtAt: newer?.broughtAt ?? Date.now() }
     const files = [...stored.filter((file) => !dropped.includes(file)), brought]
@@ -244,11 +242,10 @@ async function loadEvidence(
       const head = await readHead(path)
       const { registrar } = head.key
       const { mtimeMs } = await stat(path)
-      const broughtAt = counted.brought?.[registrar] ?? Math.min(counted.at, mtimeMs)
+      const broughtAt = counted.brought[registrar] ?? Math.min(counted.at, mtimeMs)
       return { path, head, registrar, broughtAt, mtimeMs, fingerprint: await computeFingerprint(path) }
     }),
   )
-  // An earlier release also stored files from signers who are not registrars of the election.
   return files.filter(({ registrar }) => registrars.includes(registrar)).sort((a, b) => a.mtimeMs - b.mtimeMs)
 }
 
@@ -261,7 +258,7 @@ async function countAll(
   stored: readonly Stored[],
   expected: EvidenceInputs,
   reporter: Reporter,
-): Promise<CountedEvidence & Required<Pick<CountedEvidence, 'files'>>> {
+): Promise<CountedEvidence> {
   const { accepted, open, registrars } = expected
   const fail = (error: unknown): never => {
     throw withFiles(error, stored, expected)
@@ -289,7 +286,7 @@ async function countAll(
   // The clerk can confirm that no file is missing only while signing a roll. So if no roll is left to sign,
   // treat the files as complete if they reproduce an accepted roll.
   const isSettled = open.length === 0 && (await findMatchingRolls(folder, counted, accepted)).length > 0
-  const standing = isSettled ? 'agreed' : counted.standing!
+  const standing = isSettled ? 'agreed' : counted.standing
   const list = versionOf(expected.voters)
   return { ...counted, standing, accepted: stateText(expected), list, files, brought, leftOut }
 }
@@ -309,15 +306,9 @@ function withFiles(error: unknown, stored: readonly Stored[], { registrarName }:
   return new OfficeError(isExplained ? error.code : 'count-failed', message, error)
 }
 
-/**
- * Whether the evidence must be counted again. That is the case if:
- * - the list of voters has changed,
- * - the accepted rolls, or the elections that still need a roll, have changed, or
- * - an earlier release of psephos counted the evidence.
- */
-export function isStale(counted: CountedEvidence, expected: EvidenceInputs): boolean {
-  const { standing, list, accepted } = counted
-  return standing === undefined || list !== versionOf(expected.voters) || accepted !== stateText(expected)
+/** Whether the list of voters, the accepted rolls or the elections that need a roll have changed since a count. */
+export function isStale({ list, accepted }: CountedEvidence, expected: EvidenceInputs): boolean {
+  return list !== versionOf(expected.voters) || accepted !== stateText(expected)
 }
 
 function stateText({ accepted, open }: EvidenceInputs): string {
@@ -331,8 +322,7 @@ async function countFiles(
   reporter: Reporter,
 ): Promise<CountedEvidence> {
   const all = counting.map((file) => ({ ...file, at: exportTime(file.head, file.broughtAt) }))
-  const undated = all.filter(({ head }) => head.exportedAt === undefined).map(({ registrar }) => registrar)
-  const empty = COUNTED.parse({ version: 1, undated, eligible: voters.voters })
+  const empty = COUNTED.parse({ version: 2, eligible: voters.voters })
   const agreeing = selectAgreeingFiles(all)
   const terms = agreeing[0]?.head.terms
 

@@ -13,7 +13,6 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type ListedPerson, nameKey } from '../../../office/importing/index.ts'
 import { readPaperCode } from '../../../office/register/index.ts'
 import type { KnownVoter } from '../../store/paper.ts'
-import { earlierAboutOf } from './search.ts'
 
 /** Returns the voters that this desk cannot check, because their names come only from another registrar. */
 export function uncheckedAmong(
@@ -24,7 +23,7 @@ export function uncheckedAmong(
   return voters.filter(({ name, about, credential, code, source }) => {
     const known = byCredential.get(credential)
     const isScanned = code !== undefined && source === undefined
-    return !isScanned && (known?.name !== name || ![known.about, earlierAboutOf(known)].includes(about))
+    return !isScanned && (known?.name !== name || known.about !== about)
   })
 }
 

@@ -83,14 +83,8 @@ export function isAmongIn(box: RegisterElection, keys: StruckKeys, voter: KnownV
  * Whether a voter is struck off. Credentials and tickets are looked up separately, because one public key can
  * be one voter's credential and another voter's ticket.
  */
-export function isAmong(
-  { credentials, tickets }: StruckKeys,
-  { credential, code, isTicket }: KnownVoter,
-): boolean {
-  if (isTicket) return tickets.has(credential)
-  // Earlier releases did not store `isTicket`. So if the voter was ticked off by name, `credential` might
-  // hold a ticket even without that flag.
-  return credentials.has(credential) || (code === undefined && tickets.has(credential))
+export function isAmong({ credentials, tickets }: StruckKeys, { credential, isTicket }: KnownVoter): boolean {
+  return (isTicket ? tickets : credentials).has(credential)
 }
 
 /** Finds the voters who have voted both on paper and electronically, and saves them in `paper.json`. */

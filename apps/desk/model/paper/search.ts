@@ -38,16 +38,7 @@ export function aboutOf({ id = '', email = '', others = [] }: Details, address: 
     .join(' ')
     .replace(/\s+/g, ' ')
     .trim()
-  return firstCells([...new Set([id, home, ...others.filter((_, i) => !address.includes(i)), email])])
-}
-
-/** Returns the details that earlier desks stored with a tick. */
-export function earlierAboutOf({ id = '', email = '', listed }: Partial<RegisteredPerson>): string {
-  return firstCells([id, ...(listed?.others ?? []), email])
-}
-
-function firstCells(cells: readonly string[]): string {
-  return cells
+  return [...new Set([id, home, ...others.filter((_, i) => !address.includes(i)), email])]
     .filter((cell) => cell !== '')
     .slice(0, CELLS_SHOWN)
     .join(', ')

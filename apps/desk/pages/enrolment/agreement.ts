@@ -71,8 +71,7 @@ export async function compareRolls(
     .filter((key) => !isOwnKey(snapshot, key))
   // If the list of voters has changed, the desk counts the evidence again before it signs, and might get
   // different rolls.
-  const isListNew =
-    open.length > 0 && counted.list !== undefined && counted.list !== versionOf(progress.voters)
+  const isListNew = open.length > 0 && counted.list !== versionOf(progress.voters)
 
   return {
     isToSign: isListNew || open.some((record) => lacking.includes(record)),
@@ -106,7 +105,7 @@ export async function drawOtherRoll(
 export function drawEvidenceFiles(
   { texts }: DeskPageRequest,
   { uuid, snapshot }: DeskElection,
-  { files = [] }: CountedEvidence,
+  { files }: CountedEvidence,
 ): Html {
   const t = texts.enrolment
   const nameOf = (key: string): string => snapshot.nameOf(fromHex(key)!)
@@ -128,11 +127,9 @@ export function drawRemoval(
   { files }: CountedEvidence,
   errors: FieldErrors,
 ): Html {
-  // If an earlier release of psephos counted the evidence, `files` is undefined. The form then lists all
-  // registrars.
   const options = registrarsOf(slowest!.record)
     .map((key) => ({ value: toHex(key), text: userText(snapshot.nameOf(key)) }))
-    .filter(({ value }) => files?.some(({ registrar }) => registrar === value) ?? true)
+    .filter(({ value }) => files.some(({ registrar }) => registrar === value))
   const question = { name: 'registrar', legend: t.removeWhose, hint: t.removeHint, value: '', options }
   const fields = [choices(question, errors), submitRow(t.remove, 'remove', 'secondary')]
   return details(t.remove, electionForm('enrolment', uuid, fields), errors.registrar !== undefined)

@@ -156,7 +156,7 @@ function takesFiles({ slowest }: DeskElection): boolean {
  */
 function drawTurnout(
   { texts, now }: DeskPageRequest,
-  { uuid, name, snapshot }: DeskElection,
+  { uuid, name }: DeskElection,
   counted: CountedEvidence,
 ): Html {
   const t = texts.enrolment
@@ -171,12 +171,10 @@ function drawTurnout(
     hasDesks: desks.length > 0,
     time: formatOf(texts).recentTime(at, now),
   })
-  const undated = (counted.undated ?? []).map((key) => snapshot.nameOf(fromHex(key)!))
 
   return stack([
     lead(t.counted({ enrolled, eligible })),
     remark(html`${asOf} ${isOpen ? t.until({ time: until }) : t.over({ time: until })}`),
-    undated.length > 0 && paragraph(t.undated({ names: formatOf(texts).names(undated) })),
     hasMissing && buttonLine('missing', uuid, t.saveMissing, 'secondary'),
     hasMissing &&
       isOpen &&
@@ -195,8 +193,6 @@ function drawTurnout(
 
 function drawFaults(texts: Texts, { faults, faultValues }: CountedEvidence): Html {
   const exact = list(faults, 'bullets', IN_ENGLISH)
-  if (faultValues === undefined) return exact
-
   const sentences: Readonly<Record<string, string>> = texts.reasons.enrolment satisfies Record<
     MergeWarning['code'],
     string
@@ -209,23 +205,13 @@ function drawFaults(texts: Texts, { faults, faultValues }: CountedEvidence): Htm
   return reasonHtml(texts, list(items), exact)
 }
 
-/** Whether the clerk must confirm that no more files will come. */
-function isDoubtful({ slowest }: DeskElection, { standing, desks }: CountedEvidence): boolean {
-  if (standing !== undefined) return standing === 'doubtful'
-  return desks.length < slowest!.record.draft.registrars.length
-}
-
 function isSignable({ standing, at, closesAt, rolls }: CountedEvidence, now: number): boolean {
   const isFinal = Math.min(now, at) >= finalFrom({ closesAt })
   return standing !== 'differing' && standing !== 'few' && rolls.length > 0 && isFinal
 }
 
 /** Names the registrars from whom an up-to-date evidence file is still needed. */
-function drawAwaited(
-  texts: Texts,
-  { snapshot }: DeskElection,
-  { awaited = [] }: CountedEvidence,
-): PageContent {
+function drawAwaited(texts: Texts, { snapshot }: DeskElection, { awaited }: CountedEvidence): PageContent {
   const names = formatOf(texts).names(awaited.map((key) => snapshot.nameOf(fromHex(key)!)))
   return awaited.length > 0 && paragraph(texts.enrolment.awaited({ names }))
 }
@@ -262,7 +248,7 @@ function drawNextStep(
   return electionForm('enrolment', uuid, [
     isUnknown && paragraph(t.groupUnknown),
     missing,
-    (isUnknown || isDoubtful(election, counted)) && choices(question, errors),
+    (isUnknown || counted.standing === 'doubtful') && choices(question, errors),
     actions(button(t.review, 'sign'), isLastResort ? button(t.signTwice, 'twice', 'secondary') : undefined),
   ])
 }
@@ -326,7 +312,7 @@ async function sign(
   const approved = await summariseCount(folder, seen)
   const { isUnknown, twice } = await findOverlaps(election, seen)
   const isComplete = form.isYes('complete')
-  if (!isComplete && (isDoubtful(election, seen) || isUnknown))
+  if (!isComplete && (seen.standing === 'doubtful' || isUnknown))
     return drawEnrolment(request, election, { complete: texts.enrolment.incomplete })
 
   const t = texts.enrolment
@@ -350,7 +336,7 @@ async function sign(
       sign: async ({ content }, session) => {
         const counted = isStale(seen, expected) ? await countAgain(folder, expected, session.reporter) : seen
         const isSame = isSignable(counted, now) && (await summariseCount(folder, counted)) === approved
-        if (!isSame || (isDoubtful(election, counted) && !isComplete))
+        if (!isSame || (counted.standing === 'doubtful' && !isComplete))
           throw new OfficeError('plan-changed', 'the new count differs, so nothing was signed')
         await signAll(request, election, counted, content.source, session)
         await confirmCount(folder)

@@ -193,11 +193,9 @@ export async function createWriter(
   // Link scanners and the browser's history keep addresses, so the link has no code.
   const address = parsePageAddress(page)
   const link = address.ok ? `${address.value}#${election.uuid}` : page
-  // A text that release 0.5 has saved can rely on a code in the link.
-  const whole = text.text.includes('{code}') ? text : { ...text, text: `${text.text}\n{code}\n` }
   return async (recipient) => {
     const code = falseCode ?? (await codes.of(recipient))
-    return writeMail(whole, { ...fieldsOf(recipient), code: mark + code, link })
+    return writeMail(text, { ...fieldsOf(recipient), code: mark + code, link })
   }
 }
 

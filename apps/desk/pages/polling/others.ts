@@ -49,7 +49,7 @@ async function formatSentVoters(election: DeskElection): Promise<Uint8Array> {
   return utf8(`\ufeff${lines.join('\n')}\n`)
 }
 
-/** Downloads the file without encryption, for registrars who use commands or an older desk. */
+/** Downloads the file without encryption, for registrars who use commands. */
 export const paperFilePage: DeskPage = electionPage({
   path: 'paper-file',
   show: async (_, election) => savedFile(PLAIN_NAME, await formatSentVoters(election), 'csv'),

@@ -195,13 +195,12 @@ function fileFields(
 /** Names the numbers and ballots on which the two people disagreed. */
 function drawDisagreement(texts: Texts, { sheet, typed }: TotalsProgress): PageContent {
   const t = texts.paperTotals
-  const { compared, settled } = typed
-  // Release 0.5 stored only the settled numbers.
-  if (compared === undefined && (sheet.hasDetails || Object.keys(settled).length === 0)) return undefined
+  const { compared } = typed
+  if (compared === undefined) return undefined
 
   const places = rowsLeft(sheet, typed).map((row) => rowLabel(texts, sheet, row))
   const tables = rankedLeft(sheet, typed).map(({ key, question }) => {
-    const differences = lineDifferences(question, compared?.first?.[key] ?? '', compared?.second?.[key] ?? '')
+    const differences = lineDifferences(question, compared.first?.[key] ?? '', compared.second?.[key] ?? '')
     const rows = differences.map(({ numbers, people }): LabelledNumbers => {
       const label = withDetailBelow(
         listed(ballotParts(question, numbers, t.blank)),

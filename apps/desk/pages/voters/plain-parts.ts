@@ -11,7 +11,7 @@ function fieldOf(part: string): string {
   return part === 'roll.json' ? 'roll' : 'register'
 }
 
-/** Draws the fields for an older desk's files, if the clerk has asked for them or must choose them again. */
+/** Draws the fields for unencrypted files, if the clerk has asked for them or must choose them again. */
 export function drawPlainFields(
   { texts, query, work }: DeskPageRequest,
   election: DeskElection,

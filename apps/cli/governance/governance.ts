@@ -6,7 +6,7 @@
 import { defaultHeight } from '../../../client/index.ts'
 import { durationText, equalBytes, toHex } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
-import { type Measure, type OpenMotion } from '../../../core/ledger/index.ts'
+import type { Measure, OpenMotion } from '../../../core/ledger/index.ts'
 import { type Home, loadHomeWithKeys } from '../../../node/home/index.ts'
 import { OfficeError, usageError } from '../../office/base/index.ts'
 import {

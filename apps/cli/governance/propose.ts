@@ -2,7 +2,7 @@
  * Implements `psephos governance propose`, with which a validator proposes a measure. Proposing also counts
  * as that validator's approval. If the same is proposed already, the command approves that motion.
  */
-import { requireCurrentNetwork } from '../../office/network/index.ts'
+
 import {
   buildJoining,
   buildLeaving,
@@ -27,8 +27,9 @@ import {
   PARAMETER_NAMES,
   RELEASE,
 } from '../../../core/ledger/index.ts'
-import { OfficeError, orFail, usageError, } from '../../office/base/index.ts'
+import { OfficeError, orFail, usageError } from '../../office/base/index.ts'
 import { checkAge } from '../../office/founding/index.ts'
+import { requireCurrentNetwork } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
 import { readCard } from '../founding/genesis.ts'
 import { sayAdvice } from '../say-advice.ts'

@@ -13,8 +13,8 @@ import { type GovernanceState, noticeLines, overtakenLines } from './decisions.t
 import { listNeededKeys, previewTolerance } from './tolerance.ts'
 
 const UNCHECKED =
-  'Before protocol version 6, this change cannot be moved, and can leave an election without enough registrars. ' +
-  'Only psephos 0.9 checks that.'
+  'before protocol version 6, this change cannot be moved, and can leave an election without enough registrars. ' +
+  'Only psephos 0.9 checks that'
 
 /** Shows the side effects of a measure, and at a terminal asks whether to go on. */
 export async function confirmEffects(
@@ -27,7 +27,8 @@ export async function confirmEffects(
   const lines = [...noticeLines(measure, state)]
   if (measure.kind === 'offices') {
     orFail(checkMaxOfficeChangeLead(state.network, measure, state.read.height + 1))
-    lines.push(...(isTooOld(versionIn(state.read)) ? [UNCHECKED] : overtakenLines(measure, state)))
+    if (isTooOld(versionIn(state.read))) context.warn(UNCHECKED)
+    else lines.push(...overtakenLines(measure, state))
     const preview = await previewTolerance(measure, state, options, context)
     const facts = [...preview.lines, ...(await listNeededKeys(connection, measure, state))]
     if (facts.length > 0) context.show(...facts)

@@ -199,7 +199,10 @@ describe('psephos enrolment roll, with files that can lack entries', () => {
   })
 
   it('counts files of an earlier release, and says what it cannot know', async () => {
-    assert.match(await warnings({ Athens: {}, Sparta: {} }), /3 enrolment servers.*time of export: .*Athens/s)
+    assert.match(
+      await warnings({ Athens: {}, Sparta: {} }),
+      /3 enrolment servers.*while entries could still come: .*Athens/s,
+    )
   })
 
   it('refuses a file whose time was changed or removed', async () => {

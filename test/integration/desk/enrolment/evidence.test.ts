@@ -5,7 +5,6 @@ import { appendFile, readdir, readFile, rename, writeFile } from 'node:fs/promis
 import { join } from 'node:path'
 import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { LATE_ENTRY_MS } from '../../../../apps/enrolment/limits.ts'
-import { exchangeDrafts } from '../../../../apps/office/importing/drafts/exchange-drafts.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { electionCeremony, preparedElection } from '../../../../core/ledger/index.ts'
@@ -15,6 +14,7 @@ import { bringList } from '../../../support/desk/registrar.ts'
 import { sharedScene } from '../../../support/desk/shared-scene.ts'
 import { CLOSES_AT, FINAL, fileOf, partOf, THREE_VOTERS } from '../../../support/enrolment/evidence-files.ts'
 import { someEvidence } from '../../../support/enrolment/server-evidence.ts'
+import { groupedExchanges } from '../../../support/ledger/exchanges.ts'
 import {
   aDraft,
   aPreparation,
@@ -154,15 +154,15 @@ describe("the clerk's desk, with the file of a cheating enrolment server", () =>
       assert.equal(await signs({ complete: 'yes' }), false)
     }))
 
-  it('counts the file of an earlier release, and says that it has no time', () =>
+  it('counts the file of an earlier release, as one that was exported too early', () =>
     withClerk(async ({ evidence, bring, signs }) => {
       const honest = await evidence(['ada'])
       for (const number of [1, 3]) await bring(fileOf(number, honest))
       assert.match(
         await bring(fileOf(2, honest, { exportedAt: undefined })),
-        /when they were made: registrar 2/,
+        /before enrolment ended: registrar 2/,
       )
-      assert.equal(await signs(), true)
+      assert.equal(await signs({ complete: 'yes' }), true)
     }))
 
   it('goes on working after huge texts, broken characters and times beyond the calendar', () =>
@@ -197,7 +197,10 @@ describe("the clerk's desk, with the file of a cheating enrolment server", () =>
         const directory = join(path, 'enrolment')
         const name = (await readdir(directory)).find((one) => one.endsWith('.evidence'))!
         await rename(join(directory, name), join(directory, `${'0'.repeat(32)}.evidence`))
-        await changeCount(path, ({ brought: _, standing: __, awaited: ___, ...stored }) => stored)
+        await changeCount(path, ({ brought: _, standing: __, list: ___, ...stored }) => ({
+          ...stored,
+          version: 1,
+        }))
         assert.equal(await signs({ complete: 'yes' }), isSigned)
       }))
 })
@@ -339,7 +342,7 @@ async function signingPage(browser: DeskBrowser, chain: TestChain): Promise<stri
     { weight: 5n, groups: 2 },
   ]
   const first = { opensAt: inHours(100), closesAt: inHours(101) }
-  const exchanges = exchangeDrafts(draft, { sizes, first }).slice(0, 2)
+  const exchanges = groupedExchanges(draft, { sizes, first }).slice(0, 2)
   for (const one of [...exchanges, draft]) {
     const prepared = aPreparation(chain.networkId, one, aRoll(1))
     extend(chain, [prepared.draft])

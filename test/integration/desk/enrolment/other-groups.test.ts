@@ -287,7 +287,7 @@ describe('a person whom a later file moves to another group', () => {
     withTwoGroups(async (clerk) => {
       const { honest, undated, later } = await filesOf(clerk, 0)
       await clerk.bring(...honest, undated)
-      await clerk.sign()
+      await clerk.sign({ complete: 'yes' })
       assert.equal(clerk.coSign(0), 2)
       const page = await clerk.bring(later)
       await clerk.sign()
@@ -339,7 +339,7 @@ describe('a person whom a later file moves to another group', () => {
     withTwoGroups(async (clerk) => {
       const { honest, undated, later } = await filesOf(clerk, 1)
       await clerk.bring(...honest, undated)
-      await clerk.sign()
+      await clerk.sign({ complete: 'yes' })
       await clerk.bring(later)
       await clerk.sign()
       assert.deepEqual([clerk.coSign(0), clerk.coSign(1)], [2, 1])

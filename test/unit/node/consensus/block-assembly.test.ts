@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { fromHex, toHex, unwrap } from '../../../../core/base/index.ts'
 import { acceleratorBytes } from '../../../../core/election/index.ts'
 import type { Decoded, ReferringBlock } from '../../../../core/ledger/index.ts'
-import { decodeIds, NetworkError } from '../../../../network/index.ts'
+import { decodeIds, encodeTransactionBatch, NetworkError } from '../../../../network/index.ts'
 import { BlockAssembly } from '../../../../node/consensus/block-assembly.ts'
 import {
   ASSEMBLY_HEDGE_MS,
@@ -25,7 +25,7 @@ interface Stage {
   readonly clock: ManualClock
   readonly failures: unknown[]
   /** Starts a node that answers like this; the requests that it gets. */
-  peer(name: string, answer: Answer, protocol?: 'transactions' | 'offered'): Promise<readonly string[][]>
+  peer(name: string, answer: Answer, isBatched?: boolean): Promise<readonly string[][]>
 }
 
 /** A node that has what `find` finds. Beside a block's sender it asks `nodes`, by default all peers. */
@@ -53,17 +53,13 @@ async function aStage(
     nodes: () => nodes ?? transport.peers().map(({ id }) => id),
     onFailure: (error) => failures.push(error),
   })
-  const peer = async (
-    name: string,
-    answer: Answer,
-    protocol: 'transactions' | 'offered' = 'transactions',
-  ): Promise<readonly string[][]> => {
+  const peer = async (name: string, answer: Answer, isBatched = false): Promise<readonly string[][]> => {
     const asked: string[][] = []
     const other = hub.transport(name)
-    other.handle(protocol, (_from, request) => {
+    other.handle('offered', async function* (_from, request) {
       const ids = unwrap(decodeIds(request)).map(toHex)
       asked.push(ids)
-      return answer(ids)
+      for await (const bytes of answer(ids)) yield isBatched ? bytes : encodeTransactionBatch([{ bytes }])
     })
     await other.start()
     return asked
@@ -120,7 +116,7 @@ describe('the assembly of blocks', () => {
           return { bytes: known.bytes, accelerator: known === first ? accelerator : new Uint8Array(9000) }
         },
       )
-    const asked = await peer('bearer', offer, 'offered')
+    const asked = await peer('bearer', offer, true)
     const block = await assembly.fillInTransactions(referring, 'bearer')
     assert.ok(block)
     const found = [first, second].map((one) => block.transactions.find(({ id }) => id === one!.id)!)
@@ -361,7 +357,7 @@ describe('the assembly of blocks', () => {
       if (isBusy) throw new NetworkError('refused', 'busy: too many requests at once, try again later')
       yield* streamTransactionBatches([fromHex(first!.id)!], async () => ({ bytes: first!.bytes }))
     }
-    await peer('bearer', offer, 'offered')
+    await peer('bearer', offer, true)
     assert.equal(await assembly.fillInTransactions(referring, 'bearer'), undefined)
     isBusy = false
     assert.deepEqual(await assembly.fillInTransactions(referring, 'bearer'), whole)

@@ -1,6 +1,5 @@
 /** The elections of a run, their voters, and how these want to vote. */
 
-import { exchangeDrafts } from '../../../../../apps/office/importing/drafts/exchange-drafts.ts'
 import {
   type AnyQuestion,
   choiceCount,
@@ -19,6 +18,7 @@ import {
   pollDrafts,
 } from '../../../../../core/ledger/index.ts'
 import { aDraftWith } from '../../../../support/ledger/companions.ts'
+import { groupedExchanges } from '../../../../support/ledger/exchanges.ts'
 import { aDraft, GENESIS_TIME, keyOf, seededRandom } from '../../../../support/ledger/ledger-builders.ts'
 import { heldBy } from '../../../../support/trustees/material.ts'
 import type { Dice } from '../../types.ts'
@@ -105,7 +105,7 @@ export function contestsOf(
   const rounds = plan.hasGroups
     ? { sizes: [{ weight: 1n, groups: GROUPS }], first, reserve }
     : { sizes: [{ weight: 1n, groups: 1 }], first }
-  const [exchange, ...otherExchanges] = kind === 'exchanged' ? exchangeDrafts(bare, rounds) : []
+  const [exchange, ...otherExchanges] = kind === 'exchanged' ? groupedExchanges(bare, rounds) : []
   const paper = plan.hasPaper ? paperOf(people, hasRules) : undefined
   return [{ draft, exchange, otherExchanges, people, paper, provisions }]
 }

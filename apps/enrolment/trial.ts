@@ -6,7 +6,7 @@
 import type { DeskNotice } from '../../client/index.ts'
 import { listText, reasonOf } from '../../core/base/index.ts'
 import { readAndCheckTlsCertificate } from '../../node/web/index.ts'
-import { keyGapWarnings, type Reporter, textOf } from '../office/base/index.ts'
+import { describeEncoding, keyGapWarnings, type Reporter, textOf } from '../office/base/index.ts'
 import { cellWarnings, extractAddress, listSummary, type VoterList } from '../office/importing/index.ts'
 import { MailConnection } from '../office/mail/index.ts'
 import { fetchThroughProxy } from '../office/network/index.ts'
@@ -73,9 +73,13 @@ function checkVoters(
 ): readonly TrialResult[] {
   const groups = new VoterIndex(voters, person).unfindable()
   const dates = findUnusualDates(voters, person)
+  const cells = voters.layout.rows.flatMap((row) => row.cells)
 
   return [
     fine(`${file}: ${listSummary(voters).join('; ')}`),
+    ...(voters.encoding === undefined
+      ? []
+      : [fine(describeEncoding(voters.encoding, cells, 'the setting voters.encoding'))]),
     ...voters.layout.doubts.map(({ message }) =>
       warning(`${textOf(message)}; settle this with the setting voters.mapping`),
     ),

@@ -4,6 +4,7 @@
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync, renameSync, writeFileSync } from 'node:fs'
+import iconv from 'iconv-lite'
 import { inLogInTown, LOG_IN_ELECTION } from '../../support/enrolment/log-in-town.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
 
@@ -115,6 +116,17 @@ describe('psephos enrolment', () => {
         assert.match(run.stdout + run.stderr, expected)
         assert.notEqual(run.exitCode, 0)
       }
+    }))
+
+  it('shows how names read in the code page that it has guessed', () =>
+    inLogInTown(async ({ path, network, enrolment }) => {
+      const key = ['--key', path('registrar-1.key'), '--out', path('desk-1.key')]
+      await enrolment('key', LOG_IN_ELECTION, ...key, ...network)
+      const names = ['Анна Петрова', 'Иван Соколов', 'Мария Кузнецова', 'Сергей Смирнов', 'Ольга Новикова']
+      const list = ['name,email', ...names.map((name, i) => `${name},${i}@x.example`)].join('\n')
+      writeFileSync(path('voters.csv'), iconv.encode(list, 'windows-1251'))
+      const { stdout } = await runCommand(['enrolment', 'check', '--config', path('desk-1.yaml')])
+      assert.match(stdout, /windows-1251, which reads "Анна Петрова".*voters\.encoding/)
     }))
 
   it('names people whom no log-in finds, and what does not answer, before voters come', () =>

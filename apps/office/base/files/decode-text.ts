@@ -156,11 +156,11 @@ function refuseUnclear(bytes: Uint8Array): Result<never, TextRejection> {
 }
 
 /** Names an encoding for a preview, with the first cells that would look wrong if it were the wrong one. */
-export function describeEncoding(encoding: string, cells: readonly string[]): string {
+export function describeEncoding(encoding: string, cells: readonly string[], option = '--encoding'): string {
   const affected = [...new Set(cells.filter(isAffected))].slice(0, EXAMPLES_MAX)
   return affected.length === 0 || encoding.startsWith('utf')
     ? `encoding ${encoding}`
-    : `encoding ${encoding}, which reads ${quoteCells(affected)} (if that is misspelt, give --encoding)`
+    : `encoding ${encoding}, which reads ${quoteCells(affected)} (if that is misspelt, give ${option})`
 }
 
 /** Maximum number of bytes at each end of a ZIP file that are searched for the names of its parts. */

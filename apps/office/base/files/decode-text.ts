@@ -46,7 +46,7 @@ export function readTextBytes(bytes: Uint8Array, encoding?: string): Result<Deco
   const [best] = guessCodePages(bytes)
   if (best === undefined || best.confidence < chardet.MINIMUM_THRESHOLD) return refuseUnclear(bytes)
   const decoded = decodeAs(bytes, best.encoding)
-  return decoded.ok ? refuseGarbled(decoded.value) : decoded
+  return decoded.ok ? refuseGarbled(decoded.value) : refuseUnclear(bytes)
 }
 
 /** Whether a file is a text in a code page, unlike a workbook or a text in Unicode. */

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { strToU8, zipSync } from 'fflate'
+import iconv from 'iconv-lite'
 import { listSpellings, readTextBytes } from '../../../../apps/office/base/files/decode-text.ts'
 import { describeLayout } from '../../../../apps/office/importing/voters/list-summary.ts'
 import { readVoterList } from '../../../../apps/office/importing/voters/voter-list.ts'
@@ -42,6 +43,12 @@ describe('the text of a file', () => {
       text: names.join('\n'),
       encoding: 'windows-1251',
     })
+  })
+
+  it('is offered in its spellings if it cannot be read in the code page of which the library is sure', () => {
+    const names = '志明 万俟\n开慧 望\n刚 姬\n佳琪 贡\n文韬 牢\n梓豪 兰\n波 沈'
+    const read = readTextBytes(iconv.encode(names, 'cp936'))
+    assert.match(read.ok ? '' : read.error.detail, /--encoding gb18030 reads "志明 万俟"/)
   })
 
   it('is read in each encoding that a stored mapping can name', () => {

@@ -284,11 +284,6 @@ function describeCurrentCeremonyStep({ step, members }: Ceremony): Cause {
   return createFailureCause('step', { number: steps.indexOf(step) + 1, steps: steps.length, name: step })
 }
 
-/** Describes for which trustees the ceremony waits; empty if it is done. */
-export function missingTrusteeParts(draft: ElectionDraft, ceremony: Ceremony): readonly string[] {
-  return findCeremonyWaitCause(draft, ceremony).map(formatCauseInEnglish)
-}
-
 /** Returns the cause that names the trustees for which the ceremony waits; none if it is done. */
 export function findCeremonyWaitCause(draft: ElectionDraft, ceremony: Ceremony): readonly Cause[] {
   if (ceremony.step === 'done') return []

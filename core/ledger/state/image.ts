@@ -112,11 +112,6 @@ export function buildElectionListDbKeyRanges(
   return LIST_KINDS.map((kind) => ({ from: encodeDbKey(kind, first), to: encodeDbKey(kind, end) }))
 }
 
-/** Returns the index of the election to which a key in {@link buildElectionListDbKeyRanges} belongs. */
-export function electionIndexOfDbKey(key: Uint8Array): number {
-  return key.subarray(1, 5).reduce((index, byte) => 256 * index + byte, 0)
-}
-
 /** Returns the ranges of all keys that are not in the {@link buildElectionListDbKeyRanges} of this many elections. */
 export function buildNonListDbKeyRanges(elections: number): readonly KeyRange[] {
   const starts = [new Uint8Array(0), ...LIST_KINDS.map((kind) => encodeDbKey(kind, elections))]

@@ -4,7 +4,8 @@
  */
 import { strict as assert } from 'node:assert'
 import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
-import { missingTrusteeParts, stateRoot } from '../../../../core/ledger/index.ts'
+import { findCeremonyWaitCause } from '../../../../core/ledger/dkg/ceremony.ts'
+import { formatCauseInEnglish, stateRoot } from '../../../../core/ledger/index.ts'
 import { MAX_CEREMONY_STEP_MS, MAX_REASON_BYTES, MAX_TRUSTEES } from '../../../../core/ledger/limits.ts'
 import {
   aCopyOf,
@@ -58,6 +59,9 @@ const standing = (stage: CeremonyStage): readonly unknown[] => {
   const { attempt, step } = stageCeremony(stage)
   return [attempt, step, memberNames(stage), faultsOf(stage)]
 }
+
+const missingTrusteeParts = (...args: Parameters<typeof findCeremonyWaitCause>): readonly string[] =>
+  findCeremonyWaitCause(...args).map(formatCauseInEnglish)
 
 describe('the deadline of a step', () => {
   const deadlineFor = (opensAt: number): number =>

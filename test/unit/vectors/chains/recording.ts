@@ -124,7 +124,7 @@ export function* replay(chain: RecordedChain, keepsLists = false): Generator<Rep
 
 /** The recordings are from releases that stored the whole record in place of its turnout. */
 function asReleased(change: ledger.Change, { inside }: ledger.State): readonly ledger.Change[] {
-  const index = ledger.electionIndexOfDbKey(change.key)
+  const index = change.key.subarray(1, 5).reduce((sum, byte) => 256 * sum + byte, 0)
   if (toHex(change.key) !== toHex(encodeTurnoutDbKey(index))) return [change]
   const { companion: _, ...stored } = elementAt(inside.elections, index).record
   return change.value === undefined

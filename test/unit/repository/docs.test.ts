@@ -63,6 +63,13 @@ describe('the documents', () => {
     )
   })
 
+  it('have a written manual of at most 49,000 words, without the specification and generated pages', () => {
+    const words = DOCUMENTS.filter(({ path }) => /^docs\/(?!specification)/.test(path))
+      .filter(({ text }) => !text.startsWith('<!-- Generated'))
+      .flatMap(({ text }) => text.trim().split(/\s+/))
+    assert.ok(words.length <= 49_000, `${words.length} words: cut what stands twice, or has lost its subject`)
+  })
+
   it('are all in the index', () => {
     assert.deepEqual(checkIndex(DOCUMENTS, 'docs/README.md'), [])
   })

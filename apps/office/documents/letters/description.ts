@@ -1,11 +1,15 @@
 /** Fits an election's description, which can have pages, into a letter or an e-mail. */
+import { plainProse } from '../../../../client/drawing/index.ts'
 import { readDescription, splitTelephone } from '../../../../client/index.ts'
 import { LETTER_DESCRIPTION_WIDTH_MAX } from '../../base/limits.ts'
 import { widthOf } from './letterhead.ts'
 
-/** Returns the description as one paragraph. A long one is cut after a sentence, or else a word, and ends with "…". */
+/** Returns the description as plain text. A long one is cut after a sentence, or else a word, and ends with "…". */
 export function shortenDescription(published: string): string {
-  const text = readDescription(splitTelephone(published).description).text.replace(/\s+/g, ' ').trim()
+  const text = plainProse(readDescription(splitTelephone(published).description).text)
+    .replace(/^\s*[-*] +/gm, '• ')
+    .replace(/\s+/g, ' ')
+    .trim()
   if (widthOf(text) <= LETTER_DESCRIPTION_WIDTH_MAX) return text
 
   return `${takeFitting(text, 'sentence') || takeFitting(text, 'word')} …`

@@ -2,6 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { textOf } from '../../../../apps/office/base/diagnostics/message.ts'
 import { drawPagedLetter } from '../../../../apps/office/documents/letters/back.ts'
+import { shortenDescription } from '../../../../apps/office/documents/letters/description.ts'
 import { questionsError, returnCodesError } from '../../../../apps/office/importing/drafts/return-codes.ts'
 
 const asking = (answers: readonly string[]) => [{ question: 'Who?', answers, blank: false, min: 1, max: 1 }]
@@ -17,6 +18,14 @@ const TWINS = {
   'a grapheme joiner': ['Yes', 'Yes\u034f'],
   'a Hangul filler': ['Yes', 'Yes\u3164'],
 }
+
+describe('the description in letters and e-mails', () => {
+  it('has no marks of Markdown, and shows where a link leads', () =>
+    assert.equal(
+      shortenDescription('## Pool\n\nRead **this**:\n- [the plan](https://town.example/plan)\n* 2 * 3'),
+      'Pool Read this: • the plan (https://town.example/plan) • 2 * 3',
+    ))
+})
 
 describe('the texts beside check numbers', () => {
   for (const [what, answers] of Object.entries(TWINS))

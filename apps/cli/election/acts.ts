@@ -18,13 +18,13 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
     return context.end({ ok: true, done: false })
   }
 
-  const { plan, final, weights } = drafted
+  const { plan, election, weights } = drafted
   const { papers, poll } = plan
   const { voters = 'voters.csv' } = options
   if (papers !== undefined) return reportDraftedPapers(papers, voters, context)
 
-  const { record, height } = final[0]!
-  const draft = { ...plan.content.drafts[0]!, uuid: record.draft.uuid }
+  const { record, height } = election
+  const draft = plan.content.drafts[0]!
   const exchanges = plan.content.exchanges.map((electorateExchanges) => listedExchanges(electorateExchanges))
   const hasExchange = exchanges.length > 0
   const times = { opensAt: isoTime(draft.opensAt), closesAt: isoTime(draft.closesAt) }

@@ -5,9 +5,10 @@ import type { CertifiedElection } from '../../../client/index.ts'
 import type { PaperSeries } from '../../../core/election/rules/index.ts'
 import {
   fetchPlanContext,
+  fetchPublishedRecords,
   type PublicationPlan,
+  planDraftOnce,
   planLines,
-  planPublication,
   requireUnusedUuid,
   signPublication,
   storeTranslations,
@@ -47,15 +48,14 @@ export interface DraftOptions extends OfficeKeyOptions, VoterFileOptions {
   readonly dryRun?: boolean
 }
 
-/** Returns the plan with its final elections; undefined after a dry run. */
+/** Returns the plan with its first election; undefined after a dry run. */
 export async function publishFile(
   file: string,
   options: DraftOptions,
   context: CommandContext,
-  planFile: typeof planPublication = planPublication,
+  planFile: typeof planDraftOnce = planDraftOnce,
 ): Promise<
-  | { plan: PublicationPlan; final: readonly CertifiedElection[]; weights: WeightReport | undefined }
-  | undefined
+  { plan: PublicationPlan; election: CertifiedElection; weights: WeightReport | undefined } | undefined
 > {
   const json = await readBytesAs(file, DRAFT_BYTES_MAX, (bytes) =>
     readStructured(bytes, (line) => context.warn(`${file}: ${oneLine(line)}`)),
@@ -65,7 +65,8 @@ export async function publishFile(
     options.voters === undefined ? undefined : await confirmVoters(options.voters, options, context)
 
   return withOffice('administrator', options, context, async (session) => {
-    const plan = ofFile(file, await planFile(json, { ...(await fetchPlanContext(session, list)), files }))
+    const around = { ...(await fetchPlanContext(session, list)), files }
+    const plan = ofFile(file, await planFile(json, around, session))
     if (options.dryRun !== true) await requireUnusedUuid(plan, session)
 
     const wording = wordingOf(context, 'stderr')
@@ -81,17 +82,18 @@ export async function publishFile(
 
     const shown = [...lines, '', 'A draft cannot be changed afterwards.']
     const declined = `nothing was drafted; correct ${file}, then repeat the command`
-    const final = await signPublication(
-      await requireApproval(context, plan, shown, 'Publish it?', declined),
-      session,
-    )
+    const isPublished = (await fetchPublishedRecords(plan, around, session)) !== undefined
+    if (isPublished) context.show(`${file} was published before, so nothing is sent.`)
+    const [first] = isPublished
+      ? [await session.client.election(plan.elections[0]!)]
+      : await signPublication(await requireApproval(context, plan, shown, 'Publish it?', declined), session)
 
     for (const path of await storeTranslations(plan, options.home ?? '.'))
       context.show(
         `translations: ${path}. Copy this file to translations/ in the home ` +
           'of each node that serves pages, and beside pages on other servers',
       )
-    return { plan, final, weights: list && weightReport(list.voters.map(({ weight }) => weight)) }
+    return { plan, election: first!, weights: list && weightReport(list.voters.map(({ weight }) => weight)) }
   })
 }
 

@@ -1,18 +1,16 @@
 /** Implements `Administrator` of `psephos/office`. */
 import * as z from 'zod'
 import { utf8 } from '../../../core/base/index.ts'
-import { type ElectionRecord, hasEndedWithoutResult, statusOf } from '../../../core/ledger/index.ts'
-import { fetchEarlierPlan, fetchPublishedRecords } from '../acts/draft/earlier-run.ts'
-import { type PlanContext, type PublicationPlan, planPublication } from '../acts/draft/plan.ts'
+import { fetchPublishedRecords, planDraftOnce } from '../acts/draft/earlier-run.ts'
+import { type PlanContext, type PublicationPlan } from '../acts/draft/plan.ts'
 import {
   fetchPlanContext,
   requireUnusedUuid,
   signPublication,
   storeTranslations,
 } from '../acts/draft/publish.ts'
-import { electionName } from '../acts/requests/requests.ts'
 import { planLines } from '../acts/text/publication.ts'
-import { OfficeError, ofFile } from '../base/error.ts'
+import { ofFile } from '../base/error.ts'
 import { machineTimeZone } from '../base/format/local-time.ts'
 import { loadDraftFiles } from '../importing/drafts/appearance/load.ts'
 import { timeZoneOf } from '../importing/drafts/draft-file.ts'
@@ -57,28 +55,17 @@ export async function openAdministrator(options: OfficeOptions): Promise<Adminis
         }),
         sign: async (plan, session) => {
           await requireUnusedUuid(plan, session)
-          const { uuid } = (await signPublication(plan, session))[0]!.record.draft
+          await signPublication(plan, session)
           await keepTranslations(plan, session)
-
-          if (!plan.elections.includes(uuid))
-            throw new OfficeError(
-              'election-exists',
-              `an interrupted run has published this draft, which is now complete; use its id ${uuid}`,
-            )
         },
         earlier: async (plan, session) => {
-          const records = await fetchPlannedRecords(plan, await fetchContext(session), session)
-          if (records === undefined) return undefined
-          if (records.every(hasEndedWithoutResult))
-            throw new OfficeError(
-              'election-exists',
-              `${electionName(records[0]!)} was published before, and is ${statusOf(records[0]!)}. ` +
-                'For a new election, give another "uuid", or another name if the draft has none',
-            )
-
-          for (const record of records.filter(hasEndedWithoutResult))
-            session.reporter.warn(`${electionName(record)} was published before, and is ${statusOf(record)}`)
-          return { outcome: await keepTranslations(plan, session) }
+          const context = await fetchContext(session)
+          if (!(await context.findRecord(plan.elections[0]!))) return undefined
+          // Under the same id, another run has counted `+2m` from its own start.
+          const again = await planDraftOnce(json, context, session)
+          const shown = again.ok && again.value.elections[0] === plan.elections[0] ? again.value : plan
+          const records = await fetchPublishedRecords(shown, context, session)
+          return records && { outcome: await keepTranslations(plan, session) }
         },
       })
     },
@@ -105,29 +92,13 @@ function withTimeTexts(path: string, fields: object): object {
   return Object.fromEntries(entries)
 }
 
-/** Finds a plan's elections on the chain. Under the same id, an earlier run has counted `+2m` from its own start. */
-async function fetchPlannedRecords(
-  plan: PublicationPlan,
-  context: PlanContext,
-  session: SigningSession,
-): Promise<readonly ElectionRecord[] | undefined> {
-  const [uuid = ''] = plan.elections
-  if (!(await context.findRecord(uuid))) return undefined
-
-  const records = await fetchPublishedRecords(plan, context)
-  const earlier = records ? undefined : await fetchEarlierPlan(plan.json, context, session)
-  return earlier?.elections[0] === uuid ? fetchPublishedRecords(earlier, context) : records
-}
-
 /** Plans a publication. Fails if the list of voters does not fit its ballot papers. */
 async function planDraft(
   json: unknown,
   context: PlanContext,
   session: SigningSession,
 ): Promise<PublicationPlan> {
-  const plan =
-    (await fetchEarlierPlan(json, context, session)) ??
-    ofFile('the draft', await planPublication(json, context))
+  const plan = ofFile('the draft', await planDraftOnce(json, context, session))
   if (context.list && plan.papers) requireAllotment(plan.papers.series, context.list)
   return plan
 }

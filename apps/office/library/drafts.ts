@@ -24,10 +24,9 @@ export interface Administrator {
    * their weights and ballot papers. Paths of pictures count from `directory`, by default the working
    * directory.
    *
-   * An election without a `uuid` gets a random `id`, so state a `uuid` if you may plan again after a crash.
-   * Times such as `+1h` then count from the call that first published it, and other content fails with
-   * `election-exists`. The id of a poll, of ballot papers, or of an election with exchanges follows from the
-   * content and times instead.
+   * The same draft is published only once, and its times count from the call that first published it. Other
+   * content under the same `uuid` fails with `election-exists`. A draft without `uuid` and dates stands for a new
+   * election once the earlier one is declared, or has ended without a result.
    */
   planDraft(
     draft: DraftFields | object,

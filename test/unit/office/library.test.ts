@@ -98,10 +98,11 @@ describe('psephos/office', () => {
         return [stderr, warnings.slice(before).join()]
       }
       const id = await publish(draft)
-      for (const said of await saidOf(draft)) assert.match(said, new RegExp(`these times.*${id}`))
+      for (const said of await saidOf({ ...draft, description: 'Other' }))
+        assert.match(said, new RegExp(`these times.*${id}`))
       for (const said of await saidOf({ ...draft, closesAt: '2090-03-17 18:00' }))
         assert.match(said, /already has this name/)
-      for (const said of await saidOf({ ...draft, uuid: id })) assert.doesNotMatch(said, /already has/)
+      for (const said of await saidOf(draft)) assert.doesNotMatch(said, /already has/)
 
       await administer('withdraw', id, '--reason', 'Sent twice', '--yes')
       for (const said of await saidOf(draft)) assert.doesNotMatch(said, /already has/)
@@ -347,14 +348,42 @@ describe('psephos/office', () => {
       )
     }))
 
-  it('makes two elections of two equal drafts without a uuid', () =>
-    inOffice(async ({ publish }) => {
-      const soon = {
-        ...DRAFT,
-        opensAt: new Date(Date.now() + 3_600_000),
-        closesAt: new Date(Date.now() + 7_200_000),
+  it('finds the draft that a command has published, and the reverse, with relative times and no uuid', () =>
+    inOffice(async ({ publish, administer, write, chain }) => {
+      const papers = ['A', 'B'].map((name) => ({ name, questions }))
+      const drafts = [
+        DRAFT,
+        { ...DRAFT, closesAt: '+3h' },
+        { ...DRAFT, name: 'Stated', uuid: 'BoathouseVote1' },
+        { ...DRAFT, opensAt: '+241h', closesAt: '+243h', exchange: { voters: 100 } },
+        { ...DRAFT, electorates: ['North', 'South'] },
+        { ...TERMS, papers },
+      ]
+      const command = async (draft: object): Promise<string> => {
+        const { stdout } = await administer('draft', write('draft.json', JSON.stringify(draft)), '--json')
+        const { ok, election, poll } = JSON.parse(stdout)
+        assert.ok(ok, stdout)
+        return poll ?? election
       }
-      assert.notEqual(await publish(soon), await publish(soon))
+      const ids: string[] = []
+      for (const draft of drafts) ids.push(await command(draft))
+      assert.equal(new Set(ids).size, drafts.length)
+
+      b.extend(chain, [], Date.now() + 600_000)
+      const { length } = chain.blocks
+      for (const [i, draft] of drafts.entries())
+        assert.deepEqual([await command(draft), await publish(draft)], [ids[i], ids[i]])
+      assert.equal(chain.blocks.length, length)
+    }))
+
+  it('makes one election of a draft without a uuid that two runs have planned at once', () =>
+    inOffice(async ({ administrator, chain }) => {
+      const first = await administrator.planDraft(DRAFT)
+      const second = await administrator.planDraft(DRAFT)
+      await first.sign()
+      const { length } = chain.blocks
+      await second.sign()
+      assert.deepEqual([second.id, chain.blocks.length], [first.id, length])
     }))
 
   it('returns no codes once one of them is replaced', () =>

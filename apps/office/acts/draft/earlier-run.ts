@@ -1,41 +1,64 @@
-/** Recognises a draft that an earlier run of a program has published, however long ago. */
+/** Recognises a draft that an earlier run has published, however long ago. */
 import { asResult } from '../../../../client/index.ts'
-import { equalBytes } from '../../../../core/base/index.ts'
+import { equalBytes, ok, toHex } from '../../../../core/base/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import {
   type AccompaniedDraft,
   draftedAt,
   type ElectionRecord,
   type Genesis,
+  hasEndedWithoutResult,
   missingPieces,
   provisionsOf,
+  statusOf,
 } from '../../../../core/ledger/index.ts'
-import { serialiseDraft } from '../../importing/drafts/exchange-drafts.ts'
+import { OfficeError } from '../../base/error.ts'
+import { hashToUuid, serialiseDraft } from '../../importing/drafts/exchange-drafts.ts'
 import { isFields } from '../../importing/drafts/rules.ts'
 import { readTime } from '../../importing/tables/times.ts'
 import type { SigningSession } from '../../network/session.ts'
+import { electionName } from '../requests/requests.ts'
 import { type PlanContext, type PublicationPlan, planPublication } from './plan.ts'
 
 /** How far the time from which `+2m` has counted can be from the block that has the draft. */
 const PLANNING_MS = 3_600_000
 
-/** Reads a draft as the run did that has published its first election. Undefined if no run has. */
-export async function fetchEarlierPlan(
+/** Plans a draft file. If an earlier run has published it, or a part of it, returns that run's plan. */
+export async function planDraftOnce(
   json: unknown,
   context: PlanContext,
   session: SigningSession,
-): Promise<PublicationPlan | undefined> {
-  if (!isFields(json)) return undefined
+): ReturnType<typeof planPublication> {
+  if (!isFields(json)) return planPublication(json, context)
 
-  const { uuid } = json
-  const stated = typeof uuid === 'string' && isUuid(uuid) ? await context.findRecord(uuid) : undefined
+  // Two runs that see the same elections choose the same id, so the ledger takes only one of their drafts.
+  const seed = JSON.stringify([toHex(context.networkId), toHex(context.administrator), json, context.drafted])
+  const id = hashToUuid(seed)
+  const planWith = (more: Partial<PlanContext>) =>
+    planPublication(json, { ...context, newUuid: () => id, ...more })
+  const usual = await planWith({})
   // At the time 0, no opening is in the past.
-  const then = stated
-    ? { now: findPlanningTime(json, stated), genesis: await fetchDraftGenesis(stated, session) }
-    : { now: 0 }
+  const timeless = usual.ok ? usual : await planWith({ now: 0 })
 
-  const plan = await planPublication(json, { ...context, ...then })
-  return plan.ok && (await context.findRecord(plan.value.elections[0]!)) ? plan.value : undefined
+  const name = timeless.ok && timeless.value.content.drafts[0]!.name
+  const stated = typeof json.uuid === 'string' && isUuid(json.uuid) ? json.uuid : undefined
+  const namesakes = context.liveElections?.filter((one) => one.name === name && !hasEndedWithoutResult(one))
+  for (const uuid of stated ? [stated] : (namesakes ?? []).map((one) => one.uuid)) {
+    const record = await context.findRecord(uuid)
+    if (!record || !equalBytes(record.administrator, context.administrator)) continue
+    const now = findPlanningTime(json, record)
+    // After the declaration, a file without dates and id stands for the next election.
+    if (!stated && now > 0 && statusOf(record) === 'declared') continue
+
+    const plan = await planWith({
+      now,
+      genesis: await fetchDraftGenesis(record, session),
+      newUuid: () => uuid,
+    })
+    if (plan.ok && isRecordOf(record, plan.value.content.drafts[0]!, context))
+      return ok({ ...plan.value, warnings: [] })
+  }
+  return timeless.ok && (await context.findRecord(timeless.value.elections[0]!)) ? timeless : usual
 }
 
 /** Returns the moment from which times such as `+2m` give the times of this election; 0 if there is none. */
@@ -61,18 +84,33 @@ async function fetchDraftGenesis(
   return drafted ? genesis.at(drafted.height) : genesis.next
 }
 
-/** Returns the records of a plan's elections, if the chain has them all, with their exchanges and files. */
+/**
+ * Returns the records of a plan's elections, if the chain has them all with their
+ * exchanges and files. Fails if all have ended without a result.
+ */
 export async function fetchPublishedRecords(
   { content: { drafts, exchanges } }: PublicationPlan,
   context: PlanContext,
+  { reporter }: SigningSession,
 ): Promise<readonly ElectionRecord[] | undefined> {
-  const records: ElectionRecord[] = []
+  const found: ElectionRecord[] = []
   for (const draft of [...drafts, ...exchanges.flat()]) {
     const record = await context.findRecord(draft.uuid)
     if (!record || !isRecordOf(record, draft, context) || missingPieces(record) > 0) return undefined
-    records.push(record)
+    found.push(record)
   }
-  return records.slice(0, drafts.length)
+
+  const records = found.slice(0, drafts.length)
+  const ended = records
+    .filter(hasEndedWithoutResult)
+    .map((record) => `${electionName(record)} was published before, and is ${statusOf(record)}`)
+  if (ended.length === records.length)
+    throw new OfficeError(
+      'election-exists',
+      `${ended[0]}. For a new election, give another "uuid", or another name if the draft has none`,
+    )
+  for (const line of ended) reporter.warn(line)
+  return records
 }
 
 function isRecordOf(

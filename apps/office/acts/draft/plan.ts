@@ -11,7 +11,6 @@ import {
   type ElectionRecord,
   type ElectionSummary,
   isRoster,
-  missingPieces,
   provisionsOf,
   registrarsOf,
 } from '../../../../core/ledger/index.ts'
@@ -107,6 +106,8 @@ export interface PlanContext extends DraftFileContext, SeriesOrigin {
   readonly list?: VoterList | undefined
   /** The elections with which voters could confuse a draft. Default: none. */
   readonly liveElections?: readonly ElectionSummary[] | undefined
+  /** The number of elections that the network has ever had. */
+  readonly drafted?: number
   readonly findRecord: (uuid: string) => Promise<ElectionRecord | undefined>
 }
 
@@ -214,16 +215,7 @@ async function readEarlierRun(json: unknown, usual: Planned, context: Reading): 
   const live = new Set(context.liveElections?.map(({ uuid }) => uuid))
   const sent = drafts.find(({ uuid }) => live.has(uuid)) ?? draft
   const earlier = await findOwn(sent.uuid)
-  if (draft.uuid === first ? isRecordOf(sent, earlier) : earlier) return written
-
-  // An election with a random id is found only if its files are incomplete.
-  const namesakes =
-    draft.files && drafts.length === 1 ? findNamesakes(drafts, json, context.liveElections) : []
-  for (const { uuid } of namesakes) {
-    const record = await findOwn(uuid)
-    if (record && missingPieces(record) > 0 && isRecordOf(draft, record)) return written
-  }
-  return undefined
+  return (draft.uuid === first ? isRecordOf(sent, earlier) : earlier) ? written : undefined
 }
 
 /** Lets a copy wait for its release if it must, unless its file says otherwise. */

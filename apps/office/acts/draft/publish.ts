@@ -12,17 +12,13 @@
  */
 
 import { asResult, type CertifiedElection, readDescription, unlessUnknown } from '../../../../client/index.ts'
-import { equalBytes, toHex } from '../../../../core/base/index.ts'
+import { equalBytes } from '../../../../core/base/index.ts'
 import { anyQuestionsJson, createUuid } from '../../../../core/election/index.ts'
 import {
-  type AccompaniedDraft,
   type ElectionDraft,
   type ElectionRecord,
   exchangeFault,
   hasEndedWithoutResult,
-  isDraft,
-  isRoster,
-  missingPieces,
 } from '../../../../core/ledger/index.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
 import { OfficeError } from '../../base/error.ts'
@@ -43,12 +39,14 @@ export async function fetchPlanContext(
   { client, trust, key, genesis }: SigningSession,
   list?: VoterList,
 ): Promise<PlanContext> {
+  const { elections, total } = await client.currentElections(1)
   return {
     networkId: trust.networkId,
     administrator: key.publicKey,
     offices: genesis,
     genesis: genesis.next,
-    liveElections: (await client.currentElections(1)).elections,
+    liveElections: elections,
+    drafted: total,
     list,
     listed: list?.voters.map(({ weight }) => weight),
     listedScale: list?.weightScale,
@@ -72,7 +70,7 @@ export async function requireUnusedUuid(plan: PublicationPlan, session: SigningS
     throw existsError(
       `election ${uuid} has ended without a result, and its id cannot be used again. ${advice}`,
     )
-  if ((await findEarlierRun(session, plan)).known.has(uuid)) return
+  if (plan.content.exchanges.length > 0) return
   if (serialiseDraft(record.draft) !== serialiseDraft(draft))
     throw existsError(`you have already drafted election ${uuid}, and a draft cannot be changed. ${advice}`)
 }
@@ -83,7 +81,8 @@ export async function signPublication(
   session: SigningSession,
 ): Promise<readonly CertifiedElection[]> {
   const { poll } = plan
-  const { drafts, known } = await findEarlierRun(session, plan)
+  const { drafts } = plan.content
+  const known = await fetchKnownIds(session, plan)
   // Exchanges go first. A device that saw the election without them would hand in a credential that the
   // registrars can link to its voter.
   if (plan.content.exchanges.length > 0) await publishExchanges(session, plan, known)
@@ -112,32 +111,13 @@ export async function storeTranslations(
   return paths.filter((path) => path !== undefined)
 }
 
-/** Returns the drafts, and the uuids that need not be sent again. */
-async function findEarlierRun(
-  { client, key }: SigningSession,
-  { json, poll, content: { drafts, exchanges } }: PublicationPlan,
-): Promise<{ readonly drafts: readonly AccompaniedDraft[]; readonly known: ReadonlySet<string> }> {
-  const { elections, administrators, omitted } = await client.currentElections(1)
-  const draft = drafts[0]!
-
-  if (drafts.length > 1 || exchanges.length > 0 || isRoster({ ...draft, draft })) {
-    const known = new Set(elections.map(({ uuid }) => uuid))
-    // The ledger refuses a draft with the uuid of an old election, but not a poll with that id.
-    if (poll && omitted > 0 && (await unlessUnknown(client.election(poll.id)))) known.add(poll.id)
-    return { drafts, known }
-  }
-
-  // A plain election can have a random uuid, so a run that has left files unsent is found by its content.
-  for (const [i, listed] of elections.entries()) {
-    const { uuid, name } = listed
-    if (!draft.files || !isDraft(listed) || name !== draft.name || administrators[i] !== toHex(key.publicKey))
-      continue
-    const same = isFields(json) && 'uuid' in json ? draft : { ...draft, uuid }
-    const { record } = await client.election(uuid)
-    if (missingPieces(record) > 0 && serialiseDraft(record.draft) === serialiseDraft(same))
-      return { drafts: [same], known: new Set([uuid]) }
-  }
-  return { drafts, known: new Set() }
+/** Returns the uuids that need not be sent again. */
+async function fetchKnownIds({ client }: SigningSession, { poll }: PublicationPlan): Promise<Set<string>> {
+  const { elections, omitted } = await client.currentElections(1)
+  const known = new Set(elections.map(({ uuid }) => uuid))
+  // The ledger refuses a draft with the uuid of an old election, but not a poll with that id.
+  if (poll && omitted > 0 && (await unlessUnknown(client.election(poll.id)))) known.add(poll.id)
+  return known
 }
 
 async function publishExchanges(

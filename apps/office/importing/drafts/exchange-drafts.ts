@@ -35,7 +35,12 @@ export function deriveUuid(
 ): string {
   const origin = [toHex(networkId), toHex(administrator)]
   const text = [...origin, JSON.stringify(exchange), serialiseDraft({ ...draft, uuid: '' })].join('|')
-  return base58Digits(bigEndian(sha256(`psephos/exchanged/1|${text}`)), UUID_LENGTH)
+  return hashToUuid(`psephos/exchanged/1|${text}`)
+}
+
+/** Returns the uuid that follows from a text. */
+export function hashToUuid(text: string): string {
+  return base58Digits(bigEndian(sha256(text)), UUID_LENGTH)
 }
 
 /** Serialises a draft, so that two drafts can be compared. The description has the companion's hash. */

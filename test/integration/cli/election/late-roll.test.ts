@@ -14,7 +14,8 @@ describe('an election whose roll comes after the opening', () => {
       const trustees = [{ name: 'Notary', publicKey: toHex(keyOf('notary')) }]
       const file = write('election.json', JSON.stringify({ ...DRAFT, trustees }))
       await says(administer('draft', file), /is drafted/)
-      await says(administer('draft', file), /^error: election-exists: .*cannot be changed/, 1)
+      const other = write('other.json', JSON.stringify({ ...DRAFT, trustees, closesAt: '+3h' }))
+      await says(administer('draft', other), /^error: election-exists: .*cannot be changed/, 1)
       const list = ['--voters', write('voters.csv', 'name\nAda\nBen\nCy\n'), '--spares', '1']
       await says(
         runCommand(['credentials', 'generate', ...list, '--election', UUID, '--out', path('codes')]),

@@ -5,11 +5,12 @@ import {
   endedPaperWarnings,
   entryText,
   fetchVoterGroup,
-  mayHidePaperBallot,
   type NamedVoterChange,
   planNamedVoterChange,
   unseenProblems,
   type VoterDecision,
+  voterChangeJson,
+  voterNotes,
   withRegistersOf,
 } from '../../office/acts/index.ts'
 import { oneLine, textOf, warn } from '../../office/base/index.ts'
@@ -31,10 +32,7 @@ const createRunner =
     withOffice('registrar', options, context, async (session) => {
       const plan = await planNamedVoterChange(session, id, { kind, voter }, options)
       const { person } = plan
-      const notes = plan.summary.map((line) => textOf(line))
-      if (mayHidePaperBallot(plan)) notes.push(textOf((t) => t.ending.paperFirst))
-      if (plan.hasReturnCodes) notes.push(textOf((t) => t.returnCodes.handOut))
-      const reported = await confirmAndSign(session, plan, notes, context)
+      const reported = await confirmAndSign(session, plan, voterNotes(plan), context)
 
       const group = await fetchVoterGroup(session.client, id)
       const entries = (await withRegistersOf(group, options.register, loadVoterRegister)).changes
@@ -71,12 +69,7 @@ export function runVoters(
     for (const missed of endedPaperWarnings(await client.wholeGroup(id))) warn(context, missed)
     context.say(`Unused spare codes: ${unused}`)
 
-    const changes = entries.map(({ person, spare, requests: _, ...entry }) => ({
-      ...entry,
-      voter: person && labelOf(person),
-      ...(entry.state === 'made' && { letter: spare }),
-    }))
-    context.end({ ok: true, election: id, unused, changes })
+    context.end({ ok: true, election: id, unused, changes: entries.map(voterChangeJson) })
   })
 }
 

@@ -5,7 +5,7 @@
 
 import { withdrawnName } from '../../../client/changes/index.ts'
 import { type Client, currentRecords, type ElectionGroup } from '../../../client/index.ts'
-import { lastArgument, shell } from '../../../core/base/index.ts'
+import { lastArgument, shell, toHex } from '../../../core/base/index.ts'
 import {
   companionOf,
   type ElectionRecord,
@@ -16,8 +16,10 @@ import {
 import { problemLine } from '../base/diagnostics/problem.ts'
 import { OfficeError, usageError } from '../base/error.ts'
 import { machineTimeZone } from '../base/format/local-time.ts'
+import { oneLine } from '../base/format/text.ts'
 import { readTime } from '../importing/tables/times.ts'
 import { nameKey } from '../importing/voters/names.ts'
+import { nameOf } from '../network/party-names.ts'
 import { requireCurrent } from '../network/require-version.ts'
 import type { SigningSession } from '../network/session.ts'
 import { type CosigningPlan, isOfAllElectorates, narrowToRequest, planSignature } from './cosign.ts'
@@ -36,6 +38,7 @@ import {
   selectedRecords,
   type WithdrawableCandidate,
 } from './requests/subjects.ts'
+import { planSuccession, readDecisions, type SuccessionPlan, vacanciesOf } from './succession.ts'
 
 interface NamedCandidate {
   readonly name: string
@@ -229,4 +232,57 @@ function findCandidate(
       return shell`${group.series ? draft.uuid : id} --question ${change.question + 1} "${called}"`
     })
   throw usageError(`several have this name; give one of these: ${[...new Set(choices)].join(' or ')}`)
+}
+
+/** The holder of a vacant seat and the successor, each by a name or the beginning of a key. Default: the only one. */
+export interface NamedSuccession {
+  readonly leaving?: string | undefined
+  readonly joining?: string | undefined
+  readonly reason?: string
+}
+
+/** Plans to give a vacant seat to a successor. Undefined if no seat is vacant. */
+export async function planNamedSuccession(
+  session: SigningSession,
+  id: string,
+  options: NamedSuccession,
+): Promise<SuccessionPlan | undefined> {
+  const { client, genesis, key } = session
+  const decisions = await readDecisions(session)
+
+  const records = currentRecords(await readGroupForActs(client, id))
+  requireCurrent(records)
+  const seats = vacanciesOf(records, decisions).map((vacancy) => ({
+    ...vacancy,
+    name: nameOf(genesis, vacancy.office, vacancy.leaving),
+    publicKey: vacancy.leaving,
+  }))
+  if (seats.length === 0) return undefined
+  const { office, leaving, name, successors } = chooseParty(seats, options.leaving, '--leaving')
+  if (successors.length === 0)
+    throw new OfficeError(
+      'change-invalid',
+      `the validators have admitted no ${office} who can take the seat of "${oneLine(name)}"; ` +
+        'ask them first (psephos governance --help)',
+    )
+
+  const joining = chooseParty(successors, options.joining, '--joining').publicKey
+  return planSuccession(records, { office, leaving, joining }, decisions, key, options)
+}
+
+/** Returns the only party that fits an option, which gives a name or the beginning of a key. */
+function chooseParty<T extends { readonly name: string; readonly publicKey: Uint8Array }>(
+  parties: readonly T[],
+  typed: string | undefined,
+  option: string,
+): T {
+  const matches = parties.filter(
+    ({ name, publicKey }) =>
+      typed === undefined || name === typed || (typed.length >= 8 && toHex(publicKey).startsWith(typed)),
+  )
+  if (matches.length === 1) return matches[0]!
+  const names = parties.map(
+    ({ name, publicKey }) => shell`${option} "${name}" (key ${toHex(publicKey).slice(0, 16)})`,
+  )
+  throw usageError(`give the name or key of one of these: ${names.join(', ')}`)
 }

@@ -1,14 +1,15 @@
-/** Implements `Administrator` of `psephos/office`. */
 import * as z from 'zod'
 import { utf8 } from '../../../core/base/index.ts'
 import { fetchPublishedRecords, planDraftOnce } from '../acts/draft/earlier-run.ts'
-import { type PlanContext, type PublicationPlan } from '../acts/draft/plan.ts'
+import type { PlanContext, PublicationPlan } from '../acts/draft/plan.ts'
 import {
   fetchPlanContext,
   requireUnusedUuid,
   signPublication,
   storeTranslations,
 } from '../acts/draft/publish.ts'
+import { planDraftWithdrawal } from '../acts/requests/plan.ts'
+import { selectedRecords } from '../acts/requests/subjects.ts'
 import { planLines } from '../acts/text/publication.ts'
 import { ofFile } from '../base/error.ts'
 import { machineTimeZone } from '../base/format/local-time.ts'
@@ -22,6 +23,7 @@ import type { OfficeOptions } from './api.ts'
 import { checkArgument, TIME } from './arguments.ts'
 import type { Administrator } from './drafts.ts'
 import { openOfficer, toPublicPlan } from './officer.ts'
+import { createSuccessorPlanner, offerRequest } from './registrar.ts'
 import { buildVoterList } from './voters.ts'
 
 const TIMES = ['opensAt', 'closesAt', 'earliestClosing', 'latestClosing']
@@ -69,6 +71,13 @@ export async function openAdministrator(options: OfficeOptions): Promise<Adminis
         },
       })
     },
+    planWithdrawal: async (id, more) => {
+      const { reason } = checkArgument('options', z.strictObject({ reason: z.string() }), more)
+      return offerRequest(officer, checkArgument('id', z.string(), id), async ({ client, key }) =>
+        planDraftWithdrawal(selectedRecords(await client.wholeGroup(id)), reason, key),
+      )
+    },
+    planSuccessor: createSuccessorPlanner(officer),
     close: officer.close,
     [Symbol.asyncDispose]: officer.close,
   }

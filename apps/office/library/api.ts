@@ -1,4 +1,3 @@
-/** The types of `psephos/office`. They are plain data, so that the office's own types stay free to change. */
 import type { ElectionDecision } from '../../../client/api.ts'
 
 /** The network and the key with which an administrator or a registrar works. */
@@ -17,6 +16,10 @@ export interface OfficeOptions {
   readonly timeoutMs?: number | undefined
   /** Called with each warning that is no problem of a plan. Default: `process.emitWarning`. */
   readonly onWarning?: ((warning: string) => void) | undefined
+  /** Called with the progress of long work, such as a mailing. `share` is the part that is done, from 0 to 1. */
+  readonly onProgress?: ((line: string, share?: number) => void) | undefined
+  /** Ends all work with `interrupted`, and closes. A transaction that is sent can still become final. */
+  readonly signal?: AbortSignal | undefined
 }
 
 /**
@@ -111,6 +114,19 @@ export type Change =
   | { readonly kind: 'move'; readonly to: Date | string }
   | { readonly kind: 'withdraw'; readonly name: string; readonly question?: number }
 
+/** A change of one voter. */
+export interface VoterChange {
+  readonly kind: 'replace' | 'proxy' | 'add' | 'remove'
+  /** The voter's name, number or e-mail address. For `add`, the name. */
+  readonly voter: string
+  /** To replace a code once more, the number of the spare letter that is to be revoked. */
+  readonly letter?: number
+  /** The number, votes and ballot papers of a new voter. */
+  readonly number?: string
+  readonly weight?: string
+  readonly paper?: readonly string[]
+}
+
 /** The public reason of a request, and the acceptance of figures that can show how somebody voted. */
 export interface RequestOptions {
   readonly reason?: string
@@ -185,6 +201,33 @@ export interface Registrar {
     id: string,
     change: Change | { readonly kind: 'move'; readonly to: number },
     options?: RequestOptions & { readonly mayRelease?: boolean },
+  ): Promise<RequestPlan>
+  /**
+   * Plans to change a voter, like `psephos change replace`, `proxy`, `add` and `remove`. `registers` are the paths of
+   * the registers with which you signed the roll. If the voter has had this change, nothing is left to sign.
+   */
+  planVoterChange(
+    id: string,
+    change: VoterChange,
+    options: { readonly registers: readonly string[]; readonly reason?: string; readonly motions?: string },
+  ): Promise<RequestPlan>
+  /** Lists the changes of voters, like `psephos change voters`. `letter` is the number of a valid spare letter. */
+  voterChanges(
+    id: string,
+    options: { readonly registers: readonly string[] },
+  ): Promise<
+    readonly {
+      readonly kind: VoterChange['kind']
+      readonly voter?: string
+      readonly reason: string
+      readonly state: 'made' | 'waiting' | 'void'
+      readonly letter?: number
+    }[]
+  >
+  /** Plans to give a removed key's seat to a successor, like `psephos change successor`. */
+  planSuccessor(
+    id: string,
+    options?: { readonly leaving?: string; readonly joining?: string; readonly reason?: string },
   ): Promise<RequestPlan>
   /**
    * Plans to let the count of a closed election begin, like `psephos election release`. If a revoked code has

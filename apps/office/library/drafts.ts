@@ -1,6 +1,5 @@
-/** The types of `psephos/office` for drafts. They follow from the schema of draft files. */
 import type { ElectionFile, PapersFile, PollFile } from '../importing/drafts/file-types.ts'
-import type { Plan, VoterRecord } from './api.ts'
+import type { Plan, Registrar, RequestPlan, VoterRecord } from './api.ts'
 
 /**
  * The fields of a draft file. A time can also be a `Date`, or milliseconds since 1970 as in an `Election`.
@@ -26,12 +25,16 @@ export interface Administrator {
    *
    * The same draft is published only once, and its times count from the call that first published it. Other
    * content under the same `uuid` fails with `election-exists`. A draft without `uuid` and dates stands for a new
-   * election once the earlier one is declared, or has ended without a result.
+   * election once the earlier one is being counted, or has ended.
    */
   planDraft(
     draft: DraftFields | object,
     options?: { readonly voters?: readonly VoterRecord[]; readonly directory?: string },
   ): Promise<Plan & { readonly id: string }>
+  /** Plans to withdraw a draft whose roll is not accepted yet, like `psephos election withdraw`. */
+  planWithdrawal(id: string, options: { readonly reason: string }): Promise<RequestPlan>
+  /** Like that of a registrar, but as the election's administrator. */
+  planSuccessor: Registrar['planSuccessor']
   /** Disconnects from all peers. */
   close(): Promise<void>
   /** Closes at the end of the block of an `await using`. */

@@ -1,7 +1,3 @@
-/**
- * The entry point of `psephos/office`, with which Node.js programs do the work of administrators and
- * registrars.
- */
 import { openAdministrator } from './administrator.ts'
 import type * as api from './api.ts'
 import type * as drafts from './drafts.ts'
@@ -16,6 +12,7 @@ export type {
   RequestPlan,
   RequestStatus,
   RollFiles,
+  VoterChange,
   VoterRecord,
 } from './api.ts'
 export type { DraftFields } from './drafts.ts'

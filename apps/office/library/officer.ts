@@ -16,6 +16,7 @@ import { pollUntil } from '../network/transactions.ts'
 import type * as api from './api.ts'
 import { checkArgument } from './arguments.ts'
 
+const LISTENER = z.custom<(line: string) => void>((value) => typeof value === 'function').optional()
 const OPTIONS = z.strictObject({
   genesisFile: z.string(),
   keyFile: z.string(),
@@ -26,9 +27,11 @@ const OPTIONS = z.strictObject({
     .number()
     .positive()
     .default(1000 * FINALITY_TIMEOUT_S),
-  onWarning: z.custom<(line: string) => void>((value) => typeof value === 'function').optional(),
+  onWarning: LISTENER,
+  onProgress: LISTENER,
+  signal: z.instanceof(AbortSignal).optional(),
 })
-const SIGNING = z.strictObject({ accept: z.array(z.string()).default([]) })
+export const SIGNING = z.strictObject({ accept: z.array(z.string()).default([]) })
 
 export interface Officer {
   readonly keyFile: string
@@ -39,11 +42,17 @@ export interface Officer {
 
 /** Opens a key and connects. Fails unless the key holds this office. */
 export async function openOfficer(office: SigningOffice, options: api.OfficeOptions): Promise<Officer> {
-  const { genesisFile, keyFile, passphrase, checkpointFile, peers, timeoutMs, onWarning } = checkArgument(
-    'options',
-    OPTIONS,
-    options,
-  )
+  const {
+    genesisFile,
+    keyFile,
+    passphrase,
+    checkpointFile,
+    peers,
+    timeoutMs,
+    onWarning,
+    onProgress,
+    signal,
+  } = checkArgument('options', OPTIONS, options)
 
   const askPassphrase = async (): Promise<string> => {
     if (passphrase !== undefined) return passphrase
@@ -58,7 +67,7 @@ export async function openOfficer(office: SigningOffice, options: api.OfficeOpti
 
   const closing = new AbortController()
   const reporter = {
-    progress: () => {},
+    progress: onProgress ?? (() => {}),
     warn: (line: string) => (onWarning ?? process.emitWarning)(line),
     signal: () => closing.signal,
   }
@@ -67,19 +76,33 @@ export async function openOfficer(office: SigningOffice, options: api.OfficeOpti
     rethrowAsOfficeError,
   )
 
+  const requireUnstopped = (cause?: unknown): void => {
+    if (signal?.aborted)
+      throw new OfficeError(
+        'interrupted',
+        'stopped by the signal; open the key again, and repeat the step',
+        cause,
+      )
+  }
   const officer: Officer = {
     keyFile,
     run: async (work) => {
+      requireUnstopped()
       if (closing.signal.aborted) throw new OfficeError('closed', `this ${office} was closed; open it again`)
       return openSession(connection, key, { timeoutS: timeoutMs / 1000, reporter })
         .then(work)
-        .catch(rethrowAsOfficeError)
+        .catch((error: unknown) => {
+          requireUnstopped(error)
+          return rethrowAsOfficeError(error)
+        })
     },
     close: () => {
+      signal?.removeEventListener('abort', officer.close)
       closing.abort()
       return connection.close()
     },
   }
+  signal?.addEventListener('abort', officer.close)
 
   try {
     return await officer.run(async () => officer)
@@ -176,13 +199,13 @@ function describeProblem(problem: Problem): string {
   return `${line} This plan only removes that ballot. Sign it, then plan the release again.`
 }
 
-function requireAccepted(problems: ActPlan['problems'], accepted: readonly string[]): void {
+export function requireAccepted(problems: ActPlan['problems'], accepted: readonly string[]): void {
   const open = problems.filter(({ code }) => !accepted.includes(code))
   if (open.length === 0) return
 
   const lines = open.map((problem) => `\n${problem.code}: ${describeProblem(problem)}`).join('')
   throw new OfficeError(
     'not-accepted',
-    `nothing was signed. Solve these problems, or name their codes in sign({ accept: [...] }):${lines}`,
+    `nothing was sent. Solve these problems, or name their codes in { accept: [...] }:${lines}`,
   )
 }

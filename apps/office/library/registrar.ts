@@ -10,17 +10,27 @@ import {
   planNamedRelease,
   planNamedRetraction,
   planNamedSignature,
+  planNamedSuccession,
 } from '../acts/by-name.ts'
+import type { VoterPlan } from '../acts/code-change/code-change.ts'
+import {
+  fetchVoterGroup,
+  findVoter,
+  planNamedVoterChange,
+  withRegistersOf,
+} from '../acts/code-change/named-voter.ts'
 import type { CosigningPlan } from '../acts/cosign.ts'
 import { fetchEarlierOutcomes, fetchRequestHistory } from '../acts/earlier-run.ts'
 import type { DisclosureOptions } from '../acts/requests/disclosure.ts'
 import { changePlan, isMade, requireInTime, settledOutcomes, signChange } from '../acts/requests/plan.ts'
 import { selectedRecords } from '../acts/requests/subjects.ts'
 import { outcomeJson } from '../acts/text/changes.ts'
+import { voterChangeJson, voterNotes } from '../acts/text/code-change.ts'
 import { notesOf, previewLines, retractionLines } from '../acts/text/request-preview.ts'
 import { isFailure } from '../base/error.ts'
 import { type AnyStatus, outcomeOf, waitingActs } from '../network/queries/request-status.ts'
 import type { SigningSession } from '../network/session.ts'
+import { loadVoterRegister, type VoterRegister } from '../register/codes/voter-register.ts'
 import type { OfficeOptions, Registrar, RequestPlan } from './api.ts'
 import { checkArgument, TIME } from './arguments.ts'
 import { type Officer, openOfficer, toPublicPlan } from './officer.ts'
@@ -40,6 +50,43 @@ const CHANGE = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('move'), to: TIME }),
   z.strictObject({ kind: z.literal('withdraw'), name: z.string(), question: z.int().positive().optional() }),
 ])
+
+const SUCCESSION = z.strictObject({
+  leaving: ID.optional(),
+  joining: ID.optional(),
+  reason: ID.exactOptional(),
+})
+const VOTER_CHANGE = z.strictObject({
+  kind: z.enum(['replace', 'proxy', 'add', 'remove']),
+  voter: ID,
+  letter: z.int().optional(),
+  number: ID.exactOptional(),
+  weight: ID.exactOptional(),
+  paper: z.array(ID).exactOptional(),
+})
+const VOTER_FILES = z.strictObject({
+  registers: z.array(ID).min(1),
+  motions: ID.exactOptional(),
+  reason: ID.exactOptional(),
+})
+
+/** Returns `planSuccessor` of an administrator or a registrar. */
+export function createSuccessorPlanner(officer: Officer): Registrar['planSuccessor'] {
+  return async (id, more = {}) => {
+    const named = checkArgument('options', SUCCESSION, more)
+    const plan = async (session: SigningSession) =>
+      (await planNamedSuccession(session, id, named)) ?? changePlan([])
+    return offerRequest(officer, checkArgument('id', ID, id), plan)
+  }
+}
+
+async function fetchVoterChanges(
+  { client }: SigningSession,
+  id: string,
+  registers: readonly string[],
+): Promise<VoterRegister> {
+  return withRegistersOf(await fetchVoterGroup(client, id), registers, loadVoterRegister)
+}
 
 export async function openRegistrar(options: OfficeOptions): Promise<Registrar> {
   const officer = await openOfficer('registrar', options)
@@ -65,6 +112,34 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
         accepting,
       )
     },
+    planVoterChange: async (id, change, more) => {
+      const { letter, ...named } = checkArgument('change', VOTER_CHANGE, change)
+      const { registers: register, ...options } = checkArgument('options', VOTER_FILES, more)
+      return offerRequest(officer, checkArgument('id', ID, id), async (session) => {
+        // A program that starts again must not replace the code that its first run has given out.
+        const voters = await fetchVoterChanges(session, id, register)
+        const person = named.kind !== 'add' && findVoter(voters.people, named.voter)
+        const isMade = voters.changes.some(
+          (row) =>
+            row.kind === named.kind &&
+            row.state === 'made' &&
+            (row.spare ?? 0) !== letter &&
+            row.person &&
+            voters.find(row.person) === person,
+        )
+        return isMade
+          ? changePlan([])
+          : planNamedVoterChange(session, id, named, { ...named, ...options, register })
+      })
+    },
+    voterChanges: (id, more) =>
+      officer.run(async (session) => {
+        const { registers } = checkArgument('options', VOTER_FILES, more)
+        return (await fetchVoterChanges(session, checkArgument('id', ID, id), registers)).changes.map(
+          voterChangeJson,
+        )
+      }),
+    planSuccessor: createSuccessorPlanner(officer),
     planRelease: async (id, more = {}) => {
       const accepting = checkArgument('options', DISCLOSING, more)
       return ask(planNamedRelease, id, accepting.reason, accepting)
@@ -110,7 +185,7 @@ function orEnded(plan: Planner, goal: 'isMade' | 'isRetracted'): Planner {
     })
 }
 
-function offerRequest(
+export function offerRequest(
   officer: Officer,
   id: string,
   makePlan: (session: SigningSession) => Promise<EndedPlan>,
@@ -155,5 +230,5 @@ function describePlan(plan: CosigningPlan, id: string, session: SigningSession):
   if (plan.requests.length === 0) return ['Nothing is left to sign.']
   return plan.act === 'retraction'
     ? retractionLines(plan, session)
-    : previewLines(plan, notesOf(plan, id), session)
+    : previewLines(plan, 'summary' in plan ? voterNotes(plan as VoterPlan) : notesOf(plan, id), session)
 }

@@ -9,6 +9,7 @@ import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Client, TrustRoot } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
+import { createUuid } from '../../../core/election/index.ts'
 import { closingOf, type ElectionRecord, networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
 import { createLibp2pTransport, type Transport } from '../../../network/index.ts'
 import { type Diagnostics, readHome } from '../../../node/index.ts'
@@ -283,7 +284,9 @@ const TIMEOUT = ['--timeout', `${MAX_WAIT_MS / 1000}`]
 /** Drafts an election with the commands. It has only the terms that the file states. */
 export async function draft(town: TownOffices, file: object = DRAFT): Promise<string> {
   const path = join(town.directory, 'draft.json')
-  writeFileSync(path, JSON.stringify({ ...BARE_TERMS, ...file }))
+  // Without an id, the same file would find its earlier election.
+  const id = 'papers' in file || 'electorates' in file ? {} : { uuid: createUuid(randomBytes) }
+  writeFileSync(path, JSON.stringify({ ...BARE_TERMS, ...id, ...file }))
   const args = ['election', 'draft', path, '--key', town.administratorKey, '--home', town.homes[0] ?? '']
   return (await psephosJson<{ election: string }>([...args, ...TIMEOUT])).election
 }

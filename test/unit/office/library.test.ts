@@ -6,12 +6,13 @@ import { Administrator, OfficeError, Registrar } from '../../../apps/office/libr
 import { buildVoterList } from '../../../apps/office/library/voters.ts'
 import { credentialOf } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
-import { closingOf, statusOf, withdrawalsOf } from '../../../core/ledger/index.ts'
+import { closingOf, registrarSeatOf, statusOf, withdrawalsOf } from '../../../core/ledger/index.ts'
 import { loadTimeZoneDataOnce } from '../../../node/system/time/time-zones.ts'
 import { aClosedMayor, countMayor } from '../../support/client/declared.ts'
 import { aVotedElection, removeRegistrar } from '../../support/client/ending-scenes.ts'
 import { RANGE } from '../../support/ledger/changes.ts'
 import { strikeOff } from '../../support/ledger/endings.ts'
+import { aChange, changeOffices } from '../../support/ledger/governance-builders.ts'
 import * as b from '../../support/ledger/ledger-builders.ts'
 import { BARE_TERMS } from '../../support/office/publication.ts'
 import { inTown, type OfficeTown } from '../../support/office/town.ts'
@@ -104,7 +105,7 @@ describe('psephos/office', () => {
         assert.match(said, /already has this name/)
       for (const said of await saidOf(draft)) assert.doesNotMatch(said, /already has/)
 
-      await administer('withdraw', id, '--reason', 'Sent twice', '--yes')
+      for (const _ of [1, 2]) await (await administrator.planWithdrawal(id, { reason: 'Sent twice' })).sign()
       for (const said of await saidOf(draft)) assert.doesNotMatch(said, /already has/)
     }))
 
@@ -257,6 +258,18 @@ describe('psephos/office', () => {
     }, chain)
   })
 
+  it('gives the seat of a removed registrar to its successor', () => {
+    const { chain, uuid } = aVotedElection({ release: true }, [2, 1])
+    changeOffices(chain, aChange('registrar', { leaving: 'registrar 3', joining: 'registrar 5' }))
+    return inOffice(async ({ first, second }) => {
+      const made = []
+      for (const one of [first, second, first])
+        made.push((await (await one.planSuccessor(uuid, { joining: 'registrar 5' })).sign()).isMade)
+      assert.deepEqual(made, [false, true, true])
+      assert.ok(registrarSeatOf(b.recordOf(chain, uuid), b.keyOf('registrar 5')) >= 0)
+    }, chain)
+  })
+
   it('declares a tie only with a lot, and shows the second registrar its winner', () => {
     const { chain, uuid } = aClosedMayor()
     countMayor(chain, uuid)
@@ -400,6 +413,36 @@ describe('psephos/office', () => {
         code: 'usage',
         message: /those of "Ben \(2\)" are replaced/,
       })
+    }))
+
+  it('changes a voter once, however often a program asks', () =>
+    inOffice(async (office) => {
+      const { first, second, publish, path } = office
+      const id = await publish({ ...DRAFT, spares: 4 })
+      await acceptRoll(office, id)
+      const options = { registers: [path(`${id}/register.csv`)], reason: 'Asked' }
+      const changes = [
+        { kind: 'replace', voter: 'Ben' },
+        { kind: 'replace', voter: 'Ben', letter: 1 },
+        { kind: 'add', voter: 'Eve', number: '9' },
+        { kind: 'remove', voter: 'Cy' },
+      ] as const
+      const made = []
+      for (const change of [...changes, ...changes])
+        for (const one of [first, second])
+          made.push(
+            (await (await one.planVoterChange(id, change, options)).sign({ accept: ['has-spare'] })).isMade,
+          )
+      assert.deepEqual(made, [...changes.flatMap(() => [false, true]), ...Array(8).fill(true)])
+      assert.deepEqual(
+        (await first.voterChanges(id, options)).map(({ voter, state, letter }) => [voter, state, letter]),
+        [
+          ['Ben (2)', 'void', undefined],
+          ['Ben (2)', 'made', 2],
+          ['Eve (9)', 'made', 3],
+          ['Cy (3)', 'made', undefined],
+        ],
+      )
     }))
 
   it('returns the same codes and the outcome of a roll again, for an election and for ballot papers', () =>

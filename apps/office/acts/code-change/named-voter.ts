@@ -49,7 +49,7 @@ export async function planNamedVoterChange(
     return { voters: await loadVoterRegister(registers), doubts }
   })
 
-  const person = typed ?? findVoter(voters, voter)
+  const person = typed ?? findVoter(voters.people, voter)
   requireNameless(options.reason, person)
   const addition = typed && { weight: chooseWeight(voters, options), papers: choosePapers(voters, options) }
   const plan = await planVoterChange(
@@ -115,7 +115,8 @@ function checkNewVoter(typed: string, { number = '' }: NamedVoterChange): Listed
   return { name, id }
 }
 
-function findVoter({ people }: VoterRegister, name: string): ListedPerson {
+/** Finds a voter by name, number or e-mail address. Fails unless exactly one fits. */
+export function findVoter<T extends ListedPerson>(people: readonly T[], name: string): T {
   const match = new PersonDirectory(people).find({ name })
   if (typeof match === 'object') return match
   const who = match === undefined ? 'no voter in the register is' : 'several voters are'

@@ -1,4 +1,5 @@
 /** Recognises a draft that an earlier run has published, however long ago. */
+
 import { asResult } from '../../../../client/index.ts'
 import { equalBytes, ok, toHex } from '../../../../core/base/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
@@ -8,6 +9,7 @@ import {
   type ElectionRecord,
   type Genesis,
   hasEndedWithoutResult,
+  isBeforeCount,
   missingPieces,
   provisionsOf,
   statusOf,
@@ -47,8 +49,8 @@ export async function planDraftOnce(
     const record = await context.findRecord(uuid)
     if (!record || !equalBytes(record.administrator, context.administrator)) continue
     const now = findPlanningTime(json, record)
-    // After the declaration, a file without dates and id stands for the next election.
-    if (!stated && now > 0 && statusOf(record) === 'declared') continue
+    // Once the count has begun, a file without dates and id stands for the next election.
+    if (!stated && now > 0 && !isBeforeCount(record)) continue
 
     const plan = await planWith({
       now,

@@ -100,7 +100,10 @@ describe('a network of protocol version 4 with a running election', () => {
       setHour(12)
       await young.reach(HOME, 'tallied', plain)
       await old.run(`election paper ${plain} ./count.json ${SIGNED}`)
-      assert.deepEqual(await young.outcome(HOME, plain), [[1, 1]])
+      const { result, paper } = await young.run<{ result: unknown; paper: Record<string, unknown> }>(
+        `election result ${plain} ${HOME}`,
+      )
+      assert.deepEqual([result, paper.result, paper.struck, paper.withdrawn], [[[0, 1]], [[1, 0]], 1, 1])
       await young.run(`verify ${plain} ${HOME}`)
     })
   })

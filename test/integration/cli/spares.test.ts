@@ -410,8 +410,8 @@ describe('spare codes by commands', () => {
         await voteOn(scene, codes, 3, 2)
         const said = await both('replace', id, 'Cy', '--register', zip)
         assert.match(said, /Give spare letter 1 to Cy/)
-        assert.doesNotMatch(said, /misses it/)
-        assert.deepEqual([records()[0]!.voted, records()[2]!.voted], [0, 0])
+        assert.match(said, /"Mayor" has ended, so this change misses it/)
+        assert.deepEqual([records()[0]!.voted, records()[2]!.voted], [1, 0])
       },
       { spares: 2, oneBallot: true, latestClosing: isoTime(Date.now() + 7_200_000) },
     ))

@@ -104,8 +104,8 @@ describe('the names of parties: a draft with names that are not its own', () => 
   })
 
   it('is shown to a registrar, who can refuse to sign its roll', async () => {
-    const chain = aTown(TAKES_BORROWED)
-    const uuid = drafted(chain, BORROWED)
+    const chain = aTown()
+    const uuid = drafted(chain, { mandatoryTrustees: [aTrustee('Friend'), aTrustee('Cousin')] })
     await withChainCommands(chain, async ({ run, runAt, write, key }) => {
       const file = write('roll.json', publicCredentialsJson(aRoll(3), false))
       assert.match((await run('roll', 'check', file, '--election', uuid)).stdout, OUTSIDE_SUFFICE)

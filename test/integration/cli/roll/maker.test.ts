@@ -139,30 +139,33 @@ describe('commands for an election that names its maker', () => {
     }))
 
   it('keep the maker and the codes in a copy, and sign only the register that the maker signed', () =>
-    withMaker(async ({ chain, uuid, voters, run, change, path, draft, generate, publish, sign }) => {
-      const codes = await generate('codes')
-      succeeded(await publish(2, codes))
-      succeeded(await sign(1, codes))
-      for (const by of [1, 2] as const) succeeded(await change(by, 'cancel', uuid, '--reason', 'Typo'))
-      succeeded(await run('election', 'copy', uuid, '--out', path('copy.json')))
-      const file = JSON.parse(readFileSync(path('copy.json'), 'utf8'))
-      assert.equal(file.maker, 'registrar 2')
-      const other = await draft({ ...file, maker: 'registrar 3' })
-      assert.match(other.stderr, /registrar 2 has the earlier codes, but only registrar 3/)
-      assert.deepEqual(findNamedCodeMaker(b.recordOf(chain, uuidIn(other))), b.keyOf('registrar 3'))
-      const same = await draft(file)
-      assert.doesNotMatch(same.stderr, /earlier codes/)
-      const copy = uuidIn(same)
-      // Both directories have the same roll, but each has a seal of its own.
-      const [first, second] = [path('first'), path('second')] as const
-      for (const out of [first, second])
-        succeeded(await run('credentials', 'copy', codes, ...voters, '--election', copy, '--out', out))
-      assert.deepEqual(codesIn(join(first, 'credentials.csv')), codesIn(join(codes, 'credentials.csv')))
-      succeeded(await publish(2, first, copy))
-      await says(sign(1, second, undefined, copy), /register-differs/, 1)
-      await says(sign(1, first, undefined, copy), /is accepted/)
-      await says(sign(3, second, undefined, copy), /register-differs/, 1)
-    }))
+    withMaker(
+      async ({ chain, uuid, voters, run, change, path, draft, generate, publish, sign }) => {
+        const codes = await generate('codes')
+        succeeded(await publish(2, codes))
+        succeeded(await sign(1, codes))
+        for (const by of [1, 2] as const) succeeded(await change(by, 'cancel', uuid, '--reason', 'Typo'))
+        succeeded(await run('election', 'copy', uuid, '--out', path('copy.json')))
+        const file = JSON.parse(readFileSync(path('copy.json'), 'utf8'))
+        assert.equal(file.maker, 'registrar 2')
+        const other = await draft({ ...file, maker: 'registrar 3' })
+        assert.match(other.stderr, /registrar 2 has the earlier codes, but only registrar 3/)
+        assert.deepEqual(findNamedCodeMaker(b.recordOf(chain, uuidIn(other))), b.keyOf('registrar 3'))
+        const same = await draft(file)
+        assert.doesNotMatch(same.stderr, /earlier codes/)
+        const copy = uuidIn(same)
+        // Both directories have the same roll, but each has a seal of its own.
+        const [first, second] = [path('first'), path('second')] as const
+        for (const out of [first, second])
+          succeeded(await run('credentials', 'copy', codes, ...voters, '--election', copy, '--out', out))
+        assert.deepEqual(codesIn(join(first, 'credentials.csv')), codesIn(join(codes, 'credentials.csv')))
+        succeeded(await publish(2, first, copy))
+        await says(sign(1, second, undefined, copy), /register-differs/, 1)
+        await says(sign(1, first, undefined, copy), /is accepted/)
+        await says(sign(3, second, undefined, copy), /register-differs/, 1)
+      },
+      { spares: 0 },
+    ))
 
   it('pass the role to a successor', () =>
     withMaker(async ({ chain, uuid, change, generate, publish, sign }) => {

@@ -5,22 +5,19 @@
  * Remaining risks:
  * - An intruder with the node's user can run the command, too. The store can log that, and withdraw the access.
  */
-import { type ChildProcess, execFile } from 'node:child_process'
+import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { constants, existsSync } from 'node:fs'
 import { open } from 'node:fs/promises'
 import { userInfo } from 'node:os'
-import { setTimeout as wait } from 'node:timers/promises'
+import { isatty } from 'node:tty'
 import { durationText, shell } from '../../core/base/index.ts'
 import { type HomeOwner, normalisePassphrase, runAsRootIfPathNamed } from '../../node/home/index.ts'
 import { OfficeError, unreadable } from '../office/base/index.ts'
-import type { CommandContext } from './context.ts'
-import { PASSPHRASE_BYTES_MAX, PASSPHRASE_COMMAND_MS, PASSPHRASE_PAUSE_MS_MAX } from './limits.ts'
+import { PASSPHRASE_BYTES_MAX, PASSPHRASE_COMMAND_MS } from './limits.ts'
 
 /** Ends the name of the command's file, after that of the plain one. */
 export const COMMAND_SUFFIX = '.command'
-
-/** The command has given no passphrase, but may give it later. */
-class CommandFailedError extends OfficeError {}
 
 export function isCommandFile(path: string): boolean {
   return /(?:^|[./])passphrase\.command$/.test(path)
@@ -53,33 +50,42 @@ export async function loadCommand(
 }
 
 /** Runs a command with `sh`, and returns the first line of its output. Root runs it as `owner`. */
-export function runPassphraseCommand(command: string, owner: HomeOwner | undefined): Promise<string> {
-  return new Promise((resolve, reject) => {
-    const limits = {
-      cwd: '/',
-      timeout: PASSPHRASE_COMMAND_MS,
-      killSignal: 'SIGKILL',
-      maxBuffer: 8 * PASSPHRASE_BYTES_MAX,
-    } as const
-    const start = (user: object): ChildProcess =>
-      execFile('sh', ['-c', command], { ...limits, ...user }, (error, stdout, stderr) => {
-        const passphrase = normalisePassphrase(stdout.split(/\r?\n/)[0]!)
-        if (error === null && passphrase !== '') return resolve(passphrase)
+export async function runPassphraseCommand(command: string, owner: HomeOwner | undefined): Promise<string> {
+  // A group of its own lets a whole pipeline be killed. But the command may need a terminal for a question.
+  const detached = !isatty(2)
+  const start = (user: object): ChildProcessWithoutNullStreams =>
+    spawn('sh', ['-c', command], { cwd: '/', detached, ...user })
+  const child =
+    owner === undefined || process.getuid?.() !== 0
+      ? start({})
+      : withEffectiveUser(0, () => start(asUser(owner)))
 
-        const ending = error?.killed
-          ? `gave no answer within ${durationText(PASSPHRASE_COMMAND_MS)}`
-          : `ended with ${error?.code ?? error?.signal ?? 'an empty line'}`
-        const said = stderr.trim().split('\n').at(-1)
-        const text = `the passphrase command ${ending}${said ? ` (${said})` : ''}; check the program and its store`
-        reject(new CommandFailedError('passphrase-missing', text))
-      })
+  const output = { stdout: '', stderr: '' }
+  child.stdin.end()
+  for (const name of ['stdout', 'stderr'] as const)
+    child[name].setEncoding('utf8').on('data', (text: string) => {
+      output[name] = (output[name] + text).slice(0, PASSPHRASE_BYTES_MAX)
+    })
+  const ending = await once(child, 'close', { signal: AbortSignal.timeout(PASSPHRASE_COMMAND_MS) }).then(
+    ([code, signal]) => (code === 0 ? undefined : `ended with ${code ?? signal}`),
+    (error: Error) => {
+      if (error.name !== 'AbortError') return `could not start (${error.message})`
+      try {
+        process.kill(detached ? -child.pid! : child.pid!, 'SIGKILL')
+      } catch {
+        // The shell has ended, and another program holds its output.
+      }
+      return `gave no answer within ${durationText(PASSPHRASE_COMMAND_MS)}`
+    },
+  )
 
-    const child =
-      owner === undefined || process.getuid?.() !== 0
-        ? start({})
-        : withEffectiveUser(0, () => start(asUser(owner)))
-    child.stdin?.end()
-  })
+  const passphrase = normalisePassphrase(output.stdout.split(/\r?\n/)[0]!)
+  if (ending === undefined && passphrase !== '') return passphrase
+  const said = output.stderr.trim().split('\n').at(-1)
+  throw new OfficeError(
+    'passphrase-missing',
+    `the passphrase command ${ending ?? 'printed nothing'}${said ? ` (${said})` : ''}; check the program and its store`,
+  )
 }
 
 /** Returns the options of a child that has only this user's rights, and none of root's variables. */
@@ -105,23 +111,5 @@ function withEffectiveUser<T>(uid: number, act: () => T): T {
     return act()
   } finally {
     process.seteuid!(before)
-  }
-}
-
-/** Repeats `load` while its passphrase command fails, for up to `retryMs`, and reports each failure. */
-export async function retryCommand(
-  load: () => Promise<string>,
-  retryMs: number,
-  { warn }: Pick<CommandContext, 'warn'>,
-): Promise<string> {
-  const until = performance.now() + retryMs
-  for (let pauseMs = 1000; ; pauseMs = Math.min(2 * pauseMs, PASSPHRASE_PAUSE_MS_MAX)) {
-    try {
-      return await load()
-    } catch (error) {
-      if (!(error instanceof CommandFailedError) || performance.now() + pauseMs > until) throw error
-      warn(`${error.message}. Trying again in ${durationText(pauseMs)}`)
-    }
-    await wait(pauseMs)
   }
 }

@@ -31,7 +31,7 @@ function inTown(
 /** Returns the command that admits a new registrar. */
 async function admission(directory: string, name: string): Promise<readonly string[]> {
   const card = anOffice('registrar', name, new Date(Date.now() - 1000).toISOString())
-  const file = join(directory, 'clerk.json')
+  const file = join(directory, `${name}.json`)
   await writeFile(file, encodeCard(card))
   return ['admit', file, '--check', fingerprintOfCards([card])]
 }
@@ -74,8 +74,9 @@ describe('validators that run', () => {
       ['--protocol', '5'],
       async ({ directory, homes, client }) => {
         const propose = (...words: readonly string[]) => ['governance', 'propose', ...words]
+        const first = await admission(directory, 'Clerk 0')
         const wishes = [
-          (round: number) => admission(directory, `Clerk ${round}`),
+          (round: number) => (round === 0 ? first : admission(directory, `Clerk ${round}`)),
           (round: number) => propose('leave', `Clerk ${round - 1}`),
           (round: number) => propose('parameter', 'roundTimeoutCapMs', `${20_000 + round}`),
         ]
@@ -90,6 +91,9 @@ describe('validators that run', () => {
           })
           assert.deepEqual([decisions, motions], [round + 1, []])
         }
+
+        const again = await psephos([...first, '--home', homes[0]!, '--yes'])
+        assert.match(again.stderr, /measure-invalid: the validators have removed this key/)
       },
       4,
     ))

@@ -22,15 +22,12 @@ async function requireOneNode({ home, peer }: ConnectionOptions): Promise<void> 
   throw usageError('--can-stop is about one node: give its home with --home, or its address with one --peer')
 }
 
-function answerCanStop({ name, tolerance, retirement }: StatusReport, context: CommandContext): void {
+function answerCanStop({ name, tolerance }: StatusReport, context: CommandContext): void {
   if (tolerance.stopHarms.length > 0) {
     const reasons = [...tolerance.stopHarms, ...tolerance.weakPoints, ...tolerance.unknowns]
     throw new OfficeError('node-needed', oneLine(`do not stop ${name} now. ${reasons.join(' ')}`))
   }
 
-  const again = retirement?.count
-    ? ' for a short time. Start it again, because elections still need its key'
-    : ''
-  context.say(`${oneLine(name)} can be stopped now${again}.`)
+  context.say(`${oneLine(name)} can be stopped now.`)
   context.end({ ok: true, name, tolerance })
 }

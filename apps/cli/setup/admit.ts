@@ -16,7 +16,7 @@ import {
   type OfficeChange,
 } from '../../../core/ledger/index.ts'
 import type { Card } from '../../../node/home/index.ts'
-import { orFail, REPLY_BYTES_MAX, readBytesAs, usageError } from '../../office/base/index.ts'
+import { OfficeError, orFail, REPLY_BYTES_MAX, readBytesAs, usageError } from '../../office/base/index.ts'
 import { checkAge, decodeReply, fingerprintOfCards, mismatchOf } from '../../office/founding/index.ts'
 import { requireCurrentNetwork } from '../../office/network/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
@@ -52,6 +52,7 @@ export async function runAdmit(
       return context.end({ ok: true, decided: true, changed: false })
     }
 
+    for (const card of missing) refuseRemoved(card, state)
     const changes = missing.flatMap((card) => buildChanges(card, options.inPlaceOf, decided))
     const isEarly = !changes.some(removesHolder)
     const intent = { kind: 'offices', changes, ...(isEarly && { isLatest: true as const }) } as const
@@ -107,6 +108,22 @@ async function loadCheckedCards(
     async (typed) => mismatchOf(typed, whole) && mismatchOf(typed, expected),
   )
   return cards
+}
+
+/** A script that repeats an admission must not bring back a key that was removed, perhaps after a theft. */
+function refuseRemoved({ name, office, publicKey }: Card, { read }: GovernanceState): void {
+  const changes = read.amendments.flatMap(({ measure }) =>
+    measure.kind === 'offices' ? measure.changes : [],
+  )
+  if (
+    changes.some(
+      (change) => change.office === office && change.leaving && toHex(change.leaving) === publicKey,
+    )
+  )
+    throw new OfficeError(
+      'measure-invalid',
+      `the validators have removed this key of "${name}"; ask for a new one, or see psephos help governance propose join`,
+    )
 }
 
 function buildChanges(card: Card, inPlaceOf: string | undefined, decided: Genesis): readonly OfficeChange[] {

@@ -129,12 +129,19 @@ async function storeCommand(
   if (!isChanged) return { path, store: 'command', isChanged, lines }
 
   await requireEncryptedKeys(home)
+  const hasKeys = await pathExists(homeKeyFiles(home).network.path)
+  if (!hasKeys && (await runPassphraseCommand(command, owner)) !== passphrase)
+    throw new OfficeError(
+      'passphrase-invalid',
+      'the passphrase command must print the same passphrase each time',
+    )
+
   const before = findStoredFile(home, service)
   // Another passphrase may be the only way to open earlier backups.
   const isOther =
     before === plain
       ? (await loadPresentPassphrase(plain, `the keys in ${home}`, context)) !== passphrase
-      : isTpmFile(before ?? '') && !(await pathExists(homeKeyFiles(home).network.path))
+      : isTpmFile(before ?? '') && !hasKeys
   if (isOther)
     throw new OfficeError('file-exists', `${before} has another passphrase; rename it, and run this again`)
 

@@ -2,7 +2,8 @@
 import { existsSync } from 'node:fs'
 import { access, constants, readFile } from 'node:fs/promises'
 import { basename, resolve } from 'node:path'
-import { shell } from '../../../core/base/index.ts'
+import { setTimeout as wait } from 'node:timers/promises'
+import { durationText, shell } from '../../../core/base/index.ts'
 import {
   homeKeyFiles,
   isInSystemdHomesFolder,
@@ -14,8 +15,9 @@ import {
 import { NodeError } from '../../../node/system/index.ts'
 import { OfficeError, replaceFile } from '../../office/base/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
+import { PASSPHRASE_PAUSE_MS_MAX } from '../limits.ts'
 import { loadPresentPassphrase } from '../passphrase.ts'
-import { COMMAND_SUFFIX, isCommandFile, retryCommand } from '../passphrase-command.ts'
+import { COMMAND_SUFFIX, findCommandFile, isCommandFile } from '../passphrase-command.ts'
 import { encryptWithTpm, isTpmFile, TPM_SUFFIX, TpmLockoutError } from '../tpm.ts'
 import { loadChoices, type ServiceKind } from './options.ts'
 
@@ -62,7 +64,9 @@ export async function withHomePassphrase<T>(
   const of = `the keys in ${home}`
   const [path] = passphraseFile === undefined ? await findReadableFiles(home) : []
   const load = (file?: string): Promise<string> =>
-    retryCommand(() => loadPresentPassphrase(file, of, context), retryMs, context)
+    retryMs > 0 && file !== undefined && findCommandFile(file)
+      ? retryCommand(home, file, retryMs, context)
+      : loadPresentPassphrase(file, of, context)
   if (path === undefined) return open(() => load(passphraseFile), passphraseFile !== undefined)
 
   try {
@@ -77,6 +81,32 @@ export async function withHomePassphrase<T>(
     if (context.terminal === undefined) throw isAway ? error : new NodeError('passphrase-wrong', text, error)
     context.warn(text)
     return open(context.passphrase(of), true)
+  }
+}
+
+/** Runs a command until its passphrase opens the keys. A client may print the error of its store, and succeed. */
+async function retryCommand(
+  home: string,
+  file: string,
+  retryMs: number,
+  context: CommandContext,
+): Promise<string> {
+  const { path, purpose } = homeKeyFiles(home).network
+  const until = performance.now() + retryMs
+  for (let pauseMs = 1000; ; pauseMs = Math.min(2 * pauseMs, PASSPHRASE_PAUSE_MS_MAX)) {
+    try {
+      const passphrase = await loadPresentPassphrase(file, `the keys in ${home}`, context)
+      if (existsSync(path)) await loadKey(path, purpose, async () => passphrase)
+      return passphrase
+    } catch (error) {
+      if (!isUnusable(error) || performance.now() + pauseMs > until) throw error
+      const reason =
+        error.code === 'passphrase-wrong'
+          ? 'the output of the passphrase command does not open the keys'
+          : error.message
+      context.warn(`${reason}. Trying again in ${durationText(pauseMs)}`)
+    }
+    await wait(pauseMs)
   }
 }
 

@@ -178,7 +178,13 @@ describe('psephos setup', () => {
         const words = ['setup', '--home', home, '--passphrase-command', command, '--yes', '--json']
         return JSON.parse((await runCommand(words)).stdout).error?.code
       }
-      await setup(home, `alone --network Votes ${await answers('a')}`)
+      const words = `alone --network Votes ${await answers('a')}`
+      const changing = ['--service', 'none', '--home', home, '--passphrase-command', 'echo the process is $$']
+      assert.match(
+        (await runCommand(['setup', ...words.split(' '), ...changing])).stderr,
+        /same passphrase each time/,
+      )
+      await setup(home, words)
       const passphrase = await readFile(`${home}.passphrase`, 'utf8')
       assert.equal(await useCommand(`cat ${store}`), 'passphrase-missing')
       assert.equal(await useCommand('true'), 'passphrase-missing')
@@ -188,6 +194,23 @@ describe('psephos setup', () => {
       await writeFile(store, `${passphrase}a second line\n`)
       assert.equal(await useCommand(`cat ${store}`), undefined)
       assert.deepEqual(await files(), ['node.passphrase.command'])
+
+      // The store first answers with its error, and the command succeeds all the same.
+      await useCommand(`cat ${store}; test -e ${store}.next && mv ${store}.next ${store}; true`)
+      await writeFile(`${store}.next`, passphrase)
+      await writeFile(store, 'the store is sealed')
+      const backup = await runCommand([
+        'backup',
+        '--home',
+        home,
+        '--into',
+        join(directory, 'nights'),
+        '--keep',
+        '7',
+      ])
+      assert.match(backup.stderr, /does not open the keys\. Trying again in 1 s/)
+      assert.equal(backup.exitCode, 0)
+
       await chmod(`${home}.passphrase.command`, 0o666)
       await refuses(home, '--yes', /another user can change the command/)
 

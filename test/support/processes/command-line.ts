@@ -1,9 +1,14 @@
 /** Runs a command line in this process, with its streams in memory. */
+import assert from 'node:assert/strict'
 import type { PromptTerminal } from '../../../apps/cli/context.ts'
+import { describeProgram } from '../../../apps/cli/program.ts'
 import { type ProcessEnvironment, runCommandLine } from '../../../apps/cli/run.ts'
 import { MIN_SCRYPT_N } from '../../../node/home/keys/limits.ts'
 import { keepHeapSmall } from '../../../node/system/process/garbage-collection.ts'
 import { assertFields } from '../promises/json-fields.ts'
+import { findUnparsedCommands } from '../source/printed-commands.ts'
+
+const PROGRAM = describeProgram()
 
 /** What a run printed and how it ended. */
 export interface CommandRun {
@@ -53,6 +58,9 @@ export async function runCommandIn(
   // Some commands make V8 collect garbage sooner, which would slow down all later tests of this process.
   keepHeapSmall(false)
   if (exitCode === 0 && args.includes('--json')) checkFields(args, stdout)
+  // The check of the source cannot see the values in a command.
+  for (const line of (stdout + stderr).match(/^ +psephos .*/gm) ?? [])
+    assert.deepEqual(findUnparsedCommands(line, PROGRAM), [])
   return { exitCode, stdout, stderr }
 }
 

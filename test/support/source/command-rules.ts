@@ -1,4 +1,5 @@
-/** Checks that the tag `shell` builds each printed command that has a value. */
+/** Checks that the tag `shell` builds each printed command that has a value, and lists a source's strings. */
+import { type Node, parseSync, Visitor } from 'oxc-parser'
 import type { SourceFile } from './source-files.ts'
 import { lineAt } from './source-text.ts'
 
@@ -35,4 +36,44 @@ function untaggedTexts({ code, text }: SourceFile): readonly { text: string; end
     from = index + mark.length
   }
   return found
+}
+
+/** Stands for a value that only the running program knows. */
+const VALUE = '\0'
+
+/** Returns the strings of a source text, with their parts joined. A choice between parts gives each of them. */
+export function listStrings(source: string): readonly string[] {
+  const strings: string[] = []
+  const add = (node: Node): void => void strings.push(...evaluate(node))
+  new Visitor({ Literal: add, TemplateLiteral: add, BinaryExpression: add }).visit(
+    parseSync('a.ts', source).program,
+  )
+  return [...new Set(strings)]
+}
+
+function evaluate(node: Node | null): readonly string[] {
+  const join = (parts: readonly (readonly string[])[], between = ''): readonly string[] =>
+    parts.reduce((heads, tails) => heads.flatMap((head) => tails.map((tail) => head + between + tail)))
+
+  switch (node?.type) {
+    case 'Literal':
+      return [typeof node.value === 'string' ? node.value : VALUE]
+    case 'TemplateLiteral':
+      return join(
+        node.quasis.flatMap(({ value, tail }, i) => [
+          [value.cooked ?? ''],
+          tail ? [''] : evaluate(node.expressions[i]!),
+        ]),
+      )
+    case 'TaggedTemplateExpression':
+      return evaluate(node.quasi)
+    case 'BinaryExpression':
+      return node.operator === '+' ? join([evaluate(node.left), evaluate(node.right)]) : [VALUE]
+    case 'ConditionalExpression':
+      return [...evaluate(node.consequent), ...evaluate(node.alternate)]
+    case 'ArrayExpression':
+      return node.elements.length === 0 ? [''] : join(node.elements.map(evaluate), ' ')
+    default:
+      return [VALUE]
+  }
 }

@@ -1,4 +1,4 @@
-/** The script that founds the containers' network. `journeys/members.test.ts` follows the manual. */
+/** The script that founds the containers' network. */
 import { strict as assert } from 'node:assert'
 import { execFile } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fingerprintOfCards } from '../../apps/office/founding/reply.ts'
-import { noticeBlocks } from '../../core/ledger/index.ts'
+import { NEWEST_VERSION, noticeBlocks } from '../../core/ledger/index.ts'
 import { encodeCard } from '../../node/index.ts'
 import { byDepth } from '../support/basics/depth.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
@@ -71,7 +71,7 @@ describe('validators that run', () => {
 
   it('decide one motion for each wish that all four send at once', () =>
     inTown(
-      ['--protocol', '5'],
+      [],
       async ({ directory, homes, client }) => {
         const propose = (...words: readonly string[]) => ['governance', 'propose', ...words]
         const first = await admission(directory, 'Clerk 0')
@@ -83,7 +83,9 @@ describe('validators that run', () => {
         const rounds = byDepth(4, 20)
         for (let round = 0; round < rounds; round++) {
           const wish =
-            round === rounds - 1 ? propose('upgrade', '--protocol', '6') : await wishes[round % 3]!(round)
+            round === rounds - 1
+              ? propose('upgrade', '--protocol', `${NEWEST_VERSION + 1}`)
+              : await wishes[round % 3]!(round)
           await Promise.all(homes.map((home) => psephosJson([...wish, '--home', home, '--yes'])))
           const { decisions, motions } = await until('the decision', async () => {
             const { governance } = await client.governance()

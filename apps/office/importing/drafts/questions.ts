@@ -49,6 +49,8 @@ function numberOf({ path }: DraftField): number {
 function toBeleniosForm(question: unknown, field: DraftField): object | string | undefined {
   if (!isObject(question)) return question as undefined
   if ('method' in question) {
+    if (/^equal.?shares/i.test(`${question.method}`))
+      return 'Equal Shares needs each voter\'s choices, but psephos reveals only the totals; leave out "method" to fund by votes'
     const read = RANKED.safeParse(question)
     return read.success ? toCountedForm(read.data, field) : describeIssue(read.error)
   }

@@ -141,7 +141,10 @@ describe('psephos keys create', () => {
         publicKey: string
       }
       assert.equal(toHex(publicKeyOf(await loadKey(at('registry.key'), 'registrar'))), publicKey)
-      await refused('file-exists', `${create} @registry.key`)
+      const { changed, card } = await done(`${create} @registry.key`)
+      assert.deepEqual([changed, card], [false, JSON.parse(readFileSync(at('registry.card.json'), 'utf8'))])
+      await refused('file-exists', `${create} @registry.key --name Court`)
+      await refused('file-exists', `${create.replace(' --unencrypted', '')} @registry.key`)
       await refused('file-exists', `${create} @registry`)
       assert.ok(!existsSync(at('registry')))
       await refused('usage', 'keys create --office mayor --name x --out @x')

@@ -56,16 +56,8 @@ describe('a town whose clerks make mistakes', () => {
     assert.equal(weight!.end, 'revealed: a vote is learned from a weight')
   })
 
-  it('shows that a late list, a copy and a small ward each spoil a result without reconciliation', async () => {
+  it('keeps its result despite a late list, a copy or a small ward', async () => {
     const seeds = [839, 1546, 1]
-    assert.deepEqual(
-      (await runAll(seeds, 'old')).map(({ end, town }) => [end, ...town.events]),
-      [
-        ['wrong verdict', 'a late list', 'slow clerks'],
-        ['wrong verdict', 'a corrected paper', 'paper ballots that a copy keeps'],
-        ['lost votes: a ward has no result'],
-      ],
-    )
     assert.deepEqual(
       (await runAll(seeds, 'current')).map(({ isFault }) => isFault),
       [false, false, false],

@@ -295,11 +295,13 @@ function findCommonName(heads: readonly EvidenceHead[]): string {
   return quoted(names.toSorted((first, other) => countUses(other) - countUses(first))[0]!)
 }
 
-/** Throws if two files come from the same enrolment server, and are for different elections or networks. */
+/** Throws if two files of one enrolment server have no export time, or are for different elections or networks. */
 function refuseDoubles(files: readonly File[]): void {
   const isDouble = (first: EvidenceHead, other: EvidenceHead): boolean =>
     first.key.registrar === other.key.registrar &&
-    (first.terms.election !== other.terms.election || first.terms.network !== other.terms.network)
+    (first.exportedAt + other.exportedAt === 0 ||
+      first.terms.election !== other.terms.election ||
+      first.terms.network !== other.terms.network)
 
   const double = files.find((file, i) => files.slice(0, i).some(({ head }) => isDouble(head, file.head)))
   if (double === undefined) return

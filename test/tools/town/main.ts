@@ -13,15 +13,14 @@ const { values } = parseArgs({
     seed: { type: 'string' },
     'no-desks': { type: 'boolean', default: false },
     'old-plans': { type: 'boolean', default: false },
-    'old-rules': { type: 'boolean', default: false },
     'quorum-by-strikes': { type: 'boolean', default: false },
   },
 })
 const seeds = values.seed
   ? [Number(values.seed)]
   : Array.from({ length: Number(values.seeds) }, (_, i) => i + Number(values.from))
-const flag = (['old-rules', 'quorum-by-strikes', 'old-plans'] as const).find((name) => values[name])
-const rules = flag === 'old-rules' ? 'old' : (flag ?? 'current')
+const flag = (['quorum-by-strikes', 'old-plans'] as const).find((name) => values[name])
+const rules = flag ?? 'current'
 const ends: string[] = []
 const events: string[] = []
 const findings: string[] = []

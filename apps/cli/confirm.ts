@@ -2,17 +2,75 @@
 
 import { assert } from '../../core/base/index.ts'
 import {
+  type Act,
   type ActPlan,
   type ApprovedPlan,
+  acceptDisclosure,
   approve,
+  type DisclosureOptions,
+  ENGLISH_VIEWS,
   hashOfPlan,
   isAboutCustody,
   requireSecrecy,
+  viewerOf,
+  viewLines,
+  withConsequences,
+  wordView,
 } from '../office/acts/index.ts'
 import { OfficeError, oneLine, problemLine } from '../office/base/index.ts'
+import type { SigningSession } from '../office/network/index.ts'
 import type { CommandContext } from './context.ts'
 import { inPipe } from './layout/layout.ts'
 import type { Prompter } from './prompter.ts'
+import { withRemedy } from './remedies.ts'
+
+export interface ActOptions {
+  /** Whether a script signs without `--yes`. */
+  readonly isRoutine?: boolean
+  readonly accepting?: DisclosureOptions
+  /** Says how the command has read its files. */
+  readonly input?: readonly string[]
+}
+
+/** Shows a plan with its consequences, asks, signs, and prints the outcome. Fails with `not-confirmed` after a no. */
+export async function runAct<P extends ActPlan, Outcome, Json extends object>(
+  act: Act<P, Outcome, Json>,
+  planned: P,
+  session: SigningSession,
+  context: CommandContext,
+  { isRoutine, accepting = {}, input = [] }: ActOptions = {},
+): Promise<{ readonly outcome: Outcome; readonly json: Json }> {
+  const plan = acceptDisclosure(
+    await withConsequences(session.client, planned, context),
+    accepting,
+    session.key,
+  )
+  const viewer = viewerOf(session)
+  const view = wordView(act.view(plan, viewer), viewer, ENGLISH_VIEWS)
+  const lines = [...input, ...viewLines(view), ...view.ways.map((way) => withRemedy('', way)).filter(Boolean)]
+  if (context.isJson && !isRoutine) context.show(lines.join('\n'))
+
+  const approved = await confirmPlan(
+    context,
+    plan,
+    lines,
+    `${view.action}?`,
+    isRoutine ? 'confirms' : 'agrees',
+  )
+  if (approved === undefined)
+    throw new OfficeError('not-confirmed', `nothing was signed.${yesAdvice(context, 'To sign')}`)
+
+  const outcome = await act.sign(approved, session)
+  return { outcome, json: printReport(act.report(outcome, plan, viewer), context) }
+}
+
+export function printReport<Json>(
+  { lines, json }: { readonly lines: readonly string[]; readonly json: Json },
+  context: CommandContext,
+): Json {
+  context.say('', ...lines)
+  return json
+}
 
 /** Returns the advice to add `--yes`, as a sentence that follows another. A person who said no gets none. */
 export function yesAdvice({ ask }: Pick<CommandContext, 'ask'>, purpose: string): string {
@@ -25,7 +83,10 @@ export function warnOfProblems(
   { problems, warnings = [] }: Pick<ActPlan, 'problems' | 'warnings'>,
 ): void {
   for (const problem of [...problems, ...warnings])
-    if (!isAboutCustody(problem)) prompter.warn(problemLine(problem).replace('.; ', '; '))
+    if (!isAboutCustody(problem))
+      prompter.warn(
+        withRemedy(problemLine(problem).replace('.; ', '; '), problem.remedy, problem.message.values),
+      )
 }
 
 /**

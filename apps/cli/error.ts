@@ -1,6 +1,8 @@
 /** Converts any error into a one-line message, an error code and an exit code. */
+
 import { reasonOf } from '../../core/base/index.ts'
-import { hasStableCode } from '../office/base/index.ts'
+import { hasStableCode, OfficeError } from '../office/base/index.ts'
+import { withRemedy } from './remedies.ts'
 
 /**
  * The exit code of a failed command:
@@ -37,7 +39,9 @@ const TRANSIENT: ReadonlySet<string> = new Set([
 export function failureOf(error: unknown, isDaemon = false): CommandFailure {
   const isKnown = hasStableCode(error)
   const code = isKnown ? error.code : 'internal'
-  const detail = reasonOf(error)
+  const detail = (
+    error instanceof OfficeError ? withRemedy(error.message, error.remedy, error.values) : reasonOf(error)
+  )
     .replace(/\s+/g, (blanks) => (/[\r\n]/.test(blanks) ? ' ' : blanks))
     .trim()
   // Under systemd no person sees the start fail, and the port may be free at the next one.

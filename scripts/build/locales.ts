@@ -38,7 +38,7 @@ const CLIENT_PARTS = ['acts', 'causes', 'changes', 'counting', 'custody', 'rules
  * The sets of messages that are needed synchronously and so cannot be loaded with a dynamic import. Their
  * modules export all languages as `ALL_TEXTS`.
  */
-const EAGER_PARTS = ['letters', 'warnings']
+const EAGER_PARTS = ['letters', 'office']
 
 /** The parts that pages load on demand, and warnings need at once. `PART-eager.ts` has their `ALL_TEXTS`. */
 const ALSO_EAGER_PARTS = ['causes']

@@ -28,7 +28,7 @@ import {
   isRoster,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import { selectedRecords } from '../../office/acts/index.ts'
+import { paperText, paperView, selectedRecords } from '../../office/acts/index.ts'
 import {
   OfficeError,
   oneLine,
@@ -47,8 +47,6 @@ import {
   electionJson,
   electionText,
   fetchOrganiserField,
-  paperText,
-  paperView,
   pollJson,
   pollResultJson,
   pollResultText,

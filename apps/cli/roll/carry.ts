@@ -1,20 +1,18 @@
 /** Implements `psephos roll carry`. */
 
+import type { CertifiedElection } from '../../../client/index.ts'
 import {
   type CarriedStrikes,
+  carryAct,
   checkRegisters,
-  electionName,
   fetchCarriedStrikes,
-  noteCarried,
   planStrikes,
-  requireAllStruck,
-  sendStrikePlan,
+  withDoubts,
 } from '../../office/acts/index.ts'
-import { count, oneLine } from '../../office/base/index.ts'
-import { requireAgreement } from '../change/signing.ts'
+import { oneLine } from '../../office/base/index.ts'
+import { runAct } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
-import { doubtLines, reportElection } from './strike.ts'
 
 interface Options extends OfficeKeyOptions {
   readonly register: string
@@ -28,23 +26,9 @@ export function runCarry(uuid: string, options: Options, context: CommandContext
     const carried = await fetchCarriedStrikes(client, read.record, options)
     const { original, voters, absent } = carried
 
-    const advice = 'so no voter was struck off. Give that one'
-    const doubts = [
-      ...(await checkRegisters(
-        session,
-        original,
-        key,
-        { key: options.key, register: [options.oldRegister] },
-        advice,
-      )),
-      ...(await checkRegisters(
-        session,
-        read,
-        key,
-        { key: options.key, register: [options.register] },
-        advice,
-      )),
-    ]
+    const check = (election: CertifiedElection, register: string): Promise<readonly string[]> =>
+      checkRegisters(session, election, key, { key: options.key, register: [register] })
+    const doubts = [...(await check(original, options.oldRegister)), ...(await check(read, options.register))]
     warnOfAbsent(carried, context)
 
     const common = { ok: true, election: uuid, voters: voters.length, absent } as const
@@ -53,33 +37,9 @@ export function runCarry(uuid: string, options: Options, context: CommandContext
       return context.end({ ...common, done: false })
     }
 
-    const plan = await planStrikes(session, [{ read }], voters, context)
-    const lines = [
-      ...carriedLines(carried),
-      ...new Set(doubtLines(doubts, context)),
-      'Sign only if their paper ballots stay valid. They can then not vote again.',
-    ]
-    const approved = await requireAgreement(
-      session,
-      plan,
-      lines,
-      context,
-      `Strike off ${count(voters.length, 'voter')}?`,
-    )
-
-    await noteCarried(session, uuid, voters)
-    const struck = await sendStrikePlan(approved, session)
-    requireAllStruck(struck)
-    context.end({ ...common, done: true, ...reportElection(struck[0]!, context) })
+    const plan = withDoubts(await planStrikes(client, [{ read }], voters, context), doubts)
+    context.end({ ...common, done: true, ...(await runAct(carryAct(carried), plan, session, context)).json })
   })
-}
-
-export function carriedLines({ original, voters }: CarriedStrikes): readonly string[] {
-  const who = voters.length === 1 ? 'This voter' : `These ${voters.length} voters`
-  return [
-    `${who} voted on paper in ${electionName(original.record)}, and will be struck off its copy:`,
-    ...voters.map(({ name }) => `  ${oneLine(name)}`),
-  ]
 }
 
 export function warnOfAbsent({ absent }: CarriedStrikes, context: CommandContext): void {

@@ -1,4 +1,5 @@
 /** Settles the paper voters of a corrected copy's original, when a registrar signs the copy's roll. */
+
 import { dirname } from 'node:path'
 import { readOriginals } from '../../../client/index.ts'
 import { shell } from '../../../core/base/index.ts'
@@ -8,20 +9,24 @@ import {
   type ApprovedPlan,
   type CheckedRoll,
   coveredBy,
+  ENGLISH_VIEWS,
   earlierPaperVoters,
   fetchCarriedStrikes,
+  listVoters,
   noteCarried,
+  partLines,
   planStrikes,
   type RollInput,
-  requireAllStruck,
-  sendStrikePlan,
+  STRIKE,
+  viewerOf,
+  wordParts,
 } from '../../office/acts/index.ts'
-import { count, usageError } from '../../office/base/index.ts'
+import { count, say, usageError } from '../../office/base/index.ts'
 import type { SigningSession } from '../../office/network/index.ts'
 import { registerIn } from '../../office/register/index.ts'
+import { printReport } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
-import { carriedLines, warnOfAbsent } from './carry.ts'
-import { reportElection } from './strike.ts'
+import { warnOfAbsent } from './carry.ts'
 
 export interface EarlierPaperOptions extends Pick<RollInput, 'register' | 'oldRegister'> {
   readonly earlierPaper?: string
@@ -65,17 +70,23 @@ export async function settleEarlierPaper(
     return undefined
   }
 
-  for (const line of carriedLines(carried)) context.show(line)
+  context.show(
+    ...partLines(
+      wordParts(
+        [say.strike.action({ count: carried.voters.length }), listVoters(carried.voters)],
+        ENGLISH_VIEWS,
+      ),
+    ),
+  )
   return async (roll) => {
     await noteCarried(session, uuid, carried.voters)
     const read = await client.election(uuid)
     if (!canStrikeVotersOff(read.record)) return adviseCarry(copy, register, oldRegister, context)
 
-    const plan = await planStrikes(session, [{ read }], carried.voters, context)
+    const plan = await planStrikes(client, [{ read }], carried.voters, context)
     // The registrar has approved these names with the roll.
-    const struck = await sendStrikePlan(coveredBy(roll, plan), session)
-    requireAllStruck(struck)
-    reportElection(struck[0]!, context)
+    const struck = await STRIKE.sign(coveredBy(roll, plan), session)
+    printReport(STRIKE.report(struck, plan, viewerOf(session)), context)
   }
 }
 

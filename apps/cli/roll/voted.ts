@@ -50,15 +50,8 @@ async function isRegisterChecked(
 ): Promise<boolean> {
   const { key, register } = options
   if (key === undefined) return false
-  const advice = 'so no list was written. Give that register'
   const doubts = await withOffice('registrar', { ...options, key, timeout: 0 }, context, async (session) =>
-    checkRegisters(
-      session,
-      await session.client.election(uuid),
-      session.key,
-      { key, register: [register] },
-      advice,
-    ),
+    checkRegisters(session, await session.client.election(uuid), session.key, { key, register: [register] }),
   )
   return doubts.length === 0
 }

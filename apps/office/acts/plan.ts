@@ -2,10 +2,12 @@
  * Every act of an officer has three steps. The office computes a plan; a command or the desk shows it; the
  * office signs it. A function that signs takes an {@link ApprovedPlan}, and reads no input again.
  */
+
 import { toHex } from '../../../core/base/index.ts'
 import { sha256Hex } from '../../../core/crypto/index.ts'
 import type { ElectionRecord, WholeAct } from '../../../core/ledger/index.ts'
 import { type Problem, problemLine } from '../base/diagnostics/problem.ts'
+import { Refusal } from '../base/diagnostics/refusal.ts'
 import { OfficeError } from '../base/error.ts'
 import { oneLine } from '../base/format/text.ts'
 import type { SigningOffice, SigningSession } from '../network/session.ts'
@@ -90,11 +92,10 @@ export function requireSecrecy({ disclosure, problems }: ActPlan): void {
   if (disclosure === undefined || disclosure.reason !== undefined) return
 
   const lines = problems.filter(({ code }) => disclosure.codes.includes(code)).map(problemLine)
-  const way =
-    disclosure.asked === undefined
-      ? 'If the law or the verdict needs these figures, add --accept-disclosure and a public --reason'
-      : `The request says "${oneLine(disclosure.asked)}". To accept that, too, add --accept-disclosure`
-  throw new OfficeError('reveals-votes', `nothing was signed. ${lines.join(' ')} ${way}`)
+  const { asked } = disclosure
+  if (asked !== undefined) lines.push(`The request says "${oneLine(asked)}".`)
+  const remedy = asked === undefined ? 'accept-disclosure' : 'join-disclosure'
+  throw new Refusal('reveals-votes', `nothing was signed. ${lines.join(' ')}`, remedy)
 }
 
 /**

@@ -46,11 +46,15 @@ export type OfficeErrorCode =
   /** The declaration needs a decision about a tie or about uncertain ballots. */
   | ('tie-open' | 'lot-unfit' | 'difference-open')
 
-/** A refusal of the office. `message` says what to do, in the words of the command for the same act. */
+/** A refusal of the office. `message` says in English what happened, and what to do. */
 export class OfficeError extends Error {
   override readonly name: string = 'OfficeError'
   /** The stable code, which the commands print, too. */
   readonly code: OfficeErrorCode | (string & {})
+  /** The values that the message names, such as `names`. Often empty. */
+  readonly values: Readonly<Record<string, unknown>> = {}
+  /** Names the way on, such as `accept-disclosure`, if there is one. */
+  readonly remedy: string | undefined = undefined
   constructor(code: OfficeErrorCode | (string & {}), message: string, cause?: unknown) {
     super(message, cause === undefined ? undefined : { cause })
     this.code = code

@@ -1,8 +1,8 @@
 /** The files of this room that other apps may use. */
-export * from './diagnostics/impossible-error.ts'
 export * from './diagnostics/key-gap.ts'
 export * from './diagnostics/message.ts'
 export * from './diagnostics/problem.ts'
+export * from './diagnostics/refusal.ts'
 export * from './diagnostics/reporter.ts'
 export * from './error.ts'
 export * from './files/ambiguous-list.ts'

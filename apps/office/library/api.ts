@@ -38,6 +38,31 @@ export interface VoterRecord {
   readonly columns?: Readonly<Record<string, string>> | undefined
 }
 
+/** What an officer reads before signing, in English. The desk and the commands show the same. The wording may change. */
+export interface View {
+  /** Names the act, such as "Strike off 6 voters". */
+  readonly action: string
+  /** The names of the elections. */
+  readonly subject: readonly string[]
+  readonly parts: readonly ViewPart[]
+  /** The parts that matter less. */
+  readonly details: readonly ViewPart[]
+  /** Who has signed, who must sign after you, and by when. */
+  readonly signing: readonly (readonly [label: string, value: string])[]
+  /** Says that the act cannot be undone. */
+  readonly finality: string | undefined
+}
+
+/** A string is a paragraph. A `mark` warns of its item. A table's first row has its headings. */
+export type ViewPart =
+  | string
+  | { readonly heading: string }
+  | { readonly list: readonly (string | { readonly text: string; readonly mark: string })[] }
+  | { readonly facts: readonly (readonly [label: string, value: string])[] }
+  | { readonly table: readonly (readonly string[])[] }
+  | { readonly folded: string; readonly parts: readonly ViewPart[] }
+  | { readonly lines: readonly string[] }
+
 /** An act that is checked, but not signed. Nothing reaches the network before `sign`. */
 export interface Plan<Outcome = void> {
   /** The uuids of the elections that the signature is for. Empty for a request that is made already. */
@@ -46,6 +71,8 @@ export interface Plan<Outcome = void> {
   readonly hash: string
   /** The act in English, as the command shows it before it asks. The wording may change. */
   readonly text: string
+  /** The same as data. */
+  readonly view?: View
   /** The warnings about this act. A `code` is stable, and stands for a kind of warning, such as `weights`. */
   readonly problems: readonly {
     readonly code: string
@@ -143,6 +170,28 @@ export interface RollFiles {
   readonly roll: string
   /** The path of the confidential `register.csv`. Missing only for ballot papers. */
   readonly register?: string
+}
+
+/** The fields that the command of the same act prints with `--json`. */
+export type Report = Readonly<Record<string, unknown>>
+
+/** The files in which a registrar finds the voters who voted on paper. */
+export interface StrikeFiles {
+  readonly registers: readonly string[]
+  /** The path of your own list of all voters, which rules out namesakes that the registers lack. */
+  readonly voters?: string
+}
+
+/** The fields of the count file of `psephos election paper`. */
+export interface PaperCount {
+  readonly ballots: number
+  /** The votes of each choice of each question, in the order of a result. */
+  readonly result: readonly (readonly (number | string)[])[]
+  readonly weight?: number | string
+  readonly invalid?: readonly (number | string)[]
+  /** The paths of the ballots of ranked and graded questions, by the questions' numbers from 1. */
+  readonly rankings?: Readonly<Record<string, string>>
+  readonly mappings?: Readonly<Record<string, string>>
 }
 
 /**
@@ -250,6 +299,15 @@ export interface Registrar {
       readonly acceptDifference?: boolean
     },
   ): Promise<RequestPlan>
+  /**
+   * Plans to strike off voters who voted on paper, like `psephos roll strike`. `registers` are the paths of the
+   * registers with which you signed the roll. `sign` returns the fields that the command prints with `--json`.
+   */
+  planStrike(id: string, voters: readonly VoterRecord[], files: StrikeFiles): Promise<Plan<Report>>
+  /** Plans to take back your signature under strikes that lack others, like `psephos roll strike --retract`. */
+  planStrikeRetraction(id: string, voters: readonly VoterRecord[], files: StrikeFiles): Promise<Plan<Report>>
+  /** Plans to state the totals of one election's paper ballots, like `psephos election paper`. */
+  planTotals(uuid: string, count: PaperCount, options?: RequestOptions): Promise<Plan<Report>>
   /** Lists the requests that wait for signatures, without rolls and strikes. */
   requests(id: string): Promise<readonly RequestStatus[]>
   /**

@@ -7,11 +7,16 @@ export { OfficeError, type OfficeErrorCode } from '../base/error.ts'
 export type {
   Change,
   OfficeOptions,
+  PaperCount,
   Plan,
+  Report,
   RequestOptions,
   RequestPlan,
   RequestStatus,
   RollFiles,
+  StrikeFiles,
+  View,
+  ViewPart,
   VoterChange,
   VoterRecord,
 } from './api.ts'

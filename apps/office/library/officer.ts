@@ -7,7 +7,12 @@ import { loadKey } from '../../../node/home/index.ts'
 import { withConsequences } from '../acts/consequences/consequences.ts'
 import { type ActPlan, type ApprovedPlan, approve, hashOfPlan, requireSecrecy } from '../acts/plan.ts'
 import { acceptDisclosure, type DisclosureOptions } from '../acts/requests/disclosure.ts'
+import type { Act } from '../acts/view.ts'
+import { wordView } from '../acts/view.ts'
+import { ENGLISH_VIEWS, viewerOf, viewLines } from '../acts/view-lines.ts'
 import { type Problem, problemLine } from '../base/diagnostics/problem.ts'
+import type { Remedy } from '../base/diagnostics/refusal.ts'
+import { Refusal } from '../base/diagnostics/refusal.ts'
 import { hasStableCode, isFailure, OfficeError } from '../base/error.ts'
 import { FINALITY_TIMEOUT_S } from '../base/limits.ts'
 import { knownPeers, openClient, readTrust } from '../network/connection.ts'
@@ -112,8 +117,22 @@ export async function openOfficer(office: SigningOffice, options: api.OfficeOpti
   }
 }
 
-/** Gives the errors of all layers one class. */
+/** Says how a program takes the office's remedies. Other remedies need no option. */
+const REMEDIES: Readonly<Partial<Record<Remedy, string>>> = {
+  'accept-disclosure':
+    'If the law or the verdict needs these figures, plan with "acceptDisclosure" and a "reason".',
+  'join-disclosure': 'To accept that, too, plan with "acceptDisclosure".',
+  'give-reason': 'Give a "reason".',
+  // Paper
+  'give-register': 'Give it as "registers".',
+  // Requests
+  // Drafts and rolls
+}
+
+/** Gives the errors of all layers one class, and words their remedies. */
 function rethrowAsOfficeError(error: unknown): never {
+  const remedy = error instanceof Refusal && error.remedy && REMEDIES[error.remedy]
+  if (remedy) error.message += ` ${remedy}`
   if (error instanceof OfficeError || !hasStableCode(error)) throw error
   throw new OfficeError(error.code, error.message, error)
 }
@@ -136,6 +155,23 @@ interface Steps<P extends ActPlan, Shown, Outcome> {
   sign(plan: ApprovedPlan<P>, session: SigningSession): Promise<Outcome>
   /** Returns the outcome if the chain already has the whole act that was shown. Sends nothing. */
   earlier(plan: P, session: SigningSession): Promise<{ readonly outcome: Outcome } | undefined>
+}
+
+/** Offers an act to a program. `plan` runs again before the signature, and `sign` returns the act's JSON. */
+export function offerAct<P extends ActPlan, Outcome, Json extends object, Shown extends object = object>(
+  officer: Officer,
+  act: Act<P, Outcome, Json>,
+  steps: Pick<Steps<P, Shown, Json>, 'plan'> & Partial<Pick<Steps<P, Shown, Json>, 'show' | 'earlier'>>,
+  accepting?: DisclosureOptions,
+): Promise<api.Plan<Json> & Shown> {
+  const show = (plan: P, session: SigningSession) => {
+    const viewer = viewerOf(session)
+    const view = wordView(act.view(plan, viewer), viewer, ENGLISH_VIEWS)
+    return { ...(steps.show?.(plan, session) as Shown), view, text: viewLines(view).join('\n') }
+  }
+  const sign = async (plan: ApprovedPlan<P>, session: SigningSession): Promise<Json> =>
+    act.report(await act.sign(plan, session), plan, viewerOf(session)).json
+  return toPublicPlan(officer, { earlier: async () => undefined, ...steps, show, sign }, accepting)
 }
 
 /** Makes a plan, and returns it in the form that programs see. Its `sign` can be repeated. */

@@ -34,6 +34,7 @@ import { loadVoterRegister, type VoterRegister } from '../register/codes/voter-r
 import type { OfficeOptions, Registrar, RequestPlan } from './api.ts'
 import { checkArgument, TIME } from './arguments.ts'
 import { type Officer, openOfficer, toPublicPlan } from './officer.ts'
+import { createPaperPlanners } from './paper.ts'
 import { createCodeMaker, createRollPlanner } from './rolls.ts'
 
 const ID = z.string()
@@ -98,6 +99,7 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
   ) => offerRequest(officer, checkArgument('id', ID, id), (session) => plan(session, id, input), accepting)
 
   return {
+    ...createPaperPlanners(officer),
     makeCodes: createCodeMaker(officer),
     planRoll: createRollPlanner(officer, true),
     planRollSignature: createRollPlanner(officer, false),

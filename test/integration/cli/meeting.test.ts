@@ -105,7 +105,7 @@ describe('psephos meeting', () => {
       const register = ['--register', path('letters/register.csv')]
       const strike = ['roll', 'strike', roster, write('paper.csv', 'name\nMember 0\n'), ...register]
       const struck = await run(...strike, '--key', path('registrar 1.key'), '--yes')
-      assert.match(struck.stderr, /a meeting has no votes on paper/)
+      assert.match(struck.stderr, /^error: refused: .*psephos change remove/m)
       assert.equal(record(0).paper, undefined)
       const listed = await run('roll', 'voted', roster, ...register, '--out', path('voted.csv'))
       assert.match(listed.stderr, /roster does not show who has voted/)

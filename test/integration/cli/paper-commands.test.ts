@@ -127,10 +127,7 @@ describe('psephos roll strike', () => {
       const register = ['--register', file('register.csv', REGISTER)]
       const strike = ['roll', 'strike', VOTERS_UUID, file('paper.csv', 'name\nAda\n'), ...register, '--yes']
       const first = await run(strike, 1)
-      assert.match(
-        first.stdout,
-        /0 voters are struck off now.*\n1 more are not struck off until 2 registrars/,
-      )
+      assert.match(first.stdout, /in all: 0;.*\n1 more will be once 2 registrars/)
       assert.equal((await run(['receipt', 'check', receipt])).exitCode, 0)
       const second = await run([...strike, '--json'], 3)
       assert.equal(second.exitCode, 0, second.stderr)
@@ -162,7 +159,7 @@ describe('psephos roll strike', () => {
       const stopped = await run([...strike, '--yes'], 1)
       assert.match(stopped.stderr, /^error: voters-invalid: .*would discard .* of "Ada"\. .*--all-rows/m)
       assert.equal(recordOf(chain, VOTERS_UUID).paper, undefined)
-      assert.match((await run([...strike, '--only', 'Note'], 1)).stdout, /1 voters.*\n {2}Ben\n/)
+      assert.match((await run([...strike, '--only', 'Note'], 1)).stdout, /1 voter:.*\n {2}Ben\n/s)
       assert.equal((await run([...strike, '--all-rows', '--yes'], 1)).exitCode, 0)
       await run([...strike, '--all-rows', '--yes'], 2)
       const again = await run([...strike, '--yes'], 3)
@@ -212,7 +209,7 @@ describe('psephos roll strike', () => {
   it('asks first, since nobody can take it back', () =>
     inTown(async ({ run, file, chain }) => {
       const asked = await run(['roll', 'strike', VOTERS_UUID, file('paper.csv', `${ADA}\n`)], 1)
-      assert.match(asked.stdout, /1 voters.*only before the count\.\n\nNobody was struck off/s)
+      assert.match(asked.stdout, /1 voter:.*before the count.*Nobody was struck off/s)
       assert.equal(recordOf(chain, VOTERS_UUID).paper, undefined)
       assert.equal(aPerson('yes').questions.length, 0)
     }))
@@ -226,7 +223,7 @@ describe('psephos roll strike', () => {
       assert.equal(recordOf(chain, VOTERS_UUID).paper, undefined)
       const stranger = toHex(publicOf(CREDENTIALS[0]!)).replace(/^../, '00')
       const unknown = await run(['roll', 'strike', VOTERS_UUID, file('p.csv', `${stranger}\n`), '--yes'], 1)
-      assert.match(unknown.stderr, /^error: unknown-credential: .*not on the roll/m)
+      assert.match(unknown.stderr, new RegExp(`^error: unknown-credential: .*${stranger}`, 'm'))
     }))
 
   it('takes a list of private credentials as a register, and never prints one', () =>
@@ -263,17 +260,14 @@ describe('psephos roll strike, if the roll comes from an exchange', () => {
       const list = file('paper.csv', `name\nAda\nCy\n${toHex(credentialOf(1))}\n`)
       const strike = ['roll', 'strike', ELECTION, list, '--register', file('register.csv', register)]
       const asked = await run(strike, 1)
-      assert.match(
-        asked.stdout,
-        /3 voters.*the credentials of 2 of them.*in batches of at least 20.*cannot be undone/s,
-      )
+      assert.match(asked.stdout, /3 voters.*the codes of 2 of them.*is then final/s)
       assert.equal(recordOf(chain, ELECTION).tickets, undefined)
       const first = await run([...strike, '--yes'], 1)
-      assert.match(first.stdout, /3 more are not struck off until 2 registrars/)
+      assert.match(first.stdout, /3 more will be once 2 registrars/)
       const second = await run([...strike, '--yes'], 3)
-      assert.match(second.stdout, /1 voter is struck off now/)
-      assert.match(second.stdout, /1 more will be: the trustees open their tickets/)
-      assert.match(second.stdout, /1 have never handed in a credential/)
+      assert.match(second.stdout, /in all: 1;/)
+      assert.match(second.stdout, /1 more will be once the trustees/)
+      assert.match(second.stdout, /1 never handed in a credential/)
       const again = await run([...strike, '--yes', '--json'], 3)
       const { lists, tickets } = JSON.parse(again.stdout)
       assert.deepEqual([lists, tickets], [0, { named: 2, waiting: 1, absent: 1, opened: 0 }])
@@ -325,7 +319,7 @@ describe('psephos election paper', () => {
       assert.match((await run(['election', 'paper', VOTERS_UUID, count], 1)).stderr, /the voting is running/)
       closeElection(chain, VOTERS_UUID)
       const alone = await run(['election', 'paper', VOTERS_UUID, count], 1)
-      assert.match(alone.stdout, /1 registrars have stated totals.*once 2 registrars state the same/)
+      assert.match(alone.stdout, /1 registrar has stated totals.*once 2 registrars state the same/)
       extend(
         chain,
         ['validator 1', 'validator 2'].map((name) => aDecryption(chain, VOTERS_UUID, name)),

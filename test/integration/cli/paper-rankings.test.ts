@@ -3,7 +3,6 @@ import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { readPaperRankings } from '../../../apps/office/counting/ballots/paper-files.ts'
-import { rankingsText } from '../../../apps/office/documents/text/paper-text.ts'
 import { statedTotals } from '../../../apps/office/network/queries/totals-status.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import { agreedTotals, type Changes, maxPaperPiles } from '../../../core/ledger/index.ts'
@@ -43,11 +42,13 @@ describe('psephos election paper, with details', () => {
     counting({}, async (state, chain) => {
       b.extend(chain, [b.aPaperCount(chain, uuid, 'registrar 2', MAYOR_TOTALS)])
       const { stdout, stderr } = await state(MAYOR_COUNT, MAYOR_CSV.replace('1,2,', '2,1,'))
-      assert.match(stdout + stderr, /\(invalid\): 1.*question 1, 1 x 1\. Ben, 2\. Ada \(theirs: 2\).*public/s)
+      assert.match(
+        stdout + stderr,
+        /Invalid ballots: 1.*1\. Ben, 2\. Ada: 1 \(You\), 2 \(registrar 2\).*public/s,
+      )
       const { paper } = JSON.parse((await state(MAYOR_COUNT, MAYOR_CSV, '--json')).stdout)
       assert.deepEqual([paper.invalid, paper.piles], [[1], MAYOR_TOTALS.details.numbers])
       assert.deepEqual(agreedTotals(b.recordOf(chain, uuid)), MAYOR_TOTALS)
-      assert.match(rankingsText(b.recordOf(chain, uuid)).join(), /count with the electronic ones/)
     }))
 
   it('reads an unclear ballot file by the mapping that the count names', () =>
@@ -59,7 +60,7 @@ describe('psephos election paper, with details', () => {
         assert.match((await state(MAYOR_COUNT, ballots)).stderr, /a saved mapping/)
         assert.match((await state({ ...MAYOR_COUNT, mappings: { 2: file } }, ballots)).stderr, /no such file/)
         const { stdout, stderr } = await state({ ...MAYOR_COUNT, mappings: { 1: file } }, ballots)
-        assert.match(stdout + stderr, /3 x 1\. Ben, 2\. Ada/)
+        assert.match(stdout + stderr, /1\. Ben, 2\. Ada: 3/)
       }),
     ))
 
@@ -104,7 +105,7 @@ describe('psephos election paper, with details', () => {
     const extra = '{"type":"ScoreVoting","method":"MajorityJudgment","grades":["Good","Poor"]}'
     return counting({ draft: { questions: [{ ...MAYOR, extra }] } }, async (state) => {
       const { stdout, stderr } = await state(MAYOR_COUNT, `Ben,Ada,<Cy>\n${'Poor,Good,Poor\n'.repeat(4)}`)
-      assert.match(stdout + stderr, /4 x Ada: Good, Ben: Poor, <Cy>: Poor/)
+      assert.match(stdout + stderr, /Ada: Good, Ben: Poor, <Cy>: Poor: 4/)
     })
   })
 })

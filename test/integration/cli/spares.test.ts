@@ -204,7 +204,10 @@ describe('spare codes by commands', () => {
       for (const code of codesIn(path('codes/spare-codes.csv')).slice(0, 3)) scene.vote(code)
       const paper = await scene.save('paper.csv', 'Name\nEve\nAda\nBen\n')
       for (const one of [1, 2] as const)
-        assert.match(told(await run(scene, one, 'roll', 'strike', uuid, paper)), /"Ben" is not on the roll/)
+        assert.match(
+          told(await run(scene, one, 'roll', 'strike', uuid, paper)),
+          /unknown-credential: .*"Ben"/,
+        )
       assert.deepEqual([scene.record().voted, scene.record().paper?.struck], [1, 2])
       succeeded(
         await scene.as('', 'roll', 'voted', uuid, '--register', path('register.csv'), '--out', path('v.csv')),

@@ -95,7 +95,7 @@ export const FRONT_ENDS: Readonly<Record<'desk' | 'command' | 'library', FrontEn
     ),
 }
 
-function deskPreview({ text }: { readonly text: string }): Preview {
+export function deskPreview({ text }: { readonly text: string }): Preview {
   const problems = [...text.matchAll(/data-code="[^"]*">(.*?)<\/p>/g)].map(([, line = '']) => plainText(line))
   return { problems, text }
 }

@@ -1,6 +1,8 @@
 /** Opens every door of one network: a desk, the commands, both libraries, the HTTP API and the observers' client. */
+
 import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import type { PromptTerminal } from '../../../apps/cli/prompter.ts'
 import { saveOfficeKey } from '../../../apps/office/founding/officer-keys.ts'
 import { Registrar } from '../../../apps/office/library/office.ts'
 import type { ObserverNetwork } from '../../../apps/pages/results/network.ts'
@@ -17,11 +19,16 @@ import { privateKeyOf } from '../ledger/ledger-builders.ts'
 import { createMemoryHub } from '../network/memory-hub.ts'
 import { type CommandRun, runCommand } from '../processes/command-line.ts'
 
+/** Confirms how a list was read, and signs nothing. */
+const DECLINING: PromptTerminal = { ask: async (question) => (question.includes('as shown?') ? 'yes' : 'no') }
+
 /** What the registrars sign with. The desk has the first one's key, and commands and library the second one's. */
 export interface FrontEnds {
   readonly browser: DeskScene['browser']
   /** Runs a command with the key. */
   readonly sign: (...args: readonly string[]) => Promise<CommandRun>
+  /** Runs it for a person who answers no. */
+  readonly decline: FrontEnds['sign']
   readonly registrar: Registrar
   /** The lines that the library has given to `onWarning`. */
   readonly warnings: string[]
@@ -38,8 +45,11 @@ export interface Readers {
   readonly archive: (uuid: string) => Promise<string>
 }
 
-export async function withFrontEnds(desk: DeskScene, use: (ends: FrontEnds) => Promise<void>): Promise<void> {
-  const name = 'registrar 2'
+export async function withFrontEnds(
+  desk: DeskScene,
+  use: (ends: FrontEnds) => Promise<void>,
+  name = 'registrar 2',
+): Promise<void> {
   const keyFile = join(dirname(desk.folder), `${name}.key`)
   if (!existsSync(keyFile)) await saveOfficeKey(keyFile, privateKeyOf(name), { office: 'registrar', name })
 
@@ -51,7 +61,10 @@ export async function withFrontEnds(desk: DeskScene, use: (ends: FrontEnds) => P
     onWarning: (warning) => warnings.push(warning),
   })
   const sign: FrontEnds['sign'] = (...args) => runAt(desk, [...args, '--key', keyFile])
-  await use({ browser: await desk.restart(), sign, registrar, warnings }).finally(() => registrar.close())
+  const decline: FrontEnds['sign'] = (...args) => runAt(desk, [...args, '--key', keyFile], DECLINING)
+  await use({ browser: await desk.restart(), sign, decline, registrar, warnings }).finally(() =>
+    registrar.close(),
+  )
 }
 
 export async function withReaders(desk: DeskScene, use: (readers: Readers) => Promise<void>): Promise<void> {
@@ -82,6 +95,10 @@ export async function withReaders(desk: DeskScene, use: (readers: Readers) => Pr
   }).finally(() => voter.close())
 }
 
-function runAt({ folder, peer }: DeskScene, args: readonly string[]): Promise<CommandRun> {
-  return runCommand([...args, '--genesis', join(folder, 'genesis.json'), '--peer', peer])
+function runAt(
+  { folder, peer }: DeskScene,
+  args: readonly string[],
+  person?: PromptTerminal,
+): Promise<CommandRun> {
+  return runCommand([...args, '--genesis', join(folder, 'genesis.json'), '--peer', peer], '', person)
 }

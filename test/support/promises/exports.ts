@@ -8,7 +8,7 @@ export const ADDED: Readonly<Record<LibraryEntry, readonly string[]>> = {
   election: [],
   ledger: [],
   consensus: [],
-  office: ['RequestOptions'],
+  office: ['PaperCount', 'Report', 'RequestOptions', 'StrikeFiles', 'View', 'ViewPart'],
   client: [],
   'client (browser)': [],
 }

@@ -6,14 +6,15 @@ import { planVoterChange } from '../../../apps/office/acts/code-change/code-chan
 import { withConsequences } from '../../../apps/office/acts/consequences/consequences.ts'
 import { fetchWeightFacts } from '../../../apps/office/acts/consequences/public-figures.ts'
 import { contestsOf, planDeclaration } from '../../../apps/office/acts/declaration/declaration.ts'
-import { planTotals, signTotals } from '../../../apps/office/acts/paper/paper-count.ts'
+import { joinTotals, planTotals, TOTALS } from '../../../apps/office/acts/paper/paper-count.ts'
 import { type ActPlan, type ApprovedPlan, approve, hashOfPlan } from '../../../apps/office/acts/plan.ts'
 import { planRelease } from '../../../apps/office/acts/release/release.ts'
 import { acceptDisclosure } from '../../../apps/office/acts/requests/disclosure.ts'
 import { type AnyPlan, planChange, signChange } from '../../../apps/office/acts/requests/plan.ts'
 import { planRolls, signRolls } from '../../../apps/office/acts/roll/roll-signing.ts'
 import { fetchCarriedStrikes } from '../../../apps/office/acts/strike/carried-strikes.ts'
-import { planStrikes, requireAllStruck, sendStrikePlan } from '../../../apps/office/acts/strike/strike.ts'
+import { sendStrikes } from '../../../apps/office/acts/strike/send.ts'
+import { planStrikes, signStrikes } from '../../../apps/office/acts/strike/strike.ts'
 import { planUnstrike } from '../../../apps/office/acts/strike/unstrike.ts'
 import { planSuccession, readDecisions } from '../../../apps/office/acts/succession.ts'
 import { isFailure, orFail } from '../../../apps/office/base/error.ts'
@@ -212,8 +213,8 @@ export class TownClerks {
     if (people.length === 0) return
     const sign = async (session: SigningSession): Promise<void> => {
       const boxes = [{ read: await session.client.election(ward.uuid) }]
-      const plan = await planStrikes(session, boxes, linesOf(ward, people))
-      requireAllStruck(await sendStrikePlan(await this.#approve(plan, session), session))
+      const plan = await planStrikes(session.client, boxes, linesOf(ward, people))
+      await signStrikes(await this.#approve(plan, session), session)
     }
     const listLosingWards = (): readonly TownWard[] => (this.#hasBallots(ward, people) ? [ward] : [])
     const isSigned = await this.#each(`strike off ${namesOf(ward, people)}`, sign, { listLosingWards })
@@ -267,7 +268,7 @@ export class TownClerks {
       async (session) => {
         const record = network.record(ward.uuid)
         const plan = planTotals(record, session.key.publicKey, totals, network.time)
-        return signTotals(await this.#approve(plan, session), session)
+        return TOTALS.sign(await this.#approve(joinTotals([plan]), session), session)
       },
       { onSigned: (signature) => warnings.readTotals(signature, ward, totals, slip) },
     )
@@ -368,8 +369,8 @@ export class TownClerks {
       const read = await session.client.election(copy.uuid)
       const { voters } = await fetchCarriedStrikes(session.client, read.record, files)
       if (voters.length === 0) return
-      const plan = await planStrikes(session, [{ read }], voters)
-      await sendStrikePlan(await this.#approve(plan, session), session)
+      const plan = await planStrikes(session.client, [{ read }], voters)
+      await sendStrikes(await this.#approve(plan, session), session)
     })
     if (isSigned) for (const person of original.struck) copy.struck.add(person)
   }

@@ -1,8 +1,8 @@
 /** What clients learn about voters who were struck off by their tickets, and what they check themselves. */
 
 import { strict as assert } from 'node:assert'
+import { paperText } from '../../../apps/office/acts/paper/paper-text.ts'
 import { FOR_SCRIPTS } from '../../../apps/office/base/format/wording.ts'
-import { paperText } from '../../../apps/office/documents/text/paper-text.ts'
 import { asResult, type Client, waitingText } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { electionCeremony, type TransactionOf } from '../../../core/ledger/index.ts'

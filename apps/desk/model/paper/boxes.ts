@@ -38,7 +38,7 @@ export async function loadPapersRegisters(election: DeskElection): Promise<Paper
 }
 
 /** Returns a box for each ballot paper, or the only box of an ordinary election. */
-export async function loadBoxes(election: DeskElection): Promise<readonly RegisterElection[]> {
+export async function loadRegisterElections(election: DeskElection): Promise<readonly RegisterElection[]> {
   if (election.papers === undefined) return election.members.map((read) => ({ read }))
   return (await loadVoterRegister(await loadPapersRegisters(election))).boxes()
 }

@@ -14,6 +14,7 @@ import { areSameTotals, type PaperTotals } from '../../../../core/ledger/index.t
 import {
   type CountingSheet,
   listTotalsRows,
+  putBlankLast,
   rowScale,
   type TotalsRow,
 } from '../../../office/counting/index.ts'
@@ -60,20 +61,6 @@ export function rankedLeft(sheet: CountingSheet, { piles }: Settled): readonly R
 /** Returns the rows that people still have to type. */
 export function rowsLeft(sheet: CountingSheet, { settled }: Settled): readonly TotalsRow[] {
   return putBlankLast(sheet, listTotalsRows(sheet)).filter(({ key }) => settled[key] === undefined)
-}
-
-/** Puts rows into the order of a ballot. In a result, the blank votes of a question come before its answers. */
-export function putBlankLast<Row extends TotalsRow>(
-  { questions }: CountingSheet,
-  rows: readonly Row[],
-): Row[] {
-  const rank = (row: TotalsRow): number => {
-    const question = questions[row.question ?? -1]
-    const isBlank =
-      row.kind === 'votes' && row.choice === 0 && question && 'blank' in question && question.blank
-    return row.kind === 'invalid' ? 2 : isBlank ? 1 : 0
-  }
-  return rows.toSorted((a, b) => (a.question ?? -1) - (b.question ?? -1) || rank(a) - rank(b))
 }
 
 /** Whether files can still be brought. Both people's numbers must be checked against them. */

@@ -8,12 +8,12 @@ import type { Desk } from '../desk.ts'
 import { type DeskElection, loadElection } from '../load-election.ts'
 import { originalsIn, recordsOf } from '../members.ts'
 import { fetchVotersHome } from '../spares.ts'
-import { loadBoxes } from './boxes.ts'
+import { loadRegisterElections } from './boxes.ts'
 import { findUncarriedTicks } from './carried.ts'
 import { copiesAmong, findUncopiedVoters, namedIn, withClerkDecision } from './copies.ts'
 import { fetchUnstruck } from './late.ts'
 import { loadPaperPeople } from './people.ts'
-import { labelOf, paperVoterOf, signStrikesOfTicks } from './strike.ts'
+import { labelOf, paperVoterOf, signWaitingStrikes } from './strike.ts'
 import { ticked, tickOf, waitingIn } from './ticks.ts'
 import { findTakenBack } from './unstrike.ts'
 
@@ -106,12 +106,12 @@ export async function settleEarlierPaper(
   const ticks = carried.filter((tick) => !unapproved.has(tick))
   if (ticks.length === 0) return
 
-  const boxes = await loadBoxes(home)
+  const boxes = await loadRegisterElections(home)
   const strikes = await planStrikes(
-    session,
+    session.client,
     boxes,
     ticks.map((tick) => paperVoterOf(tick)),
   )
-  const plan = { ...strikes, ticks, unchecked: new Set<KnownVoter>(), needsTrust: false }
-  await signStrikesOfTicks(home, coveredBy(session.approved, plan), session)
+  const plan = { ...strikes, lines: ticks, needsTrust: false }
+  await signWaitingStrikes(home, coveredBy(session.approved, plan), session)
 }

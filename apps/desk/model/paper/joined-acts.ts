@@ -17,13 +17,13 @@ import {
   undecidedStrikes,
   votersOnPaper,
 } from '../../../../core/ledger/index.ts'
-import { type ActPlan, type AnyPlan, withConsequences } from '../../../office/acts/index.ts'
+import { type ActPlan, type AnyPlan, countTickets, withConsequences } from '../../../office/acts/index.ts'
 import { paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../load-election.ts'
 import { recordsOf } from '../members.ts'
 import { isToDo } from '../tasks/index.ts'
-import { planStrikesOfTicks, type TicksPlan } from './strike.ts'
+import { planWaitingStrikes, type WaitingStrikes } from './strike.ts'
 
 /** Whether the count waits for totals that this registrar can sign now. Without a deadline, strikes can wait, too. */
 export function canJoinActs({ snapshot }: DeskElection): boolean {
@@ -40,24 +40,24 @@ export function isPlain({ problems, warnings = [] }: ActPlan): boolean {
 export async function planJoinedStrikes(
   desk: Desk,
   election: DeskElection,
-): Promise<TicksPlan | 'apart' | undefined> {
-  const ticks = await planStrikesOfTicks(desk, election)
+): Promise<WaitingStrikes | 'apart' | undefined> {
+  const ticks = await planWaitingStrikes(desk, election)
   if (ticks === undefined) return undefined
 
   const plan = await withConsequences(await desk.network!.client(), ticks)
   const { unclear } = await paperFileOf(election.folder).read()
   // The check that totals reveal no vote needs the weights of the voters who are struck off already.
   const hasWeights = plan.records.some(({ roll }) => roll?.isWeighted)
-  return isPlain(plan) && plan.canBeUndone && !hasWeights && unclear.length === 0 ? plan : 'apart'
+  return isPlain(plan) && countTickets(plan) === 0 && !hasWeights && unclear.length === 0 ? plan : 'apart'
 }
 
 /** Returns the number of voters that the strikes name in one election. */
-function countStrikes(record: ElectionRecord, { elections, content }: TicksPlan): number {
+function countStrikes(record: ElectionRecord, { elections, content }: WaitingStrikes): number {
   return content[elections.indexOf(record.draft.uuid)]?.credentials.length ?? 0
 }
 
 /** Whether each election of the strikes gets totals with one ballot for each voter on paper. */
-export function doStrikesFit(strikes: TicksPlan, totals: ReadonlyMap<string, PaperTotals>): boolean {
+export function doStrikesFit(strikes: WaitingStrikes, totals: ReadonlyMap<string, PaperTotals>): boolean {
   return strikes.records.every(
     (record) =>
       totals.get(record.draft.uuid)?.ballots === votersOnPaper(record) + countStrikes(record, strikes),
@@ -65,7 +65,7 @@ export function doStrikesFit(strikes: TicksPlan, totals: ReadonlyMap<string, Pap
 }
 
 /** Whether this signature is expected to be the last one under the strikes. The record names no voters. */
-export function completesStrikes(strikes: TicksPlan): boolean {
+export function completesStrikes(strikes: WaitingStrikes): boolean {
   return strikes.records.every((record) => {
     const count = countStrikes(record, strikes)
     const { registrarThreshold } = record.draft
@@ -74,7 +74,7 @@ export function completesStrikes(strikes: TicksPlan): boolean {
 }
 
 /** Returns the record as it will be once the strikes are made. */
-export function expectStrikes(record: ElectionRecord, strikes: TicksPlan | undefined): ElectionRecord {
+export function expectStrikes(record: ElectionRecord, strikes: WaitingStrikes | undefined): ElectionRecord {
   const count = strikes ? countStrikes(record, strikes) : 0
   if (count === 0) return record
 

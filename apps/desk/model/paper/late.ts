@@ -14,7 +14,7 @@ import { type DoubleVoter, type KnownVoter, type PaperFile, paperFileOf } from '
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { recordsOf } from '../members.ts'
-import { loadBoxes } from './boxes.ts'
+import { loadRegisterElections } from './boxes.ts'
 import { unlapsedIn } from './status.ts'
 import { isOverdue, unsigned, waitingIn } from './ticks.ts'
 
@@ -63,7 +63,7 @@ export async function fetchUnstruck(
     return doubtful
 
   const client = await desk.network!.client()
-  const boxes = (await loadBoxes(election)).filter(({ read }) => isChosen(read.record))
+  const boxes = (await loadRegisterElections(election)).filter(({ read }) => isChosen(read.record))
   const struck = await Promise.all(boxes.map(({ read }) => struckKeys(client, read.record.draft.uuid)))
   return doubtful.filter((voter) =>
     boxes.some(
@@ -98,7 +98,7 @@ export async function findDoubleVoters(
   const late = await fetchLate(desk, election, await paper.read())
 
   const twice = new Map<KnownVoter, DoubleVoter>()
-  for (const box of await loadBoxes(election)) {
+  for (const box of await loadRegisterElections(election)) {
     const { uuid, name } = box.read.record.draft
     const candidates = late.flatMap((voter) => {
       const credential = credentialIn(box, fromHex(voter.credential)!)

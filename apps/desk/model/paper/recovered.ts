@@ -7,7 +7,7 @@ import type { Desk } from '../desk.ts'
 import { type DeskElection, loadElection } from '../load-election.ts'
 import { readPlace, recordsOf } from '../members.ts'
 import { registerFor } from '../spares.ts'
-import { loadBoxes } from './boxes.ts'
+import { loadRegisterElections } from './boxes.ts'
 import { copiesAmong, namedIn, refusedIn } from './copies.ts'
 import { isAmongIn } from './late.ts'
 import { loadPaperPeople } from './people.ts'
@@ -39,7 +39,7 @@ export async function recoverTicks(desk: Desk, voteId: string): Promise<void> {
 /** A line says nothing about a corrected paper that lacks the voter's strike, so the clerk decides on it. */
 async function fetchStruckVoters({ network }: Desk, election: DeskElection): Promise<readonly KnownVoter[]> {
   const client = await network!.client()
-  const boxes = await loadBoxes(election)
+  const boxes = await loadRegisterElections(election)
   const keys = await Promise.all(boxes.map(({ read }) => struckKeys(client, read.record.draft.uuid)))
   return ((await loadPaperPeople(election)) ?? []).flatMap(({ name, about, credential, isTicket }) => {
     const voter = { name, about, credential, ...(isTicket && { isTicket }) }

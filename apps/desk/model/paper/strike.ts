@@ -1,39 +1,33 @@
-/** Strikes off the voters who are ticked off at this desk. An interrupted run can be repeated. */
+/** Gives the act `STRIKE` the voters who wait in this desk's list, and notes there who is signed. */
 
-import { reconciliationOf } from '../../../../client/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { canStrikeVotersOff, type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
 import {
   type ApprovedPlan,
   isDraftOfCopy,
-  planStrikeRetraction,
   planStrikes,
-  requireAllStruck,
-  type StrikeOutcome,
   type StrikePlan,
-  sendStrikePlan,
+  signStrikes,
 } from '../../../office/acts/index.ts'
-import { OfficeError } from '../../../office/base/index.ts'
 import type { SigningSession } from '../../../office/network/index.ts'
 import { type PaperVoter, takesPaperCodes } from '../../../office/register/index.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../load-election.ts'
 import { type GroupSelection, recordsIn, recordsOf } from '../members.ts'
-import { loadBoxes } from './boxes.ts'
+import { loadRegisterElections } from './boxes.ts'
 import { uncheckedAmong } from './checked.ts'
 import { undecidedIn } from './copies.ts'
 import { fetchUnfinished } from './late.ts'
 import { loadPaperPeople } from './people.ts'
 import { unlapsedIn } from './status.ts'
-import { unsigned, waitingIn, withStrikesSent } from './ticks.ts'
+import { waitingIn, withStrikesSent } from './ticks.ts'
 import { withUnstrikesSeen } from './unstrike.ts'
 
-export interface TicksPlan extends StrikePlan {
-  readonly ticks: readonly KnownVoter[]
-  /** The ticks whose names come only from another registrar. */
-  readonly unchecked: ReadonlySet<KnownVoter>
-  /** Whether an unchecked tick is not signed yet, so that the clerk must decide on it. */
+export interface WaitingStrikes extends StrikePlan {
+  /** The lines of the desk's list from which `voters` come. */
+  readonly lines: readonly KnownVoter[]
+  /** Whether an unchecked voter is not signed yet, so that the clerk must decide on it. */
   readonly needsTrust: boolean
 }
 
@@ -64,96 +58,64 @@ export function isStrikeable(snapshot: DeskElection['snapshot']): boolean {
  * Plans the strikes. Returns undefined if no voter can be struck off now. With `isAgain`, the plan also has
  * the strikes that this registrar has signed and that still lack other signatures.
  */
-export async function planStrikesOfTicks(
+export async function planWaitingStrikes(
   desk: Desk,
   election: DeskElection,
   isAgain = false,
-): Promise<TicksPlan | undefined> {
+): Promise<WaitingStrikes | undefined> {
   const file = await paperFileOf(election.folder).read()
   if (election.papers && undecidedIn(file, recordsOf(election)).length > 0) return undefined
   if (!isStrikeable(election.snapshot)) return undefined
 
   const unfinished = isAgain ? await fetchUnfinished(desk, election) : []
-  const ticks = waitingIn({ waiting: [...unfinished, ...file.waiting] })
-  if (ticks.length === 0) return undefined
+  const lines = waitingIn({ waiting: [...unfinished, ...file.waiting] })
+  if (lines.length === 0) return undefined
 
   const people = await loadPaperPeople(election)
-  const unchecked = new Set(uncheckedAmong(ticks, people))
+  const unchecked = new Set(uncheckedAmong(lines, people))
   const needsTrust = uncheckedAmong(waitingIn(file), people).length > 0
-  const voters = ticks.map((tick) => paperVoterOf(tick, unchecked.has(tick)))
+  const voters = lines.map((line) => paperVoterOf(line, unchecked.has(line)))
 
-  const plan = await planStrikes(await desk.network!.connection(), await loadBoxes(election), voters)
-  const problems = [...plan.problems]
-  if (unchecked.size > 0) problems.push({ code: 'names-unchecked', message: (t) => t.uncheckedNames })
-  return { ...plan, problems, ticks, unchecked, needsTrust }
+  const plan = await planStrikes(await desk.network!.client(), await loadRegisterElections(election), voters)
+  return { ...plan, isFirst: plan.isFirst && !lines.some(({ source }) => source), lines, needsTrust }
 }
 
-export function paperVoterOf(tick: KnownVoter, isUnconfirmed = false): PaperVoter {
+export function paperVoterOf(voter: KnownVoter, isUnconfirmed = false): PaperVoter {
   return {
-    name: tick.name,
-    label: labelOf(tick),
-    credential: fromHex(tick.credential)!,
-    isCode: tick.code !== undefined,
+    name: voter.name,
+    label: labelOf(voter),
+    credential: fromHex(voter.credential)!,
+    ...(voter.code !== undefined && { isCode: true, station: voter.about }),
     isUnconfirmed,
-    copies: tick.copies ?? {},
+    copies: voter.copies ?? {},
   }
 }
 
-/** Plans to take back this registrar's signature under one voter's strike. */
-export async function planTickRetraction(
-  desk: Desk,
+/** Signs the strikes. A voter who is on no roll goes on waiting. */
+export function signWaitingStrikes(
   election: DeskElection,
-  voter: KnownVoter,
-): Promise<StrikePlan> {
-  return planStrikeRetraction(await desk.network!.connection(), await loadBoxes(election), [
-    paperVoterOf(voter),
-  ])
-}
-
-/** Signs the retraction, and forgets the voter's tick. Fails if the strike was made first. */
-export async function signTickRetraction(
-  election: DeskElection,
-  voter: KnownVoter,
-  plan: ApprovedPlan<StrikePlan>,
+  plan: ApprovedPlan<WaitingStrikes>,
   session: SigningSession,
-): Promise<void> {
-  const outcomes = await sendStrikePlan(plan, session)
-  const isMade = ({ record, lists }: StrikeOutcome, i: number): boolean =>
-    lists === 0 && struckIn(record) > struckIn(plan.records[i]!)
-  if (outcomes.some(isMade)) throw new OfficeError('change-made', 'it is too late: the voter is struck off')
-  await paperFileOf(election.folder).change((before) => unsigned(before, [voter]))
-}
+): Promise<unknown> {
+  return signStrikes(plan, session, (outcomes) => {
+    const leftOut = new Set(
+      outcomes.flatMap((outcome) => outcome.leftOut).map(({ voter }) => toHex(voter.credential)),
+    )
 
-function struckIn(record: ElectionRecord): number {
-  return reconciliationOf(record).struckOff
-}
-
-/** Signs the strikes. A voter who is on no roll stays ticked off. */
-export async function signStrikesOfTicks(
-  election: DeskElection,
-  plan: ApprovedPlan<TicksPlan>,
-  session: SigningSession,
-): Promise<void> {
-  const struck = await sendStrikePlan(plan, session)
-  const leftOut = new Set(
-    struck.flatMap((outcome) => outcome.leftOut).map(({ voter }) => toHex(voter.credential)),
-  )
-
-  // A signature lapses with the first one under its strike, and the record does not say which group has a voter.
-  const lapses = unlapsedIn(recordsIn(struck)).map(({ lapsesAt }) => lapsesAt)
-  const lapse = lapses.length > 0 && { lapsesAt: Math.min(...lapses) }
-  const done = plan.ticks
-    .filter(({ credential }) => !leftOut.has(credential))
-    .map((tick) => ({ ...tick, ...lapse }))
-
-  await paperFileOf(election.folder).change((before) =>
-    withUnstrikesSeen(withStrikesSent(before, done), plan.records),
-  )
-  requireAllStruck(struck)
+    // A signature lapses with the first one under its strike, and the record does not say which group has a voter.
+    const lapses = unlapsedIn(recordsIn(outcomes)).map(({ lapsesAt }) => lapsesAt)
+    const lapse = lapses.length > 0 && { lapsesAt: Math.min(...lapses) }
+    const done = plan.lines
+      .filter(({ credential }) => !leftOut.has(credential))
+      .map((line) => ({ ...line, ...lapse }))
+    return paperFileOf(election.folder).change((before) =>
+      withUnstrikesSeen(withStrikesSent(before, done), plan.records),
+    )
+  })
 }
 
 /** Removes the lines that this desk cannot check. A checked line of the same voter stays. */
-export async function untickUnchecked(election: DeskElection): Promise<void> {
+export async function removeUnchecked(election: DeskElection): Promise<void> {
   const people = await loadPaperPeople(election)
   await paperFileOf(election.folder).change((before) => {
     const gone = new Set(uncheckedAmong(before.waiting, people))

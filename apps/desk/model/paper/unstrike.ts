@@ -15,7 +15,7 @@ import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { recordsOf } from '../members.ts'
-import { loadBoxes } from './boxes.ts'
+import { loadRegisterElections } from './boxes.ts'
 import { isAmongIn } from './late.ts'
 import { loadPaperPeople } from './people.ts'
 import { tickOf, unsigned, unticked } from './ticks.ts'
@@ -33,7 +33,9 @@ export async function votersOfRequest(
   { record, request }: AnyRequested,
 ): Promise<readonly KnownVoter[] | undefined> {
   const { voters, tickets } = request.change as Unstrike
-  const box = (await loadBoxes(election)).find(({ read }) => read.record.draft.uuid === record.draft.uuid)
+  const box = (await loadRegisterElections(election)).find(
+    ({ read }) => read.record.draft.uuid === record.draft.uuid,
+  )
 
   const byTicket = new Map<string, KnownVoter>()
   const byCredential = new Map<string, KnownVoter>()
@@ -72,7 +74,7 @@ export async function fetchTakenBack(
     return []
 
   const matched = new Set<KnownVoter>()
-  for (const box of await loadBoxes(election)) {
+  for (const box of await loadRegisterElections(election)) {
     const { record } = box.read
     const keys = await takenBackKeys(client, record, record.unstrikes?.filter(isChosen))
     for (const voter of voters) if (isAmongIn(box, keys, voter)) matched.add(voter)

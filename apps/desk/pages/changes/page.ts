@@ -21,7 +21,7 @@ import {
   selectedRecords,
   takesVoterChanges,
 } from '../../../office/acts/index.ts'
-import { type Html, userText } from '../../../office/base/index.ts'
+import { type Html, say, textOf, userText } from '../../../office/base/index.ts'
 import { lineHtml } from '../../../office/documents/index.ts'
 import { registrarNames, requestsOf } from '../../../office/network/index.ts'
 import { ACTS, type ChangeAct, chooseEnding, selectSubjects } from '../../model/changes/acts.ts'
@@ -137,7 +137,7 @@ function historyHtml(
   const rows = madeChanges(record).map((made) => {
     const names = words.format.names(registrarNames(record, made.signers, offices, made.time))
     const line = lineHtml(madeText(made, record.draft, words))
-    return names === '' ? line : withDetailBelow(line, `${texts.signing.signed}: ${names}`)
+    return names === '' ? line : withDetailBelow(line, `${textOf(say.signing.signed, texts.tag)}: ${names}`)
   })
   return list(rows, 'rows')
 }

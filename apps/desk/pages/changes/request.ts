@@ -17,7 +17,7 @@ import {
   planRetraction,
   registrarIndex,
 } from '../../../office/acts/index.ts'
-import { type Html, html, isFailure, listed } from '../../../office/base/index.ts'
+import { type Html, html, isFailure, listed, say, textOf } from '../../../office/base/index.ts'
 import { lineHtml } from '../../../office/documents/index.ts'
 import {
   type AnyStatus,
@@ -95,7 +95,7 @@ export function requestHtml(
     subheading(lineHtml(changeText(asked.change, record.draft, words))),
     asked.reason !== '' && paragraph(lineHtml(words.changes.reason({ reason: words.name(asked.reason) }))),
     paragraph(html`${t.appliesTo}: ${listed(outcomes.map((outcome) => outcome.record.draft.name))}`),
-    paragraph(html`${texts.signing.signed}: ${namesOf(signers)}`),
+    paragraph(html`${textOf(say.signing.signed, texts.tag)}: ${namesOf(signers)}`),
     outdatedBy
       ? [paragraph(words.changes.outdated), list(describeDecisions(outdatedBy, words).map(lineHtml))]
       : remark(awaited.length < missing ? t.refused : awaits({ ...waiting, hasUntil: true })),

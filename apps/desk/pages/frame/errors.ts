@@ -1,8 +1,9 @@
 /** Explains errors to the clerk. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, ImpossibleError, textOf } from '../../../office/base/index.ts'
-import { details, IN_ENGLISH, paragraph, stack } from './components.ts'
+import { type Html, html, Refusal, type Remedy, textOf } from '../../../office/base/index.ts'
+import { details, IN_ENGLISH, type PageContent, paragraph, stack } from './components.ts'
+import { linkLine } from './patterns.ts'
 
 /**
  * Returns the error code of a psephos error or a file system error. Undefined for an error without a code,
@@ -19,7 +20,7 @@ export function codeOf(error: unknown): string | undefined {
 
 /** Returns the text for an error. */
 export function errorText(texts: Texts, error: unknown): string {
-  if (error instanceof ImpossibleError) return textOf(error.words, texts.tag)
+  if (error instanceof Refusal && error.words) return textOf(error.words, texts.tag)
 
   const code = codeOf(error)
   const known: Readonly<Record<string, string>> = {
@@ -37,8 +38,29 @@ export function errorText(texts: Texts, error: unknown): string {
 /**
  * Draws the explanation of an error, followed by the raw error message in a collapsed `<details>` element.
  */
-export function errorHtml(texts: Texts, error: unknown): Html {
-  return stack([paragraph(errorText(texts, error)), errorDetails(texts, error)])
+export function errorHtml(texts: Texts, error: unknown, election?: string): Html {
+  const way = error instanceof Refusal && drawRemedies(texts, [error.remedy], election)
+  return stack([paragraph(errorText(texts, error)), way, errorDetails(texts, error)])
+}
+
+/** The pages at which a clerk takes the office's remedies, with their names. Other remedies need no page. */
+const REMEDIES: Readonly<Partial<Record<Remedy, (texts: Texts) => readonly [path: string, name: string]>>> = {
+  'change-plans': (texts) => ['changes', texts.plans.title],
+  // Paper
+  unstrike: (texts) => ['unstrike', texts.unstrike.agreed],
+  // Requests
+  // Drafts and rolls
+}
+
+export function drawRemedies(
+  texts: Texts,
+  remedies: readonly (Remedy | undefined)[],
+  election?: string,
+): PageContent {
+  return [...new Set(remedies)].map((remedy) => {
+    const page = remedy && REMEDIES[remedy]?.(texts)
+    return page && election && linkLine(page[0], election, page[1])
+  })
 }
 
 /** Draws the raw error message, which a clerk can pass on to the operator. */

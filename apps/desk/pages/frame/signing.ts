@@ -3,17 +3,20 @@
  * back, the caller plans again, and the desk signs only if the hash is still the same.
  */
 
-import { equalBytes, toHex } from '../../../../core/base/index.ts'
 import {
+  type Act,
   type ActPlan,
   type ApprovedPlan,
   type ApprovedSession,
   acceptDisclosure,
   approve,
   hashOfPlan,
+  type Viewer,
   withConsequences,
+  wordSigning,
+  wordView,
 } from '../../../office/acts/index.ts'
-import { type HtmlPart, mergeProblems, userText } from '../../../office/base/index.ts'
+import { type HtmlPart, mergeProblems } from '../../../office/base/index.ts'
 import { openSession, type SignatureProgress } from '../../../office/network/index.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { heldKey, isRemoved, keyPath } from '../../store/keys.ts'
@@ -25,19 +28,16 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
-import { facts, type PageContent, paragraph } from './components.ts'
+import { type PageContent, paragraph } from './components.ts'
 import { drawDisclosure, takeDisclosure } from './disclosure.ts'
-import { drawMessage } from './errors.ts'
+import { drawMessage, drawRemedies } from './errors.ts'
 import { hiddenFields, postForm } from './fields.ts'
-import { formatOf } from './format.ts'
-import { linkLine, messageScreen, submitRow } from './patterns.ts'
+import { messageScreen, submitRow } from './patterns.ts'
 import { unlocked, unlockField } from './unlock.ts'
+import { drawParts, loadViewLocale } from './view.ts'
 
 /** The name of the field with the plan's hash. */
 export const PLAN_FIELD = 'plan'
-
-/** The warnings whose safer choice is a later closing or a cancellation. */
-const CHANGE_ADVISING: readonly string[] = ['ballots-cancelled', 'ballots-too-few', 'count-revealing']
 
 export interface SigningView<P extends ActPlan>
   extends Pick<DeskScreen, 'title' | 'back' | 'statesDeadline'> {
@@ -57,6 +57,39 @@ export interface SigningView<P extends ActPlan>
   readonly sign: (plan: ApprovedPlan<P>, session: ApprovedSession) => Promise<unknown>
   /** The address of the page that shows the progress and the outcome. Default: that of `path`. */
   readonly next?: string
+}
+
+/** An act, its plan, and its place among the desk's pages. */
+export interface ActSigning<P extends ActPlan>
+  extends Pick<SigningView<P>, 'plan' | 'path' | 'fields' | 'next' | 'back' | 'statesDeadline'> {
+  readonly act: Pick<Act<P, unknown>, 'view'> & Pick<SigningView<P>, 'sign'>
+  /** Says how the desk has got the act's input. */
+  readonly input?: PageContent
+  /** The desk's own forms and links, below the button. */
+  readonly more?: PageContent
+}
+
+/** Shows an act's view. If `form` comes from the page of this very plan, signs it in the background instead. */
+export async function signAct<P extends ActPlan>(
+  request: DeskPageRequest,
+  { act, input, more, ...place }: ActSigning<P>,
+  form?: SubmittedForm,
+): Promise<PageResponse> {
+  const plan = await addConsequences(request, place.plan)
+  const viewer = await loadViewer(request, plan)
+  const view = act.view(plan, viewer)
+  const { title, button, parts, details, ways } = wordView(view, viewer, await loadViewLocale(request.texts))
+  const summary = [input, drawParts(parts)]
+  const below = [more, drawRemedies(request.texts, ways, place.fields.election), drawParts(details)]
+  return signingPage(
+    request,
+    { ...view, ...place, plan, title, button, summary, more: below, sign: act.sign },
+    form,
+  )
+}
+
+async function loadViewer({ network, folder, now }: DeskPageRequest, { office }: ActPlan): Promise<Viewer> {
+  return { genesis: await network!.knownOffices(), publicKey: await heldKey(folder, office), now }
 }
 
 /** Shows a plan. If `form` comes from the page of this very plan, signs it in the background instead. */
@@ -132,8 +165,11 @@ async function drawPlan<P extends ActPlan>(
   const { now } = request
   const { title, back, plan, summary, fields } = signing
   const doubts = drawProblems(request, plan)
-  const canChange = fields.election && plan.problems.some(({ code }) => CHANGE_ADVISING.includes(code))
-  const safer = canChange && linkLine('changes', fields.election!, request.texts.plans.title)
+  const safer = drawRemedies(
+    request.texts,
+    plan.problems.map(({ remedy }) => remedy),
+    fields.election,
+  )
 
   const form = postForm(signing.path, [
     hiddenFields({ ...fields, [PLAN_FIELD]: hashOfPlan(plan) }),
@@ -155,27 +191,18 @@ async function drawPlan<P extends ActPlan>(
 
 /** Says who has signed, who must sign after this clerk, by when, and whether the act is final. */
 async function drawEffect<P extends ActPlan>(
-  { texts, folder, network }: DeskPageRequest,
-  { signatures, canBeUndone }: SigningView<P>,
+  request: DeskPageRequest,
+  view: SigningView<P>,
 ): Promise<PageContent> {
-  const t = texts.signing
-  if (signatures === undefined) return !canBeUndone && paragraph(t.final, { class: 'effect' })
-
-  const { signed, awaited, missing, deadline } = signatures
-  const format = formatOf(texts)
-  const offices = (await network!.offices()).value
-  const named = (keys: readonly Uint8Array[]): HtmlPart =>
-    userText(format.names(keys.map((key) => offices?.nameOf('registrar', key) ?? toHex(key).slice(0, 16))))
-  const ownKey = await heldKey(folder, 'registrar')
-  const others = awaited.filter((key) => ownKey === undefined || !equalBytes(key, ownKey))
-  const count = missing - (awaited.length - others.length)
-
-  const rows = facts([
-    signed.length > 0 && [t.signed, named(signed)],
-    count > 0 && [t.awaited({ count, isSome: count < others.length }), named(others)],
-    deadline !== undefined && [t.deadline, format.time(deadline)],
-  ])
-  return [rows, !canBeUndone && paragraph(count > 0 ? t.finalLater : t.finalNow, { class: 'effect' })]
+  const { signing, finality } = wordSigning(
+    view,
+    await loadViewer(request, view.plan),
+    await loadViewLocale(request.texts),
+  )
+  return [
+    signing.length > 0 && drawParts([{ facts: signing }]),
+    finality && paragraph(finality, { class: 'effect' }),
+  ]
 }
 
 /** Returns the error for a form that signs a plan, on a page that has no plan to sign any more. */

@@ -3,7 +3,7 @@
  * new address. It answers only forms, so that no address names a voter.
  */
 
-import { userText } from '../../../office/base/index.ts'
+import { say, textOf, userText } from '../../../office/base/index.ts'
 import { extractAddress } from '../../../office/importing/index.ts'
 import type { Mailing, MailRecipient } from '../../../office/mail/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -78,7 +78,7 @@ function drawForm(
               hidden('voter', voter),
               field({ name: 'address', label: t.address, hint: t.addressHint, value: typed, more }, errors),
               secretPrompt(request, server, errors),
-              paragraph(texts.signing.final, { class: 'effect' }),
+              paragraph(textOf(say.signing.final, texts.tag), { class: 'effect' }),
               submitRow(t.sendTo({ name })),
             ]),
     ],

@@ -36,7 +36,7 @@ import {
   requestsFor,
   rollStatusOf,
 } from '../../../office/acts/index.ts'
-import { html, userText } from '../../../office/base/index.ts'
+import { html, say, textOf, userText } from '../../../office/base/index.ts'
 import { proseHtml } from '../../../office/documents/index.ts'
 import { namesOf } from '../../../office/network/index.ts'
 import type { RollFile } from '../../../office/register/index.ts'
@@ -187,7 +187,7 @@ function drawNextStep(floor: MotionFloor): PageContent {
   const offer = (kind: 'open' | 'close'): PageContent => {
     const { signed, unsigned } = requestsFor(record, kind, registrar, time)
     if (signed.length > 0 && unsigned.length === 0) return waiting
-    const effect = kind === 'close' && paragraph(texts.signing.finalLater)
+    const effect = kind === 'close' && paragraph(textOf(say.signing.finalLater, texts.tag))
     return drawActForm(floor, kind, [effect, submitRow(t[kind], kind)], unsigned[0]?.reason)
   }
 

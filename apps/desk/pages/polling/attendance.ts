@@ -5,7 +5,7 @@
  */
 
 import { hasCountBegun } from '../../../../core/ledger/index.ts'
-import { type Html, userText, VOTERS_BYTES_MAX } from '../../../office/base/index.ts'
+import { type Html, say, textOf, userText, VOTERS_BYTES_MAX } from '../../../office/base/index.ts'
 import { readList } from '../../../office/importing/index.ts'
 import { attendanceWorkbook } from '../../../office/register/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -166,7 +166,7 @@ async function drawMadeList(
     ),
     paragraph(t.copies),
     electionForm('attendance', uuid, [
-      paragraph(texts.signing.final, { class: 'effect' }),
+      paragraph(textOf(say.signing.final, texts.tag), { class: 'effect' }),
       submitRow(places.attendance.destroy, 'destroy', isDue(until, now) ? undefined : 'secondary'),
     ]),
   ]

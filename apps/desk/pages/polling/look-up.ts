@@ -19,7 +19,7 @@ import {
 } from '../../../office/register/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
-import { loadBoxes } from '../../model/paper/boxes.ts'
+import { loadRegisterElections } from '../../model/paper/boxes.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import { lead, list, panel, paragraph, stack, subheading } from '../frame/components.ts'
@@ -33,7 +33,7 @@ export async function lookUpVoter(
   voter: KnownVoter,
 ): Promise<Html> {
   const parts: Html[] = []
-  for (const box of await loadBoxes(election))
+  for (const box of await loadRegisterElections(election))
     if (credentialIn(box, fromHex(voter.credential)!))
       parts.push(await drawStanding(box, request, election, voter))
   return stack([parts, callsLink(request.texts, election)])

@@ -14,8 +14,9 @@ import { drawQuestionPreviews, loadDraftLocale } from '../draft/preview.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { actions, heading, type PageContent, paragraph, stack, subheading } from '../frame/components.ts'
 import { isolatedParagraphs } from '../frame/patterns.ts'
+import { numbersTable } from '../frame/view.ts'
 import type { DeskPage, DeskScreen } from '../page.ts'
-import { type LabelledNumbers, numbersTable } from '../results/totals-tables.ts'
+import type { LabelledNumbers } from '../results/totals-tables.ts'
 
 /** The number of empty lines for different rankings on a counting sheet. */
 const RANKING_LINES = 12
@@ -52,13 +53,13 @@ async function drawBallot(texts: Texts, record: ElectionRecord): Promise<PageCon
   ]
 }
 
-function drawSheet({ paperTotals: t }: Texts, record: ElectionRecord): PageContent {
+function drawSheet({ paperTotals: t, tag }: Texts, record: ElectionRecord): PageContent {
   const sheet = sheetOf(record)
   const rows = rowsLeft(sheet, { settled: {} })
   const drawRows = (question?: number): PageContent =>
     rows
       .filter((row) => row.question === question)
-      .map((row) => paragraph(listed(labelParts(sheet, row, t)), { class: 'count' }))
+      .map((row) => paragraph(listed(labelParts(sheet, row, tag)), { class: 'count' }))
   const lines = (answers: readonly string[]): readonly LabelledNumbers[] =>
     Array.from({ length: RANKING_LINES }, () => ['x', ...answers.map(() => '')])
 
@@ -69,7 +70,7 @@ function drawSheet({ paperTotals: t }: Texts, record: ElectionRecord): PageConte
       subheading(userText(question.question)),
       sheet.hasDetails &&
         isNumbers(question) &&
-        numbersTable([t.equalBallots, ...question.answers.map(userText)], lines(question.answers)),
+        numbersTable([[t.equalBallots, ...question.answers.map(userText)], ...lines(question.answers)]),
       drawRows(i),
     ]),
   ]

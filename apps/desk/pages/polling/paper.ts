@@ -8,6 +8,7 @@
  */
 
 import { equalBytes } from '../../../../core/base/index.ts'
+import { isNumbers } from '../../../../core/election/index.ts'
 import {
   canStrikeVotersOff,
   hasCountBegun,
@@ -19,7 +20,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { takesUnstrikes } from '../../../office/acts/index.ts'
-import { type Html, html, listed, userText } from '../../../office/base/index.ts'
+import { type Html, html, listed, say, textOf, userText } from '../../../office/base/index.ts'
 import { nameKey } from '../../../office/importing/index.ts'
 import { unlessFailed } from '../../model/failures.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -57,6 +58,7 @@ import {
   section,
   strong,
 } from '../frame/components.ts'
+import { drawMessage } from '../frame/errors.ts'
 import { button, electionForm, hidden, rowButton } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { handoverForm } from '../frame/handover.ts'
@@ -86,7 +88,6 @@ import {
   loadTicks,
   type SearchResult,
 } from './search.ts'
-import { warnOfRankings } from './strike.ts'
 import { drawUnclearNames, showUnclearSearch } from './unclear.ts'
 
 /**
@@ -244,7 +245,7 @@ function drawOtherWays(
       actions(urgent.map(([view, title]) => linkButton(addressOf(view), title, 'secondary'))),
     list([
       ...others.map(([view, title]) => link(addressOf(view), title)),
-      canTakeBack && linkToPage('retract-strike', uuid, texts.unstrike.title),
+      canTakeBack && linkToPage('retract-strike', uuid, textOf(say.strike.retraction.title, texts.tag)),
       recordsOf(election).some(takesUnstrikes) && linkToPage('unstrike', uuid, texts.unstrike.agreed),
     ]),
     step && VIEW_OF_STEP[step] && details(t.mistaken, electionForm('paper', uuid, dismissal)),
@@ -316,7 +317,9 @@ async function drawTickView(
 
   return [
     isFirst && paragraph(t.story),
-    file.sent.length === 0 && warnOfRankings(texts, snapshot.slowest!.record),
+    file.sent.length === 0 &&
+      snapshot.slowest!.record.draft.questions.some(isNumbers) &&
+      drawMessage(texts, say.totals.published),
     deadline - now < COUNTDOWN_MS && facts([[t.left, left]]),
     await drawOtherRoll(request, election),
     people === undefined

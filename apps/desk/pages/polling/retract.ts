@@ -2,18 +2,21 @@
 
 import { canStrikeVotersOff } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { StrikePlan } from '../../../office/acts/index.ts'
+import { planStrikeRetraction, STRIKE_RETRACTION, type StrikePlan } from '../../../office/acts/index.ts'
+import { say, textOf } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
+import { loadRegisterElections } from '../../model/paper/boxes.ts'
 import { fetchUnfinished } from '../../model/paper/late.ts'
-import { planTickRetraction, signTickRetraction } from '../../model/paper/strike.ts'
-import { tickOf } from '../../model/paper/ticks.ts'
+import { paperVoterOf } from '../../model/paper/strike.ts'
+import { tickOf, unsigned } from '../../model/paper/ticks.ts'
+import { paperFileOf } from '../../store/paper.ts'
 import { actPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { lead, linkButton, type PageContent, paragraph } from '../frame/components.ts'
+import { linkButton, type PageContent, paragraph } from '../frame/components.ts'
 import { choices, electionForm } from '../frame/fields.ts'
 import { linkLine, messageScreen, submitRow } from '../frame/patterns.ts'
-import { type SigningView, signingPage } from '../frame/signing.ts'
+import { type ActSigning, signAct } from '../frame/signing.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { drawCheckedName } from './search.ts'
 
@@ -27,12 +30,12 @@ export function canRetract(election: DeskElection): boolean {
 }
 
 /** Offers to sign lapsed strikes again, or to take one back. */
-export function drawLapsed({ unstrike: t }: Texts, uuid: string): PageContent {
+export function drawLapsed({ unstrike: t, tag }: Texts, uuid: string): PageContent {
   return [
     paragraph(t.lapsed),
     paragraph(linkButton(linkTo('strike', uuid, { again: 'yes' }), t.again)),
     paragraph(t.byOthers),
-    linkLine(PATH, uuid, t.title),
+    linkLine(PATH, uuid, textOf(say.strike.retraction.title, tag)),
   ]
 }
 
@@ -45,7 +48,10 @@ async function showRetraction(
   const { uuid } = election
   const t = texts.unstrike
   const next = linkTo('paper', uuid)
-  const frame = { title: t.title, back: [next, texts.paper.title] as const }
+  const frame = {
+    title: textOf(say.strike.retraction.title, texts.tag),
+    back: [next, texts.paper.title] as const,
+  }
   const voters = canRetract(election) ? await fetchUnfinished(request, election) : []
   if (voters.length === 0) return messageScreen(frame, t.none)
 
@@ -57,16 +63,19 @@ async function showRetraction(
     return { ...frame, errors, body: electionForm(PATH, uuid, fields) }
   }
 
-  const signing: SigningView<StrikePlan> = {
-    ...frame,
-    plan: await planTickRetraction(request, election, voter),
-    summary: [lead(drawCheckedName(texts, voter, false)), paragraph(t.effect)],
-    canBeUndone: true,
-    button: texts.plans.retract,
-    path: PATH,
-    fields: { election: uuid, voter: tickOf(voter) },
-    sign: (approved, session) => signTickRetraction(election, voter, approved, session),
-    next,
+  const plan = await planStrikeRetraction(
+    await request.network!.client(),
+    await loadRegisterElections(election),
+    [paperVoterOf(voter)],
+  )
+  const sign: ActSigning<StrikePlan>['act']['sign'] = async (approved, session) => {
+    await STRIKE_RETRACTION.sign(approved, session)
+    await paperFileOf(election.folder).change((before) => unsigned(before, [voter]))
   }
-  return signingPage(request, signing, form)
+  const fields = { election: uuid, voter: tickOf(voter) }
+  return signAct(
+    request,
+    { act: { ...STRIKE_RETRACTION, sign }, plan, path: PATH, fields, next, back: frame.back },
+    form,
+  )
 }

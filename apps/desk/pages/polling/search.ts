@@ -1,7 +1,7 @@
 /** The search for a voter, and the ways to draw a voter's name. Searches are posted, to keep names out of the history. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, userText } from '../../../office/base/index.ts'
+import { type Html, html, say, textOf, userText } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { copiesAmong } from '../../model/paper/copies.ts'
@@ -79,8 +79,8 @@ export function drawName({ name, about }: Pick<KnownVoter, 'name' | 'about'>): H
 
 /** Draws a voter's name, with a mark if this desk could not check the name. */
 export function drawCheckedName(texts: Texts, { name, about, code }: KnownVoter, isUnchecked: boolean): Html {
-  const label = code === undefined ? undefined : `${texts.paper.station} `
-  const mark = isUnchecked ? html` ${strong(texts.paper.unchecked)}` : undefined
+  const label = code === undefined ? undefined : `${textOf(say.strike.station, texts.tag)} `
+  const mark = isUnchecked ? html` ${strong(textOf(say.strike.unchecked, texts.tag))}` : undefined
   return html`${userText(name)} ${quiet([label, userText(about)])}${mark}`
 }
 

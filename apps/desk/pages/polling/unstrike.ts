@@ -1,11 +1,11 @@
 /** The page on which registrars take back a strike that is made. Each finds the voter in its own register. */
 
 import { type AnyPlan, changePlan, planUnstrike, takesUnstrikes } from '../../../office/acts/index.ts'
-import { ImpossibleError, listed, textOf } from '../../../office/base/index.ts'
+import { listed, Refusal } from '../../../office/base/index.ts'
 import { type AnyStatus, idOf } from '../../../office/network/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
-import { loadBoxes } from '../../model/paper/boxes.ts'
+import { loadRegisterElections } from '../../model/paper/boxes.ts'
 import { uncheckedAmong } from '../../model/paper/checked.ts'
 import { loadPaperPeople } from '../../model/paper/people.ts'
 import { findPeople } from '../../model/paper/search.ts'
@@ -18,6 +18,7 @@ import { actPage } from '../elections/election-page.ts'
 import { pendingRequestsFor, signingAt } from '../ending/parts.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { facts, list, type PageContent, paragraph } from '../frame/components.ts'
+import { errorText } from '../frame/errors.ts'
 import { electionForm } from '../frame/fields.ts'
 import { messageScreen } from '../frame/patterns.ts'
 import { type SigningView, signingPage } from '../frame/signing.ts'
@@ -72,14 +73,14 @@ async function showUnstrike(
     // The reason is fixed, because free text could reveal a name for ever.
     const plan = await planUnstrike(
       await request.network!.connection(),
-      await loadBoxes(election),
+      await loadRegisterElections(election),
       [chosen],
       { publicKey: snapshot.registrar! },
       { reason: t.reason, now },
     )
     return await showSigning(request, election, { plan, voters: [voter], fields }, form)
   } catch (error) {
-    if (error instanceof ImpossibleError) return showSearch({ name: textOf(error.words, texts.tag) })
+    if (error instanceof Refusal) return showSearch({ name: errorText(texts, error) })
     throw error
   }
 }

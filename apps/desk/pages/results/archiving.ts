@@ -10,7 +10,7 @@ import {
   hasEndedWithoutResult,
   isBeforeCount,
 } from '../../../../core/ledger/index.ts'
-import type { Html } from '../../../office/base/index.ts'
+import { type Html, say, textOf } from '../../../office/base/index.ts'
 import { declaredAt } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { ownRecord, recordsOf } from '../../model/members.ts'
@@ -270,7 +270,7 @@ async function confirmDeletion(
       paragraph(group.loss),
       id === 'codes' && hasDigits(election.snapshot) && paragraph(texts.digits.deletion),
       id === 'codes' && paragraph(texts.safekeeping.backup.remains),
-      paragraph(texts.signing.final, { class: 'effect' }),
+      paragraph(textOf(say.signing.final, texts.tag), { class: 'effect' }),
       electionForm('destroy', uuid, [hidden('what', id), submitRow(group.destroy)]),
     ],
   }

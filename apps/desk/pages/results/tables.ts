@@ -23,7 +23,7 @@ import {
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { loadTexts as loadResultTexts } from '../../../locales/compiled/results.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
-import { encodeWorkbook, type Html, html, userText } from '../../../office/base/index.ts'
+import { encodeWorkbook, type Html, html, say, textOf, userText } from '../../../office/base/index.ts'
 import {
   drawingHtml,
   isolated,
@@ -132,7 +132,7 @@ export async function resultTable(
     if (decided.kind === 'numbers') return headline.map((line) => [question, line, '', '', ''])
     return inChoiceOrder(decided.rows).map((row) => [
       question,
-      rowName(row, texts.paperTotals.blank),
+      rowName(row, textOf(say.totals.rows.blank, texts.tag)),
       ...cells(row, decision.rules?.weightScale),
     ])
   })

@@ -5,7 +5,7 @@ import { votesText } from '../../../../client/format/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, listed, PAPER_ERRORS_MAX, textOf, userText } from '../../../office/base/index.ts'
+import { type Html, listed, PAPER_ERRORS_MAX, say, textOf, userText } from '../../../office/base/index.ts'
 import {
   ballotParts,
   countPiledBallots,
@@ -114,11 +114,10 @@ function sheetFields(
   { sheet, typed, prefix }: TotalsProgress,
   errors: FieldErrors,
 ): PageContent {
-  const t = texts.paperTotals
   const rows = rowsLeft(sheet, typed)
   const fields = typed.drafts?.[personOf(typed)] ?? {}
   const drawField = (row: TotalsRow): Html => {
-    const label = labelParts(sheet, row, t).join()
+    const label = labelParts(sheet, row, texts.tag).join()
     // Turn off autocomplete, so that the browser does not suggest what the other person typed.
     const more = { class: 'short', inputmode: rowScale(sheet, row) ? 'text' : 'numeric', autocomplete: 'off' }
     return block(
@@ -158,12 +157,12 @@ function linesField(texts: Texts, { key, question }: RankedField, value: string,
     paragraph(t.linesStory({ kind })),
     list(question.answers.map(userText)),
     grades.length > 0 && paragraph(listed(grades)),
-    facts([shown(boxes, listed(ballotParts(question, example, t.blank)))]),
+    facts([shown(boxes, listed(ballotParts(question, example, textOf(say.totals.rows.blank, texts.tag))))]),
     details(t.otherLines, [
       facts([
         hasSingleDigits(question) && shown(boxes.replaceAll(' ', ''), t.sameBallot),
         shown(`12 x ${boxes}`, t.twelveBallots),
-        shown('-', t.blank),
+        shown('-', textOf(say.totals.rows.blank, texts.tag)),
       ]),
       remark(t.asWritten),
     ]),
@@ -203,7 +202,7 @@ function drawDisagreement(texts: Texts, { sheet, typed }: TotalsProgress): PageC
     const differences = lineDifferences(question, compared.first?.[key] ?? '', compared.second?.[key] ?? '')
     const rows = differences.map(({ numbers, people }): LabelledNumbers => {
       const label = withDetailBelow(
-        listed(ballotParts(question, numbers, t.blank)),
+        listed(ballotParts(question, numbers, textOf(say.totals.rows.blank, texts.tag))),
         userText(boxesOf(numbers, labelsOf(question))),
       )
       const cells = people.map(({ count, lines }) =>
@@ -228,7 +227,7 @@ export function typingErrors(texts: Texts, counting: TotalsProgress, fields: Tot
   for (const row of rowsLeft(sheet, typed)) {
     const scale = rowScale(sheet, row)
     if (numberIn(fields[row.key] ?? '', scale) !== undefined) continue
-    const label = [sheet.questions[row.question ?? -1]?.question, ...labelParts(sheet, row, t)]
+    const label = [sheet.questions[row.question ?? -1]?.question, ...labelParts(sheet, row, texts.tag)]
       .join(' ')
       .trim()
     errors[row.key] = `${label}: ${scale ? t.noVotes({ step: votesText(1, scale) }) : t.noNumber}`

@@ -1,8 +1,14 @@
 /** Draws the signed totals of the paper ballots, and the parts that the form and the signing page share. */
 
-import { registrarsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { planTotals, type TotalsPlan } from '../../../office/acts/index.ts'
+import {
+  listAgreed,
+  listRivals,
+  listTotals,
+  type Part,
+  planTotals,
+  wordParts,
+} from '../../../office/acts/index.ts'
 import { type Html, html, userText } from '../../../office/base/index.ts'
 import { countPiledBallots } from '../../../office/counting/index.ts'
 import { lastTotals, type TotalsOutcome, totalsOutcome } from '../../../office/network/index.ts'
@@ -26,8 +32,8 @@ import {
 import { drawMessage } from '../frame/errors.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
+import { drawParts, loadViewLocale } from '../frame/view.ts'
 import type { DeskPageRequest } from '../page.ts'
-import { differencesHtml, totalsHtml } from './totals-tables.ts'
 
 /** Names a ballot paper, if the vote has several. */
 export function paperHeading({ record, prefix }: TotalsProgress): PageContent {
@@ -59,24 +65,15 @@ export function restartForm(
   return electionForm('totals', uuid, [hidden('paper', prefix), button(text, 'restart', 'plain')])
 }
 
-/** Draws the agreed totals, if they differ from this registrar's. */
-export function othersAgreedHtml(
-  texts: Texts,
-  { sheet }: TotalsProgress,
-  { agreed }: TotalsPlan,
-): PageContent {
-  return agreed && [paragraph(texts.paperTotals.othersAgreed), totalsHtml(texts, sheet, agreed)]
-}
-
 /**
  * Draws this registrar's totals, and says which other registrars have signed different totals or have yet to
  * sign.
  */
-export function totalsStatusHtml(
+export async function totalsStatusHtml(
   request: DeskPageRequest,
   election: DeskElection,
   papers: readonly TotalsProgress[],
-): Html {
+): Promise<Html> {
   const { texts } = request
   const t = texts.paperTotals
   const { snapshot } = election
@@ -91,6 +88,9 @@ export function totalsStatusHtml(
   const verdictOf = (fate: TotalsOutcome): string =>
     fate === 'agreed' ? t.agreed : fate === 'waiting' ? t.stated : t.challenging
   const task = findTask(snapshot, 'totals')
+  const genesis = await request.network!.knownOffices()
+  const locale = await loadViewLocale(texts)
+  const draw = (part: Part): PageContent => drawParts(wordParts(part, locale))
 
   return stack([
     isUniform && lead(verdictOf(parts[0]!.fate)),
@@ -102,25 +102,11 @@ export function totalsStatusHtml(
         !isUniform && paragraph(verdictOf(fate)),
         isDisputed && drawMessage(texts, (all) => all.totals.differ),
         fate === 'agreed'
-          ? details(texts.ending.figures, totalsHtml(texts, one.sheet, totals))
-          : totalsHtml(texts, one.sheet, totals),
-        othersAgreedHtml(texts, one, plan),
-        rivalsHtml(texts, election, one, plan),
+          ? details(texts.ending.figures, draw(listTotals(one.record, totals)))
+          : draw(listTotals(one.record, totals)),
+        draw([listAgreed(plan), listRivals(plan, { genesis })]),
         totals.details === undefined && one.sheet.hasDetails && paragraph(t.withoutRankings),
         restartForm(texts, election, one),
       ]),
   ])
-}
-
-/** Shows where the totals of other registrars differ from this registrar's. */
-export function rivalsHtml(
-  texts: Texts,
-  { snapshot }: DeskElection,
-  counting: TotalsProgress,
-  plan: TotalsPlan,
-): PageContent {
-  return plan.rivals.map((stated) => {
-    const name = snapshot.nameOf(registrarsOf(counting.record)[stated.registrar]!)
-    return differencesHtml(texts, counting.sheet, plan.content.totals, stated.totals, name)
-  })
 }

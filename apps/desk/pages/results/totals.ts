@@ -97,7 +97,7 @@ async function showTotals(
       open.length > 0 && drawTypingForm(request, election, open, errors),
       open.map((paper) => hasEntries(paper.typed) && restartForm(texts, election, paper)),
       open.length > 0 && drawOtherWays(request, election),
-      stated.length > 0 && totalsStatusHtml(request, election, stated),
+      stated.length > 0 && (await totalsStatusHtml(request, election, stated)),
     ],
   }
 }

@@ -3,7 +3,7 @@
 import { toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, membershipOf } from '../../../../core/ledger/index.ts'
 import { mayHidePaperBallot, planVoterChange, type VoterDecision } from '../../../office/acts/index.ts'
-import { ImpossibleError, textOf } from '../../../office/base/index.ts'
+import { Refusal, textOf } from '../../../office/base/index.ts'
 import { cleanName, voterNameError, weightIn } from '../../../office/importing/index.ts'
 import {
   givesCodes,
@@ -22,7 +22,7 @@ import { paperFileOf, ticksIn } from '../../store/paper.ts'
 import { changeSigningPage } from '../changes/signing.ts'
 import { pickFields, type SubmittedForm } from '../forms.ts'
 import { details, lead, paragraph } from '../frame/components.ts'
-import { drawMessage } from '../frame/errors.ts'
+import { drawMessage, errorText } from '../frame/errors.ts'
 import { goToPage } from '../frame/patterns.ts'
 import type { DeskPageRequest, FieldErrors, PageResponse } from '../page.ts'
 
@@ -104,7 +104,7 @@ export async function takeDecision(
     }
     return await changeSigningPage(request, election, signing, form)
   } catch (error) {
-    if (error instanceof ImpossibleError) return refuse({ '': textOf(error.words, texts.tag) })
+    if (error instanceof Refusal) return refuse({ '': errorText(texts, error) })
     throw error
   }
 }

@@ -23,9 +23,10 @@ import {
   statusOf,
   type VoterChange,
 } from '../../../../core/ledger/index.ts'
-import { ImpossibleError } from '../../base/diagnostics/impossible-error.ts'
 import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { type ListedPerson, personKey } from '../../importing/voters/directory.ts'
 import { fetchPapersAround, memberOf, type PaperGroup } from '../../network/queries/papers.ts'
@@ -138,7 +139,7 @@ async function chooseCodes(
   const live = register.elections.filter((codes) => isLive(codes, kind))
   if (kind === 'add' && isNoted && live.length === 0) return { elections: [], problems }
   if (!live.some(({ record }) => takesVoterChanges(record) && (kind === 'remove' || givesCodes(record))))
-    throw new ImpossibleError((t) => t.spares.fixed)
+    throw new Refusal('change-invalid', say.spares.fixed)
 
   const group = await fetchPapersAround(client, register.elections[0]!.record)
   if (group !== undefined) requireAllPapers(group, register)
@@ -147,7 +148,7 @@ async function chooseCodes(
   const withCode = live.filter((codes) => register.currentCode(person, codes))
   if (kind === 'add') requireNew(register, person, withCode.length > 0)
   else if (withCode.length === 0)
-    throw new ImpossibleError((t) =>
+    throw new Refusal('change-invalid', (t) =>
       [t.spares.noCode({ name }), ...missed.map((warning) => warning(t))].join(' '),
     )
 
@@ -158,7 +159,7 @@ async function chooseCodes(
   if (elections.length === 0) return { elections, spare: held, problems }
 
   if (kind !== 'remove' && !targets.some(({ record }) => givesCodes(record)))
-    throw new ImpossibleError((t) => t.spares.fixed)
+    throw new Refusal('change-invalid', say.spares.fixed)
   if (kind === 'add') {
     requireSamePapers(register, elections, person, signer)
     if (group !== undefined) requireCompatible(group, register, elections, person)
@@ -167,8 +168,8 @@ async function chooseCodes(
   let { weight = 1n } = decision
   for (const codes of kind === 'add' ? [] : elections) {
     const standing = await client.voter(codes.record.draft.uuid, register.currentCode(person, codes)!)
-    if (!standing.isOnRoll) throw new ImpossibleError((t) => t.spares.noCode({ name }))
-    if (standing.isStruckOff) throw new ImpossibleError((t) => t.spares.onPaper({ name }))
+    if (!standing.isOnRoll) throw new Refusal('change-invalid', say.spares.noCode({ name }))
+    if (standing.isStruckOff) throw new Refusal('change-invalid', say.spares.onPaper({ name }))
     weight = standing.weight
   }
 
@@ -180,7 +181,10 @@ async function chooseCodes(
   const seatIn = (record: ElectionRecord): number => registrarIndex(record, signer)
   const spare = await chooseLetter(client, register, { person, weight, begun, elections, seatIn })
   if (spare === undefined)
-    throw new ImpossibleError((t) => t.spares.usedUp({ weight: votesText(weight, register.weightScale) }))
+    throw new Refusal(
+      'change-invalid',
+      say.spares.usedUp({ weight: votesText(weight, register.weightScale) }),
+    )
 
   for (const { record } of elections.filter(({ hasOwnLetters }) => hasOwnLetters))
     problems.push({
@@ -220,7 +224,7 @@ export function endedPaperWarnings(group: ElectionGroup): readonly TranslatableM
 /** Fails for one ballot paper alone, also for its copy. It cannot see which spares the others gave out. */
 function requireAllPapers({ id, name }: PaperGroup, { registers }: VoterRegister): void {
   if (registers.papers.some(({ register }) => register === registers.all))
-    throw new ImpossibleError((t) => t.spares.ofSeries({ name: oneLine(name), id }))
+    throw new Refusal('change-invalid', say.spares.ofSeries({ name: oneLine(name), id }))
 }
 
 /** Fails if a new voter's papers, held or chosen, exclude each other, like those of two wards. */
@@ -243,7 +247,7 @@ function requireCompatible(
   const numbers = [...held, ...chosen].flatMap(({ record }) => memberOf(group, record)?.number ?? [])
   const names = exclusivePapers(group.series, numbers)
   if (names.length > 0)
-    throw new ImpossibleError((t) => t.spares.exclusive({ papers: oneLine(names.join(', ')) }))
+    throw new Refusal('change-invalid', say.spares.exclusive({ papers: oneLine(names.join(', ')) }))
 }
 
 /**
@@ -269,7 +273,7 @@ function requireSamePapers(
   const coversAll = asked.every((codes) => chosen.includes(codes))
   if (coversAll && (asked.length === chosen.length || requests.every(({ isOwn }) => isOwn))) return
   const papers = asked.map(({ record }) => oneLine(record.draft.name)).join(', ')
-  throw new ImpossibleError((t) => t.spares.otherPapers({ name: labelOf(person), papers }))
+  throw new Refusal('change-invalid', say.spares.otherPapers({ name: labelOf(person), papers }))
 }
 
 /** Fails if the person may be a voter, or was one. A removed voter may have voted on paper before. */
@@ -277,5 +281,5 @@ function requireNew({ people, added, tagOf }: VoterRegister, person: ListedPerso
   const tag = toHex(tagOf(person))
   if (hasCode && added.some((added) => toHex(tagOf(added)) === tag)) return
   const known = lookalikesIn(people)(person)
-  if (known !== undefined) throw new ImpossibleError((t) => t.spares.onList({ name: labelOf(known) }))
+  if (known !== undefined) throw new Refusal('change-invalid', say.spares.onList({ name: labelOf(known) }))
 }

@@ -4,6 +4,7 @@
  * A removal is one request for the roster and these motions. A motion has no spares, so a replacement or a proxy
  * could only take the member's vote away there, and lower the quorum. Both wait until the motion's voting has ended.
  */
+
 import { type Client, followMeeting, type MeetingMotion } from '../../../../client/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
 import {
@@ -14,7 +15,8 @@ import {
   takesBallots,
   type VoterChange,
 } from '../../../../core/ledger/index.ts'
-import { ImpossibleError } from '../../base/diagnostics/impossible-error.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { pointAt } from '../../register/codes/credentials.ts'
 import type { MotionRolls } from '../../register/codes/motion-rolls.ts'
@@ -35,7 +37,7 @@ export async function fetchAffectedMotions(
   if (kind === 'remove' || open[0] === undefined) return open
 
   const name = nameOf(open[0])
-  throw new ImpossibleError((t) => t.spares.motionOpen({ name }), 'motion-open')
+  throw new Refusal('motion-open', say.spares.motionOpen({ name }))
 }
 
 const nameOf = ({ record }: MeetingMotion): string => oneLine(record.draft.name)
@@ -52,7 +54,7 @@ export async function fetchMotionRemovals(
   const line = (await loadRolls?.(roster))?.find(({ credential }) =>
     equalBytes(credential, change.credential),
   )
-  if (line === undefined) throw new ImpossibleError((t) => t.spares.needsMotions({ name }), 'motions-unfit')
+  if (line === undefined) throw new Refusal('motions-unfit', say.spares.needsMotions({ name }))
 
   const removals: ProposedChange<VoterChange>[] = []
   for (const { record, number } of motions) {

@@ -44,7 +44,7 @@ export async function planNamedVoterChange(
   const group = await fetchVoterGroup(client, id)
   const { voters, doubts } = await withRegistersOf(group, options.register, async (registers) => {
     const papers = [...registers.papers, ...(registers.cancelled ?? [])]
-    const doubts = await checkOwnRegisters(session, papers, 'so nothing was signed. Give that one')
+    const doubts = await checkOwnRegisters(session, papers)
     if (typed !== undefined) await notePerson(registers, typed)
     return { voters: await loadVoterRegister(registers), doubts }
   })

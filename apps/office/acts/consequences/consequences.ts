@@ -6,6 +6,7 @@
  * An act that publishes or releases such figures is a disclosure, which `approve` refuses. Other acts publish
  * nothing. The ledger's minimum of ballots and the trustees guard a count that begins without a signature.
  */
+
 import {
   type Client,
   currentRecords,
@@ -36,8 +37,8 @@ import {
   statusOf,
   votersOnPaper,
 } from '../../../../core/ledger/index.ts'
-import type { Texts } from '../../../locales/compiled/warnings.ts'
-import { someOf } from '../../base/diagnostics/message.ts'
+import type { Texts } from '../../../locales/compiled/office.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { waitingActs } from '../../network/queries/request-status.ts'
@@ -122,21 +123,28 @@ function findAcceptingReason({ record, act, reason }: PlannedAct): string | unde
 /** Words one kind of harm for all the elections that have it. */
 function toProblem(code: Consequence['code'], consequences: readonly Consequence[]): Problem {
   const records = consequences.map(({ record }) => record)
-  const names = [...new Set(records.map(({ draft }) => oneLine(draft.name)))]
+  const names = [...new Set(records.map(({ draft }) => draft.name))]
   const voters = [...new Set(consequences.flatMap((consequence) => consequence.voters ?? []).map(oneLine))]
 
-  const message: Problem['message'] = (t) =>
-    t.consequences[code]({
-      names: someOf(t, names, (text) => t.list.quoted({ text })),
-      voters: someOf(t, voters, (text) => t.list.quoted({ text })),
-      count: consequences.reduce((sum, { ballots = 0 }) => sum + ballots, 0),
-      least: records.reduce((most, record) => Math.max(most, leastToDecrypt(record)), 0),
-      isByWeight: consequences.some(({ isByWeight }) => isByWeight),
-      hasSurplus: consequences.some(({ hasSurplus }) => hasSurplus),
-      isDecisive: consequences.some(({ isDecisive }) => isDecisive),
-      isMovable: records.every(canMoveClosing),
-    })
-  return { code, message, isAdvisory: true, ...(voters.length > 0 && { field: voters }) }
+  const message = say.consequences[code]({
+    names,
+    voters,
+    count: consequences.reduce((sum, { ballots = 0 }) => sum + ballots, 0),
+    least: records.reduce((most, record) => Math.max(most, leastToDecrypt(record)), 0),
+    isByWeight: consequences.some(({ isByWeight }) => isByWeight),
+    hasSurplus: consequences.some(({ hasSurplus }) => hasSurplus),
+    isDecisive: consequences.some(({ isDecisive }) => isDecisive),
+    isMovable: records.every(canMoveClosing),
+  })
+  // The safer choice is a later closing or a cancellation.
+  const canChange = code === 'ballots-cancelled' || code === 'ballots-too-few' || code === 'count-revealing'
+  return {
+    code,
+    message,
+    isAdvisory: true,
+    ...(canChange && { remedy: 'change-plans' }),
+    ...(voters.length > 0 && { field: voters }),
+  }
 }
 
 function canMoveClosing(record: ElectionRecord): boolean {

@@ -1,5 +1,6 @@
-/** Plans and signs a registrar's totals of the paper ballots, after the election has closed. */
+/** The act `TOTALS`: a registrar states the totals of the paper ballots, after the election has closed. */
 
+import { currentRecords } from '../../../../client/index.ts'
 import {
   agreedTotals,
   areSameTotals,
@@ -9,9 +10,13 @@ import {
   type PaperTotals,
   registrarSeatOf,
 } from '../../../../core/ledger/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import { type Problem, problemLine } from '../../base/diagnostics/problem.ts'
-import { OfficeError } from '../../base/error.ts'
+import { OfficeError, ofFile } from '../../base/error.ts'
+import { oneLine } from '../../base/format/text.ts'
+import { FOR_PERSON } from '../../base/format/wording.ts'
 import { sheetOf } from '../../counting/ballots/paper-figures.ts'
+import { loadTotalsDetails, readPaperCount } from '../../counting/ballots/paper-files.ts'
 import { type AnyRequested, idOf, waitingActs } from '../../network/queries/request-status.ts'
 import { type SignatureProgress, signaturesOf } from '../../network/queries/signatures.ts'
 import {
@@ -24,14 +29,19 @@ import {
 import { requireCurrent } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { byElectorate } from '../draft/plan.ts'
-import type { ActPlan, ApprovedPlan } from '../plan.ts'
+import type { ActPlan } from '../plan.ts'
 import { reopeningProblems } from '../requests/reopening.ts'
 import { planRequests } from '../requests/requests.ts'
 import { sendRequests, timeAfter } from '../requests/send.ts'
+import { readGroupForActs } from '../requests/subjects.ts'
+import type { Act } from '../view.ts'
+import { paperText, paperView } from './paper-text.ts'
 import { findUnusualShares } from './unusual-shares.ts'
+import { viewTotals } from './view.ts'
 
 /** `number` counts this registrar's statements. */
 export interface TotalsPlan extends ActPlan<{ readonly totals: PaperTotals; readonly number: number }> {
+  readonly record: ElectionRecord
   /** Whether there is nothing to sign, because another signature of this registrar would change nothing. */
   readonly isStated: boolean
   /** This registrar's earlier totals, if they differ. */
@@ -44,8 +54,8 @@ export interface TotalsPlan extends ActPlan<{ readonly totals: PaperTotals; read
 
 const WITHOUT_RANKINGS: Problem = {
   code: 'rankings-missing',
-  message: (t) => t.totals.withoutRankings,
-  advice: 'add "rankings" to the file (psephos election paper --help)',
+  message: say.totals.withoutRankings,
+  remedy: 'add-rankings',
 }
 
 /**
@@ -73,7 +83,7 @@ export function planTotals(
   const problems = [...totalsWarnings(record, totals), ...findUnusualShares(record, totals)]
   // A registrar who changes totals that the others share, as for a late letter, has no dispute with them.
   if (rivals.some((stated) => last === undefined || !areSameTotals(stated.totals, last.totals)))
-    problems.push({ code: 'totals-differ', message: (t) => t.totals.differ, isAdvisory: true })
+    problems.push({ code: 'totals-differ', message: say.totals.differ, isAdvisory: true })
   const warnings = [...reopeningProblems(group, time)]
   if (sheetOf(record).hasDetails && totals.details === undefined) warnings.push(WITHOUT_RANKINGS)
 
@@ -88,6 +98,7 @@ export function planTotals(
     problems,
     warnings,
     acts: [{ record, act: { kind: 'totals', totals }, reason }],
+    record,
     isStated: next === undefined,
     replaced: ifOther(last?.totals),
     agreed: ifOther(agreedTotals(record)),
@@ -121,9 +132,21 @@ function findNextSignature(
   return signed && idOf(signed) === idOf(asked) ? undefined : { asked, isRetraction: false }
 }
 
-/** Publishes the totals, and returns the record that has them. */
-export function signTotals(plan: ApprovedPlan<TotalsPlan>, session: SigningSession): Promise<ElectionRecord> {
-  return publishTotals(plan, session)
+/** Plans the totals in the count file `name`. `account` says how the files of rankings that it names were read. */
+export async function planCountedTotals(
+  { client, key, reporter }: SigningSession,
+  uuid: string,
+  name: string,
+  bytes: Uint8Array,
+): Promise<JointTotalsPlan & { readonly account: readonly string[] }> {
+  const { record, time } = await client.election(uuid)
+  requireCurrent([record])
+  const warn = (line: string): void => reporter.warn(`${name}: ${oneLine(line)}`)
+  const stated = ofFile(name, readPaperCount(bytes, warn, sheetOf(record).weightScale))
+  const { totals, account } = await loadTotalsDetails(name, stated, record, reporter)
+
+  const group = currentRecords(await readGroupForActs(client, uuid))
+  return { ...joinTotals([planTotals(record, key.publicKey, totals, timeAfter(time), group)]), account }
 }
 
 /** The totals of several ballot papers, which a registrar approves together. */
@@ -131,8 +154,8 @@ export interface JointTotalsPlan extends ActPlan<readonly TotalsPlan['content'][
   readonly parts: readonly TotalsPlan[]
 }
 
-/** Joins the plans of the papers with these names. A warning that all of them share appears once. */
-export function joinTotals(parts: readonly TotalsPlan[], names: readonly string[]): JointTotalsPlan {
+/** Joins the plans of ballot papers. A warning that all of them share appears once. */
+export function joinTotals(parts: readonly TotalsPlan[]): JointTotalsPlan {
   const named = (problem: Problem, name: string): Problem => ({
     ...problem,
     message: (t) => `${name}: ${problem.message(t)}`,
@@ -143,7 +166,7 @@ export function joinTotals(parts: readonly TotalsPlan[], names: readonly string[
     elections: parts.flatMap(({ elections }) => elections),
     content: parts.map(({ content }) => content),
     problems: byElectorate(
-      names,
+      parts.map(({ record }) => record.draft.name),
       parts.map(({ problems }) => problems),
       problemLine,
       named,
@@ -154,12 +177,35 @@ export function joinTotals(parts: readonly TotalsPlan[], names: readonly string[
   }
 }
 
-/** Publishes a request for each paper, so that a dispute about one box holds up no other. */
-export async function signJointTotals(
-  { parts, disclosure }: ApprovedPlan<JointTotalsPlan>,
-  session: SigningSession,
-): Promise<void> {
-  for (const part of parts) await publishTotals({ ...part, disclosure }, session)
+export const TOTALS: Act<JointTotalsPlan, readonly ElectionRecord[]> = {
+  view: viewTotals,
+
+  // Each paper has a request of its own, so that a dispute about one ballot box holds up no other.
+  async sign({ parts, disclosure }, session) {
+    const records: ElectionRecord[] = []
+    for (const part of parts) records.push(await publishTotals({ ...part, disclosure }, session))
+    return records
+  },
+
+  // Commands and programs state the totals of one paper at a time.
+  report(records, { content }, { genesis, publicKey }) {
+    const record = records[0]!
+    const { uuid, registrarThreshold } = record.draft
+    const fate = totalsOutcome(record, {
+      registrar: registrarSeatOf(record, publicKey!),
+      totals: content[0]!.totals,
+    })
+    const agreed = agreedTotals(record) !== undefined
+    const lines = [paperText(record, FOR_PERSON) ?? '']
+    if (fate !== 'agreed' && agreed)
+      lines.push(
+        `Your totals do not count: the registrars have agreed on others. These stand until ${registrarThreshold} registrars state yours.`,
+      )
+    return {
+      lines,
+      json: { election: uuid, agreed, fate, registrarThreshold, paper: paperView(record, genesis) },
+    }
+  },
 }
 
 async function publishTotals(plan: TotalsPlan, session: SigningSession): Promise<ElectionRecord> {

@@ -11,7 +11,7 @@ import { cancelledWithSpares, requirePapers } from '../../network/queries/papers
 import type { SigningSession } from '../../network/session.ts'
 import { loadVoterRegister, type VoterRegister } from '../../register/codes/voter-register.ts'
 import { type RegisteredPaper, withGroupRegisters } from '../../register/rolls/series/people.ts'
-import { checkRegisters } from '../strike/strike.ts'
+import { checkRegisters } from '../strike/registers.ts'
 import { checkCarried, fetchUncarried, loadNote } from './carried-notes.ts'
 import type { Registers } from './release.ts'
 
@@ -64,7 +64,7 @@ async function loadVoters(
   warn: (warning: Problem) => void,
 ): Promise<VoterRegister> {
   return withGroupRegisters(requirePapers(group), files, async (registers) => {
-    for (const doubt of await checkOwnRegisters(session, registers.papers, 'so it is not used')) warn(doubt)
+    for (const doubt of await checkOwnRegisters(session, registers.papers)) warn(doubt)
     return loadVoterRegister(registers)
   })
 }
@@ -73,13 +73,12 @@ async function loadVoters(
 export async function checkOwnRegisters(
   session: SigningSession,
   papers: readonly RegisteredPaper[],
-  advice: string,
 ): Promise<readonly Problem[]> {
   const { key, keyFile = '' } = session
   const doubts = new Set<string>()
   for (const { read, register } of papers) {
     const files = { key: keyFile, register: [register] }
-    for (const doubt of await checkRegisters(session, read, key, files, advice)) doubts.add(doubt)
+    for (const doubt of await checkRegisters(session, read, key, files)) doubts.add(doubt)
   }
   return [...doubts].map((doubt) => ({ code: 'register-unchecked', message: () => doubt }))
 }

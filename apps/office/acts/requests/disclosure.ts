@@ -2,8 +2,9 @@
  * Lets a registrar accept by name that an act shows how somebody voted. The request's reason says so, and the
  * trustees and observers read it there. Each registrar accepts for itself, also if it joins a request.
  */
+
 import { DISCLOSURE_ACCEPTED, isDisclosureReason } from '../../../../client/index.ts'
-import { usageError } from '../../base/error.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { ActPlan } from '../plan.ts'
 import type { AnyPlan } from './plan.ts'
 import { checkedReason, planRequests, type RequestSigner } from './requests.ts'
@@ -31,7 +32,7 @@ export function acceptDisclosure<P extends ActPlan>(
 
   const words = options.reason?.trim() ?? disclosure.asked
   if (words === undefined)
-    throw usageError('an accepted disclosure stays public with its reason; give a --reason')
+    throw new Refusal('usage', 'An accepted disclosure stays public with its reason.', 'give-reason')
   const reason = checkedReason(disclosureReason(words))
   const accepted = { ...plan, disclosure: { ...disclosure, reason } }
   if (!hasRequests(plan)) return accepted

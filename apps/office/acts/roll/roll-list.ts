@@ -37,7 +37,7 @@ import {
   type TicketHolders,
 } from '../../register/rolls/exchange/groups.ts'
 import type { ProblemCollector } from '../../register/rolls/problem-collector.ts'
-import { checkRegisters } from '../strike/strike.ts'
+import { checkRegisters } from '../strike/registers.ts'
 import { withFingerprint } from './maker.ts'
 
 /** The files with which a registrar compares a roll. */
@@ -219,8 +219,7 @@ async function fetchExpectedVoters(
     // The old register says who was removed, so a later one could take any voter off the list.
     const original = await client.election(draft.uuid)
     const files = { key: signer.key, register: [oldRegister] }
-    const advice = 'so nothing was signed. Give that one'
-    for (const doubt of await checkRegisters(target, original, signer.signingKey, files, advice))
+    for (const doubt of await checkRegisters(target, original, signer.signingKey, files))
       reporter.warn(`${oldRegister}: ${doubt}`)
   }
   return correctList(listed, book, reporter)

@@ -21,8 +21,9 @@ import {
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
-import { ImpossibleError } from '../../base/diagnostics/impossible-error.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { type Reporter, reportFact } from '../../base/diagnostics/reporter.ts'
 import { OfficeError, usageError } from '../../base/error.ts'
 import { requiredScale, requireScale, rescale, scaleOf } from '../../importing/voters/scale.ts'
@@ -362,7 +363,7 @@ function requireTakes(
 function requireEnoughVoters(record: ElectionRecord, voters: number): void {
   const { leastBallots = 0, paper } = provisionsOf(record)
   if (paper !== true && record.roll === undefined && voters < leastBallots)
-    throw new ImpossibleError((t) => t.ending.fewVoters({ voters, least: leastBallots }), 'roll-too-short')
+    throw new Refusal('roll-too-short', say.ending.fewVoters({ voters, least: leastBallots }))
 }
 
 /** Fails unless the roll follows from the election's exchanges. Returns false if it was compared with none. */

@@ -1,4 +1,5 @@
 /** Finds the voters of a corrected copy who were struck off in its original. Their credentials differ. */
+
 import { type CertifiedElection, type Client, readOriginals } from '../../../../client/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import {
@@ -13,6 +14,9 @@ import { loadEndedRegister, type OldFiles } from '../../register/codes/changes/c
 import { labelOf } from '../../register/codes/compare.ts'
 import { loadVoterRegister, type VoterRegister } from '../../register/codes/voter-register.ts'
 import type { PaperVoter } from '../../register/turnout/paper-voters.ts'
+import { noteCarried } from '../release/carried-notes.ts'
+import { electionName } from '../requests/requests.ts'
+import { listVoters, STRIKE, signStrikes } from './strike.ts'
 
 export interface CarriedVoter extends PaperVoter {
   readonly person: ListedPerson
@@ -74,4 +78,17 @@ export async function fetchCarriedStrikes(
   }
 
   return { original: await client.election(uuid), voters, absent }
+}
+
+/** Strikes the original's paper voters off a copy. The desk and a roll's signature ask for this beforehand. */
+export function carryAct({ original, voters }: CarriedStrikes): typeof STRIKE {
+  const story = `They voted on paper in ${electionName(original.record)}. Sign only if those ballots stay valid. They can then not vote again.`
+  return {
+    ...STRIKE,
+    view: (plan, viewer) => ({ ...STRIKE.view(plan, viewer), parts: [story, listVoters(voters)] }),
+    sign: async (plan, session) => {
+      await noteCarried(session, plan.elections[0]!, voters)
+      return signStrikes(plan, session)
+    },
+  }
 }

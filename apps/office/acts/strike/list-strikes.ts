@@ -1,10 +1,12 @@
 /** Finds the voters of a polling station's file in a registrar's registers, and plans their strikes. */
-import type { CertifiedElection } from '../../../../client/index.ts'
+import { votesText } from '../../../../client/format/index.ts'
+import type { CertifiedElection, Client } from '../../../../client/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { firstCredential } from '../../../../core/ledger/index.ts'
 import { warn } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'
+import { statedScale } from '../../importing/voters/scale.ts'
 import { fetchCodeGroup, isPaperGroup } from '../../network/queries/papers.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { type AddedVoter, hasAdditions, singleRegister } from '../../register/codes/changes/added.ts'
@@ -17,8 +19,10 @@ import {
 import { withGroupRegisters } from '../../register/rolls/series/people.ts'
 import { withoutUnusedRegisters } from '../../register/rolls/unused-registers.ts'
 import type { PaperOptions, PaperVoter } from '../../register/turnout/paper-voters.ts'
+import type { ActPlan } from '../plan.ts'
 import { type MarkedList, requireNoLostBallots } from './marked-list.ts'
-import { checkRegisters, isPaperBallotFor, planStrikes, type StrikePlan } from './strike.ts'
+import { checkRegisters } from './registers.ts'
+import { isPaperBallotFor, planStrikes, type StrikePlan } from './strike.ts'
 
 /** A polling station's file. */
 export interface PaperFile {
@@ -43,7 +47,7 @@ export interface RegisterOptions extends PaperOptions {
 /** The voters of a file, and the elections in which they may have voted. */
 export interface ListedVoters extends FoundVoters {
   readonly file: PaperFile
-  readonly boxes: readonly RegisterElection[]
+  readonly elections: readonly RegisterElection[]
   /** The warnings about registers that could not be checked. */
   readonly doubts: readonly string[]
 }
@@ -62,7 +66,13 @@ export async function findListedVoters(
     read: CertifiedElection,
     register: readonly string[],
   ): Promise<readonly string[]> => {
-    const doubts = await checkRegisters(session, read, key, { ...options, register, readRegister })
+    const doubts = await checkRegisters(
+      session,
+      read,
+      key,
+      { ...options, register, readRegister },
+      'despite-register',
+    )
     // A register that this registrar has compared at the signing needs no seal.
     if (doubts.length > 0 && !options.despiteRegister)
       for (const path of register) await requireUnbrokenSeal(read.record.draft.uuid, path, readRegister)
@@ -79,8 +89,10 @@ export async function findListedVoters(
   if (isPaperGroup(group))
     return withGroupRegisters(group, options.register ?? [], async (files, registered) => {
       const register = await loadVoterRegister(files)
-      const boxes = register.boxes()
-      const doubts = await Promise.all(boxes.map((box) => checkSigned(box.read, [box.register])))
+      const elections = register.boxes()
+      const doubts = await Promise.all(
+        elections.map((election) => checkSigned(election.read, [election.register])),
+      )
 
       const corrected = group.members.flatMap((member) => member.corrected)
       const papers = corrected.filter(({ record }) => record.paper).map(registered)
@@ -88,7 +100,7 @@ export async function findListedVoters(
 
       const matched = await findInRegisters([files.all], register.added)
       const voters = await markEarlier(session, matched.voters, originals)
-      return { ...matched, file, boxes, voters, doubts: [...new Set(doubts.flat())] }
+      return { ...matched, file, elections, voters, doubts: [...new Set(doubts.flat())] }
     })
 
   // The register of a single election can be in parts, one for each exchange.
@@ -99,7 +111,7 @@ export async function findListedVoters(
   const added = loaded.find((register) => register.added.length > 0)?.added ?? []
 
   const doubts = await checkSigned(read, registers)
-  return { ...(await findInRegisters(registers, added)), file, boxes: [{ read }], doubts }
+  return { ...(await findInRegisters(registers, added)), file, elections: [{ read }], doubts }
 }
 
 /** Marks the voters who were named before a correction. A longer list repeats them, but they may have to vote again. */
@@ -109,12 +121,12 @@ async function markEarlier(
   originals: readonly RegisterElection[],
 ): Promise<readonly PaperVoter[]> {
   let voters = listed
-  for (const box of originals) {
-    const { read, acts } = await client.records(box.read.record.draft.uuid)
+  for (const election of originals) {
+    const { read, acts } = await client.records(election.read.record.draft.uuid)
     const keys = acts.flatMap(({ struck = [] }) => struck)
     const named = new Set(keys.map((key) => toHex(firstCredential(read.record, fromHex(key)!))))
     const isEarlier = ({ credential }: PaperVoter) =>
-      named.has(toHex(credentialIn(box, credential) ?? credential))
+      named.has(toHex(credentialIn(election, credential) ?? credential))
     voters = voters.map((voter) => (isEarlier(voter) ? { copies: {}, ...voter } : voter))
   }
   return voters
@@ -122,31 +134,80 @@ async function markEarlier(
 
 /** Plans the strikes. Fails if the file is ambiguous, and the strikes would discard an electronic ballot. */
 export async function planListStrikes(session: SigningSession, listed: ListedVoters): Promise<StrikePlan> {
-  const { list, boxes, voters } = listed
-  const plan = await planStrikes(session, boxes, voters, session.reporter)
+  const { list, elections, voters } = listed
+  const plan = await planStrikes(session.client, elections, voters, session.reporter)
   if (list) await requireNoLostBallots(session, list, plan)
-  return { ...plan, warnings: findListWarnings(listed) }
+  const warnings = [...findListWarnings(listed), ...(await fetchCodeWarnings(session.client, plan))]
+  return withDoubts({ ...plan, warnings }, listed.doubts)
 }
 
-/** Warns of voters on several lines, and of voters whose paper ballot may be older than a corrected paper. */
-function findListWarnings({ file: { path }, boxes, voters }: ListedVoters): readonly Problem[] {
+/** Adds the doubts about registers to a plan's problems. */
+export function withDoubts<P extends ActPlan>(plan: P, doubts: readonly string[]): P {
+  const unchecked = [...new Set(doubts)].map((doubt) => toProblem('register-unchecked', doubt))
+  return { ...plan, problems: [...plan.problems, ...unchecked] }
+}
+
+function toProblem(code: string, text: string): Problem {
+  return { code, message: () => oneLine(text) }
+}
+
+/** Describes scanned codes, because a voter could show a code that has fewer votes, or that was replaced. */
+async function fetchCodeWarnings(
+  client: Client,
+  { records, content }: StrikePlan,
+): Promise<readonly Problem[]> {
   const warnings: Problem[] = []
+  for (const [i, record] of records.entries())
+    for (const { voter, key } of content[i]!.credentials.filter((strike) => strike.voter.isCode)) {
+      const standing = record.roll?.isWeighted ? await client.voter(record.draft.uuid, key) : undefined
+      if (standing?.isOnRoll) {
+        const weight = votesText(standing.weight, statedScale(record))
+        warnings.push(
+          toProblem(
+            'code-weight',
+            `"${voter.name}" has weight ${weight}. Hand out a paper ballot of that weight only.`,
+          ),
+        )
+      }
+      if (record.course?.eligible && (await client.status(record.draft.uuid, key)).whyInvalid)
+        warnings.push(
+          toProblem(
+            'code-invalid',
+            `"${voter.name}" is revoked or an unused spare. Hand out no paper ballot for it.`,
+          ),
+        )
+    }
+  return warnings
+}
+
+/** Warns of voters without a name or on several lines, and of voters whose paper ballot may be older than a corrected paper. */
+function findListWarnings({ file: { path }, elections, voters }: ListedVoters): readonly Problem[] {
+  const warnings: Problem[] = []
+  const nameless = voters.filter(({ isNameless }) => isNameless).length
+  if (nameless > 0)
+    warnings.push(
+      toProblem(
+        'voters-nameless',
+        `Not checked: whose ballots ${nameless} of them are. No register names their codes.`,
+      ),
+    )
+
   for (const { name, registered = name, lines } of voters) {
     if (lines === undefined) continue
     const text =
       `${path}: lines ${lines.join(', ')} mean the same voter, "${registered}". ` +
       'Find out whether more than one paper ballot was handed out for this voter.'
-    warnings.push({ code: 'listed-twice', message: () => text })
+    warnings.push(toProblem('listed-twice', text))
   }
 
-  for (const box of boxes)
+  for (const election of elections)
     for (const { name, credential, copies } of voters) {
-      if (!credentialIn(box, credential) || isPaperBallotFor(box, copies)) continue
-      const { draft } = box.read.record
+      if (!credentialIn(election, credential) || isPaperBallotFor(election, copies)) continue
+      const { draft } = election.read.record
       const text =
         `${path} does not say whether "${name}" has voted on the corrected "${oneLine(draft.name)}". ` +
         `If so, strike this voter off ${draft.uuid} with a list of names.`
-      warnings.push({ code: 'copy-undecided', message: () => text })
+      warnings.push(toProblem('copy-undecided', text))
     }
   return warnings
 }

@@ -9,9 +9,9 @@ import {
   firstCredential,
   type Unstrike,
 } from '../../../../core/ledger/index.ts'
-import { ImpossibleError } from '../../base/diagnostics/impossible-error.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
-import { quotedNames } from '../../register/codes/compare.ts'
 import type { RegisterElection } from '../../register/codes/voter-register.ts'
 import { struckKeys } from '../../register/turnout/double-votes.ts'
 import type { PaperVoter } from '../../register/turnout/paper-voters.ts'
@@ -27,17 +27,17 @@ export function takesUnstrikes(record: ElectionRecord): boolean {
 }
 
 /**
- * Plans a request for each box in which some of these voters are struck off. Fails if a voter is struck off
+ * Plans a request for each election in which some of these voters are struck off. Fails if a voter is struck off
  * in none. Without `reason`, it joins the waiting requests for exactly the same voters.
  */
 export async function planUnstrike(
   connection: Pick<NetworkConnection, 'client'>,
-  boxes: readonly RegisterElection[],
+  elections: readonly RegisterElection[],
   voters: readonly PaperVoter[],
   signer: RequestSigner,
   { reason, now }: { readonly reason?: string | undefined; readonly now?: number } = {},
 ): Promise<UnstrikePlan> {
-  const { records, content, problems } = await planStrikeRetraction(connection, boxes, voters)
+  const { records, content, problems } = await planStrikeRetraction(connection.client, elections, voters)
 
   const struckVoters = new Set<PaperVoter>()
   const wishes = []
@@ -56,6 +56,6 @@ export async function planUnstrike(
   }
 
   const names = voters.filter((voter) => !struckVoters.has(voter)).map(({ name }) => name)
-  if (names.length > 0) throw new ImpossibleError((t) => t.ending.notStruck({ names: quotedNames(names) }))
+  if (names.length > 0) throw new Refusal('change-invalid', say.ending.notStruck({ names }))
   return { ...changePlan(wishes.flatMap((wish) => planRequests([wish], reason, signer, now))), problems }
 }

@@ -13,15 +13,16 @@ import { ENGLISH_CHANGES } from '../../base/format/english.ts'
 import { count, indent, oneLine, pairs } from '../../base/format/text.ts'
 import { FOR_SCRIPTS, type Wording } from '../../base/format/wording.ts'
 import { resultText } from '../../base/terminal/result-text.ts'
-import { sheetOf } from '../../counting/ballots/paper-figures.ts'
 import { type AnyRequested, idOf, outcomeOf, waitingActs } from '../../network/queries/request-status.ts'
 import type { SigningKey, SigningSession } from '../../network/session.ts'
 import type { CosigningPlan } from '../cosign.ts'
 import type { DeclaredContest } from '../declaration/declaration.ts'
+import { listTotals } from '../paper/view.ts'
 import { type AnyPlan, hastensCount } from '../requests/plan.ts'
 import { electionName, registrarIndex } from '../requests/requests.ts'
+import { wordParts } from '../view.ts'
+import { ENGLISH_VIEWS, partLines } from '../view-lines.ts'
 import { consequenceLines, requestLines } from './changes.ts'
-import { countLines } from './paper-lines.ts'
 
 /** Returns the lines that a registrar reads before signing. */
 export function previewLines(
@@ -53,7 +54,8 @@ export function retractionLines({ requests }: AnyPlan, { genesis }: SigningSessi
 /** Returns the figures that a signature confirms, and its consequences. `id` is the id that the user named. */
 export function notesOf({ requests, contests = [] }: CosigningPlan, id: string): readonly string[] {
   const figures = requests.flatMap(({ record, request: { change } }) => {
-    if (change.kind === 'totals') return countLines(sheetOf(record), change.totals)
+    if (change.kind === 'totals')
+      return partLines(wordParts(listTotals(record, change.totals), ENGLISH_VIEWS))
     return change.kind === 'release' ? reconciliationLines(record) : []
   })
   return [...figures, ...contestLines(contests), ...consequenceLines(requests, id)]

@@ -1,13 +1,52 @@
-/** Defines warnings that can be translated into any language. In a terminal, they are printed in English. */
-import { ALL_TEXTS, type Texts } from '../../../locales/compiled/warnings.ts'
+/** Messages as data, which any language can word. In a terminal, they are printed in English. */
+import { ALL_TEXTS, TEXTS, type Texts } from '../../../locales/compiled/office.ts'
 import type { Language } from '../../../locales/index.ts'
+import { oneLine } from '../format/text.ts'
 import { NAMED_IN_WARNING_MAX } from '../limits.ts'
 
-/**
- * A message from `apps/locales/LANGUAGE/warnings.json`, as a function that fills in its values in the given
- * language.
- */
-export type TranslatableMessage = (texts: Texts) => string
+/** A message from `apps/locales/LANGUAGE/office/`, as a function that words it in a language. {@link say} makes one. */
+export interface TranslatableMessage {
+  (texts: Texts): string
+  readonly values?: Readonly<Record<string, unknown>>
+}
+
+/** In place of a text, a value can be a message, or a list of names. */
+type Values<V> = {
+  readonly [K in keyof V]: string extends V[K] ? V[K] | TranslatableMessage | readonly string[] : V[K]
+}
+
+type Messages<T> = T extends string
+  ? TranslatableMessage
+  : T extends (values: infer V) => string
+    ? (values: Values<V>) => TranslatableMessage
+    : { readonly [K in keyof T]: Messages<T[K]> }
+
+/** Has a message under each key of the texts: `say.strike.title`, or `say.strike.action({ count })`. */
+export const say = mirror(TEXTS, (texts) => texts) as Messages<Texts>
+
+function mirror(english: unknown, find: (texts: Texts) => unknown): unknown {
+  if (typeof english === 'string') return find
+  if (typeof english !== 'function')
+    return mapValues(english as object, (inner, key) =>
+      mirror(inner, (texts) => Reflect.get(find(texts) as object, key)),
+    )
+
+  return (values: object) => {
+    const word = (texts: Texts): string =>
+      (find(texts) as (values: object) => string)(mapValues(values, (value) => wordValue(value, texts)))
+    return Object.assign(word, { values })
+  }
+}
+
+function wordValue(value: unknown, texts: Texts): unknown {
+  if (Array.isArray(value)) return someOf(texts, value, (name) => texts.list.quoted({ text: oneLine(name) }))
+  if (typeof value === 'function') return value(texts)
+  return typeof value === 'string' ? oneLine(value) : value
+}
+
+function mapValues(group: object, map: (value: unknown, key: string) => unknown): object {
+  return Object.fromEntries(Object.entries(group).map(([key, value]) => [key, map(value, key)]))
+}
 
 export function textOf(message: TranslatableMessage, language: Language = 'en'): string {
   return message(ALL_TEXTS[language])

@@ -1,6 +1,7 @@
 /** An error in a clerk's input, or a warning about it, as data. Commands and desk show the same problems. */
-import { groupBy } from '../../../../core/base/index.ts'
+import { groupBy, present } from '../../../../core/base/index.ts'
 import { quotedList, type TranslatableMessage, textOf } from './message.ts'
+import type { Remedy } from './refusal.ts'
 
 export interface Problem {
   /** Stable, such as `closes-before-opening`. Tests compare this. */
@@ -8,6 +9,7 @@ export interface Problem {
   /** The path of the value in its file, such as `['questions', 0, 'answers', 2]`. */
   readonly field?: readonly (string | number)[]
   readonly message: TranslatableMessage
+  readonly remedy?: Remedy
   /** What a command adds to the message, such as the option that settles the problem. */
   readonly advice?: string
   /** Whether a program gets the problem as a warning, because released programs do not accept its code. */
@@ -28,7 +30,11 @@ export function mergeProblems(problems: readonly Problem[]): readonly Problem[] 
       const first = group[0]!
       if (group.length === 1) return first
       const names = group.map(({ shared }) => shared!.name)
-      return { code: first.code, message: (t) => first.shared!.message(quotedList(t, names))(t) }
+      return {
+        code: first.code,
+        ...present({ remedy: first.remedy }),
+        message: (t) => first.shared!.message(quotedList(t, names))(t),
+      }
     },
   )
 }

@@ -16,6 +16,8 @@ import {
   type PaperTotals,
   pilesOf,
 } from '../../../../core/ledger/index.ts'
+import { ALL_TEXTS } from '../../../locales/compiled/office.ts'
+import type { Language } from '../../../locales/index.ts'
 import { statedScale } from '../../importing/voters/scale.ts'
 import { type BallotKind, KINDS } from './kinds.ts'
 
@@ -122,17 +124,13 @@ function indexTotals({ ballots, counts, details }: PaperTotals): (row: TotalsRow
   }
 }
 
-/** The labels of the rows that have no answer's name. */
-export type RowLabels = Readonly<
-  Record<'ballots' | 'weight' | 'blank' | 'invalid' | 'emptyOrInvalid', string>
->
-
 /** Returns the label of a row, without its question. A pile has one part for each answer that it marks. */
 export function labelParts(
   { questions }: CountingSheet,
   row: TotalsRow,
-  words: RowLabels,
+  language: Language,
 ): readonly string[] {
+  const words = ALL_TEXTS[language].totals.rows
   if (row.question === undefined) return [words[row.kind]]
 
   const question = questions[row.question]!
@@ -178,4 +176,18 @@ export function ballotParts(
 /** Returns the number of ballots in these piles. */
 export function countPiledBallots(piles: readonly PaperPile[]): number {
   return piles.reduce((sum, { count }) => sum + count, 0)
+}
+
+/** Puts rows into the order of a ballot. In a result, the blank votes of a question come before its answers. */
+export function putBlankLast<Row extends TotalsRow>(
+  { questions }: CountingSheet,
+  rows: readonly Row[],
+): Row[] {
+  const rank = (row: TotalsRow): number => {
+    const question = questions[row.question ?? -1]
+    const isBlank =
+      row.kind === 'votes' && row.choice === 0 && question && 'blank' in question && question.blank
+    return row.kind === 'invalid' ? 2 : isBlank ? 1 : 0
+  }
+  return rows.toSorted((a, b) => (a.question ?? -1) - (b.question ?? -1) || rank(a) - rank(b))
 }

@@ -59,6 +59,7 @@ import {
   ruleText,
   tieLines,
 } from '../../acts/draft/preview.ts'
+import { paperText, paperView } from '../../acts/paper/paper-text.ts'
 import { ENGLISH_CHANGES, ENGLISH_VERDICTS } from '../../base/format/english.ts'
 import { briefTime, localTime, machineTimeZone } from '../../base/format/local-time.ts'
 import { count, indent, oneLine, pairs, table, toIntegers } from '../../base/format/text.ts'
@@ -74,7 +75,6 @@ import {
   exchangeView,
 } from '../../register/rolls/exchange/view.ts'
 import { changedFields, changedLines, openingText } from './course.ts'
-import { paperText, paperView } from './paper-text.ts'
 import { requestsJson, requestsText } from './requests.ts'
 
 /** Says how many voters have voted, and how many electronic ballots count. */

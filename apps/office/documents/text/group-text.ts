@@ -29,6 +29,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { custodyText } from '../../acts/draft/custody.ts'
 import { provisionsPreview } from '../../acts/draft/preview.ts'
+import { paperText } from '../../acts/paper/paper-text.ts'
 import { textOf } from '../../base/diagnostics/message.ts'
 import { OfficeError } from '../../base/error.ts'
 import { ENGLISH_CHANGES } from '../../base/format/english.ts'
@@ -42,7 +43,6 @@ import { statusText } from '../../network/queries/request-status.ts'
 import { audienceOf, audienceText } from '../../register/rolls/series/allot.ts'
 import { changedLines, courseFields } from './course.ts'
 import { ballotsText, electionJson, questionsText, whyNoResult } from './election-text.ts'
-import { paperText } from './paper-text.ts'
 import { requestsText } from './requests.ts'
 
 /** Returns the field that has the id of a poll or series in the JSON of `export`, `records` and `verify`. */

@@ -17,6 +17,7 @@ import { type DecisionField, decide, decisionField, finalityLines } from '../../
 import { isoTime, present, toBase64 } from '../../../../core/base/index.ts'
 import { type ElectionRecord, isRoster, statusOf } from '../../../../core/ledger/index.ts'
 import { custodyText } from '../../acts/draft/custody.ts'
+import { paperText, paperView } from '../../acts/paper/paper-text.ts'
 import { ENGLISH_CHANGES, ENGLISH_VERDICTS } from '../../base/format/english.ts'
 import { clockTime, localTime, machineTimeZone } from '../../base/format/local-time.ts'
 import { oneLine, pairs } from '../../base/format/text.ts'
@@ -24,7 +25,6 @@ import { FOR_SCRIPTS, type Wording } from '../../base/format/wording.ts'
 import { verdictLines } from '../../base/terminal/result-text.ts'
 import { statusText } from '../../network/queries/request-status.ts'
 import { changedFields, changedLines } from './course.ts'
-import { paperText, paperView } from './paper-text.ts'
 
 /** Returns the field `decision`, unless an audit has found a `problem`. */
 export function soundDecision(figures: ElectionFigures | undefined, problem?: string): DecisionField {

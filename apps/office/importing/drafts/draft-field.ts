@@ -4,7 +4,7 @@
  */
 import type { CodedError, Result } from '../../../../core/base/index.ts'
 import { checkedJson } from '../../../../core/base/json/index.ts'
-import type { Texts } from '../../../locales/compiled/warnings.ts'
+import type { Texts } from '../../../locales/compiled/office.ts'
 import { textOf } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 

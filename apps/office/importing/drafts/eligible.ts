@@ -7,7 +7,8 @@ import { dependsOnEligible } from '../../../../client/rules/index.ts'
 import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import type { ElectionRules } from '../../../../core/election/rules/index.ts'
 import { companionOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
-import { ImpossibleError } from '../../base/diagnostics/impossible-error.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { ExchangeFields } from './exchange-field.ts'
 import { writtenVotes } from './shares.ts'
 
@@ -69,7 +70,7 @@ export function requireEligible(record: ElectionRecord, listed: readonly bigint[
   const { questions, quorum } = rules
   const countsWeight = dependsOnEligible({ questions, ...(quorum?.counts === 'weights' && { quorum }) })
   if (eligible && eligible.people >= listed.length && (!countsWeight || eligible.weight >= weight)) return
-  throw new ImpossibleError((t) => t.eligibleUnstated, 'eligible-missing')
+  throw new Refusal('eligible-missing', say.eligibleUnstated)
 }
 
 function hasWeights({ weights = [] }: ExchangeFields): boolean {

@@ -3,6 +3,7 @@
  * votes multiplied by a *scale*. Lists, lines of spares and roll files carry their scale, and a draft can state
  * one (`Rules.weightScale`). People type and read votes; only the ledger and JSON have the whole numbers.
  */
+
 import { votesText } from '../../../../client/format/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import {
@@ -12,7 +13,8 @@ import {
   pollIdIn,
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
-import { ImpossibleError } from '../../base/diagnostics/impossible-error.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { ListedVoter, VoterList } from './voter-list.ts'
 import { commonMultiple } from './weights.ts'
 
@@ -88,9 +90,9 @@ export function findFinerScale(lines: readonly Weighted[], required: bigint | un
 export function requireScale(ofRoll: bigint, required: bigint = ofRoll): void {
   if (ofRoll === required) return
   if (required % ofRoll !== 0n) throw needsDraft(commonMultiple(ofRoll, required))
-  throw new ImpossibleError((t) => t.scale.newRoll({ scale: `${required}` }), 'scale-differs')
+  throw new Refusal('scale-differs', say.scale.newRoll({ scale: `${required}` }))
 }
 
-function needsDraft(scale: bigint): ImpossibleError {
-  return new ImpossibleError((t) => t.scale.newDraft({ scale: `${scale}` }), 'scale-differs')
+function needsDraft(scale: bigint): Refusal {
+  return new Refusal('scale-differs', say.scale.newDraft({ scale: `${scale}` }))
 }

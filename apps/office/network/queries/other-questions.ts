@@ -1,8 +1,8 @@
 /** Refuses a poll whose electorates got different questions, because its votes cannot be added up. */
 import { type GroupResult, withOtherQuestions } from '../../../../client/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
-import { ImpossibleError } from '../../base/diagnostics/impossible-error.ts'
 import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { oneLine } from '../../base/format/text.ts'
 
 /** Says that the poll has no sum because of these electorates. */
@@ -12,8 +12,7 @@ export function otherQuestionsMessage(names: readonly string[]): TranslatableMes
 
 /** Fails with `questions-differ` if the votes of a poll cannot be added up. */
 export function requireAddable({ otherQuestions }: Pick<GroupResult, 'otherQuestions'>): void {
-  if (otherQuestions?.length)
-    throw new ImpossibleError(otherQuestionsMessage(otherQuestions), 'questions-differ')
+  if (otherQuestions?.length) throw new Refusal('questions-differ', otherQuestionsMessage(otherQuestions))
 }
 
 /** Like {@link requireAddable}, for the records of a poll's electorates as last corrected. */

@@ -14,13 +14,16 @@ import {
   type ElectionRecord,
   excessOverRoll,
   faultOfTotals,
+  madeChanges,
   type PaperTotals,
   registrarSeatOf,
   registrarsOf,
   unbalancedQuestion,
+  undecidedStrikes,
   unspentStatements,
   votersOnPaper,
 } from '../../../../core/ledger/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { waitingActs } from './request-status.ts'
@@ -151,10 +154,12 @@ export function totalsWarnings(record: ElectionRecord, totals: PaperTotals): rea
 
   if (excessOverRoll(record, totals) !== undefined) return fault('over-roll')
   const struck = votersOnPaper(record)
-  const number: readonly Problem[] =
-    ballots === struck
-      ? []
-      : [{ code: 'other-number', message: (t) => t.totals.otherNumber({ ballots, struck }) }]
+  const waiting = undecidedStrikes(record)
+  const message =
+    waiting > 0
+      ? say.totals.strikesWait({ ballots, struck, waiting, isEnough: ballots === struck + waiting })
+      : say.totals.otherNumber({ ballots, struck })
+  const number: readonly Problem[] = ballots === struck ? [] : [{ code: 'other-number', message }]
 
   if (totals.details !== undefined) {
     const question = unbalancedQuestion(draft.questions, totals)
@@ -177,4 +182,9 @@ export function totalsWarnings(record: ElectionRecord, totals: PaperTotals): rea
     return sum - blanks < filled * BigInt(min) ? fault('too-few', question) : []
   })
   return [...doubts, ...number]
+}
+
+/** Counts the voters on paper who had also cast an electronic ballot with their current code. */
+export function withdrawnOnPaper(record: ElectionRecord): number {
+  return (record.paper?.withdrawn ?? 0) - madeChanges(record).filter(({ hadBallot }) => hadBallot).length
 }

@@ -12,8 +12,10 @@
  * With the corrected paper's own uuid, the command strikes off every voter of a plain list. A desk's file
  * strikes a voter off a corrected paper only if it says that the paper ballot counts there.
  */
+
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { isPaperCode } from '../../../../core/election/index.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { PAPER_ERRORS_MAX } from '../../base/limits.ts'
 import { optionValue } from '../../importing/tables/mapping.ts'
@@ -68,6 +70,8 @@ export interface PaperVoter {
    * a ticket.
    */
   readonly isCode?: boolean
+  /** The polling station that has scanned the code, if the desk knows no name for it. */
+  readonly station?: string
   /** Whether the line has a paper code in a further column, as a desk's file does. That code is not verified. */
   readonly citesCode?: boolean
   /** The voter's line numbers, if the voter occurs in the file more than once. */
@@ -201,12 +205,15 @@ export function findPaperVoters(
   if (codeFaults.length > 0)
     throw new OfficeError('paper-code-invalid', `${file}: ${joinErrors(codeFaults)}; nobody was struck off`)
   if (faults.length === 0) return mergeRepeats(voters)
+  if (known.registers.length === 0)
+    throw new Refusal(
+      'voters-unknown',
+      `${file} has names, and only a register says who has which credential.`,
+      'give-register',
+    )
   throw new OfficeError(
     'voters-unknown',
-    known.registers.length === 0
-      ? `${file} has names of voters; ` +
-          'also give the register that says who has which credential, with --register FILE'
-      : `${file}: no register has a credential for ${joinErrors(faults)}; nobody was struck off${numbersAdvice(rows, list)}`,
+    `${file}: no register has a credential for ${joinErrors(faults)}; nobody was struck off${numbersAdvice(rows, list)}`,
   )
 }
 

@@ -282,7 +282,7 @@ describe('the paper totals of lists', () => {
     const sheet = { questions, hasDetails: false, isWeighted: false }
     const rows = listTotalsRows(sheet).filter(({ kind }) => kind === 'votes')
     assert.deepEqual(
-      rows.flatMap((row) => labelParts(sheet, row, TEXTS.paperTotals)),
+      rows.flatMap((row) => labelParts(sheet, row, 'en')),
       ['Ada', 'Ada (Ada)'],
     )
   })

@@ -116,7 +116,7 @@ describe("a desk with another registrar's file of voters on paper", () => {
       }))
       await mkdir(place, { recursive: true })
       await writeFile(join(place, 'paper.json'), JSON.stringify({ version: 1, waiting }))
-      assert.match(await strike(scene.browser, election), /invented&\S+ is not on the roll/)
+      assert.match(await strike(scene.browser, election), /unknown-credential: .*invented/)
       assert.equal(namedIn(scene), 1)
       const { text } = await scene.browser.open(`paper?election=${election}`)
       assert.match(text, /You have signed for 1 voter.*1 voter is to be struck off/s)
@@ -205,16 +205,16 @@ describe('strikes: the commands of a registrar', () => {
       prepare(scene)
       const roll = await commandsOf(scene)
       const strikeBen = ['strike', election, `${codeOf('Ben', '3')}\n`, '--station', '3']
-      assert.match((await roll(...strikeBen, '--register', REGISTER)).stdout, / is Ben/)
-      assert.match((await roll(...strikeBen)).stdout, /NOT CHECKED: whose ballots/)
+      assert.match((await roll(...strikeBen, '--register', REGISTER)).stdout, / = Ben/)
+      assert.match((await roll(...strikeBen)).stderr, /Not checked: whose ballots/)
     }, SECOND))
 
   it("show the weight of a telephone code, because it can be another voter's", () =>
     atADesk(async (scene) => {
       prepare(scene, true, true)
       const roll = await commandsOf(scene)
-      const { stdout } = await roll('strike', election, `${codeOf('Ben', '3')}\n`, '--station', '3')
-      assert.match(stdout, new RegExp(`"${publicOf('Ben')}" has weight 3`))
+      const { stderr } = await roll('strike', election, `${codeOf('Ben', '3')}\n`, '--station', '3')
+      assert.match(stderr, new RegExp(`"${publicOf('Ben')}" has weight 3`))
     }, SECOND))
 
   it('say that a register comes too late to be noted', () =>

@@ -278,10 +278,10 @@ describe('the comparison of people: the commands of a second registrar', () => {
       addKeys()
       const strikeAda = ['strike', election, 'name\nAda\n', '--register']
       assert.match((await roll(...strikeAda, SWAPPED, '--yes')).stderr, /^error: register-differs/m)
-      assert.match((await roll(...strikeAda, SWAPPED, '--despite-register')).stdout, /NOT CHECKED/)
+      assert.match((await roll(...strikeAda, SWAPPED, '--despite-register')).stderr, /Not checked/)
       assert.equal(namedIn(scene), 0)
       const savedAgain = `number;name;credential\n13;Cy;${CY}\n12;Ben;${BEN}\n11;Ada;${ADA}\n`
-      assert.doesNotMatch((await roll(...strikeAda, savedAgain, '--yes')).stdout, /NOT CHECKED/)
+      assert.doesNotMatch((await roll(...strikeAda, savedAgain, '--yes')).stderr, /Not checked/)
       assert.equal(namedIn(scene), 1)
     }, SECOND))
 
@@ -296,9 +296,9 @@ describe('the comparison of people: the commands of a second registrar', () => {
       assert.match(refused.stderr, /"Ada" \(the number or address on this line belongs to "Ben"\)/)
       assert.match(
         (await roll('strike', election, `${BEN}\n`, '--register', REGISTER)).stdout,
-        /is Ben \(12\)/,
+        /= Ben \(12\)/,
       )
-      assert.match((await roll('strike', election, `${BEN}\n`)).stdout, /NOT CHECKED: whose ballots/)
+      assert.match((await roll('strike', election, `${BEN}\n`)).stderr, /Not checked: whose ballots/)
     }, SECOND))
 })
 
@@ -346,9 +346,9 @@ describe('what is not compared: a registrar who follows the documented commands'
         (await roll('strike', uuid, list, '--register', WITH_ADDRESS, ...more)).stdout
       assert.match(
         await strike('name\nada@town.example\n', '--voters', NAMESAKES),
-        /is Ben \(12\)\. NOT CHECKED/,
+        /= Ben \(12\) \(not checked\)/,
       )
-      assert.doesNotMatch(await strike('name,number\nAda,11\n', '--voters', NAMESAKES), /NOT CHECKED/)
+      assert.doesNotMatch(await strike('name,number\nAda,11\n', '--voters', NAMESAKES), /not checked/)
       await writeFile(join(folder, 'missing.csv'), 'name,number\nZoe,7\n')
       const namesake = await roll(
         'strike',

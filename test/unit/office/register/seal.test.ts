@@ -130,8 +130,8 @@ describe('the seal of a register: a registrar without the codes', () => {
         ]
         const changed = write('changed.csv', swapped(readFileSync(files.register, 'utf8')))
         assert.match((await run(...strike, changed, '--yes')).stderr, /error: .*changed after it was sealed/)
-        assert.match((await run(...strike, changed, '--despite-register')).stdout, /will be struck off/)
-        assert.match((await run(...strike, files.register)).stdout, /will be struck off/)
+        assert.match((await run(...strike, changed, '--despite-register')).stdout, /^Strike off /)
+        assert.match((await run(...strike, files.register)).stdout, /^Strike off /)
       })
     }))
 

@@ -4,7 +4,6 @@
  */
 
 import type { CertifiedGenesis } from '../../../../client/index.ts'
-import { isNumbers } from '../../../../core/election/index.ts'
 import {
   agreedTotals,
   applies,
@@ -12,7 +11,6 @@ import {
   type ElectionRecord,
   isCancelledAfterCount,
   isDecryptingOrTallied,
-  madeChanges,
   type PaperTotals,
   provisionsOf,
   registrarsOf,
@@ -23,7 +21,12 @@ import {
 import { toIntegers } from '../../base/format/text.ts'
 import type { Wording } from '../../base/format/wording.ts'
 import { namesOf } from '../../network/party-names.ts'
-import { statedTotals, type TotalsOutcome, totalsOutcome } from '../../network/queries/totals-status.ts'
+import {
+  statedTotals,
+  type TotalsOutcome,
+  totalsOutcome,
+  withdrawnOnPaper,
+} from '../../network/queries/totals-status.ts'
 
 /** Returns the JSON about paper ballots, with the registrars' names; undefined if nobody voted on paper. */
 export function paperView(record: ElectionRecord, genesis: CertifiedGenesis, time = 0): object | undefined {
@@ -63,11 +66,6 @@ function usesPaper(record: ElectionRecord, time: number): boolean {
   return tickets !== undefined || voters + statedTotals(record, time).length > 0
 }
 
-/** Counts the voters on paper who had also cast an electronic ballot with their current code. */
-export function withdrawnOnPaper(record: ElectionRecord): number {
-  return (record.paper?.withdrawn ?? 0) - madeChanges(record).filter(({ hadBallot }) => hadBallot).length
-}
-
 function totalsView({ ballots, counts, details }: PaperTotals): object {
   const more = details && {
     weight: Number(details.weight),
@@ -77,17 +75,8 @@ function totalsView({ ballots, counts, details }: PaperTotals): object {
   return { ballots, result: toIntegers(counts), ...more }
 }
 
-/** Tells a registrar before a strike what happens to rankings and grades on paper, if there are any. */
-export function rankingsText(record: ElectionRecord): readonly string[] {
-  if (!record.draft.questions.some(isNumbers)) return []
-  return [
-    'After the closing, registrars state the rankings and grades on paper (psephos election paper). ' +
-      'These count with the electronic ones, and each becomes public.',
-  ]
-}
-
 /** Returns `1 voter is`, or `2 voters are`. */
-export function votersAre(voters: number): string {
+function votersAre(voters: number): string {
   return voters === 1 ? '1 voter is' : `${voters} voters are`
 }
 
@@ -161,17 +150,4 @@ function countText(record: ElectionRecord, wording: Wording, time: number): stri
     ? counted
     : `${counted} ${wording.count(count('challenging'), 'registrar states', 'registrars state')} other totals, ` +
         `which count only if ${registrarThreshold} agree on them.`
-}
-
-/**
- * Tells a registrar why their new totals do not count. Empty if the totals are agreed, or if none are agreed
- * yet.
- */
-export function fateText(record: ElectionRecord, fate: TotalsOutcome): readonly string[] {
-  const { draft } = record
-  if (fate === 'agreed' || fate === 'waiting') return []
-  return [
-    'Your totals do not count: the registrars have agreed on others. ' +
-      `These stand until ${draft.registrarThreshold} registrars state yours.`,
-  ]
 }

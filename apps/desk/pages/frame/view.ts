@@ -1,0 +1,58 @@
+/** The renderer of the office's views for the desk. */
+
+import { loadTexts as loadChanges } from '../../../locales/compiled/changes.ts'
+import { loadTexts as loadCustody } from '../../../locales/compiled/custody.ts'
+import { ALL_TEXTS } from '../../../locales/compiled/office.ts'
+import { type Part, type ViewLocale, type WordedPart, wordParts } from '../../../office/acts/index.ts'
+import { type Html, type HtmlPart, html } from '../../../office/base/index.ts'
+import { drawingHtml, isolated, lineHtml } from '../../../office/documents/index.ts'
+import { custodyLocale } from '../../../pages/index.ts'
+import { loadDeskVerdictLocale } from '../results/tables.ts'
+import { details, facts, heading, list, type PageContent, paragraph, stack, strong } from './components.ts'
+import { formatOf, type LocalTexts, previewFormatOf } from './format.ts'
+
+export async function loadViewLocale(texts: LocalTexts): Promise<ViewLocale> {
+  const { tag, timeZone } = texts
+  return {
+    ...(await loadDeskVerdictLocale(texts, isolated)),
+    office: ALL_TEXTS[tag],
+    changes: await loadChanges(tag),
+    custody: custodyLocale(tag, await loadCustody(tag)),
+    format: previewFormatOf(texts),
+    timeZone,
+    deadline: formatOf(texts).time,
+  }
+}
+
+/** Draws a part of a view on a page that signs nothing. */
+export async function showPart(texts: LocalTexts, part: Part): Promise<PageContent> {
+  return drawParts(wordParts(part, await loadViewLocale(texts)))
+}
+
+export function drawParts(parts: readonly WordedPart[]): PageContent {
+  return parts.map((part) => {
+    if (typeof part === 'string') return paragraph(lineHtml(part))
+    if ('drawing' in part) return drawingHtml(part.drawing)
+    if ('heading' in part) return heading(lineHtml(part.heading))
+    if ('folded' in part) return details(lineHtml(part.folded), drawParts(part.parts))
+    if ('facts' in part) return facts(part.facts.map(([label, value]) => [lineHtml(label), lineHtml(value)]))
+    if ('table' in part) return numbersTable(part.table.map((row) => row.map(lineHtml)))
+
+    const items = part.list.map((item) =>
+      typeof item === 'string' ? lineHtml(item) : html`${lineHtml(item.text)} ${strong(item.mark)}`,
+    )
+    return list(items, part.isNumbered ? 'numbers' : 'bullets')
+  })
+}
+
+/** Draws a table whose first row has the headings, and whose first column has the labels. */
+export function numbersTable([head = [], ...rows]: readonly (readonly HtmlPart[])[]): Html {
+  const [first, ...columns] = head
+  const heads = columns.map((name) => html`<th scope="col" class="number">${name}</th>`)
+  const body = rows.map(([label, ...numbers]) => {
+    const cells = numbers.map((number) => html`<td class="number">${number}</td>`)
+    return html`<tr><th scope="row">${label}</th>${cells}</tr>`
+  })
+  return html`<table><thead><tr><th scope="col">${first}</th>${heads}</tr></thead>
+<tbody>${stack(body)}</tbody></table>`
+}

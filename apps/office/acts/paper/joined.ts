@@ -1,0 +1,53 @@
+/** Shows the paper totals with the strikes before them and the release after them, for one signature. */
+
+import { reconciliationView } from '../../../../client/changes/index.ts'
+import { reconciliationOf } from '../../../../client/index.ts'
+import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { signaturesUnder } from '../../network/queries/signatures.ts'
+import type { AnyPlan } from '../requests/plan.ts'
+import { listVoters, type StrikePlan } from '../strike/strike.ts'
+import type { Part, View, Viewer } from '../view.ts'
+import type { JointTotalsPlan } from './paper-count.ts'
+import { viewTotals } from './view.ts'
+
+interface PaperActs {
+  readonly strikes: StrikePlan | undefined
+  readonly totals: JointTotalsPlan
+  readonly release: AnyPlan | undefined
+}
+
+export function viewPaperActs(
+  { strikes, totals, release }: PaperActs,
+  viewer: Viewer,
+  hasPapers: boolean,
+): View {
+  const view = viewTotals(totals, viewer, hasPapers)
+  const parts: Part = [
+    strikes && [say.strike.story({ isFinal: true }), listVoters(strikes.voters)],
+    view.parts,
+  ]
+  if (release === undefined)
+    return { ...view, parts, action: strikes ? say.totals.strikeAndSign : view.action }
+
+  return {
+    ...view,
+    action: say.totals.signAndRelease({ hasStrikes: strikes !== undefined }),
+    parts: [
+      parts,
+      { heading: say.totals.release },
+      release.requests.map(({ record }) => listChecks(record)),
+      say.totals.compare,
+    ],
+    signatures: { ...signaturesUnder(release.requests, viewer.now), deadline: undefined },
+    canBeUndone: false,
+  }
+}
+
+function listChecks(record: ElectionRecord): Part {
+  return (_, locale) => ({
+    facts: reconciliationView(reconciliationOf(record), locale).rows.map(
+      ({ label, value }) => [label, value] as const,
+    ),
+  })
+}

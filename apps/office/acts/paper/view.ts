@@ -1,0 +1,106 @@
+/** Shows totals of the paper ballots: before their signature, in a request, and afterwards. */
+
+import { votesText } from '../../../../client/format/index.ts'
+import { isNumbers } from '../../../../core/election/index.ts'
+import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/index.ts'
+import { areSameTotals, registrarsOf } from '../../../../core/ledger/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { PAPER_DIFFERENCES_MAX } from '../../base/limits.ts'
+import type { CountingSheet, TotalsRow } from '../../counting/ballots/paper-figures.ts'
+import {
+  comparePaperTotals,
+  labelParts,
+  listPaperFigures,
+  putBlankLast,
+  rowScale,
+  sheetOf,
+} from '../../counting/ballots/paper-figures.ts'
+import { nameOf } from '../../network/party-names.ts'
+import type { Part, Text, View, Viewer } from '../view.ts'
+import { joinTexts } from '../view.ts'
+import type { JointTotalsPlan, TotalsPlan } from './paper-count.ts'
+
+export function viewTotals({ parts }: JointTotalsPlan, viewer: Viewer, hasPapers = parts.length > 1): View {
+  const headed = ({ record }: TotalsPlan, part: Part): Part => [
+    hasPapers && { heading: record.draft.name },
+    part,
+  ]
+  const { ballots } = parts[0]!.content.totals
+  return {
+    title: say.totals.title,
+    action: parts.length > 1 ? say.totals.signAll : say.totals.sign({ ballots }),
+    subject: parts.map(({ record }) => record.draft.name),
+    parts: [
+      parts.map((plan) =>
+        headed(plan, [
+          listTotals(plan.record, plan.content.totals),
+          listRivals(plan, viewer),
+          // The details have the earlier totals, if they are the agreed ones.
+          plan.replaced &&
+            (plan.agreed && areSameTotals(plan.agreed, plan.replaced)
+              ? say.totals.replaces
+              : { folded: say.totals.replaces, parts: [listTotals(plan.record, plan.replaced)] }),
+        ]),
+      ),
+      parts.some(({ record }) => record.draft.questions.some(isNumbers)) && say.totals.published,
+    ],
+    // Below the button, so that the clerk does not take these totals for the ones to sign.
+    details: parts.map((plan) => plan.agreed && headed(plan, listAgreed(plan))),
+    signatures: parts.map(({ signatures }) => signatures).sort((a, b) => b.missing - a.missing)[0],
+    canBeUndone: true,
+  }
+}
+
+/** Lists every figure of the totals, in the order in which clerks type them in. */
+export function listTotals(record: ElectionRecord, totals: PaperTotals): Part {
+  const sheet = sheetOf(record)
+  const figures = putBlankLast(sheet, listPaperFigures(sheet, totals))
+  const rowsOf = (question?: number): (readonly [Text, Text])[] =>
+    figures
+      .filter((figure) => figure.question === question)
+      .map((figure) => [sayLabel(sheet, figure), sayFigure(sheet, figure, figure.value)])
+
+  return [
+    rowsOf().map((row) => joinTexts(row, ': ')),
+    sheet.questions.map(
+      ({ question }, i) => rowsOf(i).length > 0 && { table: [[question, say.totals.onPaper], ...rowsOf(i)] },
+    ),
+  ]
+}
+
+/** Lists the agreed totals, if they differ from this registrar's. */
+export function listAgreed({ record, agreed }: TotalsPlan): Part {
+  return agreed && [say.totals.othersAgreed, listTotals(record, agreed)]
+}
+
+/** Lists the first figures in which the totals of other registrars differ from this registrar's. */
+export function listRivals(
+  { record, content, rivals }: TotalsPlan,
+  { genesis }: Pick<Viewer, 'genesis'>,
+): Part {
+  const sheet = sheetOf(record)
+  return rivals.map(({ registrar, totals }) => {
+    const name = nameOf(genesis, 'registrar', registrarsOf(record)[registrar]!)
+    const rows = comparePaperTotals(sheet, content.totals, totals).map((row) => [
+      joinTexts([sheet.questions[row.question ?? -1]?.question, sayLabel(sheet, row)]),
+      sayFigure(sheet, row, row.value),
+      sayFigure(sheet, row, row.other),
+    ])
+    const count = rows.length - PAPER_DIFFERENCES_MAX
+    const head = [say.totals.otherTotals({ registrar: name }), say.totals.you, name]
+    return [
+      { table: [head, ...rows.slice(0, PAPER_DIFFERENCES_MAX)] },
+      count > 0 && say.totals.moreDifferences({ count }),
+    ]
+  })
+}
+
+function sayLabel(sheet: CountingSheet, row: TotalsRow): Text {
+  return ({ tag }, { name }) => labelParts(sheet, row, tag).map(name).join(', ')
+}
+
+function sayFigure(sheet: CountingSheet, row: TotalsRow, value: bigint | undefined): Text {
+  return value === undefined
+    ? say.totals.notStated
+    : (_, { format }) => votesText(value, rowScale(sheet, row), format)
+}

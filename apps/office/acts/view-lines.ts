@@ -1,0 +1,55 @@
+/** The renderer of views for the terminal. The library's `text` has the same lines. */
+import { ENGLISH_CUSTODY } from '../../../client/custody/index.ts'
+import { TEXTS } from '../../locales/compiled/office.ts'
+import { ENGLISH_CHANGES, ENGLISH_VERDICTS } from '../base/format/english.ts'
+import { briefTime, machineTimeZone } from '../base/format/local-time.ts'
+import { indent, oneLine } from '../base/format/text.ts'
+import type { SigningSession } from '../network/session.ts'
+import type { Viewer, ViewLocale, WordedPart, WordedView } from './view.ts'
+
+export const ENGLISH_VIEWS: ViewLocale = {
+  ...ENGLISH_VERDICTS,
+  ...ENGLISH_CHANGES,
+  office: TEXTS,
+  custody: ENGLISH_CUSTODY,
+  name: oneLine,
+  deadline: (ms) => briefTime(ms, machineTimeZone()),
+}
+
+export function viewerOf({ genesis, key }: SigningSession): Viewer {
+  return { genesis, publicKey: key.publicKey, now: Date.now() }
+}
+
+export function viewLines({
+  action,
+  subject,
+  parts,
+  details,
+  signing,
+  finality,
+}: WordedView): readonly string[] {
+  const effect = [...signing.map(([label, value]) => `${label}: ${value}.`), finality ?? ''].join(' ').trim()
+  const heading = subject.length === 0 ? action : `${action}: "${subject.join('", "')}"`
+  return partLines([heading, ...parts, ...details, ...(effect ? [effect] : [])])
+}
+
+export function partLines(parts: readonly WordedPart[]): readonly string[] {
+  const below = (lines: readonly string[]): readonly string[] => lines.map((line) => indent(oneLine(line)))
+  return parts.flatMap((part): readonly string[] => {
+    if (typeof part === 'string') return [oneLine(part)]
+    if ('lines' in part) return part.lines
+    if ('heading' in part) return [oneLine(part.heading)]
+    if ('folded' in part) return [oneLine(part.folded), ...partLines(part.parts).map(indent)]
+    if ('facts' in part) return part.facts.map((fact) => oneLine(fact.join(': ')))
+    if ('list' in part)
+      return below(part.list.map((item) => (typeof item === 'string' ? item : `${item.text} ${item.mark}`)))
+
+    const [[caption = '', ...columns] = [], ...rows] = part.table
+    const named = (figure: string, i: number): string =>
+      columns.length > 1 ? `${figure} (${columns[i]})` : figure
+    return [
+      oneLine(caption),
+      ...below(rows.map(([label, ...figures]) => `${label}: ${figures.map(named).join(', ')}`)),
+    ]
+  })
+}

@@ -1,0 +1,186 @@
+/**
+ * Takes each act through the desk, the command and the library, as the same officer. All three must show every
+ * fact of the library's view, and the same problems. Then the library signs.
+ */
+import { strict as assert } from 'node:assert'
+import type { Plan, Registrar } from '../../../apps/office/library/office.ts'
+import { undecidedStrikes, votersOnPaper } from '../../../core/ledger/index.ts'
+import { succeeded } from '../../support/desk/ballot-papers.ts'
+import { type DeskReply, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
+import { formFields } from '../../support/desk/desk-drafts.ts'
+import { plainCodes } from '../../support/desk/plain-codes.ts'
+import { bringList } from '../../support/desk/registrar.ts'
+import { sharedScene } from '../../support/desk/shared-scene.ts'
+import { codesIn, type SparesScene, withSpares } from '../../support/desk/spares.ts'
+import { commandPreview, deskPreview } from '../../support/doors/doors.ts'
+import { withFrontEnds } from '../../support/doors/scene.ts'
+import { plainText } from '../../support/doors/words.ts'
+import { extend } from '../../support/ledger/ledger-builders.ts'
+
+interface Row {
+  readonly act: string
+  readonly arrange?: (scene: SparesScene) => Promise<unknown>
+  /** Returns the signing page. */
+  readonly desk: (scene: SparesScene) => Promise<DeskReply>
+  /** Returns the arguments. */
+  readonly command: (scene: SparesScene) => Promise<readonly string[]> | readonly string[]
+  readonly library: (registrar: Registrar, scene: SparesScene) => Promise<Plan<unknown>>
+  /** Names and figures that the view or its problems must have. */
+  readonly facts: readonly string[]
+  readonly isSigned: (scene: SparesScene) => boolean
+}
+
+const LIST = 'Name\nAda\nBen\nCy\nDora\nEva\nFay\n'
+
+/** An open election of two registrars. The desk is the first one's. Ada, Ben and Cy have voted online. */
+const withScene = sharedScene<[SparesScene]>((use) =>
+  withSpares(
+    async (scene) => {
+      const { browser, uuid: election } = scene
+      await bringList(browser, election, LIST)
+      await browser.send('codes', { election, passphrase })
+      const lists = [
+        '--voters',
+        await scene.save('list.csv', LIST),
+        '--register',
+        fileOf(scene, 'register.csv'),
+      ]
+      for (const name of ['registrar 1', 'registrar 2'])
+        succeeded(await scene.as(name, 'roll', 'sign', election, fileOf(scene, 'roll.json'), ...lists))
+      scene.open()
+      for (const code of codesIn(fileOf(scene, 'credentials.csv')).slice(0, 3)) scene.vote(code)
+      await use(scene)
+    },
+    { paper: true, reconcile: true },
+  ),
+)
+
+function fileOf({ folder, uuid }: SparesScene, name: string): string {
+  return plainCodes(folder, uuid, name)
+}
+
+async function paperArgs(
+  scene: SparesScene,
+  verb: string,
+  ...names: readonly string[]
+): Promise<readonly string[]> {
+  const list = await scene.save('station.csv', `Name\n${names.join('\n')}\n`)
+  return ['roll', verb, scene.uuid, list, '--register', fileOf(scene, 'register.csv')]
+}
+
+function paperInput(scene: SparesScene, ...names: readonly string[]): Parameters<Registrar['planStrike']> {
+  return [scene.uuid, names.map((name) => ({ name })), { registers: [fileOf(scene, 'register.csv')] }]
+}
+
+async function openStrike(
+  { browser, uuid: election }: SparesScene,
+  ...names: readonly string[]
+): Promise<DeskReply> {
+  for (const name of names) await browser.send('paper', { election, does: 'tick', name })
+  return browser.open(`strike?election=${election}`)
+}
+
+async function strikeAtDesk(scene: SparesScene, ...names: readonly string[]): Promise<unknown> {
+  return scene.browser.sign(await openStrike(scene, ...names))
+}
+
+/** Sends the form of a page that offers one voter. */
+async function chooseVoter(
+  { browser, uuid: election }: SparesScene,
+  path: string,
+  page: DeskReply,
+): Promise<DeskReply> {
+  return browser.post(path, { election, voter: /name="voter"[^>]* value="([^"]+)"/.exec(page.text)![1]! })
+}
+
+const COUNT = { ballots: 2, result: [[1, 1]] }
+
+const PAPER: readonly Row[] = [
+  {
+    act: 'a strike',
+    desk: (scene) => openStrike(scene, 'Ada', 'Eva'),
+    command: (scene) => paperArgs(scene, 'strike', 'Ada', 'Eva'),
+    library: (registrar, scene) => registrar.planStrike(...paperInput(scene, 'Ada', 'Eva')),
+    facts: ['Eva', '"Ada"', 'registrar 2'],
+    isSigned: (scene) => undecidedStrikes(scene.record()) === 2,
+  },
+  {
+    act: 'the retraction of a strike',
+    arrange: (scene) => strikeAtDesk(scene, 'Eva'),
+    desk: async (scene) =>
+      chooseVoter(scene, 'retract-strike', await scene.browser.open(`retract-strike?election=${scene.uuid}`)),
+    command: async (scene) => [...(await paperArgs(scene, 'strike', 'Eva')), '--retract'],
+    library: (registrar, scene) => registrar.planStrikeRetraction(...paperInput(scene, 'Eva')),
+    facts: ['Eva'],
+    isSigned: (scene) => undecidedStrikes(scene.record()) + votersOnPaper(scene.record()) === 0,
+  },
+  {
+    act: 'paper totals, while their strikes wait for a signature',
+    arrange: async (scene) => {
+      await strikeAtDesk(scene, 'Eva', 'Fay')
+      extend(scene.chain, [], scene.record().draft.closesAt)
+    },
+    desk: async ({ browser, uuid }) => {
+      const form = formFields((await browser.open(`totals?election=${uuid}`)).text)
+      return browser.post('totals', {
+        ...form,
+        ballots: '2',
+        'votes-1-1': '1',
+        'votes-1-2': '1',
+        does: 'type',
+      })
+    },
+    command: async ({ uuid, save }) => [
+      'election',
+      'paper',
+      uuid,
+      await save('count.json', JSON.stringify(COUNT)),
+    ],
+    library: (registrar, { uuid }) => registrar.planTotals(uuid, COUNT),
+    facts: ['Yes: 1', 'No: 1', 'wait for signatures: 2', 'registrar 2'],
+    isSigned: (scene) => scene.record().requests?.waiting[0]?.act.kind === 'totals',
+  },
+]
+
+describe('desk, command and library show the same facts before', () => {
+  for (const row of [...PAPER]) it(row.act, () => withScene((scene) => checkRow(row, scene)))
+})
+
+async function checkRow(row: Row, scene: SparesScene): Promise<void> {
+  await row.arrange?.(scene)
+  const desk = deskPreview(await row.desk({ ...scene, browser: await scene.restart() }))
+
+  await withFrontEnds(
+    scene,
+    async ({ registrar, decline, warnings }) => {
+      const command = commandPreview(await decline(...(await row.command(scene))))
+      const plan = await row.library(registrar, scene)
+      const problems = [...plan.problems.map(({ message }) => message), ...warnings]
+      for (const fact of row.facts)
+        assert.ok([plan.text, ...problems].join('\n').includes(fact), `${fact}: ${plan.text}`)
+
+      const { parts, details, signing, finality = '' } = plan.view!
+      // A deadline's time has the zone and the form of its front end.
+      const signers = signing.flatMap(([label, value]) => (label === 'Deadline' ? label : [label, value]))
+      for (const { text, problems: shown } of [desk, command]) {
+        assert.equal(shown.length, problems.length, plainText(text))
+        for (const fact of [...textsIn([...parts, ...details]), ...signers, finality, ...problems])
+          assert.ok(plainText(text).includes(plainText(fact)), `${fact}: ${plainText(text)}`)
+      }
+
+      assert.ok(!row.isSigned(scene))
+      await plan.sign({ accept: plan.problems.map(({ code }) => code) })
+      assert.ok(row.isSigned(scene))
+    },
+    'registrar 1',
+  )
+}
+
+/** Returns the texts of a view. Each front end draws a result in its own way, which `table.test.ts` compares. */
+function textsIn(part: unknown): readonly string[] {
+  if (typeof part === 'string') return [part]
+  if (typeof part !== 'object' || part === null || 'lines' in part) return []
+  // A terminal does not name a table's only column of figures.
+  if ('table' in part && Array.isArray(part.table)) return textsIn(part.table.flat().toSpliced(1, 1))
+  return Object.values(part).flatMap(textsIn)
+}

@@ -29,5 +29,5 @@ export {
 export { type VerdictSentences, verdictSentences } from './sentences.ts'
 export { countLocaleOf, ENGLISH_VERDICTS, type VerdictLocale, type VerdictTexts } from './texts.ts'
 export type * from './types.ts'
-export { caveatLines, finalityLines, resultView, turnoutShare, uncertainLines } from './view.ts'
+export { finalityLines, resultView, tieCaveats, turnoutShare, uncertainLines } from './view.ts'
 export type * from './view-types.ts'

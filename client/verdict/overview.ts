@@ -24,6 +24,8 @@ export interface OverviewPaper {
   /** The figures that registrars compare before the count. They take the place of `state`. */
   readonly checks?: readonly OverviewCheck[] | undefined
   readonly notes?: readonly string[] | undefined
+  /** The notes that belong to one question, by its index. */
+  readonly questionNotes?: readonly (readonly string[])[]
 }
 
 export interface OverviewCheck {
@@ -53,7 +55,7 @@ export interface OverviewRow extends Pick<OverviewPaper, 'name' | 'href' | 'chec
 
 /** Returns a paper's rows. Without a `limit`, a chart has a bar for each answer. */
 export function overviewRows(
-  { name, href, decision, state, checks, notes = [] }: OverviewPaper,
+  { name, href, decision, state, checks, notes = [], questionNotes }: OverviewPaper,
   locale: VerdictLocale,
   limit?: ChartLimit,
 ): readonly OverviewRow[] {
@@ -72,7 +74,7 @@ export function overviewRows(
     const view = views[i]!
     // "Mayor" explains a winner's name, but only its question explains a "Yes".
     const isExplained = name !== undefined && views.length === 1 && winnersOf(decided.verdict) !== undefined
-    const ownNotes = questionNotes(decided, view, locale)
+    const ownNotes = [...listNotes(decided, view, locale), ...(questionNotes?.[i] ?? [])]
     return {
       ...(i === 0 && head),
       question: isExplained || view.question === name ? undefined : locale.name(view.question),
@@ -130,7 +132,7 @@ function callOutcome(
   return { tone: isOpen ? 'open' : tone, label: isProvisional ? t.provisional : undefined, lines: headline }
 }
 
-function questionNotes(
+function listNotes(
   { verdict, isUncertain, isInconclusive }: DecidedQuestion,
   { headline }: QuestionView,
   { verdict: t }: VerdictLocale,

@@ -206,15 +206,12 @@ function quorumFigureLines(
   return [t.quorum[quorum.counts]({ needed: text(quorum.needed), reached: text(quorum.reached) })]
 }
 
-/** Returns what a signer must know beside the winners: the ties that decided, and the uncertain ballots. */
-export function caveatLines(decision: DecidedElection, locale: VerdictLocale): readonly string[] {
-  const ties = decision.questions.flatMap(({ question, verdict }) => {
-    if (verdict.kind !== 'count') return decidedTieLines(question, verdict, locale)
-    const { lot, outcome } = verdict.counted
-    const isIdle = outcome.ties.map((tie) => lot !== undefined && tie.by === 'order' && !isByLot(tie, lot))
-    return tieLines(verdict.counted, countLocaleOf(locale)).filter((_, i) => !isIdle[i])
-  })
-  return [...ties, ...uncertainLines(decision, locale)]
+/** Says which ties have decided a question. A signer must know these beside the winners. */
+export function tieCaveats({ question, verdict }: DecidedQuestion, locale: VerdictLocale): readonly string[] {
+  if (verdict.kind !== 'count') return decidedTieLines(question, verdict, locale)
+  const { lot, outcome } = verdict.counted
+  const isIdle = outcome.ties.map((tie) => lot !== undefined && tie.by === 'order' && !isByLot(tie, lot))
+  return tieLines(verdict.counted, countLocaleOf(locale)).filter((_, i) => !isIdle[i])
 }
 
 /** Says how many ballots are uncertain, and why. */

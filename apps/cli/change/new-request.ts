@@ -2,12 +2,7 @@
 
 import { shell } from '../../../core/base/index.ts'
 import { provisionsOf } from '../../../core/ledger/index.ts'
-import {
-  type DisclosureOptions,
-  type NamedChange,
-  notesOf,
-  planNamedChange,
-} from '../../office/acts/index.ts'
+import { type DisclosureOptions, type NamedChange, planNamedChange } from '../../office/acts/index.ts'
 import { usageError } from '../../office/base/index.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
@@ -55,7 +50,7 @@ function requestChange(
     const plan = await planNamedChange(session, id, change, options.reason)
     if ('records' in plan) return releaseCounts(session, id, plan, context, options)
 
-    const reported = await confirmAndSign(session, plan, notesOf(plan, id), context, options)
+    const reported = await confirmAndSign(session, plan, context, options)
     if (reported.made && change.kind === 'close') {
       const { key, network } = context.given
       const next = plan.requests.some(({ record }) => provisionsOf(record).release)

@@ -7,19 +7,14 @@ import { type ElectionRecord, madeChanges } from '../../../core/ledger/index.ts'
 import {
   type DisclosureOptions,
   electionName,
-  notesOf,
   outcomeJson,
   outcomeLines,
   planNamedRetraction,
   planNamedSignature,
   planRollRetraction,
+  ROLL_RETRACTION,
   requestLines,
-  requireInTime,
-  retractionLines,
   selectedRecords,
-  settledOutcomes,
-  signChange,
-  signRollRetraction,
 } from '../../office/acts/index.ts'
 import { ENGLISH_CHANGES, indent, oneLine } from '../../office/base/index.ts'
 import { requestJson, requestText } from '../../office/documents/index.ts'
@@ -30,13 +25,12 @@ import {
   outcomeOf,
   requestsOf,
   type SignatureRequest,
-  type SigningSession,
   waitingActs,
 } from '../../office/network/index.ts'
+import { runAct } from '../confirm.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
-import { wordingOf } from '../wording.ts'
-import { confirmAndSign, reportOutcomes, requireAgreement } from './signing.ts'
+import { confirmAndSign } from './signing.ts'
 
 export function runList(id: string, options: ConnectionOptions, context: CommandContext): Promise<void> {
   return withNetwork(options, context, async ({ client }) => {
@@ -73,18 +67,13 @@ function listText(
   genesis: CertifiedGenesis,
   context: CommandContext,
 ): string {
-  const wording = wordingOf(context)
   const made = madeChanges(record).flatMap((change) => [
     oneLine(madeText(change, record.draft, ENGLISH_CHANGES)),
-    ...outcomeLines(outcomeOf({ record, request: change.request }), genesis, wording).map(indent),
+    ...outcomeLines(outcomeOf({ record, request: change.request }), genesis).map(indent),
   ])
   const asked = requests
     .filter((status) => status.record === record)
-    .flatMap((status) => [
-      '',
-      ...requestLines(status, genesis),
-      ...outcomeLines(status, genesis, wording).map(indent),
-    ])
+    .flatMap((status) => ['', ...requestLines(status, genesis), ...outcomeLines(status, genesis).map(indent)])
 
   const others = listHalfSigned(record).flatMap((request) => {
     const { uuid } = record.draft
@@ -112,7 +101,7 @@ export function runSign(
 ): Promise<void> {
   return withOffice('registrar', options, context, async (session) => {
     const plan = await planNamedSignature(session, id, requestId)
-    context.end(await confirmAndSign(session, plan, notesOf(plan, id), context, options))
+    context.end(await confirmAndSign(session, plan, context, options))
   })
 }
 
@@ -126,31 +115,12 @@ export function runRetract(
   context: CommandContext,
 ): Promise<void> {
   return withOffice('registrar', options, context, async (session) => {
-    if (requestId === ROLL) return retractFromRoll(session, id, context)
-    const plan = await planNamedRetraction(session, id, requestId)
-    const lines = retractionLines(plan, session)
-    const outcomes =
-      settledOutcomes(plan) ??
-      (await signChange(
-        await requireAgreement(session, plan, lines, context, 'Take your signature back?'),
-        session,
-      ))
+    if (requestId !== ROLL)
+      return context.end(
+        await confirmAndSign(session, await planNamedRetraction(session, id, requestId), context),
+      )
 
-    const reported = reportOutcomes(outcomes, session.genesis, context)
-    requireInTime(plan, outcomes)
-    context.say('Your signature no longer counts.')
-    context.end(reported)
+    const plan = planRollRetraction(selectedRecords(await session.client.group(id)), session.key)
+    context.end((await runAct(ROLL_RETRACTION, plan, session, context)).json)
   })
-}
-
-async function retractFromRoll(session: SigningSession, id: string, context: CommandContext): Promise<void> {
-  const plan = planRollRetraction(selectedRecords(await session.client.group(id)), session.key)
-  const names = plan.records.map((record) => `Election ${electionName(record)}`)
-  const lines = [...names, 'You are about to take back your signature under the roll.']
-  await signRollRetraction(
-    await requireAgreement(session, plan, lines, context, 'Take your signature back?'),
-    session,
-  )
-  context.say('Your signature no longer counts.')
-  context.end({ ok: true, made: false, requests: [], retracted: plan.elections })
 }

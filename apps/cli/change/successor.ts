@@ -1,7 +1,6 @@
 /** Implements `psephos change successor`. */
 import {
   changePlan,
-  consequenceLines,
   type NamedSuccession,
   planNamedSuccession,
 } from '../../office/acts/index.ts'
@@ -26,7 +25,6 @@ export function runSuccessor(id: string, options: Options, context: CommandConte
         await confirmAndSign(
           session,
           plan ?? changePlan([]),
-          consequenceLines(plan?.requests ?? [], ''),
           context,
         ),
       )

@@ -32,7 +32,7 @@ const createRunner =
     withOffice('registrar', options, context, async (session) => {
       const plan = await planNamedVoterChange(session, id, { kind, voter }, options)
       const { person } = plan
-      const reported = await confirmAndSign(session, plan, voterNotes(plan), context)
+      const reported = await confirmAndSign(session, plan, context)
 
       const group = await fetchVoterGroup(session.client, id)
       const entries = (await withRegistersOf(group, options.register, loadVoterRegister)).changes

@@ -1,5 +1,6 @@
 /** Implements `psephos election withdraw` and `copy`, with which an administrator corrects a mistake. */
 
+import { REQUEST_ACT } from '../../office/acts/index.ts'
 import { join, parse } from 'node:path'
 import { stringify } from 'yaml'
 import { withdrawnName } from '../../../client/changes/index.ts'
@@ -13,13 +14,7 @@ import {
   votersOnPaper,
   withdrawalsOf,
 } from '../../../core/ledger/index.ts'
-import {
-  checkedReason,
-  electionName,
-  planDraftWithdrawal,
-  selectedRecords,
-  signChange,
-} from '../../office/acts/index.ts'
+import { checkedReason, electionName, planDraftWithdrawal, selectedRecords } from '../../office/acts/index.ts'
 import { OfficeError, oneLine, requireFree, usageError, writeNewFile } from '../../office/base/index.ts'
 import {
   copyOf,
@@ -29,7 +24,7 @@ import {
   whyUncorrectable,
 } from '../../office/importing/index.ts'
 import { type ConnectionOptions, requireCurrent } from '../../office/network/index.ts'
-import { requireAgreement } from '../change/signing.ts'
+import { runAct } from '../confirm.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
@@ -49,19 +44,9 @@ export function runWithdraw(
       return context.end({ ok: true, withdrawn: [] })
     }
 
-    const names = records.map((record) => `Election ${electionName(record)}`)
-    const lines = [...names, `A withdrawn draft never opens. It stays public, with the reason: ${reason}`]
-    const approved = await requireAgreement(
-      session,
-      plan,
-      lines,
-      context,
-      records.length > 1 ? `Withdraw these ${records.length} drafts?` : 'Withdraw this draft?',
-    )
-
+    await runAct(REQUEST_ACT, plan, session, context)
     const advice = adviseAfterWithdrawal(group, id, records[0]!, context)
-    await signChange(approved, session)
-    context.say('', ...names.map((name) => `${name} is withdrawn.`), ...advice)
+    context.say(...records.map((record) => `Election ${electionName(record)} is withdrawn.`), ...advice)
     context.end({ ok: true, withdrawn: records.map(({ draft }) => draft.uuid) })
   })
 }

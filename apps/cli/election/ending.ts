@@ -7,7 +7,6 @@ import {
   type DisclosureOptions,
   type NamedDeclaration,
   type NamedRelease,
-  notesOf,
   planNamedDeclaration,
   planNamedRelease,
 } from '../../office/acts/index.ts'
@@ -43,7 +42,7 @@ export async function releaseCounts(
   context: CommandContext,
   accepting: DisclosureOptions,
 ): Promise<void> {
-  const reported = await confirmAndSign(session, plan, notesOf(plan, id), context, accepting)
+  const reported = await confirmAndSign(session, plan, context, accepting)
   const planNext = plan.planNext(reported.made)
   if (planNext)
     return releaseCounts(session, id, await planNext(session), context, accepting).catch((error: unknown) => {
@@ -76,7 +75,7 @@ function reconciliationJson(record: ElectionRecord): object {
 export function runDeclare(id: string, options: EndingOptions, context: CommandContext): Promise<void> {
   return withOffice('registrar', options, context, async (session) => {
     const plan = await planNamedDeclaration(session, id, options)
-    const reported = await confirmAndSign(session, plan, notesOf(plan, id), context)
+    const reported = await confirmAndSign(session, plan, context)
     if (reported.made)
       context.say(
         'The result is declared. To print the declaration: ' +

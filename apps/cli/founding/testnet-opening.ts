@@ -91,7 +91,7 @@ function signOpening(
 ): Promise<unknown> {
   return withOffice('registrar', options, context, (session) => {
     const requests = planRequests([{ record, change: { kind: 'open' } }], 'The sample is ready', session.key)
-    return confirmAndSign(session, changePlan(requests), [], context)
+    return confirmAndSign(session, changePlan(requests), context)
   })
 }
 

@@ -1,12 +1,8 @@
 /** Implements `psephos roll strike` and `unstrike`. */
 
 import {
-  consequenceLines,
-  ENGLISH_VIEWS,
   findListedVoters,
-  listVoters,
   type PaperFile,
-  partLines,
   planListStrikes,
   planStrikeRetraction,
   planUnstrike,
@@ -15,7 +11,6 @@ import {
   STRIKE,
   STRIKE_RETRACTION,
   withDoubts,
-  wordParts,
 } from '../../office/acts/index.ts'
 import { isFailure, ofFile } from '../../office/base/index.ts'
 import { mapVoters, type VoterFileOptions } from '../../office/importing/index.ts'
@@ -77,12 +72,7 @@ export async function runUnstrike(
     const { elections, voters, doubts } = await findListedVoters(session, id, paperFile, options)
     for (const voter of voters) requireNameless(options.reason, voter)
     const plan = withDoubts(await planUnstrike(session, elections, voters, session.key, options), doubts)
-    const notes = [
-      'These voters will no longer be struck off:',
-      ...partLines(wordParts(listVoters(voters), ENGLISH_VIEWS)),
-      ...consequenceLines(plan.requests, ''),
-    ]
-    context.end({ ...(await confirmAndSign(session, plan, notes, context)), voters: voters.length })
+    context.end({ ...(await confirmAndSign(session, plan, context)), voters: voters.length })
   })
 }
 

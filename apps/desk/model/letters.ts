@@ -14,7 +14,7 @@ import {
   type VotersPapers,
 } from '../../office/documents/index.ts'
 import { credentialsIn } from '../../office/register/index.ts'
-import { beginsCorrection } from './changes/reason.ts'
+import { beginsCorrection } from '../../office/acts/index.ts'
 import { type PublishedElection, recordsOf } from './members.ts'
 
 /** How long the letters stay in memory after their last use. This is enough time to print one batch. */

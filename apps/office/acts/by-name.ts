@@ -14,7 +14,8 @@ import {
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { problemLine } from '../base/diagnostics/problem.ts'
-import { OfficeError, usageError } from '../base/error.ts'
+import { Refusal } from '../base/diagnostics/refusal.ts'
+import { usageError } from '../base/error.ts'
 import { machineTimeZone } from '../base/format/local-time.ts'
 import { oneLine } from '../base/format/text.ts'
 import { readTime } from '../importing/tables/times.ts'
@@ -88,7 +89,7 @@ export async function planNamedRelease(
   const records = selectedRecords(group)
   requireCurrent(records)
   if (files && whole.kind !== 'papers')
-    throw usageError('--register is only for several ballot papers; give the id of their series')
+    throw usageError('registers are only for several ballot papers; give the id of their series')
 
   const facts = await loadReleaseFacts(session.client, group, notedRegisters(session, files))
   const plan = planRelease(records, session.key, { reason, ...facts })
@@ -147,10 +148,11 @@ export async function planNamedSignature(
   // The signer has named this request, which does not ask for the removal.
   const [first, ...others] = currentRecords(asked)
   const released = first && others.length === 0 ? first.draft.uuid : id
-  throw new OfficeError(
+  throw new Refusal(
     'change-invalid',
-    `nothing was signed. ${problemLine(plan.problems[0]!)} To do that, use planRelease in a program, or run ` +
-      shell`psephos election release ${released} --key REGISTRAR.key --home DIR`,
+    `nothing was signed. ${problemLine(plan.problems[0]!)}`,
+    'release-instead',
+    { id: released },
   )
 }
 
@@ -159,11 +161,8 @@ function requireCancellationFirst(plan: AnyPlan, group: ElectionGroup, { key }: 
   const isRelease = plan.requests.some(({ request }) => request.change.kind === 'release')
   const prior = isRelease && findPriorCancellation(group, key)
   if (!prior) return
-  throw new OfficeError(
-    'change-invalid',
-    `nothing was signed, because the waiting cancellation of ${electionName(prior.record)} would undo this release. ` +
-      shell`Sign it first: psephos change sign ${group.id} ${prior.id} --key REGISTRAR.key --home DIR`,
-  )
+  const message = `nothing was signed, because the waiting cancellation of ${electionName(prior.record)} would undo this release.`
+  throw new Refusal('change-invalid', message, 'sign-request', { id: group.id, request: prior.id })
 }
 
 /** Plans to take back a signature under a request. */
@@ -196,7 +195,7 @@ function resolveIntent(group: ElectionGroup, id: string, change: NamedChange): C
     change.now ?? Date.now(),
     companionOf(currentRecords(group)[0]!).timeZone ?? machineTimeZone(),
   )
-  if (!to.ok) throw usageError(`--to: ${to.error.detail}`)
+  if (!to.ok) throw usageError(`the new closing: ${to.error.detail}`)
   return { kind: 'move', to: to.value }
 }
 
@@ -213,11 +212,6 @@ function findCandidate(
       isAsked && [candidate.name, withdrawnName(change, record.draft)].map(nameKey).includes(nameKey(name))
     )
   })
-  if (matches.length === 0)
-    throw usageError(
-      `no candidate or list is called "${name}"; for the names, run ` +
-        shell`psephos election show ${id} --home DIR`,
-    )
   if (matches.length === 1) return matches[0]!
 
   // A list has no longer name, so only the question tells it from a candidate who has its name.
@@ -227,11 +221,14 @@ function findCandidate(
 
   const choices = matches
     .flatMap(({ wishes }) => wishes)
-    .map(({ record: { draft }, change }) => {
-      const called = lastArgument(withdrawnName(change, draft))
-      return shell`${group.series ? draft.uuid : id} --question ${change.question + 1} "${called}"`
-    })
-  throw usageError(`several have this name; give one of these: ${[...new Set(choices)].join(' or ')}`)
+    .map(({ record: { draft }, change }) => ({
+      id: group.series ? draft.uuid : id,
+      question: change.question + 1,
+      name: withdrawnName(change, draft),
+    }))
+  const message =
+    choices.length > 0 ? 'Several have this name.' : `No candidate or list is called "${oneLine(name)}".`
+  throw new Refusal('usage', message, 'choose-candidate', { id, choices })
 }
 
 /** The holder of a vacant seat and the successor, each by a name or the beginning of a key. Default: the only one. */
@@ -258,31 +255,29 @@ export async function planNamedSuccession(
     publicKey: vacancy.leaving,
   }))
   if (seats.length === 0) return undefined
-  const { office, leaving, name, successors } = chooseParty(seats, options.leaving, '--leaving')
+  const { office, leaving, name, successors } = chooseParty(seats, options.leaving, 'leaving')
   if (successors.length === 0)
     throw new OfficeError(
       'change-invalid',
       `the validators have admitted no ${office} who can take the seat of "${oneLine(name)}"; ` +
-        'ask them first (psephos governance --help)',
+        'ask them first',
     )
 
-  const joining = chooseParty(successors, options.joining, '--joining').publicKey
+  const joining = chooseParty(successors, options.joining, 'joining').publicKey
   return planSuccession(records, { office, leaving, joining }, decisions, key, options)
 }
 
-/** Returns the only party that fits an option, which gives a name or the beginning of a key. */
+/** Returns the only party that fits a name or the beginning of a key. */
 function chooseParty<T extends { readonly name: string; readonly publicKey: Uint8Array }>(
   parties: readonly T[],
   typed: string | undefined,
-  option: string,
+  role: 'leaving' | 'joining',
 ): T {
   const matches = parties.filter(
     ({ name, publicKey }) =>
       typed === undefined || name === typed || (typed.length >= 8 && toHex(publicKey).startsWith(typed)),
   )
   if (matches.length === 1) return matches[0]!
-  const names = parties.map(
-    ({ name, publicKey }) => shell`${option} "${name}" (key ${toHex(publicKey).slice(0, 16)})`,
-  )
-  throw usageError(`give the name or key of one of these: ${names.join(', ')}`)
+  const choices = parties.map(({ name, publicKey }) => [name, toHex(publicKey).slice(0, 16)])
+  throw new Refusal('usage', `It is not clear who is ${role}.`, 'choose-holder', { role, choices })
 }

@@ -8,19 +8,19 @@ import {
   isDeclarationAcceptingDifference,
   type WholeAct,
 } from '../../../core/ledger/index.ts'
-import { usageError } from '../base/error.ts'
+import { say } from '../base/diagnostics/message.ts'
+import { Refusal } from '../base/diagnostics/refusal.ts'
 import { isChange } from '../network/queries/request-status.ts'
-import {
-  contestsOf,
-  type DeclarationInput,
-  type DeclaredContest,
-  declarationProblems,
-} from './declaration/declaration.ts'
+import { contestsOf, type DeclaredContest } from './declaration/contests.ts'
+import { type DeclarationInput, declarationProblems } from './declaration/declaration.ts'
+import { viewDeclaration } from './declaration/view.ts'
 import { planTotals } from './paper/paper-count.ts'
+import { listTotals } from './paper/view.ts'
 import { checkRelease, planRevocation, type ReleaseOptions, type ReleasePlan } from './release/release.ts'
 import { changePlan, planCosigning, requestsCalled, signable } from './requests/plan.ts'
 import type { RequestSigner } from './requests/requests.ts'
 import { narrowGroup, selectedRecords } from './requests/subjects.ts'
+import { viewSuccession } from './succession.ts'
 
 export interface CosigningPlan extends ReleasePlan {
   /** The results that a declaration fixes, with its lots. */
@@ -44,10 +44,12 @@ export function planSignature(
   const records = parts.map(({ record }) => record)
   const act = parts[0]!.request.change
   if (act.kind === 'unstrike')
-    throw usageError(
-      'this request is about voters, who must be found in your own register. ' +
-        'Sign it with psephos roll unstrike',
+    throw new Refusal(
+      'usage',
+      'This request is about voters, who must be found in your own register.',
+      'sign-unstrike',
     )
+  if (act.kind === 'succeed') return { ...plan, view: viewSuccession }
   if (act.kind === 'release')
     return missed.length > 0 ? planRevocation(signer, options) : checkRelease(plan, options)
 
@@ -59,7 +61,13 @@ export function planSignature(
       now,
       options.group ?? current,
     )
-    return { ...plan, problems, warnings }
+    const view = () => ({
+      title: say.totals.title,
+      action: say.totals.sign(act.totals),
+      parts: listTotals(records[0]!, act.totals),
+      canBeUndone: true,
+    })
+    return { ...plan, problems, warnings, view }
   }
 
   if (act.kind !== 'declare') return plan
@@ -76,7 +84,12 @@ export function planSignature(
 
   const declared = group.kind === 'poll' ? group : narrowGroup(group, records)
   const contests = contestsOf(declared, Object.fromEntries(lots), accepted)
-  return { ...plan, contests, problems: declarationProblems(contests, options) }
+  return {
+    ...plan,
+    contests,
+    problems: declarationProblems(contests, options),
+    view: () => viewDeclaration(group, contests),
+  }
 }
 
 /** A poll has one verdict, so its electorates need the same candidates and lots, and are voided together. */

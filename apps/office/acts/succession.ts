@@ -1,5 +1,6 @@
 /** Finds the seats whose keys the validators have removed, and plans a successor. `signChange` signs the plan. */
 
+import type { Text } from './view.ts'
 import { equalBytes, groupBy, toHex } from '../../../core/base/index.ts'
 import {
   type Amended,
@@ -22,10 +23,12 @@ import {
   type Party,
   type SuccessionAct,
 } from '../../../core/ledger/index.ts'
+import { say } from '../base/diagnostics/message.ts'
 import type { Problem } from '../base/diagnostics/problem.ts'
 import { PROMPT_REQUEST_MS } from '../base/limits.ts'
 import type { NetworkConnection } from '../network/connection.ts'
-import { type ChangePlan, changePlan } from './requests/plan.ts'
+import { nameOf } from '../network/party-names.ts'
+import { type AnyPlan, type ChangePlan, changePlan } from './requests/plan.ts'
 import {
   checkedReason,
   newRequest,
@@ -33,6 +36,7 @@ import {
   type RequestSigner,
   rejectionError,
 } from './requests/requests.ts'
+import { joinTexts, type View, type Viewer } from './view.ts'
 
 /** The validators' decisions. */
 export interface ValidatorDecisions extends Amended {
@@ -166,6 +170,7 @@ export function planSuccession(
       requests.map((request) => ({ ...request, vacant: findVacantSeats(request.record, decisions) })),
     ),
     office: isAdministrator ? 'administrator' : 'registrar',
+    view: viewSuccession,
     leftOut: records.filter((record) => !signed.includes(record)).map((record) => ({ record, why })),
   }
 
@@ -174,6 +179,29 @@ export function planSuccession(
     isDraft(record) &&
     isNamedCodeMaker(record, leaving) &&
     record.roll === undefined
-  const makerLeaves: Problem = { code: 'maker-leaves', message: (t) => t.maker.leaves }
+  const makerLeaves: Problem = { code: 'maker-leaves', message: say.maker.leaves }
   return signed.some(dropsRoll) ? { ...plan, problems: [...plan.problems, makerLeaves] } : plan
+}
+
+export function viewSuccession({ genesis }: Viewer, { office, requests, leftOut }: AnyPlan): Partial<View> {
+  const change = requests[0]!.request.change as SuccessionAct
+  // A trustee with new keys keeps its name.
+  const sayHolder = (key: Uint8Array): Text =>
+    joinTexts([nameOf(genesis, change.office, key), `(${toHex(key).slice(0, 16)})`])
+  return {
+    title: say.successor.title,
+    action: say.successor.sign,
+    parts: [
+      (_, { changes }) => changes.kinds.succeed[change.office],
+      {
+        facts: [
+          [say.successor.leaving, sayHolder(change.leaving)],
+          [say.successor.joining, sayHolder(change.joining)],
+        ],
+      },
+      office === 'administrator' && say.successor.standIn,
+      change.office === 'trustee' ? say.successor.ofTrustee : say.successor.story,
+      leftOut.map(({ record }) => say.ending.leftOut({ name: record.draft.name })),
+    ],
+  }
 }

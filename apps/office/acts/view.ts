@@ -7,6 +7,7 @@ import type { ChangeLocale } from '../../../client/changes/index.ts'
 import type { CustodyLocale } from '../../../client/custody/index.ts'
 import type { Drawing } from '../../../client/drawing/index.ts'
 import type { CertifiedGenesis } from '../../../client/index.ts'
+import type { ChartLimit } from '../../../client/verdict/chart.ts'
 import type { VerdictLocale } from '../../../client/verdict/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import type { Texts } from '../../locales/compiled/office.ts'
@@ -64,6 +65,8 @@ export interface View {
 export interface ViewLocale extends ChangeLocale, VerdictLocale {
   readonly office: Texts
   readonly custody: CustodyLocale
+  /** The words for the ballots that a chart's bars leave out. A terminal draws no chart. */
+  readonly chart?: ChartLimit['texts']
   /** Writes the time until which an act can be signed. */
   deadline(ms: number): string
 }

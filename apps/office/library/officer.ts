@@ -126,6 +126,10 @@ const REMEDIES: Readonly<Partial<Record<Remedy, string>>> = {
   // Paper
   'give-register': 'Give it as "registers".',
   // Requests
+  'release-instead': 'To do that, use planRelease.',
+  'choose-candidate': 'Give the name as on the ballot, and its "question" if several have it.',
+  'accept-difference': 'To declare the result as it was counted, give "acceptDifference" and a "reason".',
+  'give-lot': 'Give all names of a tie as "lot", in the order in which they win, or else "leaveTie".',
   // Drafts and rolls
 }
 

@@ -1,5 +1,7 @@
 /** Implements `Registrar` of `psephos/office`. */
 
+import type { Act } from '../acts/view.ts'
+import { REQUEST_ACT } from '../acts/requests/act.ts'
 import * as z from 'zod'
 import { reconciliationOf } from '../../../client/index.ts'
 import { decisionJson } from '../../../client/verdict/index.ts'
@@ -22,18 +24,17 @@ import {
 import type { CosigningPlan } from '../acts/cosign.ts'
 import { fetchEarlierOutcomes, fetchRequestHistory } from '../acts/earlier-run.ts'
 import type { DisclosureOptions } from '../acts/requests/disclosure.ts'
-import { changePlan, isMade, requireInTime, settledOutcomes, signChange } from '../acts/requests/plan.ts'
+import { outcomeJson } from '../acts/requests/outcome.ts'
+import { changePlan, isMade } from '../acts/requests/plan.ts'
 import { selectedRecords } from '../acts/requests/subjects.ts'
-import { outcomeJson } from '../acts/text/changes.ts'
-import { voterChangeJson, voterNotes } from '../acts/text/code-change.ts'
-import { notesOf, previewLines, retractionLines } from '../acts/text/request-preview.ts'
+import type { Viewer } from '../acts/view.ts'
 import { isFailure } from '../base/error.ts'
 import { type AnyStatus, outcomeOf, waitingActs } from '../network/queries/request-status.ts'
 import type { SigningSession } from '../network/session.ts'
 import { loadVoterRegister, type VoterRegister } from '../register/codes/voter-register.ts'
 import type { OfficeOptions, Registrar, RequestPlan } from './api.ts'
 import { checkArgument, TIME } from './arguments.ts'
-import { type Officer, openOfficer, toPublicPlan } from './officer.ts'
+import { type Officer, offerAct, openOfficer } from './officer.ts'
 import { createPaperPlanners } from './paper.ts'
 import { createCodeMaker, createRollPlanner } from './rolls.ts'
 
@@ -96,7 +97,10 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
     id: string,
     input: T,
     accepting?: DisclosureOptions,
-  ) => offerRequest(officer, checkArgument('id', ID, id), (session) => plan(session, id, input), accepting)
+  ) => {
+    checkArgument('id', ID, id)
+    return offerRequest(officer, (session) => plan(session, id, input), accepting)
+  }
 
   return {
     ...createPaperPlanners(officer),
@@ -189,22 +193,25 @@ function orEnded(plan: Planner, goal: 'isMade' | 'isRetracted'): Planner {
 
 export function offerRequest(
   officer: Officer,
-  id: string,
   makePlan: (session: SigningSession) => Promise<EndedPlan>,
   accepting?: DisclosureOptions,
 ): Promise<RequestPlan> {
-  const toResult = (plan: EndedPlan, outcomes: readonly AnyStatus[], { genesis }: SigningSession) => ({
+  const toResult = (
+    outcomes: readonly AnyStatus[],
+    plan: EndedPlan,
+    { genesis }: Pick<Viewer, 'genesis'>,
+  ) => ({
     // A program must not take a removal for the release that it asked for.
     isMade: plan.isMade ?? (!plan.revocation && isMade(plan, outcomes)),
     requests: outcomes.map((status) => outcomeJson(status, genesis)),
   })
 
-  return toPublicPlan(
-    officer,
+  const act: Act<EndedPlan, readonly AnyStatus[], ReturnType<typeof toResult>> = { ...REQUEST_ACT, report: (...done) => ({ lines: [], json: toResult(...done) }) }
+  return offerAct(
+    officer, act,
     {
       plan: makePlan,
       show: (plan, session) => ({
-        text: describePlan(plan, id, session).join('\n'),
         requests: plan.requests.map((request) => outcomeJson(outcomeOf(request), session.genesis)),
         reconciliations: plan.requests.flatMap(({ record, request }) => {
           const { counting, struckOff, paperBallots } = reconciliationOf(record)
@@ -214,23 +221,11 @@ export function offerRequest(
         }),
         decisions: (plan.contests ?? []).map(({ decision }) => decisionJson(decision)),
       }),
-      sign: async (plan, session) => {
-        const outcomes = settledOutcomes(plan) ?? (await signChange(plan, session))
-        requireInTime(plan, outcomes)
-        return toResult(plan, outcomes, session)
-      },
       earlier: async (plan, session) => {
         const outcomes = await fetchEarlierOutcomes(plan, session)
-        return outcomes && { outcome: toResult(plan, outcomes, session) }
+        return outcomes && { outcome: toResult(outcomes, plan, session) }
       },
     },
     accepting,
   )
-}
-
-function describePlan(plan: CosigningPlan, id: string, session: SigningSession): readonly string[] {
-  if (plan.requests.length === 0) return ['Nothing is left to sign.']
-  return plan.act === 'retraction'
-    ? retractionLines(plan, session)
-    : previewLines(plan, 'summary' in plan ? voterNotes(plan as VoterPlan) : notesOf(plan, id), session)
 }

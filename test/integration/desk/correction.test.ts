@@ -4,7 +4,7 @@ import { strict as assert } from 'node:assert'
 import { cp, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { withReachableOpening } from '../../../apps/desk/model/changes/correction.ts'
-import { correctionReason } from '../../../apps/desk/model/changes/reason.ts'
+import { correctionReason } from '../../../apps/office/acts/requests/announcement.ts'
 import { reasonError } from '../../../apps/office/acts/requests/requests.ts'
 import {
   type ElectionRecord,

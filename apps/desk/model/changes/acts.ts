@@ -8,13 +8,12 @@ import {
   closingOf,
   type ElectionRecord,
   faultOfChange,
-  hasResult,
-  isMeetingMotion,
   isRoster,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
 import {
   affectedBy,
+  type ChangeAct,
   candidatesOf,
   isChangeable,
   registrarIndex,
@@ -22,9 +21,7 @@ import {
   voidableAmong,
   type WithdrawableCandidate,
 } from '../../../office/acts/index.ts'
-import type { AnyRequested } from '../../../office/network/index.ts'
 import type { ElectionSnapshot } from '../tasks/task.ts'
-import { beginsCorrection } from './reason.ts'
 
 const MINUTE_MS = 60_000
 
@@ -41,22 +38,6 @@ export const ACTS = {
   cancel: 'cancel',
   void: 'cancel',
 } as const
-export type ChangeAct = keyof typeof ACTS
-
-/** Returns the act that a registrar's request amounts to; undefined if another page asks for it. */
-export function actOf({ record, request, whole }: AnyRequested): ChangeAct | undefined {
-  const { change } = request
-  const isOnHold = awaitsCount(record)
-  if (change.kind === 'cancel' && hasResult(record)) return 'void'
-
-  // A reason must not make the cancellation of several papers look like the correction of one.
-  const isOfMeeting = isRoster(record) || isMeetingMotion(record)
-  if (beginsCorrection(request) && (whole?.elections ?? 1) === 1 && !isOfMeeting) return 'correct'
-  if (change.kind === 'close') return isOnHold ? 'count' : 'close'
-  if (change.kind === 'move' && isOnHold) return 'reopen'
-  if (change.kind === 'move') return change.to < change.from ? 'shorten' : 'move'
-  return change.kind === 'cancel' || change.kind === 'withdraw' ? change.kind : undefined
-}
 
 /** Returns the elections in which this clerk's act would be signed; none if the act is not on offer. */
 export function selectSubjects(

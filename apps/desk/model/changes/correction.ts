@@ -19,7 +19,6 @@ import {
   type PublicationPlan,
   planChange,
   planDraftWithdrawal,
-  requireInTime,
   signChange,
 } from '../../../office/acts/index.ts'
 import { fieldTime } from '../../../office/base/index.ts'
@@ -153,7 +152,6 @@ export async function signCorrection(
 
   if (ending !== undefined) {
     const outcomes = await signChange(coveredBy(plan, ending), session)
-    requireInTime(ending, outcomes)
     if (outcomes.some(({ state }) => state !== 'made')) return
   }
 

@@ -7,7 +7,7 @@ import {
   type MadeUnstrike,
   type Unstrike,
 } from '../../../../core/ledger/index.ts'
-import { type AnyPlan, type ApprovedPlan, requireInTime, signChange } from '../../../office/acts/index.ts'
+import { type AnyPlan, type ApprovedPlan, signChange } from '../../../office/acts/index.ts'
 import { isFailure, LockedError } from '../../../office/base/index.ts'
 import type { AnyRequested, SigningSession } from '../../../office/network/index.ts'
 import { credentialIn, takenBackKeys } from '../../../office/register/index.ts'
@@ -59,7 +59,7 @@ export async function signUnstrike(
   plan: ApprovedPlan<AnyPlan>,
   session: SigningSession,
 ): Promise<void> {
-  requireInTime(plan, await signChange(plan, session))
+  await signChange(plan, session)
   await paperFileOf(folder).change((before) => unsigned(unticked(before, voters.map(tickOf)), voters))
 }
 

@@ -17,7 +17,7 @@ import {
 import { isChangeable } from '../../../office/acts/index.ts'
 import { requestsOf, type SignatureRequest } from '../../../office/network/index.ts'
 import { CONTEST_MS } from '../../limits.ts'
-import { beginsCorrection } from '../changes/reason.ts'
+import { beginsCorrection } from '../../../office/acts/index.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { dueTasks, tasksOf } from './index.ts'
 import { SAFEKEEPING } from './safekeeping.ts'

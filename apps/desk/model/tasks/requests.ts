@@ -6,9 +6,8 @@ import {
   type MadeChange,
   madeChanges,
 } from '../../../../core/ledger/index.ts'
-import { findHeldUpPapers } from '../../../office/acts/index.ts'
+import { beginsCorrection, findHeldUpPapers } from '../../../office/acts/index.ts'
 import { requestId, type SignatureRequest } from '../../../office/network/index.ts'
-import { beginsCorrection } from '../changes/reason.ts'
 import { recordsOf } from '../members.ts'
 import {
   done,

@@ -14,7 +14,7 @@ import {
   withdrawalsOf,
 } from '../../../../core/ledger/index.ts'
 import { isChangeable } from '../../../office/acts/index.ts'
-import { type Html, userText } from '../../../office/base/index.ts'
+import { type Html, say, textOf, userText } from '../../../office/base/index.ts'
 import { lineHtml } from '../../../office/documents/index.ts'
 import {
   copyOf,
@@ -165,7 +165,7 @@ export function correctButton(
   paper?: ElectionRecord,
 ): PageContent {
   const { snapshot, kind } = election
-  const label = texts.plans.acts.correct
+  const label = textOf(say.request.acts.correct, texts.tag)
   if (isRedrafted(election))
     return paper === undefined && editForm(election.uuid, button(label, undefined, 'plain'))
   const record = paper ?? ownRecord(election)

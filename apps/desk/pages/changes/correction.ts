@@ -1,8 +1,13 @@
 /** The page on which a clerk reviews an edit, and signs all steps of the correction that this desk can take. */
 
 import { type ElectionRecord, hasEndedWithoutResult, openingOf } from '../../../../core/ledger/index.ts'
-import { byElectorate, earlierPaperVoters, type PublicationPlan } from '../../../office/acts/index.ts'
-import { userText } from '../../../office/base/index.ts'
+import {
+  byElectorate,
+  correctionReason,
+  earlierPaperVoters,
+  type PublicationPlan,
+} from '../../../office/acts/index.ts'
+import { say, textOf, userText } from '../../../office/base/index.ts'
 import { signaturesUnder } from '../../../office/network/index.ts'
 import { allot } from '../../../office/register/index.ts'
 import { correctedBy } from '../../model/changes/copies.ts'
@@ -12,7 +17,6 @@ import {
   signCorrection,
   withReachableOpening,
 } from '../../model/changes/correction.ts'
-import { correctionReason } from '../../model/changes/reason.ts'
 import { draftProblems } from '../../model/draft.ts'
 import { fetchDraftContext } from '../../model/draft-context.ts'
 import { isSent } from '../../model/draft-editing.ts'
@@ -61,7 +65,7 @@ async function reviewCorrection(
   const corrects = await correctedBy(folder)
   if (corrects === undefined || edit.members.length > 0 || edit.poll) return leadOnward(request, edit)
 
-  const title = texts.plans.acts.correct
+  const title = textOf(say.request.acts.correct, texts.tag)
   const refusal = (content: PageContent): PageResponse => ({ title, body: [content, editLinks(texts, uuid)] })
   const corrected = await resolveElection(network!, new ElectionFolder(request.folder, corrects))
   const originals = recordsOf(corrected)
@@ -130,7 +134,7 @@ async function leadOnward(request: DeskPageRequest, edit: DeskElection): Promise
   const hasCodes = !hasEndedWithoutResult(slowest?.record) && (hasFile || isToDo(snapshot, 'codes'))
   const goTo = linkTo(lacksFiles(snapshot) ? 'publish-files' : hasCodes ? 'codes' : 'election', uuid)
   if (work.at(linkTo(PATH, edit.uuid))?.state !== 'failed') return { goTo }
-  return messageScreen(texts.plans.acts.correct, linkButton(goTo, texts.continue))
+  return messageScreen(textOf(say.request.acts.correct, texts.tag), linkButton(goTo, texts.continue))
 }
 
 /** Compares each paper with its original. A difference that all papers share has one row. */

@@ -8,12 +8,13 @@ import {
   type ElectionRecord,
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
+import { zoneOfElection } from '../../../office/acts/index.ts'
 import { briefTime, html, userText } from '../../../office/base/index.ts'
 import { compareWithOriginal, type DraftDifference, TIME_PATH } from '../../../office/importing/index.ts'
 import { type DraftLocale, describeRule, loadDraftLocale } from '../draft/preview.ts'
 import { facts, heading, type LabelledValue, type PageContent } from '../frame/components.ts'
 import { type LocalTexts, previewFormatOf } from '../frame/format.ts'
-import { loadChangeLocale, zoneOf } from './parts.ts'
+import { loadChangeLocale } from './parts.ts'
 
 export interface DifferenceRow {
   readonly label: string
@@ -51,7 +52,7 @@ export async function differenceRows(
       const [before = '', after = ''] = [difference.before, difference.after].map((one) =>
         valueText(texts, path, one),
       )
-      const time = (value: unknown): string => (value ? briefTime(Number(value), zoneOf(copy)) : '')
+      const time = (value: unknown): string => (value ? briefTime(Number(value), zoneOfElection(copy)) : '')
       const brief = TIME_PATH.test(path.join('.'))
         ? ([time(difference.before), time(difference.after)] as const)
         : undefined

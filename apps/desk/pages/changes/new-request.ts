@@ -4,28 +4,31 @@ import { withdrawnName } from '../../../../client/changes/index.ts'
 import { closingOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
 import {
   type AnyPlan,
+  announcing,
+  announcingNothing,
+  type ChangeAct,
   type ChangeIntent,
   planChange,
   planDraftWithdrawal,
   reasonError,
   type WithdrawableCandidate,
+  zoneOfElection,
 } from '../../../office/acts/index.ts'
-import { fieldTime, isFailure, userText } from '../../../office/base/index.ts'
+import { fieldTime, isFailure, say, textOf, userText } from '../../../office/base/index.ts'
 import { readTime } from '../../../office/importing/index.ts'
 import {
   ACTS,
-  type ChangeAct,
   chooseEnding,
   closingRange,
   remainingCandidates,
   selectSubjects,
 } from '../../model/changes/acts.ts'
-import { announcing, announcingNothing } from '../../model/changes/reason.ts'
 import { readGroupAt } from '../../model/ending.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { actPage } from '../elections/election-page.ts'
 import { pickFields, type SubmittedForm } from '../forms.ts'
 import { details, link, list, type PageContent, paragraph } from '../frame/components.ts'
+import { drawMessage, errorText } from '../frame/errors.ts'
 import { button, choices, electionForm, field, hidden, hiddenFields } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { submitRow } from '../frame/patterns.ts'
@@ -39,7 +42,6 @@ import {
   type PageResponse,
 } from '../page.ts'
 import { lettersOfCopyHtml } from './copy.ts'
-import { zoneOf } from './parts.ts'
 import { changeSigningPage } from './signing.ts'
 
 export const newRequestPage: DeskPage = actPage('change', answerChange, ['changes'])
@@ -70,7 +72,7 @@ async function answerChange(
   const records = Object.hasOwn(ACTS, act) ? selectSubjects(act, group, snapshot) : []
   if (records.length === 0) return { title: t.title, back, body: paragraph(t.refused) }
 
-  const frame = { title: t.acts[act], back }
+  const frame = { title: textOf(say.request.acts[act], texts.tag), back }
   const links = records.map(({ draft }) => link(linkTo('change', draft.uuid, { act }), userText(draft.name)))
   const papers = group.selected.length > 1 && list(links, 'tasks')
   if (papers && (act === 'correct' || act === 'void')) return { ...frame, body: papers }
@@ -81,7 +83,7 @@ async function answerChange(
     errors,
     body: electionForm('change', uuid, [
       hidden('act', act),
-      paragraph(t.effects[act === 'shorten' ? 'move' : act]),
+      drawMessage(texts, say.request.effects[act === 'shorten' ? 'move' : act]),
       act === 'correct' && lettersOfCopyHtml(texts, snapshot, records[0]!),
       drawFields(asking, errors, form),
       election.papers && ACTS[act] === 'cancel' && details(texts.correction.onePaper, papers),
@@ -105,7 +107,7 @@ async function answerChange(
       ? planDraftWithdrawal(records, reason, { publicKey: snapshot.administrator! })
       : planChange(lacking, intent, reason, { publicKey: snapshot.registrar! })
   } catch (error) {
-    if (isFailure(error, 'change-invalid')) return drawForm({ '': `${t.refused} (${error.message})` })
+    if (isFailure(error, 'change-invalid')) return drawForm({ '': errorText(texts, error) })
     throw error
   }
 
@@ -118,7 +120,7 @@ function drawFields(asking: Asking, errors: FieldErrors, form?: SubmittedForm): 
   const { request, act, records, candidates } = asking
   const { texts } = request
   const t = texts.plans
-  const end = form ? timeFrom(form, 'end') : fieldTime(proposeEnd(asking), zoneOf(records[0]!))
+  const end = form ? timeFrom(form, 'end') : fieldTime(proposeEnd(asking), zoneOfElection(records[0]!))
   const options = candidates.map(({ id, wishes }) => {
     const { record, change } = wishes[0]!
     const { question } = record.draft.questions[change.question]!
@@ -144,7 +146,7 @@ function proposeEnd({ request: { now }, act, records }: Asking): number {
 
 function rangeText({ request: { texts, now }, act, records }: Asking): string {
   const { from, to } = closingRange(act, records, now)
-  const at = (time: number): string => formatOf(texts).timeWithZone(time, zoneOf(records[0]!))
+  const at = (time: number): string => formatOf(texts).timeWithZone(time, zoneOfElection(records[0]!))
   return texts.plans.range({ from: at(from), to: at(to) })
 }
 
@@ -157,7 +159,7 @@ function takeIntent(asking: Asking, form: SubmittedForm): ChangeIntent | { reado
   }
   if (kind !== 'move') return { kind }
 
-  const end = readTime(timeFrom(form, 'end'), request.now, zoneOf(records[0]!))
+  const end = readTime(timeFrom(form, 'end'), request.now, zoneOfElection(records[0]!))
   const { from, to } = closingRange(act, records, request.now)
   const fits =
     end.ok && end.value >= from && end.value <= to && records.some((one) => closingOf(one) !== end.value)

@@ -17,6 +17,7 @@ import {
 import {
   affectedBy,
   awaitsTotals,
+  type ChangeAct,
   reopeningProblems,
   selectedRecords,
   takesVoterChanges,
@@ -24,7 +25,7 @@ import {
 import { type Html, say, textOf, userText } from '../../../office/base/index.ts'
 import { lineHtml } from '../../../office/documents/index.ts'
 import { registrarNames, requestsOf } from '../../../office/network/index.ts'
-import { ACTS, type ChangeAct, chooseEnding, selectSubjects } from '../../model/changes/acts.ts'
+import { ACTS, chooseEnding, selectSubjects } from '../../model/changes/acts.ts'
 import { readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
@@ -81,7 +82,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
       (act) =>
         ![needless, 'correct', 'reopen'].includes(act) && selectSubjects(act, group, snapshot).length > 0,
     )
-    .map((act) => link(linkTo('change', uuid, { act }), t.acts[act]))
+    .map((act) => link(linkTo('change', uuid, { act }), textOf(say.request.acts[act], texts.tag)))
   if (isRegistrar(snapshot) && selected.some(takesVoterChanges))
     offers.unshift(linkToPage('spares', uuid, texts.spares.title))
   offers.unshift(...shortageChoices(texts, election, group).map(([address, name]) => link(address, name)))
@@ -98,7 +99,12 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
     earliest < record.draft.closesAt &&
     record.voted < leastVoters
   )
-    offers.push(withDetailBelow(t.acts.close, texts.meeting.tooFew({ count: leastVoters })))
+    offers.push(
+      withDetailBelow(
+        textOf(say.request.acts.close, texts.tag),
+        texts.meeting.tooFew({ count: leastVoters }),
+      ),
+    )
 
   const offices = await request.network!.knownOffices()
   const history = records

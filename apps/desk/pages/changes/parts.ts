@@ -1,28 +1,23 @@
 /** Prepares the texts about an election's changes. */
 
 import { type ChangeLocale, courseLines } from '../../../../client/changes/index.ts'
-import { companionOf, type ElectionRecord, type WithCompanion } from '../../../../core/ledger/index.ts'
+import type { ElectionRecord, WithCompanion } from '../../../../core/ledger/index.ts'
 import { loadTexts } from '../../../locales/compiled/changes.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { canShowTimesIn, type Html, machineTimeZone } from '../../../office/base/index.ts'
+import { zoneOfElection } from '../../../office/acts/index.ts'
+import type { Html } from '../../../office/base/index.ts'
 import { isolated } from '../../../office/documents/index.ts'
 import { stack } from '../frame/components.ts'
 import { previewFormatOf } from '../frame/format.ts'
 import { isolatedParagraphs } from '../frame/patterns.ts'
 import type { DeskPageRequest } from '../page.ts'
 
-/** Returns the zone in which the desk shows and reads an election's changed times. */
-export function zoneOf(election: WithCompanion): string {
-  const { timeZone } = companionOf(election)
-  return timeZone !== undefined && canShowTimesIn(timeZone) ? timeZone : machineTimeZone()
-}
-
 export async function loadChangeLocale(texts: Texts, election: WithCompanion): Promise<ChangeLocale> {
   return {
     changes: await loadTexts(texts.tag),
     format: previewFormatOf(texts),
     name: isolated,
-    timeZone: zoneOf(election),
+    timeZone: zoneOfElection(election),
   }
 }
 

@@ -159,11 +159,5 @@ async function answerRequest(
     throw error
   }
 
-  const signing = { plan, path: 'request', fields: { request: id, does } }
-  return changeSigningPage(
-    request,
-    election,
-    { ...signing, note: does === 'sign' && paragraph(t.ownCheck) },
-    form,
-  )
+  return changeSigningPage(request, election, { plan, path: 'request', fields: { request: id, does } }, form)
 }

@@ -3,6 +3,7 @@
 import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
 import { present } from '../../../../core/base/index.ts'
 import { type ElectionRecord, isRoster } from '../../../../core/ledger/index.ts'
+import { zoneOfElection } from '../../../office/acts/index.ts'
 import { fieldTime } from '../../../office/base/index.ts'
 import { contentFields, copyWithFiles } from '../../../office/importing/index.ts'
 import { isPaperGroup, type PaperGroup } from '../../../office/network/index.ts'
@@ -13,7 +14,6 @@ import { type DraftContent, draftContent, NO_HEAD } from '../../store/draft.ts'
 import { carryFiles, FILES } from '../../store/draft-files.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import { copyLetters, findPaperPlace } from '../../store/letters.ts'
-import { zoneOf } from '../changes/parts.ts'
 import type { DeskPageRequest } from '../page.ts'
 
 export interface CopySource {
@@ -87,7 +87,7 @@ function findPublishedSource(network: NetworkCache, group: ElectionGroup): CopyS
 export function recordToDraft(record: ElectionRecord): DraftContent | undefined {
   if (isRoster(record)) return undefined
   const fields = contentFields(record)
-  const timeZone = zoneOf(record)
+  const timeZone = zoneOfElection(record)
   const times = TIMES.filter((key) => key in fields).map((key) => [
     key,
     fieldTime(Date.parse(`${fields[key]}`), timeZone),

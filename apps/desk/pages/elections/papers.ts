@@ -1,11 +1,12 @@
 /** Draws the ballot papers of a vote that differ from the others, and the one way to correct any paper. */
+
 import {
   type ElectionRecord,
   hasCountBegun,
   hasEndedWithoutResult,
   isCorrectedElectionCopy,
 } from '../../../../core/ledger/index.ts'
-import { userText } from '../../../office/base/index.ts'
+import { say, textOf, userText } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import type { PendingCorrection } from '../../model/tasks/correction.ts'
@@ -66,7 +67,11 @@ export function correctionsHtml(
     .map((record) => correctButton(request, election, record))
     .filter(Boolean)
   if (buttons.length === 0) return correctButton(request, election)
-  return details(request.texts.plans.acts.correct, list(buttons, 'rows', { id: 'papers' }), true)
+  return details(
+    textOf(say.request.acts.correct, request.texts.tag),
+    list(buttons, 'rows', { id: 'papers' }),
+    true,
+  )
 }
 
 function findCorrection(

@@ -1,4 +1,5 @@
 /** Says how a published vote stands: its state, its turnout, and what keeps it from being counted. */
+
 import { hasTurnout, shortageText, stateText, waitLines } from '../../../../client/changes/index.ts'
 import { joinSentences, votesText } from '../../../../client/format/index.ts'
 import {
@@ -22,7 +23,7 @@ import {
   takesBallots,
 } from '../../../../core/ledger/index.ts'
 import { findHeldUpPapers, hasTooFewBallots } from '../../../office/acts/index.ts'
-import { type Html, html, userText } from '../../../office/base/index.ts'
+import { type Html, html, say, textOf, userText } from '../../../office/base/index.ts'
 import { isolated, lineHtml } from '../../../office/documents/index.ts'
 import { selectSubjects } from '../../model/changes/acts.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -173,11 +174,11 @@ export function shortageChoices(
 
   const isMoveAsked = tasks.some(({ request }) => request?.waiting?.request.change.kind === 'move')
   if (!isMoveAsked && selectSubjects('reopen', group, snapshot).length > 0)
-    choices.push([linkTo('change', uuid, { act: 'reopen' }), texts.plans.acts.reopen])
+    choices.push([linkTo('change', uuid, { act: 'reopen' }), textOf(say.request.acts.reopen, texts.tag)])
   if (held && !tasks.some(({ id }) => id === 'count-others'))
     choices.push([
       linkTo('count-others', uuid),
-      texts.shortage.countOthers({ names: namesOf(texts, held.short) }),
+      textOf(say.release.countOthers({ names: () => namesOf(texts, held.short) }), texts.tag),
     ])
   return choices.map(([address, name]) => [address, html`<span>${lineHtml(name)}</span>`])
 }

@@ -3,15 +3,15 @@
 import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
 import { lacksRequiredPaperTotals, registrarSeatOf, statusOf } from '../../../../core/ledger/index.ts'
 import {
-  type AnyPlan,
   contestsOf,
   type DeclaredContest,
+  listContests,
   narrowGroup,
   planDeclaration,
   planSignature,
   reasonError,
 } from '../../../office/acts/index.ts'
-import { isFailure, type Problem, userText } from '../../../office/base/index.ts'
+import { isFailure, type Problem } from '../../../office/base/index.ts'
 import { idOf, requestsOf } from '../../../office/network/index.ts'
 import { declaredAt, folderIdsOf, readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection, whyNoRecord } from '../../model/load-election.ts'
@@ -20,14 +20,14 @@ import { recordsIn } from '../../model/members.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
 import { actPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { details, facts, lead, link, type PageContent, paragraph } from '../frame/components.ts'
+import { lead, link, paragraph } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
 import { electionForm, field, foldedFields, hidden } from '../frame/fields.ts'
 import { goToPage, messageScreen, submitRow } from '../frame/patterns.ts'
-import { refuseStalePlan, signingPage } from '../frame/signing.ts'
+import { refuseStalePlan, signAct } from '../frame/signing.ts'
+import { showPart } from '../frame/view.ts'
 import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
 import { loadRecountProblem } from '../results/archive-file.ts'
-import { decisionHtml } from '../results/tables.ts'
 import { drawAcceptance } from './difference.ts'
 import {
   drawLotForm,
@@ -38,18 +38,9 @@ import {
   unansweredTies,
   withLotEntries,
 } from './lot.ts'
-import { contestsHtml } from './overview.ts'
 import { pendingRequestsFor, signedHtml, signingAt } from './parts.ts'
 
 export const declarePage: DeskPage = actPage('declare', answerDeclaration)
-
-/** A plan with the results that it declares, and the fields from which the page plans it again. */
-interface Declaring {
-  readonly group: ElectionGroup
-  readonly plan: AnyPlan & { readonly contests?: readonly DeclaredContest[] }
-  readonly fields: Readonly<Record<string, string>>
-  readonly more: PageContent
-}
 
 function titleOf({ texts }: DeskPageRequest, { kind }: DeskElection): string {
   return texts.elections.tasks[kind === 'meeting' ? 'declare-all' : 'declare']
@@ -95,7 +86,7 @@ async function answerDeclaration(
       { publicKey },
       { castMail: await loadCastMail(request, election), now },
     )
-    return await showSigning(request, election, { group, plan, fields: {}, more: otherWay }, form)
+    return await signAct(request, { ...signingAt('declare', election, plan), more: otherWay }, form)
   } catch (error) {
     if (isFailure(error, 'lot-unfit')) return { title, body: [errorHtml(texts, error), otherWay] }
     throw error
@@ -127,7 +118,7 @@ async function askAcceptance(
   if (fault === undefined) return askLots(request, election, group, { ...drawn, acceptance }, form)
 
   const errors = isAnswer ? { acceptance: texts.plans[fault] } : refuseStalePlan(request, form)
-  const overview = await contestsHtml(request, group, contests)
+  const overview = await showPart(texts, listContests(group, contests))
   return drawAcceptance(request, { uuid: election.uuid, overview, canWait, errors }, uncertain, acceptance)
 }
 
@@ -197,7 +188,7 @@ async function askLots(
   const plan = planWith(drawn)
   const ties = unansweredTies(plan.contests, drawn)
   if (ties.length > 0) {
-    const overview = await contestsHtml(request, group, plan.contests)
+    const overview = await showPart(texts, listContests(group, plan.contests))
     return drawLotForm(
       request,
       { uuid, overview, ties, drawn, canWait: plan.contests.length > 1, errors },
@@ -215,39 +206,9 @@ async function askLots(
   const hasAnswers = drawn.left.length + drawn.later.length + Object.keys(drawn.lots).length > 0
   const again = hasAnswers && paragraph(link(linkTo('declare', uuid, { own: 'yes' }), t.lot.again))
 
-  const page = await showSigning(
-    request,
-    election,
-    { group, plan, fields, more: [!acceptsDifference && foldedFields(t.addRemark, remark), again] },
-    form,
-  )
+  const more = [!acceptsDifference && foldedFields(t.addRemark, remark), again]
+  const page = await signAct(request, { ...signingAt('declare', election, plan, fields), more }, form)
   return 'body' in page ? { ...page, errors: { ...page.errors, ...wrong } } : page
-}
-
-async function showSigning(
-  request: DeskPageRequest,
-  election: DeskElection,
-  { group, plan, fields, more }: Declaring,
-  form?: SubmittedForm,
-): Promise<PageResponse> {
-  const { texts } = request
-  const t = texts.ending
-  const { contests = [] } = plan
-  const { reason } = plan.requests[0]!.request
-  const tables = contests.map(async ({ records, decision }) => [
-    contests.length > 1 && lead(userText(records[0]!.draft.name)),
-    await decisionHtml(texts, decision),
-  ])
-
-  const title = titleOf(request, election)
-  const summary = [
-    await contestsHtml(request, group, contests),
-    reason !== '' && facts([[t.remark, userText(reason)]]),
-    paragraph(t.declare),
-  ]
-  const below = [details(t.figures, await Promise.all(tables)), more]
-  const page = { ...signingAt('declare', election, plan, fields), title, summary, more: below, button: title }
-  return signingPage(request, page, form)
 }
 
 /**

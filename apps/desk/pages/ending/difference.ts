@@ -1,11 +1,11 @@
 /** The form in which a registrar accepts uncertain ballots that could change a verdict. */
 
-import { type DeclaredContest, isVoidable, lackingBallots } from '../../../office/acts/index.ts'
+import { type DeclaredContest, isVoidable, lackingBallots, listFigures } from '../../../office/acts/index.ts'
 import { html, userText } from '../../../office/base/index.ts'
-import { actions, details, heading, lead, link, list, paragraph } from '../frame/components.ts'
+import { actions, heading, link, list, paragraph } from '../frame/components.ts'
 import { button, electionForm, field, hidden } from '../frame/fields.ts'
+import { showPart } from '../frame/view.ts'
 import { type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
-import { decisionHtml } from '../results/tables.ts'
 import type { LotForm } from './lot.ts'
 
 /** Shows the uncertain ballots of these contests, and the ways to an end. `typed` is the clerk's reason. */
@@ -18,10 +18,6 @@ export async function drawAcceptance(
   const t = texts.ending.difference
   const nameOf = ({ records }: DeclaredContest) => userText(records[0]!.draft.name)
   const isSingle = contests.length === 1 && !canWait
-  const figures = contests.map(async (contest) => [
-    !isSingle && lead(nameOf(contest)),
-    await decisionHtml(texts, contest.decision),
-  ])
 
   const links = contests
     .filter(isVoidable)
@@ -41,7 +37,7 @@ export async function drawAcceptance(
   ])
   const body = [
     overview,
-    details(texts.ending.figures, await Promise.all(figures)),
+    await showPart(texts, listFigures(contests, !isSingle)),
     counting.length > 0 && [paragraph(t.missing), list(counting)],
     paragraph(t.story),
     form,

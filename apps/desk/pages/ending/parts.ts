@@ -1,20 +1,15 @@
 /** The parts that the pages of the release, the declaration and a succession share. */
 
+import { REQUEST_ACT } from '../../../office/acts/index.ts'
 import { groupBy } from '../../../../core/base/index.ts'
 import { type ElectionRecord, registrarSeatOf, type WholeAct } from '../../../../core/ledger/index.ts'
-import { type AnyPlan, requireInTime, signChange } from '../../../office/acts/index.ts'
-import {
-  type AnyStatus,
-  awaitedBy,
-  idOf,
-  signaturesUnder,
-  waitingActs,
-} from '../../../office/network/index.ts'
+import type { AnyPlan } from '../../../office/acts/index.ts'
+import { type AnyStatus, awaitedBy, idOf, waitingActs } from '../../../office/network/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { requestHtml } from '../changes/request.ts'
 import { heading, type PageContent, paragraph } from '../frame/components.ts'
-import type { SigningView } from '../frame/signing.ts'
+import type { ActSigning } from '../frame/signing.ts'
 import type { DeskPageRequest } from '../page.ts'
 
 /** The waiting requests for one kind of act, each with all its parts. */
@@ -55,18 +50,12 @@ export async function signedHtml(
   ]
 }
 
-/** Returns the fields that each of these signing pages has. The page at `path` also shows the outcome. */
+/** Returns what each of these signing pages has. The page at `path` also shows the outcome. */
 export function signingAt(
   path: string,
-  { uuid, snapshot }: DeskElection,
+  { uuid }: DeskElection,
   plan: AnyPlan,
   fields: Readonly<Record<string, string>> = {},
-): Pick<SigningView<AnyPlan>, 'plan' | 'path' | 'fields' | 'signatures' | 'sign'> {
-  return {
-    plan,
-    path,
-    fields: { ...fields, election: uuid },
-    signatures: signaturesUnder(plan.requests, snapshot.now),
-    sign: async (approved, session) => requireInTime(plan, await signChange(approved, session)),
-  }
+): ActSigning<AnyPlan> {
+  return { act: REQUEST_ACT, plan, path, fields: { ...fields, election: uuid } }
 }

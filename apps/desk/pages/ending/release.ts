@@ -1,25 +1,24 @@
 /** The pages on which registrars compare ballots and voters, and release the count: of all ballot papers, or some. */
 
-import { shortageText, waitLines } from '../../../../client/changes/index.ts'
-import { joinSentences } from '../../../../client/format/index.ts'
-import { currentRecords, type ElectionGroup, findShortMembers } from '../../../../client/index.ts'
+import { waitLines } from '../../../../client/changes/index.ts'
+import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
 import { groupBy } from '../../../../core/base/index.ts'
 import {
   awaitsCount,
   type ElectionRecord,
   hasCountBegun,
   hasEndedWithoutResult,
-  latestCountStartOf,
   registrarSeatOf,
 } from '../../../../core/ledger/index.ts'
 import {
   type AnyPlan,
+  announcingNothing,
   awaitsTotals,
   findHeldUpPapers,
   findPriorCancellation,
   hashOfPlan,
+  listChecks,
   loadReleaseFacts,
-  narrowGroup,
   planCountOfOthers,
   planRelease,
   planSignature,
@@ -27,11 +26,10 @@ import {
   type ReleasePlan,
   reasonError,
   takesUnstrikes,
+  wordShortages,
 } from '../../../office/acts/index.ts'
 import { html, mergeProblems, userText } from '../../../office/base/index.ts'
-import { lineHtml } from '../../../office/documents/index.ts'
-import { idOf, requestsOf, signaturesUnder } from '../../../office/network/index.ts'
-import { announcingNothing } from '../../model/changes/reason.ts'
+import { idOf, requestsOf } from '../../../office/network/index.ts'
 import { readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection, whyNoRecord } from '../../model/load-election.ts'
 import { recordsIn } from '../../model/members.ts'
@@ -46,11 +44,9 @@ import { isRegistrar } from '../../model/tasks/task.ts'
 import type { KnownVoter } from '../../store/paper.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { actPage } from '../elections/election-page.ts'
-import { namesOf } from '../elections/standing.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
   details,
-  facts,
   heading,
   linkButton,
   list,
@@ -69,11 +65,11 @@ import {
   paragraphs,
   submitRow,
 } from '../frame/patterns.ts'
-import { addConsequences, refuseStalePlan, signingPage } from '../frame/signing.ts'
+import { addConsequences, refuseStalePlan, signAct } from '../frame/signing.ts'
+import { showPart } from '../frame/view.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { drawLapsed } from '../polling/retract.ts'
 import { drawCheckedName } from '../polling/search.ts'
-import { checksHtml } from './overview.ts'
 import { pendingRequestsFor, signedHtml, signingAt } from './parts.ts'
 
 export const releasePage: DeskPage = actPage('release', answerRelease)
@@ -148,33 +144,13 @@ async function answerForOthers(
   const title = texts.elections.tasks['count-others']
   const releaseFacts = await loadFacts(request, group)
   if ('obstacle' in releaseFacts) return { title, body: releaseFacts.obstacle }
-  const words = { ...(await loadChangeLocale(texts, slowest.record)), name: String }
-  const shortages = findShortMembers(narrowGroup(group, papers.short))
-  const figures = joinSentences(shortages.map((short) => shortageText(short.member.name, short, words)))
+  const figures = wordShortages(group, papers, await loadChangeLocale(texts, slowest.record))
   const newReason = reasonError(figures) ? texts.elections.obstacles['too-few'] : announcingNothing(figures)
   const reason =
     requestsOf(papers.short, now).find((one) => leavesOutPapers(one, group))?.asked?.reason ?? newReason
   const plan = planCountOfOthers(group, reason, { publicKey }, { ...releaseFacts, now })
   if (plan.revocation) return showRevocation(request, election, 'count-others', plan, plan.revocation, form)
-
-  const summary = [
-    reason !== figures && paragraph(userText(figures)),
-    paragraph(lineHtml(texts.shortage.cancels({ names: namesOf(texts, papers.short) }))),
-    await checksHtml(request, papers.others, papers.others),
-    paragraph(texts.shortage.again),
-    facts([[texts.correction.reason, userText(reason)]]),
-  ]
-  const button = lineHtml(texts.shortage.countOthers({ names: namesOf(texts, papers.short) }))
-  // The cancellation is final by itself, and can have more signatures than the release.
-  const signatures = signaturesUnder(
-    plan.requests.filter(({ request }) => request.change.kind === 'cancel'),
-    now,
-  )
-  return signingPage(
-    request,
-    { ...signingAt('count-others', election, plan), signatures, next, title, summary, button },
-    form,
-  )
+  return signAct(request, { ...signingAt('count-others', election, plan), next }, form)
 }
 
 /** What the registrar signs just before a release, with the same click. */
@@ -252,7 +228,6 @@ async function showSigning(
   const t = texts.ending
   const title = texts.elections.tasks.release
   const records = recordsIn(plan.requests)
-  const figures = await checksHtml(request, all, records)
   const hasPaper = election.snapshot.files.allowsPaper !== false
   const despite = hashOfPlan(plan)
   const doubtful = records.filter(({ draft }) =>
@@ -263,7 +238,7 @@ async function showSigning(
     // Ballot papers share their pages for strikes and totals. Each electorate of a poll has its own.
     const homes = await Promise.all(records.map((one) => fetchVotersHome(request, one)))
     const body = [
-      figures,
+      await showPart(texts, listChecks(records, all)),
       mergeProblems(plan.problems).map(({ code, message }) => drawMessage(texts, message, code)),
       uncarried.length > 0 && list(uncarried.map((voter) => drawCheckedName(texts, voter, false))),
       heading(t.canMend),
@@ -281,23 +256,12 @@ async function showSigning(
     return { title, body, errors: refuseStalePlan(request, form) }
   }
 
-  const common = signingAt('release', election, plan, { despite })
-  const hasDeadline = records.some(latestCountStartOf)
-  const page = {
-    ...common,
-    // A signature lapses one day, but the registrars can then sign again.
-    ...(!hasDeadline && { signatures: { ...common.signatures!, deadline: undefined } }),
-    title,
-    summary: [
-      figures,
-      hasPaper && doubtful.length === 0 && paragraph(t.compare),
-      hasDeadline && paragraph(t.release),
-    ],
-    more: hasPaper && details(t.mend, mendsHtml(request, election.uuid, [election.slowest!.record])),
-    button: title,
-    statesDeadline: true,
-  }
-  return signingPage(request, page, form)
+  const more = hasPaper && details(t.mend, mendsHtml(request, election.uuid, [election.slowest!.record]))
+  return signAct(
+    request,
+    { ...signingAt('release', election, plan, { despite }), more, statesDeadline: true },
+    form,
+  )
 }
 
 /** Links to the pages that correct an election's strikes and totals. */
@@ -343,7 +307,7 @@ async function showRevocation(
   election: DeskElection,
   path: string,
   plan: AnyPlan,
-  { record, reason, isSigned }: NonNullable<ReleasePlan['revocation']>,
+  { record, isSigned }: NonNullable<ReleasePlan['revocation']>,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { texts } = request
@@ -353,15 +317,7 @@ async function showRevocation(
       title,
       body: await signedHtml(request, election, pendingRequestsFor('remove', [record], election)),
     }
-  const summary = facts([
-    [texts.plans.appliesTo, userText(record.draft.name)],
-    [texts.plans.reason, userText(reason)],
-  ])
-  return signingPage(
-    request,
-    { ...signingAt(path, election, plan), title, summary, button: texts.plans.sign },
-    form,
-  )
+  return signAct(request, signingAt(path, election, plan), form)
 }
 
 /** Says why there is nothing to sign. */

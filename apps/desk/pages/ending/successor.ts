@@ -14,10 +14,10 @@ import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { actPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { facts, lead, link, paragraph } from '../frame/components.ts'
+import { link, paragraph } from '../frame/components.ts'
 import { choices, electionForm } from '../frame/fields.ts'
 import { buttonLine, messageScreen, submitRow } from '../frame/patterns.ts'
-import { signingPage } from '../frame/signing.ts'
+import { signAct } from '../frame/signing.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { pendingRequestsFor, signedHtml, signingAt } from './parts.ts'
 
@@ -85,20 +85,9 @@ async function answerSuccession(
   }
 
   const plan = planSuccession(all, offer.act, decisions, { publicKey }, { now })
-  const summary = [
-    lead(changeText(offer.act, slowest.record.draft, words)),
-    facts([
-      [t.leaving, userText(offer.from)],
-      [t.joining, userText(offer.to)],
-    ]),
-    standsIn && paragraph(t.standIn),
-    paragraph(offer.act.office === 'trustee' ? t.ofTrustee : t.story),
-  ]
-  const page = {
-    ...signingAt('successor', election, plan, { seat: offer.key }),
-    title,
-    summary,
-    more: otherWay,
-  }
-  return signingPage(request, { ...page, ...(standsIn && { signatures: undefined }), button: t.sign }, form)
+  return signAct(
+    request,
+    { ...signingAt('successor', election, plan, { seat: offer.key }), more: otherWay },
+    form,
+  )
 }

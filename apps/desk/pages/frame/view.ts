@@ -1,21 +1,35 @@
 /** The renderer of the office's views for the desk. */
 
+import type { VerdictLocale } from '../../../../client/verdict/index.ts'
 import { loadTexts as loadChanges } from '../../../locales/compiled/changes.ts'
 import { loadTexts as loadCustody } from '../../../locales/compiled/custody.ts'
 import { ALL_TEXTS } from '../../../locales/compiled/office.ts'
+import { loadTexts as loadResultTexts } from '../../../locales/compiled/results.ts'
+import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
 import { type Part, type ViewLocale, type WordedPart, wordParts } from '../../../office/acts/index.ts'
 import { type Html, type HtmlPart, html } from '../../../office/base/index.ts'
 import { drawingHtml, isolated, lineHtml } from '../../../office/documents/index.ts'
 import { custodyLocale } from '../../../pages/index.ts'
-import { loadDeskVerdictLocale } from '../results/tables.ts'
 import { details, facts, heading, list, type PageContent, paragraph, stack, strong } from './components.ts'
 import { formatOf, type LocalTexts, previewFormatOf } from './format.ts'
+
+/** Loads the words of verdicts in the desk's language. */
+export async function loadDeskVerdictLocale(
+  texts: LocalTexts,
+  name: (name: string) => string,
+): Promise<VerdictLocale> {
+  const words = await loadVerdictTexts(texts.tag)
+  // "Leading" suggests that the count goes on. Reports keep the word, because their bytes are released.
+  const overview = { ...words.verdict.overview, leading: words.verdict.overview.provisional }
+  return { ...words, verdict: { ...words.verdict, overview }, format: formatOf(texts), name }
+}
 
 export async function loadViewLocale(texts: LocalTexts): Promise<ViewLocale> {
   const { tag, timeZone } = texts
   return {
     ...(await loadDeskVerdictLocale(texts, isolated)),
     office: ALL_TEXTS[tag],
+    chart: (await loadResultTexts(tag)).chart,
     changes: await loadChanges(tag),
     custody: custodyLocale(tag, await loadCustody(tag)),
     format: previewFormatOf(texts),

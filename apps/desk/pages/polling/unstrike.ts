@@ -1,7 +1,8 @@
 /** The page on which registrars take back a strike that is made. Each finds the voter in its own register. */
 
-import { type AnyPlan, changePlan, planUnstrike, takesUnstrikes } from '../../../office/acts/index.ts'
-import { listed, Refusal } from '../../../office/base/index.ts'
+import { REQUEST_ACT } from '../../../office/acts/index.ts'
+import { type AnyPlan, planUnstrike, takesUnstrikes, unstrikePlan } from '../../../office/acts/index.ts'
+import { Refusal } from '../../../office/base/index.ts'
 import { type AnyStatus, idOf } from '../../../office/network/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
@@ -17,16 +18,21 @@ import type { KnownVoter } from '../../store/paper.ts'
 import { actPage } from '../elections/election-page.ts'
 import { pendingRequestsFor, signingAt } from '../ending/parts.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { facts, list, type PageContent, paragraph } from '../frame/components.ts'
+import { type PageContent, paragraph } from '../frame/components.ts'
 import { errorText } from '../frame/errors.ts'
 import { electionForm } from '../frame/fields.ts'
 import { messageScreen } from '../frame/patterns.ts'
-import { type SigningView, signingPage } from '../frame/signing.ts'
+import { signAct } from '../frame/signing.ts'
 import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
 import { noRegisterHtml } from '../safekeeping/restore.ts'
-import { checkSearch, drawCheckedName, drawMatches, drawSearchForm, drawVoterChoice } from './search.ts'
+import { checkSearch, drawMatches, drawSearchForm, drawVoterChoice } from './search.ts'
 
 const PATH = 'unstrike'
+
+interface Unstriking extends Pick<AnyPlan, 'requests'>, Partial<Pick<AnyPlan, 'problems'>> {
+  readonly voters: readonly KnownVoter[]
+  readonly fields: Readonly<Record<string, string>>
+}
 
 export const unstrikePage: DeskPage = actPage(PATH, showUnstrike, ['election'])
 
@@ -66,7 +72,7 @@ async function showUnstrike(
   const fields = { voter: tickOf(voter) }
   const waiting = await findRequests(election, [voter])
   if (waiting.length > 0)
-    return showSigning(request, election, { plan: changePlan(waiting), voters: [voter], fields }, form)
+    return showSigning(request, election, { requests: waiting, voters: [voter], fields }, form)
   try {
     // The voter has cast no paper ballot, so the strikes of corrected ballot papers go, too.
     const { copies: _, ...chosen } = paperVoterOf(voter)
@@ -78,7 +84,7 @@ async function showUnstrike(
       { publicKey: snapshot.registrar! },
       { reason: t.reason, now },
     )
-    return await showSigning(request, election, { plan, voters: [voter], fields }, form)
+    return await showSigning(request, election, { ...plan, voters: [voter], fields }, form)
   } catch (error) {
     if (error instanceof Refusal) return showSearch({ name: errorText(texts, error) })
     throw error
@@ -121,7 +127,7 @@ async function showCosigning(
   return showSigning(
     request,
     election,
-    { plan: changePlan([asked, ...others]), voters, fields: { request: id } },
+    { requests: [asked, ...others], voters, fields: { request: id } },
     form,
   )
 }
@@ -129,31 +135,18 @@ async function showCosigning(
 async function showSigning(
   request: DeskPageRequest,
   election: DeskElection,
-  { plan, voters, fields }: Pick<SigningView<AnyPlan>, 'plan' | 'fields'> & { voters: readonly KnownVoter[] },
+  { requests, problems = [], voters, fields }: Unstriking,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
-  const { texts } = request
-  const t = texts.unstrike
   const unchecked = uncheckedAmong(voters, await loadPaperPeople(election))
-
-  const page: SigningView<AnyPlan> = {
-    ...signingAt(PATH, election, plan, fields),
-    title: t.agreed,
-    summary: [
-      list(voters.map((voter) => drawCheckedName(texts, voter, unchecked.includes(voter)))),
-      paragraph(t.restores),
-      facts([
-        [texts.plans.reason, listed([...new Set(plan.requests.map((status) => status.request.reason))])],
-        election.papers !== undefined && [
-          texts.plans.appliesTo,
-          listed(plan.requests.map(({ record }) => record.draft.name)),
-        ],
-      ]),
-    ],
-    canBeUndone: true,
-    button: texts.plans.sign,
-    sign: (approved, session) => signUnstrike(election, voters, approved, session),
-    next: linkTo('election', election.uuid),
-  }
-  return signingPage(request, page, form)
+  const named = voters.map((voter) => paperVoterOf(voter, unchecked.includes(voter)))
+  return signAct(
+    request,
+    {
+      ...signingAt(PATH, election, { ...unstrikePlan(requests, named), problems }, fields),
+      act: { ...REQUEST_ACT, sign: (approved, session) => signUnstrike(election, voters, approved, session) },
+      next: linkTo('election', election.uuid),
+    },
+    form,
+  )
 }

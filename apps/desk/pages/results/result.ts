@@ -19,8 +19,8 @@ import {
   votersOnPaper,
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import { overviewPaper } from '../../../office/acts/index.ts'
 import { type Html, html, textOf, userText } from '../../../office/base/index.ts'
-import { overviewPaper } from '../../../office/documents/index.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import { presentSettings } from '../../model/desk.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
@@ -30,11 +30,11 @@ import { areTotalsDue } from '../../model/tasks/after.ts'
 import { findTask, isToDo, type TaskId, tasksOf } from '../../model/tasks/index.ts'
 import { afterwardsFile, isCurrent, loadFigures, stateOf } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
+import { loadChangeLocale } from '../changes/parts.ts'
 import { loneWarnings } from '../elections/custody.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { statusText } from '../elections/poll.ts'
 import { addressOf, awaitedHtml, taskLink } from '../elections/task-parts.ts'
-import { loadOverviewLocale } from '../ending/overview.ts'
 import {
   actions,
   details,
@@ -52,7 +52,7 @@ import { goToPage, messageScreen, submitRow } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { callsOf } from '../return-codes/calls.ts'
 import { drawDownloads, loadRecountProblem } from './archive-file.ts'
-import { noticeText, oneLine, resultHtml, resultsTableHtml, summaryHtml } from './tables.ts'
+import { loadTableLocale, noticeText, oneLine, resultHtml, resultsTableHtml, summaryHtml } from './tables.ts'
 
 export const resultPage: DeskPage = electionPage({
   path: 'result',
@@ -129,14 +129,15 @@ async function drawPapers(
   records: readonly ElectionRecord[],
   figures: readonly (ElectionFigures | undefined)[],
 ): Promise<PageContent> {
-  const words = await loadOverviewLocale(texts, records[0]!)
+  const words = await loadTableLocale(texts)
+  const changes = await loadChangeLocale(texts, records[0]!)
   const counted = figures.filter((paper) => paper !== undefined)
   const parts = counted.map(async (paper) => details(userText(paper.name), await resultHtml(texts, paper)))
   return [
     counted.some(lacksPaperTotals) &&
       panel(html`${texts.afterwards.result.paperMissing} ${taskLink(texts, 'totals', uuid)}`),
     resultsTableHtml(
-      records.map((record, i) => overviewPaper(record, words, figures[i])),
+      records.map((record, i) => overviewPaper(record, changes, figures[i])),
       words,
     ),
     parts.length > 0 && details(texts.ending.figures, await Promise.all(parts)),

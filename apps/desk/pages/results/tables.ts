@@ -1,7 +1,7 @@
 /** Draws the result of an election or a poll: as tables on a page, as a workbook, and as a public notice. */
 
 import type { CountPart } from '../../../../client/counting/index.ts'
-import { drawQuestion, paragraphs } from '../../../../client/drawing/index.ts'
+import { paragraphs } from '../../../../client/drawing/index.ts'
 import {
   type ElectionFigures,
   inChoiceOrder,
@@ -17,13 +17,13 @@ import {
   type ResultView,
   resultView,
   turnoutShare,
-  type VerdictLocale,
   type VotesTable,
 } from '../../../../client/verdict/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { loadTexts as loadResultTexts } from '../../../locales/compiled/results.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
-import { encodeWorkbook, type Html, html, say, textOf, userText } from '../../../office/base/index.ts'
+import { drawDecision } from '../../../office/acts/index.ts'
+import { encodeWorkbook, type Html, say, textOf } from '../../../office/base/index.ts'
 import {
   drawingHtml,
   isolated,
@@ -31,19 +31,9 @@ import {
   overviewHtml,
   resultSheet,
 } from '../../../office/documents/index.ts'
-import { details, heading, paragraph, stack, strong } from '../frame/components.ts'
+import { details, paragraph, stack, strong } from '../frame/components.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
-
-/** Loads the words of verdicts in the desk's language. */
-export async function loadDeskVerdictLocale(
-  texts: LocalTexts,
-  name: (name: string) => string,
-): Promise<VerdictLocale> {
-  const words = await loadVerdictTexts(texts.tag)
-  // "Leading" suggests that the count goes on. Reports keep the word, because their bytes are released.
-  const overview = { ...words.verdict.overview, leading: words.verdict.overview.provisional }
-  return { ...words, verdict: { ...words.verdict, overview }, format: formatOf(texts), name }
-}
+import { loadDeskVerdictLocale, loadViewLocale } from '../frame/view.ts'
 
 /** Loads the words of the table of a vote. */
 export async function loadTableLocale(texts: LocalTexts): Promise<OverviewLocale> {
@@ -92,13 +82,8 @@ export async function summaryHtml(texts: Texts, figures: ElectionFigures): Promi
   ])
 }
 
-export async function decisionHtml(texts: Texts, decision: DecidedElection): Promise<Html> {
-  const view = await viewOf(texts, decision, isolated)
-  const questions = view.questions.map(
-    (question) => html`<h2>${userText(question.question)}</h2>${drawingHtml(drawQuestion(question))}`,
-  )
-  const turnout = html`${heading(texts.afterwards.result.turnout)}${drawingHtml(paragraphs(view.turnout))}`
-  return html`${drawingHtml(paragraphs(view.finality))}${questions}${turnout}`
+async function decisionHtml(texts: Texts, decision: DecidedElection): Promise<Html> {
+  return drawingHtml(drawDecision(decision, await loadViewLocale(texts)))
 }
 
 /** Removes direction marks and line breaks, so that a name cannot pose as another line of the result. */

@@ -11,7 +11,6 @@ import {
   type JointTotalsPlan,
   joinTotals,
   planTotals,
-  requireInTime,
   signChange,
   TOTALS,
   viewPaperActs,
@@ -146,5 +145,5 @@ async function signPaperActs(
   const hashOf = (one: AnyPlan): string => hashOfPlan({ ...one, content: describeRelease(one) })
   if (release === undefined || hashOf(release) !== hashOf(plan.release))
     return warn(session.reporter, (t) => t.ending.notReleased)
-  requireInTime(release, await signChange(coveredBy(plan, release), session))
+  await signChange(coveredBy(plan, release), session)
 }

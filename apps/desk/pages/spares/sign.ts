@@ -2,8 +2,8 @@
 
 import { toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, membershipOf } from '../../../../core/ledger/index.ts'
-import { mayHidePaperBallot, planVoterChange, type VoterDecision } from '../../../office/acts/index.ts'
-import { Refusal, textOf } from '../../../office/base/index.ts'
+import { planVoterChange, type VoterDecision } from '../../../office/acts/index.ts'
+import { Refusal } from '../../../office/base/index.ts'
 import { cleanName, voterNameError, weightIn } from '../../../office/importing/index.ts'
 import {
   givesCodes,
@@ -21,8 +21,7 @@ import { isRegistrar } from '../../model/tasks/task.ts'
 import { paperFileOf, ticksIn } from '../../store/paper.ts'
 import { changeSigningPage } from '../changes/signing.ts'
 import { pickFields, type SubmittedForm } from '../forms.ts'
-import { details, lead, paragraph } from '../frame/components.ts'
-import { drawMessage, errorText } from '../frame/errors.ts'
+import { errorText } from '../frame/errors.ts'
 import { goToPage } from '../frame/patterns.ts'
 import type { DeskPageRequest, FieldErrors, PageResponse } from '../page.ts'
 
@@ -86,23 +85,12 @@ export async function takeDecision(
     if (plan.requests.length === 0) return goToPage('spares', uuid)
 
     const names = ['cause', 'voter', 'person', 'number', 'weight', ...(decision.papers ?? [])]
-    const signing = {
-      plan,
-      path: 'spares',
-      fields: pickFields(form, names),
-      about: plan.summary.map((line) => lead(textOf(line, texts.tag))),
-      note: [
-        paragraph(plan.hasReturnCodes ? texts.spares.inPerson : texts.spares.check),
-        mayHidePaperBallot(plan) && drawMessage(texts, (t) => t.ending.paperFirst),
-      ],
-      more:
-        plan.hasReturnCodes &&
-        details(
-          texts.digits.calls.counter,
-          drawMessage(texts, (t) => t.returnCodes.handOut),
-        ),
-    }
-    return await changeSigningPage(request, election, signing, form)
+    return await changeSigningPage(
+      request,
+      election,
+      { plan, path: 'spares', fields: pickFields(form, names) },
+      form,
+    )
   } catch (error) {
     if (error instanceof Refusal) return refuse({ '': errorText(texts, error) })
     throw error

@@ -19,7 +19,6 @@ import {
   isSameChange,
   madeChanges,
   maxVoterRemovals,
-  provisionsOf,
   statusOf,
   type VoterChange,
 } from '../../../../core/ledger/index.ts'
@@ -47,6 +46,7 @@ import {
   registrarIndex,
 } from '../requests/requests.ts'
 import { fetchAffectedMotions, fetchMotionRemovals, type LoadMotionRolls } from './motion-removals.ts'
+import { viewVoterChange } from './view.ts'
 
 export interface VoterDecision {
   readonly kind: VoterChange['kind']
@@ -63,11 +63,7 @@ export interface VoterDecision {
 }
 
 export interface VoterPlan extends ChangePlan {
-  /** Says which person changes, and how. */
-  readonly summary: readonly TranslatableMessage[]
   readonly spare: number | undefined
-  /** Whether the old letter has check numbers, which a cheating page may have seen. */
-  readonly hasReturnCodes: boolean
 }
 
 /**
@@ -95,13 +91,10 @@ export async function planVoterChange(
   )
   const reason = decision.reason ?? (newReason && (waiting?.request.reason ?? newReason))
 
-  const summary: TranslatableMessage[] = [(t) => t.spares.acts[kind]({ name: labelOf(person) })]
-  if (kind === 'add')
-    summary.push((t) => t.spares.weight({ weight: votesText(weight, register.weightScale) }))
+  const summary: TranslatableMessage[] = [say.spares.acts[kind]({ name: labelOf(person) })]
+  if (kind === 'add') summary.push(say.spares.weight({ weight: votesText(weight, register.weightScale) }))
   if (removed !== undefined)
     for (const { record } of wishes) summary.push(...(await fetchLoweredHurdles(client, record, removed)))
-  const hasReturnCodes =
-    ['replace', 'proxy'].includes(kind) && wishes.some(({ record }) => provisionsOf(record).returnCodes)
 
   const missedPapers = register.elections
     .filter(
@@ -113,9 +106,8 @@ export async function planVoterChange(
     ...changePlan(planRequests(wishes, reason, signer)),
     acts,
     problems,
-    summary,
     spare,
-    hasReturnCodes,
+    view: (_, plan) => viewVoterChange(plan, summary),
   }
 }
 

@@ -2,9 +2,9 @@
 
 import { dirname, join } from 'node:path'
 import type { Client, ElectionGroup } from '../../../../client/index.ts'
-import { optionArgs, shell } from '../../../../core/base/index.ts'
 import { type ElectionRecord, isCorrectedElectionCopy, isRoster } from '../../../../core/ledger/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, usageError } from '../../base/error.ts'
 import { readText } from '../../base/files/read-write.ts'
 import { oneLine } from '../../base/format/text.ts'
@@ -90,7 +90,7 @@ export async function fetchVoterGroup(client: Client, id: string): Promise<Elect
 
   const whole = await client.wholeGroup(id)
   if (whole.series === undefined) return group
-  throw usageError(`other elections have the same codes; give the id of all, ${whole.id}`)
+  throw new Refusal('usage', 'Other elections have the same codes.', 'give-group', { id: whole.id })
 }
 
 /** Runs `use` with the registers of a plain election, of a meeting's roster, or of all ballot papers. */
@@ -144,12 +144,11 @@ function choosePapers({ elections }: VoterRegister, { paper = [] }: NamedVoterCh
   if (chosen.length > 0 && chosen.length === paper.length) return chosen.map(({ uuid }) => uuid)
 
   const names = drafts.map(({ name }) => name)
-  const option = shell`"${optionArgs('--paper', names)}"`
-  throw usageError(`name the voter's ballot papers; for all of them, add ${option}`)
+  throw new Refusal('usage', "Name the voter's ballot papers.", 'choose-papers', { names })
 }
 
 function chooseWeight({ weightScale }: VoterRegister, { weight: typed = '1' }: NamedVoterChange): bigint {
   const weight = weightIn(typed, weightScale)
   if (weight) return BigInt(weight)
-  throw usageError(`--weight: no spare code has ${typed} votes; give a number as on the list of voters`)
+  throw usageError(`no spare code has ${typed} votes; give a number as on the list of voters`)
 }

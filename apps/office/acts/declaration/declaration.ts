@@ -1,22 +1,7 @@
-/** Plans the declaration of a result, with the lots for its ties. `signChange` signs the plan. */
+/** Plans the declaration of a result, with the lots for its ties. */
 
-import {
-  addFigures,
-  contestsIn,
-  currentRecords,
-  type ElectionFigures,
-  type ElectionGroup,
-  recordFigures,
-} from '../../../../client/index.ts'
-import {
-  type DecidedElection,
-  decide,
-  type OpenTie,
-  openTies,
-  uncertainLines,
-  withLot,
-} from '../../../../client/verdict/index.ts'
-import { optionArgs, shell } from '../../../../core/base/index.ts'
+import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
+import { uncertainLines } from '../../../../client/verdict/index.ts'
 import {
   agreedTotals,
   canResultBeVoided,
@@ -31,31 +16,15 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { quotedList } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
-import { OfficeError, usageError } from '../../base/error.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { ENGLISH_VERDICTS } from '../../base/format/english.ts'
 import { oneLine } from '../../base/format/text.ts'
-import { requireSameQuestions } from '../../network/queries/other-questions.ts'
 import { obstacleTo, waitingActs } from '../../network/queries/request-status.ts'
 import { type ChangePlan, changePlan, withLeftOut } from '../requests/plan.ts'
 import { electionName, planRequests, type RequestSigner, rejectionError } from '../requests/requests.ts'
 import { narrowGroup } from '../requests/subjects.ts'
-
-/** The elections that have one verdict: the electorates of a poll, or else a single election. */
-export interface DeclaredContest {
-  /** The uuid of the first of them. It names the contest. */
-  readonly election: string
-  readonly records: readonly ElectionRecord[]
-  readonly lots: readonly Lot[]
-  /** What the votes and `lots` decide. */
-  readonly decision: DecidedElection
-  /** The ties that `lots` leave open. */
-  readonly ties: readonly OpenTie[]
-  /** Whether uncertain ballots could change a verdict, so that it needs their acceptance. */
-  readonly isUncertain: boolean
-}
-
-/** The drawn lots of each contest, by its `election`. `withLot` adds one. */
-export type DrawnLots = Readonly<Record<string, readonly Lot[]>>
+import { contestsOf, type DeclaredContest, type DrawnLots } from './contests.ts'
+import { viewDeclaration } from './view.ts'
 
 export interface DeclarationInput {
   readonly lots?: DrawnLots
@@ -73,56 +42,6 @@ export interface DeclarationInput {
 export interface DeclarationPlan extends ChangePlan<DeclarationAct> {
   /** The results that the plan declares. */
   readonly contests: readonly DeclaredContest[]
-}
-
-/**
- * Returns the contests whose results are provisional, as if the uncertain ballots of the elections `accepted`
- * were accepted. Fails if a lot fits no tie, or a poll has no sum.
- */
-export function contestsOf(
-  group: ElectionGroup,
-  drawn: DrawnLots = {},
-  accepted: readonly ElectionRecord[] = [],
-): readonly DeclaredContest[] {
-  if (group.kind === 'poll') requireSameQuestions(currentRecords(group))
-  return contestsIn(group).flatMap((members) => {
-    const electorates = currentRecords({ members })
-    const records = electorates.filter((record) => statusOf(record) === 'tallied')
-    const [first] = records
-    if (first === undefined) return []
-
-    const election = first.draft.uuid
-    const counted = group.kind === 'poll' ? addFigures(electorates.map(recordFigures))! : recordFigures(first)
-    const figures: ElectionFigures = records.some((record) => accepted.includes(record))
-      ? { ...counted, isAccepted: true }
-      : counted
-
-    const lots = drawn[election] ?? []
-    const unfit = lots.find((lot) => !fitsTies(figures, lot))
-    if (unfit !== undefined)
-      throw new OfficeError(
-        'lot-unfit',
-        `${electionName(first)}: the lot for question ${unfit.question + 1} must order exactly the tied answers`,
-      )
-
-    const decided = decide({ ...figures, lots })
-    const isUncertain = decided.questions.some((question) => question.isUncertain)
-    // A declaration accepts no ballots that cannot change a verdict.
-    const harmless = !isUncertain && decided.uncertain
-    const decision = harmless ? { ...decided, uncertain: { ...harmless, isAccepted: false } } : decided
-    return { election, records, lots, decision, ties: openTies(decision), isUncertain }
-  })
-}
-
-/** Whether a lot orders all answers of a tie and no others. In a budget, it may go on with the next ties. */
-function fitsTies(figures: ElectionFigures, { question, order }: Lot): boolean {
-  let used: readonly Lot[] = []
-  for (const _ of order) {
-    const tie = openTies(decide({ ...figures, lots: used })).find((open) => open.question === question)
-    if (!tie?.answers.every((answer) => order.includes(answer))) break
-    used = withLot(used, { question, order: order.filter((answer) => tie.answers.includes(answer)) })
-  }
-  return used[0]?.order.length === order.length
 }
 
 /**
@@ -162,10 +81,15 @@ export function planDeclaration(
   )
   const requests = planRequests(wishes, reason, signer, now)
   if (uncertain !== undefined && requests.some(({ request }) => request.reason === ''))
-    throw usageError('accepting the difference needs a public reason; give a --reason')
+    throw new Refusal('usage', 'Accepting the difference needs a public reason.', 'give-reason')
 
   return withLeftOut(
-    { ...changePlan(requests), contests, problems: declarationProblems(contests, input) },
+    {
+      ...changePlan(requests),
+      contests,
+      problems: declarationProblems(contests, input),
+      view: () => viewDeclaration(group, contests),
+    },
     leftOut,
   )
 }
@@ -198,34 +122,24 @@ export function lackingBallots({ records }: DeclaredContest): readonly ElectionR
   return records.filter((record) => countUnmatchedAndSealedBallots(record).missing > 0)
 }
 
-function differenceError(contest: DeclaredContest, group: ElectionGroup): OfficeError {
+function differenceError(contest: DeclaredContest, group: ElectionGroup): Refusal {
   const { election, records, decision } = contest
   const isPoll = group.kind === 'poll'
   const id = isPoll ? group.id : election
-  const [lacking] = lackingBallots(contest)
-  const voiding = shell`psephos change cancel ${id} --reason TEXT --key REGISTRAR.key --home DIR`
-  return new OfficeError(
-    'difference-open',
-    `${isPoll ? `poll ${id}` : electionName(records[0]!)}: uncertain ballots could change the verdict. ` +
-      `${uncertainLines(decision, ENGLISH_VERDICTS).join(' ')} ` +
-      (records.some(agreedTotals) ? 'Correct any wrong paper totals. ' : '') +
-      (lacking === undefined
-        ? 'To declare'
-        : 'First count the missing paper ballots, such as a late letter, and sign new totals: ' +
-          shell`psephos election paper ${lacking.draft.uuid} FILE --accept-disclosure --reason TEXT --key REGISTRAR.key --home DIR` +
-          '. If the ballots cannot be found, and you want to declare') +
-      ' the result as it was counted, add --accept-difference and a public --reason' +
-      (isVoidable(contest) ? `. To void it and vote again: ${voiding}` : ''),
-  )
+  const lacking = lackingBallots(contest)[0]?.draft.uuid
+  const sentences = [
+    `${isPoll ? `poll ${id}` : electionName(records[0]!)}: uncertain ballots could change the verdict.`,
+    ...uncertainLines(decision, ENGLISH_VERDICTS),
+    ...(records.some(agreedTotals) ? ['Correct any wrong paper totals.'] : []),
+    ...(lacking ? ['First count the missing paper ballots, such as a late letter.'] : []),
+  ]
+  const values = { lacking, voidable: isVoidable(contest) && id }
+  return new Refusal('difference-open', sentences.join(' '), 'accept-difference', values)
 }
 
-function tieError({ records, ties: [tie] }: DeclaredContest): OfficeError {
-  const lot = shell`"${optionArgs('--lot', tie!.names)}"`
-  return new OfficeError(
-    'tie-open',
-    `${electionName(records[0]!)}: question ${tie!.question + 1} has a tie. To declare it as it is, add ` +
-      `--leave-tie. Otherwise draw a lot, and give the names in the order in which they win, such as ${lot}`,
-  )
+function tieError({ records, ties: [tie] }: DeclaredContest): Refusal {
+  const message = `${electionName(records[0]!)}: question ${tie!.question + 1} has a tie.`
+  return new Refusal('tie-open', message, 'give-lot', { ties: [tie!.names] })
 }
 
 /** Lists what a declaration would fix for ever, although it is unfinished. */

@@ -2,12 +2,13 @@
 
 import { contestsIn, currentRecords, type ElectionGroup } from '../../../../client/index.ts'
 import { type OpenTie, withLot } from '../../../../client/verdict/index.ts'
-import { optionArgs, shell } from '../../../../core/base/index.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
+import { oneLine } from '../../base/format/text.ts'
 import { nameKey } from '../../importing/voters/names.ts'
-import { contestsOf, type DrawnLots } from './declaration.ts'
+import { contestsOf, type DrawnLots } from './contests.ts'
 
-/** Reads the names of `--lot`. They order one tie after the other. */
+/** Reads the names of a lot. They order one tie after the other. */
 export function lotsFrom(group: ElectionGroup, names: readonly string[], lots: DrawnLots = {}): DrawnLots {
   if (names.length === 0) return lots
   const contests = contestsOf(group, lots, currentRecords(group))
@@ -22,14 +23,9 @@ export function lotsFrom(group: ElectionGroup, names: readonly string[], lots: D
       return lotsFrom(group, names.slice(order.length), { ...lots, [election]: drawn })
     }
 
-  const open = contests.flatMap(({ ties }) => ties.map((tie) => lotOption(tie.names)))
-  throw new OfficeError(
-    'lot-unfit',
-    'the names of --lot fit no tie. ' +
-      (open.length === 0
-        ? 'No tie is open; leave these names out'
-        : `Give all names of a tie: ${open.join(' or ')}`),
-  )
+  const ties = contests.flatMap((contest) => contest.ties.map((tie) => tie.names))
+  if (ties.length === 0) throw new OfficeError('lot-unfit', 'no tie is open; leave the lot out')
+  throw new Refusal('lot-unfit', 'The names of the lot fit no tie.', 'give-lot', { ties })
 }
 
 /** Returns the tied answers in the order of the first names; undefined if these are not exactly their names. */
@@ -56,13 +52,9 @@ export function requireDeclaredLot(group: ElectionGroup, names: readonly string[
   )
   if (drawn.map(nameKey).join('\n') === names.map(nameKey).join('\n')) return
 
-  const how = drawn.length === 0 ? 'without a lot' : `with ${lotOption(drawn)}`
+  const how = drawn.length === 0 ? 'without a lot' : `with the lot ${oneLine(drawn.join(', '))}`
   throw new OfficeError(
     'lot-unfit',
     `the result is declared already, and can never change. It is declared ${how}`,
   )
-}
-
-function lotOption(names: readonly string[]): string {
-  return shell`"${optionArgs('--lot', names)}"`
 }

@@ -1,10 +1,8 @@
 /** Shows the paper totals with the strikes before them and the release after them, for one signature. */
 
-import { reconciliationView } from '../../../../client/changes/index.ts'
-import { reconciliationOf } from '../../../../client/index.ts'
-import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { signaturesUnder } from '../../network/queries/signatures.ts'
+import { listChecks } from '../release/view.ts'
 import type { AnyPlan } from '../requests/plan.ts'
 import { listVoters, type StrikePlan } from '../strike/strike.ts'
 import type { Part, View, Viewer } from '../view.ts'
@@ -36,18 +34,10 @@ export function viewPaperActs(
     parts: [
       parts,
       { heading: say.totals.release },
-      release.requests.map(({ record }) => listChecks(record)),
+      listChecks(release.requests.map(({ record }) => record)),
       say.totals.compare,
     ],
     signatures: { ...signaturesUnder(release.requests, viewer.now), deadline: undefined },
     canBeUndone: false,
   }
-}
-
-function listChecks(record: ElectionRecord): Part {
-  return (_, locale) => ({
-    facts: reconciliationView(reconciliationOf(record), locale).rows.map(
-      ({ label, value }) => [label, value] as const,
-    ),
-  })
 }

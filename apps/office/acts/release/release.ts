@@ -1,7 +1,5 @@
-/**
- * Plans the release of a count, with all its checks. The desk, the commands and the library only show the plan,
- * and sign it with `signChange`.
- */
+/** Plans the release of a count, with all its checks. */
+
 import {
   type Client,
   currentRecords,
@@ -28,6 +26,7 @@ import {
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
 import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { obstacleTo, outcomeOf, waitingActs } from '../../network/queries/request-status.ts'
@@ -41,6 +40,7 @@ import type { VoterRegister } from '../../register/codes/voter-register.ts'
 import { fetchLoweredHurdles } from '../requests/lowered-hurdles.ts'
 import { type AnyPlan, changePlan, withLeftOut } from '../requests/plan.ts'
 import { planRequests, type RequestSigner, registrarIndex } from '../requests/requests.ts'
+import { viewRelease } from './view.ts'
 
 export interface ReleasePlan extends AnyPlan {
   /** Set if the plan revokes a code instead, because its ballot would count. Plan again after the signature. */
@@ -190,6 +190,11 @@ export function planRevocation(
     acts: [{ record: next.record, act: next.change, isBallotNamed: true }],
     problems: [problem, ...hurdles.map((message) => ({ code: 'hurdle-lowered', message, isAdvisory: true }))],
     warnings: [...registerWarnings, ...(plan.warnings ?? [])],
+    view: () => ({
+      title: say.totals.release,
+      action: say.request.sign,
+      parts: { facts: [[say.request.appliesTo, next.record.draft.name]] },
+    }),
     revocation: { ...next, hasNext: unsigned.length > 1 },
   }
 }
@@ -230,9 +235,14 @@ export function checkRelease(plan: AnyPlan, options: ReleaseOptions): ReleasePla
     warnings.push({
       code: 'revocations-unchecked',
       message: (t) => t.ending.mayBeRevoked,
-      advice: 'give them to psephos election release with --register',
+      remedy: 'give-register',
     })
-  return { ...plan, problems, warnings: [...registerWarnings, ...(plan.warnings ?? []), ...warnings] }
+  return {
+    ...plan,
+    problems,
+    warnings: [...registerWarnings, ...(plan.warnings ?? []), ...warnings],
+    view: (viewer, final) => viewRelease(final, group, viewer),
+  }
 }
 
 /** Whether the count cannot begin, because a result of so few ballots would reveal votes. */

@@ -3,13 +3,21 @@
  * together, so a short one holds the others until its deadline. The plan has two requests. It cancels the short
  * papers, and releases the others, which would otherwise wait for a corrected copy.
  */
-import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
+
+import type { ChangeLocale } from '../../../../client/changes/index.ts'
+import { shortageText } from '../../../../client/changes/index.ts'
+import { joinSentences } from '../../../../client/format/index.ts'
+import { currentRecords, type ElectionGroup, findShortMembers } from '../../../../client/index.ts'
 import { awaitsCount, type ElectionRecord } from '../../../../core/ledger/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import { usageError } from '../../base/error.ts'
 import { awaits, requestsOf, type SignatureRequest } from '../../network/queries/requests.ts'
+import { signaturesUnder } from '../../network/queries/signatures.ts'
 import { changePlan, planChange } from '../requests/plan.ts'
 import type { RequestSigner } from '../requests/requests.ts'
+import { narrowGroup } from '../requests/subjects.ts'
 import { hasTooFewBallots, planRelease, type ReleaseOptions, type ReleasePlan } from './release.ts'
+import { listChecks } from './view.ts'
 
 export interface HeldUpPapers {
   /** The closed papers whose count would fail. */
@@ -62,5 +70,27 @@ export function planCountOfOthers(
     problems: [...cancellation.problems, ...release.problems],
     warnings: [...(cancellation.warnings ?? []), ...(release.warnings ?? [])],
     leftOut: [...cancellation.leftOut, ...release.leftOut],
+    view: ({ now }) => ({
+      title: say.release.others,
+      action: (t, locale) => t.release.countOthers({ names: wordNames(papers.short, locale) }),
+      parts: [
+        (_, locale) => [wordShortages(group, papers, locale)].filter((figures) => figures !== reason),
+        (t, locale) => t.release.cancels({ names: wordNames(papers.short, locale) }),
+        listChecks(papers.others),
+        say.release.again,
+      ],
+      // The cancellation is final by itself, and can have more signatures than the release.
+      signatures: signaturesUnder(cancellation.requests, now),
+    }),
   }
+}
+
+/** Says how many ballots each short paper has, and needs. */
+export function wordShortages(group: ElectionGroup, { short }: HeldUpPapers, locale: ChangeLocale): string {
+  const members = findShortMembers(narrowGroup(group, short))
+  return joinSentences(members.map((one) => shortageText(one.member.name, one, { ...locale, name: String })))
+}
+
+function wordNames(records: readonly ElectionRecord[], { format, name }: ChangeLocale): string {
+  return format.names(records.map(({ draft }) => name(draft.name)))
 }

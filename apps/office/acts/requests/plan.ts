@@ -1,10 +1,10 @@
 /**
  * Plans and signs every request: a new one, a further signature, and a retraction. Also plans the withdrawal of
- * a draft. The plans of `../ending/` are signed here, too.
+ * a draft. `act.ts` shows these plans.
  */
 
 import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
-import { groupBy, shell, toHex } from '../../../../core/base/index.ts'
+import { groupBy, toHex } from '../../../../core/base/index.ts'
 import {
   awaitsCount,
   type ElectionRecord,
@@ -25,7 +25,9 @@ import {
   statusOf,
   type WholeAct,
 } from '../../../../core/ledger/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, usageError } from '../../base/error.ts'
 import { ENGLISH_CHANGES } from '../../base/format/english.ts'
 import { oneLine } from '../../base/format/text.ts'
@@ -33,7 +35,6 @@ import { describeDecisions } from '../../network/queries/later-decisions.ts'
 import {
   type AnyRequested,
   type AnyStatus,
-  type ChangeStatus,
   idOf,
   isChange,
   obstacleTo,
@@ -44,6 +45,7 @@ import {
 import { requireCurrent } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
 import type { ActPlan, ApprovedPlan } from '../plan.ts'
+import type { View, Viewer } from '../view.ts'
 import {
   checkedReason,
   electionName,
@@ -70,6 +72,8 @@ export interface ChangePlan<A extends WholeAct = PlanChange> extends ActPlan {
   readonly fulfilled: readonly RequestedChange[]
   /** Set if the signature must fail once a corrected copy has taken a place in this group. */
   readonly group?: ElectionGroup
+  /** Words what is particular to the act. A change of plans needs nothing here. */
+  readonly view?: (viewer: Viewer, plan: AnyPlan) => Partial<View>
 }
 
 /** The plan of a request for any act. */
@@ -86,7 +90,7 @@ export function changePlan<A extends WholeAct = PlanChange>(
   const hasCallers = requests
     .filter(hastensCount)
     .some(({ record }) => provisionsOf(record).returnCodes && statusOf(record) !== 'on-hold')
-  const earlierEnd: Problem = { code: 'earlier-end', message: (t) => t.returnCodes.earlierEnd }
+  const earlierEnd: Problem = { code: 'earlier-end', message: say.returnCodes.earlierEnd }
 
   return {
     act,
@@ -114,7 +118,7 @@ export function withLeftOut<P extends AnyPlan>(plan: P, leftOut: AnyPlan['leftOu
   const problems = leftOut.map(
     ({ record: { draft }, why }): Problem => ({
       code: 'left-out',
-      message: (t) => t.ending.leftOut({ name: oneLine(draft.name) }),
+      message: say.ending.leftOut({ name: draft.name }),
       advice: `${draft.uuid}: ${why}`,
     }),
   )
@@ -201,12 +205,10 @@ export function requestsCalled(id: string, records: Records, now: number = Date.
   const isOver = records.some((record) =>
     record.requests?.spent.some((spent) => id.length > 8 && toHex(spent.id).startsWith(id.toLowerCase())),
   )
-  throw new OfficeError(
-    'unknown-request',
-    isOver
-      ? `request ${id} has been made or retracted; psephos election show says how the election stands`
-      : `no request has the id ${id}, or it was retracted or has expired; psephos change list shows the whole ids`,
-  )
+  const fault = isOver
+    ? `Request ${id} has been made or retracted.`
+    : `No request has the id ${id}, or it was retracted or has expired.`
+  throw new Refusal('unknown-request', fault, 'list-requests')
 }
 
 /** Splits parts into their requests, the one with the most elections first. Fails if a request lacks a part. */
@@ -215,7 +217,7 @@ function splitIntoRequests<T extends AnyRequested>(parts: readonly T[]): readonl
     ...groupBy(parts, (part) => (part.whole ? toHex(part.whole.id) : part.record.draft.uuid)).values(),
   ]
   if (wholes.some((parts) => parts.length < (parts[0]!.whole?.elections ?? 1)))
-    throw usageError('this request names further elections; give the id of their poll or series')
+    throw new Refusal('usage', 'This request names further elections.', 'give-group')
   return wholes.sort((a, b) => b.length - a.length)
 }
 
@@ -228,16 +230,19 @@ export function planCosigning(group: ElectionGroup, id: string, signer: RequestS
 
   const { change } = parts[0]!.request
   if (isVoterChange(change))
-    throw usageError(
-      'this request is about a voter, who must be found in your own register. ' +
-        shell`Sign it with psephos change ${change.kind}`,
+    throw new Refusal(
+      'usage',
+      'This request is about a voter, who must be found in your own register.',
+      'sign-by-voter',
+      { kind: change.kind },
     )
   const member = group.members.find(({ read }) => read.record === parts[0]!.record)
   if (change.kind === 'open' && group.kind === 'meeting' && member !== undefined)
-    throw usageError(
-      'this request opens a motion, whose codes must still be valid. Sign it with ' +
-        shell`psephos meeting open ${group.id} ${member.number} --motions FILE ` +
-        '--key REGISTRAR.key --home DIR',
+    throw new Refusal(
+      'usage',
+      'This request opens a motion, whose codes must still be valid.',
+      'sign-opening',
+      { id: group.id, number: member.number },
     )
 
   const signed = signable(parts, signer)
@@ -268,8 +273,7 @@ export function signable<T extends AnyStatus>(statuses: readonly T[], signer: Re
   const widest = splitIntoRequests(open).find((parts) =>
     parts.some(({ record }) => registrarIndex(record, signer) >= 0),
   )
-  if (widest === undefined)
-    throw new OfficeError('unknown-registrar', 'this request waits for other registrars')
+  if (widest === undefined) throw new Refusal('unknown-registrar', say.request.notYours)
   return widest
 }
 
@@ -292,17 +296,25 @@ export function planDraftWithdrawal(records: Records, reason: string, signer: Re
   return changePlan(requests, 'draft-withdrawal')
 }
 
-/** Signs a plan, and returns how the registrars' requests then stand. */
-export async function signChange<A extends WholeAct>(
-  { act, requests, group }: ApprovedPlan<ChangePlan<A>>,
+/** Signs a plan, and returns how its requests then stand. Fails if that came too late in some election. */
+export async function signChange(
+  plan: ApprovedPlan<AnyPlan>,
   session: SigningSession,
-): Promise<readonly ChangeStatus<A>[]> {
+): Promise<readonly AnyStatus[]> {
+  const { act, requests, group } = plan
   if (group?.kind === 'papers') requireSameHolders(group, await session.client.group(group.id))
-  if (act !== 'draft-withdrawal') return sendRequests(session, requests, act === 'retraction')
+  if (act === 'draft-withdrawal') {
+    await withdrawDrafts(
+      session,
+      requests.map(({ record }) => record),
+      requests[0]!.request.reason,
+    )
+    return []
+  }
 
-  const records = requests.map(({ record }) => record)
-  await withdrawDrafts(session, records, requests[0]!.request.reason)
-  return []
+  const outcomes = settledOutcomes(plan) ?? (await sendRequests(session, requests, act === 'retraction'))
+  requireInTime(plan, outcomes)
+  return outcomes
 }
 
 /** Fails if the roll of a copy was accepted while the plan was shown. A revoked code would stay valid there. */
@@ -314,7 +326,7 @@ function requireSameHolders(planned: ElectionGroup, now: ElectionGroup): void {
   throw new OfficeError(
     'plan-changed',
     `nothing was signed, because the copy ${electionName(copy)} has just got its roll. ` +
-      'Repeat the command, and give its register, too',
+      'Plan again, with its register, too',
   )
 }
 
@@ -335,10 +347,12 @@ export function requireInTime({ act }: AnyPlan, outcomes: readonly AnyStatus[]):
   const late = outcomes.find(({ state }) => state === (act === 'retraction' ? 'made' : 'lapsed'))
   if (late === undefined) return
 
-  const name = electionName(late.record)
-  if (act === 'retraction')
-    throw new OfficeError('change-made', `it is too late: the change is made in ${name}`)
-  throw new OfficeError('change-invalid', `your signature came too late for ${name}; see psephos change list`)
+  if (act === 'retraction') throw new Refusal('change-made', say.signing.tooLate)
+  throw new Refusal(
+    'change-invalid',
+    say.request.cameLate({ election: electionName(late.record) }),
+    'list-requests',
+  )
 }
 
 export function lapseLine(asked: AnyStatus): string {

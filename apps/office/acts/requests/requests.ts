@@ -15,6 +15,9 @@ import {
   requestId,
   type WholeAct,
 } from '../../../../core/ledger/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import type { Remedy } from '../../base/diagnostics/refusal.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, usageError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { chooseExpiry } from '../../network/queries/later-decisions.ts'
@@ -56,14 +59,14 @@ export function planRequests<A extends WholeAct>(
 
   const { record, change } = wishes[0]!
   if (records.every((member) => registrarIndex(member, signer) < 0))
-    throw new OfficeError('unknown-registrar', `you are no registrar of ${electionName(record)}`)
+    throw new Refusal('unknown-registrar', say.request.notYours)
   for (const wish of wishes) requirePossible(wish, now)
 
   const joined = findWaitingRequest(wishes, stated, signer, now)
   if (joined !== undefined) return joined
 
   if (stated === undefined && doesActNeedPublicReason(change))
-    throw usageError(`${electionName(record)}: no request for this change waits; give a --reason`)
+    throw new Refusal('usage', `${electionName(record)}: no request for this change waits.`, 'give-reason')
   return newRequest(wishes, stated ?? '', chooseExpiry(records, change.kind, now))
 }
 
@@ -133,10 +136,7 @@ export function requireWithdrawable(record: ElectionRecord, { publicKey }: Reque
     throw new OfficeError('unknown-administrator', `another administrator drafted ${electionName(record)}`)
   requirePossible({ record, change: { kind: 'cancel' } }, Date.now())
   if (record.roll !== undefined)
-    throw rejectionError(
-      record,
-      'its roll is accepted, so only the registrars can end it: psephos change cancel',
-    )
+    throw rejectionError(record, 'its roll is accepted, so only the registrars can end it', 'cancel-instead')
 }
 
 /** Returns a reason without blanks around it. Fails if the ledger would refuse it. */
@@ -163,8 +163,9 @@ export function requirePossible({ record, change }: ProposedChange<WholeAct>, no
   if (fault !== undefined) throw rejectionError(record, fault)
 }
 
-export function rejectionError(record: ElectionRecord, fault: string): OfficeError {
-  return new OfficeError('change-invalid', `${electionName(record)}: ${fault}`)
+/** `fault` is the ledger's reason, which exists only in English. */
+export function rejectionError(record: ElectionRecord, fault: string, remedy?: Remedy): Refusal {
+  return new Refusal('change-invalid', say.request.refused({ election: electionName(record), fault }), remedy)
 }
 
 /** Names an election. The uuid comes first, so no name can pose as it. */

@@ -7,12 +7,14 @@ import {
   isNamedCodeMaker,
   registrarSeatOf,
 } from '../../../../core/ledger/index.ts'
-import { OfficeError } from '../../base/error.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { requireCurrent } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { sendAndWait } from '../../network/transactions.ts'
 import type { ActPlan, ApprovedPlan } from '../plan.ts'
-import { electionName, type RequestSigner, rejectionError } from './requests.ts'
+import type { Act } from '../view.ts'
+import { type RequestSigner, rejectionError } from './requests.ts'
 import { signImmediateAct } from './send.ts'
 
 /** `content` has the hash of the signed roll in each election. */
@@ -46,15 +48,28 @@ export function planRollRetraction(
     office: 'registrar',
     elections: records.map(({ draft }) => draft.uuid),
     content: records.map((record) => signedRollOf(record, signer)!),
-    problems: records.some(dropsOthers)
-      ? [{ code: 'signatures-lapse', message: (t) => t.maker.retracts }]
-      : [],
+    problems: records.some(dropsOthers) ? [{ code: 'signatures-lapse', message: say.maker.retracts }] : [],
     records,
   }
 }
 
+export const ROLL_RETRACTION: Act<RollRetractionPlan, void> = {
+  view: ({ records }) => ({
+    title: say.request.retract,
+    action: say.request.retract,
+    subject: records.map(({ draft }) => draft.name),
+    parts: (_, { changes }) => changes.kinds.roll,
+    canBeUndone: true,
+  }),
+  sign: signRollRetraction,
+  report: (_, { elections }) => ({
+    lines: ['Your signature no longer counts.'],
+    json: { ok: true, made: false, requests: [], retracted: elections },
+  }),
+}
+
 /** Takes the signatures back, and waits until that is final. Fails if a roll was accepted first. */
-export async function signRollRetraction(
+async function signRollRetraction(
   plan: ApprovedPlan<RollRetractionPlan>,
   session: SigningSession,
 ): Promise<void> {
@@ -66,7 +81,6 @@ export async function signRollRetraction(
 
     const isGone = (record: ElectionRecord): boolean => signedRollOf(record, key) === undefined
     const { record } = await sendAndWait(session, uuid, [retraction], isGone, timeoutS)
-    if (record.roll !== undefined)
-      throw new OfficeError('change-made', `it is too late: the roll of ${electionName(record)} is accepted`)
+    if (record.roll !== undefined) throw new Refusal('change-made', say.signing.tooLate)
   }
 }

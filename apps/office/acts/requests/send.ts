@@ -18,7 +18,8 @@ import {
   supportersOf,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
-import { isFailure, OfficeError } from '../../base/error.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
+import { isFailure } from '../../base/error.ts'
 import { PROMPT_REQUEST_MS } from '../../base/limits.ts'
 import {
   type AnyRequested,
@@ -147,6 +148,9 @@ async function awaitOutcome<A extends AnyRequested['request']['change']>(
 /** Rethrows the refusal of one of several transactions, and adds that the others may have been accepted. */
 export function rethrowPartial(error: unknown, transactions: number): never {
   if (transactions === 1 || !isFailure(error)) throw error
-  const advice = 'Other elections may have accepted your signature; psephos change list shows which'
-  throw new OfficeError(error.code, `${error.message}. ${advice}`, error)
+  throw new Refusal(
+    error.code,
+    `${error.message}. Other elections may have accepted your signature.`,
+    'list-requests',
+  )
 }

@@ -1,4 +1,4 @@
-/** Plans to take back strikes that enough registrars have signed. `signChange` signs the plan. */
+/** Plans to take back strikes that enough registrars have signed. */
 
 import { reconciliationOf } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
@@ -8,16 +8,19 @@ import {
   findOrCreateUnstrikeAct,
   firstCredential,
   type Unstrike,
+  type WholeAct,
 } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
+import type { RequestedChange } from '../../network/queries/request-status.ts'
 import type { RegisterElection } from '../../register/codes/voter-register.ts'
 import { struckKeys } from '../../register/turnout/double-votes.ts'
 import type { PaperVoter } from '../../register/turnout/paper-voters.ts'
+import { listSubjects } from '../requests/act.ts'
 import { type ChangePlan, changePlan } from '../requests/plan.ts'
 import { planRequests, type RequestSigner } from '../requests/requests.ts'
-import { planStrikeRetraction } from './strike.ts'
+import { listVoters, planStrikeRetraction } from './strike.ts'
 
 export type UnstrikePlan = ChangePlan<Unstrike>
 
@@ -57,5 +60,22 @@ export async function planUnstrike(
 
   const names = voters.filter((voter) => !struckVoters.has(voter)).map(({ name }) => name)
   if (names.length > 0) throw new Refusal('change-invalid', say.ending.notStruck({ names }))
-  return { ...changePlan(wishes.flatMap((wish) => planRequests([wish], reason, signer, now))), problems }
+  const requests = wishes.flatMap((wish) => planRequests([wish], reason, signer, now))
+  return { ...unstrikePlan(requests, voters), problems }
+}
+
+/** Returns the plan to sign these requests, whose `voters` the registrar has found in its own register. */
+export function unstrikePlan<A extends WholeAct>(
+  requests: readonly RequestedChange<A>[],
+  voters: readonly PaperVoter[],
+): ChangePlan<A> {
+  return {
+    ...changePlan(requests),
+    view: (_, plan) => ({
+      title: say.unstrike.title,
+      button: say.request.sign,
+      parts: [listVoters(voters), say.unstrike.restores, listSubjects(plan)],
+      canBeUndone: true,
+    }),
+  }
 }

@@ -15,7 +15,21 @@ export type Remedy =
   | 'add-rankings'
   | 'remove-voter'
   | 'unstrike'
-// Requests
+  // Requests
+  | 'vote-anew'
+  | 'list-requests'
+  | 'give-group'
+  | 'sign-by-voter'
+  | 'sign-unstrike'
+  | 'sign-opening'
+  | 'sign-request'
+  | 'cancel-instead'
+  | 'release-instead'
+  | 'choose-candidate'
+  | 'choose-papers'
+  | 'choose-holder'
+  | 'accept-difference'
+  | 'give-lot'
 // Drafts and rolls
 
 /** The desk shows `words` in the clerk's language. A refusal that no clerk meets there can have an English string. */

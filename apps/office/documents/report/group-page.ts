@@ -7,6 +7,7 @@ import { addFigures, type ElectionFigures, type GroupResult, gapInSum } from '..
 import { decide } from '../../../../client/verdict/index.ts'
 import { assert, shell } from '../../../../core/base/index.ts'
 import { isRoster } from '../../../../core/ledger/index.ts'
+import { overviewPaper } from '../../acts/requests/overview.ts'
 import { type Html, html, userText } from '../../base/format/html.ts'
 import { changesHtml } from './changes.ts'
 import { auditErrorHtml, outcomeText } from './checks.ts'
@@ -14,7 +15,7 @@ import { lineHtml } from './custody.ts'
 import { proseHtml } from './drawing.ts'
 import { callsHtml, exceptionsIn, figuresOf, pair, type ReportContent } from './figures.ts'
 import { isolated, type ReportLocale } from './locale.ts'
-import { overviewHtml, overviewPaper } from './overview.ts'
+import { overviewHtml } from './overview.ts'
 import { drawReportFile } from './page.ts'
 import { resultSections } from './result.ts'
 import { finalityHtml } from './rules.ts'
@@ -139,7 +140,7 @@ function drawSeriesParts(group: ReportedGroup, members: readonly Member[], local
   const current = members.filter((_, i) => votes.includes(records[i]!))
   const others = members.filter((member) => !current.includes(member))
   const papers = [
-    ...current.map((member, i) => overviewPaper(votes[i]!, locale, figuresOf(member, locale))),
+    ...current.map((member, i) => overviewPaper(votes[i]!, locale.changes, figuresOf(member, locale))),
     ...missing.map((name) => ({ name, state: locale.results.series.missing })),
   ]
   const descriptions = new Set(current.map((member) => figuresOf(member, locale).description))

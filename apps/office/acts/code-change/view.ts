@@ -1,13 +1,13 @@
-/** Tells a registrar how a voter's change stands, and which letter to hand out. */
+/** Shows a change of one voter: before its signature, and afterwards with the letter to hand out. */
 
-import { present } from '../../../../core/base/index.ts'
 import { provisionsOf } from '../../../../core/ledger/index.ts'
 import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
-import { textOf } from '../../base/diagnostics/message.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import { labelOf } from '../../register/codes/compare.ts'
 import type { VoterChangeRow } from '../../register/codes/voter-register.ts'
-import type { VoterPlan } from '../code-change/code-change.ts'
+import { listSubjects } from '../requests/act.ts'
 import type { AnyPlan } from '../requests/plan.ts'
+import type { View } from '../view.ts'
 
 /** The number of a letter appears only when its code is valid, because until then it can go to another. */
 export function entryText({ kind, person, spare, state }: VoterChangeRow): TranslatableMessage {
@@ -19,19 +19,22 @@ export function entryText({ kind, person, spare, state }: VoterChangeRow): Trans
   }
 }
 
-/** Whether a plan removes a voter who may have voted on paper. A removed voter cannot be struck off. */
-export function mayHidePaperBallot({ requests }: AnyPlan): boolean {
-  return requests.some(
-    ({ record, request }) => request.change.kind === 'remove' && provisionsOf(record).paper,
-  )
-}
-
-/** Says which person a plan changes, and what the registrar must mind. */
-export function voterNotes(plan: VoterPlan): readonly string[] {
-  const notes = plan.summary.map((line) => textOf(line))
-  if (mayHidePaperBallot(plan)) notes.push(textOf((t) => t.ending.paperFirst))
-  if (plan.hasReturnCodes) notes.push(textOf((t) => t.returnCodes.handOut))
-  return notes
+/** `summary` says which person changes, and how. */
+export function viewVoterChange(plan: AnyPlan, summary: readonly TranslatableMessage[]): Partial<View> {
+  const { kind } = plan.requests[0]!.request.change
+  const provisions = plan.requests.map(({ record }) => provisionsOf(record))
+  // A cheating page may have seen the check numbers of the old letter.
+  const hasReturnCodes = ['replace', 'proxy'].includes(kind) && provisions.some((one) => one.returnCodes)
+  return {
+    parts: [
+      summary,
+      listSubjects(plan),
+      hasReturnCodes ? say.voterChange.inPerson : say.voterChange.check,
+      // A removed voter cannot be struck off.
+      kind === 'remove' && provisions.some(({ paper }) => paper) && say.ending.paperFirst,
+    ],
+    details: hasReturnCodes && { folded: say.voterChange.counter, parts: [say.returnCodes.handOut] },
+  }
 }
 
 /** Returns a change of a voter for programs. It has the number of the spare letter once that is valid. */

@@ -1,19 +1,12 @@
-/** Describes requests and changes for the terminal and as JSON. */
+/** Says how requests stand, for the terminal and as JSON. */
+
 import { changeText } from '../../../../client/changes/index.ts'
 import type { CertifiedGenesis } from '../../../../client/index.ts'
-import { isoTime, toHex } from '../../../../core/base/index.ts'
-import {
-  awaitsCount,
-  hasResult,
-  isPlanChange,
-  pollIdIn,
-  seriesIdIn,
-  type WholeAct,
-} from '../../../../core/ledger/index.ts'
+import { groupBy, isoTime, toHex } from '../../../../core/base/index.ts'
+import { isPlanChange, type WholeAct } from '../../../../core/ledger/index.ts'
 import { ENGLISH_CHANGES } from '../../base/format/english.ts'
 import { localTime } from '../../base/format/local-time.ts'
-import { count, oneLine, toIntegers } from '../../base/format/text.ts'
-import type { Wording } from '../../base/format/wording.ts'
+import { count, indent, oneLine, toIntegers } from '../../base/format/text.ts'
 import { nameOf } from '../../network/party-names.ts'
 import {
   type AnyRequested,
@@ -21,10 +14,10 @@ import {
   agreementOn,
   awaitedBy,
   idOf,
-  lapsesAt,
   registrarNames,
 } from '../../network/queries/request-status.ts'
-import { lapseLine } from '../requests/plan.ts'
+import { type AnyPlan, lapseLine } from './plan.ts'
+import { electionName } from './requests.ts'
 
 type Names = Pick<CertifiedGenesis, 'nameOf'>
 
@@ -62,61 +55,25 @@ function detailLines(act: WholeAct, { draft }: AnyRequested['record'], genesis: 
   }
 }
 
-/** Says what follows from requests, before a registrar signs them. `id` is the id that the user named. */
-export function consequenceLines(signings: readonly AnyRequested[], id: string): readonly string[] {
-  const whole = signings.length === 1 ? (seriesIdIn(id) ?? pollIdIn(id)) : undefined
+/** Reports the outcome of a plan. Elections with the same lines share them. */
+export function reportLines(
+  outcomes: readonly AnyStatus[],
+  { act, leftOut }: AnyPlan,
+  genesis: Names,
+): readonly string[] {
+  const groups = groupBy(outcomes, (outcome) => indent(outcomeLines(outcome, genesis).join('\n')))
   return [
-    ...new Set(signings.flatMap(listConsequences)),
-    ...(whole === undefined ? [] : [`This changes no other election of ${whole}. For all, give that id.`]),
+    ...[...groups].flatMap(([text, group]) => [
+      ...group.map(({ record }) => `Election ${electionName(record)}`),
+      text,
+    ]),
+    ...leftOut.map(({ record, why }) => `Not changed: ${electionName(record)}: ${why}.`),
+    ...(act === 'retraction' ? ['Your signature no longer counts.'] : []),
   ]
 }
 
-function listConsequences(signing: AnyRequested): readonly string[] {
-  const { record } = signing
-  const { change } = signing.request
-  const isOnHold = awaitsCount(record)
-  switch (change.kind) {
-    case 'unstrike':
-      return ['Their last electronic ballots count again. Sign only if they cast no paper ballot.']
-    case 'cancel':
-      if (hasResult(record))
-        return [
-          'This voids the result for ever, but its figures stay public. To vote anew: psephos election copy',
-        ]
-      return [
-        'A cancellation cannot be undone, and no ballot is counted. To vote anew: psephos election copy',
-      ]
-    case 'close':
-      return [
-        isOnHold
-          ? 'The count then no longer waits for a reopening after the standstill.'
-          : 'Voters who have not voted yet can then no longer vote.',
-      ]
-    case 'move':
-      return [
-        ...(isOnHold ? ['This reopens the voting.'] : []),
-        `Have all signatures before ${localTime(lapsesAt(signing))}.`,
-        'Letters that are sent name the old closing, so tell the voters.',
-      ]
-    case 'withdraw':
-      return ['A withdrawal cannot be undone. Ballots stay as they are, but this candidate cannot win.']
-    case 'release':
-      return ['Once the count has begun, no voter can be struck off, and the voting cannot reopen.']
-    case 'declare':
-      return ['A declared result can never change, and its paper totals can no longer be corrected.']
-    case 'succeed':
-      return [
-        change.office === 'trustee'
-          ? 'The successor takes part in later motions and copies. Keys that are made stay with the old trustee.'
-          : 'The successor gets all rights of the seat. This cannot be undone.',
-      ]
-    default:
-      return []
-  }
-}
-
 /** Says whether an act is made, or whose signatures it lacks. */
-export function outcomeLines(outcome: AnyStatus, genesis: Names, { stress }: Wording): readonly string[] {
+export function outcomeLines(outcome: AnyStatus, genesis: Names): readonly string[] {
   const { record, request, state, missing } = outcome
   const signers = oneLine(signerNames(outcome, genesis).join(', '))
   const what = isPlanChange(request.change) ? 'change' : 'request'
@@ -125,7 +82,7 @@ export function outcomeLines(outcome: AnyStatus, genesis: Names, { stress }: Wor
 
   const awaited = registrarNames(record, awaitedBy(outcome), genesis)
   const by = signers || 'registrars of its other elections'
-  const first = `${stress('Not made yet')}. Request ${idOf(outcome)} is signed by ${by}, and expires on ${localTime(request.expiresAt)}.`
+  const first = `Not made yet. Request ${idOf(outcome)} is signed by ${by}, and expires on ${localTime(request.expiresAt)}.`
   if (missing === 0) return [first, 'It waits for the registrars of its other elections.']
   return [
     first,

@@ -1,0 +1,88 @@
+/** Decides the results that a declaration would fix, with the lots for their ties. */
+
+import {
+  addFigures,
+  contestsIn,
+  currentRecords,
+  type ElectionFigures,
+  type ElectionGroup,
+  recordFigures,
+} from '../../../../client/index.ts'
+import {
+  type DecidedElection,
+  decide,
+  type OpenTie,
+  openTies,
+  withLot,
+} from '../../../../client/verdict/index.ts'
+import { type ElectionRecord, type Lot, statusOf } from '../../../../core/ledger/index.ts'
+import { OfficeError } from '../../base/error.ts'
+import { requireSameQuestions } from '../../network/queries/other-questions.ts'
+import { electionName } from '../requests/requests.ts'
+
+/** The elections that have one verdict: the electorates of a poll, or else a single election. */
+export interface DeclaredContest {
+  /** The uuid of the first of them. It names the contest. */
+  readonly election: string
+  readonly records: readonly ElectionRecord[]
+  readonly lots: readonly Lot[]
+  /** What the votes and `lots` decide. */
+  readonly decision: DecidedElection
+  /** The ties that `lots` leave open. */
+  readonly ties: readonly OpenTie[]
+  /** Whether uncertain ballots could change a verdict, so that it needs their acceptance. */
+  readonly isUncertain: boolean
+}
+
+/** The drawn lots of each contest, by its `election`. `withLot` adds one. */
+export type DrawnLots = Readonly<Record<string, readonly Lot[]>>
+
+/**
+ * Returns the contests whose results are provisional, as if the uncertain ballots of the elections `accepted`
+ * were accepted. Fails if a lot fits no tie, or a poll has no sum.
+ */
+export function contestsOf(
+  group: ElectionGroup,
+  drawn: DrawnLots = {},
+  accepted: readonly ElectionRecord[] = [],
+): readonly DeclaredContest[] {
+  if (group.kind === 'poll') requireSameQuestions(currentRecords(group))
+  return contestsIn(group).flatMap((members) => {
+    const electorates = currentRecords({ members })
+    const records = electorates.filter((record) => statusOf(record) === 'tallied')
+    const [first] = records
+    if (first === undefined) return []
+
+    const election = first.draft.uuid
+    const counted = group.kind === 'poll' ? addFigures(electorates.map(recordFigures))! : recordFigures(first)
+    const figures: ElectionFigures = records.some((record) => accepted.includes(record))
+      ? { ...counted, isAccepted: true }
+      : counted
+
+    const lots = drawn[election] ?? []
+    const unfit = lots.find((lot) => !fitsTies(figures, lot))
+    if (unfit !== undefined)
+      throw new OfficeError(
+        'lot-unfit',
+        `${electionName(first)}: the lot for question ${unfit.question + 1} must order exactly the tied answers`,
+      )
+
+    const decided = decide({ ...figures, lots })
+    const isUncertain = decided.questions.some((question) => question.isUncertain)
+    // A declaration accepts no ballots that cannot change a verdict.
+    const harmless = !isUncertain && decided.uncertain
+    const decision = harmless ? { ...decided, uncertain: { ...harmless, isAccepted: false } } : decided
+    return { election, records, lots, decision, ties: openTies(decision), isUncertain }
+  })
+}
+
+/** Whether a lot orders all answers of a tie and no others. In a budget, it may go on with the next ties. */
+function fitsTies(figures: ElectionFigures, { question, order }: Lot): boolean {
+  let used: readonly Lot[] = []
+  for (const _ of order) {
+    const tie = openTies(decide({ ...figures, lots: used })).find((open) => open.question === question)
+    if (!tie?.answers.every((answer) => order.includes(answer))) break
+    used = withLot(used, { question, order: order.filter((answer) => tie.answers.includes(answer)) })
+  }
+  return used[0]?.order.length === order.length
+}

@@ -1,0 +1,94 @@
+/** Shows the results that a declaration makes final. */
+import { type Drawing, drawQuestion, paragraphs } from '../../../../client/drawing/index.ts'
+import { draw } from '../../../../client/drawing/tree.ts'
+import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
+import { answerNames } from '../../../../client/rules/index.ts'
+import {
+  type DecidedElection,
+  type OverviewPaper,
+  resultView,
+  tieCaveats,
+  uncertainLines,
+} from '../../../../client/verdict/index.ts'
+import { isRoster } from '../../../../core/ledger/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { resultText } from '../../base/terminal/result-text.ts'
+import { inZoneOf } from '../requests/act.ts'
+import { drawPapers, overviewPaper } from '../requests/overview.ts'
+import type { Part, View, ViewLocale } from '../view.ts'
+import type { DeclaredContest } from './contests.ts'
+
+export function viewDeclaration(group: ElectionGroup, contests: readonly DeclaredContest[]): Partial<View> {
+  return {
+    title: group.kind === 'meeting' ? say.declaration.titleOfAll : say.declaration.title,
+    parts: [listContests(group, contests), say.declaration.story],
+    details: listFigures(contests, contests.length > 1),
+  }
+}
+
+/** Draws the outcomes. Each lot stands under its question, because no count can check it. */
+export function listContests(group: ElectionGroup, contests: readonly DeclaredContest[]): Part {
+  const all = currentRecords(group)
+  return (t, locale) => {
+    const paperOf = (contest: DeclaredContest): OverviewPaper => ({
+      decision: contest.decision,
+      notes: uncertainLines(contest.decision, locale),
+      questionNotes: contest.decision.questions.map((decided, i) => [
+        ...tieCaveats(decided, locale),
+        ...wordLots(contest, i, locale),
+      ]),
+    })
+    const papers =
+      group.kind === 'poll' || all.length === 1
+        ? contests.map(paperOf)
+        : all
+            .filter((record) => !isRoster(record))
+            .map((record) => {
+              const contest = contests.find(({ election }) => election === record.draft.uuid)
+              return contest
+                ? { ...paperOf(contest), name: record.draft.name }
+                : { ...overviewPaper(record, inZoneOf(record, locale)), notes: [t.request.leftOut] }
+            })
+
+    // The terminal has the outcomes among the figures.
+    const lines = contests.flatMap((contest) =>
+      contest.decision.questions.flatMap(({ question }, i) =>
+        wordLots(contest, i, locale).map((lot) => `${locale.name(question.question)}: ${lot}`),
+      ),
+    )
+    return { drawing: drawPapers(papers, locale), lines }
+  }
+}
+
+function wordLots(
+  { decision, lots }: DeclaredContest,
+  index: number,
+  { office, format, name }: ViewLocale,
+): readonly string[] {
+  const names = answerNames(decision.questions[index]!.question)
+  return lots
+    .filter(({ question }) => question === index)
+    .map(({ order }) => `${office.declaration.lot} ${format.names(order.map((i) => name(names[i]!)))}`)
+}
+
+/** Folds all figures of these contests away. */
+export function listFigures(contests: readonly DeclaredContest[], hasNames: boolean): Part {
+  const parts = contests.map(
+    ({ records, decision }): Part => [
+      hasNames && { heading: records[0]!.draft.name },
+      (_, locale) => ({ drawing: drawDecision(decision, locale), lines: [resultText(decision)] }),
+    ],
+  )
+  return { folded: say.declaration.figures, parts }
+}
+
+/** Draws each question's verdict and figures, and then the turnout. */
+export function drawDecision(decision: DecidedElection, locale: ViewLocale): Drawing {
+  const { finality, questions, turnout } = resultView(decision, locale)
+  return [
+    paragraphs(finality),
+    questions.map((question) => [draw('h2', {}, { foreign: question.question }), drawQuestion(question)]),
+    draw('h2', {}, locale.office.declaration.turnout),
+    paragraphs(turnout),
+  ]
+}

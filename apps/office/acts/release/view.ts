@@ -1,0 +1,81 @@
+/** Shows the figures that registrars compare before they release a count. */
+import { type ChangeLocale, reconciliationView } from '../../../../client/changes/index.ts'
+import { reconciliationOf } from '../../../../client/index.ts'
+import type { OverviewPaper } from '../../../../client/verdict/index.ts'
+import {
+  type ElectionRecord,
+  isRoster,
+  latestCountStartOf,
+  provisionsOf,
+} from '../../../../core/ledger/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { indent, oneLine, pairs } from '../../base/format/text.ts'
+import { signaturesUnder } from '../../network/queries/signatures.ts'
+import { inZoneOf } from '../requests/act.ts'
+import { drawPapers, overviewPaper } from '../requests/overview.ts'
+import type { AnyPlan } from '../requests/plan.ts'
+import type { Part, View, Viewer } from '../view.ts'
+
+/** `group` has all elections of the vote. */
+export function viewRelease(
+  { requests, problems }: AnyPlan,
+  group: readonly ElectionRecord[],
+  { now }: Viewer,
+): Partial<View> {
+  const records = requests.map(({ record }) => record)
+  const hasDeadline = records.some(latestCountStartOf)
+  const hasPaper = records.some((record) => provisionsOf(record).paper !== false)
+  return {
+    title: say.totals.release,
+    parts: [
+      listChecks(records, group),
+      hasPaper && !problems.some(({ code }) => code === 'paper-differs') && say.totals.compare,
+      hasDeadline && say.release.deadline,
+    ],
+    // A signature lapses one day, but the registrars can then sign again.
+    signatures: { ...signaturesUnder(requests, now), ...(!hasDeadline && { deadline: undefined }) },
+  }
+}
+
+/** Draws the figures of the `released` papers. The others keep their rows. Paper totals show once they are agreed. */
+export function listChecks(released: readonly ElectionRecord[], group: readonly ElectionRecord[] = []): Part {
+  const all = group.length > 0 ? group : released
+  return (t, anyZone) => {
+    const locale = inZoneOf(all[0]!, anyZone)
+    const papers = all
+      .filter((record) => !isRoster(record))
+      .map((record) => {
+        const own = released.find(({ draft }) => draft.uuid === record.draft.uuid)
+        return {
+          ...overviewPaper(record, locale),
+          ...(own ? describeChecks(own, locale) : { notes: [t.request.leftOut] }),
+        }
+      })
+
+    const lines = released.flatMap((record) => {
+      const { heading, rows, doubts, lines } = reconciliationView(reconciliationOf(record), locale)
+      const figures = pairs(rows.map(({ label, value }) => [label, value] as const))
+      return [
+        released.length > 1 ? oneLine(record.draft.name) : heading,
+        indent([figures, ...doubts, ...lines].join('\n')),
+      ]
+    })
+    return { drawing: drawPapers(papers, locale), lines }
+  }
+}
+
+function describeChecks(record: ElectionRecord, words: ChangeLocale): OverviewPaper {
+  const figures = reconciliationOf(record)
+  const { struckOff, paperBallots = struckOff, toBeSealed } = figures
+  const { rows } = reconciliationView(figures, words)
+  const checks = rows
+    .filter(({ name }) => ['cast', 'counting', 'struckOff', 'paperBallots'].includes(name))
+    .map(({ name, ...row }) => ({ ...row, differs: name === 'paperBallots' && paperBallots !== struckOff }))
+
+  const notes = rows
+    .filter(({ name }) => (name === 'halfSigned' || name === 'waitingTickets') && figures[name] > 0)
+    .map(({ label, value }) => `${label}: ${value}`)
+  if (toBeSealed !== undefined)
+    notes.push(words.changes.reconciliation.staysSealed({ ballots: words.format.number(toBeSealed) }))
+  return { checks, notes }
+}

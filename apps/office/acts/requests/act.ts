@@ -1,0 +1,166 @@
+/**
+ * The act of signing a request, whatever it asks for. This file words what all requests share: the elections, the
+ * reason and the signatures. A planner adds the parts of its own kind as `ChangePlan.view`.
+ */
+
+import { type ChangeLocale, changeText } from '../../../../client/changes/index.ts'
+import {
+  awaitsCount,
+  companionOf,
+  type ElectionRecord,
+  hasResult,
+  isCorrectedElectionCopy,
+  isMeetingMotion,
+  isRoster,
+  isSameRegistrarAct,
+  membershipOf,
+  type WithCompanion,
+} from '../../../../core/ledger/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { canShowTimesIn, machineTimeZone } from '../../base/format/local-time.ts'
+import {
+  type AnyRequested,
+  type AnyStatus,
+  idOf,
+  outcomeOf,
+  waitingActs,
+} from '../../network/queries/request-status.ts'
+import { signaturesUnder } from '../../network/queries/signatures.ts'
+import { type Act, joinTexts, type Part, type Text, type View, type Viewer } from '../view.ts'
+import { beginsCorrection } from './announcement.ts'
+import { outcomeJson, reportLines } from './outcome.ts'
+import { type AnyPlan, isMade, settledOutcomes, signChange } from './plan.ts'
+
+export interface RequestReport {
+  readonly ok: true
+  /** Whether the change is made in all elections. */
+  readonly made: boolean
+  readonly requests: readonly ReturnType<typeof outcomeJson>[]
+}
+
+/** The changes of plans, as clerks know them. */
+export type ChangeAct = keyof typeof say.request.acts
+
+export const REQUEST_ACT: Act<AnyPlan, readonly AnyStatus[], RequestReport> = {
+  view: viewRequest,
+  sign: signChange,
+  report: (outcomes, plan, { genesis }) => ({
+    lines: reportLines(outcomes, plan, genesis),
+    json: {
+      ok: true,
+      made: isMade(plan, outcomes),
+      requests: outcomes.map((one) => outcomeJson(one, genesis)),
+    },
+  }),
+}
+
+function viewRequest(plan: AnyPlan, viewer: Viewer): View {
+  const { act, office, requests } = plan
+  const subject = [...new Set(requests.map(({ record }) => record))].map(({ draft }) => draft.name)
+  const nothing: Text = () => 'Nothing is left to sign'
+  if (settledOutcomes(plan)) return { title: nothing, action: nothing, subject, parts: [], canBeUndone: true }
+
+  const { title = say.request.sign, parts, ...own } = plan.view?.(viewer, plan) ?? viewChange(plan)
+  const reasons = [...new Set(requests.map(({ request }) => request.reason))].filter(Boolean)
+  return {
+    title,
+    action: title,
+    subject,
+    parts: [
+      parts,
+      { facts: reasons.map((reason) => [say.request.reason, reason]) },
+      act === 'change' && [...new Set(requests.flatMap(findRivals))].map((id) => say.request.rival({ id })),
+    ],
+    signatures:
+      act === 'change' && office === 'registrar' ? signaturesUnder(requests, viewer.now) : undefined,
+    canBeUndone: act === 'retraction',
+    ...own,
+  }
+}
+
+/** Words a change of plans, the withdrawal of a draft, or the retraction from any request. */
+function viewChange(plan: AnyPlan): Partial<View> {
+  const { requests } = plan
+  const names: Part = (_, locale) => [
+    ...new Set(
+      requests.map(({ record, request }) =>
+        changeText(request.change, record.draft, inZoneOf(record, locale)),
+      ),
+    ),
+  ]
+  if (plan.act === 'retraction') return { title: say.request.retract, parts: [names, listSubjects(plan)] }
+
+  const act = plan.act === 'draft-withdrawal' ? 'draft' : actOf(requests[0]!)
+  if (act === undefined) return { parts: [names, listSubjects(plan)] }
+
+  const isOfVoting = act !== 'draft' && act !== 'void'
+  // A sum would count a voter once for each ballot paper.
+  const turnouts = requests.map(({ record: { draft, voted } }) =>
+    joinTexts([requests.length > 1 && draft.name, (_, { format }) => format.number(voted)], ': '),
+  )
+  return {
+    title: say.request.acts[act],
+    button: say.request.sign,
+    ...(act === 'withdraw' && { action: say.request.sign }),
+    parts: [
+      isOfVoting && act !== 'correct' && names,
+      say.request.effects[act === 'shorten' ? 'move' : act],
+      listSubjects(plan),
+      isOfVoting && { facts: [[say.request.voted, joinTexts(turnouts, ', ')]] },
+      requests.some((part) => outcomeOf(part).signers.length > 0) && say.request.ownCheck,
+    ],
+    ways: act === 'cancel' || act === 'void' ? ['vote-anew'] : [],
+  }
+}
+
+/** Names the elections of a plan if their vote has several, and says if the plan leaves some of those out. */
+export function listSubjects({ requests }: AnyPlan): Part {
+  const records = requests.map(({ record }) => record)
+  const parts = Math.max(...records.map(countParts))
+  const names = records.map(({ draft }) => draft.name)
+  return [
+    (records.length > 1 || parts > 1 || records.some(isCorrectedElectionCopy)) && {
+      facts: [[say.request.appliesTo, joinTexts(names, ', ')]],
+    },
+    requests[0]!.request.change.kind in say.request.acts && records.length < parts && say.request.someParts,
+  ]
+}
+
+/** Counts the electorates or ballot papers of an election's vote. A meeting's motions stand alone. */
+function countParts(record: ElectionRecord): number {
+  const series = membershipOf(record)?.series
+  return series?.kind === 'papers' ? series.papers.length : (record.ending?.electorates ?? 1)
+}
+
+/** Returns the ids of the other waiting requests for the same act. */
+function findRivals(part: AnyRequested): readonly string[] {
+  return waitingActs([part.record])
+    .filter((rival) => isSameRegistrarAct(rival.request.change, part.request.change))
+    .map(idOf)
+    .filter((id) => id !== idOf(part))
+}
+
+/** Returns the change of plans that a request amounts to; undefined if it asks for another act. */
+export function actOf({ record, request, whole }: AnyRequested): ChangeAct | undefined {
+  const { change } = request
+  const isOnHold = awaitsCount(record)
+  if (change.kind === 'cancel' && hasResult(record)) return 'void'
+
+  // A reason must not make the cancellation of several papers look like the correction of one.
+  const isOfMeeting = isRoster(record) || isMeetingMotion(record)
+  if (beginsCorrection(request) && (whole?.elections ?? 1) === 1 && !isOfMeeting) return 'correct'
+  if (change.kind === 'close') return isOnHold ? 'count' : 'close'
+  if (change.kind === 'move' && isOnHold) return 'reopen'
+  if (change.kind === 'move') return change.to < change.from ? 'shorten' : 'move'
+  return change.kind === 'cancel' || change.kind === 'withdraw' ? change.kind : undefined
+}
+
+/** Returns the zone in which officers see and type an election's times. */
+export function zoneOfElection(election: WithCompanion): string {
+  const { timeZone } = companionOf(election)
+  return timeZone !== undefined && canShowTimesIn(timeZone) ? timeZone : machineTimeZone()
+}
+
+export function inZoneOf<L extends ChangeLocale>(election: WithCompanion, locale: L): L {
+  return { ...locale, timeZone: zoneOfElection(election) }
+}

@@ -53,7 +53,7 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: OfficeError['values']
       : ''),
   'give-lot': ({ ties }) => {
     const lots = (ties as readonly string[][]).map((names) => shell`"${optionArgs('--lot', names)}"`)
-    return `Give all names of a tie in the order in which they win, such as ${lots.join(' or ')}. To leave a tie open, add --leave-tie`
+    return `To leave a tie open, add --leave-tie. Otherwise draw a lot, and give all its names in the order in which they win, such as ${lots.join(' or ')}`
   },
   // Drafts and rolls
 }

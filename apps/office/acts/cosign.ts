@@ -63,7 +63,7 @@ export function planSignature(
     )
     const view = () => ({
       title: say.totals.title,
-      action: say.totals.sign(act.totals),
+      action: say.totals.sign({ ballots: act.totals.ballots }),
       parts: listTotals(records[0]!, act.totals),
       canBeUndone: true,
     })

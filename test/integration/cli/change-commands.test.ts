@@ -50,7 +50,7 @@ describe('psephos change', () => {
       extend(chain, [aVote(chain, uuid, 0)])
       await says(
         change(1, 'cancel', uuid, ...WHY),
-        /NOT MADE YET.*for: registrar 2, registrar 3.*one cast ballot stops counting/s,
+        /Not made yet.*for: registrar 2, registrar 3.*one cast ballot stops counting/s,
       )
       await says(change(1, 'cancel', uuid, ...WHY, '--json'), /"made":false.*signed this request already/s)
       assert.equal(recordOf(chain, uuid).phase, 'open')
@@ -67,18 +67,18 @@ describe('psephos change', () => {
       const args = ['change', 'cancel', uuid, ...WHY, '--key', await key('registrar 3')]
       await says(run(...args), /nothing was signed/, 1)
       await says(runAt(aPerson('no'), ...args), /nothing was signed/, 1)
-      await says(change(1, 'cancel', uuid), /give a --reason/, 2)
+      await says(change(1, 'cancel', uuid), /Give a --reason/, 2)
       await says(change(1, 'cancel', uuid, '--reason', 'a\nb'), /one line/, 2)
       await says(change(1, 'cancel', uuid, '--reason', `${'誤'.repeat(100)}.`), /301 bytes/, 2)
       await says(run('change', 'list', uuid), /No request waits/)
-      await says(change(1, 'cancel', uuid, '--reason', '誤'.repeat(100)), /NOT MADE/)
-      await says(runAt(aPerson('yes'), ...args), /count separately.*NOT MADE/s)
+      await says(change(1, 'cancel', uuid, '--reason', '誤'.repeat(100)), /Not made/)
+      await says(runAt(aPerson('yes'), ...args), /count separately.*Not made/s)
     }))
 
   it('retracts a signature, asks anew, and signs by id', () =>
     inTown(async ({ chain, change, run }) => {
       const uuid = anOpenOne(chain)
-      const first = idIn(await says(change(1, 'closing', uuid, ...LATER, ...WHY), /NOT MADE/))
+      const first = idIn(await says(change(1, 'closing', uuid, ...LATER, ...WHY), /Not made/))
       await says(change(2, 'retract', uuid, first), /no signature of yours/, 1)
       await says(change(1, 'retract', uuid, first), /no longer counts/)
       await says(change(2, 'sign', uuid, first), /was retracted or has expired/, 1)
@@ -121,10 +121,10 @@ describe('psephos change', () => {
       extend(chain, [], atSecond(100))
       await says(run('election', 'result', uuid), /stood still.*psephos election release/, 1)
       await change(1, 'closing', uuid, ...LATER, ...WHY)
-      await says(change(2, 'closing', uuid, ...LATER, ...WHY), /reopens the voting.*is made/s)
+      await says(change(2, 'closing', uuid, ...LATER, ...WHY), /Reopen the voting.*is made/s)
       extend(chain, [aVote(chain, uuid, 0)])
       extend(chain, [], atSecond(240))
-      await says(change(1, 'closing', uuid, '--now'), /Release of the count.*NOT MADE/s)
+      await says(change(1, 'closing', uuid, '--now'), /Release the count.*Not made/s)
       await says(change(2, 'closing', uuid, '--now'), /is made/)
       extend(chain, [])
       assert.equal(recordOf(chain, uuid).phase, 'decrypting')
@@ -137,7 +137,7 @@ describe('psephos change', () => {
         ['Blue', 'Bo', 'Ada'],
       ]
       const uuid = anOpenOne(chain, { questions: [{ type: 'Lists', question: 'Who?', answers }] })
-      await says(change(1, 'withdraw', uuid, 'Cy', ...WHY), /no candidate or list/, 2)
+      await says(change(1, 'withdraw', uuid, 'Cy', ...WHY), /No candidate or list/, 2)
       await says(change(1, 'withdraw', uuid, 'Ada', ...WHY), /"Ada \(Red\)".*"Ada \(Blue\)"/, 2)
       for (const registrar of [1, 2] as const) await change(registrar, 'withdraw', uuid, 'Ada (Blue)', ...WHY)
       assert.deepEqual(withdrawalsOf(recordOf(chain, uuid)), [
@@ -181,7 +181,7 @@ describe('psephos change', () => {
       ])
       for (const draft of drafts) extend(chain, [draftBy(chain, draft)])
       const phases = (): string => drafts.map(({ uuid }) => recordOf(chain, uuid).phase).join()
-      const request = idIn(await says(change(1, 'cancel', id, ...WHY), /Marathon.*own registrars must sign/s))
+      const request = idIn(await says(change(1, 'cancel', id, ...WHY), /Marathon.*Marathon.*waits for: registrar 3\./s))
       await says(change(2, 'cancel', id), /waits for the registrars of its other elections/)
       assert.equal(phases(), 'draft,draft,draft')
       // The last registrar names only its own electorate, and is shown all of them.
@@ -198,7 +198,7 @@ describe('psephos change', () => {
         JSON.stringify({ ...common, papers, latestClosing: '+9d', withdrawals: true }),
       )
       const id: string = JSON.parse(await says(administer('draft', file, '--json'), /"ok":true/)).election
-      await says(change(1, 'withdraw', id, 'Ada', ...WHY), /several have this name/, 2)
+      await says(change(1, 'withdraw', id, 'Ada', ...WHY), /Several have this name/, 2)
       const request = idIn(await says(change(1, 'closing', id, '--to', '+8d', ...WHY), /Mayor.*Pool/s))
       await says(change(2, 'sign', id, request, '--json'), /"made":true/)
       assert.equal(JSON.parse((await run('change', 'list', id, '--json')).stdout).changes.length, 2)

@@ -89,10 +89,10 @@ describe('psephos election release', () => {
       b.extend(chain, [b.aStrike(chain, uuid, 'registrar 1', [0])])
       await says(
         as(1, 'election', 'release', uuid),
-        /that count +3\n.*lack signatures +1\n.*NOT MADE.*may count twice/s,
+        /that count +3\n.*lack signatures +1\n.*Not made.*may count twice/s,
       )
       b.extend(chain, [b.aStrike(chain, uuid, 'registrar 2', [0])])
-      await says(as(2, 'election', 'release', uuid), /that count +2\n.*struck off +1\n.*NOT MADE/s)
+      await says(as(2, 'election', 'release', uuid), /that count +2\n.*struck off +1\n.*Not made/s)
       await says(as(1, 'election', 'release', uuid, '--json'), /"made":true.*"counting":2/)
       b.extend(chain, [])
       assert.notEqual(b.recordOf(chain, uuid).phase, 'open')
@@ -147,7 +147,7 @@ describe('psephos election declare', () => {
       await says(as(1, ...declare), /tie-open.*--leave-tie.*--lot "Ada" "Ben"$/m, 1)
       await says(as(1, ...declare, '--lot', 'Cy', 'Ada'), /lot-unfit/, 1)
       const id = idIn(
-        await says(as(1, ...declare, '--lot', 'Ben', 'Ada'), /lot decides for .?Ben.*NOT MADE/s),
+        await says(as(1, ...declare, '--lot', 'Ben', 'Ada'), /lot decides for .?Ben.*Not made/s),
       )
       await says(as(2, 'change', 'sign', uuid, id), /winning: Ben, Ada.*lot decides for .?Ben.*is made/s)
       await says(
@@ -180,8 +180,8 @@ describe('psephos election declare', () => {
       await says(as(1, 'change', 'sign', uuid, unfit), /lot-unfit/, 1)
       for (const names of [['Ben'], ['Ben', 'Ben'], ['Ben', 'Ada', 'Cy']])
         await says(as(1, ...declare, '--lot', ...names), /lot-unfit/, 1)
-      const own = idIn(await says(as(1, ...declare, '--lot', 'Ben', 'Ada'), /NOT MADE/))
-      await says(as(2, ...declare, '--leave-tie'), /NOT MADE.*a tie stays open/s)
+      const own = idIn(await says(as(1, ...declare, '--lot', 'Ben', 'Ada'), /Not made/))
+      await says(as(2, ...declare, '--leave-tie'), /Not made.*a tie stays open/s)
       await says(as(1, 'change', 'retract', uuid, own), /no longer counts/)
       await says(as(1, ...declare, '--leave-tie', '--json'), /"made":true/)
       assert.deepEqual(b.recordOf(chain, uuid).ending?.declaration?.lots, [])
@@ -212,7 +212,7 @@ describe('a poll of which one electorate has closed early', () => {
     inTown(async ({ chain, as, change, run }) => {
       const { id, uuids } = aPoll(chain)
       closeEarly(chain, uuids[1])
-      await says(change(1, 'withdraw', id, 'Cy', ...WHY), /NOT MADE/)
+      await says(change(1, 'withdraw', id, 'Cy', ...WHY), /Not made/)
       await says(change(2, 'withdraw', uuids[0], 'Cy', '--json'), /"made":true/)
       assert.deepEqual(
         uuids.map((uuid) => withdrawalsOf(b.recordOf(chain, uuid)).length),
@@ -304,7 +304,7 @@ describe('psephos change cancel after the count', () => {
         b.extend(chain, [])
         decryptBy(chain, uuid)
       }
-      const asked = await says(change(1, 'cancel', north, ...WHY), /This voids the result/)
+      const asked = await says(change(1, 'cancel', north, ...WHY), /Void the result/)
       await says(change(2, 'sign', south, idIn(asked)), /The change is made/)
       assert.ok([north, south].every((uuid) => isCancelledAfterCount(b.recordOf(chain, uuid))))
     }))

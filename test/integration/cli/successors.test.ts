@@ -43,7 +43,7 @@ describe('psephos change successor', () => {
       )
       await says(
         change(1, 'successor', uuid),
-        /registrar 4 .* seat of registrar 3.*waits for: registrar 2\./s,
+        /Removed: registrar 3 .*Successor: registrar 4 .*waits for: registrar 2\./s,
       )
       await says(change(2, 'successor', uuid, '--json'), /"made":true/)
       await says(change(4, 'cancel', uuid, '--reason', 'Typo'), /is signed by registrar 4/)
@@ -59,7 +59,7 @@ describe('psephos change successor', () => {
       await says(change(4, ...first), /no registrar remains.*--as-administrator/, 1)
       await says(
         run('change', ...first, '--as-administrator', '--yes', '--key', path('administrator 1.key')),
-        /your signature makes this change.*Signed by the administrator/s,
+        /its administrator signs.*Signed by the administrator/s,
       )
       await says(
         change(4, 'successor', uuid, '--leaving', 'registrar 2'),
@@ -87,7 +87,7 @@ describe('after a change of officers', () => {
         const key = path(`registrar ${registrar}.key`)
         await says(
           run('change', 'successor', id, '--leaving', 'trustee 1', '--yes', '--key', key),
-          /takes the seat/,
+          /Successor: /,
         )
       }
       const wording = ['Paint the hall?', '--majority', 'more than 1/2 of valid votes']

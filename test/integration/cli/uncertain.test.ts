@@ -28,7 +28,7 @@ describe('a motion that a late list of paper voters would carry', () => {
       const { stderr } = await as(1, ...declare, '--reason', 'A remark')
       assert.match(stderr, /difference-open.*--accept-difference/)
       assert.match(stderr, /change cancel/)
-      await says(as(1, ...declare, '--accept-difference'), /give a --reason/, 2)
+      await says(as(1, ...declare, '--accept-difference'), /Give a --reason/, 2)
       const asked = await says(as(1, ...declare, ...ACCEPT), /is carried.*accept the difference/s)
       await says(as(2, ...declare), /difference-open/, 1)
       await says(change(2, 'sign', uuid, idIn(asked)), /With your signature, you accept/)

@@ -177,7 +177,7 @@ describe('a wrong strike that both registrars have signed', () => {
   it("is a task with the voter's name at the second desk", () =>
     withAdaStruck(async (scene) => {
       const ask = (...reason: string[]) => byCommand(scene, 2, ['unstrike', scene.uuid, 'Ada'], ...reason)
-      assert.match((await ask()).stderr, /give a --reason/)
+      assert.match((await ask()).stderr, /Give a --reason/)
       assert.match((await ask('--reason', 'Ada was away')).stderr, /leave the voter's name out/)
       succeeded(await ask('--reason', 'Wrong line'))
       const browser = await scene.restart()

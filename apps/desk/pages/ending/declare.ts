@@ -162,6 +162,7 @@ async function askLots(
         acceptsDifference,
         reason: acceptance ?? (reason || undefined),
         castMail,
+        whole: group,
         now,
       },
     )

@@ -36,6 +36,8 @@ export interface DeclarationInput {
   readonly reason?: string | undefined
   /** Set if voters have not been told in time that their ballots are cast. Only a desk sends that mailing. */
   readonly castMail?: Problem | undefined
+  /** The whole vote, if only some of it is declared. The view names the rest. */
+  readonly whole?: ElectionGroup
   readonly now?: number
 }
 
@@ -88,7 +90,7 @@ export function planDeclaration(
       ...changePlan(requests),
       contests,
       problems: declarationProblems(contests, input),
-      view: () => viewDeclaration(group, contests),
+      view: () => viewDeclaration(input.whole ?? group, contests),
     },
     leftOut,
   )

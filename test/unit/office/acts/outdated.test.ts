@@ -96,7 +96,7 @@ describe('a cancellation from before a reopening', () => {
     const cancel = (number: number, reason?: string) =>
       planChange([recordOf(chain, library)], { kind: 'cancel' }, reason, registrar(number))
     return atTimeOf(chain, () => {
-      assert.throws(() => cancel(3), /give a --reason/)
+      assert.throws(() => cancel(3), { code: 'usage', remedy: 'give-reason' })
 
       signPlan(chain, cancel(3, 'Too few ballots'), 3)
       assert.equal(statusTextOf(chain, library), 'open')

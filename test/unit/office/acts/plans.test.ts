@@ -54,7 +54,7 @@ describe('the plan of a change', () => {
     const cancel = (number: number, reason?: string) =>
       planChange(recordsOf(scene), CANCEL, reason, registrar(number))
     return atTimeOf(scene.chain, () => {
-      assert.throws(() => cancel(1), /give a --reason/)
+      assert.throws(() => cancel(1), { code: 'usage', remedy: 'give-reason' })
       assert.throws(() => cancel(9, 'Storm'), { code: 'unknown-registrar' })
       const first = cancel(1, ' Storm ')
       signPlan(scene.chain, first, 1)
@@ -109,7 +109,7 @@ describe('the plan of a change', () => {
         request: { change, reason, expiresAt },
         whole: { id, elections },
       })
-      assert.throws(() => planCosigning(aGroup([record!]), named, registrar(2)), /psephos change replace/)
+      assert.throws(() => planCosigning(aGroup([record!]), named, registrar(2)), { remedy: 'sign-by-voter', values: { kind: 'replace' } })
     })
   })
 

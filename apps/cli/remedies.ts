@@ -38,7 +38,9 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: OfficeError['values']
     return shell`For the names, run psephos election show ${`${id}`} --home DIR`
   },
   'choose-holder': ({ role, choices }) => {
-    const given = (choices as readonly string[][]).map(([name, key]) => shell`--${`${role}`} "${name!}" (key ${key!})`)
+    const given = (choices as readonly string[][]).map(
+      ([name, key]) => shell`--${`${role}`} "${name!}" (key ${key!})`,
+    )
     return `Give the name or key of one of these: ${given.join(', ')}`
   },
   'choose-papers': ({ names }) => shell`For all of them, add "${optionArgs('--paper', names as string[])}"`,

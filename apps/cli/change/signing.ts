@@ -1,11 +1,11 @@
 /** Signs any request at the terminal. */
 
-import { REQUEST_ACT } from '../../office/acts/index.ts'
 import { isDisclosureReason } from '../../../client/index.ts'
 import { shell } from '../../../core/base/index.ts'
 import {
   type AnyPlan,
   type DisclosureOptions,
+  REQUEST_ACT,
   type RequestReport,
   requireInTime,
   settledOutcomes,

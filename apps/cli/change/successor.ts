@@ -1,9 +1,5 @@
 /** Implements `psephos change successor`. */
-import {
-  changePlan,
-  type NamedSuccession,
-  planNamedSuccession,
-} from '../../office/acts/index.ts'
+import { changePlan, type NamedSuccession, planNamedSuccession } from '../../office/acts/index.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { confirmAndSign } from './signing.ts'
@@ -21,13 +17,7 @@ export function runSuccessor(id: string, options: Options, context: CommandConte
         context.say(
           'No seat is vacant. A seat is vacant once the validators have removed the key of its holder.',
         )
-      context.end(
-        await confirmAndSign(
-          session,
-          plan ?? changePlan([]),
-          context,
-        ),
-      )
+      context.end(await confirmAndSign(session, plan ?? changePlan([]), context))
     },
   )
 }

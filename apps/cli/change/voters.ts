@@ -10,7 +10,6 @@ import {
   unseenProblems,
   type VoterDecision,
   voterChangeJson,
-  voterNotes,
   withRegistersOf,
 } from '../../office/acts/index.ts'
 import { oneLine, textOf, warn } from '../../office/base/index.ts'

@@ -1,6 +1,5 @@
 /** Implements `psephos election withdraw` and `copy`, with which an administrator corrects a mistake. */
 
-import { REQUEST_ACT } from '../../office/acts/index.ts'
 import { join, parse } from 'node:path'
 import { stringify } from 'yaml'
 import { withdrawnName } from '../../../client/changes/index.ts'
@@ -14,7 +13,13 @@ import {
   votersOnPaper,
   withdrawalsOf,
 } from '../../../core/ledger/index.ts'
-import { checkedReason, electionName, planDraftWithdrawal, selectedRecords } from '../../office/acts/index.ts'
+import {
+  checkedReason,
+  electionName,
+  planDraftWithdrawal,
+  REQUEST_ACT,
+  selectedRecords,
+} from '../../office/acts/index.ts'
 import { OfficeError, oneLine, requireFree, usageError, writeNewFile } from '../../office/base/index.ts'
 import {
   copyOf,

@@ -4,6 +4,7 @@
  */
 import { join } from 'node:path'
 import { madeChanges, statusOf } from '../../../core/ledger/index.ts'
+import { beginsCorrection } from '../../office/acts/index.ts'
 import { createReadCache } from '../../office/base/index.ts'
 import {
   type LettersOptions,
@@ -14,7 +15,6 @@ import {
   type VotersPapers,
 } from '../../office/documents/index.ts'
 import { credentialsIn } from '../../office/register/index.ts'
-import { beginsCorrection } from '../../office/acts/index.ts'
 import { type PublishedElection, recordsOf } from './members.ts'
 
 /** How long the letters stay in memory after their last use. This is enough time to print one batch. */

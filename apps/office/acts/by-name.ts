@@ -5,7 +5,7 @@
 
 import { withdrawnName } from '../../../client/changes/index.ts'
 import { type Client, currentRecords, type ElectionGroup } from '../../../client/index.ts'
-import { lastArgument, shell, toHex } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/index.ts'
 import {
   companionOf,
   type ElectionRecord,
@@ -15,7 +15,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { problemLine } from '../base/diagnostics/problem.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
-import { usageError } from '../base/error.ts'
+import { OfficeError, usageError } from '../base/error.ts'
 import { machineTimeZone } from '../base/format/local-time.ts'
 import { oneLine } from '../base/format/text.ts'
 import { readTime } from '../importing/tables/times.ts'

@@ -1,6 +1,5 @@
 /** Finds the seats whose keys the validators have removed, and plans a successor. `signChange` signs the plan. */
 
-import type { Text } from './view.ts'
 import { equalBytes, groupBy, toHex } from '../../../core/base/index.ts'
 import {
   type Amended,
@@ -36,6 +35,7 @@ import {
   type RequestSigner,
   rejectionError,
 } from './requests/requests.ts'
+import type { Text } from './view.ts'
 import { joinTexts, type View, type Viewer } from './view.ts'
 
 /** The validators' decisions. */

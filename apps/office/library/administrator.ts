@@ -73,7 +73,8 @@ export async function openAdministrator(options: OfficeOptions): Promise<Adminis
     },
     planWithdrawal: async (id, more) => {
       const { reason } = checkArgument('options', z.strictObject({ reason: z.string() }), more)
-      return offerRequest(officer, checkArgument('id', z.string(), id), async ({ client, key }) =>
+      checkArgument('id', z.string(), id)
+      return offerRequest(officer, async ({ client, key }) =>
         planDraftWithdrawal(selectedRecords(await client.wholeGroup(id)), reason, key),
       )
     },

@@ -1,7 +1,5 @@
 /** Implements `Registrar` of `psephos/office`. */
 
-import type { Act } from '../acts/view.ts'
-import { REQUEST_ACT } from '../acts/requests/act.ts'
 import * as z from 'zod'
 import { reconciliationOf } from '../../../client/index.ts'
 import { decisionJson } from '../../../client/verdict/index.ts'
@@ -14,20 +12,21 @@ import {
   planNamedSignature,
   planNamedSuccession,
 } from '../acts/by-name.ts'
-import type { VoterPlan } from '../acts/code-change/code-change.ts'
 import {
   fetchVoterGroup,
   findVoter,
   planNamedVoterChange,
   withRegistersOf,
 } from '../acts/code-change/named-voter.ts'
+import { voterChangeJson } from '../acts/code-change/view.ts'
 import type { CosigningPlan } from '../acts/cosign.ts'
 import { fetchEarlierOutcomes, fetchRequestHistory } from '../acts/earlier-run.ts'
+import { REQUEST_ACT } from '../acts/requests/act.ts'
 import type { DisclosureOptions } from '../acts/requests/disclosure.ts'
 import { outcomeJson } from '../acts/requests/outcome.ts'
 import { changePlan, isMade } from '../acts/requests/plan.ts'
 import { selectedRecords } from '../acts/requests/subjects.ts'
-import type { Viewer } from '../acts/view.ts'
+import type { Act, Viewer } from '../acts/view.ts'
 import { isFailure } from '../base/error.ts'
 import { type AnyStatus, outcomeOf, waitingActs } from '../network/queries/request-status.ts'
 import type { SigningSession } from '../network/session.ts'
@@ -78,7 +77,8 @@ export function createSuccessorPlanner(officer: Officer): Registrar['planSuccess
     const named = checkArgument('options', SUCCESSION, more)
     const plan = async (session: SigningSession) =>
       (await planNamedSuccession(session, id, named)) ?? changePlan([])
-    return offerRequest(officer, checkArgument('id', ID, id), plan)
+    checkArgument('id', ID, id)
+    return offerRequest(officer, plan)
   }
 }
 
@@ -121,7 +121,8 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
     planVoterChange: async (id, change, more) => {
       const { letter, ...named } = checkArgument('change', VOTER_CHANGE, change)
       const { registers: register, ...options } = checkArgument('options', VOTER_FILES, more)
-      return offerRequest(officer, checkArgument('id', ID, id), async (session) => {
+      checkArgument('id', ID, id)
+      return offerRequest(officer, async (session) => {
         // A program that starts again must not replace the code that its first run has given out.
         const voters = await fetchVoterChanges(session, id, register)
         const person = named.kind !== 'add' && findVoter(voters.people, named.voter)
@@ -206,9 +207,13 @@ export function offerRequest(
     requests: outcomes.map((status) => outcomeJson(status, genesis)),
   })
 
-  const act: Act<EndedPlan, readonly AnyStatus[], ReturnType<typeof toResult>> = { ...REQUEST_ACT, report: (...done) => ({ lines: [], json: toResult(...done) }) }
+  const act: Act<EndedPlan, readonly AnyStatus[], ReturnType<typeof toResult>> = {
+    ...REQUEST_ACT,
+    report: (...done) => ({ lines: [], json: toResult(...done) }),
+  }
   return offerAct(
-    officer, act,
+    officer,
+    act,
     {
       plan: makePlan,
       show: (plan, session) => ({

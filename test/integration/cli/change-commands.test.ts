@@ -181,7 +181,9 @@ describe('psephos change', () => {
       ])
       for (const draft of drafts) extend(chain, [draftBy(chain, draft)])
       const phases = (): string => drafts.map(({ uuid }) => recordOf(chain, uuid).phase).join()
-      const request = idIn(await says(change(1, 'cancel', id, ...WHY), /Marathon.*Marathon.*waits for: registrar 3\./s))
+      const request = idIn(
+        await says(change(1, 'cancel', id, ...WHY), /Marathon.*Marathon.*waits for: registrar 3\./s),
+      )
       await says(change(2, 'cancel', id), /waits for the registrars of its other elections/)
       assert.equal(phases(), 'draft,draft,draft')
       // The last registrar names only its own electorate, and is shown all of them.

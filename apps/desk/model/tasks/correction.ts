@@ -14,10 +14,9 @@ import {
   madeChanges,
   registrarsOf,
 } from '../../../../core/ledger/index.ts'
-import { isChangeable } from '../../../office/acts/index.ts'
+import { beginsCorrection, isChangeable } from '../../../office/acts/index.ts'
 import { requestsOf, type SignatureRequest } from '../../../office/network/index.ts'
 import { CONTEST_MS } from '../../limits.ts'
-import { beginsCorrection } from '../../../office/acts/index.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { dueTasks, tasksOf } from './index.ts'
 import { SAFEKEEPING } from './safekeeping.ts'

@@ -1,7 +1,6 @@
 /** Leads any change, or the retraction from any request, to the signing page. */
 
-import { REQUEST_ACT } from '../../../office/acts/index.ts'
-import { type AnyPlan, actOf,  } from '../../../office/acts/index.ts'
+import { type AnyPlan, actOf, REQUEST_ACT } from '../../../office/acts/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { type ActSigning, signAct } from '../frame/signing.ts'

@@ -1,9 +1,9 @@
 /** The parts that the pages of the release, the declaration and a succession share. */
 
-import { REQUEST_ACT } from '../../../office/acts/index.ts'
 import { groupBy } from '../../../../core/base/index.ts'
 import { type ElectionRecord, registrarSeatOf, type WholeAct } from '../../../../core/ledger/index.ts'
 import type { AnyPlan } from '../../../office/acts/index.ts'
+import { REQUEST_ACT } from '../../../office/acts/index.ts'
 import { type AnyStatus, awaitedBy, idOf, waitingActs } from '../../../office/network/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { loadChangeLocale } from '../changes/parts.ts'

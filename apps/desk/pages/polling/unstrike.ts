@@ -1,7 +1,12 @@
 /** The page on which registrars take back a strike that is made. Each finds the voter in its own register. */
 
-import { REQUEST_ACT } from '../../../office/acts/index.ts'
-import { type AnyPlan, planUnstrike, takesUnstrikes, unstrikePlan } from '../../../office/acts/index.ts'
+import {
+  type AnyPlan,
+  planUnstrike,
+  REQUEST_ACT,
+  takesUnstrikes,
+  unstrikePlan,
+} from '../../../office/acts/index.ts'
 import { Refusal } from '../../../office/base/index.ts'
 import { type AnyStatus, idOf } from '../../../office/network/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'

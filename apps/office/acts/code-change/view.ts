@@ -1,5 +1,6 @@
 /** Shows a change of one voter: before its signature, and afterwards with the letter to hand out. */
 
+import { present } from '../../../../core/base/index.ts'
 import { provisionsOf } from '../../../../core/ledger/index.ts'
 import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { say } from '../../base/diagnostics/message.ts'

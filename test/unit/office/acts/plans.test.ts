@@ -109,7 +109,10 @@ describe('the plan of a change', () => {
         request: { change, reason, expiresAt },
         whole: { id, elections },
       })
-      assert.throws(() => planCosigning(aGroup([record!]), named, registrar(2)), { remedy: 'sign-by-voter', values: { kind: 'replace' } })
+      assert.throws(() => planCosigning(aGroup([record!]), named, registrar(2)), {
+        remedy: 'sign-by-voter',
+        values: { kind: 'replace' },
+      })
     })
   })
 

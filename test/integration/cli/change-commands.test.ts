@@ -52,7 +52,7 @@ describe('psephos change', () => {
         change(1, 'cancel', uuid, ...WHY),
         /Not made yet.*for: registrar 2, registrar 3.*one cast ballot stops counting/s,
       )
-      await says(change(1, 'cancel', uuid, ...WHY, '--json'), /"made":false.*signed this request already/s)
+      await says(change(1, 'cancel', uuid, ...WHY, '--json'), /"made":false.*Signed by: registrar 1\./s)
       assert.equal(recordOf(chain, uuid).phase, 'open')
       await says(change(2, 'cancel', uuid), /A mishap.*is made. Signed by registrar 1, registrar 2/s)
       await says(change(2, 'cancel', uuid), /Nothing is left to sign/)

@@ -149,13 +149,13 @@ describe('psephos election declare', () => {
       const id = idIn(
         await says(as(1, ...declare, '--lot', 'Ben', 'Ada'), /lot decides for .?Ben.*Not made/s),
       )
-      await says(as(2, 'change', 'sign', uuid, id), /winning: Ben, Ada.*lot decides for .?Ben.*is made/s)
+      await says(as(2, 'change', 'sign', uuid, id), /by lot: Ben, Ada.*lot decides for .?Ben.*is made/s)
       await says(
         run('election', 'result', uuid, '--wait'),
         /lot decides for .?Ben.*It is final|It is final.*lot decides for .?Ben/s,
       )
       await says(as(3, ...declare, '--lot', 'Ben', 'Ada'), /The result is declared/)
-      await says(as(3, ...declare, '--lot', 'Ada', 'Ben'), /declared already.* with --lot "Ben" "Ada"/, 1)
+      await says(as(3, ...declare, '--lot', 'Ada', 'Ben'), /declared already.* with the lot Ben, Ada/, 1)
     }))
 
   it('prints a lot that works in a shell, whatever the candidates are called', function () {
@@ -224,7 +224,7 @@ describe('a poll of which one electorate has closed early', () => {
       decrypt(chain, uuids[1])
       await says(run('election', 'result', id, '--json'), /"status":"elected"/)
       await as(1, 'election', 'declare', id)
-      await says(as(2, 'election', 'declare', uuids[1]), /all 2 electorates.*is made/s)
+      await says(as(2, 'election', 'declare', uuids[1]), /District: Town", "District: Village.*is made/s)
       assert.deepEqual(
         uuids.map((uuid) => statusOf(b.recordOf(chain, uuid))),
         ['declared', 'declared'],

@@ -427,7 +427,7 @@ describe('spare codes by commands', () => {
       for (const registrar of [1, 2] as const)
         assert.match(
           succeeded(await carry(scene, registrar, copy, 'codes', 'copy')),
-          /This voter voted on paper.*\n {2}Cy/,
+          /They voted on paper.*\n {2}Cy/,
         )
       assert.equal(recordOf(scene.chain, copy).paper?.struck, 1)
     }))
@@ -442,7 +442,7 @@ describe('spare codes by commands', () => {
       for (const registrar of [1, 2] as const)
         assert.match(
           succeeded(await carry(scene, registrar, second, 'codes', 'second')),
-          /This voter voted on paper.*\n {2}Cy/,
+          /They voted on paper.*\n {2}Cy/,
         )
       assert.equal(recordOf(scene.chain, second).paper?.struck, 1)
     }))

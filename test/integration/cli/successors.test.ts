@@ -63,7 +63,7 @@ describe('psephos change successor', () => {
       )
       await says(
         change(4, 'successor', uuid, '--leaving', 'registrar 2'),
-        /signature makes this change.*is made/s,
+        /Yours is the last signature.*is made/s,
       )
       castVotes(chain, uuid, 0, 1)
       b.closeElection(chain, uuid)

@@ -4,6 +4,7 @@
  */
 import { strict as assert } from 'node:assert'
 import type { Plan, Registrar } from '../../../apps/office/library/office.ts'
+import { idOf, waitingActs } from '../../../apps/office/network/queries/request-status.ts'
 import { undecidedStrikes, votersOnPaper } from '../../../core/ledger/index.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { type DeskReply, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
@@ -15,6 +16,7 @@ import { codesIn, type SparesScene, withSpares } from '../../support/desk/spares
 import { commandPreview, deskPreview } from '../../support/doors/doors.ts'
 import { withFrontEnds } from '../../support/doors/scene.ts'
 import { plainText } from '../../support/doors/words.ts'
+import { agreeOn, decryptBy, noOnPaper, RELEASE } from '../../support/ledger/endings.ts'
 import { extend } from '../../support/ledger/ledger-builders.ts'
 
 interface Row {
@@ -142,8 +144,96 @@ const PAPER: readonly Row[] = [
   },
 ]
 
+const WHY = { reason: 'A storm' }
+
+const waitsFor =
+  (kind: string) =>
+  ({ record }: SparesScene): boolean =>
+    waitingActs([record()]).some(
+      ({ request, signers }) => request.change.kind === kind && signers.includes(0),
+    )
+
+const waitingId = ({ record }: SparesScene): string => idOf(waitingActs([record()])[0]!)
+
+function closeWithTotals({ chain, uuid, record }: SparesScene): void {
+  extend(chain, [], record().draft.closesAt)
+  agreeOn(chain, uuid, noOnPaper(0, 0n))
+}
+
+const REQUESTS: readonly Row[] = [
+  {
+    act: 'a cancellation',
+    desk: ({ browser, uuid: election }) => browser.send('change', { election, act: 'cancel', ...WHY }),
+    command: ({ uuid }) => ['change', 'cancel', uuid, '--reason', WHY.reason],
+    library: (registrar, { uuid }) => registrar.planChange(uuid, { kind: 'cancel' }, WHY),
+    facts: ['A storm', 'so far: 3', 'registrar 2'],
+    isSigned: waitsFor('cancel'),
+  },
+  {
+    act: 'a retraction',
+    arrange: (scene) =>
+      scene.as('registrar 1', 'change', 'cancel', scene.uuid, '--reason', WHY.reason, '--yes'),
+    desk: (scene) => scene.browser.open(`request?election=${scene.uuid}&request=${waitingId(scene)}`),
+    command: (scene) => ['change', 'retract', scene.uuid, waitingId(scene)],
+    library: (registrar, scene) => registrar.planRetraction(scene.uuid, waitingId(scene)),
+    facts: ['Cancellation', 'A storm'],
+    isSigned: (scene) => !waitsFor('cancel')(scene),
+  },
+  {
+    act: 'a new voter',
+    desk: ({ browser, uuid: election }) => browser.send('spares', { election, cause: 'add', person: 'Gil' }),
+    command: (scene) => [
+      'change',
+      'add',
+      scene.uuid,
+      'Gil',
+      '--reason',
+      'The voter was missing on the list',
+      '--register',
+      fileOf(scene, 'register.csv'),
+    ],
+    library: (registrar, scene) =>
+      registrar.planVoterChange(
+        scene.uuid,
+        { kind: 'add', voter: 'Gil' },
+        { registers: [fileOf(scene, 'register.csv')], reason: 'The voter was missing on the list' },
+      ),
+    facts: ['Gil', 'registrar 2'],
+    isSigned: waitsFor('add'),
+  },
+  {
+    act: 'a release',
+    arrange: async (scene) => closeWithTotals(scene),
+    desk: ({ browser, uuid }) => browser.open(`release?election=${uuid}`),
+    command: ({ uuid }) => ['election', 'release', uuid],
+    library: (registrar, { uuid }) => registrar.planRelease(uuid),
+    facts: ['Electronic ballots that count', 'registrar 2'],
+    isSigned: waitsFor('release'),
+  },
+  {
+    act: 'a declaration',
+    arrange: async (scene) => {
+      closeWithTotals(scene)
+      const { chain, uuid, record } = scene
+      agreeOn(chain, uuid, RELEASE)
+      extend(chain, [])
+      const { trustees, trusteeThreshold } = record().draft
+      decryptBy(
+        chain,
+        uuid,
+        trustees.slice(0, trusteeThreshold).map(({ name }) => name),
+      )
+    },
+    desk: ({ browser, uuid }) => browser.open(`declare?election=${uuid}`),
+    command: ({ uuid }) => ['election', 'declare', uuid],
+    library: (registrar, { uuid }) => registrar.planDeclaration(uuid),
+    facts: ['provisional', 'registrar 2'],
+    isSigned: waitsFor('declare'),
+  },
+]
+
 describe('desk, command and library show the same facts before', () => {
-  for (const row of [...PAPER]) it(row.act, () => withScene((scene) => checkRow(row, scene)))
+  for (const row of [...PAPER, ...REQUESTS]) it(row.act, () => withScene((scene) => checkRow(row, scene)))
 })
 
 async function checkRow(row: Row, scene: SparesScene): Promise<void> {

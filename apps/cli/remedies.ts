@@ -1,9 +1,10 @@
 /** Says how a user of commands takes each remedy of the office. */
 import { lastArgument, optionArgs, shell } from '../../core/base/index.ts'
-import type { OfficeError, Remedy } from '../office/base/index.ts'
+import type { OfficeError, Remedy, Spelling } from '../office/base/index.ts'
 
 const SIGNER = ['--key', 'REGISTRAR.key', '--home', 'DIR']
 
+/** Words that begin with a small letter continue the message. */
 const REMEDIES: Readonly<Record<Remedy, string | ((values: OfficeError['values']) => string)>> = {
   'accept-disclosure':
     'If the law or the verdict needs these figures, add --accept-disclosure and a public --reason',
@@ -11,6 +12,110 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: OfficeError['values']
   'give-reason': 'Give a --reason',
   // The message names the change.
   'change-plans': '',
+  // Settings, networks and files
+  // The option goes before the message.
+  'correct-setting': '',
+  'omit-setting': ({ setting }) => `leave out ${flag(setting)}`,
+  'name-network': 'give either --home DIR or --genesis FILE',
+  'give-peer': 'give one with --peer',
+  'name-successor': 'Its seats can get a successor (psephos change successor --help)',
+  'show-election': ({ election }) =>
+    shell`To see how it stands: psephos election show ${String(election)} --home DIR`,
+  'save-election-json': 'save the whole output of "psephos election show UUID --json", and give that file',
+  'use-meeting': ({ roster }) => `use psephos meeting, or give the uuid of its roster, ${roster}`,
+  'show-meeting': "psephos meeting show --json has each motion's turnout",
+  'repeat-draft': 'To do so, repeat psephos election draft with the same file',
+  'save-unencrypted': 'At that desk, open the task "Pass on the register", and save the unencrypted files',
+  // Lists
+  'choose-encoding': ({ spellings }) =>
+    'For a list of voters or ballots, you can name the encoding instead: ' +
+    (spellings as Spelling[])
+      .map(({ encoding, cells }) => `--encoding ${encoding} reads "${cells.join('", "')}"`)
+      .join('; '),
+  'choose-sheet': 'name it with --sheet',
+  'choose-separator': 'If it has more columns, add --separator',
+  'confirm-commas': 'add --separator , if the commas separate columns, or else --name-column A',
+  'choose-hidden-rows': 'Or add --hidden-rows keep or skip',
+  'choose-heading': ({ line }) => `add --heading-row ${line} if it is one, or else --heading-row none`,
+  'confirm-heading': ({ line }) =>
+    `confirm the heading with --heading-row ${line}, or give another line or none`,
+  'choose-column': ({ role }) => `choose it with --${role}-column`,
+  'choose-columns': ({ readings }) => {
+    const options = (readings as string[][]).map(([role, columns]) => `--${role}-column ${columns}`)
+    const others = options.at(-1)?.startsWith('--name') ? ' or other columns, joined by +' : ''
+    return `settle this with ${options.join(' or ')}${others}`
+  },
+  'choose-weights': ({ column }) => `add --weight-column ${column} or --weight-column none`,
+  'choose-decimal-sign': 'add --decimal-sign . or --decimal-sign ,',
+  'skip-rows': skipRows,
+  'skip-or-add-names': (values) =>
+    `${skipRows(values)}. Otherwise add a further column with --name-column, as in A+B+C`,
+  'skip-or-drop-weights': (values) =>
+    `${skipRows(values)}. If each voter has one vote, add --weight-column none`,
+  'skip-rows-again': 'name the lines of this file with --skip-rows, or add --skip-rows none',
+  'keep-or-skip-row': ({ line }) => `add --keep-rows ${line} if it is a voter, or else --skip-rows ${line}`,
+  'tell-apart': ({ lines, column }) =>
+    `if they are one person, add --skip-rows ${(lines as number[])[1]}. Otherwise ` +
+    (column
+      ? `name a column that tells them apart, such as --id-column ${column}`
+      : 'give both lines different numbers or e-mail addresses'),
+  'choose-rows': 'Choose the rows with --only',
+  'check-values': 'check the values, and give --only COLUMN=VALUE once for each value that is meant',
+  'select-values': (values) =>
+    `the filled cells differ, so give ${eachValue(values)}, or empty the other cells. If all are meant, add --all-rows`,
+  'select-rows': (values) => {
+    const { column, isMixed, examples } = values
+    const options = (examples as string[] | undefined)?.map((value) => shell`--only ${`${column}=${value}`}`)
+    const forFilled = `${isMixed ? '' : `--only ${column} for its filled lines, or `}${eachValue(values)}`
+    return `add --all-rows if all lines are meant, or else ${options ? `one or more of ${options.join(' ')}` : forFilled}`
+  },
+  'confirm-selection':
+    'give --all-rows with --only if all selected lines are meant. Otherwise delete the other lines from the file, because only one column can select',
+  // Codes and registers
+  'rescale-roll': ({ scale }) => `Use --weight-scale ${scale}`,
+  'fewer-spares': ({ most }) => `make new codes with --spares ${most}`,
+  'make-codes-again': 'Make the codes again, with psephos credentials generate --draft FILE',
+  'give-printers-key': "add the printer's key with --key FILE",
+  'give-registers': ({ file }) => shell`add --register ${String(file)}`,
+  'add-register': ({ file, election }) => `after ${file}, also give the register of ${election}`,
+  'give-other-register': ({ election }) => `Give the register of ${election} with --other-registers`,
+  'draft-copy': 'draft one with psephos election copy',
+  'draft-with-voters': 'correct the list, or draft the election again with --voters',
+  'write-exchanged-roll': ({ election }) =>
+    shell`Write the right one with psephos roll exchange ${String(election)} --out FOLDER --home DIR`,
+  'despite-exchange': 'If you are replacing the rolls of all exchanges, add --despite-exchange',
+  'without-abandoned': 'otherwise go on with --without-abandoned',
+  'copy-or-go-on':
+    'For that, use psephos election withdraw, then psephos election copy. If none logged in, go on with --without-abandoned',
+  'forget-register': ({ directory }) =>
+    'The register and any spare codes stay, because they are needed to replace codes and to strike voters off. ' +
+    shell`Once the result is declared, delete them: psephos credentials forget ${String(directory)} --election UUID --home DIR`,
+  'forget-codes-only': 'To delete only the codes, leave out --election',
+  'without-correction': 'If it gets no such copy, add --without-correction',
+  'prepare-meeting': ({ meeting, directory }) =>
+    shell`Once the roll is accepted, run: psephos meeting prepare ${String(meeting)} ${String(directory)} --home DIR`,
+  // Documents
+  'write-spare-letters': ({ file }) =>
+    shell`Write them first: repeat psephos credentials letters with --spares --out ${String(file)}`,
+  'translate-template':
+    'translate the one that "psephos credentials template" prints, and give it with --template FILE',
+  'give-telephone': 'For example: --contact "Town hall, 21 0555 0100"',
+  'give-where':
+    "add it, for example --where https://vote.athens.example, or --page with the address of your voters' page",
+  'give-page': 'add its address, for example --page https://vote.athens.example/',
+  'omit-sender': 'leave out --sender or --no-letterhead',
+  'omit-field': ({ setting }) =>
+    `leave out ${flag(setting)}, or put the field into a text of your own (--template)`,
+  'check-draft': 'Check that --draft names the draft of the same election',
+  'give-result-file': '--ballots and --question need --save FILE',
+  'save-csv': 'use --save NAME.csv --ballots',
+  'save-blt': 'use --save NAME.blt',
+  'choose-question': ({ numbers }) => `give --question ${(numbers as number[]).join(' or ')}`,
+  'write-report': 'psephos records --html writes its report',
+  'await-declaration': ({ election }) =>
+    shell`For that, they run: psephos election declare ${String(election)} --key REGISTRAR.key --home DIR`,
+  'verify-board': 'To check that nothing else is missing, run psephos verify',
+  'save-evidence': 'Save it with psephos export: it is evidence against more than a third of the validators',
   // Paper
   'despite-register': 'If you know why this one differs, add --despite-register',
   'give-register': 'Give it with --register FILE',
@@ -60,12 +165,26 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: OfficeError['values']
   // Drafts and rolls
 }
 
+function flag(setting: unknown): string {
+  return `--${String(setting).replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`
+}
+
+function skipRows({ lines }: OfficeError['values']): string {
+  return `If ${(lines as number[]).length === 1 ? 'the line is no voter' : 'these are no voters'}, add --skip-rows ${lines}`
+}
+
+function eachValue({ column }: OfficeError['values']): string {
+  return `--only ${column}=VALUE for each value that is meant`
+}
+
 export function withRemedy(
   message: string,
   remedy: string | undefined,
   values: OfficeError['values'] = {},
 ): string {
+  if (remedy === 'correct-setting') return `${flag(values.setting)}: ${message}`
   const entry = REMEDIES[remedy as Remedy]
   const words = typeof entry === 'function' ? entry(values) : entry
+  if (message && /^[a-z-]/.test(words ?? '')) return `${message.replace(/\.$/, '')}; ${words}`
   return words ? `${message.replace(/(?<=[^.])$/, '.')} ${words}`.trim() : message
 }

@@ -9,7 +9,7 @@ import {
   OfficeError,
   ofFile,
   oneLine,
-  problemLine,
+  Refusal,
   readInput,
   table,
   textOf,
@@ -50,6 +50,7 @@ import {
 } from '../office/register/index.ts'
 import type { CommandContext } from './context.ts'
 import type { Prompter } from './prompter.ts'
+import { withRemedy } from './remedies.ts'
 
 /** The options of a command that can take a list of voters. */
 export interface VoterListOption extends VoterFileOptions {
@@ -132,10 +133,16 @@ export async function confirmReading(
     // A terminal lays out a table only if it gets all lines together.
     prompter.show([`${path}:`, ...lines.map(indent)].join('\n'))
     const inError = read.ok ? undefined : doubts.find(({ isBlocking }) => isBlocking)
-    for (const doubt of doubts) if (doubt !== inError) prompter.warn(oneLine(problemLine(doubt)))
+    for (const doubt of doubts)
+      if (doubt !== inError)
+        prompter.warn(oneLine(withRemedy(textOf(doubt.message), doubt.remedy, { ...doubt.values })))
     if (doubts.length > 0)
       prompter.include({
-        listDoubts: doubts.map(({ code, message, advice }) => ({ code, detail: textOf(message), advice })),
+        listDoubts: doubts.map(({ code, message, remedy, values }) => ({
+          code,
+          detail: textOf(message),
+          advice: withRemedy('', remedy, { ...values }),
+        })),
       })
   }
 
@@ -176,7 +183,12 @@ export async function confirmNewVoters(
   const list = await confirmVoters(options.voters, options, prompter)
   const guess = list.layout.doubts.find(({ code }) => code === 'weight-guessed')
   if (guess === undefined || prompter.ask !== undefined) return list
-  throw new OfficeError('voters-invalid', `no codes were made. ${oneLine(problemLine(guess))}`)
+  throw new Refusal(
+    'voters-invalid',
+    `no codes were made. ${oneLine(textOf(guess.message))}`,
+    guess.remedy,
+    guess.values,
+  )
 }
 
 /** Returns the voters who are to get letters, and warns of their postal addresses. */

@@ -216,11 +216,11 @@ describe('psephos pages', () => {
     const refused = (more: readonly string[], message: RegExp): Promise<void> =>
       expectFailure(['pages', 'export', join(town, 'no'), ...more], 'usage', message)
     await refused([], /--home DIR, or --genesis FILE/)
-    await refused(genesis, /need nodes to ask: .* --host/)
+    await refused(genesis, /--host: .*need nodes to ask/)
     await refused([...genesis, '--host', 'city'], /--host city: expected a web address/)
     const secure = ['--address', 'https://vote.city.example/']
     await refused([...genesis, ...secure, '--host', 'http://node.city.example'], /--host http:.*has no TLS/)
-    await refused([...genesis, '--host', ...HOSTS, '--email', 'x'], /--office NAME/)
+    await refused([...genesis, '--host', ...HOSTS, '--email', 'x'], /--office: /)
     await expectFailure(['pages', 'check', 'http://city.example'], 'page-invalid', /use https/)
   })
 })

@@ -54,6 +54,7 @@ import { yesAdvice } from '../confirm.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe, type OutputPassage } from '../layout/layout.ts'
+import { withRemedy } from '../remedies.ts'
 import { runGeneratePapers } from '../series/registrar.ts'
 import { confirmLetterVoters, confirmListInUse, confirmNewVoters } from '../voters.ts'
 import { wordingOf } from '../wording.ts'
@@ -349,7 +350,7 @@ export async function runForget(
     done
       ? `\n${wordingOf(context).count(files, 'file was', 'files were')} deleted.`
       : `\nNothing was deleted.${yesAdvice(context, 'To delete the files')}`,
-    ...plan.advice,
+    ...(plan.remedy ? [withRemedy('', plan.remedy, { directory })] : []),
   )
   context.end({ ok: true, done, files })
 }

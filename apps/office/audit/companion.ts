@@ -37,6 +37,6 @@ export function companionNote(status: CheckedCompanion['status']): string | unde
   const fault = status === 'missing' ? 'is missing' : 'is damaged or belongs to another election'
   return (
     `No winner is named, because the election's companion, which holds any rules, ${fault}. ` +
-    'psephos export writes it as NAME.companion beside NAME.bel; keep both files together.'
+    'An export writes it as NAME.companion beside NAME.bel; keep both files together.'
   )
 }

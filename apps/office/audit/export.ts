@@ -14,7 +14,6 @@ import {
   proofsFileOf,
   statusFileOf,
 } from '../../../client/index.ts'
-import { shell } from '../../../core/base/index.ts'
 import { compareArchives, isNumbers } from '../../../core/election/index.ts'
 import {
   countLeftOutBallots,
@@ -24,6 +23,7 @@ import {
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { pathExists } from '../../../node/home/index.ts'
+import { Refusal } from '../base/diagnostics/refusal.ts'
 import { type Reporter, throttleProgress } from '../base/diagnostics/reporter.ts'
 import { isFailure, OfficeError, orFail } from '../base/error.ts'
 import { fileName, makePrivateDirectory, replaceFileBy } from '../base/files/read-write.ts'
@@ -188,11 +188,11 @@ async function waitForSortedBoard(client: Client, uuid: string, reporter: Report
   )
   if (signal.aborted) throw interrupted()
   if (!read.ok && read.error.code === 'not-final-in-time')
-    throw new OfficeError(
+    throw new Refusal(
       'not-final-in-time',
-      'the ballots that do not count were not off the board within a minute, so nothing was checked or ' +
-        'written. Try again later. To see what the election waits for: ' +
-        shell`psephos election show ${uuid} --home DIR`,
+      'the ballots that do not count were not off the board within a minute, so nothing was checked or written. Try again later',
+      'show-election',
+      { election: uuid },
     )
   orFail(read)
 }
@@ -240,11 +240,11 @@ function checkExtends(path: string, draft: string, record: ElectionRecord): void
   const [first, ...more] = compared.value
   if (first === undefined) return
   if (leftOut > 0)
-    throw new OfficeError(
+    throw new Refusal(
       'file-exists',
       `when the election closed, ${leftOut} ballots of ${describeLeftOut(record)} ` +
-        `were removed from the board, so it no longer extends ${path}; ` +
-        'name another file, and run psephos verify to check that nothing else is missing',
+        `were removed from the board, so it no longer extends ${path}; name another file`,
+      'verify-board',
     )
   const others = more.length === 0 ? '' : `, and ${more.length} more`
   throw new OfficeError(

@@ -13,8 +13,10 @@ import {
   type UrnCounts,
 } from '../../../client/index.ts'
 import type { Genesis } from '../../../core/ledger/index.ts'
+import { say } from '../base/diagnostics/message.ts'
+import { Refusal } from '../base/diagnostics/refusal.ts'
 import type { Reporter } from '../base/diagnostics/reporter.ts'
-import { OfficeError, orFail } from '../base/error.ts'
+import { type OfficeError, orFail } from '../base/error.ts'
 import { oneLine } from '../base/format/text.ts'
 import type { ConnectionOptions } from '../network/connection.ts'
 import { startAuditThreads } from './audit-threads.ts'
@@ -70,11 +72,7 @@ export function verifyElection(
 
 /** Returns the error for a record that a quorum certified although it fails the audit. */
 export function auditFailure(problem: string): OfficeError {
-  return new OfficeError(
-    'audit-failed',
-    `${problem}. A quorum certified this record although it is not sound. ` +
-      'Save it with psephos export: it is evidence against more than a third of the validators',
-  )
+  return new Refusal('audit-failed', say.network.unsound({ problem }), 'save-evidence')
 }
 
 /**

@@ -68,13 +68,21 @@ export function usageError(message: string): OfficeError {
 /** Returns the value of a result, or throws its refusal as an `OfficeError`. */
 export function orFail<T>(result: Result<T, CodedError>): T {
   if (result.ok) return result.value
-  throw new OfficeError(result.error.code, result.error.detail)
+  throw toError(result.error)
 }
 
 /** Like {@link orFail}, for the result of reading a file. The error names the file. */
 export function ofFile<T>(file: string, read: Result<T, CodedError>): T {
   if (read.ok) return read.value
-  throw new OfficeError(read.error.code, `${file}: ${read.error.detail}`)
+  throw toError(read.error, `${file}: `)
+}
+
+function toError(
+  error: CodedError & { words?: unknown; values?: unknown; remedy?: unknown },
+  prefix = '',
+): OfficeError {
+  const { code, detail, words, values = {}, remedy } = error
+  return Object.assign(new OfficeError(code, prefix + detail), { words, values, remedy })
 }
 
 /** Rethrows an error, but replaces an `AbortError` with an `OfficeError` that has the code `interrupted`. */

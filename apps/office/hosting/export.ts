@@ -1,4 +1,5 @@
 /** Writes the web pages of a network into a directory, from which any web server can serve them. */
+
 import { mkdir, readdir, readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import {
@@ -16,6 +17,7 @@ import {
   type SiteOptions,
   type SiteSettings,
 } from '../../../node/web/index.ts'
+import { Refusal, wrongSetting } from '../base/diagnostics/refusal.ts'
 import type { Reporter } from '../base/diagnostics/reporter.ts'
 import { OfficeError, usageError } from '../base/error.ts'
 import { readInput, replaceFile, unwritable } from '../base/files/read-write.ts'
@@ -125,7 +127,7 @@ async function loadSite(
 ): Promise<Pick<SiteOptions, 'site' | 'genesis' | 'checkpoint'>> {
   const { home, genesis: file, address } = options
   if ((home === undefined) === (file === undefined))
-    throw usageError('name the network: --home DIR, or --genesis FILE with --host ADDRESS')
+    throw new Refusal('usage', 'no network is named', 'name-network')
 
   const nodePages = home === undefined ? undefined : (await readHome(home)).settings.pages
   const genesis = await readInput(file ?? genesisPath(home ?? ''), GENESIS_BYTES_MAX)
@@ -147,9 +149,7 @@ async function loadSite(
   }
   const { hosts = [], office, enrolment } = checkSettings(settings)
   if (hosts.length === 0)
-    throw usageError(
-      'the pages need nodes to ask: name the web addresses of some with --host, best of several institutions',
-    )
+    throw wrongSetting('host', 'the pages need nodes to ask, best of several institutions')
 
   const site = {
     network: toHex(networkId),
@@ -170,7 +170,7 @@ function chooseOffice(
 ): PagesSettings['office'] {
   const name = office ?? nodePages?.name
   if (name === undefined && (telephone ?? email) !== undefined)
-    throw usageError('name the office that voters reach there: --office NAME')
+    throw wrongSetting('office', 'the office that voters reach there has no name')
   // If the options and the home's settings name different offices, ignore the telephone number and e-mail
   // address from the settings.
   const rest = office === undefined || office === nodePages?.name ? nodePages : undefined

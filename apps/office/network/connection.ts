@@ -1,4 +1,5 @@
 /** Connects to a network through some of its peers. */
+
 import { dirname } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import {
@@ -24,8 +25,9 @@ import {
   runAsRootIfPathNamed,
   stripTrustRootToGenesis,
 } from '../../../node/home/index.ts'
+import { Refusal } from '../base/diagnostics/refusal.ts'
 import type { Reporter } from '../base/diagnostics/reporter.ts'
-import { interrupted, isFailure, OfficeError, usageError } from '../base/error.ts'
+import { interrupted, isFailure, OfficeError } from '../base/error.ts'
 import { readInput } from '../base/files/read-write.ts'
 import { GENESIS_BYTES_MAX } from '../base/limits.ts'
 import { fetchThroughProxy } from './proxy-fetch.ts'
@@ -46,9 +48,10 @@ export interface NetworkConnection {
 }
 
 export async function trustOf({ home, genesis, checkpoint }: ConnectionOptions): Promise<TrustRoot> {
-  if (home !== undefined && genesis !== undefined) throw usageError('give --home or --genesis, not both')
+  if (home !== undefined && genesis !== undefined)
+    throw new Refusal('usage', 'the network is named twice', 'name-network')
   if (genesis !== undefined) return readTrust(genesis, checkpoint)
-  if (home === undefined) throw usageError('name the network: --home DIR, or --genesis FILE')
+  if (home === undefined) throw new Refusal('usage', 'no network is named', 'name-network')
   return withCheckpoint(await readHome(home), home, checkpoint)
 }
 
@@ -99,7 +102,7 @@ export async function openClient(
   more: MoreOptions = {},
 ): Promise<NetworkConnection & { close(): Promise<void> }> {
   if (peers.length === 0)
-    throw new OfficeError('no-peer', 'the genesis file has no address of a peer; give one with --peer')
+    throw new Refusal('no-peer', 'the genesis file has no address of a peer', 'give-peer')
 
   const signal = reporter.signal()
   const { trustingPeriodMs, canDial, validators, ...dependencies } = more

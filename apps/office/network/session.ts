@@ -5,6 +5,7 @@ import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import { holdersOf, type Party } from '../../../core/ledger/index.ts'
 import { loadKey, requireNonPracticeKey } from '../../../node/home/index.ts'
+import { Refusal } from '../base/diagnostics/refusal.ts'
 import type { Reporter } from '../base/diagnostics/reporter.ts'
 import { OfficeError } from '../base/error.ts'
 import type { NetworkConnection } from './connection.ts'
@@ -48,10 +49,10 @@ export async function openSession(
 
   const { name, publicKey } = requireHolder(privateKey, path, genesis.everyone(office), office)
   if (!holdersOf(genesis.next, office).some((holder) => equalBytes(holder.publicKey, publicKey)))
-    throw new OfficeError(
+    throw new Refusal(
       `unknown-${office}`,
-      `the key in ${path} belongs to no ${office} of this network: the validators have removed "${name}". ` +
-        'Its seats can get a successor (psephos change successor --help)',
+      `the key in ${path} belongs to no ${office} of this network: the validators have removed "${name}"`,
+      'name-successor',
     )
 
   return { ...connection, ...waiting, genesis, key: { publicKey, privateKey }, keyFile: path }

@@ -281,7 +281,7 @@ describe('psephos roll exchange', () => {
     await withChainCommands(chain, async ({ run, path }) => {
       const early = await run('roll', 'exchange', uuid, '--out', path('roll'))
       assert.equal(early.exitCode, 1)
-      assert.match(early.stderr, new RegExp(`not-tallied: .*exchange ${ones.uuid} is in phase open`))
+      assert.match(early.stderr, new RegExp(`not-tallied: .*exchange ${ones.uuid} takes ballots until`))
     })
   })
 

@@ -62,7 +62,7 @@ describe('the letters of a town', () => {
       ])
       const write = (...more: string[]) => runCommand(['credentials', 'letters', codes, ...options, ...more])
       assert.match((await write('--date', '19.4.')).stderr, /is no day/)
-      assert.match((await write('--no-letterhead')).stderr, /--sender is part of the letterhead/)
+      assert.match((await write('--no-letterhead')).stderr, /leave out --sender/)
       succeeded(await write())
       assert.equal(lettersIn(readFileSync(out, 'utf8')), lettersIn(letters))
 

@@ -107,8 +107,9 @@ describe('the list of voters at the desk', () => {
         ['Name;Nummer\nAda;1\nAda;1\n', /„Ada“ kommt zweimal vor, in den Zeilen 2, 3/],
         ['Name;Stimmen\nAda;1\nBen;viele\n', /Zeile 3: Die Zahl der Stimmen von „Ben“/],
         ['Name;Stimmen\nAda;1\n;2\n', /Zeile 3: Der Name fehlt/],
-        ['Name;Stimmen\nAda;1\nM??ller;2\n', /Zeile 3: Bei „M\?\?ller“ kann eine Zelle nicht stimmen/],
-        ['Name;Stimmen\n"Ada;1\nBen;2\n', /Die Tabelle ist fehlerhaft aufgebaut.*<details>.*lang="en"/s],
+        ['Name;Stimmen\nAda;1\nM??ller;2\n', /Zeile 3: .*Buchstaben verloren \(„M\?\?ller“\)/],
+        ['%PDF-1.7', /Dies ist eine PDF-Datei/],
+        ['Name;Stimmen\n"Ada;1\n', /Zeile 2: Ein Anführungszeichen öffnet/],
       ] as const
       for (const [list, expected] of faults) assert.match((await bring(browser, list)).text, expected)
       const uneven = await bring(browser, 'Name;Stimmen\nAda;1\nBen;2\nCy;4\n')

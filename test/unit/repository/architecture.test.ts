@@ -97,6 +97,31 @@ describe('the architecture', () => {
     ])
   })
 
+  it('leaves the options of commands to the remedies of apps/cli', () => {
+    const naming = PRODUCT.filter(
+      ({ path, text }) =>
+        /^apps\/office\/(?!acts|counting|documents\/(?:report|text)\/|library)/.test(path) &&
+        /^(?! *(?:\/?\*|\/\/)).*[ '`(]--[a-z]/m.test(text),
+    )
+    // These files have help texts, or advice that only commands print. Add none.
+    assert.deepEqual(naming.map(({ path }) => path.replace('apps/office/', '')).sort(), [
+      'base/files/decode-text.ts',
+      'documents/letters/fields.ts',
+      'documents/letters/letters.ts',
+      'founding/founder-home.ts',
+      'hosting/export.ts',
+      'importing/drafts/schema.ts',
+      'network/proxy.ts',
+      'network/require-version.ts',
+      'register/rolls/collect.ts',
+      'register/turnout/paper-codes.ts',
+      'register/turnout/paper-voters.ts',
+      'register/turnout/scans.ts',
+      'trustee/forget-plan.ts',
+      'trustee/trustee-home.ts',
+    ])
+  })
+
   it('lets only the signing frames, and the practice, approve a plan', () => {
     const approving = PRODUCT.filter(({ text }) => /import \{[^}]*\bapprove\b|as ApprovedPlan</.test(text))
     assert.deepEqual(

@@ -20,7 +20,13 @@ export function codeOf(error: unknown): string | undefined {
 
 /** Returns the text for an error. */
 export function errorText(texts: Texts, error: unknown): string {
-  if (error instanceof Refusal && error.words) return textOf(error.words, texts.tag)
+  const { words } = (error ?? {}) as Partial<Refusal>
+  const text = words && textOf(words, texts.tag)
+  // Commands print the same English words after a prefix, and before a remedy.
+  if (text)
+    return texts.tag === 'en'
+      ? text.replace(/^(?!psephos)./, (first) => first.toUpperCase()).replace(/(?<![.?])$/, '.')
+      : text
 
   const code = codeOf(error)
   const known: Readonly<Record<string, string>> = {
@@ -30,6 +36,7 @@ export function errorText(texts: Texts, error: unknown): string {
     'wrong-phase': texts.errors.refused,
     'totals-invalid': texts.errors.refused,
     'credentials-invalid': texts.errors['roll-invalid'],
+    'unknown-administrator': texts.errors['unknown-registrar'],
     'roll-differs': texts.errors['people-differ'],
   }
   return (code === undefined ? undefined : known[code]) ?? texts.errors.unknown

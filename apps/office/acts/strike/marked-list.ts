@@ -2,10 +2,12 @@
  * Refuses a station's list that has an open column (`importing/voters/open-columns.ts`), if a vote is at stake.
  * Only scripts get here with such a list, because desk and terminal ask. Other open columns cause a warning.
  */
+
 import type { Client } from '../../../../client/index.ts'
-import { problemLine } from '../../base/diagnostics/problem.ts'
+import { textOf } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
-import { OfficeError } from '../../base/error.ts'
+import type { OfficeError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import type { VoterListLayout } from '../../importing/voters/layout.ts'
 import { openColumns, openColumnWarning, type ValueColumn } from '../../importing/voters/open-columns.ts'
@@ -60,6 +62,11 @@ export function unclearRowsError(
   column: ValueColumn,
   outcome: string,
 ): OfficeError {
-  const doubt = problemLine(openColumnWarning(column, layout))
-  return new OfficeError('voters-invalid', `${path}: ${oneLine(`${outcome}. ${doubt}`)}`)
+  const { message, remedy, values } = openColumnWarning(column, layout)
+  return new Refusal(
+    'voters-invalid',
+    `${path}: ${oneLine(`${outcome}. ${textOf(message)}`)}`,
+    remedy,
+    values,
+  )
 }

@@ -10,6 +10,8 @@ export interface Problem {
   readonly field?: readonly (string | number)[]
   readonly message: TranslatableMessage
   readonly remedy?: Remedy
+  /** The values that the remedy needs besides the message's. */
+  readonly values?: object
   /** What a command adds to the message, such as the option that settles the problem. */
   readonly advice?: string
   /** Whether a program gets the problem as a warning, because released programs do not accept its code. */

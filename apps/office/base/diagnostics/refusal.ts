@@ -1,4 +1,5 @@
 /** Errors as data: a code, a message with its values, and a remedy. */
+import type { CodedError } from '../../../../core/base/index.ts'
 import { OfficeError } from '../error.ts'
 import { type TranslatableMessage, textOf } from './message.ts'
 
@@ -8,6 +9,76 @@ export type Remedy =
   | 'join-disclosure'
   | 'give-reason'
   | 'change-plans'
+  // Settings, networks and files
+  | 'correct-setting'
+  | 'omit-setting'
+  | 'name-network'
+  | 'give-peer'
+  | 'name-successor'
+  | 'show-election'
+  | 'save-election-json'
+  | 'use-meeting'
+  | 'show-meeting'
+  | 'repeat-draft'
+  | 'save-unencrypted'
+  // Lists
+  | 'choose-encoding'
+  | 'choose-sheet'
+  | 'choose-separator'
+  | 'confirm-commas'
+  | 'choose-hidden-rows'
+  | 'choose-heading'
+  | 'confirm-heading'
+  | 'choose-column'
+  | 'choose-columns'
+  | 'choose-weights'
+  | 'choose-decimal-sign'
+  | 'skip-rows'
+  | 'skip-or-add-names'
+  | 'skip-or-drop-weights'
+  | 'skip-rows-again'
+  | 'keep-or-skip-row'
+  | 'tell-apart'
+  | 'choose-rows'
+  | 'check-values'
+  | 'select-values'
+  | 'select-rows'
+  | 'confirm-selection'
+  // Codes and registers
+  | 'rescale-roll'
+  | 'fewer-spares'
+  | 'make-codes-again'
+  | 'give-printers-key'
+  | 'give-registers'
+  | 'add-register'
+  | 'give-other-register'
+  | 'draft-copy'
+  | 'draft-with-voters'
+  | 'write-exchanged-roll'
+  | 'despite-exchange'
+  | 'without-abandoned'
+  | 'copy-or-go-on'
+  | 'forget-register'
+  | 'forget-codes-only'
+  | 'without-correction'
+  | 'prepare-meeting'
+  // Documents
+  | 'write-spare-letters'
+  | 'translate-template'
+  | 'give-telephone'
+  | 'give-where'
+  | 'give-page'
+  | 'omit-sender'
+  | 'omit-field'
+  | 'check-draft'
+  | 'give-result-file'
+  | 'save-csv'
+  | 'save-blt'
+  | 'choose-question'
+  | 'write-report'
+  | 'await-declaration'
+  | 'verify-board'
+  | 'save-evidence'
   // Paper
   | 'despite-register'
   | 'give-register'
@@ -50,4 +121,29 @@ export class Refusal extends OfficeError {
     this.values = { ...this.words?.values, ...values }
     this.remedy = remedy
   }
+}
+
+export type RefusalWords = [
+  message: TranslatableMessage | string,
+  remedy?: Remedy | undefined,
+  values?: object | undefined,
+]
+
+/** A refusal as the error of a result. `orFail` keeps its message, values and remedy. */
+export type RefusalData<C extends string> = CodedError<C> &
+  Partial<Pick<Refusal, 'words' | 'values' | 'remedy'>>
+
+/** Returns what a reader returns in place of throwing a {@link Refusal}. */
+export function refusal<C extends string>(
+  code: C,
+  ...[message, remedy, values]: RefusalWords
+): { readonly ok: false; readonly error: RefusalData<C> } {
+  const words = typeof message === 'string' ? undefined : message
+  const detail = words ? textOf(words) : String(message)
+  return { ok: false, error: { code, detail, words, values: { ...words?.values, ...values }, remedy } }
+}
+
+/** Refuses the value of a setting, such as `timeZone`. */
+export function wrongSetting(setting: string, message: string): Refusal {
+  return new Refusal('usage', message, 'correct-setting', { setting })
 }

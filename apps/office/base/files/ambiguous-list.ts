@@ -1,8 +1,9 @@
 /**
  * Defines the errors for a list that can be read in more than one way. The user resolves such an error by
- * setting an option. Commands name the option in their error message, and pages show buttons instead.
+ * setting an option. Commands word its remedy, and pages ask a question instead.
  */
-import type { CodedError } from '../../../../core/base/index.ts'
+import type { CodedError, Result } from '../../../../core/base/index.ts'
+import { type RefusalWords, refusal } from '../diagnostics/refusal.ts'
 
 export type ReadingOption =
   | 'encoding'
@@ -19,9 +20,9 @@ export type ReadingOption =
 export function ambiguousListError<C extends string>(
   code: C,
   option: ReadingOption,
-  detail: string,
-): { readonly ok: false; readonly error: CodedError<C> & { readonly option: ReadingOption } } {
-  return { ok: false, error: { code, detail, option } }
+  ...words: RefusalWords
+): Result<never, CodedError<C> & { readonly option: ReadingOption }> {
+  return { ok: false, error: { ...refusal(code, ...words).error, option } }
 }
 
 /** Returns the option that resolves a refusal; undefined if the file itself must be corrected. */

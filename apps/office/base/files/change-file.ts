@@ -14,6 +14,7 @@
  *
  *     .HASH OF THE FILE'S NAME-DOUBLINGS OF THE LEASE-THE END OF A RANDOM UUID
  */
+
 import { randomInt, randomUUID } from 'node:crypto'
 import { open, readdir, unlink } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
@@ -26,7 +27,8 @@ import {
   syncDirectory,
   TEMPORARY_NAME,
 } from '../../../../node/system/index.ts'
-import { OfficeError } from '../error.ts'
+import { say } from '../diagnostics/message.ts'
+import { Refusal } from '../diagnostics/refusal.ts'
 import { CLAIM_LEASE_MS, CLAIM_POLL_MS, FILE_BUSY_MS, MAX_LEASE_DOUBLINGS } from '../limits.ts'
 import { storedChunks } from './encryption.ts'
 import { makePrivateDirectory, unwritable } from './read-write.ts'
@@ -131,7 +133,7 @@ async function waitForClaims(path: string, deadline: number): Promise<void> {
       if (now - since > leaseOf(name)) await unlink(join(dirname(path), name)).catch(() => {})
     }
   }
-  throw new OfficeError('busy', `${path} was not changed, because another program is changing it; try again`)
+  throw new Refusal('busy', say.register.fileBusy({ path }))
 }
 
 /** Finds the paths of a file's claims. That of a killed process can have the file's content. */

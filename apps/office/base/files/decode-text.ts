@@ -2,6 +2,7 @@
  * Decodes the text files that users supply. `jschardet` names the code page of a file that is not Unicode.
  * Names are too short for a sure guess, so previews show {@link describeEncoding}, and the desk always asks.
  */
+
 import iconv from 'iconv-lite'
 import { chardet, detectAll } from 'jschardet'
 import {
@@ -12,6 +13,8 @@ import {
   unicodeText,
   withPlainLineEnds,
 } from '../../../../core/base/index.ts'
+import { say, type TranslatableMessage } from '../diagnostics/message.ts'
+import { refusal } from '../diagnostics/refusal.ts'
 import { ambiguousListError } from './ambiguous-list.ts'
 
 export interface DecodedText {
@@ -36,8 +39,7 @@ const EXAMPLES_MAX = 3
 /** Decodes a text in the given encoding. Without one, refuses a text whose encoding is unclear. */
 export function readTextBytes(bytes: Uint8Array, encoding?: string): Result<DecodedText, TextRejection> {
   const binary = detectBinaryKind(bytes)
-  if (binary !== undefined)
-    return refuse('file-unreadable', `this is ${binary}; open it, and save it as plain text in UTF-8`)
+  if (binary !== undefined) return refusal('file-unreadable', binaryMessage(binary, say.lists.notText))
   if (encoding !== undefined) return decodeAs(bytes, encoding.toLowerCase())
 
   const unicode = unicodeText(bytes)
@@ -69,7 +71,7 @@ function decodeAs(bytes: Uint8Array, encoding: string): Result<DecodedText, Text
   const text = decode(bytes)
   // Windows itself accepts the five bytes that windows-1252 leaves undefined.
   return text.includes('\ufffd') && encoding !== 'windows-1252'
-    ? refuse('file-unreadable', `it is not encoded in ${encoding}; leave out the encoding, or name another`)
+    ? refusal('file-unreadable', say.lists.otherEncoding({ encoding }))
     : ok({ text: withPlainLineEnds(text), encoding })
 }
 
@@ -144,15 +146,10 @@ function quoteCells(cells: readonly string[]): string {
 }
 
 function refuseUnclear(bytes: Uint8Array): Result<never, TextRejection> {
-  const ways = listSpellings(bytes)
-    .slice(0, EXAMPLES_MAX)
-    .map(({ encoding, cells }) => `--encoding ${encoding} reads ${quoteCells(cells)}`)
-  return ambiguousListError(
-    'file-unreadable',
-    'encoding',
-    'it is not in UTF-8, and its encoding is unclear. Save it in UTF-8 (in Excel as "CSV UTF-8" or .xlsx). ' +
-      `For a list of voters or ballots, you can name the encoding instead: ${ways.join('; ')}`,
-  )
+  const spellings = listSpellings(bytes).slice(0, EXAMPLES_MAX)
+  return ambiguousListError('file-unreadable', 'encoding', say.lists.unclearEncoding, 'choose-encoding', {
+    spellings,
+  })
 }
 
 /** Names an encoding for a preview, with the first cells that would look wrong if it were the wrong one. */
@@ -166,37 +163,35 @@ export function describeEncoding(encoding: string, cells: readonly string[], opt
 /** Maximum number of bytes at each end of a ZIP file that are searched for the names of its parts. */
 const SAMPLE_BYTES = 1 << 18
 
-/**
- * Identifies a file that is not plain text from its first bytes, and returns a description such as "a PDF".
- * Returns undefined for plain text.
- */
+/** Says what a file is, and how to save it instead. */
+export function binaryMessage(kind: string, message = say.lists.notList): TranslatableMessage {
+  return kind === 'locked' ? say.lists.locked : message({ kind: say.lists.kind({ kind }) })
+}
+
+/** Returns the kind of a file that is not plain text, such as `pdf`, from its first bytes. */
 export function detectBinaryKind(bytes: Uint8Array): string | undefined {
   const start = latin1(bytes.subarray(0, 512))
   if (start.startsWith('PK\x03\x04')) {
     const names = latin1(bytes.subarray(0, SAMPLE_BYTES)) + latin1(bytes.subarray(-SAMPLE_BYTES))
-    if (names.includes('word/')) return 'a Word document (.docx)'
-    if (names.includes('opendocument.text')) return 'a text document (.odt)'
-    return names.includes('xl/') || names.includes('opendocument.spreadsheet') ? 'a workbook' : 'a ZIP file'
+    if (names.includes('word/')) return 'docx'
+    if (names.includes('opendocument.text')) return 'odt'
+    return names.includes('xl/') || names.includes('opendocument.spreadsheet') ? 'workbook' : 'zip'
   }
 
   // Excel stores an encrypted workbook in the same container format as .xls and .doc files.
   if (start.startsWith('\xd0\xcf\x11\xe0')) {
     const content = Buffer.from(bytes.subarray(0, 1 << 16))
-    if (content.includes(Buffer.from('EncryptedPackage', 'utf16le'))) return 'a workbook with a password'
-    return Buffer.from(bytes).includes(Buffer.from('WordDocument', 'utf16le'))
-      ? 'a file of an old version of Word (.doc)'
-      : 'a file of an old version of Excel (.xls)'
+    if (content.includes(Buffer.from('EncryptedPackage', 'utf16le'))) return 'locked'
+    return Buffer.from(bytes).includes(Buffer.from('WordDocument', 'utf16le')) ? 'doc' : 'xls'
   }
 
   // The oldest .xls files have no container. They begin with the type and length of their first record.
-  if (['\t\0\x04\0', '\t\x02\x06\0', '\t\x04\x06\0', '\t\x08\x06\0'].includes(start.slice(0, 4)))
-    return 'a file of an old version of Excel (.xls)'
-  if (start.startsWith('%PDF')) return 'a PDF'
+  if (['\t\0\x04\0', '\t\x02\x06\0', '\t\x04\x06\0', '\t\x08\x06\0'].includes(start.slice(0, 4))) return 'xls'
+  if (start.startsWith('%PDF')) return 'pdf'
   if (/^(?:\x89PNG|\xff\xd8\xff|GIF8[79]a|RIFF.{4}WEBP|II\*\0|MM\0\*|\0{3}.ftyp(?:hei|avi|mif))/s.test(start))
-    return 'a picture'
-  if (start.startsWith('{\\rtf')) return 'a text with formats (.rtf)'
-  if (/^\s*(?:<!doctype html|<html|<table|<\?xml)/i.test(start.replace('\xef\xbb\xbf', '')))
-    return 'a web page or XML, whatever its name says'
+    return 'picture'
+  if (start.startsWith('{\\rtf')) return 'rtf'
+  if (/^\s*(?:<!doctype html|<html|<table|<\?xml)/i.test(start.replace('\xef\xbb\xbf', ''))) return 'html'
   return undefined
 }
 
@@ -211,12 +206,7 @@ function latin1(bytes: Uint8Array): string {
 function refuseGarbled(decoded: DecodedText): Result<DecodedText, TextRejection> {
   const { text } = decoded
   const lost = text.indexOf('\ufffd')
-  if (lost !== -1)
-    return refuse(
-      'file-unreadable',
-      `line ${lineAt(text, lost)}: letters were lost when the file was saved (${quoteAround(text, lost)}); ` +
-        'save it again from its source as "CSV UTF-8" or .xlsx',
-    )
+  if (lost !== -1) return refuseCell(text, lost, say.lists.lettersLost)
 
   // Matches a UTF-8 sequence of two or three bytes that was misread as windows-1252. The pattern excludes an
   // accented letter followed by quotation marks, dashes or no-break spaces, because that also occurs in
@@ -226,21 +216,17 @@ function refuseGarbled(decoded: DecodedText): Result<DecodedText, TextRejection>
       text,
     )
   if (twice === null) return ok(decoded)
-  return refuse(
-    'file-unreadable',
-    `line ${lineAt(text, twice.index)}: the letters are garbled (${quoteAround(text, twice.index)}), ` +
-      'because a program opened the file in the wrong encoding and saved it; ' +
-      'save it again from its source as "CSV UTF-8" or .xlsx',
-  )
+  return refuseCell(text, twice.index, say.lists.garbled)
 }
 
-function lineAt(text: string, index: number): number {
-  return text.slice(0, index).split('\n').length
-}
-
-/** Quotes the cell around a position in a text, for an error message. */
-function quoteAround(text: string, index: number): string {
+/** Refuses a text, and quotes the cell around a position in it. */
+function refuseCell(
+  text: string,
+  index: number,
+  message: typeof say.lists.garbled,
+): Result<never, TextRejection> {
+  const line = text.slice(0, index).split('\n').length
   const start = /[^\r\n,;\t"]*$/.exec(text.slice(Math.max(0, index - 40), index))?.[0] ?? ''
   const end = /^[^\r\n,;\t"]*/.exec(text.slice(index, index + 40))?.[0] ?? ''
-  return `"${start}${end}"`
+  return refusal('file-unreadable', say.lists.atLine({ line, text: message({ text: start + end }) }))
 }

@@ -9,12 +9,14 @@
  * The kind `names` takes the administrator's key, for the lists of a desk that has no registrar's key.
  * Reading goes by a file's first line alone, so plain files of earlier releases are read as they are.
  */
+
 import { createCipheriv, createDecipheriv } from 'node:crypto'
 import { open } from 'node:fs/promises'
 import { relative, resolve, sep } from 'node:path'
 import { assert, equalBytes, utf8 } from '../../../../core/base/index.ts'
 import { deriveBytes } from '../../../../core/crypto/index.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
+import { Refusal } from '../diagnostics/refusal.ts'
 import { OfficeError } from '../error.ts'
 
 const KINDS = ['codes', 'register', 'names'] as const
@@ -143,11 +145,7 @@ export async function loadKind(path: string): Promise<SecretKind | undefined> {
 function requireKey(path: string, kind: SecretKind): Uint8Array {
   const mount = mountOf(path)
   if (mount === undefined)
-    throw new OfficeError(
-      'file-unreadable',
-      `${path} is encrypted by a clerk's desk. At that desk, open the task "Pass on the register", ` +
-        'and save the unencrypted files',
-    )
+    throw new Refusal('file-unreadable', `${path} is encrypted by a clerk's desk`, 'save-unencrypted')
 
   const key = mount.keys(kind)
   if (key === undefined) throw new LockedError(`${path} opens only with the ${officeOf(kind)}'s key`, kind)

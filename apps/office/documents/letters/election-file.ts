@@ -3,7 +3,8 @@
 import * as z from 'zod'
 import { isUuid } from '../../../../core/election/index.ts'
 import { type AnyQuestion, exchangeIn } from '../../../../core/election/internal.ts'
-import { OfficeError } from '../../base/error.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
+import type { OfficeError } from '../../base/error.ts'
 import * as limits from '../../base/limits.ts'
 import { defaultTermsOf, withTerms } from '../../importing/drafts/default-terms.ts'
 import { readTimeField } from '../../importing/drafts/draft-file.ts'
@@ -64,10 +65,7 @@ export async function loadElection(
   }
 > {
   const wrong = (what: string): OfficeError =>
-    new OfficeError(
-      'election-invalid',
-      `${path}: ${what}; draft the election, then use what "psephos election show UUID --json" prints`,
-    )
+    new Refusal('election-invalid', `${path}: ${what}`, 'save-election-json')
 
   const parsed = ELECTION.safeParse(await loadShown(path, warn))
   if (!parsed.success) {

@@ -16,9 +16,10 @@ import {
   publicCredential,
 } from '../../../../core/election/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
-import { type TranslatableMessage, warn } from '../../base/diagnostics/message.ts'
+import { say, type TranslatableMessage, warn } from '../../base/diagnostics/message.ts'
+import { Refusal, wrongSetting } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
-import { OfficeError, orFail, usageError } from '../../base/error.ts'
+import { OfficeError, orFail } from '../../base/error.ts'
 import { readAs, readBytesAs, requireFree, writeStacks } from '../../base/files/read-write.ts'
 import { announcedEnd, machineTimeZone } from '../../base/format/local-time.ts'
 import * as limits from '../../base/limits.ts'
@@ -126,8 +127,7 @@ export async function readLetters(
     address,
     reporter,
   )
-  if (written.back && hasOverlongBlock(written))
-    throw usageError('a paragraph of the text is longer than a page; divide it with empty lines')
+  if (written.back && hasOverlongBlock(written)) throw new Refusal('usage', say.letters.longParagraph)
 
   const rollFile = join(directory, 'roll.json')
   const roll = await readAs(rollFile, limits.ROLL_BYTES_MAX, (text) => {
@@ -145,7 +145,8 @@ export async function readLetters(
       : written
 
   if (options.spares) {
-    if (roll.spareLetters === 0) throw usageError(`${directory} has no spare codes; leave out --spares`)
+    if (roll.spareLetters === 0)
+      throw new Refusal('usage', `${directory} has no spare codes`, 'omit-setting', { setting: 'spares' })
     const { address: _, ...unaddressed } = content
     return {
       content: { ...unaddressed, isSpare: true },
@@ -249,9 +250,10 @@ export function requireDefaultTemplate(
 ): string {
   const chosen = { plain: text, page: pageText, exchange: exchangeText }[kind]
   if (chosen !== undefined) return chosen
-  throw new OfficeError(
+  throw new Refusal(
     'template-missing',
-    `psephos has no letter in the language "${tag}"; translate the one that "psephos credentials template" prints, and give it with --template FILE`,
+    `psephos has no letter in the language "${tag}"`,
+    'translate-template',
   )
 }
 
@@ -284,10 +286,7 @@ async function readContent(
   const contact = checkOptionText(options, 'contact')
 
   if (back && !hasTelephone(contact ?? ''))
-    throw usageError(
-      'voters with wrong check numbers must find a telephone number on the letter; ' +
-        'add one of at least six digits, for example --contact "Town hall, 21 0555 0100"',
-    )
+    throw new Refusal('usage', say.letters.noTelephone, 'give-telephone')
   if (options.text === undefined) requireFields(options, template, back !== undefined)
 
   const time = writeTime(announcedEnd(options.closesAt ?? closesAt, zone))
@@ -322,7 +321,7 @@ async function loadLetterhead(
 ): Promise<PrintedLetterhead | undefined> {
   const sender = checkOptionText(options, 'sender')
   if (options.letterhead === false && sender !== undefined)
-    throw usageError('--sender is part of the letterhead; leave out --sender or --no-letterhead')
+    throw new Refusal('usage', 'the sender is part of the letterhead', 'omit-sender')
   const from = options.letterhead === false ? undefined : organiser
   // A template from a file may have its own head and date.
   if (options.template !== undefined && (from ?? sender ?? options.date) === undefined) return undefined
@@ -351,7 +350,7 @@ async function loadTemplate(
   if (options.contact !== undefined) return template
   const rest = dropLinesOf(template, 'contact')
   if (hasField(rest, 'credential')) return rest
-  throw usageError('the line with {credential} also has {contact}; add --contact, or divide the line')
+  throw new Refusal('usage', say.letters.contactBesideCode)
 }
 
 const LENGTHS_MAX = {
@@ -366,7 +365,7 @@ function checkOptionText(
 ): string | undefined {
   const text = options[name]
   if (text !== undefined && (text.trim() === '' || text.length > LENGTHS_MAX[name]))
-    throw usageError(`--${name} must have from 1 to ${LENGTHS_MAX[name]} characters`)
+    throw wrongSetting(name, `the text must have from 1 to ${LENGTHS_MAX[name]} characters`)
   return text
 }
 
@@ -382,21 +381,16 @@ function requireFields(
   const has = (field: LetterField): boolean => hasField(template, field)
 
   if (page === undefined && where === undefined && has('where'))
-    throw usageError(
-      "the letter must say where to vote; add it, for example --where https://vote.athens.example, or --page with the address of your voters' page",
-    )
+    throw new Refusal('usage', 'the letter must say where to vote', 'give-where')
   if (page === undefined && has('page'))
-    throw usageError(
-      "the letter names your voters' page; add its address, for example --page https://vote.athens.example/",
-    )
+    throw new Refusal('usage', "the letter names your voters' page", 'give-page')
 
-  const advice = 'leave it out, or put the field into a text of your own (--template)'
   if (page !== undefined && where !== undefined && !has('where'))
-    throw usageError(
-      `the letter names the address of --page, and has no field {where} for --where; ${advice}`,
-    )
+    throw new Refusal('usage', "the letter names the voters' page, and has no field {where}", 'omit-field', {
+      setting: 'where',
+    })
   if (contact !== undefined && !has('contact') && !hasBack)
-    throw usageError(`the letter has no field {contact} for --contact; ${advice}, or add --page`)
+    throw new Refusal('usage', 'the letter has no field {contact}', 'omit-field', { setting: 'contact' })
 }
 
 /** Warns if the address of the voters' page appears only in the QR code. */
@@ -437,9 +431,10 @@ export function* streamLetters(
 
     const credential = publicCredential(credentialSecret(content.uuid, voter.credential))
     if (placeOnRoll(roll, credential) === undefined)
-      throw new OfficeError(
+      throw new Refusal(
         'credential-not-on-roll',
-        `the credential of voter ${i + 1} is not on the roll of election ${content.uuid}; check that --draft names the draft of the same election. No letters were written`,
+        say.letters.otherRoll({ number: i + 1, election: content.uuid }),
+        'check-draft',
       )
     const papers = votersPapers.get(toHex(credential)) ?? []
     yield drawLetter({ ...content, papers }, voter, digitsFor?.(voter.credential, key))

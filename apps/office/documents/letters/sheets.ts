@@ -2,6 +2,7 @@
  * Carries the texts of an election with return codes from the network to the letters, and computes each
  * voter's check numbers. These depend on the name and the questions, so with a false file they never appear.
  */
+
 import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod'
 import type { CertifiedElection, Client } from '../../../../client/index.ts'
@@ -14,6 +15,7 @@ import {
   hasEndedWithoutResult,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { DESCRIBED } from '../../importing/drafts/translations.ts'
 import type { SigningKey } from '../../network/session.ts'
@@ -85,9 +87,7 @@ export async function verifySheets(
 
   const records = reads.map(({ record }) => record)
   if (!isDeepStrictEqual(SHEETS.safeParse(sheetsField(networkId, records).sheets).data, sheets))
-    throw unfit(
-      'the network has other questions or answers than the file of --draft, or the election has ended',
-    )
+    throw unfit('the network has other questions or answers than the draft, or the election has ended')
 
   const live = reads.filter(({ record }) => !hasEndedWithoutResult(record))
   for (const { record } of live) {
@@ -124,10 +124,10 @@ export async function loadBack(
   const secrets = await loadReturnSecrets(directory)
   if (secrets.length === 0 && !hasReturnCodes) return undefined
   if (secrets.length === 0)
-    throw new OfficeError(
+    throw new Refusal(
       'return-secret-missing',
-      `the election has return codes, but ${directory} lacks their secret. ` +
-        'Make the codes again, with psephos credentials generate --draft FILE',
+      `the election has return codes, but ${directory} lacks their secret`,
+      'make-codes-again',
     )
 
   const networkId = fromHex(sheets?.network ?? '', 32)
@@ -143,12 +143,12 @@ export async function loadBack(
       throw new OfficeError(
         'return-secret-missing',
         `${directory} lacks the secret of election ${paper.election}, so the letters would lack its check ` +
-          'numbers. Check that the directory and --draft belong together, or restore it from a backup',
+          'numbers. Check that the directory and the draft belong together, or restore it from a backup',
       )
   }
 
   if (networkId === undefined || papers.length === 0)
-    throw unfit('these codes have return codes, but the file of --draft lacks the texts of their election')
+    throw unfit('these codes have return codes, but the draft lacks the texts of their election')
   return {
     back: {
       papers: papers.map(({ name, questions, translations }) => ({ name, questions, translations })),
@@ -164,5 +164,5 @@ export async function loadBack(
 }
 
 function unfit(what: string): OfficeError {
-  return new OfficeError('election-invalid', `${what}; give your own "psephos election show UUID --json"`)
+  return new Refusal('election-invalid', what, 'save-election-json')
 }

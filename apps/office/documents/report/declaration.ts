@@ -20,7 +20,7 @@ import {
   type TrustRoot,
   verifyDeclarationProof,
 } from '../../../../client/index.ts'
-import { equalBytes, shell, toHex } from '../../../../core/base/index.ts'
+import { equalBytes, toHex } from '../../../../core/base/index.ts'
 import {
   decodeJson,
   hashShape,
@@ -47,6 +47,7 @@ import {
   verifyPoll,
 } from '../../../../core/ledger/index.ts'
 import type { Language } from '../../../locales/index.ts'
+import { Refusal, type Remedy } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { OfficeError, orFail } from '../../base/error.ts'
 import { canShowTimesIn, machineTimeZone } from '../../base/format/local-time.ts'
@@ -134,12 +135,12 @@ function isDeclared(record: ElectionRecord): boolean {
 }
 
 function notDeclared(id: string, records: readonly ElectionRecord[]): OfficeError {
-  const why = records.some((record) => !applies('endings', record))
-    ? 'it was drafted before protocol version 5, which has none; psephos records --html writes its report'
+  const [why, remedy]: [string, Remedy] = records.some((record) => !applies('endings', record))
+    ? ['it was drafted before protocol version 5, which has none', 'write-report']
     : records.some(hasResult)
-      ? `its result is provisional until the registrars run: ${shell`psephos election declare ${id} --key REGISTRAR.key --home DIR`}`
-      : `it has no result. To see why: ${shell`psephos election show ${id} --home DIR`}`
-  return new OfficeError('not-declared', `${id} has no declaration: ${why}`)
+      ? ['its result is provisional until the registrars declare it', 'await-declaration']
+      : ['it has no result', 'show-election']
+  return new Refusal('not-declared', `${id} has no declaration: ${why}`, remedy, { election: id })
 }
 
 export interface VerifiedDeclaration {

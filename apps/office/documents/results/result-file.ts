@@ -10,6 +10,7 @@ import {
   resultView,
 } from '../../../../client/verdict/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, usageError } from '../../base/error.ts'
 import { requireFree, writeNewFile } from '../../base/files/read-write.ts'
 import { writeTable } from '../../base/files/spreadsheet.ts'
@@ -40,13 +41,13 @@ type Rows = readonly (readonly string[])[]
 export async function resultFileOf(options: SaveOptions): Promise<ResultFile | undefined> {
   const { save: path, ballots = false, question } = options
   if (path === undefined) {
-    if (ballots || question !== undefined) throw usageError('--ballots and --question need --save FILE')
+    if (ballots || question !== undefined) throw new Refusal('usage', 'no file is named', 'give-result-file')
     return undefined
   }
 
   const format = chooseFormat(path, ballots)
   if (format === 'table' && question !== undefined)
-    throw usageError('the table has all questions; use --question only with --ballots, .blt or .pb')
+    throw new Refusal('usage', 'the table has all questions', 'omit-setting', { setting: 'question' })
   await requireFree(path)
   return { path, format, question }
 }
@@ -55,7 +56,7 @@ function chooseFormat(path: string, hasBallots: boolean): ResultFile['format'] {
   const extension = extname(path).toLowerCase()
   if (extension === '.blt') return 'blt'
   if (extension === '.csv') return hasBallots ? 'ballots' : 'table'
-  if (hasBallots) throw usageError(`${path}: with --ballots, the name must end in .csv or .blt`)
+  if (hasBallots) throw usageError(`${path}: for ballots, the name must end in .csv or .blt`)
   if (extension === '.xlsx') return 'table'
   if (extension === '.pb') return 'pb'
   throw usageError(`${path}: the name must end in .csv or .xlsx for a table, or in .blt or .pb for a recount`)
@@ -85,15 +86,17 @@ async function saveBallots(
   if (decided.verdict.kind === 'no-quorum')
     throw usageError(
       `${file.path} was not written: the quorum was missed, but a recount of the file would name winners. ` +
-        'A table in .csv or .xlsx has the figures, and psephos export writes all ballots',
+        'A table in .csv or .xlsx has the figures, and the archive has all ballots',
     )
 
   const write = createBallotWriters(decided, figures, figures.name)[file.format === 'blt' ? 'blt' : 'csv']
   if (write === undefined)
-    throw usageError(
+    throw new Refusal(
+      'usage',
       file.format === 'blt'
-        ? 'a BLT file needs a method that counts rankings; use --save NAME.csv --ballots'
-        : 'a CSV file of rankings cannot say that a candidate has withdrawn; use --save NAME.blt',
+        ? 'a BLT file needs a method that counts rankings'
+        : 'a CSV file of rankings cannot say that a candidate has withdrawn',
+      file.format === 'blt' ? 'save-csv' : 'save-blt',
     )
   await writeNewFile(file.path, write(), 0o644)
   return file.format === 'blt'
@@ -121,7 +124,7 @@ function chooseQuestion<T>(questions: readonly (T | undefined)[], file: ResultFi
   const number = file.question ?? (numbers.length === 1 ? numbers[0] : undefined)
   const chosen = number === undefined ? undefined : questions[number - 1]
   if (chosen !== undefined) return chosen
-  throw usageError(`choose a question with ${content}: --question ${numbers.join(' or ')}`)
+  throw new Refusal('usage', `choose a question with ${content}`, 'choose-question', { numbers })
 }
 
 /** Fails if the verdict is withheld, because another program would name winners from the file. */

@@ -32,7 +32,7 @@ import { ELECTION } from './schema.ts'
 import { attachCompanion, checkTelephone, publishedTexts } from './translations.ts'
 
 const FILE = ELECTION.extend({
-  exchange: z.undefined({ error: 'only `psephos election draft` drafts exchanges' }).optional(),
+  exchange: z.undefined({ error: 'this file cannot have exchanges' }).optional(),
 })
 
 /** The context that is needed to read a draft file. */

@@ -32,7 +32,7 @@ const FILE = z.looseObject({
   questions: absent('move them into one of the papers'),
   eligible: absent('move it into the papers, because each has its own voters'),
   electorates: absent('leave them out, and say with "for" who gets each paper'),
-  corrects: absent('a copy corrects a single paper; see psephos election copy'),
+  corrects: absent('a copy corrects a single paper'),
   exchange: absent(NEEDS_CODES),
   logIn: absent(NEEDS_CODES),
 })

@@ -113,7 +113,7 @@ function describeIssue({ issues }: z.ZodError): string {
     ? `"${fieldPath}" is missing`
     : `"${fieldPath}": ${message}`
   if (unknown === undefined) return fault
-  return `unknown field "${unknown.keys[0]}"${issue ? `, and ${fault}` : ''}; see psephos election draft --help`
+  return `unknown field "${unknown.keys[0]}"${issue ? `, and ${fault}` : ''}; the reference of drafts lists all fields`
 }
 
 /** Reads the order in which the answers of a question win a tie. */

@@ -4,7 +4,10 @@
  * separator. Otherwise the reader picks a separator that yields a heading row or, failing that, one that
  * yields several columns.
  */
-import { type CodedError, ok, plainCell, type Result, refuse } from '../../../../core/base/index.ts'
+
+import { type CodedError, ok, plainCell, type Result } from '../../../../core/base/index.ts'
+import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
+import { refusal } from '../../base/diagnostics/refusal.ts'
 import { CELL_LENGTH_MAX, COLUMNS_MAX, ROWS_MAX } from '../../base/limits.ts'
 import { isHeading } from './headings.ts'
 import { QuotedLines } from './quoted-lines.ts'
@@ -103,8 +106,10 @@ function split(
   const isSample = linesMax === SAMPLE_LINES
   // When trying out a separator on the first lines, ignore errors that come after a heading row. Otherwise
   // the right separator would be ruled out, and reading the file with a wrong one would hide the error.
-  const fail = (detail: string): ReturnType<typeof split> =>
-    isSample && rows.some(isWideHeading) ? ok(rows) : refuse('csv-malformed', detail)
+  const fail = (line: number, text: TranslatableMessage): ReturnType<typeof split> =>
+    isSample && rows.some(isWideHeading)
+      ? ok(rows)
+      : refusal('csv-malformed', say.lists.atLine({ line, text }))
 
   const quoted = new QuotedLines(separator)
   while (at < text.length && line <= linesMax) {
@@ -114,7 +119,7 @@ function split(
     while (text[at] === ' ') at++
     if (text[at] === '"') {
       const end = findClosingQuote(text, at + 1)
-      if (end === -1) return fail(`line ${line}: a quotation mark opens a cell and is never closed`)
+      if (end === -1) return fail(line, say.lists.openQuote)
       cell = text.slice(at + 1, end).replaceAll('""', '"')
       at = end + 1
       // Text can follow the closing quotation mark, as in the name `"Mimi" Rot`.
@@ -129,8 +134,9 @@ function split(
     }
 
     if (cell.length > CELL_LENGTH_MAX)
-      return fail(`line ${startedOn}: a cell has more than ${CELL_LENGTH_MAX} characters`)
-    if (cells.length >= COLUMNS_MAX) return fail(`line ${startedOn}: more than ${COLUMNS_MAX} columns`)
+      return fail(startedOn, say.lists.overLimit({ unit: 'characters', most: CELL_LENGTH_MAX }))
+    if (cells.length >= COLUMNS_MAX)
+      return fail(startedOn, say.lists.overLimit({ unit: 'columns', most: COLUMNS_MAX }))
     cells.push(plainCell(cell.trim()))
     if (text[at] === separator && separator !== undefined) {
       at++
@@ -142,7 +148,8 @@ function split(
     if (cells.length > 1 || cells[0] !== '') quoted.addRow(cells.length)
     const row = toRow(cells, startedOn, line)
     if (row.cells.length > 0) rows.push(row)
-    if (rows.length > ROWS_MAX) return refuse('csv-malformed', `there are more than ${ROWS_MAX} lines`)
+    if (rows.length > ROWS_MAX)
+      return refusal('csv-malformed', say.lists.overLimit({ unit: 'rows', most: ROWS_MAX }))
 
     cells = []
     if (text[at] === '\r' && text[at + 1] === '\n') at++
@@ -151,7 +158,7 @@ function split(
   }
 
   const fault = isSample ? undefined : quoted.fault()
-  return fault === undefined ? ok(rows) : refuse('csv-malformed', fault)
+  return fault === undefined ? ok(rows) : refusal('csv-malformed', fault)
 }
 
 /** Makes a row of the cells on these lines, without the empty ones at its end. */

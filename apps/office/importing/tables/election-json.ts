@@ -1,15 +1,16 @@
 /** Reads the saved output of `election show --json`, or a draft file in its place. */
+
 import {
   assert,
   type CodedError,
   isObject,
   ok,
   type Result,
-  refuse,
   unicodeJson,
 } from '../../../../core/base/index.ts'
 import { MAX_SERIES } from '../../../../core/election/rules/index.ts'
 import { MAX_TRANSACTION_BYTES } from '../../../../core/ledger/index.ts'
+import { refusal } from '../../base/diagnostics/refusal.ts'
 import { readTextBytes } from '../../base/files/decode-text.ts'
 import { readBytesAs } from '../../base/files/read-write.ts'
 import { oneLine } from '../../base/format/text.ts'
@@ -40,10 +41,7 @@ function readShown(bytes: Uint8Array, warn: (line: string) => void): Result<obje
   const json = unicodeJson(bytes)
   if (isObject(json) && 'sheets' in json) return ok(json)
   if (bytes.length > DRAFT_BYTES_MAX)
-    return refuse(
-      'file-malformed',
-      'it is too large for a draft; save the whole output of "psephos election show UUID --json" again',
-    )
+    return refusal('file-malformed', 'it is too large for a draft', 'save-election-json')
 
   const fields = readStructured(bytes, warn)
   return fields.ok ? ok({ ...(fields.value as object), sheets: undefined }) : fields

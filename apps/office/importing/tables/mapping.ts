@@ -2,8 +2,11 @@
  * A mapping says what the rows and columns of a table mean. It is plain data, which a clerk confirms and a
  * file stores. Lists of voters and sheets of ballots have the same mapping, each with its own roles.
  */
+
 import * as z from 'zod'
-import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
+import { ok, type Result } from '../../../../core/base/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { type RefusalData, refusal } from '../../base/diagnostics/refusal.ts'
 import { COLUMNS_MAX, ROWS_MAX } from '../../base/limits.ts'
 import { SEPARATORS } from './delimited.ts'
 import { headingKey } from './headings.ts'
@@ -73,7 +76,7 @@ export function nameColumns<Role extends string>(
   ) as Partial<Record<Role, ColumnName[]>>
 }
 
-type FoundColumns = Result<readonly number[], CodedError<'column-missing'>>
+type FoundColumns = Result<readonly number[], RefusalData<'column-missing'>>
 
 /** Finds the columns that a mapping names. A heading must match exactly one column, apart from its case. */
 export function findMappedColumns(
@@ -83,10 +86,7 @@ export function findMappedColumns(
 ): FoundColumns {
   const number = names.find((name) => typeof name === 'number')
   if (number !== undefined && madeFor.join('\n') !== headings.join('\n'))
-    return refuse(
-      'column-missing',
-      `the mapping names column ${number} of a file with other columns; make a new mapping`,
-    )
+    return refusal('column-missing', say.lists.otherColumns({ number }))
 
   const columns: number[] = []
   for (const name of names) {
@@ -98,10 +98,7 @@ export function findMappedColumns(
     const matches = exact.length > 0 ? exact : matching((text) => text.normalize('NFC').toLowerCase())
     if (matches.length === 0) return refuseMissing(name, headings)
     if (matches.length > 1)
-      return refuse(
-        'column-missing',
-        `${matches.length} columns have the heading "${name}"; give the column's number`,
-      )
+      return refusal('column-missing', say.lists.sameHeading({ count: matches.length, name }))
     columns.push(...matches)
   }
   return ok(columns)
@@ -143,8 +140,8 @@ export function findTypedColumn(typed: string, headings: readonly string[]): num
 
 function refuseMissing(name: ColumnName, headings: readonly string[]): FoundColumns {
   const known = headings.filter((heading) => heading !== '').map((heading) => `"${heading}"`)
-  const has = known.length === 0 ? `no heading, and ${headings.length} columns` : known.join(', ')
-  return refuse('column-missing', `there is no column "${name}"; the list has ${has}`)
+  const values = { name, hasHeadings: known.length > 0, headings: known.join(', '), count: headings.length }
+  return refusal('column-missing', say.lists.noColumn(values))
 }
 
 /** Number of rows from each end of a table that a preview shows. */

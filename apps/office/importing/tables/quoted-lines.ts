@@ -3,7 +3,9 @@
  * as a postal address, to span several lines. But if one person's row has an opening quotation mark and a
  * later row has the closing one, all rows between them become one cell.
  */
+
 import { addTo } from '../../../../core/base/index.ts'
+import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 
 interface Span {
   readonly from: number
@@ -80,16 +82,15 @@ export class QuotedLines {
    * Returns an error about the first quoted cell that contains a line with at least as many columns as a
    * typical row, or that lies between ditto marks; undefined if there is no such cell.
    */
-  fault(): string | undefined {
+  fault(): TranslatableMessage | undefined {
     if (this.#shiftedLine !== undefined)
-      return `line ${this.#shiftedLine}: two ditto marks (") make one cell; write out what they stand for`
+      return say.lists.atLine({ line: this.#shiftedLine, text: say.lists.dittoMarks })
 
     const [usual = 1] = [...this.#widths].sort((a, b) => b[1] - a[1] || a[0] - b[0])[0] ?? []
     const [, cell] = [...this.#cells].find(([width]) => width >= usual) ?? []
     return (
       cell &&
-      `line ${cell.from}: a quotation mark makes one cell of lines ${cell.from} to ${cell.to}; ` +
-        'remove the mark. If they are one cell, write it on one line, or save the list as .xlsx'
+      say.lists.atLine({ line: cell.from, text: say.lists.joinedLines({ from: cell.from, to: cell.to }) })
     )
   }
 }

@@ -3,8 +3,10 @@
  * pasted cells. Text can be in any common encoding. The reader reports how it interpreted the file, and
  * refuses ambiguous files.
  */
-import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
-import { detectBinaryKind, readTextBytes } from '../../base/files/decode-text.ts'
+
+import { type CodedError, ok, type Result } from '../../../../core/base/index.ts'
+import { refusal } from '../../base/diagnostics/refusal.ts'
+import { binaryMessage, detectBinaryKind, readTextBytes } from '../../base/files/decode-text.ts'
 import { readDelimited, type Separator } from './delimited.ts'
 import type { TableSheet } from './table.ts'
 import { isZip, readWorkbook } from './workbook.ts'
@@ -42,8 +44,7 @@ export function readList(
   }
 
   const binary = detectBinaryKind(bytes)
-  if (binary !== undefined)
-    return refuse('file-unreadable', `this is ${binary}; open it, and save the list as .xlsx or "CSV UTF-8"`)
+  if (binary !== undefined) return refusal('file-unreadable', binaryMessage(binary))
 
   const text = decoded ?? readTextBytes(bytes, encoding)
   if (!text.ok) return text

@@ -1,4 +1,6 @@
 /** Defines rows and sheets, the form in which every reader of lists returns a file's cells. */
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { CELL_LENGTH_MAX, CELLS_MAX, COLUMNS_MAX, ROWS_MAX } from '../../base/limits.ts'
 
 /** Why a cell of a workbook is unclear, and what to do about it. */
@@ -85,8 +87,10 @@ export function isDitto(cell: string): boolean {
   return /^-? ?(?:["“”„〃]|''|ditto|dito|dto|[ií]dem|same(?: as above)?|то же|同上)\.? ?-?$/i.test(cell)
 }
 
-/** The error that is thrown if a sheet has too many rows, columns or cells, or too much text. */
-export class TooManyCellsError extends Error {}
+/** Returns the error for a workbook that exceeds a limit. */
+export function overLimit(unit: string, most: number): Refusal {
+  return new Refusal('file-too-large', say.lists.overLimit({ unit, most }))
+}
 
 /**
  * The memory budget for all sheets together. A cell costs one unit, and a row costs `ROW_CELLS` units. Text
@@ -99,7 +103,7 @@ const FAULT_CELLS = 4
 const CELL_CHARACTERS = 16
 
 /**
- * Collects the cells of a workbook, sheet by sheet. Skips empty rows, and throws `TooManyCellsError` if a
+ * Collects the cells of a workbook, sheet by sheet. Skips empty rows, and throws a `Refusal` if a
  * limit is exceeded.
  */
 export class SheetBuilder {
@@ -112,11 +116,10 @@ export class SheetBuilder {
 
   /** Sets a cell of the current row. `column` counts from 0. */
   set(column: number, cell: TableCell): void {
-    if (++this.#count > CELLS_MAX) throw new TooManyCellsError(`a sheet has more than ${CELLS_MAX} cells`)
+    if (++this.#count > CELLS_MAX) throw overLimit('cells', CELLS_MAX)
     const { text, stored = '', fault } = cell
     const length = Math.max(text.length, stored.length)
-    if (length > CELL_LENGTH_MAX)
-      throw new TooManyCellsError(`a cell has more than ${CELL_LENGTH_MAX} characters`)
+    if (length > CELL_LENGTH_MAX) throw overLimit('characters', CELL_LENGTH_MAX)
 
     this.#take(length / CELL_CHARACTERS)
     if (fault !== undefined && column < COLUMNS_MAX) {
@@ -125,7 +128,7 @@ export class SheetBuilder {
     }
 
     if (text === '') return
-    if (column >= COLUMNS_MAX) throw new TooManyCellsError(`a sheet has more than ${COLUMNS_MAX} columns`)
+    if (column >= COLUMNS_MAX) throw overLimit('columns', COLUMNS_MAX)
     this.#take(Math.max(1, column + 1 - this.#cells.length))
     while (this.#cells.length < column) this.#cells.push(undefined)
     this.#cells[column] = cell
@@ -135,7 +138,7 @@ export class SheetBuilder {
   endRow(number: number, isHidden: boolean): void {
     for (const fault of this.#faults.splice(0)) this.#unclear.push({ row: number, ...fault })
     if (this.#cells.length > 0) {
-      if (this.#rows.length >= ROWS_MAX) throw new TooManyCellsError(`a sheet has more than ${ROWS_MAX} rows`)
+      if (this.#rows.length >= ROWS_MAX) throw overLimit('rows', ROWS_MAX)
       this.#take(ROW_CELLS)
       const cells = this.#cells.map((cell) => cell?.text ?? '')
       const differs = this.#cells.some((cell) => cell?.stored !== undefined && cell.stored !== cell.text)
@@ -156,9 +159,6 @@ export class SheetBuilder {
 
   #take(cells: number): void {
     this.#room -= cells
-    if (this.#room < 0)
-      throw new TooManyCellsError(
-        'the sheets have too many cells or too much text; save the list as "CSV UTF-8"',
-      )
+    if (this.#room < 0) throw overLimit('all', 0)
   }
 }

@@ -1,10 +1,7 @@
 /** Unpacks the parts of a workbook, the files inside its zip. */
 import { unzipSync } from 'fflate'
 import { UNPACKED_BYTES_MAX } from '../../base/limits.ts'
-import { TooManyCellsError } from './table.ts'
-
-/** The error for a workbook that cannot be read. Its message says why, and what to do. */
-export class UnreadableWorkbookError extends Error {}
+import { overLimit } from './table.ts'
 
 /** Normalises a part's name. Capitals do not count, and some programs write backslashes. */
 export function partName(name: string): string {
@@ -38,10 +35,7 @@ export class WorkbookZip {
         if (this.#packed > this.#bytes.length) throw new Error('parts overlap')
         this.#unpacked += Math.max(size, originalSize)
         if (this.#unpacked <= UNPACKED_BYTES_MAX) return true
-        throw new TooManyCellsError(
-          `the workbook unpacks to more than ${UNPACKED_BYTES_MAX >> 20} MiB; ` +
-            'delete what is not part of the list, or save the list as "CSV UTF-8"',
-        )
+        throw overLimit('mebibytes', UNPACKED_BYTES_MAX >> 20)
       },
     })
 

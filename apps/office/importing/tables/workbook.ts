@@ -8,10 +8,14 @@
  * A list of voters is refused if a name, id, weight or e-mail address looks different in each program. If an
  * election already uses the list, such a cell causes only a warning, so that the election can go on.
  */
-import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
+
+import { type CodedError, ok, type Result } from '../../../../core/base/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal, refusal } from '../../base/diagnostics/refusal.ts'
+import { binaryMessage } from '../../base/files/decode-text.ts'
 import { readOds } from './ods.ts'
-import { type TableSheet, TooManyCellsError, unclearText } from './table.ts'
-import { UnreadableWorkbookError, WorkbookZip } from './workbook-zip.ts'
+import { cellName, type TableSheet } from './table.ts'
+import { WorkbookZip } from './workbook-zip.ts'
 import { readXlsx } from './xlsx.ts'
 import { findXlsxParts } from './xlsx-parts.ts'
 
@@ -28,11 +32,12 @@ export function readWorkbook(bytes: Uint8Array): Result<readonly TableSheet[], W
     const sheets = readSheets(new WorkbookZip(bytes))
     const filled = sheets.filter(({ rows }) => rows.length > 0)
     const [formula] = filled.length > 0 ? [] : sheets.flatMap(({ unclear = [] }) => unclear)
-    return formula === undefined ? ok(filled) : refuse('file-unreadable', unclearText(formula))
+    return formula === undefined
+      ? ok(filled)
+      : refusal('file-unreadable', say.lists.noResults({ cell: cellName(formula) }))
   } catch (error) {
-    if (error instanceof TooManyCellsError) return refuse('file-too-large', error.message)
-    if (error instanceof UnreadableWorkbookError) return refuse('file-unreadable', error.message)
-    return refuse('file-unreadable', 'the workbook is damaged: open it, and save it again')
+    if (!(error instanceof Refusal)) return refusal('file-unreadable', say.lists.damaged)
+    return refusal(error.code as WorkbookRejection['code'], error.words!)
   }
 }
 
@@ -44,15 +49,11 @@ function readSheets(archive: WorkbookZip): readonly TableSheet[] {
     .unpack(['mimetype', 'meta-inf/manifest.xml'])
     .map((part) => new TextDecoder().decode(part))
   if (type === '' || type.includes('spreadsheet')) {
-    if (manifest.includes(':encryption-data'))
-      throw new UnreadableWorkbookError(
-        'this is a workbook with a password; open it, and save it without one',
-      )
+    if (manifest.includes(':encryption-data')) throw new Refusal('file-unreadable', say.lists.locked)
     const [content] = archive.unpack(['content.xml'])
     if (content !== undefined) return readOds(content)
   }
 
   const isOfApple = [...archive.names].some((name) => name.startsWith('index/'))
-  const kind = isOfApple ? 'a file of Apple Numbers' : 'no spreadsheet'
-  throw new UnreadableWorkbookError(`this is ${kind}; save the list as .xlsx or "CSV UTF-8"`)
+  throw new Refusal('file-unreadable', binaryMessage(isOfApple ? 'numbers' : 'other'))
 }

@@ -1,6 +1,10 @@
 /** Finds the parts of an .xlsx file by their relationships (ECMA-376, part 2), or else by their usual names. */
+
 import { posix } from 'node:path'
-import { partName, UnreadableWorkbookError, type WorkbookZip } from './workbook-zip.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
+import { binaryMessage } from '../../base/files/decode-text.ts'
+import { partName, type WorkbookZip } from './workbook-zip.ts'
 import { isTrue, readXml } from './xml.ts'
 
 export interface XlsxParts {
@@ -17,8 +21,7 @@ export interface XlsxParts {
 /** Returns the parts of the workbook in a zip; undefined if it has none. */
 export function findXlsxParts(archive: WorkbookZip): XlsxParts | undefined {
   const path = targetOf(readRelations(archive, ''), 'officeDocument') ?? 'xl/workbook.xml'
-  if (path.endsWith('.bin'))
-    throw new UnreadableWorkbookError('this is a binary workbook (.xlsb); open it, and save it as .xlsx')
+  if (path.endsWith('.bin')) throw new Refusal('file-unreadable', binaryMessage('xlsb'))
   const [main] = archive.unpack([path])
   if (main === undefined) return undefined
 
@@ -49,9 +52,7 @@ export function findXlsxParts(archive: WorkbookZip): XlsxParts | undefined {
   const sheets = [...names.values()].map((name, i) => {
     const part = parts[i]
     if (part !== undefined) return { name, part }
-    throw new UnreadableWorkbookError(
-      `the workbook is damaged: its sheet "${name}" is missing; export it again`,
-    )
+    throw new Refusal('file-unreadable', say.lists.partMissing({ isSheet: true, name }))
   })
   return { sheets, strings, styles, is1904, isUncalculated }
 }

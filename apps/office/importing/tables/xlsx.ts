@@ -1,9 +1,10 @@
 /** Reads the cells of an .xlsx file. */
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { FORMATS_MAX } from '../../base/limits.ts'
 import { type CellFormat, createCellFormat, FORMAT_LENGTH_MAX } from './formats.ts'
 import { isoToDays } from './numbers.ts'
 import { cellName, SheetBuilder, type TableCell, type TableSheet } from './table.ts'
-import { UnreadableWorkbookError } from './workbook-zip.ts'
 import type { XlsxParts } from './xlsx-parts.ts'
 import { isTrue, readXml } from './xml.ts'
 
@@ -99,9 +100,7 @@ function readStyles({ styles: part, is1904 }: XlsxParts): Tables['styleOf'] {
     const code = codes.get(id)
     if (!styles.has(code ?? id)) styles.set(code ?? id, createCellFormat(id, code, is1904))
     if (styles.size <= FORMATS_MAX) return styles.get(code ?? id)!
-    throw new UnreadableWorkbookError(
-      `it has more than ${FORMATS_MAX} number formats; save the list as "CSV UTF-8"`,
-    )
+    throw new Refusal('file-unreadable', say.lists.overLimit({ unit: 'formats', most: FORMATS_MAX }))
   }
 }
 
@@ -171,8 +170,9 @@ function readSheet(sheet: SheetBuilder, part: Uint8Array, tables: Tables): void 
     const inline = runs.take()
     const cell = convertCell(written, inline, tables)
     if (cell === undefined)
-      throw new UnreadableWorkbookError(
-        `the workbook is damaged: the text of cell ${cellName({ row, column })} is missing; export it again`,
+      throw new Refusal(
+        'file-unreadable',
+        say.lists.partMissing({ isSheet: false, name: cellName({ row, column }) }),
       )
 
     if (lacksResult(written, cell, tables)) sheet.set(column, { ...cell, fault: 'formula' })

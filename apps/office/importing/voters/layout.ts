@@ -2,7 +2,10 @@
  * Applies a mapping to the cells of a list of voters. For each field it takes the user's option, else the
  * given mapping, else a proposal (`proposal/`). Only a proposal can raise warnings.
  */
-import { type CodedError, ok, present, type Result, refuse } from '../../../../core/base/index.ts'
+
+import { type CodedError, ok, present, type Result } from '../../../../core/base/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { refusal } from '../../base/diagnostics/refusal.ts'
 import { ambiguousListError } from '../../base/files/ambiguous-list.ts'
 import {
   findMappedColumns,
@@ -100,7 +103,7 @@ export function findLayout(
   if (!visible.ok) return visible
   const unknown = findAbsentRow(sheet, options)
   if (unknown !== undefined)
-    return ambiguousListError('voters-invalid', 'skipRows', `the list has no line ${unknown} with text`)
+    return ambiguousListError('voters-invalid', 'skipRows', say.lists.noLine({ line: unknown }))
 
   const skips = new Set(options.skipRows)
   const top = chooseHeading(
@@ -182,17 +185,13 @@ export function findLayout(
 }
 
 function chooseSheet(sheets: readonly TableSheet[], name: string | undefined): Found<TableSheet> {
-  if (sheets.length === 0) return refuse('voters-invalid', 'there is no voter in it')
+  if (sheets.length === 0) return refusal('voters-invalid', say.lists.noVoter)
 
-  const known = `it has ${sheets.map((sheet) => `"${sheet.name ?? ''}"`).join(', ')}`
+  const known = sheets.map((sheet) => `"${sheet.name ?? ''}"`).join(', ')
   if (name !== undefined) {
     const named = sheets.find((sheet) => sheet.name?.trim() === name.trim())
     if (named !== undefined) return ok(named)
-    return ambiguousListError(
-      'voters-invalid',
-      'sheet',
-      `there is no visible sheet "${name}" with text; ${known}`,
-    )
+    return ambiguousListError('voters-invalid', 'sheet', say.lists.noSheet({ name, sheets: known }))
   }
 
   const [only, other] =
@@ -201,7 +200,8 @@ function chooseSheet(sheets: readonly TableSheet[], name: string | undefined): F
   return ambiguousListError(
     'voters-invalid',
     'sheet',
-    `several sheets can be the list; ${known}: name it with --sheet`,
+    say.lists.severalSheets({ sheets: known }),
+    'choose-sheet',
   )
 }
 
@@ -215,8 +215,8 @@ function selectVisibleRows(
   return ambiguousListError(
     'voters-invalid',
     'hiddenRows',
-    `${hidden.length} rows are hidden, perhaps by a filter (the first is row ${hidden[0]!.number}); ` +
-      'show or delete them, or add --hidden-rows keep or skip',
+    say.lists.hiddenRows({ count: hidden.length, first: hidden[0]!.number }),
+    'choose-hidden-rows',
   )
 }
 
@@ -234,7 +234,7 @@ function chooseHeading(
   isSameFile: boolean,
   isByWords: boolean,
 ): Found<HeadingProposal> {
-  if (rows.length === 0) return ambiguousListError('voters-invalid', 'skipRows', 'all lines are left out')
+  if (rows.length === 0) return ambiguousListError('voters-invalid', 'skipRows', say.lists.allLeftOut)
 
   const number = options.headingRow ?? (isSameFile ? options.mapping?.headingRow : undefined)
   if (number === undefined) {
@@ -254,7 +254,9 @@ function chooseHeading(
   return ambiguousListError(
     'voters-invalid',
     'headingRow',
-    `line ${number} is empty or left out; correct --heading-row`,
+    say.lists.emptyHeading({ line: number }),
+    'correct-setting',
+    { setting: 'headingRow' },
   )
 }
 
@@ -282,10 +284,12 @@ function findStatedRoles(
       ? findTypedColumns(typed.get(role)!, headings)
       : options.mapping &&
         findMappedColumns(options.mapping.columns[role] ?? [], headings, options.mapping.headings)
-    if (columns?.ok === false) {
-      const advice = headings.length === 1 ? '. If it has more columns, add --separator' : ''
-      return refuse('voters-invalid', `${columns.error.detail}${advice}`)
-    }
+    if (columns?.ok === false)
+      return refusal(
+        'voters-invalid',
+        columns.error.words!,
+        headings.length === 1 ? 'choose-separator' : undefined,
+      )
     if (columns !== undefined) roles[role] = [...new Set(columns.value)]
   }
 
@@ -294,7 +298,8 @@ function findStatedRoles(
   return ambiguousListError(
     'voters-invalid',
     `${crowded}Column`,
-    `only one column can be the ${crowded}; choose it with --${crowded}-column`,
+    say.lists.oneColumn({ role: crowded }),
+    'choose-column',
   )
 }
 
@@ -365,13 +370,12 @@ function warnOfOtherFile(
   const count = mapping?.skippedRows?.length ?? 0
   if (skipRows !== undefined || skipped.length >= count) return []
 
-  const advice = 'name the lines of this file with --skip-rows, or add --skip-rows none'
   return [
     {
       code: 'rows-of-another-file',
       message: (t) => t.mapping.otherFile({ count }),
       option: 'skipRows',
-      advice,
+      remedy: 'skip-rows-again',
       isBlocking: true,
     },
   ]

@@ -1,14 +1,3 @@
-/**
- * Finds the columns that may be meant to select rows (`selection.ts`). psephos never proposes a selection,
- * because "yes" can also stand under "Moved away".
- *
- * In a station's list, every column is open unless it matches the register. Desk and terminal ask about it. For
- * scripts, see `acts/strike/marked-list.ts`.
- *
- * A list of voters has nothing to be compared with. There, a column without a role is open if it has few values,
- * or if it is filled in only some rows. Dates, times and numbers count as one value beside words.
- */
-import { shell } from '../../../../core/base/index.ts'
 import { FEW_VALUES_MAX, OFFERED_VALUES_MAX } from '../../base/limits.ts'
 import { optionValue } from '../tables/mapping.ts'
 import type { TableRow } from '../tables/table.ts'
@@ -186,33 +175,30 @@ export function toRowSelection(
   return chosen.every(({ places }) => filled.has(places[0]!)) ? { column: first.column + 1 } : undefined
 }
 
-/** Returns the warning about an open column. Its advice has an option for each likely choice. */
+/** Returns the warning about an open column. Its remedy has a value for each likely choice. */
 export function openColumnWarning(
   { column, choices, isMixed }: ValueColumn,
   { headings, selection }: VoterListLayout,
 ): MappingWarning {
   const columns = columnsText([column], headings)
   const name = optionValue(column, headings)
-  const each = `--only ${name}=VALUE for each value that is meant`
+
   if (column === selection?.column)
     return {
       code: 'values-doubtful',
       message: selectionMessage(selection, headings),
       option: 'only',
-      advice: `the filled cells differ, so give ${each}, or empty the other cells. If all are meant, add --all-rows`,
+      remedy: 'select-values',
+      values: { column: name },
     }
 
   const values = choices.flatMap(({ value }) => value ?? [])
-  const options = values.slice(0, FEW_VALUES_MAX).map((value) => shell`--only ${`${name}=${value}`}`)
-  const forFilled = isMixed ? each : `--only ${name} for its filled lines, or ${each}`
-  const ways = values.length < choices.length ? forFilled : `one or more of ${options.join(' ')}`
+  const isForFilled = values.length < choices.length
   return {
     code: 'values-unused',
     message: (t) => t.mapping.unusedValues({ columns, values: valuesMessage(choices)(t) }),
     option: 'only',
-    advice: selection
-      ? 'give --all-rows with --only if all selected lines are meant. ' +
-        'Otherwise delete the other lines from the file, because only one column can select'
-      : `add --all-rows if all lines are meant, or else ${ways}`,
+    remedy: selection ? 'confirm-selection' : 'select-rows',
+    values: { column: name, isMixed, examples: isForFilled ? undefined : values.slice(0, FEW_VALUES_MAX) },
   }
 }

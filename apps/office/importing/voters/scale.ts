@@ -90,7 +90,7 @@ export function findFinerScale(lines: readonly Weighted[], required: bigint | un
 export function requireScale(ofRoll: bigint, required: bigint = ofRoll): void {
   if (ofRoll === required) return
   if (required % ofRoll !== 0n) throw needsDraft(commonMultiple(ofRoll, required))
-  throw new Refusal('scale-differs', say.scale.newRoll({ scale: `${required}` }))
+  throw new Refusal('scale-differs', say.scale.newRoll({ scale: `${required}` }), 'rescale-roll')
 }
 
 function needsDraft(scale: bigint): Refusal {

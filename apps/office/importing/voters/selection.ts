@@ -38,8 +38,7 @@ export function findSelection(
     named === undefined
       ? findMappedColumns([only.column], headings, typed ? headings : mapping?.headings)
       : ok([named])
-  if (!found.ok)
-    return ambiguousListError('voters-invalid', 'only', `${found.error.detail}. Choose the rows with --only`)
+  if (!found.ok) return ambiguousListError('voters-invalid', 'only', found.error.words!, 'choose-rows')
 
   const column = nameColumns({ only: found.value }, headings).only![0]!
   const index = found.value[0]!
@@ -140,7 +139,7 @@ export function checkSelection(
       code: 'values-doubtful',
       message: selectionMessage(selection, headings),
       option: 'only',
-      advice: 'check the values, and give --only COLUMN=VALUE once for each value that is meant',
+      remedy: 'check-values',
       isBlocking: doubt === 'grave',
     },
   ]

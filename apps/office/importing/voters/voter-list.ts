@@ -2,10 +2,12 @@
  * Reads the list of voters in three steps: the file gives cells (`../tables/`), a mapping says what they mean
  * (`layout.ts`), and this module reads each row strictly by that mapping.
  */
+
 import { createHash } from 'node:crypto'
-import { type CodedError, ok, present, type Result, refuse, shell } from '../../../../core/base/index.ts'
+import { ok, present, type Result, refuse } from '../../../../core/base/index.ts'
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
-import { problemLine } from '../../base/diagnostics/problem.ts'
+import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
+import { type RefusalData, type RefusalWords, refusal } from '../../base/diagnostics/refusal.ts'
 import { ambiguousListError } from '../../base/files/ambiguous-list.ts'
 import { optionValue } from '../tables/mapping.ts'
 import { expandExponent, hasAmbiguousSign, wholeNumberIn } from '../tables/numbers.ts'
@@ -86,7 +88,7 @@ export interface LineError {
 }
 
 export type VoterListRejection =
-  | (CodedError<'voters-invalid'> & { readonly fault?: LineError })
+  | (RefusalData<'voters-invalid'> & { readonly fault?: LineError })
   | TableFileRejection
 
 /**
@@ -150,15 +152,19 @@ function extractVoters(
     ({ isBlocking, code }) => isBlocking && !(options.isInUse && code === 'sum-possible'),
   )
   if (blocking !== undefined)
-    return ambiguousListError('voters-invalid', blocking.option, problemLine(blocking))
-
-  if (rows.length === 0) return refuse('voters-invalid', 'there is no voter in it')
-  if (columns.name.length === 0)
     return ambiguousListError(
       'voters-invalid',
-      'nameColumn',
-      'no column has the names; choose it with --name-column',
+      blocking.option,
+      blocking.message,
+      blocking.remedy,
+      blocking.values,
     )
+
+  if (rows.length === 0) return refusal('voters-invalid', say.lists.noVoter)
+  if (columns.name.length === 0)
+    return ambiguousListError('voters-invalid', 'nameColumn', say.lists.noNames, 'choose-column', {
+      role: 'name',
+    })
 
   const stray = findStrayNumber(layout, options)
   if (stray !== undefined) return stray
@@ -176,13 +182,11 @@ function extractVoters(
     const voter = extractVoter(cellsOf(row), columns, votes)
     if (!voter.ok) {
       const fault = { kind: voter.error.code, lines: [row.number], name: joinName(row.cells, columns) }
-      const orAddColumn =
-        fault.kind === 'name-missing'
-          ? '. Otherwise add a further column with --name-column, as in A+B+C'
-          : ''
+      const { words, detail } = voter.error
       return refuseLines(
         fault,
-        `line ${row.number}: ${voter.error.detail}${skipAdvice([row.number])}${orAddColumn}`,
+        words ? say.lists.atLine({ line: row.number, text: words }) : `line ${row.number}: ${detail}`,
+        fault.kind === 'name-missing' ? 'skip-or-add-names' : 'skip-rows',
       )
     }
     const column = columns.id ?? columns.name[0]!
@@ -192,7 +196,7 @@ function extractVoters(
   }
 
   const fault = checkLimits(voters, scale)
-  if (fault !== undefined) return refuse('voters-invalid', fault)
+  if (fault !== undefined) return refusal('voters-invalid', fault)
   const double = findDuplicate(voters, layout)
   if (double !== undefined) return double
 
@@ -213,14 +217,10 @@ function extractVoters(
 
 function refuseLines(
   fault: LineError,
-  detail: string,
-): { readonly ok: false; readonly error: VoterListRejection } {
-  return { ok: false, error: { code: 'voters-invalid', detail, fault } }
-}
-
-function skipAdvice(lines: readonly number[]): string {
-  const which = lines.length === 1 ? 'the line is no voter' : 'these are no voters'
-  return `. If ${which}, add ${shell`--skip-rows ${lines.join()}`}`
+  ...[message, remedy, values]: RefusalWords
+): Result<never, VoterListRejection> {
+  const { error } = refusal('voters-invalid', message, remedy, { lines: fault.lines, ...values })
+  return { ok: false, error: { ...error, fault } }
 }
 
 function extractWeights({
@@ -246,12 +246,13 @@ function extractWeights({
     return ambiguousListError(
       'voters-invalid',
       'decimalSign',
-      `${detail}; add --decimal-sign . or --decimal-sign ,`,
+      say.lists.atLine({
+        line: lines[0]!,
+        text: say.lists.decimalSign({ name, text: texts[read.error.index]! }),
+      }),
+      'choose-decimal-sign',
     )
-  return refuseLines(
-    { kind: 'votes-unclear', lines, name },
-    `${detail}${skipAdvice(lines)}. If each voter has one vote, add --weight-column none`,
-  )
+  return refuseLines({ kind: 'votes-unclear', lines, name }, detail, 'skip-or-drop-weights')
 }
 
 /** Finds a number after the last heading. It can be a weight, or the decimals that a comma has cut off one. */
@@ -270,12 +271,15 @@ function findStrayNumber(
     if (isStated && (columns.weight === undefined || countExtraCells(row, heading) <= 0)) continue
     const column = (row.stored ?? row.cells).findIndex((cell, i) => i > last && isNumber(cell))
     if (column === -1) continue
+    const hasWeights = columns.weight !== undefined
     return refuseLines(
       { kind: 'cell-unclear', lines: [row.number], name: joinName(row.cells, columns) },
-      `line ${row.number}: nothing says what the number "${row.cells[column]}" in column ${column + 1} is; ` +
-        (columns.weight === undefined
-          ? shell`add --weight-column ${columnLetter(column)} or --weight-column none`
-          : 'write a heading above it, or put a number with a decimal comma in quotation marks'),
+      say.lists.atLine({
+        line: row.number,
+        text: say.lists.strayNumber({ text: row.cells[column]!, column: column + 1, hasWeights }),
+      }),
+      hasWeights ? undefined : 'choose-weights',
+      { column: columnLetter(column) },
     )
   }
   return undefined
@@ -285,19 +289,19 @@ function extractVoter(
   cells: readonly string[],
   columns: VoterColumns,
   votes: Pick<ListedVoter, 'weight' | 'typedWeight'>,
-): Result<ListedVoter, CodedError<LineError['kind']>> {
+): Result<ListedVoter, RefusalData<LineError['kind']>> {
   const { id, email, others } = columns
   const name = joinName(cells, columns)
   if (name === '') return refuse('name-missing', 'the name is missing')
   const fault = voterNameError(name) ?? findCellFault(name)
-  if (fault !== undefined) return refuse('cell-unclear', fault)
+  if (fault !== undefined) return refusal('cell-unclear', fault)
   if (name.indexOf('@') !== name.lastIndexOf('@'))
-    return refuse('cell-unclear', `"${name}" has several e-mail addresses; write one voter on each line`)
+    return refusal('cell-unclear', say.lists.severalAddresses({ text: name }))
 
   const written = id === undefined ? '' : cleanName(cells[id] ?? '')
   const number = expandExponent(written) ?? written
   const wrongNumber = findCellFault(written)
-  if (wrongNumber !== undefined) return refuse('cell-unclear', wrongNumber)
+  if (wrongNumber !== undefined) return refusal('cell-unclear', wrongNumber)
   const address = email === undefined ? '' : cleanName(cells[email] ?? '')
 
   return ok({
@@ -310,36 +314,27 @@ function extractVoter(
 }
 
 /** Returns an error message if a spreadsheet program or a wrong encoding has corrupted a cell's text. */
-function findCellFault(text: string): string | undefined {
+function findCellFault(text: string): TranslatableMessage | undefined {
   if (/^#(?:NAME\?|REF!|N\/A|VALUE!|DIV\/0!|NUM!|NULL!|#+)/.test(text))
-    return `the cell has the error ${text}; repair its formula`
-  if (expandExponent(text) === undefined)
-    return (
-      `the spreadsheet program has shortened a long number to ${text}; ` +
-      'format its column as text, and enter the number again'
-    )
-  return /\p{L}\?+\p{L}|^\?[?\s]+$|\?{2}|\ufffd/u.test(text)
-    ? `letters of "${text}" were lost when the file was saved; ` +
-        'save it again from its source as "CSV UTF-8" or .xlsx'
-    : undefined
+    return say.lists.formulaError({ text })
+  if (expandExponent(text) === undefined) return say.lists.shortened({ text })
+  return /\p{L}\?+\p{L}|^\?[?\s]+$|\?{2}|\ufffd/u.test(text) ? say.lists.lettersLost({ text }) : undefined
 }
 
 /**
  * Checks the number of voters and their total votes against the ledger's limits, so that no letters are made
  * from a list that is too large.
  */
-function checkLimits(voters: readonly ListedVoter[], scale: bigint): string | undefined {
+function checkLimits(voters: readonly ListedVoter[], scale: bigint): TranslatableMessage | undefined {
   const total = voters.reduce((sum, { weight }) => sum + weight, 0n)
-  if (voters.length > MAX_VOTERS)
-    return `there are ${voters.length} voters; an election has at most ${MAX_VOTERS}`
+  if (voters.length > MAX_VOTERS) return say.lists.tooManyVoters({ count: voters.length, most: MAX_VOTERS })
   if (total <= MAX_TOTAL_WEIGHT) return undefined
-  return (
-    `the voters have ${total} votes altogether; ` +
-    `an election counts at most ${MAX_TOTAL_WEIGHT}. ` +
-    (scale === 1n
-      ? 'Divide all of them by the same number'
-      : `They were multiplied by ${scale}; round them to fewer decimals`)
-  )
+  return say.lists.tooManyVotes({
+    total: `${total}`,
+    most: `${MAX_TOTAL_WEIGHT}`,
+    isScaled: scale > 1n,
+    scale: `${scale}`,
+  })
 }
 
 /**
@@ -363,9 +358,9 @@ function findDuplicate(
       const lines = [earlier, i].map((index) => layout.rows[index]!.number)
       return refuseLines(
         { kind: 'twice', lines, name: voter.name },
-        `${spelling} on lines ${lines.join(' and ')}; ` +
-          shell`if they are one person, add --skip-rows ${lines[1]!}. ` +
-          `Otherwise ${namesakeAdvice(layout)}`,
+        `${spelling} on lines ${lines.join(' and ')}`,
+        'tell-apart',
+        { column: findTellingColumn(layout) },
       )
     }
 
@@ -377,12 +372,11 @@ function findDuplicate(
   return undefined
 }
 
-function namesakeAdvice(layout: VoterListLayout): string {
+/** Finds a column that tells all namesakes apart. */
+function findTellingColumn(layout: VoterListLayout): string | undefined {
   const isFull = (column: number): boolean => layout.rows.every(({ cells }) => cells[column])
   const column = layout.headings.findIndex(
     (_, i) => isFull(i) && isUnique(layout, [...layout.columns.name, i]),
   )
-  return column === -1
-    ? 'give both lines different numbers or e-mail addresses'
-    : shell`name a column that tells them apart, such as --id-column ${optionValue(column, layout.headings)}`
+  return column === -1 ? undefined : optionValue(column, layout.headings)
 }

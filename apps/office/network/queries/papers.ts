@@ -34,6 +34,8 @@ import {
   provisionsOf,
   statusOf,
 } from '../../../../core/ledger/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, ofFile } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { findLookalike } from '../../importing/drafts/labels.ts'
@@ -59,16 +61,13 @@ export function isPaperGroup(group: ElectionGroup): group is PaperGroup {
 export function requirePapers(group: ElectionGroup): PaperGroup {
   const { id, kind, members, missing } = group
   if (kind === 'meeting')
-    throw new OfficeError(
-      'unknown-election',
-      `${id} is a meeting; use psephos meeting, or give the uuid of its roster, ${memberUuid(id, 0)}`,
-    )
+    throw new Refusal('unknown-election', `${id} is a meeting`, 'use-meeting', { roster: memberUuid(id, 0) })
   if (!isPaperGroup(group)) throw new OfficeError('unknown-election', `there is no series ${id}`)
   if (missing.length === 0) return group
-  throw new OfficeError(
+  throw new Refusal(
     'unknown-election',
-    `only ${members.length} ballot papers of ${id} are drafted; ` +
-      'the administrator must repeat psephos election draft with the same file',
+    say.network.papersMissing({ count: members.length, election: id }),
+    'repeat-draft',
   )
 }
 

@@ -6,9 +6,12 @@
  * The comparison does not prove that each person has received the credential that the register lists for
  * them.
  */
+
 import { toHex } from '../../../../core/base/index.ts'
 import type { FlatRoll, RollEntry } from '../../../../core/election/index.ts'
 import type { ExchangeTerms } from '../../../../core/election/internal.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { PAPER_ERRORS_MAX } from '../../base/limits.ts'
 import { type ListedPerson, PersonDirectory, personKey } from '../../importing/voters/directory.ts'
@@ -130,12 +133,7 @@ export function comparePeople(
   if (strangers.length + missing.length + reweighted.length > 0)
     throw new PeopleDiffer({ strangers, missing, reweighted })
   if (borrowers.length > 0)
-    throw new OfficeError(
-      'register-unfit',
-      'the register gives these people a number or an address that means another voter of your list: ' +
-        `${quotedNames(borrowers)}. That voter could not be struck off after voting on paper. ` +
-        'Do not sign; ask for a corrected register',
-    )
+    throw new Refusal('register-unfit', say.register.borrowed({ names: quotedNames(borrowers) }))
 
   return {
     voters: list.flatMap((voter) =>

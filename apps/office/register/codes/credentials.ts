@@ -25,7 +25,8 @@ import {
 } from '../../../../core/election/index.ts'
 import { seriesIdIn } from '../../../../core/ledger/index.ts'
 import { collectGarbageIfCountLarge } from '../../../../node/system/index.ts'
-import { warn } from '../../base/diagnostics/message.ts'
+import { say, warn } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { type Reporter, throttleProgress } from '../../base/diagnostics/reporter.ts'
 import { usageError } from '../../base/error.ts'
 import { fileName, makePrivateDirectory, writeNewFile } from '../../base/files/read-write.ts'
@@ -127,7 +128,7 @@ export async function generateCredentials(
   const linkOf = linksFor(options)
   const { voters, isWeighted } = table
   if (reserve !== undefined && options.spares)
-    throw usageError('exchanges have no spare codes; leave out --spares')
+    throw new Refusal('usage', 'exchanges have no spare codes', 'omit-setting', { setting: 'spares' })
 
   const lines = [...voters, ...sparesFor(voters, options, reporter)]
   const made = await issueWithProgress(uuid, lines, reporter)
@@ -160,7 +161,7 @@ export function sparesFor(
   { election, spares: wanted }: { readonly election: string; readonly spares?: WantedSpares },
   reporter: Reporter,
 ): readonly ListedVoter[] {
-  if (!voters.every(isPerson)) throw usageError('the list of voters has lines of spare codes; delete them')
+  if (!voters.every(isPerson)) throw new Refusal('usage', say.register.hasSpareLines)
   // Only a meeting gets codes for one member of a series.
   const isMeeting = seriesIdIn(election) !== undefined
   const spares = newSpares(voters, wanted === 'usual' ? countUsualSpares(voters, isMeeting) : wanted)

@@ -7,6 +7,7 @@
  * line has an election's uuid, the roll's hash and a register's fingerprint. The fingerprint is an HMAC made
  * with the registrar's key, so the file reveals nothing about voters.
  */
+
 import { createHmac } from 'node:crypto'
 import { access, constants, stat } from 'node:fs/promises'
 import { dirname } from 'node:path'
@@ -20,9 +21,9 @@ import {
   type WithStatus,
 } from '../../../../core/ledger/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
-import { warn } from '../../base/diagnostics/message.ts'
+import { say, warn } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
-import { OfficeError } from '../../base/error.ts'
 import { changeFile } from '../../base/files/change-file.ts'
 import { readText } from '../../base/files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../base/limits.ts'
@@ -91,12 +92,7 @@ export async function fixRegisters(
     const notes = await loadNotes(key)
     const first = new Set(notes.filter((note) => note.startsWith(roll)))
     if (added.every((note) => first.has(note))) return undefined
-    if (first.size > 0)
-      throw new OfficeError(
-        'register-differs',
-        'you have already compared this roll with another register, and the first one stays. Give that one. ' +
-          'A later register could give one voter the credential of another, so ask its maker why it differs',
-      )
+    if (first.size > 0) throw new Refusal('register-differs', say.register.firstStays)
     return `${[...notes, ...added].join('\n')}\n`
   }
 

@@ -6,9 +6,9 @@
 
 import { open, readdir, readFile, rm, rmdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { shell } from '../../../../core/base/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
+import { Refusal, type Remedy } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { unreadable } from '../../base/files/read-write.ts'
 import { MAPPING_FILE } from '../../importing/voters/mapping.ts'
@@ -78,7 +78,7 @@ interface Forgetting {
   readonly files: readonly string[]
   readonly text: string
   /** Says how to delete the register later, if one stays. */
-  readonly advice: readonly string[]
+  readonly remedy: Remedy | undefined
 }
 
 /** Finds the files to delete. Call `requireKeysSent` first, and `requireRegisterUnneeded` or `requireMotionsFile`. */
@@ -95,12 +95,11 @@ export async function planForgetting(directory: string, keepRegister: boolean): 
   // the remaining files.
   const files = [...folderFiles.flatMap(({ single }) => single), ...folderFiles.flatMap(({ lists }) => lists)]
   const registers = keepRegister ? (await Promise.all(folders.map(registersIn))).flat() : []
-  const advice = registers.length === 0 ? [] : [adviseOnRegister(directory)]
+  const remedy = registers.length === 0 ? undefined : 'forget-register'
   if (files.length === 0)
-    throw new OfficeError(
-      'nothing-to-forget',
-      [`there are no private credentials in ${directory}`, ...advice].join('. '),
-    )
+    throw new Refusal('nothing-to-forget', `there are no private credentials in ${directory}`, remedy, {
+      directory,
+    })
 
   const names = folderFiles.flatMap(({ lists, single }, i) => [
     ...lists.map((path) => `  ${path}`),
@@ -112,7 +111,7 @@ export async function planForgetting(directory: string, keepRegister: boolean): 
   const lost = keepRegister ? [LOST_CODES] : [LOST_CODES, LOST_REGISTER]
   const loss = ['What is lost for good:', ...lost.map((line) => `  ${line}`), KEPT]
   const text = ['These files will be deleted:', ...names, '', ...loss].join('\n')
-  return { places: folders, files, text, advice }
+  return { places: folders, files, text, remedy }
 }
 
 /**
@@ -131,17 +130,11 @@ async function findSpareFiles(folder: string, paths: readonly string[]): Promise
   }
 
   if (letters.length > 0 || !paths.includes(join(folder, RETURN_SECRET_FILE))) return [list, ...letters]
-  throw new OfficeError(
+  throw new Refusal(
     'codes-needed',
-    `nothing was deleted, because the spare letters need ${RETURN_SECRET_FILE} for their check numbers. Write them ` +
-      shell`first: repeat psephos credentials letters with --spares --out ${join(folder, 'spares.html')}`,
-  )
-}
-
-function adviseOnRegister(directory: string): string {
-  return (
-    'The register and any spare codes stay, because they are needed to replace codes and to strike voters off. ' +
-    shell`Once the result is declared, delete them: psephos credentials forget ${directory} --election UUID --home DIR`
+    `nothing was deleted, because the spare letters need ${RETURN_SECRET_FILE} for their check numbers`,
+    'write-spare-letters',
+    { file: join(folder, 'spares.html') },
   )
 }
 

@@ -27,6 +27,8 @@ import {
   type SealedLine,
 } from '../../../../core/election/index.ts'
 import { type ElectionRecord, membershipOf, memberUuid } from '../../../../core/ledger/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { MOTION_CREDENTIALS_MAX } from '../../base/limits.ts'
 import { pointAt } from './credentials.ts'
@@ -85,7 +87,7 @@ export async function motionsText(record: ElectionRecord, directory: string): Pr
 export function requireRoom(codes: number, motions: number): void {
   if (codes * motions <= MOTION_CREDENTIALS_MAX) return
   const most = Math.floor(MOTION_CREDENTIALS_MAX / codes)
-  throw new OfficeError('motions-unfit', `${codes} codes allow ${most} motions; draft the meeting with fewer`)
+  throw new Refusal('motions-unfit', say.register.tooManyMotions({ codes, most }))
 }
 
 /** Checks `motions.json`. Fails unless it has `roll` (default: the accepted one), sealed with its codes. */
@@ -133,7 +135,7 @@ export function motionRoll(rolls: MotionRolls, roster: ElectionRecord, number: n
 /** Returns the roster's roll. Fails if registrars have not accepted one yet. */
 export function acceptedRoll({ roll, draft }: ElectionRecord): NonNullable<ElectionRecord['roll']> {
   if (roll !== undefined) return roll
-  throw new OfficeError('roll-unknown', `the meeting has no roll yet; publish and sign one for ${draft.uuid}`)
+  throw new Refusal('roll-unknown', say.register.meetingWithoutRoll({ election: draft.uuid }))
 }
 
 function motionUuids(roster: ElectionRecord): readonly string[] {

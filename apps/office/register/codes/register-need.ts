@@ -1,7 +1,8 @@
 /** Decides whether the register or the codes in a directory are still needed. They cannot be made again. */
+
 import { join } from 'node:path'
 import { allRecords, type Client, currentRecords, type ElectionGroup } from '../../../../client/index.ts'
-import { equalBytes, shell } from '../../../../core/base/index.ts'
+import { equalBytes } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import {
   canElectionBeCopied,
@@ -13,6 +14,7 @@ import {
   statusOf,
 } from '../../../../core/ledger/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
+import { Refusal, type Remedy } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { credentialsIn, registerIn } from './credentials-file.ts'
 import { codeDirectories } from './forget.ts'
@@ -31,10 +33,11 @@ export async function requireMotionsFile(directory: string): Promise<void> {
   const { claimedUuid = '' } = await readRegisterFile('', register)
   const meeting = seriesIdIn(claimedUuid)
   if (meeting === undefined || claimedUuid !== memberUuid(meeting, 0)) return
-  throw new OfficeError(
+  throw new Refusal(
     'codes-needed',
-    `nothing was deleted, because no motion can be signed without ${MOTIONS_FILE}, which is made from these codes. ` +
-      shell`Once the roll is accepted, run: psephos meeting prepare ${meeting} ${directory} --home DIR`,
+    `nothing was deleted, because no motion can be signed without ${MOTIONS_FILE}, which is made from these codes`,
+    'prepare-meeting',
+    { meeting, directory },
   )
 }
 
@@ -55,10 +58,11 @@ export async function requireRegisterUnneeded(
 
   const running = currentRecords(group).find((record) => !hasEnded(record))
   if (running !== undefined)
-    throw new OfficeError(
+    throw new Refusal(
       'register-needed',
       `nothing was deleted, because election ${running.draft.uuid} has not ended: it is ${statusOf(running)}. ` +
-        'Its register is needed to replace codes and to strike voters off. To delete only the codes, leave out --election',
+        'Its register is needed to replace codes and to strike voters off',
+      'forget-codes-only',
     )
 
   await requireNoCorrection(client, group, withoutCorrection)
@@ -87,20 +91,21 @@ async function requireNoCorrection(
     return
 
   for (const record of records) {
-    const refuse = (advice: string): OfficeError =>
-      new OfficeError(
+    const refuse = (advice: string, remedy?: Remedy) =>
+      new Refusal(
         'register-needed',
-        `nothing was deleted, because election ${record.draft.uuid} is ${statusOf(record)}, and a corrected copy would need its register. ${advice}`,
+        `nothing was deleted, because election ${record.draft.uuid} is ${statusOf(record)}, and a corrected copy would need its register${advice}`,
+        remedy,
       )
     // Before protocol version 5, a result is final without a declaration.
     if (statusOf(record) === 'tallied' && record.ending !== undefined)
-      throw refuse('Declare the result first')
+      throw refuse('. Declare the result first')
     if (!canElectionBeCopied(record)) continue
 
     const copy = record.course?.successor
     if (copy !== undefined && !hasEnded((await client.election(copy)).record))
-      throw refuse(`Wait until its copy ${copy} is declared`)
-    if (!withoutCorrection) throw refuse('If it gets no such copy, add --without-correction')
+      throw refuse(`. Wait until its copy ${copy} is declared`)
+    if (!withoutCorrection) throw refuse('', 'without-correction')
   }
 }
 

@@ -14,6 +14,7 @@ import {
   type SealedLine,
 } from '../../../../core/election/index.ts'
 import { collectGarbageIfCountLarge } from '../../../../node/system/index.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, ofFile } from '../../base/error.ts'
 import { readTextBytes } from '../../base/files/decode-text.ts'
 import { readBytesAs, readInput } from '../../base/files/read-write.ts'
@@ -182,10 +183,10 @@ export async function requireUnbrokenSeal(
 ): Promise<void> {
   const { hasSeal, proven } = await read(uuid, file)
   if (hasSeal && proven() === undefined)
-    throw new OfficeError(
+    throw new Refusal(
       'register-differs',
-      `${file} was changed after it was sealed, so no voter was struck off. Give the register as ` +
-        'it was made. If you know why this one differs, add --despite-register',
+      `${file} was changed after it was sealed, so no voter was struck off. Give the register as it was made`,
+      'despite-register',
     )
 }
 

@@ -10,6 +10,7 @@
  *
  * Commands encrypt k only with `--key`, so that a clerk can make codes and letters on a machine without keys.
  */
+
 import { join } from 'node:path'
 import { gcm } from '@noble/ciphers/aes.js'
 import * as z from 'zod'
@@ -25,6 +26,7 @@ import {
 import { isKeyOf, type ReturnKey } from '../../../../core/election/return-codes/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { readAs, readText, replaceFile, writeNewFile } from '../../base/files/read-write.ts'
 import { RETURN_SECRET_BYTES_MAX, ROLL_BYTES_MAX } from '../../base/limits.ts'
@@ -141,8 +143,7 @@ export function requireOwner({ stored, file }: ReturnSecret, publicKey: Uint8Arr
 export function secretOf(returnSecret: ReturnSecret, key?: SigningKey): bigint {
   const { election, stored, file } = returnSecret
   if (typeof stored === 'bigint') return stored
-  if (key === undefined)
-    throw new OfficeError('passphrase-missing', `${file} is encrypted; add the printer's key with --key FILE`)
+  if (key === undefined) throw new Refusal('passphrase-missing', `${file} is encrypted`, 'give-printers-key')
 
   requireOwner(returnSecret, key.publicKey)
   try {

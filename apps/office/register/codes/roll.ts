@@ -11,7 +11,8 @@ import {
   weightsEndangerVotes,
 } from '../../../../core/election/index.ts'
 import { type ElectionRecord, MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
-import { warn } from '../../base/diagnostics/message.ts'
+import { say, warn } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { OfficeError, ofFile } from '../../base/error.ts'
 import { readText } from '../../base/files/read-write.ts'
@@ -38,11 +39,16 @@ export async function readRoll(file: string): Promise<RollFile> {
 
   const { voters, totalWeight } = roll
   if (voters > MAX_VOTERS || totalWeight > MAX_TOTAL_WEIGHT)
-    throw new OfficeError(
+    throw new Refusal(
       'roll-invalid',
-      `${file}: ${voters} ${spares.length > 0 ? 'voters and spare codes' : 'voters'} ` +
-        `with ${totalWeight} votes altogether; ` +
-        `an election has at most ${MAX_VOTERS} voters and ${MAX_TOTAL_WEIGHT} votes`,
+      say.register.rollTooLarge({
+        file,
+        count: voters,
+        hasSpares: spares.length > 0,
+        total: `${totalWeight}`,
+        most: MAX_VOTERS,
+        mostVotes: `${MAX_TOTAL_WEIGHT}`,
+      }),
     )
   if (spares.some((index, i) => index >= voters || index <= (spares[i - 1] ?? -1)))
     throw new OfficeError('roll-invalid', `${file}: its list of spare codes is damaged; get the file again`)

@@ -2,6 +2,7 @@
  * Checks what a registrar signs with a roll: its spares and its register. A voter who is signed as a spare
  * could not vote.
  */
+
 import { toHex } from '../../../../core/base/index.ts'
 import { rollEntries } from '../../../../core/election/index.ts'
 import {
@@ -11,7 +12,8 @@ import {
   madeChanges,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
-import { warn } from '../../base/diagnostics/message.ts'
+import { say, warn } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { OfficeError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
@@ -50,18 +52,15 @@ export function requireSpares(roll: RollFile, record: ElectionRecord, reporter: 
   const { spares = [] } = roll
   const most = provisionsOf(record).spares ?? 0
   if (spares.length > most)
-    throw new OfficeError(
+    throw new Refusal(
       'roll-invalid',
-      `the roll has ${spares.length} spare codes, but the draft allows ${most}; ` +
-        `make new codes with --spares ${most}`,
+      say.register.tooManySpares({ count: spares.length, most }),
+      'fewer-spares',
     )
   if (most === 0) return
 
   if (record.roll !== undefined && acceptedSpares(roll, record).join() !== spares.join())
-    throw new OfficeError(
-      'roll-differs',
-      'the registrars have accepted other spare codes than this roll file names; ask them why',
-    )
+    throw new Refusal('roll-differs', say.register.otherSpares)
   if (spares.length === 0) warn(reporter, (t) => t.spares.none)
 }
 

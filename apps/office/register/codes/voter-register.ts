@@ -15,6 +15,8 @@ import {
   statusOf,
   type VoterChange,
 } from '../../../../core/ledger/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, usageError } from '../../base/error.ts'
 import { type ListedPerson, personKey } from '../../importing/voters/directory.ts'
 import { scaleOf } from '../../importing/voters/scale.ts'
@@ -258,10 +260,7 @@ function matchPeople(
   const known = new Map<string, string>()
   for (const person of people) {
     if (known.has(personKey(person)))
-      throw new OfficeError(
-        'register-unfit',
-        `the register has "${labelOf(person)}" twice; use the one that you signed with`,
-      )
+      throw new Refusal('register-unfit', say.register.listedTwice({ name: labelOf(person) }))
     known.set(personKey(person), toHex(person.credentialOf()))
   }
 

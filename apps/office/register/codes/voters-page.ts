@@ -2,9 +2,10 @@
  * Parses `--page`, which gives the addresses of the voters' page for use in letters and lists. All addresses
  * are printed, but links and QR codes use only the first.
  */
+
 import { domainToUnicode } from 'node:url'
 import { parsePageAddress } from '../../../../client/index.ts'
-import { usageError } from '../../base/error.ts'
+import { wrongSetting } from '../../base/diagnostics/refusal.ts'
 import { PAGE_LENGTH_MAX, PAGES_MAX } from '../../base/limits.ts'
 
 export interface VotersPages {
@@ -14,21 +15,22 @@ export interface VotersPages {
   readonly printed: readonly string[]
 }
 
-/** Parses the values of `--page`. Throws a usage error if one is invalid. */
+/** Parses the addresses of the voters' page. Throws a usage error if one is invalid. */
 export function readPages(addresses: readonly string[]): VotersPages {
   const pages = addresses.map((text) => {
     const page = parsePageAddress(text)
-    if (!page.ok) throw usageError(`--page: ${page.error.detail}`)
+    if (!page.ok) throw wrongSetting('page', page.error.detail)
     if (page.value.length > PAGE_LENGTH_MAX)
-      throw usageError(
-        `--page: "${page.value}" has ${page.value.length} characters; with more than ${PAGE_LENGTH_MAX}, the QR code is hard to scan, and the address is hard to type`,
+      throw wrongSetting(
+        'page',
+        `"${page.value}" has ${page.value.length} characters; with more than ${PAGE_LENGTH_MAX}, the QR code is hard to scan, and the address is hard to type`,
       )
     return page.value
   })
 
   const [link] = pages
   if (link === undefined || pages.length > PAGES_MAX)
-    throw usageError(`--page: name one address, or ${PAGES_MAX} of two institutions, not ${pages.length}`)
+    throw wrongSetting('page', `name one address, or ${PAGES_MAX} of two institutions, not ${pages.length}`)
   return { link, printed: [...new Set(pages.map(printedAddress))] }
 }
 

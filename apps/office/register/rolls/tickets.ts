@@ -9,6 +9,7 @@
  * writes, plus `exchange.json`, which is used to print the letters. A reserve exchange's directory has only
  * the roll. The reserve exchange's register is `reserve-register.csv` in the first exchange's directory.
  */
+
 import { join } from 'node:path'
 import * as z from 'zod'
 import { votesText } from '../../../../client/format/index.ts'
@@ -16,6 +17,7 @@ import { bigEndian, fromJson, listText, utf8 } from '../../../../core/base/index
 import { isUuid, type RollEntry } from '../../../../core/election/index.ts'
 import { exchangeQuestion, isReserveOf } from '../../../../core/election/internal.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
+import { Refusal, wrongSetting } from '../../base/diagnostics/refusal.ts'
 import { type Reporter, throttleProgress } from '../../base/diagnostics/reporter.ts'
 import { interrupted, OfficeError, usageError } from '../../base/error.ts'
 import { readText, writeNewFile } from '../../base/files/read-write.ts'
@@ -87,11 +89,11 @@ export async function generateTickets(
 
   const left = weightsWithoutExchange(exchanges, table.voters)
   if (left.length > 0)
-    throw new OfficeError(
+    throw new Refusal(
       'voters-invalid',
       `${options.voters}: the election has no exchange for voters with ` +
-        `${listText(left.map((weight) => `weight ${votesText(weight, shown.weightScale)}`))}, so they could not vote; ` +
-        'correct the list, or draft the election again with --voters',
+        `${listText(left.map((weight) => `weight ${votesText(weight, shown.weightScale)}`))}, so they could not vote`,
+      'draft-with-voters',
     )
   requireAllGroups(exchanges.filter(({ isReserve }) => !isReserve))
 
@@ -141,7 +143,7 @@ export async function generateTickets(
 function withRoom(exchanges: readonly Listed[], skip: readonly string[]): readonly Listed[] {
   const full = skip.map((uuid) => {
     const exchange = exchanges.find((candidate) => candidate.uuid === uuid)
-    if (exchange === undefined) throw usageError(`--skip ${uuid}: the election has no such exchange`)
+    if (exchange === undefined) throw wrongSetting('skip', `the election has no exchange ${uuid}`)
     return exchange
   })
   return exchanges.filter(
@@ -170,11 +172,7 @@ function draftText({ name, election, timeZone, organiser }: z.infer<typeof FILE>
 async function readElection(path: string): Promise<z.infer<typeof FILE>> {
   const read = FILE.safeParse(fromJson(utf8(await readText(path, DRAFT_BYTES_MAX))))
   if (read.success) return read.data
-  throw new OfficeError(
-    'election-invalid',
-    `${path} names no exchanges; ` +
-      'use what "psephos election show UUID --json" prints of an election with exchanges',
-  )
+  throw new Refusal('election-invalid', `${path} names no exchanges`, 'save-election-json')
 }
 
 /**

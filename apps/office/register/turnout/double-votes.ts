@@ -13,6 +13,8 @@ import {
   MAX_PROVED_VOTERS,
   type MadeUnstrike,
 } from '../../../../core/ledger/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { type Reporter, throttleProgress } from '../../base/diagnostics/reporter.ts'
 import { interrupted, OfficeError } from '../../base/error.ts'
 import type { PaperVoter } from './paper-voters.ts'
@@ -77,11 +79,7 @@ export async function votedTwice(
   const standings = await lookUpVoters(client, record, keys, reporter)
   const stranger = voters.find(({ isTicket }, i) => isTicket || !standings[i]!.isOnRoll)
   if (stranger === undefined) return voters.filter((_, i) => standings[i]!.tracker !== undefined)
-  throw new OfficeError(
-    'credential-unknown',
-    `psephos cannot tell whether "${stranger.name}" also voted electronically: only the ticket is ` +
-      'known, not the credential. Take paper ballots out of the count that can still be told apart',
-  )
+  throw new Refusal('credential-unknown', say.register.ticketOnly({ name: stranger.name }))
 }
 
 export type LookUpReporter = Pick<Reporter, 'progress' | 'signal'>

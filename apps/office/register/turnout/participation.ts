@@ -17,6 +17,7 @@ import { isRoster, revocationOf } from '../../../../core/ledger/index.ts'
 import { fetchArchive } from '../../audit/export.ts'
 import { sourceOfShared } from '../../audit/file-source.ts'
 import { withTemporaryFile } from '../../audit/temporary-file.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { OfficeError, ofFile } from '../../base/error.ts'
 import type { ListedPerson } from '../../importing/voters/directory.ts'
@@ -133,10 +134,7 @@ async function fetchVotes(client: Client, uuid: string, reporter: Reporter): Pro
   const paper = await client.struckOff(uuid)
   const read = await client.election(uuid)
   if (isRoster(read.record))
-    throw new OfficeError(
-      'refused',
-      "a meeting's roster does not show who has voted; psephos meeting show --json has each motion's turnout",
-    )
+    throw new Refusal('refused', "a meeting's roster does not show who has voted", 'show-meeting')
 
   const ways = new Map<string, VotingChannel>()
   for (const key of electronic) if (!revocationOf(read.record, fromHex(key)!)) ways.set(key, 'electronic')

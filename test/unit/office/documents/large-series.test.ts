@@ -39,6 +39,6 @@ describe('the file of a large series in Greek', () => {
 
   it('is refused with a remedy if it is cut short', () =>
     withFile(toJson(aLargeSeries()).slice(0, DRAFT_BYTES_MAX + 1), (file) =>
-      assert.rejects(loadElection(file), /save the whole output/),
+      assert.rejects(loadElection(file), { code: 'file-malformed', remedy: 'save-election-json' }),
     ))
 })

@@ -246,7 +246,7 @@ describe('psephos credentials letters', () => {
       }
       await refused(/^error: usage: the letter must say where to vote; add it, for example --where/)
       await refused(
-        /^error: usage: --where must have from 1 to 300/,
+        /^error: usage: --where: the text must have from 1 to 300/,
         '--where',
         'x'.repeat(WHERE_LENGTH_MAX + 1),
       )
@@ -270,7 +270,7 @@ describe('psephos credentials letters', () => {
       const drafts: readonly (readonly [object, RegExp])[] = [
         [
           { ...DRAFT, uuid: undefined },
-          /it has no uuid of an election, or a wrong one; draft the election, then use what "psephos election show/,
+          /it has no uuid of an election, or a wrong one; save the whole output of "psephos election show/,
         ],
         [{ ...DRAFT, opensAt: '+10m' }, /"opensAt" is not a date with a time/],
         [{ ...DRAFT, name: 'x'.repeat(ELECTION_NAME_LENGTH_MAX + 1) }, /"name": /],

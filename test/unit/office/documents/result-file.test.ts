@@ -123,7 +123,7 @@ describe('a saved result', () => {
     ]
     const figures = { ...ruledFigures(), withdrawn }
     assert.match(String(await saved('a.blt', {}, figures)), /^-1$/m)
-    await assert.rejects(saved('a.csv', { ballots: true }, figures), /has withdrawn; use --save NAME.blt/)
+    await assert.rejects(saved('a.csv', { ballots: true }, figures), { remedy: 'save-blt' })
     const budget = String(await saved('a.pb', {}, figures))
     assert.match(budget, /Project 2 was withdrawn.*Pool;1/s)
     assert.doesNotMatch(budget, /Park/)
@@ -137,8 +137,11 @@ describe('a saved result', () => {
   it('refuses options that do not fit the file or the election', async () => {
     const figures = ruledFigures()
     const twice = { ...figures, questions: [...figures.questions, figures.questions[4]!] }
-    await assert.rejects(saved('a.blt', {}, twice), /--question 5 or 6/)
-    await assert.rejects(saved('a.pb', { question: 1 }), /--question 4/)
+    await assert.rejects(saved('a.blt', {}, twice), {
+      remedy: 'choose-question',
+      values: { numbers: [5, 6] },
+    })
+    await assert.rejects(saved('a.pb', { question: 1 }), { values: { numbers: [4] } })
     await assert.rejects(
       saved('a.pb', {}, { ...figures, rules: { questions: [] } }),
       /no question has a budget/,
@@ -146,6 +149,6 @@ describe('a saved result', () => {
     await assert.rejects(saved('a.csv', { question: 1 }), /the table has all questions/)
     await assert.rejects(saved('a.xlsx', { ballots: true }), /must end in \.csv or \.blt/)
     await assert.rejects(saved('a.txt'), /must end in/)
-    await assert.rejects(resultFileOf({ ballots: true }), /need --save/)
+    await assert.rejects(resultFileOf({ ballots: true }), { remedy: 'give-result-file' })
   })
 })

@@ -159,9 +159,12 @@ describe('psephos credentials letters --page', () => {
         ],
         [['--page', tooLong], /has 81 characters; with more than 80, the QR code is hard to scan/],
         [[...page, ...page, ...page], /name one address, or 2 of two institutions, not 3$/],
-        [[...page, '--where', 'hall'], /has no field \{where\} for --where; leave it out/],
-        [['--where', 'hall', '--contact', 'x'], /has no field \{contact\} for --contact; .* or add --page$/],
-        [[...page, '--contact', 'x'.repeat(CONTACT_LENGTH_MAX + 1)], /--contact must have from 1 to 300/],
+        [[...page, '--where', 'hall'], /has no field \{where\}; leave out --where/],
+        [['--where', 'hall', '--contact', 'x'], /has no field \{contact\}; leave out --contact/],
+        [
+          [...page, '--contact', 'x'.repeat(CONTACT_LENGTH_MAX + 1)],
+          /--contact: the text must have from 1 to 300/,
+        ],
         [mine, /^error: usage: the letter names your voters' page; add its address/],
       ] as const) {
         const run = await letters(...args)

@@ -71,7 +71,7 @@ describe('a text with columns', () => {
     for (const [text, message] of [
       [`Ada\n"${'x'.repeat(long)}"`, /line 2: a cell has more than 32767 characters/],
       ['"'.repeat(long), /line 1: a cell has more than/],
-      [','.repeat(long), /line 1: more than 256 columns/],
+      [','.repeat(long), /line 1: .*more than 256 columns/],
     ] as const) {
       const read = readDelimited(text)
       assert.match(read.ok ? '' : read.error.detail, message)

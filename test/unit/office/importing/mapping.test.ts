@@ -7,13 +7,14 @@ import {
 import { allot } from '../../../../apps/office/register/rolls/series/allot.ts'
 import { unwrap, utf8 } from '../../../../core/base/index.ts'
 import type { PaperSeries } from '../../../../core/election/rules/index.ts'
+import { terminalLine } from '../../../support/office/remedies.ts'
 
 const read = (text: string, options?: VoterOptions): VoterList => unwrap(readVoterList(utf8(text), options))
 
 /** Returns the voters and the codes of the warnings in one line, or the refusal. */
 function outcomeOf(text: string, options?: VoterOptions): string {
   const list = readVoterList(utf8(text), options)
-  if (!list.ok) return list.error.detail
+  if (!list.ok) return terminalLine(list.error)
   const voters = list.value.voters.map(({ name, id, email, weight }) =>
     [name, id, email, weight].filter(Boolean).join(' '),
   )
@@ -179,7 +180,15 @@ describe('the proposal of a mapping', () => {
 
   it("confuses a column's letter with no cell and no heading", () => {
     assert.match(outcomeOf('Ash,Ida,A,71\nEld,Jon,B,72', { nameColumn: 'B+A' }), /^Ida Ash 1; Jon Eld 1/)
-    assert.match(read('Name,A,B\nIda Ash,10,2').layout.doubts[0]!.advice, /--weight-column 2 /)
+    assert.deepEqual(read('Name,A,B\nIda Ash,10,2').layout.doubts[0]!.values, {
+      readings: [
+        ['id', '2'],
+        ['id', 'C'],
+        ['weight', '2'],
+        ['weight', 'C'],
+        ['weight', 'none'],
+      ],
+    })
   })
 
   it('still finds a sum after the user has left out one of its rows', () => {

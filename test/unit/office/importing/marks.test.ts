@@ -1,4 +1,5 @@
 /** Status columns that say who has come to a polling station. */
+
 import { strict as assert } from 'node:assert'
 import {
   openColumns,
@@ -9,6 +10,7 @@ import { areMarks } from '../../../../apps/office/importing/voters/proposal/mark
 import { groupValues } from '../../../../apps/office/importing/voters/values.ts'
 import { mapVoters } from '../../../../apps/office/importing/voters/voter-list.ts'
 import { unwrap, utf8 } from '../../../../core/base/index.ts'
+import { terminalLine } from '../../../support/office/remedies.ts'
 import { anXlsx } from '../../../support/office/workbooks.ts'
 
 const hasMarks = (cells: string): boolean => areMarks([...groupValues(cells.split(',')).values()])
@@ -63,7 +65,8 @@ describe('a column with dates and words', () => {
   it('gets no advice to take its filled rows if they differ, and stays open if they are taken', () => {
     for (const cell of [beside('n/a', ''), (i: number) => ['Returned', 'Not returned', ''][i % 3]!]) {
       const layout = layoutOf(cell)
-      assert.doesNotMatch(openColumnWarning(openColumns(layout)[0]!, layout).advice, /filled/)
+      const { remedy, values } = openColumnWarning(openColumns(layout)[0]!, layout)
+      assert.doesNotMatch(terminalLine({ code: '', detail: '', remedy, values: { ...values } }), /filled/)
       assert.equal(openColumns(layoutOf(cell, { only })).length, 1)
       assert.equal(openColumns(layoutOf(cell, { only, allRows: true })).length, 0)
     }

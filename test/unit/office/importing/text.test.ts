@@ -6,6 +6,7 @@ import { listSpellings, readTextBytes } from '../../../../apps/office/base/files
 import { describeLayout } from '../../../../apps/office/importing/voters/list-summary.ts'
 import { readVoterList } from '../../../../apps/office/importing/voters/voter-list.ts'
 import { unwrap } from '../../../../core/base/index.ts'
+import { terminalLine } from '../../../support/office/remedies.ts'
 
 interface NameList {
   readonly language: string
@@ -32,7 +33,7 @@ describe('the text of a file', () => {
       assert.ok(right[0]!.cells.every((cell) => names.some((name) => name.includes(cell))))
 
       const read = readVoterList(bytes, { headingRow: 0 })
-      const shown = read.ok ? describeLayout(read.value.layout)[0]! : read.error.detail
+      const shown = read.ok ? describeLayout(read.value.layout)[0]! : terminalLine(read.error)
       assert.match(shown, /encoding [\w-]+,? (?:which )?reads "[^"]*\P{ASCII}.*/u)
       assert.match(shown, /--encoding/)
     })
@@ -48,7 +49,7 @@ describe('the text of a file', () => {
   it('is offered in its spellings if it cannot be read in the code page of which the library is sure', () => {
     const names = '志明 万俟\n开慧 望\n刚 姬\n佳琪 贡\n文韬 牢\n梓豪 兰\n波 沈'
     const read = readTextBytes(iconv.encode(names, 'cp936'))
-    assert.match(read.ok ? '' : read.error.detail, /--encoding gb18030 reads "志明 万俟"/)
+    assert.match(read.ok ? '' : terminalLine(read.error), /--encoding gb18030 reads "志明 万俟"/)
   })
 
   it('is read in each encoding that a stored mapping can name', () => {
@@ -85,7 +86,10 @@ describe('the text of a file', () => {
 
   it('is refused with its readings if the library is unsure', () => {
     const read = readTextBytes(new Uint8Array(Buffer.from('name\nS\xf8ren', 'latin1')))
-    assert.match(read.ok ? '' : read.error.detail, /not in UTF-8.*--encoding windows-1252 reads "Søren"/)
+    assert.match(
+      read.ok ? '' : terminalLine(read.error),
+      /not in UTF-8.*--encoding windows-1252 reads "Søren"/,
+    )
     assert.equal(
       unwrap(readTextBytes(new Uint8Array(Buffer.from('S\xf8ren', 'latin1')), 'cp1252')).text,
       'Søren',

@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert'
 import { describeLayout, listSummary } from '../../../../apps/office/importing/voters/list-summary.ts'
 import { readVoterList, type VoterOptions } from '../../../../apps/office/importing/voters/voter-list.ts'
 import { unwrap } from '../../../../core/base/index.ts'
+import { terminalLine } from '../../../support/office/remedies.ts'
 import { anXlsx } from '../../../support/office/workbooks.ts'
 
 const bytesOf = (text: string): Uint8Array => new TextEncoder().encode(text)
@@ -11,7 +12,7 @@ const votesIn = (text: string, options?: VoterOptions) =>
   read(text, options).voters.map(({ weight }) => Number(weight))
 const refusalOf = (text: string, options?: VoterOptions): string => {
   const list = readVoterList(bytesOf(text), options)
-  return list.ok ? 'accepted' : list.error.detail
+  return list.ok ? 'accepted' : terminalLine(list.error)
 }
 
 describe('a list of voters', () => {
@@ -115,7 +116,7 @@ describe('a list of voters', () => {
 
   it('refuses a vote that is missing, broken or can be read in two ways', () => {
     assert.match(refusalOf('name,votes\nAda,'), /line 2: "Ada": the number of votes is missing/)
-    assert.match(refusalOf('name;votes\nAda;1.204'), /can be 1204, or 1 and a fraction/)
+    assert.match(refusalOf('name;votes\nAda;1.204'), /"1.204".*--decimal-sign/)
     assert.match(refusalOf('name;votes\nAda;two'), /not a number of votes/)
     assert.match(refusalOf('name,votes\nFund,5000000000\nAda,1'), /at most 4294967296/)
     assert.match(refusalOf('name,votes\n#NAME?,1'), /has the error #NAME\?/)
@@ -129,11 +130,11 @@ describe('a list of voters', () => {
       { name: 'Notes', rows: [['Call the printer']] },
     ])
     const list = readVoterList(two)
-    assert.match(list.ok ? '' : list.error.detail, /several sheets.*--sheet/)
+    assert.match(list.ok ? '' : terminalLine(list.error), /several sheets.*--sheet/)
     assert.equal(unwrap(readVoterList(two, { sheet: 'South' })).layout.sheet.name, 'South')
     const filtered = anXlsx([{ name: 'A', rows: people, hiddenRows: [3] }])
     const hidden = readVoterList(filtered)
-    assert.match(hidden.ok ? '' : hidden.error.detail, /1 rows are hidden.*--hidden-rows/)
+    assert.match(hidden.ok ? '' : terminalLine(hidden.error), /1 rows are hidden.*--hidden-rows/)
     assert.equal(unwrap(readVoterList(filtered, { hiddenRows: 'skip' })).voters.length, 1)
   })
 })

@@ -246,7 +246,7 @@ describe('a workbook', () => {
     const xlsx = anXlsx([{ name: 'A', rows: [['Ada']] }])
     for (const [bytes, message] of [
       [xlsx.subarray(0, xlsx.length - 40), /damaged/],
-      [zipSync({ 'word/document.xml': strToU8('<w/>') }), /no spreadsheet; save the list as/],
+      [zipSync({ 'word/document.xml': strToU8('<w/>') }), /no spreadsheet; .*save the list as/],
       [edited(xlsx, (text) => text.replace('<v>0<', '<v>1<')), /the text of cell A1 is missing/],
       [edited(xlsx, (text) => text.replace('xl/worksheets', 'lost')), /its sheet "A" is missing/],
       [edited(xlsx, String, { 'xl/worksheets/Sheet1.xml': '<worksheet/>' }), /damaged/],

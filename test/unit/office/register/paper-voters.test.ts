@@ -19,6 +19,7 @@ import { inTemporaryDirectory } from '../../../support/basics/temporary-director
 import { atADesk } from '../../../support/desk/desk.ts'
 import { seenIn } from '../../../support/desk/registrar.ts'
 import { anOpenElection, aRoll, keyOf, secretOf } from '../../../support/ledger/ledger-builders.ts'
+import { offering } from '../../../support/office/remedies.ts'
 
 const UUID = 'WnyhTPYF4WmyKH'
 const NAMES = ['Ada', 'Ben', 'Jina', 'Soma']
@@ -226,13 +227,13 @@ describe('a marked list of a polling station', () => {
     for (const marks of ['yes,no', 'x,', 'Ja,NEIN,?', '1,0', 'TRUE,FALSE', 'J,N', 'no,no', '○,×'])
       await assert.rejects(
         owners(marked(...marks.split(','))),
-        /Column B "Voted".*--all-rows.*--only .?B=/,
+        offering(/Column B "Voted".*--all-rows.*--only .?B=/),
         marks,
       )
     for (const heading of ['State', 'Mail'])
-      await assert.rejects(owners(`Name,${heading}\nAda,yes\nBen,no`), /--all-rows/)
+      await assert.rejects(owners(`Name,${heading}\nAda,yes\nBen,no`), offering(/--all-rows/))
     const mapping = { columns: { name: ['Name'] } }
-    await assert.rejects(owners(marked('yes', 'no'), { mapping }), /--all-rows/)
+    await assert.rejects(owners(marked('yes', 'no'), { mapping }), offering(/--all-rows/))
   })
 
   it('lets a script go on with a warning if the values are no marks', async () => {
@@ -266,12 +267,12 @@ describe('a marked list of a polling station', () => {
 
   it('sees marks without a heading, which look like the second half of a name', async () => {
     for (const heading of ['Name,\n', ''])
-      await assert.rejects(owners(`${heading}Ada,x\nBen,`), /Column B.*--all-rows/)
+      await assert.rejects(owners(`${heading}Ada,x\nBen,`), offering(/Column B.*--all-rows/))
   })
 
   it('takes the numbers of only some voters for marks, unless they tell namesakes apart', async () => {
     const list = 'Name,Number\nAda,\nBen,12'
-    await assert.rejects(owners(list), /Column B "Number".*--all-rows/)
+    await assert.rejects(owners(list), offering(/Column B "Number".*--all-rows/))
     assert.equal((await read(list, { 'missing.csv': MISSING }, {}, { warn: assert.fail })).length, 2)
   })
 
@@ -312,16 +313,24 @@ describe('a marked list of a polling station', () => {
   it('stops a script if some rows have a date, a time or a number, and takes the filled rows', async () => {
     for (const mark of ['05/03/2027', '9:41 AM', 'B-0017', '17', '3 de mayo', '5月3日', '١٧']) {
       const list = marked(mark, '–', `${mark}1`)
-      await assert.rejects(owners(list), /filled cell \(2\).*--all-rows.*--only B for its filled/, mark)
+      await assert.rejects(
+        owners(list),
+        offering(/filled cell \(2\).*--all-rows.*--only B for its filled/),
+        mark,
+      )
       assert.equal(await owners(list, { only: { column: 'B' } }, { warn: assert.fail }), 'Ada,Jina')
       assert.equal(await owners(list, {}, typing('#1, #2', 'filled')), 'Ada,Jina')
     }
-    await assert.rejects(owners('Name,Mail\nAda,2027-05-03\nBen,'), /--all-rows/)
+    await assert.rejects(owners('Name,Mail\nAda,2027-05-03\nBen,'), offering(/--all-rows/))
   })
 
   it('does not take a no for a filled row', async () => {
     for (const marks of ['yes,no,', '1,0,', '9:41,absent,', 'Returned,Not returned', ',-'])
-      await assert.rejects(owners(marked(...marks.split(',')), { only: { column: 'B' } }), /=VALUE/, marks)
+      await assert.rejects(
+        owners(marked(...marks.split(',')), { only: { column: 'B' } }),
+        offering(/=VALUE/),
+        marks,
+      )
     assert.equal(await owners(marked('x', '', '✓'), { only: { column: 'B' } }), 'Ada,Jina')
   })
 

@@ -48,7 +48,7 @@ describe('a group of an exchange', () => {
       const list = await readVoters(voters, {})
       const make = (skip: readonly string[]) =>
         generateTickets(show, list, { voters, out: join(directory, 'out'), skip }, aPrompter())
-      await assert.rejects(make(['other']), /no such exchange/)
+      await assert.rejects(make(['other']), { code: 'usage', values: { setting: 'skip' } })
       await assert.rejects(make(town.uuids.slice(0, 2)), /no exchange is left/)
       const made = await make([town.uuids[2]!])
       assert.deepEqual(

@@ -9,15 +9,9 @@ import {
   type VoterListRejection,
 } from '../../../../office/importing/index.ts'
 import type { ListView } from '../../../model/voters/list.ts'
-import { details, facts, IN_ENGLISH, largePanel, panelOf, paragraph } from '../../frame/components.ts'
-import { reasonHtml } from '../../frame/reason.ts'
+import { facts, largePanel, panelOf, paragraph } from '../../frame/components.ts'
+import { errorDetails, errorText } from '../../frame/errors.ts'
 import { formatWarnings } from './warnings.ts'
-
-const REASONS: Readonly<Record<string, keyof Texts['reasons']['list']>> = {
-  'file-unreadable': 'unreadable',
-  'file-too-large': 'tooLarge',
-  'csv-malformed': 'malformed',
-}
 
 /** Returns the error of a list, if it lies in certain lines. */
 export function lineErrorOf({ list }: ListView): LineError | undefined {
@@ -62,19 +56,13 @@ export function drawListRejection(
   error: VoterListRejection,
   layout: VoterListLayout | undefined,
 ): Html | undefined {
-  // The office's text ends with advice for the command line, which a clerk cannot follow.
-  const [statement] = error.detail.split(/[.;] (?=[^.;]* --[a-z])/)
-  const exact = paragraph(`${statement}.`, IN_ENGLISH)
-
-  if ('fault' in error && error.fault !== undefined) {
+  if ('fault' in error && error.fault !== undefined && error.words === undefined) {
     const { kind, lines, name } = error.fault
     const text = texts.voters.faults[kind]({ line: lines[0]!, lines: lines.join(', '), name })
-    return largePanel([paragraph(text), details(texts.details, exact)])
+    return largePanel([paragraph(text), errorDetails(texts, error)])
   }
-  if (layout?.doubts.some(({ isBlocking }) => isBlocking)) return panelOf(formatWarnings(texts, layout))
-
-  const reason = texts.reasons.list[REASONS[error.code] ?? 'other']
-  const [, number] = /^line (\d+)\b/.exec(error.detail) ?? []
-  const text = number === undefined ? reason : `${texts.voters.line({ number })} ${reason}`
-  return largePanel(reasonHtml(texts, paragraph(text), exact))
+  const isBlocked = !('fault' in error) && layout?.doubts.some(({ isBlocking }) => isBlocking)
+  return layout && isBlocked
+    ? panelOf(formatWarnings(texts, layout))
+    : largePanel(paragraph(errorText(texts, error)))
 }

@@ -1,4 +1,5 @@
 /** Finds the columns whose proposed role, or lack of one, the user should check. */
+import { say } from '../../../base/diagnostics/message.ts'
 import { headingKey } from '../../tables/headings.ts'
 import { optionValue, type RoleColumns } from '../../tables/mapping.ts'
 import type { VoterRole } from '../mapping.ts'
@@ -34,8 +35,10 @@ export function checkColumns(
     const [key, field] = DOUBTS[code]
     if (columns.length === 0 || stated[field === 'address' ? 'line' : field] !== undefined) return
 
-    const option = (role: string, indexes: readonly number[]): string =>
-      `--${role}-column ${indexes.map((i) => optionValue(i, headings)).join('+') || 'none'}`
+    const option = (role: string, indexes: readonly number[]) => [
+      role,
+      indexes.map((i) => optionValue(i, headings)).join('+') || 'none',
+    ]
     const readings =
       field === 'name'
         ? addJoinedReadings(
@@ -52,13 +55,13 @@ export function checkColumns(
       ...ids.map((i) => option('id', [i])),
       ...readings.map((reading) => option(field, reading)),
     ]
-    if (field === 'name') options.push('other columns, joined by +')
 
     doubts.push({
       code,
       message: (t) => t.mapping[key]({ columns: columnsText(columns, headings) }),
       option: `${field}Column`,
-      advice: `settle this with ${options.join(' or ')}`,
+      remedy: 'choose-columns',
+      values: { readings: options },
       isBlocking: code.endsWith('unclear'),
     })
   }
@@ -117,8 +120,12 @@ function addJoinedReadings(candidates: readonly (readonly number[])[]): readonly
 /** A comma between words is taken for part of a name such as "Weiß, Jörg". Without a space, it rarely is. */
 function warnOfSeparator({ headings, rows, stated }: ProfiledTable): readonly MappingWarning[] {
   if (stated.name || headings.length > 1 || !rows.every(({ cells }) => /,\S/.test(cells[0]!))) return []
-  const advice = 'add --separator , if the commas separate columns, or else --name-column A'
   return [
-    { code: 'separator-possible', message: (t) => t.mapping.maybeSeparator, option: 'separator', advice },
+    {
+      code: 'separator-possible',
+      message: say.mapping.maybeSeparator,
+      option: 'separator',
+      remedy: 'confirm-commas',
+    },
   ]
 }

@@ -1,6 +1,5 @@
 /** Proposes the row with the headings. */
 
-import { shell } from '../../../../../core/base/index.ts'
 import { headingKey, isHeading, kindOf } from '../../tables/headings.ts'
 import { columnLetter, type TableRow } from '../../tables/table.ts'
 import { guessCompoundKind } from './compound-headings.ts'
@@ -110,7 +109,8 @@ function warnOfLeftOut(row: TableRow, heading: TableRow): MappingWarning {
     code: 'heading-guessed',
     message: rowMessage('maybeVoter', row),
     option: 'headingRow',
-    advice: shell`confirm the heading with --heading-row ${heading.number}, or give another line or none`,
+    remedy: 'confirm-heading',
+    values: { line: heading.number },
   }
 }
 
@@ -119,6 +119,7 @@ function warnOfCounted(row: TableRow): MappingWarning {
     code: 'heading-possible',
     message: rowMessage('maybeHeading', row),
     option: 'headingRow',
-    advice: shell`add --heading-row ${row.number} if it is one, or else --heading-row none`,
+    remedy: 'choose-heading',
+    values: { line: row.number },
   }
 }

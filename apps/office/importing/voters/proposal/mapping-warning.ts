@@ -6,12 +6,13 @@
 
 import type { TranslatableMessage } from '../../../base/diagnostics/message.ts'
 import type { Problem } from '../../../base/diagnostics/problem.ts'
+import type { Remedy } from '../../../base/diagnostics/refusal.ts'
 import type { ReadingOption } from '../../../base/files/ambiguous-list.ts'
 import { columnLetter, type TableRow } from '../../tables/table.ts'
 
-/** A reason to check a proposal. Its advice is the option that settles it. */
+/** A reason to check a proposal. Its remedy sets the option that settles it. */
 export interface MappingWarning extends Problem {
-  readonly advice: string
+  readonly remedy: Remedy
   readonly option: ReadingOption
   /** The rows that the warning is about. */
   readonly lines?: readonly number[]

@@ -1,6 +1,5 @@
 /** Proposes the rows below the heading that are no voters: sums, repeated headings and footers. */
 
-import { shell } from '../../../../../core/base/index.ts'
 import type { TableRow } from '../../tables/table.ts'
 import { joinName, type VoterColumns } from '../columns.ts'
 import { isWeight } from '../weights.ts'
@@ -156,6 +155,7 @@ function doubtRow(key: keyof typeof CODES, row: TableRow): MappingWarning {
     message: rowMessage(key, row),
     option: 'skipRows',
     lines: [row.number],
-    advice: shell`add --keep-rows ${row.number} if it is a voter, or else --skip-rows ${row.number}`,
+    remedy: 'keep-or-skip-row',
+    values: { line: row.number },
   }
 }

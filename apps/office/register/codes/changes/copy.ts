@@ -6,6 +6,7 @@
  *
  * The copy of a copy, or of a single ballot paper, makes no codes for people who are new on the list.
  */
+
 import { type Client, readOriginals } from '../../../../../client/index.ts'
 import { toHex } from '../../../../../core/base/index.ts'
 import {
@@ -14,9 +15,10 @@ import {
   isCorrectedElectionCopy,
   provisionsOf,
 } from '../../../../../core/ledger/index.ts'
-import { warn } from '../../../base/diagnostics/message.ts'
+import { say, warn } from '../../../base/diagnostics/message.ts'
+import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../base/diagnostics/reporter.ts'
-import { OfficeError, usageError } from '../../../base/error.ts'
+import { OfficeError } from '../../../base/error.ts'
 import { type ListedPerson, personKey } from '../../../importing/voters/directory.ts'
 import { requiredScale, rescale, scaleOf } from '../../../importing/voters/scale.ts'
 import type { ListedVoter } from '../../../importing/voters/voter-list.ts'
@@ -63,7 +65,7 @@ export async function loadEndedRegister(
 ): Promise<VoterRegister> {
   const record = (await readOriginals(client, copy)).at(-1)?.record
   if (record === undefined)
-    throw usageError(`${copy.draft.uuid} is no corrected copy; draft one with psephos election copy`)
+    throw new Refusal('usage', `${copy.draft.uuid} is no corrected copy`, 'draft-copy')
 
   const corrects = record.draft.uuid
   const former = await loadVoterRegister(singleRegister(record, oldRegister))
@@ -157,11 +159,9 @@ function requireOnce(added: readonly ListedPerson[], newcomers: readonly ListedV
   for (const person of added) {
     const listed = lookalikeOf(person)
     if (listed === undefined) continue
-    throw new OfficeError(
+    throw new Refusal(
       'voter-added-twice',
-      `"${labelOf(listed)}" on your list may be the added voter "${labelOf(person)}", who would get two ` +
-        'votes. If so, take that line off the list: the copy keeps added voters. If not, give that line ' +
-        'a name and a number that tell them apart',
+      say.register.addedTwice({ name: labelOf(listed), added: labelOf(person) }),
     )
   }
 }

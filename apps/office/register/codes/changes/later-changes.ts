@@ -2,6 +2,7 @@
  * Finds the codes that were revoked on the other ballot papers of a series after one paper had ended. The copy
  * of that paper must not make them valid again.
  */
+
 import { dirname, join } from 'node:path'
 import { allRecords, type Client } from '../../../../../client/index.ts'
 import { toHex } from '../../../../../core/base/index.ts'
@@ -18,8 +19,9 @@ import {
   type Removal,
   type Replacement,
 } from '../../../../../core/ledger/index.ts'
-import { OfficeError } from '../../../base/error.ts'
-import { oneLine } from '../../../base/format/text.ts'
+import { say } from '../../../base/diagnostics/message.ts'
+import { Refusal } from '../../../base/diagnostics/refusal.ts'
+import type { OfficeError } from '../../../base/error.ts'
 import { type ListedPerson, personKey } from '../../../importing/voters/directory.ts'
 import { fetchPapersAround, memberOf } from '../../../network/queries/papers.ts'
 import { registersIn } from '../forget.ts'
@@ -109,10 +111,11 @@ async function findRegister(
 }
 
 function lackingRegisterError({ draft }: ElectionRecord): OfficeError {
-  return new OfficeError(
+  return new Refusal(
     'register-unfit',
-    `codes were revoked on the ballot paper "${oneLine(draft.name)}" after the cancellation, and the copy must ` +
-      `not make them valid again. Give the register of ${draft.uuid} with --other-registers`,
+    say.register.revokedLater({ paper: draft.name }),
+    'give-other-register',
+    { election: draft.uuid },
   )
 }
 

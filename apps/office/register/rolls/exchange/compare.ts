@@ -7,7 +7,7 @@
  */
 
 import type { Client } from '../../../../../client/index.ts'
-import { durationText, equalBytes, shell, toHex } from '../../../../../core/base/index.ts'
+import { durationText, equalBytes, toHex } from '../../../../../core/base/index.ts'
 import { type HashedRoll, rollEntries } from '../../../../../core/election/index.ts'
 import { exchangeIn, groupOf, isReserveOf } from '../../../../../core/election/internal.ts'
 import {
@@ -16,7 +16,8 @@ import {
   hasEndedWithoutResult,
   provisionsOf,
 } from '../../../../../core/ledger/index.ts'
-import { warn } from '../../../base/diagnostics/message.ts'
+import { say, warn } from '../../../base/diagnostics/message.ts'
+import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import { type Reporter, reportFact } from '../../../base/diagnostics/reporter.ts'
 import { OfficeError } from '../../../base/error.ts'
 import { localTime } from '../../../base/format/local-time.ts'
@@ -59,11 +60,12 @@ export async function requireExchanged(
   const offered = new Set(rollEntries(roll).map(textOf))
   const added = [...offered].filter((entry) => !known.has(entry)).length
   const missing = [...known].filter((entry) => !offered.has(entry)).length
-  throw new OfficeError(
+  throw new Refusal(
     'roll-differs',
     `${roll.file} is not the roll that follows from the exchanges of election ${uuid}: ` +
-      `${added} of its voters did not come out of them, and ${missing} are missing. ` +
-      shell`Write the right one with psephos roll exchange ${uuid} --out FOLDER --home DIR`,
+      `${added} of its voters did not come out of them, and ${missing} are missing`,
+    'write-exchanged-roll',
+    { election: uuid },
   )
 }
 
@@ -76,10 +78,9 @@ function requireUndividedReserves(record: ElectionRecord, held: readonly Electio
   for (const { draft } of held) {
     const stated = exchangeIn(draft.questions)
     if (stated?.isReserve && stated.groups > 1)
-      throw new OfficeError(
+      throw new Refusal(
         'roll-differs',
-        `the reserve ${draft.uuid} is for one of ${stated.groups} groups of the same weight, so its voters ` +
-          "could void other people's ballots. Ask the administrator for a new draft",
+        say.exchanges.reserveOfGroup({ exchange: draft.uuid, groups: stated.groups }),
       )
   }
 }
@@ -125,12 +126,7 @@ export async function requireReserveNeeded(client: Client, { draft, roll }: Elec
   const first = (await client.exchanges(election)).find((exchange) => isReserveOf(stated, exchange))
   if (hasEndedWithoutResult(first?.read.record)) return
 
-  throw new OfficeError(
-    'not-confirmed',
-    `nothing was signed, because exchange ${draft.uuid} is a reserve that is not needed so far. With a roll it is ` +
-      'decrypted in any case, and the two results show the credentials of voters who are in only one. ' +
-      'Sign when the first exchange is abandoned',
-  )
+  throw new Refusal('not-confirmed', say.exchanges.reserveUnneeded({ exchange: draft.uuid }))
 }
 
 /** Shows how many tickets and ballots each exchange has. Warns if some tickets were not exchanged. */
@@ -167,10 +163,9 @@ async function requireSoundExchange(
     const fault =
       exchangeFault(record, election.record) ??
       'the exchanges before it leave no place for it, or its times do not fit theirs'
-    throw new OfficeError(
+    throw new Refusal(
       'roll-differs',
-      `exchange ${uuid} does not count for election ${stated.election}: ${fault}. ` +
-        'Do not sign a roll for it; tell the other registrars',
+      say.exchanges.notCounting({ exchange: uuid, election: stated.election, reason: fault }),
     )
   }
 

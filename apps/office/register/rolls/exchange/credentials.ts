@@ -15,9 +15,9 @@ import {
 import { isReserveOf } from '../../../../../core/election/internal.ts'
 import { hasEndedWithoutResult, hasResult } from '../../../../../core/ledger/index.ts'
 import { auditFailure, type VerifyOptions, verifyElection } from '../../../audit/verify.ts'
-import { type TranslatableMessage, textOf, warn } from '../../../base/diagnostics/message.ts'
+import { say, type TranslatableMessage, warn } from '../../../base/diagnostics/message.ts'
+import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../base/diagnostics/reporter.ts'
-import { OfficeError } from '../../../base/error.ts'
 import { localTime } from '../../../base/format/local-time.ts'
 import { count, toInteger } from '../../../base/format/text.ts'
 import { abandonedMessages, type ListedPeople, uncountedMessages } from './lost.ts'
@@ -138,16 +138,16 @@ function requireBallots(
           t.noBallot({ exchange: uuid, weight: String(weight), tickets }),
     )
   if (messages.length > 0 && options.withoutAbandoned !== true)
-    throw new OfficeError(
+    throw new Refusal(
       'exchange-abandoned',
-      `${inOneLine(messages)}. If they had no fair chance, the election needs a new draft; ` +
-        'otherwise go on with --without-abandoned',
+      say.exchanges.withoutBallots({ exchanges: inOneLine(messages) }),
+      'without-abandoned',
     )
   for (const message of messages) warn(reporter, message)
 }
 
-function inOneLine(messages: readonly TranslatableMessage[]): string {
-  return messages.map((message) => textOf(message)).join('; ')
+function inOneLine(messages: readonly TranslatableMessage[]): TranslatableMessage {
+  return (texts) => messages.map((message) => message(texts)).join('; ')
 }
 
 /** Returns the Belenios credentials hash of a roll. */
@@ -172,27 +172,31 @@ function chooseHeld(
       if (next !== undefined && hasResult(next.read.record)) return [next]
 
       if (next !== undefined && !hasEndedWithoutResult(next.read.record)) {
-        const { draft, phase, roll } = next.read.record
+        const { draft, roll } = next.read.record
         if (next.isReserve && roll === undefined)
-          throw new OfficeError(
+          throw new Refusal(
             'not-tallied',
-            `the roll of election ${uuid} is not known yet: the reserve ${draft.uuid} has no roll. Sign ` +
-              `its roll if it has voters; otherwise repeat the command after ${localTime(draft.opensAt)}`,
+            say.exchanges.reserveWithoutRoll({
+              election: uuid,
+              exchange: draft.uuid,
+              time: localTime(draft.opensAt),
+            }),
           )
-        throw new OfficeError(
+        throw new Refusal(
           'not-tallied',
-          `the roll of election ${uuid} is not known yet: exchange ${draft.uuid} is in phase ${phase}, ` +
-            `and takes ballots until ${localTime(draft.closesAt)}. ` +
-            'Repeat the command when its trustees have decrypted it',
+          say.exchanges.undecrypted({
+            election: uuid,
+            exchange: draft.uuid,
+            time: localTime(draft.closesAt),
+          }),
         )
       }
 
       if (withoutAbandoned) return []
-      throw new OfficeError(
+      throw new Refusal(
         'exchange-abandoned',
-        `${inOneLine(abandonedMessages(exchanges, listed))}. If none of these voters logged in, go on with ` +
-          '--without-abandoned; otherwise they cannot vote, and the election needs a new draft ' +
-          '(psephos election withdraw, then psephos election copy)',
+        say.exchanges.abandoned({ exchanges: inOneLine(abandonedMessages(exchanges, listed)) }),
+        'copy-or-go-on',
       )
     })
 }

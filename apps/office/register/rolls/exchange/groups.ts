@@ -13,6 +13,7 @@
  * An exchange counts as compared only once its roll is accepted, because until then the roll can still be
  * replaced.
  */
+
 import { createHmac } from 'node:crypto'
 import { join } from 'node:path'
 import type { CertifiedExchange, Client } from '../../../../../client/index.ts'
@@ -27,8 +28,8 @@ import {
 import { type ElectionRecord, hasEndedWithoutResult, hasResult } from '../../../../../core/ledger/index.ts'
 import { pathExists } from '../../../../../node/home/index.ts'
 import { warn } from '../../../base/diagnostics/message.ts'
+import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../base/diagnostics/reporter.ts'
-import { OfficeError } from '../../../base/error.ts'
 import { changeFile } from '../../../base/files/change-file.ts'
 import { makePrivateDirectory, readText, replaceFile } from '../../../base/files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../../base/limits.ts'
@@ -269,10 +270,10 @@ export async function requireOneGroupEach(
   const whole = [own, ...given.filter(({ uuid }) => uuids.includes(uuid))]
   const twice = twiceText([...whole, ...noted]) ?? sharedText([...whole, ...noted])
   if (twice !== undefined && !despiteExchange)
-    throw new OfficeError(
+    throw new Refusal(
       'people-differ',
-      `${twice}. Do not sign; call the registrar who made the rolls. ` +
-        'If you are replacing the rolls of all exchanges, add --despite-exchange',
+      `${twice}. Do not sign; call the registrar who made the rolls`,
+      'despite-exchange',
     )
   if (twice !== undefined) reporter.warn(`${twice}.`)
 

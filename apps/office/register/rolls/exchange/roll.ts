@@ -1,6 +1,8 @@
 /** Writes the roll that an election's exchanges produce. */
 
 import type { Client } from '../../../../../client/index.ts'
+import { say } from '../../../base/diagnostics/message.ts'
+import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../base/diagnostics/reporter.ts'
 import { OfficeError } from '../../../base/error.ts'
 import { rescale, statedScale } from '../../../importing/voters/scale.ts'
@@ -39,8 +41,7 @@ export async function writeExchangedRoll(
   if (exchanges.length === 0)
     throw new OfficeError(
       'no-exchange',
-      `election ${uuid} was drafted without an exchange; ` +
-        'its roll is that of psephos credentials generate, or of the voters who logged in',
+      `election ${uuid} was drafted without an exchange; its roll is that of its voting codes, or of the voters who logged in`,
     )
 
   const roll = await exchangedRoll(client, uuid, exchanges, { ...options, listed: list?.voters }, reporter)
@@ -52,8 +53,7 @@ export async function writeExchangedRoll(
       `${excess.tickets} were exchanged, but ${list!.path} has only ${excess.people}; ` +
         'somebody has added voters. Compare the rolls of the exchanges with the list, and do not sign',
     )
-  if (roll.entries.length === 0)
-    throw new OfficeError('roll-empty', 'nobody handed in a credential, so nobody could vote')
+  if (roll.entries.length === 0) throw new Refusal('roll-empty', say.exchanges.empty)
 
   const file = await writeRoll(options.out, roll.entries, roll.isWeighted, scale)
   return { ...roll, file, hash: rollHash(roll), ...(eligible !== undefined && { eligible }) }

@@ -3,9 +3,10 @@
  *
  * A voter has one value in each column, so a list cannot put a voter in two wards.
  */
+
 import type { PaperAudience, PaperSeries } from '../../../../../core/election/rules/index.ts'
-import { someOf, type TranslatableMessage, textOf } from '../../../base/diagnostics/message.ts'
-import { OfficeError } from '../../../base/error.ts'
+import { someOf, type TranslatableMessage } from '../../../base/diagnostics/message.ts'
+import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import { oneLine } from '../../../base/format/text.ts'
 import { nameKey } from '../../../importing/voters/names.ts'
 import { groupValues, valueKey, valuesMessage } from '../../../importing/voters/values.ts'
@@ -132,6 +133,6 @@ function quoted(text: string): string {
 export function requireAllotment(series: PaperSeries, list: List): Allotment['places'] {
   const { places: indexes, faults } = allot(series, list)
   if (faults.length > 0)
-    throw new OfficeError('voters-invalid', faults.map((fault) => textOf(fault)).join(' '))
+    throw new Refusal('voters-invalid', (texts) => faults.map((fault) => fault(texts)).join(' '))
   return indexes
 }

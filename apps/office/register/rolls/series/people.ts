@@ -1,9 +1,9 @@
 /** Pairs each ballot paper with its register. */
+
 import type { CertifiedElection } from '../../../../../client/index.ts'
-import { shell } from '../../../../../core/base/index.ts'
 import { hasEndedWithoutResult } from '../../../../../core/ledger/index.ts'
-import { usageError } from '../../../base/error.ts'
-import { oneLine } from '../../../base/format/text.ts'
+import { say } from '../../../base/diagnostics/message.ts'
+import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import { cancelledWithSpares, type PaperGroup } from '../../../network/queries/papers.ts'
 import type { SharedRegisters } from '../../codes/changes/added.ts'
 import { readRegisterFile } from '../../codes/register.ts'
@@ -25,7 +25,9 @@ export async function withGroupRegisters<T>(
   use: (registers: PapersRegisters, registered: (read: CertifiedElection) => RegisteredPaper) => Promise<T>,
 ): Promise<T> {
   if (packed === undefined)
-    throw usageError(`${group.id} has several ballot papers; add ${shell`--register ${REGISTERS_FILE}`}`)
+    throw new Refusal('usage', `${group.id} has several ballot papers`, 'give-registers', {
+      file: REGISTERS_FILE,
+    })
   const ofCopies = new Map<string | undefined, string>()
   for (const file of loose) ofCopies.set((await readRegisterFile('', file)).proven()?.uuid, file)
 
@@ -35,9 +37,10 @@ export async function withGroupRegisters<T>(
       const { uuid, name } = read.record.draft
       const register = files.get(uuid)?.register ?? ofCopies.get(uuid)
       if (register !== undefined) return { read, register }
-      throw usageError(
-        `"${oneLine(name)}" was corrected; after ${packed}, also give the register of its copy ${uuid}`,
-      )
+      throw new Refusal('usage', say.register.copyMissing({ paper: name }), 'add-register', {
+        file: packed,
+        election: uuid,
+      })
     }
     const papers = live.map(registered)
     const cancelled = cancelledWithSpares(group).map(registered)

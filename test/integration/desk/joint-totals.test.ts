@@ -45,7 +45,7 @@ describe('paper totals that two registrars sign', () => {
         assert.equal((await type(browser, form, {})).status, 422)
         assert.equal((await type(browser, form, { ...sheet('p1-', 97, 73), 'p2-ballots': '3' })).status, 422)
         const preview = await type(browser, form, { ...sheet('p1-', 97, 73), ...sheet('p2-', 73, 97) })
-        assert.match(words(preview), /different numbers here.* Yes 73 97 .*Not counted yet: South/)
+        assert.match(words(preview), /Not counted yet: South.*different numbers here.* Yes 73 97 /)
         assert.match(words(await browser.sign(preview)), /South Paper ballots.*North.* Yes 73 97 /)
         assert.deepEqual(records().map(agreedTotals), [TOTALS, undefined, undefined])
         const again = await browser.send('totals', { election, does: 'restart', paper: 'p2-' })

@@ -8,7 +8,7 @@ export const ADDED: Readonly<Record<LibraryEntry, readonly string[]>> = {
   election: [],
   ledger: [],
   consensus: [],
-  office: ['PaperCount', 'Report', 'RequestOptions', 'StrikeFiles', 'View', 'ViewPart'],
+  office: ['PaperCount', 'Report', 'RequestOptions', 'StrikeFiles', 'View', 'ViewPart', 'VoterChange'],
   client: [],
   'client (browser)': [],
 }

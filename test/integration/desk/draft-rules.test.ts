@@ -77,7 +77,9 @@ describe("the rules in a draft's form", () => {
       draftWith(
         {},
         {
-          questions: [{ question: 'Q', answers: ['A', 'B'], method: 'instant-runoff', mistakes: 'skip-all' }],
+          questions: [
+            { question: 'Q', answers: ['A', 'B'], method: 'instant-runoff', mistakes: 'skip-all', lot: true },
+          ],
         },
       ),
     ]) {

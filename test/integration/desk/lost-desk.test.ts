@@ -301,29 +301,32 @@ describe('a lost desk', () => {
       ))
 
   it('opens the stored fixtures of an encrypted folder and of its backup, and repairs damage', () =>
-    atADesk(async (scene) => {
-      const draft = aDeskDraft()
-      const election = draft.uuid
-      const own = join(scene.folder, 'elections', election, 'credentials')
-      extend(scene.chain, [aPreparation(scene.chain.networkId, draft, aRoll(3)).draft])
-      const roll = await readRoll(join(FIXTURE, 'credentials/roll.json'))
-      publishRollAs(scene.chain, election, rollEntries(roll), 'registrar 1', 'registrar 2')
-      const page = `register?election=${election}&plain=codes`
-      cpSync(join(FIXTURE, 'credentials'), own, { recursive: true })
-      assert.match((await scene.browser.open(page)).text, /Ada,bv1Rc-Qv2PKF-Lj4bR-kyWicR/)
-      const browser = await withoutElections(scene)
-      await browser.post('restore', {
-        election,
-        passphrase,
-        file: readFileSync(join(FIXTURE, 'backup.psephos')),
-      })
-      assert.match((await browser.open(page)).text, /Ada,bv1Rc-Qv2PKF-Lj4bR-kyWicR/)
-      const whole = readFileSync(join(own, 'credentials.csv'))
-      for (const damaged of [whole.subarray(0, 30), whole.with(50, whole[50]! ^ 1)]) {
-        writeFileSync(join(own, 'credentials.csv'), damaged)
-        assert.match((await browser.open(page)).text, /desk-damaged/)
-        await browser.post('restore', { election, file: readFileSync(join(FIXTURE, 'backup.psephos')) })
+    atADesk(
+      async (scene) => {
+        const draft = aDeskDraft()
+        const election = draft.uuid
+        const own = join(scene.folder, 'elections', election, 'credentials')
+        extend(scene.chain, [aPreparation(scene.chain.networkId, draft, aRoll(3)).draft])
+        const roll = await readRoll(join(FIXTURE, 'credentials/roll.json'))
+        publishRollAs(scene.chain, election, rollEntries(roll), 'registrar 1', 'registrar 2')
+        const page = `register?election=${election}&plain=codes`
+        cpSync(join(FIXTURE, 'credentials'), own, { recursive: true })
+        assert.match((await scene.browser.open(page)).text, /Ada,bv1Rc-Qv2PKF-Lj4bR-kyWicR/)
+        const browser = await withoutElections(scene)
+        await browser.post('restore', {
+          election,
+          passphrase,
+          file: readFileSync(join(FIXTURE, 'backup.psephos')),
+        })
         assert.match((await browser.open(page)).text, /Ada,bv1Rc-Qv2PKF-Lj4bR-kyWicR/)
-      }
-    }))
+        const whole = readFileSync(join(own, 'credentials.csv'))
+        for (const damaged of [whole.subarray(0, 30), whole.with(50, whole[50]! ^ 1)]) {
+          writeFileSync(join(own, 'credentials.csv'), damaged)
+          assert.match((await browser.open(page)).text, /desk-damaged/)
+          await browser.post('restore', { election, file: readFileSync(join(FIXTURE, 'backup.psephos')) })
+          assert.match((await browser.open(page)).text, /Ada,bv1Rc-Qv2PKF-Lj4bR-kyWicR/)
+        }
+      },
+      { protocolVersion: 5 },
+    ))
 })

@@ -124,12 +124,11 @@ export class TownClerks {
 
   /** Shows a plan with its consequences, as desk and terminal do. */
   async #show<P extends ActPlan>(plan: P, { client, key }: SigningSession): Promise<P> {
-    const { hasOldPlans, hasOldRules } = this.#office.setting
+    const { hasOldPlans } = this.#office.setting
     const checked = await withConsequences(client, plan)
-    const shown =
-      hasOldPlans || hasOldRules
-        ? { ...checked, disclosure: undefined }
-        : acceptDisclosure(checked, { acceptDisclosure: this.#isAccepting, reason: REASON }, key)
+    const shown = hasOldPlans
+      ? { ...checked, disclosure: undefined }
+      : acceptDisclosure(checked, { acceptDisclosure: this.#isAccepting, reason: REASON }, key)
     this.#shown = shown
     return shown
   }
@@ -302,7 +301,7 @@ export class TownClerks {
   /** Whether the trustee waits for its operator, by the rule of the real one. */
   async isHeld({ uuid }: TownWard): Promise<boolean> {
     const { setting, network, connection } = this.#office
-    if (setting.hasOldPlans || setting.hasOldRules || setting.weights === 'equal') return false
+    if (setting.hasOldPlans || setting.weights === 'equal') return false
     const record = network.record(uuid)
     return (
       record.phase === 'decrypting' &&

@@ -24,13 +24,11 @@ export async function count(town: TownModel): Promise<boolean> {
     // psephos refuses more votes than the roll has, as after counting a large holder twice.
     if (slip && ward.stated === undefined) await stateTotals(town, ward, boxOf(ward))
   }
-  if (!setting.hasOldRules) {
-    for (const ward of wards) await addLateLetters(town, ward)
-    if (await correctAfterTotals(town)) return count(town)
-  }
+  for (const ward of wards) await addLateLetters(town, ward)
+  if (await correctAfterTotals(town)) return count(town)
   if (town.happens('slow clerks', 0.15)) network.runUntil(network.time + RELEASE_MS + MINUTE_MS)
   const isWaiting = (): boolean => wards.some(({ uuid }) => isBeforeCount(network.record(uuid)))
-  const heedsPlan = setting.temper === 'heedful' && !setting.hasOldRules
+  const heedsPlan = setting.temper === 'heedful'
   const checks = setting.temper === 'careful' || (heedsPlan && (await clerks.doubtRelease(wards)))
   // A draft file asks for a deadline. At the desk, the clerks have as long as they need.
   const isInTime = checks && (isWaiting() || setting.draftedBy === 'desk')

@@ -13,8 +13,7 @@ export function decisionOf({ wards, network, setting }: TownModel): DecidedElect
   if (all.some(({ result }) => result === undefined)) return undefined
   const sum = all.length > 1 ? addFigures(all)! : all[0]!
   const figures = setting.hasQuorumByStrikes ? ({ ...sum, hasQuorumByStrikes: true } as const) : sum
-  const finality = { status: 'declared', time: network.time, remark: '' } as const
-  return decide(setting.hasOldRules ? { ...figures, finality } : figures)
+  return decide(figures)
 }
 
 /** Writes a verdict in the words of `plainVerdict`, or as `withheld`. */

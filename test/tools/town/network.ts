@@ -31,8 +31,8 @@ export class TownNetwork {
   readonly overheard: Transaction[] = []
   #view: PeerView | undefined
 
-  constructor(protocolVersion: number) {
-    const genesis = ledger.aGenesis({ protocolVersion, noticeBlocks: 2, heartbeatMs: 10 * MINUTE_MS })
+  constructor() {
+    const genesis = ledger.aGenesis({ noticeBlocks: 2, heartbeatMs: 10 * MINUTE_MS })
     this.chain = ledger.aChain(genesis)
   }
 

@@ -12,12 +12,6 @@ export type ClerkTemper = 'careful' | 'heedful' | 'hasty'
 export type TownWeights = 'equal' | 'small' | 'large-holder'
 
 export interface TownSetting {
-  /**
-   * Whether the town works without reconciliation: in protocol version 5, with the verdict that a declaration
-   * has there, and without a question about a copy's paper voters or a look at the plan of the release. The
-   * checks must then find faults.
-   */
-  readonly hasOldRules: boolean
   /** Whether a quorum counts strikes instead of paper ballots, as in release 0.7. The checks must find that. */
   readonly hasQuorumByStrikes: boolean
   /** Whether plans only warn and the trustee does not wait, as in release 0.9. The observer must find a leak. */
@@ -37,24 +31,22 @@ export interface TownSetting {
 }
 
 /** The rules of a run: today's, or faulty earlier ones. */
-export type TownRules = 'current' | 'old' | 'quorum-by-strikes' | 'old-plans'
+export type TownRules = 'current' | 'quorum-by-strikes' | 'old-plans'
 
 /** About as many of a ward's twelve people vote, so that single ballots often decide the quorum. */
 const QUORUM_PER_WARD = 9
 
 export function drawSetting(dice: Dice, rules: TownRules): TownSetting {
-  const hasOldRules = rules === 'old'
   const contest = dice.chance(0.1) ? 'ranking' : dice.pick(['motion', 'mayor'] as const)
   const registrars = dice.pick([2, 3] as const)
   const wards = dice.pick([1, 2, 2, 3])
   const unequal = dice.fork('weights').pick(['small', 'large-holder'] as const)
   return {
-    hasOldRules,
     hasQuorumByStrikes: rules === 'quorum-by-strikes',
     hasOldPlans: rules === 'old-plans',
     contest,
     wards,
-    quorum: !hasOldRules && dice.fork('quorum').chance(0.3) ? QUORUM_PER_WARD * wards : 0,
+    quorum: dice.fork('quorum').chance(0.3) ? QUORUM_PER_WARD * wards : 0,
     weights: contest !== 'ranking' && dice.chance(0.2) ? unequal : 'equal',
     draftedBy: dice.chance(0.75) ? 'desk' : 'file',
     registrars,

@@ -1,6 +1,6 @@
 /** Holds the election of one seed, from the drafts to the declaration. README.md says what it checks. */
 import { AssertionError, strict as assert } from 'node:assert'
-import { NEWEST_VERSION, statusOf } from '../../../core/ledger/index.ts'
+import { statusOf } from '../../../core/ledger/index.ts'
 import { createDice } from '../simulate/dice.ts'
 import { cheat } from './cheat.ts'
 import { TownClerks } from './clerks.ts'
@@ -62,7 +62,7 @@ async function foundTown(
   tell: (line: string) => void,
 ): Promise<TownModel> {
   const dice = createDice(`town ${seed}`)
-  const network = new TownNetwork(rules === 'old' ? 5 : NEWEST_VERSION)
+  const network = new TownNetwork()
   const setting = drawSetting(dice, rules)
   const place = { network, setting, folder }
   const wards = await draftWards(place)
@@ -108,7 +108,6 @@ async function holdElection(town: TownModel): Promise<string> {
   const isWithheld = verdictOf(decision) === 'withheld'
   const wasRight = verdictOf(decision) === peoplesVerdict(town)
   assert.ok(isWithheld || wasRight || invisible, 'wrong verdict')
-  if (town.setting.hasOldRules) return 'no fault before the declaration'
   checkCauses(town, decision)
   if (!isWithheld) {
     const isRight = (await declare(town, false)) && wasRight

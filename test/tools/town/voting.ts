@@ -38,7 +38,7 @@ export async function vote(town: TownModel): Promise<void> {
   network.runUntil(closing)
   if (hasAsked) await clerks.revoke(lastWard, asker, 'replace', [1])
   for (const [i, ward] of wards.entries()) await clerks.strike(ward, lists[i]!)
-  if (!town.setting.hasOldRules) await departFromRoll(town)
+  await departFromRoll(town)
 }
 
 /** Lets people outside the roll vote on paper, and removes an online voter who was not eligible. */
@@ -149,6 +149,6 @@ export async function repeat(town: TownModel, index: number, keepsPaper: boolean
     if (!keepsPaper) person.paper = undefined
   }
   assert.ok(await town.clerks.signCopy(copy), 'a copy gets no roll')
-  if (keepsPaper && !town.setting.hasOldRules) await town.clerks.carry(copy)
+  if (keepsPaper) await town.clerks.carry(copy)
   town.wards[index] = copy
 }

@@ -103,7 +103,7 @@ function ruleOf({ contest }: TownSetting): QuestionRule {
 }
 
 function draftOf({ network, setting }: DraftingContext, original?: ElectionRecord): AccompaniedDraft {
-  const reconciles = setting.draftedBy === 'desk' && !setting.hasOldRules
+  const reconciles = setting.draftedBy === 'desk'
   const provisions: Provisions = {
     spares: SPARES,
     paper: true,

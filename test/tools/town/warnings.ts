@@ -64,7 +64,7 @@ export class WarningChecker {
     slip: CountingSlip | undefined,
   ): void {
     const { setting } = this.#context
-    if (setting.hasOldRules || size === 0) return
+    if (size === 0) return
     const ballots = [
       ...people.flatMap(({ name, weight, paper }) =>
         paper ? observe(setting, `${name}'s paper in ${box}`, { weight, choice: paper }) : [],
@@ -86,7 +86,7 @@ export class WarningChecker {
     const marks = [...(mixing?.votes ?? [])]
     const rankings = Array.from({ length: marks.length / 3 }, (_, i) => marks.slice(3 * i, 3 * i + 3))
     const sums = sumUp(setting.contest, result[0] ?? [], rankings)
-    if (setting.hasOldRules || sums.every((sum) => sum === 0)) return
+    if (sums.every((sum) => sum === 0)) return
 
     const ballots = people
       .filter((person) => !struck.has(person))

@@ -17,7 +17,6 @@ import {
   madeChanges,
   type PaperTotals,
   registrarSeatOf,
-  registrarsOf,
   unbalancedQuestion,
   undecidedStrikes,
   unspentStatements,
@@ -90,30 +89,6 @@ export function totalsOutcome(
   if (agreed === undefined) return 'waiting'
   if (applies('requests', record)) return 'challenging'
   return unspentStatements(record).some((open) => open.registrar === registrar) ? 'challenging' : 'overruled'
-}
-
-/** The progress of the registrars towards agreed totals. Registrars are identified by public key. */
-export interface TotalsStatus {
-  /** The totals on which enough registrars agree. */
-  readonly agreed?: PaperTotals | undefined
-  /** Registrars who have stated no totals, or only totals that exceed the roll. */
-  readonly silent: readonly Uint8Array[]
-  /** How many more registrars must state the totals with the most support to reach an agreement. */
-  readonly needed: number
-}
-
-export function totalsStatus(record: ElectionRecord, time: number): TotalsStatus {
-  const stated = statedTotals(record, time).filter(
-    ({ totals }) => excessOverRoll(record, totals) === undefined,
-  )
-  const sizes = stated.map(
-    ({ totals }) => stated.filter((other) => areSameTotals(other.totals, totals)).length,
-  )
-  return {
-    agreed: agreedTotals(record),
-    silent: registrarsOf(record).filter((_, i) => !stated.some(({ registrar }) => registrar === i)),
-    needed: Math.max(0, record.draft.registrarThreshold - Math.max(0, ...sizes)),
-  }
 }
 
 type TotalsFault =

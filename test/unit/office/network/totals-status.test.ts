@@ -1,12 +1,11 @@
 /** What may be wrong with totals of paper ballots, and how far the registrars are with them. */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { totalsStatus, totalsWarnings } from '../../../../apps/office/network/queries/totals-status.ts'
+import { totalsWarnings } from '../../../../apps/office/network/queries/totals-status.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import { checkTransaction } from '../../../../core/ledger/index.ts'
 import {
   aChain,
-  aChainOfVersion,
   anOpenElection,
   aPaperCount,
   aStrike,
@@ -68,22 +67,4 @@ describe('totals of paper ballots', () => {
       ),
     )
   })
-
-  for (const version of [4, 5])
-    it(`wait for as many registrars as must state the same ones, in protocol version ${version}`, () => {
-      const [own, election] = aClosedChain(aChainOfVersion(version))
-      const state = (
-        name: string,
-        yes: number,
-      ): readonly [silent: number, needed: number, agreed: boolean] => {
-        const all = totals(4, [0, yes, 4 - yes], [4, 0, 0])
-        extend(own, [aPaperCount(own, election, name, all)])
-        const { silent, needed, agreed } = totalsStatus(recordOf(own, election), own.state.head.time)
-        return [silent.length, needed, agreed !== undefined]
-      }
-      assert.deepEqual(state('registrar 1', 3), [2, 1, false])
-      assert.deepEqual(state('registrar 2', 2), [1, 1, false])
-      // From version 5 on, an agreement voids the other totals.
-      assert.deepEqual(state('registrar 3', 3), [version === 4 ? 0 : 1, 0, true])
-    })
 })

@@ -10,8 +10,8 @@ import {
   type DisclosureOptions,
   ENGLISH_VIEWS,
   hashOfPlan,
-  isAboutCustody,
   requireSecrecy,
+  type UnreportedAct,
   viewerOf,
   viewLines,
   withConsequences,
@@ -20,13 +20,14 @@ import {
 import { OfficeError, oneLine, problemLine } from '../office/base/index.ts'
 import type { SigningSession } from '../office/network/index.ts'
 import type { CommandContext } from './context.ts'
-import { inPipe } from './layout/layout.ts'
 import type { Prompter } from './prompter.ts'
 import { withRemedy } from './remedies.ts'
 
 export interface ActOptions {
   /** Whether a script signs without `--yes`. */
   readonly isRoutine?: boolean
+  /** Whether even a person is not asked, because the plan leaves no choice. */
+  readonly isUnasked?: boolean
   readonly accepting?: DisclosureOptions
   /** Says how the command has read its files. */
   readonly input?: readonly string[]
@@ -34,11 +35,11 @@ export interface ActOptions {
 
 /** Shows a plan with its consequences, asks, signs, and prints the outcome. Fails with `not-confirmed` after a no. */
 export async function runAct<P extends ActPlan, Outcome, Json extends object>(
-  act: Act<P, Outcome, Json>,
+  act: UnreportedAct<P, Outcome> & Partial<Pick<Act<P, Outcome, Json>, 'report'>>,
   planned: P,
   session: SigningSession,
   context: CommandContext,
-  { isRoutine, accepting = {}, input = [] }: ActOptions = {},
+  { isRoutine, isUnasked, accepting = {}, input = [] }: ActOptions = {},
 ): Promise<{ readonly outcome: Outcome; readonly json: Json }> {
   const plan = acceptDisclosure(
     await withConsequences(session.client, planned, context),
@@ -48,20 +49,19 @@ export async function runAct<P extends ActPlan, Outcome, Json extends object>(
   const viewer = viewerOf(session)
   const view = wordView(act.view(plan, viewer), viewer, ENGLISH_VIEWS)
   const lines = [...input, ...viewLines(view), ...view.ways.map((way) => withRemedy('', way)).filter(Boolean)]
-  if (context.isJson && !isRoutine) context.show(lines.join('\n'))
+  if (isUnasked) context.show(context.preview(lines.join('\n')))
+  else if (context.isJson && !isRoutine) context.show(lines.join('\n'))
 
-  const approved = await confirmPlan(
-    context,
-    plan,
-    lines,
-    `${view.action}?`,
-    isRoutine ? 'confirms' : 'agrees',
-  )
+  if (isUnasked) warnOfProblems(context, plan)
+  const approved = isUnasked
+    ? approve(plan, hashOfPlan(plan))
+    : await confirmPlan(context, plan, lines, `${view.action}?`, isRoutine ? 'confirms' : 'agrees')
   if (approved === undefined)
     throw new OfficeError('not-confirmed', `nothing was signed.${yesAdvice(context, 'To sign')}`)
 
   const outcome = await act.sign(approved, session)
-  return { outcome, json: printReport(act.report(outcome, plan, viewer), context) }
+  const report = act.report?.(outcome, plan, viewer)
+  return { outcome, json: (report && printReport(report, context)) as Json }
 }
 
 export function printReport<Json>(
@@ -77,28 +77,27 @@ export function yesAdvice({ ask }: Pick<CommandContext, 'ask'>, purpose: string)
   return ask === undefined ? ` ${purpose}, repeat the command with --yes` : ''
 }
 
-/** Prints a plan's problems and warnings, except those in the commands' text about who can decrypt. */
+/** Prints a plan's problems and warnings. */
 export function warnOfProblems(
   prompter: Prompter,
   { problems, warnings = [] }: Pick<ActPlan, 'problems' | 'warnings'>,
 ): void {
   for (const problem of [...problems, ...warnings])
-    if (!isAboutCustody(problem))
-      prompter.warn(
-        withRemedy(problemLine(problem).replace('.; ', '; '), problem.remedy, problem.message.values),
-      )
+    prompter.warn(
+      withRemedy(problemLine(problem).replace('.; ', '; '), problem.remedy, problem.message.values),
+    )
 }
 
 /**
  * Prints the plan's problems and `lines`, and asks. Returns undefined if the user declines. Without a terminal,
  * `confirms` counts as yes, and `agrees` needs `--yes`.
  */
-export async function confirmPlan<P extends ActPlan>(
+async function confirmPlan<P extends ActPlan>(
   prompter: Prompter,
   plan: P,
   lines: readonly string[],
   question: string,
-  kind: 'agrees' | 'confirms' = 'confirms',
+  kind: 'agrees' | 'confirms',
 ): Promise<ApprovedPlan<P> | undefined> {
   assert(plan.acts === undefined, 'a plan is shown with its consequences')
   requireSecrecy(plan)
@@ -109,45 +108,11 @@ export async function confirmPlan<P extends ActPlan>(
   const text = [...lines, ...(accepted ? [`Your signature publishes: "${oneLine(accepted)}"`] : [])].join(
     '\n',
   )
-  const dangers = plan.problems.filter(isAboutCustody).map((problem) => `warning: ${problemLine(problem)}`)
   // The text of an act that needs `--yes` has instructions, so it is always shown.
   const isWanted = await (kind === 'agrees'
     ? prompter.agrees(text, question)
-    : prompter.confirms([prompter.preview(text, dangers)], question))
+    : prompter.confirms([prompter.preview(text)], question))
   return isWanted ? approve(plan, shownHash) : undefined
-}
-
-/** Like {@link confirmPlan}, but fails with the message `declined` if the user declines. */
-export async function requireApproval<P extends ActPlan>(
-  prompter: Prompter,
-  plan: P,
-  lines: readonly string[],
-  question: string,
-  declined = 'nothing was signed',
-): Promise<ApprovedPlan<P>> {
-  const approved = await confirmPlan(prompter, plan, lines, question)
-  if (approved !== undefined) return approved
-  throw new OfficeError('not-confirmed', declined)
-}
-
-/**
- * Asks one question for each of an act's warnings. Fails with the `advice` of the first that the user
- * declines.
- */
-export async function confirmWarnings<P extends ActPlan>(
-  prompter: Prompter,
-  plan: P,
-  questions: readonly { readonly act: string; readonly advice: string; readonly needsYes: boolean }[],
-): Promise<ApprovedPlan<P>> {
-  const shownHash = hashOfPlan(plan)
-  for (const { act, advice, needsYes } of questions) {
-    const facts = inPipe(`You are about to ${act}.`)
-    const [deed, ...conditions] = act.split('. ')
-    const question = [...conditions.map((condition) => `${condition}.`), `Do you want to ${deed}?`].join(' ')
-    if (!(await (needsYes ? prompter.agrees(facts, question) : prompter.confirms([facts], question))))
-      throw new OfficeError('not-confirmed', `nothing was signed. ${advice}`)
-  }
-  return approve(plan, shownHash)
 }
 
 /** Approves a plan that was made again after the question. Fails if it differs from the approved one. */

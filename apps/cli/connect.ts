@@ -19,6 +19,7 @@ import {
 } from '../office/network/index.ts'
 import { completeCommands, repeatOptions } from './advice.ts'
 import type { Prompter } from './prompter.ts'
+import { withRemedy } from './remedies.ts'
 /**
  * Reads the genesis file and the peers' addresses for the network that the options identify. If the options
  * give a node's home, that node's addresses come first in `peers`, and are also returned as `ownPeers`.
@@ -95,7 +96,10 @@ async function withPeers<T>(
   try {
     return await withClient(trust, peers, prompter, use, { ...more, ...(canDial && { canDial }) })
   } catch (error) {
-    if (error instanceof OfficeError) error.message = completeCommands(error.message, repeatOptions(options))
+    if (error instanceof OfficeError) {
+      const message = withRemedy(error.message, error.remedy, error.values)
+      Object.assign(error, { message: completeCommands(message, repeatOptions(options)), remedy: undefined })
+    }
     if (isFailure(error, 'unknown-election'))
       error.message += shell`. To see the ids: psephos election list ${repeatOptions(options).network}`
     throw error

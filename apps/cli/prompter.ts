@@ -1,7 +1,7 @@
 /** The questions that a command can ask at the terminal. All questions for a yes or no take the same answers. */
 import type { PassphraseProvider } from '../../node/home/index.ts'
 import type { Reporter } from '../office/base/index.ts'
-import type { OutputPassage } from './layout/layout.ts'
+import { inPipe, type OutputPassage } from './layout/layout.ts'
 import type { CommandOutput } from './output.ts'
 
 export interface PromptTerminal {
@@ -14,8 +14,8 @@ export interface PromptTerminal {
 
 export interface Prompter extends Reporter {
   show: CommandOutput['show']
-  /** Marks the preview of an act. `--yes` skips the question, so a terminal then shows only `warnings`. */
-  preview(text: string, warnings?: readonly string[]): OutputPassage
+  /** Marks the preview of an act. `--yes` skips the question, so a terminal then shows none. */
+  preview(text: string): OutputPassage
   /**
    * Shows the facts of an act that cannot be undone, and asks a question that names the act. If no person can be
    * asked, only `--yes` agrees.
@@ -53,8 +53,7 @@ export function createQuestions(
   output: CommandOutput,
 ): Pick<Prompter, 'preview' | 'agrees' | 'confirms'> {
   return {
-    preview: (text, warnings = []) =>
-      hasYesOption ? { inPipe: [text], atTerminal: warnings, isChoice: true } : text,
+    preview: (text) => (hasYesOption ? inPipe(text) : text),
     agrees: async (facts, question) => {
       output.say(facts)
       return person === undefined ? hasYesOption : askYesOrNo(person, `\n${question}`)

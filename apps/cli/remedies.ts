@@ -163,6 +163,26 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: OfficeError['values']
     return `To leave a tie open, add --leave-tie. Otherwise draw a lot, and give all its names in the order in which they win, such as ${lots.join(' or ')}`
   },
   // Drafts and rolls
+  'add-voters': 'Add --voters FILE',
+  'add-lists': 'Add --voters FILE --register FILE',
+  'compare-original': 'To find out, add --voters FILE --register FILE --old-register FILE',
+  'omit-register': 'Leave out --register and --missing',
+  'omit-old-register': 'Leave out --old-register',
+  'publish-roll': ({ id, file }) =>
+    shell`Publish it with psephos roll publish ${String(id)} ${String(file)} --key REGISTRAR.key --home DIR`,
+  'make-own-codes':
+    'Make the codes yourself with psephos credentials generate --draft FILE, and give the roll in their directory',
+  'send-return-key': ({ directory }) =>
+    shell`Send it first: psephos roll return-key ${String(directory)} --key REGISTRAR.key --home DIR`,
+  'send-key-early':
+    'The printer must run psephos roll return-key before the opening, or the election is abandoned',
+  'show-meeting': 'To see how far the meeting is, use psephos meeting show',
+  'name-successor': 'See psephos change successor --help',
+  'meeting-fields': 'See psephos meeting draft --help',
+  'new-uuid': 'For a new election, change or delete "uuid" in the file, and make new codes for the new id',
+  'new-nonce': 'To draft all papers anew, add a line such as "nonce: 2" to the file',
+  'compare-people':
+    'If another registrar made the roll, add --voters FILE, and for a roll.json --register FILE.',
 }
 
 function flag(setting: unknown): string {

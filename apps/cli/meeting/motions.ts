@@ -2,47 +2,37 @@
 
 import {
   asResult,
+  type CertifiedGenesis,
   currentMotion,
   followMeeting,
   type MeetingMotion,
   type MeetingProceedings,
   type MotionStage,
-  readDescription,
   recordFigures,
   turnoutOf,
 } from '../../../client/index.ts'
 import { decide } from '../../../client/verdict/index.ts'
 import { shell } from '../../../core/base/index.ts'
-import {
-  companionOf,
-  hasEndedWithoutResult,
-  hasResult,
-  openRequests,
-  supportersOf,
-  type WithCompanion,
-} from '../../../core/ledger/index.ts'
+import { hasEndedWithoutResult, hasResult } from '../../../core/ledger/index.ts'
 import {
   acceptDisclosure,
-  answerLines,
-  buildMotionDraft,
   type DisclosureOptions,
+  englishLines,
+  MOTION,
   type MotionAct,
   type MotionPlan,
   type MotionWording,
   motionOnFloor,
   planMotion,
   planWording,
-  quorumPreview,
   requestsFor,
   requireMotionAllowed,
-  rulePreview,
-  ruleText,
-  signMotion,
-  signWording,
+  sayTurnout,
+  viewMotionRequests,
+  WORDING,
   withConsequences,
 } from '../../office/acts/index.ts'
 import {
-  count,
   MOTIONS_BYTES_MAX,
   oneLine,
   readText,
@@ -53,7 +43,7 @@ import {
 } from '../../office/base/index.ts'
 import type { ConnectionOptions, SigningSession } from '../../office/network/index.ts'
 import { motionRoll, motionRollsIn } from '../../office/register/index.ts'
-import { requireApproval, requireUnchanged } from '../confirm.ts'
+import { requireUnchanged, runAct } from '../confirm.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal } from '../layout/layout.ts'
@@ -71,13 +61,6 @@ const STAGES: Readonly<Record<MotionStage, string>> = {
 }
 
 const NEXT_ACTS: Partial<Record<MotionStage, MotionAct>> = { unsigned: 'sign', ready: 'open', open: 'close' }
-
-const VERBS: Readonly<Record<MotionAct, string>> = {
-  sign: 'Sign',
-  open: 'Open the vote on',
-  close: 'Close the vote on',
-  cancel: 'Cancel',
-}
 
 export async function runMotion(
   id: string,
@@ -97,11 +80,7 @@ export async function runMotion(
       { question, description, answers, seats, cannotWin, majority, quorum },
       'Reworded',
     )
-    const draft = buildMotionDraft(meeting, plan.content.wording)
-    await signWording(
-      await requireApproval(context, plan, wordingLines({ ...draft, draft }), 'Publish this motion?'),
-      session,
-    )
+    await runAct(WORDING, plan, session, context, { isRoutine: true })
   })
 }
 
@@ -110,7 +89,9 @@ export async function runShow(
   options: ConnectionOptions,
   context: CommandContext,
 ): Promise<void> {
-  printMeeting(await withNetwork(options, context, ({ client }) => followMeeting(client, id)), context)
+  await withNetwork(options, context, async ({ client }) =>
+    printMeeting(await followMeeting(client, id), await client.genesis(), context),
+  )
 }
 
 /** Returns the reason of a request that the registrar was shown, or else the usual one. */
@@ -139,20 +120,22 @@ function createRunner(
         path === undefined
           ? undefined
           : motionRollsIn(await readText(path, MOTIONS_BYTES_MAX), meeting.roster.record, path)
-      const planIn = async (read: MeetingProceedings): Promise<MotionPlan> => {
+      const planIn = (read: MeetingProceedings): MotionPlan => {
         const roll = rolls && motionRoll(rolls, read.roster.record, motion.number)
-        const plan = planMotion(read, motionOnFloor(read, motion.number), act, reason, roll)
-        return acceptDisclosure(await withConsequences(client, plan), options, session.key)
+        return planMotion(read, motionOnFloor(read, motion.number), act, reason, roll)
+      }
+      // The question may have stayed on the screen for a long time.
+      const sign: typeof MOTION.sign = async (approved) => {
+        const again = await withConsequences(client, planIn(await followMeeting(client, id, meeting)))
+        return MOTION.sign(requireUnchanged(approved, acceptDisclosure(again, options, session.key)), session)
       }
 
-      const shown = await planIn(meeting)
+      const shown = planIn(meeting)
       requireMotionAllowed(shown)
-      const lines = [...wordingLines(motion.record), ...standingLines(motion, wordingOf(context, 'stderr'))]
-      const approved = await requireApproval(context, shown, lines, `${VERBS[act]} motion ${motion.number}?`)
-
-      // The question may have stayed on the screen for a long time.
-      const plan = await planIn(await followMeeting(client, id, meeting))
-      const status = await signMotion(requireUnchanged(approved, plan), session)
+      const { outcome: status } = await runAct({ ...MOTION, sign }, shown, session, context, {
+        isRoutine: true,
+        accepting: options,
+      })
       if (act !== 'close' || status?.state !== 'made') return
 
       context.progress('the closing is signed; waiting for the verdict')
@@ -172,35 +155,28 @@ function withMeeting(
   return withOffice(office, options, context, async (session) => {
     const meeting = await followMeeting(session.client, id)
     await act(session, meeting)
-    printMeeting(await followMeeting(session.client, id, meeting), context)
+    printMeeting(await followMeeting(session.client, id, meeting), session.genesis, context)
   })
 }
 
-function wordingLines(motion: WithCompanion): readonly string[] {
-  const { uuid, description, questions } = motion.draft
-  const { rules } = companionOf(motion)
-  const lines = questions.flatMap((question, i) => [
-    `${oneLine(question.question)} (${ruleText(question)})`,
-    ...answerLines(question, rules?.questions[i]),
-    ...rulePreview(question, rules, i),
-  ])
-  return [oneLine(readDescription(description).text), ...lines, ...quorumPreview(uuid, rules)].filter(Boolean)
+function standingLines(
+  motion: MeetingMotion,
+  genesis: CertifiedGenesis,
+  wording: Wording,
+): readonly string[] {
+  const { record, number, stage } = motion
+  if (stage === 'decided') return [resultText(decide(recordFigures(record)), wording)]
+  return [
+    `Motion ${number} ${STAGES[stage]}.`,
+    ...englishLines([sayTurnout(motion), viewMotionRequests(motion, { genesis })]),
+  ]
 }
 
-function standingLines({ record, time, number, stage }: MeetingMotion, wording: Wording): readonly string[] {
-  const figures = recordFigures(record)
-  if (stage === 'decided') return [resultText(decide(figures), wording)]
-  const { roll, voters } = turnoutOf(figures)
-  const requests = openRequests(record, time).map((pending) => {
-    const { change, reason } = pending.request
-    const missing = count(record.draft.registrarThreshold - supportersOf(pending).length, 'more signature')
-    return `A request to ${change.kind} it needs ${missing}. Its reason: ${oneLine(reason)}`
-  })
-  const turnout = stage === 'open' ? [`${voters.sum} of ${roll} members have voted.`] : []
-  return [`Motion ${number} ${STAGES[stage]}.`, ...turnout, ...requests]
-}
-
-function printMeeting({ id, roster, motions }: MeetingProceedings, context: CommandContext): void {
+function printMeeting(
+  { id, roster, motions }: MeetingProceedings,
+  genesis: CertifiedGenesis,
+  context: CommandContext,
+): void {
   const { draft } = roster.record
   const current = currentMotion(motions)
   const isOver = hasEndedWithoutResult(roster.record)
@@ -211,7 +187,7 @@ function printMeeting({ id, roster, motions }: MeetingProceedings, context: Comm
     context.say(
       table([['uuid', 'motion', 'stage'], ...rows]),
       '',
-      ...standingLines(current, wordingOf(context)),
+      ...standingLines(current, genesis, wordingOf(context)),
     )
 
   const act = current && !isOver && NEXT_ACTS[current.stage]

@@ -2,9 +2,9 @@
 
 import { shell } from '../../../core/base/index.ts'
 import { type AccompaniedDraft, provisionsOf } from '../../../core/ledger/index.ts'
-import { planReturnKeys, type ReturnKeyStatus, signReturnKeys } from '../../office/acts/index.ts'
+import { planReturnKeys, type ReturnKeyStatus, returnKeyAct } from '../../office/acts/index.ts'
 import { OfficeError, oneLine } from '../../office/base/index.ts'
-import { confirmWarnings } from '../confirm.ts'
+import { runAct } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { inPipe, type OutputPassage } from '../layout/layout.ts'
@@ -44,7 +44,7 @@ export async function runReturnKey(
   const keys = await withOffice('registrar', options, context, async (session) => {
     const plan = await planReturnKeys(session.client, directory)
     // The plan leaves the printer no choice, so there is no question.
-    return signReturnKeys(await confirmWarnings(context, plan, []), session, options.page)
+    return (await runAct(returnKeyAct(options.page), plan, session, context, { isUnasked: true })).outcome
   })
 
   context.say(...keys.map(({ name, state }) => `${oneLine(name)}: ${STATES[state]}`))

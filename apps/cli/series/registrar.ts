@@ -1,13 +1,20 @@
 /** Implements `psephos credentials generate` and the `roll` commands for several ballot papers. */
 
 import { shell, toHex } from '../../../core/base/index.ts'
-import { awaitsReturnKey, type RollPlan, rollStatusOf } from '../../office/acts/index.ts'
+import {
+  awaitsReturnKey,
+  describeRoll,
+  englishLines,
+  type RollPlan,
+  rollStatusOf,
+  viewComparison,
+} from '../../office/acts/index.ts'
 import { table, usageError } from '../../office/base/index.ts'
 import { loadPapers } from '../../office/network/index.ts'
 import { type CredentialsOptions, generatePapers, rollOfPeople } from '../../office/register/index.ts'
 import type { CommandContext } from '../context.ts'
 import { describeSecret } from '../credentials/printers-key.ts'
-import { inPipe } from '../layout/layout.ts'
+import { withRemedy } from '../remedies.ts'
 import { returnKeyAdvice } from '../roll/return-key.ts'
 import { confirmAllotment, confirmLetterVoters } from '../voters.ts'
 import { wordingOf } from '../wording.ts'
@@ -68,13 +75,7 @@ export function reportPapers(id: string, { all, rolls: papers }: RollPlan, conte
       ? 'These rolls are accepted.'
       : `${registrarThreshold} registrars must sign: ` +
           shell`psephos roll sign ${id} FILE --voters LIST --key REGISTRAR.key ${context.given.network}`,
-    // A person has read this before the question.
-    inPipe(
-      all.compared === 'people'
-        ? 'By the registers, each paper has exactly the people who get it by your list. This does not show ' +
-            'that they have their codes, or that the maker of the codes has deleted them.'
-        : 'NOT COMPARED: who gets which paper. Add --voters FILE.',
-    ),
+    ...(context.ask ? [] : comparisonLines(all, papers)),
     ...(papers.some(({ record }) => awaitsReturnKey(record)) ? returnKeyAdvice(context) : []),
   )
 
@@ -90,4 +91,15 @@ export function reportPapers(id: string, { all, rolls: papers }: RollPlan, conte
     compared: all.compared,
     papers: views,
   })
+}
+
+/** Says how far a roll was compared with the registrar's list, and how to compare more. */
+export function comparisonLines(...roll: Parameters<typeof describeRoll>): readonly string[] {
+  const figures = describeRoll(...roll)
+  if (figures.compared === 'exchanges') return englishLines(viewComparison(figures))
+  const limit = 'This does not show that these people have their codes, or that their maker has deleted them.'
+  return [
+    ...englishLines(viewComparison(figures)),
+    figures.compared === 'people' ? limit : withRemedy('', 'compare-people'),
+  ]
 }

@@ -1,11 +1,14 @@
 /** The renderer of views for the terminal. The library's `text` has the same lines. */
+
 import { ENGLISH_CUSTODY } from '../../../client/custody/index.ts'
 import { TEXTS } from '../../locales/compiled/office.ts'
 import { ENGLISH_CHANGES, ENGLISH_VERDICTS } from '../base/format/english.ts'
 import { briefTime, machineTimeZone } from '../base/format/local-time.ts'
 import { indent, oneLine } from '../base/format/text.ts'
 import type { SigningSession } from '../network/session.ts'
-import type { Viewer, ViewLocale, WordedPart, WordedView } from './view.ts'
+import { sheetLines } from './sheet-lines.ts'
+import type { Part, Viewer, ViewLocale, WordedPart, WordedView } from './view.ts'
+import { wordParts } from './view.ts'
 
 export const ENGLISH_VIEWS: ViewLocale = {
   ...ENGLISH_VERDICTS,
@@ -33,11 +36,23 @@ export function viewLines({
   return partLines([heading, ...parts, ...details, ...(effect ? [effect] : [])])
 }
 
+/** Words a part of a view outside an act. */
+export function englishLines(part: Part): readonly string[] {
+  return partLines(wordParts(part, ENGLISH_VIEWS))
+}
+
 export function partLines(parts: readonly WordedPart[]): readonly string[] {
   const below = (lines: readonly string[]): readonly string[] => lines.map((line) => indent(oneLine(line)))
   return parts.flatMap((part): readonly string[] => {
     if (typeof part === 'string') return [oneLine(part)]
     if ('lines' in part) return part.lines
+    if ('sheet' in part) return sheetLines(part.sheet)
+    if ('changes' in part)
+      return below(
+        part.changes.map(
+          ({ label, before, after }) => `${label}: ${before ? `"${before}" -> "${after}"` : after}`,
+        ),
+      )
     if ('heading' in part) return [oneLine(part.heading)]
     if ('folded' in part) return [oneLine(part.folded), ...partLines(part.parts).map(indent)]
     if ('facts' in part) return part.facts.map((fact) => oneLine(fact.join(': ')))

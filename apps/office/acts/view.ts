@@ -16,9 +16,10 @@ import { oneLine } from '../base/format/text.ts'
 import { namesOf } from '../network/party-names.ts'
 import type { SignatureProgress } from '../network/queries/signatures.ts'
 import type { SigningSession } from '../network/session.ts'
+import type { WordedBallot } from './draft/ballot.ts'
 import type { ActPlan, ApprovedPlan } from './plan.ts'
 
-export interface Act<P extends ActPlan, Outcome, Json extends object = Readonly<Record<string, unknown>>> {
+export interface Act<P extends ActPlan, Outcome, Json = Readonly<Record<string, unknown>>> {
   /**
    * Gets the plan with its consequences; the front ends show its problems above the view. All that the signature
    * means must follow from the plan's `content`, because only that is hashed. Figures and signers can move.
@@ -32,6 +33,9 @@ export interface Act<P extends ActPlan, Outcome, Json extends object = Readonly<
     viewer: Viewer,
   ): { readonly lines: readonly string[]; readonly json: Json }
 }
+
+/** An act whose outcome matters less than the next steps, which each front end words for its user. */
+export type UnreportedAct<P extends ActPlan, Outcome = unknown> = Omit<Act<P, Outcome>, 'report'>
 
 /** The officer who is about to sign. */
 export interface Viewer {
@@ -97,6 +101,16 @@ export type Part =
 export type WordedPart =
   | string
   | Block<string, readonly WordedPart[]>
+  /** Ballot papers as voters will read them. */
+  | { readonly sheet: readonly WordedBallot[] }
+  /** What a corrected copy changes. Without `before`, words cannot show it. */
+  | {
+      readonly changes: readonly {
+        readonly label: string
+        readonly before?: string
+        readonly after: string
+      }[]
+    }
   /** A result or another picture, and the same in `lines` for a terminal. */
   | { readonly drawing: Drawing; readonly lines: readonly string[] }
 
@@ -150,12 +164,15 @@ export function wordParts(part: Part, locale: ViewLocale): readonly WordedPart[]
   return [{ ...part, list }]
 }
 
-function wordText(text: Text, locale: ViewLocale): string {
+export function wordText(text: Text, locale: ViewLocale): string {
   return typeof text === 'string' ? locale.name(oneLine(text)) : text(locale.office, locale)
 }
 
 /** Lists registrars by their names. */
-export function sayRegistrars({ genesis }: Viewer, keys: readonly Uint8Array[]): Exclude<Text, string> {
+export function sayRegistrars(
+  { genesis }: Pick<Viewer, 'genesis'>,
+  keys: readonly Uint8Array[],
+): Exclude<Text, string> {
   return (_, { format, name }) => format.names(namesOf(genesis, 'registrar', keys).map(name))
 }
 

@@ -2,19 +2,12 @@ import * as z from 'zod'
 import { utf8 } from '../../../core/base/index.ts'
 import { fetchPublishedRecords, planDraftOnce } from '../acts/draft/earlier-run.ts'
 import type { PlanContext, PublicationPlan } from '../acts/draft/plan.ts'
-import {
-  fetchPlanContext,
-  requireUnusedUuid,
-  signPublication,
-  storeTranslations,
-} from '../acts/draft/publish.ts'
+import { fetchPlanContext, requireUnusedUuid, storeTranslations } from '../acts/draft/publish.ts'
+import { PUBLICATION } from '../acts/draft/view.ts'
 import { planDraftWithdrawal } from '../acts/requests/plan.ts'
 import { selectedRecords } from '../acts/requests/subjects.ts'
-import { planLines } from '../acts/text/publication.ts'
 import { ofFile } from '../base/error.ts'
-import { machineTimeZone } from '../base/format/local-time.ts'
 import { loadDraftFiles } from '../importing/drafts/appearance/load.ts'
-import { timeZoneOf } from '../importing/drafts/draft-file.ts'
 import { isFields } from '../importing/drafts/rules.ts'
 import { readStructured } from '../importing/tables/yaml-or-json.ts'
 import type { SigningSession } from '../network/session.ts'
@@ -22,7 +15,7 @@ import { requireAllotment } from '../register/rolls/series/allot.ts'
 import type { OfficeOptions } from './api.ts'
 import { checkArgument, TIME } from './arguments.ts'
 import type { Administrator } from './drafts.ts'
-import { openOfficer, toPublicPlan } from './officer.ts'
+import { offerAct, openOfficer } from './officer.ts'
 import { createSuccessorPlanner, offerRequest } from './registrar.ts'
 import { buildVoterList } from './voters.ts'
 
@@ -47,29 +40,32 @@ export async function openAdministrator(options: OfficeOptions): Promise<Adminis
           reporter.warn(`copy ${path} to translations/ on each node and server that serves pages`)
       }
 
+      const sign: typeof PUBLICATION.sign = async (plan, session) => {
+        await requireUnusedUuid(plan, session)
+        await PUBLICATION.sign(plan, session)
+        await keepTranslations(plan, session)
+      }
+
       // A second plan would have other times.
       let planned: PublicationPlan | undefined
-      return toPublicPlan(officer, {
-        plan: async (session) => (planned ??= await planDraft(json, await fetchContext(session), session)),
-        show: (plan) => ({
-          id: plan.poll?.id ?? plan.papers?.id ?? plan.elections[0]!,
-          text: planLines(plan, timeZoneOf(json) ?? machineTimeZone()).join('\n'),
-        }),
-        sign: async (plan, session) => {
-          await requireUnusedUuid(plan, session)
-          await signPublication(plan, session)
-          await keepTranslations(plan, session)
+      return offerAct(
+        officer,
+        { ...PUBLICATION, sign, report: () => ({ lines: [], json: undefined }) },
+        {
+          plan: async (session) => (planned ??= await planDraft(json, await fetchContext(session), session)),
+          show: (plan) => ({ id: plan.poll?.id ?? plan.papers?.id ?? plan.elections[0]! }),
+          earlier: async (plan, session) => {
+            const context = await fetchContext(session)
+            if (!(await context.findRecord(plan.elections[0]!))) return undefined
+            // Under the same id, another run has counted `+2m` from its own start.
+            const again = await planDraftOnce(json, context, session)
+            const shown = again.ok && again.value.elections[0] === plan.elections[0] ? again.value : plan
+            const records = await fetchPublishedRecords(shown, context, session)
+            if (records) await keepTranslations(plan, session)
+            return records && { outcome: undefined }
+          },
         },
-        earlier: async (plan, session) => {
-          const context = await fetchContext(session)
-          if (!(await context.findRecord(plan.elections[0]!))) return undefined
-          // Under the same id, another run has counted `+2m` from its own start.
-          const again = await planDraftOnce(json, context, session)
-          const shown = again.ok && again.value.elections[0] === plan.elections[0] ? again.value : plan
-          const records = await fetchPublishedRecords(shown, context, session)
-          return records && { outcome: await keepTranslations(plan, session) }
-        },
-      })
+      )
     },
     planWithdrawal: async (id, more) => {
       const { reason } = checkArgument('options', z.strictObject({ reason: z.string() }), more)

@@ -62,6 +62,16 @@ export type ViewPart =
   | { readonly table: readonly (readonly string[])[] }
   | { readonly folded: string; readonly parts: readonly ViewPart[] }
   | { readonly lines: readonly string[] }
+  /** Ballot papers with their questions, answers and rules. Their fields may change. */
+  | { readonly sheet: readonly object[] }
+  /** What a corrected copy changes. */
+  | {
+      readonly changes: readonly {
+        readonly label: string
+        readonly before?: string
+        readonly after: string
+      }[]
+    }
 
 /** An act that is checked, but not signed. Nothing reaches the network before `sign`. */
 export interface Plan<Outcome = void> {

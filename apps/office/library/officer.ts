@@ -131,6 +131,8 @@ const REMEDIES: Readonly<Partial<Record<Remedy, string>>> = {
   'accept-difference': 'To declare the result as it was counted, give "acceptDifference" and a "reason".',
   'give-lot': 'Give all names of a tie as "lot", in the order in which they win, or else "leaveTie".',
   // Drafts and rolls
+  'new-uuid': 'For a new election, give another "uuid", or none.',
+  'new-nonce': 'To draft all papers anew, add a field such as "nonce: 2".',
 }
 
 /** Gives the errors of all layers one class, and words their remedies. */
@@ -162,7 +164,7 @@ interface Steps<P extends ActPlan, Shown, Outcome> {
 }
 
 /** Offers an act to a program. `plan` runs again before the signature, and `sign` returns the act's JSON. */
-export function offerAct<P extends ActPlan, Outcome, Json extends object, Shown extends object = object>(
+export function offerAct<P extends ActPlan, Outcome, Json, Shown extends object = object>(
   officer: Officer,
   act: Act<P, Outcome, Json>,
   steps: Pick<Steps<P, Shown, Json>, 'plan'> & Partial<Pick<Steps<P, Shown, Json>, 'show' | 'earlier'>>,
@@ -179,7 +181,7 @@ export function offerAct<P extends ActPlan, Outcome, Json extends object, Shown 
 }
 
 /** Makes a plan, and returns it in the form that programs see. Its `sign` can be repeated. */
-export function toPublicPlan<P extends ActPlan, Shown extends { readonly text: string }, Outcome>(
+function toPublicPlan<P extends ActPlan, Shown extends { readonly text: string }, Outcome>(
   officer: Officer,
   steps: Steps<P, Shown, Outcome>,
   accepting: DisclosureOptions = {},

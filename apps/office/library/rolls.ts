@@ -1,4 +1,5 @@
 /** Makes codes and plans rolls for programs. */
+
 import { join } from 'node:path'
 import * as z from 'zod'
 import { type Client, currentRecords, type ElectionGroup } from '../../../client/index.ts'
@@ -10,10 +11,9 @@ import {
   provisionsOf,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import { custodyText } from '../acts/draft/custody.ts'
 import { electionName } from '../acts/requests/requests.ts'
-import { type CheckedRoll, fetchSignedRolls, planRolls, signRolls } from '../acts/roll/roll-signing.ts'
-import { rollStatusOf } from '../acts/roll/roll-transactions.ts'
+import { fetchSignedRolls, planRolls } from '../acts/roll/roll-signing.ts'
+import { describeSigned, ROLL } from '../acts/roll/view.ts'
 import { warn } from '../base/diagnostics/message.ts'
 import { usageError } from '../base/error.ts'
 import { openColumns, openColumnWarning } from '../importing/voters/open-columns.ts'
@@ -28,7 +28,7 @@ import { REGISTERS_FILE } from '../register/rolls/series/registers.ts'
 import type { Registrar } from './api.ts'
 import { checkArgument } from './arguments.ts'
 import { fillAtomically, finishFilling, loadEarlierCodes, requireUnrevoked } from './codes.ts'
-import { type Officer, toPublicPlan } from './officer.ts'
+import { type Officer, offerAct } from './officer.ts'
 import { buildVoterList } from './voters.ts'
 
 const MAKING = z.strictObject({ voters: z.unknown(), out: z.string().min(1), page: z.string().optional() })
@@ -122,25 +122,17 @@ export function createRollPlanner(officer: Officer, publishes: boolean): Registr
       : checkArgument('files', FILES, files)
     const list = buildVoterList(voters)
 
-    return toPublicPlan(officer, {
+    return offerAct(officer, ROLL, {
       plan: async ({ client, key, reporter }) => {
         const signing = { registrar: key.publicKey, signer: { key: officer.keyFile, signingKey: key } }
         const compared = { list, ...(register !== undefined && { register: [register] }) }
         const input = { ...signing, ...compared, publishes, isRepeatable: true, notesPath: true }
         return planRolls(client, id, roll, input, reporter)
       },
-      show: ({ rolls, custody }) => ({
-        text: [...rolls.flatMap(({ terms }) => terms), ...custodyText(custody)].join('\n'),
-      }),
-      sign: async (plan, session) => outcomeOf(await signRolls(plan, session)),
       earlier: async (plan, session) => {
         const signed = await fetchSignedRolls(plan, session)
-        return signed && { outcome: outcomeOf(signed) }
+        return signed && { outcome: describeSigned(signed) }
       },
     })
   }
-}
-
-function outcomeOf(signed: readonly CheckedRoll[]): { readonly isAccepted: boolean } {
-  return { isAccepted: signed.every(({ record, roll }) => rollStatusOf(record, roll)?.accepted) }
 }

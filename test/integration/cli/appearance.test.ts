@@ -96,7 +96,7 @@ describe('a draft with files', () => {
       await runCommand(['credentials', 'generate', ...voters, '--out', path('codes')])
       const { stderr } = await run('roll', 'check', path('codes/roll.json'), '--election', election)
       assert.match(stderr, shown)
-      assert.match(stderr, /Ich baue.*It has FILES/s)
+      assert.match(stderr, /psephos election files.*Ich baue/s)
       await run('election', 'files', election, '--out', path('saved'))
       assert.ok(readFileSync(path('saved/question-1-answer-1.jpg')).equals(aPublishedPortrait(0)))
     }))

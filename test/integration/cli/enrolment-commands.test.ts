@@ -191,10 +191,7 @@ describe('psephos roll check', () => {
       await collect([write('in.csv', entries)])
       const check = (voters: string): Promise<CommandRun> =>
         runCommand(['roll', 'check', path('roll/roll.json'), '--voters', write('list.csv', voters)])
-      assert.match(
-        (await check('Ada\nBen\nCy')).stdout,
-        /3 different credentials, total weight 3.*\nIt has as many/,
-      )
+      assert.match((await check('Ada\nBen\nCy')).stdout, /sound roll.*\nVoters: 3, as on your list/)
       const fewer = await check('Ada\nBen')
       assert.match(fewer.stderr, /^error: roll-differs: .*roll\.json has 3 voters and .*list\.csv has 2\n$/m)
       const heavier = await check('name,votes\nAda,1\nBen,1\nCy,2')

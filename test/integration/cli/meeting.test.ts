@@ -62,9 +62,9 @@ describe('psephos meeting', () => {
     meeting(async ({ id, run, word, act, vote, count, record }) => {
       await word('Raise the dues?')
       assert.match((await act(1, 'sign', 1)).stderr, /Raise the dues\?.*Abstain/s)
-      assert.match((await act(2, 'open', 1)).stdout, /request to open it needs 1 more signature/)
+      assert.match((await act(2, 'open', 1)).stdout, /For opening the vote: registrar 2 \(1\/2/)
       assert.equal(vote(1, 0), false)
-      assert.match((await act(1, 'open', 1)).stdout, /0 of 4 members have voted/)
+      assert.match((await act(1, 'open', 1)).stdout, /0 of 4 have voted/)
       assert.deepEqual(
         [0, 3, SPARE].map((member) => vote(1, member)),
         [true, true, false],

@@ -127,7 +127,7 @@ describe('after a change of officers', () => {
       const roll = write('roll.json', JSON.stringify([toHex(b.aRoll(1)[0]!.credential)]))
       await says(
         as(1, 'roll', 'publish', election, roll),
-        /DIFFERENCES.*mandatoryTrustees 1 name: "Notary" ->/s,
+        /Changes from the original.*Trustees: "Notary, trustee 1" ->/s,
       )
       assert.deepEqual(b.recordOf(chain, election).draft.mandatoryTrustees, [])
     }, aNetwork()))

@@ -114,7 +114,7 @@ describe('the review of a draft', () => {
           '--key',
           await key('administrator 1'),
         )
-        assert.match(stderr, /DIFFERENCES.*: 1\n +questions 1 answers 2: "Kathrine" -> "Katherine"/)
+        assert.match(stderr, /original: 1\n +Question 1: "Kathrine" -> "Katherine"/)
       })
       await browser.sign(plain)
       assert.match((await browser.open(`draft?election=${COPY}`)).text, difference)

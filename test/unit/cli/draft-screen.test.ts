@@ -38,17 +38,20 @@ async function screenOf(fields: object, ...options: readonly string[]): Promise<
 }
 
 describe('a draft at a terminal', () => {
-  it('has a card with its trustees and registrars, and a person who declines is not told of --yes', async () => {
+  it('names its trustees and registrars, and a person who declines is not told of --yes', async () => {
     const screen = await screenOf({ registrars: ['registrar 1'] })
-    assert.match(screen, /^trustees +.*trustee 3 could read ballots together\nregistrars +registrar 1 alone/m)
-    assert.match(screen, /nothing was drafted/)
+    assert.match(
+      screen,
+      /Registrars needed: 1\/1.*can decrypt together.*trustee 3.*One registrar alone.*registrar 1/s,
+    )
+    assert.match(screen, /nothing was signed/)
     assert.doesNotMatch(screen, /--yes/)
   })
 
-  it('shows no card under --yes, but warns of a lone trustee', async () => {
+  it('shows no terms under --yes, but warns of a lone trustee', async () => {
     const screen = await screenOf({ trustees: ['trustee 1'] }, '--yes')
     assert.match(screen, /^warning: .*trustee 1/m)
-    assert.doesNotMatch(screen, /^trustees /m)
+    assert.doesNotMatch(screen, /Registrars needed/)
   })
 
   it("does not present one electorate's registrars as those of the whole poll", async () => {
@@ -58,6 +61,9 @@ describe('a draft at a terminal', () => {
     ]
     const screen = await screenOf({ electorates })
     assert.match(screen, /North, South/)
-    assert.doesNotMatch(screen, /^registrars /m)
+    assert.match(
+      screen,
+      /North.*: Registrars needed.*registrar 1.*\n.*South.*: Registrars needed.*registrar 3/,
+    )
   })
 })

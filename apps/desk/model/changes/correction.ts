@@ -11,9 +11,9 @@ import {
   registrarsOf,
 } from '../../../../core/ledger/index.ts'
 import {
-  type ActPlan,
   type ApprovedPlan,
   type ChangePlan,
+  type CorrectionPlan,
   coveredBy,
   hashOfPlan,
   type PublicationPlan,
@@ -39,19 +39,6 @@ import { hasOwnKey, isOwnKey } from '../tasks/task.ts'
 import { planCodes, publishCodes, publishedRolls } from '../voters/codes.ts'
 import { hashList } from '../voters/list.ts'
 import { fetchPendingCopies } from './copies.ts'
-
-/** The steps that one signature covers. The first two are hashes of plans. */
-interface CorrectionSteps {
-  readonly ending: string | undefined
-  readonly publication: string | undefined
-  /** The digest of the list of voters, if this clerk makes the copy's roll. */
-  readonly list: string | undefined
-  readonly keepsLetters: boolean
-}
-
-export interface CorrectionPlan extends ActPlan<CorrectionSteps>, CorrectionInput {
-  readonly ending: ChangePlan | undefined
-}
 
 export interface CorrectionInput {
   readonly draft: DraftContent
@@ -94,7 +81,8 @@ export async function planCorrection(
     publishes && accessOf(draft) === 'letters' && isOwnKey(snapshot, maker) ? progress.voters : undefined
 
   return {
-    ...input,
+    originals,
+    publication,
     ending,
     act: 'correction',
     office: (ending ?? publication).office,
@@ -132,18 +120,15 @@ async function planEnding(
   return planChange(live, { kind: 'cancel' }, joined?.asked?.reason ?? reason, { publicKey: registrar! })
 }
 
-/**
- * Takes the approved steps. It stops before one whose key has another passphrase, which then remains a task.
- * `isCarried` says whether earlier paper ballots count, if there are any.
- */
+/** Takes the approved steps. It stops before one whose key has another passphrase, which then remains a task. */
 export async function signCorrection(
   desk: Desk,
   edit: DeskElection,
   plan: ApprovedPlan<CorrectionPlan>,
+  draft: DraftContent,
   session: SigningSession,
-  isCarried: boolean | undefined,
 ): Promise<void> {
-  const { ending, publication, draft, content } = plan
+  const { ending, publication, content, isCarried } = plan
   const openAs = async (office: DeskOffice): Promise<SigningSession | undefined> => {
     if (office === plan.office) return session
     const key = await desk.keyring.key(office)

@@ -4,15 +4,16 @@ import { rm } from 'node:fs/promises'
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { type ElectionRecord, hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
-import { type ApprovedSession, rollStatusOf } from '../../../office/acts/index.ts'
-import { isFailure, OfficeError, warn } from '../../../office/base/index.ts'
+import { type ApprovedSession, findExchangeGaps, rollStatusOf } from '../../../office/acts/index.ts'
+import { isFailure, OfficeError, type Problem, warn } from '../../../office/base/index.ts'
 import { type ListedPeople, readRoll, writeExchangedRoll } from '../../../office/register/index.ts'
 import { type CountedEvidence, type MadeRoll, rollPath } from '../../store/enrolment.ts'
 import { fileIn } from '../../store/files.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../load-election.ts'
+import { recordsIn } from '../members.ts'
 import { heldExchanges } from '../tasks/enrolment.ts'
-import { loadVoters } from '../voters/list.ts'
+import { loadVoters, viewList } from '../voters/list.ts'
 import { signOwnRolls } from '../voters/rolls.ts'
 import { findOverlap, otherGroups } from './other-groups.ts'
 import { isRegisterStored, storeEnrolmentRegister } from './registers.ts'
@@ -131,4 +132,19 @@ async function signIfOpen(
     listed,
     withoutAbandoned: true,
   })
+}
+
+/** Compares the election's exchanges with this desk's list. `rolls` are those that the clerk is about to sign. */
+export async function loadExchangeGaps(
+  { snapshot, folder, progress, members }: DeskElection,
+  rolls?: readonly MadeRoll[],
+): Promise<readonly Problem[]> {
+  if (!snapshot.exchanges?.length) return []
+  const list = progress.voters && (await viewList(folder, progress.voters)).list
+  return findExchangeGaps(
+    members[0]!.record,
+    recordsIn(snapshot.exchanges),
+    list?.ok ? list.value.voters : [],
+    rolls,
+  )
 }

@@ -30,7 +30,6 @@ import type { Desk } from '../desk.ts'
 import { planContext } from '../draft-context.ts'
 import { loadElection } from '../load-election.ts'
 import { publishCodes } from '../voters/codes.ts'
-import { planFrom } from '../voters/rolls.ts'
 import { SAMPLE_OPENS_IN_S } from './limits.ts'
 import { neighboursVote } from './neighbours.ts'
 import { SAMPLE_MAPPING, SAMPLE_VOTERS, sampleDraft, sampleVoters } from './town.ts'
@@ -58,7 +57,13 @@ export async function holdSample(desk: DeskWithTexts, { progress, ...rest }: Rep
       if (election === undefined) throw new OfficeError('no-peer', 'the practice network does not answer')
 
       progress('roll', 0.3)
-      const plan = await planFrom(desk, election, VOTERS)
+      const plan = {
+        act: 'roll',
+        office: 'registrar',
+        elections: [uuid],
+        content: VOTERS,
+        problems: [],
+      } as const
       const approved = approve(plan, hashOfPlan(plan))
       await signAs(desk, 'registrar', reporter, (session) =>
         publishCodes(desk, election, VOTERS, { ...session, approved }),

@@ -1,11 +1,5 @@
-/**
- * Plans and signs the rolls that this desk makes itself. They come into being only when the clerk signs, because
- * codes are random and exchanges take long to verify. So the clerk approves the source from which they follow.
- */
-import { custodyOf } from '../../../../client/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
 import {
-  type ActPlan,
   type ApprovedSession,
   coveredBy,
   custodyProblems,
@@ -16,28 +10,6 @@ import {
 import { OfficeError, warn } from '../../../office/base/index.ts'
 import { keyPath } from '../../store/keys.ts'
 import type { Desk } from '../desk.ts'
-import type { DeskElection } from '../load-election.ts'
-
-/** Plans a signature for the rolls that follow from `source`. A change of the election's terms changes the plan. */
-export async function planFrom<Source>(
-  { network }: Desk,
-  { members }: DeskElection,
-  source: Source,
-  problems: ActPlan['problems'] = [],
-): Promise<ActPlan<{ readonly source: Source; readonly changes: unknown }>> {
-  const offices = (await network!.offices()).value
-  const custody = offices ? custodyProblems(custodyOf(members[0]!, offices)) : []
-  return {
-    act: 'roll',
-    office: 'registrar',
-    elections: members.map(({ record }) => record.draft.uuid),
-    content: { source, changes: members.map(({ record }) => record.changes) },
-    problems: [
-      ...problems,
-      ...custody.filter(({ code }) => !problems.some((problem) => problem.code === code)),
-    ],
-  }
-}
 
 /**
  * Checks and signs the rolls that were made from an approved source. Their problems become warnings.

@@ -4,8 +4,8 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { LruMap } from '../../../../core/base/index.ts'
 import { type Booklet, findFile, type Picture } from '../../../../core/election/files/index.ts'
 import { type Appearance, filesOf } from '../../../../core/election/rules/index.ts'
-import { type AccompaniedDraft, companionOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
-import { bookletIn, documentName, fetchPublished, splitAppearance } from '../../../office/importing/index.ts'
+import { companionOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
+import { documentName, fetchPublished, splitAppearance } from '../../../office/importing/index.ts'
 import { CACHED_APPEARANCES_MAX, READING_WAIT_MS, SILENT_WAIT_MS } from '../../limits.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
 import type { DraftContent } from '../../store/draft.ts'
@@ -41,13 +41,6 @@ export async function loadDraftAppearance(
 
   const { appearance, files } = split.value
   return { appearance, files, logo: pictureIn(findFile(files, appearance?.organiser?.logo)) }
-}
-
-/** Returns the look of a draft from the very bytes that will be sent. */
-export function plannedAppearance(draft: AccompaniedDraft): DeskAppearance {
-  const { appearance } = companionOf({ ...draft, draft })
-  const logo = pictureIn(findFile(draft.files ?? [], appearance?.organiser?.logo))
-  return { appearance, logo, booklet: bookletIn(draft) }
 }
 
 const fetched = new LruMap<Promise<DeskAppearance>>(CACHED_APPEARANCES_MAX)

@@ -1,21 +1,16 @@
 /** Begins a correction with a draft at this desk, and offers the ways on from a cancelled election. */
 
-import { withdrawnName } from '../../../../client/changes/index.ts'
 import {
   closingOf,
-  type ElectionDraft,
   type ElectionRecord,
   hasEndedWithoutResult,
   isCancelledAfterCount,
   membershipOf,
   provisionsOf,
   statusOf,
-  type Withdrawal,
-  withdrawalsOf,
 } from '../../../../core/ledger/index.ts'
-import { isChangeable } from '../../../office/acts/index.ts'
+import { isChangeable, viewWithdrawn } from '../../../office/acts/index.ts'
 import { type Html, say, textOf, userText } from '../../../office/base/index.ts'
-import { lineHtml } from '../../../office/documents/index.ts'
 import {
   copyOf,
   keptTermsOf,
@@ -44,8 +39,8 @@ import { actions, link, type PageContent, paragraph, stack } from '../frame/comp
 import { button, checkbox, electionForm, hidden, postForm } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
 import { buttonLine, goToPage, linkToPage, submitRow } from '../frame/patterns.ts'
+import { showPart } from '../frame/view.ts'
 import { type DeskPage, type DeskPageRequest, linkTo } from '../page.ts'
-import { loadChangeLocale } from './parts.ts'
 
 const NETWORKS_TRUSTEES = { trustees: undefined, trusteeThreshold: undefined, mandatoryTrustees: undefined }
 /** The fields of a draft that are outdated once the registrars have moved the closing. */
@@ -180,29 +175,6 @@ export function correctButton(
   return isRegistrar(snapshot) && paragraph(link(linkTo('change', uuid, { act: 'correct' }), text, named))
 }
 
-/** Warns of the withdrawn candidates that a copy has again. */
-export async function withdrawnHtml(
-  texts: LocalTexts,
-  record: ElectionRecord,
-  copy: ElectionDraft = record.draft,
-): Promise<PageContent> {
-  const words = await loadChangeLocale(texts, record)
-  const isBack = (withdrawal: Withdrawal): boolean => {
-    const name = [record.draft.questions[withdrawal.question]!.answers[withdrawal.answer]!].flat()[
-      (withdrawal.candidate ?? -1) + 1
-    ]!
-    return copy.questions.some(({ answers }) => answers.flat().includes(name))
-  }
-
-  // The copy of an electorate keeps the withdrawals of its poll.
-  const names = record.ending?.electorates
-    ? []
-    : withdrawalsOf(record)
-        .filter(isBack)
-        .map((withdrawal) => withdrawnName(withdrawal, record.draft))
-  return names.map((name) => paragraph(lineHtml(texts.plans.copyWithdrawn({ name: words.name(name) }))))
-}
-
 /** Offers a copy of an election or ballot paper that is cancelled, abandoned or failed. */
 export async function copyOffer(
   request: DeskPageRequest,
@@ -213,7 +185,7 @@ export async function copyOffer(
   if ((await prepareCorrection(request, election, record)) === undefined) return false
 
   return [
-    await withdrawnHtml(texts, record),
+    await showPart(texts, viewWithdrawn(record)),
     lettersOfCopyHtml(texts, election.snapshot, record),
     electionForm('copy', record.draft.uuid, [
       newId('copy'),
@@ -245,7 +217,7 @@ export async function copyHtml(
 
   const from = (!papers && statusOf(record) === 'cancelled' && (await findPollDraft(request, uuid))) || uuid
   return stack([
-    offer || (await withdrawnHtml(texts, record)),
+    offer || (await showPart(texts, viewWithdrawn(record))),
     offer && lettersOfCopyHtml(texts, snapshot, record) && !hasDigits(snapshot) && paragraph(t.againStory),
     postForm('new', [
       newId(),

@@ -1,22 +1,18 @@
 /** The page on which a clerk reviews an edit, and signs all steps of the correction that this desk can take. */
 
-import { type ElectionRecord, hasEndedWithoutResult, openingOf } from '../../../../core/ledger/index.ts'
-import {
-  byElectorate,
-  correctionReason,
-  earlierPaperVoters,
-  type PublicationPlan,
-} from '../../../office/acts/index.ts'
-import { say, textOf, userText } from '../../../office/base/index.ts'
-import { signaturesUnder } from '../../../office/network/index.ts'
-import { allot } from '../../../office/register/index.ts'
-import { correctedBy } from '../../model/changes/copies.ts'
+import { type ElectionRecord, hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
 import {
   type CorrectionPlan,
-  planCorrection,
-  signCorrection,
-  withReachableOpening,
-} from '../../model/changes/correction.ts'
+  correctionReason,
+  type DifferenceRow,
+  earlierPaperVoters,
+  listDifferences,
+  viewCorrection,
+} from '../../../office/acts/index.ts'
+import { say, textOf } from '../../../office/base/index.ts'
+import { allot } from '../../../office/register/index.ts'
+import { correctedBy } from '../../model/changes/copies.ts'
+import { planCorrection, signCorrection, withReachableOpening } from '../../model/changes/correction.ts'
 import { draftProblems } from '../../model/draft.ts'
 import { fetchDraftContext } from '../../model/draft-context.ts'
 import { isSent } from '../../model/draft-editing.ts'
@@ -26,30 +22,20 @@ import { planDraft } from '../../model/publication.ts'
 import { lacksFiles } from '../../model/tasks/before.ts'
 import { isToDo } from '../../model/tasks/index.ts'
 import { loadAcceptedList } from '../../model/voters/list.ts'
-import { accessOf } from '../../store/draft.ts'
 import { ElectionFolder } from '../../store/election.ts'
-import { drawPlan, drawRejection } from '../draft/publish.ts'
+import { drawRejection, withDeskFacts } from '../draft/publish.ts'
 import { actPage } from '../elections/election-page.ts'
-import { rulesLink } from '../elections/terms.ts'
+import { rulesLink } from '../elections/rules.ts'
 import type { SubmittedForm } from '../forms.ts'
-import {
-  details,
-  facts,
-  heading,
-  linkButton,
-  list,
-  type PageContent,
-  paragraph,
-  remark,
-} from '../frame/components.ts'
+import { linkButton, type PageContent, paragraph } from '../frame/components.ts'
 import type { LocalTexts } from '../frame/format.ts'
 import { goToPage, messageScreen } from '../frame/patterns.ts'
-import { type SigningView, signingPage } from '../frame/signing.ts'
+import { signAct } from '../frame/signing.ts'
+import { loadViewLocale } from '../frame/view.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { allotmentHtml } from '../series/parts.ts'
 import { askAboutEarlierPaper } from '../voters/earlier-paper.ts'
-import { editLinks, withdrawnHtml } from './copy.ts'
-import { type DifferenceRow, differenceRows, differencesHtml } from './differences.ts'
+import { editLinks } from './copy.ts'
 
 const PATH = 'correction'
 
@@ -86,11 +72,12 @@ async function reviewCorrection(
   const allotment = series && voters && allot(series, voters)
   if (allotment?.faults.length) return refusal(allotmentHtml(texts, series!, allotment))
 
-  const rows = await comparePapers(texts, originals, publication.value)
+  const copies = publication.value.content.drafts.map((copy) => ({ ...copy, draft: copy }))
+  const rows = listDifferences(originals, copies, await loadViewLocale(texts))
   const reason = writeReason(texts, originals[0]!, rows)
   const plan = await planCorrection(request, edit, {
     draft,
-    publication: publication.value,
+    publication: withDeskFacts(publication.value, uuid, draft),
     originals,
     reason,
   })
@@ -101,27 +88,20 @@ async function reviewCorrection(
   const carry = form?.text('carry') ?? ''
   if (onPaper > 0 && carry !== 'yes' && carry !== 'no') return askAboutEarlierPaper(request, frame, onPaper)
 
-  const isCarried = onPaper > 0 ? carry === 'yes' : undefined
-  const whole = await drawPlan(request, edit, draft, plan.publication)
-  const isPlain = rows.every((row) => row.isPlain) && accessOf(draft) === 'letters'
-  const signatures = plan.ending?.act === 'change' ? signaturesUnder(plan.ending.requests, now) : undefined
-  const signing: SigningView<CorrectionPlan> = {
-    ...frame,
-    plan,
-    fields: { ...frame.fields, carry },
-    summary: [
-      differencesHtml(texts, rows),
-      await withdrawnHtml(texts, originals[0]!, plan.publication.content.drafts[0]),
-      !isPlain && whole,
-      effectsHtml(request, plan, isCarried),
-    ],
-    more: [editLinks(texts, uuid), isPlain && details(texts.draft.title, whole), rulesLink(texts, uuid)],
-    // The deadline is the time at which a waiting request lapses. After the last signature, none waits.
-    signatures: signatures && signatures.missing <= 1 ? { ...signatures, deadline: undefined } : signatures,
-    button: texts.correction.sign,
-    sign: (approved, session) => signCorrection(request, edit, approved, session, isCarried),
-  }
-  return signingPage(request, signing, form)
+  return signAct(
+    request,
+    {
+      act: {
+        view: viewCorrection,
+        sign: (approved, session) => signCorrection(request, edit, approved, draft, session),
+      },
+      plan: { ...plan, isCarried: onPaper > 0 ? carry === 'yes' : undefined } as CorrectionPlan,
+      path: PATH,
+      fields: { ...frame.fields, carry },
+      more: [editLinks(texts, uuid), rulesLink(texts, uuid)],
+    },
+    form,
+  )
 }
 
 /** Leads to this clerk's next step. After a failure the page stays, because its frame shows the error. */
@@ -137,35 +117,13 @@ async function leadOnward(request: DeskPageRequest, edit: DeskElection): Promise
   return messageScreen(textOf(say.request.acts.correct, texts.tag), linkButton(goTo, texts.continue))
 }
 
-/** Compares each paper with its original. A difference that all papers share has one row. */
-async function comparePapers(
-  texts: LocalTexts,
-  originals: readonly ElectionRecord[],
-  { content: { drafts } }: PublicationPlan,
-): Promise<readonly DifferenceRow[]> {
-  if (drafts.length !== originals.length)
-    return [
-      { label: texts.papers.title, before: `${originals.length}`, after: `${drafts.length}`, isPlain: false },
-    ]
-
-  const differences = await Promise.all(
-    drafts.map((draft, i) => differenceRows(texts, originals[i]!, { ...draft, draft })),
-  )
-  return byElectorate(
-    drafts.map(({ name }) => name),
-    differences,
-    (row) => JSON.stringify(row),
-    (row, name) => ({ ...row, label: `${name}: ${row.label}` }),
-  )
-}
-
 /** The opening is left out, because it can still move before the copy is published. */
 function writeReason(texts: LocalTexts, { draft }: ElectionRecord, rows: readonly DifferenceRow[]): string {
   const t = texts.correction
   const pairs = rows
     .filter(({ label }) => label !== texts.draft.opens)
     .map(({ label, before, after, brief }): readonly [string, string] =>
-      before + after === '' ? [label, t.outcome] : (brief ?? [before, after]),
+      before + after === '' ? [label, t.outcome] : [brief?.[0] ?? before, brief?.[1] ?? after],
     )
   return correctionReason(t.title, pairs.length > 0 ? pairs : [[draft.name, t.outcome]])
 }
@@ -178,29 +136,4 @@ function countPaperVoters(
   if (content.list === undefined) return 0
   const draft = publication.content.drafts[0]!
   return earlierPaperVoters({ ...draft, draft }, lineage)
-}
-
-function effectsHtml(
-  { texts }: DeskPageRequest,
-  plan: CorrectionPlan,
-  isCarried: boolean | undefined,
-): PageContent {
-  const t = texts.correction
-  const { ending, content, originals, draft, publication } = plan
-  const original = originals[0]!
-  const isPostponed = publication.content.drafts[0]!.opensAt > openingOf(original)
-  return [
-    heading(t.effects),
-    list([
-      ending && (ending.act === 'change' ? t.cancels({ count: original.voted }) : t.withdraws),
-      content.publication ? t.publishes : t.publishesLater,
-      content.list && t.signsRoll,
-      original.roll &&
-        accessOf(draft) === 'letters' &&
-        texts.publish.letters({ areKept: content.keepsLetters }),
-      isCarried !== undefined && texts.ending.carries({ isCarried }),
-    ]),
-    isPostponed && remark(t.postponed),
-    ending && facts([[t.reason, userText(ending.requests[0]!.request.reason)]]),
-  ]
 }

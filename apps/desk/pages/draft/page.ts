@@ -21,7 +21,7 @@ import { versionOf } from '../../store/json-file.ts'
 import { storeUploads } from '../appearance/fields.ts'
 import { addPictures, collectPictures, refusedPictures } from '../appearance/many-pictures.ts'
 import { electionPage } from '../elections/election-page.ts'
-import { electionSummary } from '../elections/summary.ts'
+import { drawSubject } from '../elections/summary.ts'
 import { type SubmittedForm, withFields } from '../forms.ts'
 import { block, paragraph } from '../frame/components.ts'
 import { autosaveResponse } from '../frame/downloads.ts'
@@ -71,7 +71,6 @@ async function showPublished(request: DeskPageRequest, election: DeskElection): 
   const { uuid, name, slowest, folder } = election
   const t = texts.draft
   const record = slowest?.record
-  const terms = record && (await electionSummary(request, election, { hasSeenBallot: false }))
   const proofreader = await loadProofreader(folder)
 
   return {
@@ -80,7 +79,7 @@ async function showPublished(request: DeskPageRequest, election: DeskElection): 
       paragraph(record ? t.isPublished : t.isSending),
       record && isChangeable(record, now) && buttonLine('changes', uuid, texts.plans.title, 'secondary'),
       proofreader !== '' && paragraph([t.wasProofRead, ' ', userText(proofreader)]),
-      terms ? [terms.summary, terms.more] : buttonLine('publish', uuid, t.publishAgain),
+      record ? await drawSubject(request, election) : buttonLine('publish', uuid, t.publishAgain),
     ],
   }
 }

@@ -1,7 +1,7 @@
 /** Finishes an interrupted publication, whose draft is final but whose files are not all on the network. */
 
 import { isRoster } from '../../../../core/ledger/index.ts'
-import { type PublicationPlan, publicationOf, signPublication } from '../../../office/acts/index.ts'
+import { type PublicationPlan, publicationOf, RESUMPTION } from '../../../office/acts/index.ts'
 import { planContext } from '../../model/draft-context.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { planDraft } from '../../model/publication.ts'
@@ -11,7 +11,7 @@ import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { paragraph } from '../frame/components.ts'
 import { goToPage } from '../frame/patterns.ts'
-import { signingPage } from '../frame/signing.ts'
+import { signAct } from '../frame/signing.ts'
 import { workReport } from '../frame/working.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { findPollDraft } from './source.ts'
@@ -31,17 +31,12 @@ async function showResumption(
   const fields = { election: election.uuid }
   if (!lacksFiles(election.snapshot)) return goToPage('election', fields)
 
-  const title = texts.look.resume
   const next = linkTo('publish-files', fields)
-  const summary = [
-    request.work.at(next) === undefined && workReport(request, linkTo('publish', fields)),
-    paragraph(texts.errors['files-missing']),
-  ]
-
+  const input = request.work.at(next) === undefined && workReport(request, linkTo('publish', fields))
   const plan = election.snapshot.administrator && (await planAgain(request, election))
-  if (plan === undefined) return { title, body: summary }
-  const signing = { title, plan, summary, button: title, path: 'publish-files', fields }
-  return signingPage(request, { ...signing, sign: signPublication }, form)
+  if (plan === undefined)
+    return { title: texts.look.resume, body: [input, paragraph(texts.errors['files-missing'])] }
+  return signAct(request, { act: RESUMPTION, plan, input, path: 'publish-files', fields }, form)
 }
 
 /** Returns the plan that was interrupted; undefined if this desk does not have its files. */

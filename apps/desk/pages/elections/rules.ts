@@ -11,7 +11,7 @@ import { planDraft } from '../../model/publication.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { stepLink } from '../draft/steps.ts'
 import { heading, list, type PageContent, paragraph, stack } from '../frame/components.ts'
-import { isolatedParagraphs } from '../frame/patterns.ts'
+import { isolatedParagraphs, linkLine } from '../frame/patterns.ts'
 import type { DeskPage, DeskPageRequest, PageResponse } from '../page.ts'
 import { custodySection } from './custody.ts'
 import { electionPage } from './election-page.ts'
@@ -37,7 +37,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
 }
 
 /** Draws the background of elections that are published together. Equal sections appear once. */
-export async function rulesHtml(
+async function rulesHtml(
   request: DeskPageRequest,
   elections: readonly CustodySubject[],
 ): Promise<PageContent> {
@@ -76,4 +76,8 @@ async function provisionsHtml(texts: Texts, election: WithCompanion): Promise<Ht
       withdrawals === undefined && t.not.withdrawals,
     ]),
   ])
+}
+
+export function rulesLink(texts: Texts, election: string): Html {
+  return linkLine('rules', election, texts.publish.rules)
 }

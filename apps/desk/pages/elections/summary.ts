@@ -1,65 +1,49 @@
-/** Shows a published election to a registrar who is about to sign its list of voters. */
+/** Collects the terms of a published election, for the office's views. */
 
-import { userText } from '../../../office/base/index.ts'
-import { nameOf } from '../../../office/network/index.ts'
+import { custodyOf } from '../../../../client/index.ts'
+import { type RollSubject, viewSubject } from '../../../office/acts/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { originalsIn, recordsIn } from '../../model/members.ts'
+import { originalsIn } from '../../model/members.ts'
 import { hasOwnKey } from '../../model/tasks/task.ts'
 import { fetchAppearance } from '../appearance/shown.ts'
-import { differenceRows, differencesHtml } from '../changes/differences.ts'
-import { loadDraftLocale } from '../draft/preview.ts'
-import { details, type LabelledValue, type PageContent, paragraph, stack } from '../frame/components.ts'
+import { type PageContent, paragraph } from '../frame/components.ts'
+import { showPart } from '../frame/view.ts'
 import type { DeskPageRequest } from '../page.ts'
-import { ballotsHtml, rulesLink, termsHtml, termsWarningsHtml } from './terms.ts'
+import { rulesLink } from './rules.ts'
 
-/**
- * Returns the parts above and below the button. The terms are folded if the clerk has seen them, also as those
- * of a copy's original. Unless all files could be loaded (`isShownWhole`), no page may offer to sign a roll.
- */
-export async function electionSummary(
-  { network, texts }: DeskPageRequest,
-  { uuid, papers, members, snapshot, lineage, group }: DeskElection,
-  { hasSeenBallot }: { readonly hasSeenBallot: boolean },
-): Promise<{ readonly summary: PageContent; readonly more: PageContent; readonly isShownWhole: boolean }> {
-  const records = recordsIn(members)
-  const first = records[0]!
-  const looks = await Promise.all(records.map((record) => fetchAppearance(network!, record)))
+/** Unless all files could be loaded (`isShownWhole`), no page may offer to sign a roll. */
+export async function fetchSubject(
+  { network }: DeskPageRequest,
+  { uuid, members, snapshot, lineage, group, papers }: DeskElection,
+): Promise<RollSubject & { readonly isShownWhole: boolean }> {
   const offices = await network!.knownOffices()
-  const words = await loadDraftLocale(texts)
-  const ballots = records.map((record, i) => ({ election: record, look: looks[i]! }))
-
-  const origin: readonly LabelledValue[] = [
-    [texts.keys.offices.administrator, userText(nameOf(offices, 'administrator', first.administrator))],
-    [texts.elections.id, userText(uuid)],
-  ]
-  // Ballot papers with the same terms show them once.
-  const terms = records.map((record) =>
-    stack([termsHtml(texts, record, origin), termsWarningsHtml(texts, record, group?.kind === 'poll')]),
+  const terms = await Promise.all(
+    members.map(async (member) => ({
+      ...(await fetchAppearance(network!, member.record)),
+      election: member.record,
+      custody: custodyOf(member, offices),
+      original: originalsIn({ lineage }, member.record)[0],
+    })),
   )
-  const whole = [
-    ballotsHtml(words, ballots, papers?.series),
-    terms.filter((one, i) => terms.findIndex(({ text }) => text === one.text) === i),
-  ]
-
-  const copies = await Promise.all(
-    records.map(async (record) => {
-      const [original] = originalsIn({ lineage }, record)
-      if (!original) return undefined
-      const isKnown = hasOwnKey(snapshot, original.roll?.signers)
-      const rows = await differenceRows(texts, original, record)
-      return { content: differencesHtml(texts, rows), isPlain: rows.every((row) => row.isPlain), isKnown }
-    }),
-  )
-
-  const isFolded = hasSeenBallot || copies.every((one) => one?.isKnown && one.isPlain)
-  const isShownWhole = !looks.some((look) => look.isIncomplete)
+  const knowsOriginals = terms.every(({ original }) => hasOwnKey(snapshot, original?.roll?.signers))
   return {
-    summary: [
-      !isShownWhole && paragraph(texts.look.unseen),
-      copies.map((one) => one?.content),
-      !isFolded && whole,
-    ],
-    more: [isFolded && details(texts.draft.title, whole), rulesLink(texts, uuid)],
-    isShownWhole,
+    id: uuid,
+    series: papers?.series,
+    isOfPoll: group?.kind === 'poll',
+    terms,
+    seen: knowsOriginals ? 'originals' : undefined,
+    isShownWhole: !terms.some(({ isIncomplete }) => isIncomplete),
   }
+}
+
+/** Draws the terms on a page that signs nothing. */
+export async function drawSubject(request: DeskPageRequest, election: DeskElection): Promise<PageContent> {
+  const { texts, network } = request
+  const subject = await fetchSubject(request, election)
+  const { parts } = viewSubject({ ...subject, seen: undefined }, { genesis: await network!.knownOffices() })
+  return [
+    !subject.isShownWhole && paragraph(texts.look.unseen),
+    await showPart(texts, parts),
+    rulesLink(texts, election.uuid),
+  ]
 }

@@ -14,9 +14,12 @@ import {
   type Html,
   html,
   listed,
+  listProblems,
   OfficeError,
   type Reporter,
   requireUnlocked,
+  say,
+  textOf,
   userText,
   VOTERS_BYTES_MAX,
 } from '../../../office/base/index.ts'
@@ -30,10 +33,9 @@ import {
   removeEvidence,
 } from '../../model/enrolment/evidence.ts'
 import { findOverlaps, type RollOverlap } from '../../model/enrolment/other-groups.ts'
-import { signAll } from '../../model/enrolment/signing.ts'
+import { loadExchangeGaps, signAll } from '../../model/enrolment/signing.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { enrolledIn } from '../../model/tasks/enrolment.ts'
-import { planFrom } from '../../model/voters/rolls.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import { type CountedEvidence, loadCounted, loadRollHashes, missingPath } from '../../store/enrolment.ts'
 import { electionPage, type FormOutcome, unknownElection } from '../elections/election-page.ts'
@@ -63,9 +65,8 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
-import { listProblems, showRollSigning } from '../voters/signing.ts'
+import { showRollSigning } from '../voters/signing.ts'
 import { compareRolls, drawEvidenceFiles, drawOtherRoll, drawRemoval } from './agreement.ts'
-import { findExchangeGaps } from './gaps.ts'
 
 export const enrolmentPage: DeskPage = electionPage({
   path: 'enrolment',
@@ -108,7 +109,10 @@ async function drawEnrolment(
   const overlap = counted && agreement?.isToSign ? await findOverlaps(election, counted) : undefined
 
   const warnings = [
-    [t.twice, overlap?.twice],
+    [
+      (values: { names: string }) => textOf(say.roll.problems['in-two-groups'](values), texts.tag),
+      overlap?.twice,
+    ],
     [t.leftOut, counted?.leftOut?.map((key) => election.snapshot.nameOf(fromHex(key)!))],
     [t.otherSigned, agreement?.differing],
   ] as const
@@ -173,7 +177,7 @@ function drawTurnout(
   })
 
   return stack([
-    lead(t.counted({ enrolled, eligible })),
+    lead(textOf(say.roll.enrolled({ enrolled, eligible }), texts.tag)),
     remark(html`${asOf} ${isOpen ? t.until({ time: until }) : t.over({ time: until })}`),
     hasMissing && buttonLine('missing', uuid, t.saveMissing, 'secondary'),
     hasMissing &&
@@ -315,30 +319,38 @@ async function sign(
   if (!isComplete && (seen.standing === 'doubtful' || isUnknown))
     return drawEnrolment(request, election, { complete: texts.enrolment.incomplete })
 
-  const t = texts.enrolment
   const problems = [
-    ...listProblems({ 'in-two-groups': allowsTwice && t.twice({ names: formatOf(texts).names(twice) }) }),
-    ...(await findExchangeGaps(texts, election, seen.rolls)),
+    ...listProblems({
+      'in-two-groups':
+        allowsTwice && say.roll.problems['in-two-groups']({ names: formatOf(texts).names(twice) }),
+    }),
+    ...(await loadExchangeGaps(election, seen.rolls)),
   ]
 
   return showRollSigning(
     request,
     election,
     {
-      title: t.signTitle,
-      plan: await planFrom(request, election, { approved, twice, isComplete, allowsTwice }, problems),
-      summary: lead(t.counted(seen)),
+      source: {
+        kind: 'enrolment',
+        enrolled: seen.enrolled,
+        eligible: seen.eligible,
+        approved,
+        twice,
+        isComplete,
+        allowsTwice,
+      },
+      problems,
       signers: agreement.signers,
       records: enrolledIn(election.snapshot),
-      button: t.sign,
       path: 'enrolment',
       fields: { does: form.does, complete: form.text('complete') },
-      sign: async ({ content }, session) => {
+      sign: async (_, session) => {
         const counted = isStale(seen, expected) ? await countAgain(folder, expected, session.reporter) : seen
         const isSame = isSignable(counted, now) && (await summariseCount(folder, counted)) === approved
         if (!isSame || (counted.standing === 'doubtful' && !isComplete))
           throw new OfficeError('plan-changed', 'the new count differs, so nothing was signed')
-        await signAll(request, election, counted, content.source, session)
+        await signAll(request, election, counted, { isComplete, allowsTwice }, session)
         await confirmCount(folder)
       },
     },

@@ -39,8 +39,7 @@ import { drawParts, loadViewLocale } from './view.ts'
 /** The name of the field with the plan's hash. */
 export const PLAN_FIELD = 'plan'
 
-export interface SigningView<P extends ActPlan>
-  extends Pick<DeskScreen, 'title' | 'back' | 'statesDeadline'> {
+interface SigningView<P extends ActPlan> extends Pick<DeskScreen, 'title' | 'back' | 'statesDeadline'> {
   readonly plan: P
   /** The plan's content, for the clerk. */
   readonly summary: PageContent
@@ -93,7 +92,7 @@ async function loadViewer({ network, folder, now }: DeskPageRequest, { office }:
 }
 
 /** Shows a plan. If `form` comes from the page of this very plan, signs it in the background instead. */
-export async function signingPage<P extends ActPlan>(
+async function signingPage<P extends ActPlan>(
   request: DeskPageRequest,
   view: SigningView<P>,
   form?: SubmittedForm,

@@ -7,11 +7,22 @@ import { ALL_TEXTS } from '../../../locales/compiled/office.ts'
 import { loadTexts as loadResultTexts } from '../../../locales/compiled/results.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
 import { type Part, type ViewLocale, type WordedPart, wordParts } from '../../../office/acts/index.ts'
-import { type Html, type HtmlPart, html } from '../../../office/base/index.ts'
+import { type Html, type HtmlPart, html, userText } from '../../../office/base/index.ts'
 import { drawingHtml, isolated, lineHtml } from '../../../office/documents/index.ts'
 import { custodyLocale } from '../../../pages/index.ts'
-import { details, facts, heading, list, type PageContent, paragraph, stack, strong } from './components.ts'
+import {
+  details,
+  facts,
+  heading,
+  list,
+  type PageContent,
+  paragraph,
+  sheet,
+  stack,
+  strong,
+} from './components.ts'
 import { formatOf, type LocalTexts, previewFormatOf } from './format.ts'
+import { drawBallot } from './sheet.ts'
 
 /** Loads the words of verdicts in the desk's language. */
 export async function loadDeskVerdictLocale(
@@ -47,6 +58,14 @@ export function drawParts(parts: readonly WordedPart[]): PageContent {
   return parts.map((part) => {
     if (typeof part === 'string') return paragraph(lineHtml(part))
     if ('drawing' in part) return drawingHtml(part.drawing)
+    if ('sheet' in part) return sheet(part.sheet.map(drawBallot))
+    if ('changes' in part)
+      return facts(
+        part.changes.map(({ label, before, after }) => [
+          label,
+          before ? html`<del>${userText(before)}</del><br><ins>${userText(after)}</ins>` : after,
+        ]),
+      )
     if ('heading' in part) return heading(lineHtml(part.heading))
     if ('folded' in part) return details(lineHtml(part.folded), drawParts(part.parts))
     if ('facts' in part) return facts(part.facts.map(([label, value]) => [lineHtml(label), lineHtml(value)]))

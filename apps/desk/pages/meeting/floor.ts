@@ -10,23 +10,17 @@ import {
   isOnFloor,
   type MeetingMotion,
   type MeetingProceedings,
-  readDescription,
   recordFigures,
   turnoutOf,
 } from '../../../../client/index.ts'
 import {
   cancellationOf,
-  companionOf,
   type ElectionRecord,
   hasSignedRoll,
-  openRequests,
   provisionsOf,
-  registrarsOf,
   statusOf,
-  supportersOf,
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
 import {
   hashOfPlan,
   hasTooFewBallots,
@@ -35,13 +29,13 @@ import {
   planMotion,
   requestsFor,
   rollStatusOf,
+  sayEffect,
+  sayTurnout,
+  viewWording,
 } from '../../../office/acts/index.ts'
 import { html, say, textOf, userText } from '../../../office/base/index.ts'
-import { proseHtml } from '../../../office/documents/index.ts'
-import { namesOf } from '../../../office/network/index.ts'
 import type { RollFile } from '../../../office/register/index.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
-import { drawQuestionPreviews, loadDraftLocale } from '../draft/preview.ts'
 import {
   actions,
   block,
@@ -52,14 +46,13 @@ import {
   paragraph,
   remark,
   reminder,
-  sheet,
-  strong,
 } from '../frame/components.ts'
+import { drawMessage } from '../frame/errors.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
-import { formatOf } from '../frame/format.ts'
 import { isolatedParagraphs, submitRow } from '../frame/patterns.ts'
 import { PLAN_FIELD } from '../frame/signing.ts'
-import { type DeskPageRequest, linkTo } from '../page.ts'
+import { showPart } from '../frame/view.ts'
+import { linkTo } from '../page.ts'
 import { resultHtml } from '../results/tables.ts'
 
 /** Marks a button that works only after a moment, so that the chair cannot swap a motion under a click. */
@@ -69,12 +62,8 @@ const PAUSES = { 'data-pauses': true }
 export async function drawMotion(texts: Texts, { record, stage }: MeetingMotion): Promise<PageContent> {
   if (stage === 'decided') return resultHtml(texts, recordFigures(record))
 
-  const { text } = readDescription(record.draft.description)
   const reason = cancellationOf(record)?.request.reason
-  const wording = sheet([
-    text !== '' && proseHtml(text),
-    drawQuestionPreviews(await loadDraftLocale(texts), record.draft.questions, companionOf(record).rules),
-  ])
+  const wording = await showPart(texts, viewWording(record))
   // After the signing, the wording is folded, so that turnout and buttons fit on a laptop's screen.
   return [
     stage === 'unsigned' ? wording : details(userText(record.draft.questions[0]!.question), wording),
@@ -88,7 +77,11 @@ async function drawWait(texts: Texts, record: ElectionRecord): Promise<PageConte
   const words = await loadChangeLocale(texts, record)
   const election = record.draft.uuid
   const remedy = hasTooFewBallots(record)
-    ? linkButton(linkTo('change', election, { act: 'cancel' }), texts.meeting.cancel, 'secondary')
+    ? linkButton(
+        linkTo('change', election, { act: 'cancel' }),
+        textOf(say.motion.cancel, texts.tag),
+        'secondary',
+      )
     : linkButton(linkTo('release', election), texts.elections.tasks.release, 'secondary')
   return [
     isolatedParagraphs([...waitLines(record, words), ...failureLines(record, words)]),
@@ -97,39 +90,14 @@ async function drawWait(texts: Texts, record: ElectionRecord): Promise<PageConte
 }
 
 /** Draws the turnout, which the page updates without reloading. */
-export async function drawMotionTurnout(
-  texts: Texts,
-  { record, stage }: MeetingMotion,
-): Promise<PageContent> {
-  if (stage !== 'open' && stage !== 'counting') return undefined
+export function drawMotionTurnout({ tag }: Texts, motion: MeetingMotion): PageContent {
+  const turnout = sayTurnout(motion)
+  if (turnout === undefined) return undefined
 
-  const { roll = 0, voters } = turnoutOf(recordFigures(record))
-  const { number } = formatOf(texts)
-  const { hall } = await loadResults(texts.tag)
-  const voted = hall.voted({ voted: number(voters.sum), all: number(roll) })
+  const { roll = 0, voters } = turnoutOf(recordFigures(motion.record))
+  const voted = textOf(turnout, tag)
   const bar = html`<progress max="${roll}" value="${Number(voters.sum)}" aria-label="${voted}"></progress>`
   return block({ id: 'turnout', 'data-live': true }, [lead(voted), paragraph(bar)])
-}
-
-/** Names the registrars who ask to open, close or cancel the motion, with their reasons. */
-export async function drawMotionRequests(
-  { texts, network }: DeskPageRequest,
-  { record, time }: MeetingMotion,
-): Promise<PageContent> {
-  const requests = openRequests(record, time)
-  if (requests.length === 0) return undefined
-
-  const offices = await network!.knownOffices()
-  return requests.map((pending) => {
-    const {
-      change: { kind },
-      reason,
-    } = pending.request
-    if (kind !== 'open' && kind !== 'close' && kind !== 'cancel') return undefined
-    const keys = supportersOf(pending).map((signer) => registrarsOf(record)[signer]!)
-    const names = formatOf(texts).names(namesOf(offices, 'registrar', keys))
-    return paragraph(html`${strong(texts.meeting.asks[kind]({ names }))} (${userText(reason)})`)
-  })
 }
 
 /** A registrar in front of a motion. */
@@ -146,9 +114,10 @@ export function drawMotionButtons(floor: MotionFloor): PageContent {
   if (!isOnFloor(motion)) return undefined
 
   const t = texts.meeting
+  const cancel = textOf(say.motion.cancel, texts.tag)
   const cancelling = (reason: string): PageContent => [
-    paragraph(t.cancelStory),
-    drawActForm(floor, 'cancel', submitRow(t.cancel, 'cancel', 'secondary'), reason),
+    drawEffect(floor, 'cancel'),
+    drawActForm(floor, 'cancel', submitRow(cancel, 'cancel', 'secondary'), reason),
   ]
 
   const {
@@ -158,9 +127,14 @@ export function drawMotionButtons(floor: MotionFloor): PageContent {
   return [
     drawNextStep(floor),
     asked === undefined
-      ? signed.length === 0 && details(t.cancel, cancelling(t.reasons.cancelled))
+      ? signed.length === 0 && details(cancel, cancelling(t.reasons.cancelled))
       : cancelling(asked.reason),
   ]
+}
+
+function drawEffect({ texts, motion, roll }: MotionFloor, act: MotionAct): PageContent {
+  const effect = sayEffect(act, motion, roll)
+  return effect && drawMessage(texts, effect)
 }
 
 /** Draws the button of an act, with the hash of its plan. */
@@ -187,8 +161,12 @@ function drawNextStep(floor: MotionFloor): PageContent {
   const offer = (kind: 'open' | 'close'): PageContent => {
     const { signed, unsigned } = requestsFor(record, kind, registrar, time)
     if (signed.length > 0 && unsigned.length === 0) return waiting
-    const effect = kind === 'close' && paragraph(textOf(say.signing.finalLater, texts.tag))
-    return drawActForm(floor, kind, [effect, submitRow(t[kind], kind)], unsigned[0]?.reason)
+    return drawActForm(
+      floor,
+      kind,
+      [drawEffect(floor, kind), submitRow(textOf(say.motion[kind], texts.tag), kind)],
+      unsigned[0]?.reason,
+    )
   }
 
   const standing = rollStatusOf(record, roll)
@@ -206,9 +184,9 @@ function drawNextStep(floor: MotionFloor): PageContent {
 
   const isLast = (standing?.signers.length ?? 0) + 1 >= record.draft.registrarThreshold
   return [
-    paragraph(t.checked({ count: roll.voters })),
+    drawEffect(floor, 'sign'),
     actions(
-      drawActForm(floor, 'sign', button(t.sign, 'sign', undefined, PAUSES)),
+      drawActForm(floor, 'sign', button(textOf(say.motion.sign, texts.tag), 'sign', undefined, PAUSES)),
       isLast && drawActForm(floor, 'open', button(t.signAndOpen, 'open', 'secondary', PAUSES)),
     ),
   ]

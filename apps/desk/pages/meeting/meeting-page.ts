@@ -5,14 +5,15 @@ import { isUuid } from '../../../../core/election/index.ts'
 import { closingOf } from '../../../../core/ledger/index.ts'
 import {
   type ActPlan,
-  type ApprovedPlan,
   acceptDisclosure,
   approve,
   type DisclosureOptions,
   hashOfPlan,
+  type UnreportedAct,
+  wordText,
 } from '../../../office/acts/index.ts'
 import { isFailure } from '../../../office/base/index.ts'
-import { openSession, type SigningSession } from '../../../office/network/index.ts'
+import { openSession } from '../../../office/network/index.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { electionZone } from '../../model/load-election.ts'
 import { meetingKeys, readMeetingId } from '../../model/meeting.ts'
@@ -27,6 +28,7 @@ import { formatOf } from '../frame/format.ts'
 import { submitRow } from '../frame/patterns.ts'
 import { addConsequences, drawProblems } from '../frame/signing.ts'
 import { about } from '../frame/subject.ts'
+import { loadViewLocale } from '../frame/view.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 
 /** The name of the field with the hash of a plan whose consequences the clerk has seen. */
@@ -89,11 +91,10 @@ interface MeetingAct<P extends ActPlan> {
   /** The hash of the plan that the clerk has seen. */
   readonly shown: string
   readonly plan: (meeting: MeetingProceedings) => P | Promise<P>
-  readonly sign: (plan: ApprovedPlan<P>, session: SigningSession) => Promise<unknown>
-  /** The page, the form and the button that asked for the act. */
+  readonly act: UnreportedAct<P>
+  /** The page and the form that asked for the act. */
   readonly path: string
   readonly form: SubmittedForm
-  readonly button: string
 }
 
 /**
@@ -104,14 +105,14 @@ export async function signMeetingAct<P extends ActPlan>(
   request: DeskPageRequest,
   known: MeetingProceedings,
   office: DeskOffice,
-  act: MeetingAct<P>,
+  asked: MeetingAct<P>,
 ): Promise<PageResponse> {
   const { work, network, folder } = request
   const goTo = linkIn(known, 'meeting')
   const key = (await meetingKeys(request, known))[office]
   if (key === undefined) return { goTo }
 
-  const preview = await previewConsequences(request, known, act)
+  const preview = await previewConsequences(request, known, asked)
   if ('screen' in preview) return preview.screen
 
   await work.begin(goTo, async (reporter) => {
@@ -123,11 +124,11 @@ export async function signMeetingAct<P extends ActPlan>(
     const meeting = await followMeeting(session.client, known.id, known)
     try {
       const plan = acceptDisclosure(
-        await addConsequences(request, await act.plan(meeting)),
+        await addConsequences(request, await asked.plan(meeting)),
         preview,
         session.key,
       )
-      await act.sign(approve(plan, act.form.text(SEEN_FIELD) || act.shown), session)
+      await asked.act.sign(approve(plan, asked.form.text(SEEN_FIELD) || asked.shown), session)
     } finally {
       network!.forget(known.id)
     }
@@ -139,7 +140,7 @@ export async function signMeetingAct<P extends ActPlan>(
 async function previewConsequences<P extends ActPlan>(
   request: DeskPageRequest,
   known: MeetingProceedings,
-  { shown, plan: makePlan, path, form, button: title }: MeetingAct<P>,
+  { shown, plan: makePlan, path, form, act }: MeetingAct<P>,
 ): Promise<{ readonly screen: PageResponse } | DisclosureOptions> {
   let bare: P
   try {
@@ -158,6 +159,8 @@ async function previewConsequences<P extends ActPlan>(
 
   const kept = form.names.filter((name) => name !== DISCLOSURE_FIELD)
   const fields = Object.fromEntries(kept.map((name) => [name, form.exact(name)]))
+  const viewer = { genesis: await request.network!.knownOffices(), publicKey: undefined, now: request.now }
+  const title = wordText(act.view(plan, viewer).action, await loadViewLocale(request.texts))
   const screen: PageResponse = {
     title,
     errors: taken.errors,

@@ -15,10 +15,12 @@ import {
   planWording,
   signMotion,
   signWording,
+  viewReplaced,
+  WORDING,
   type WordingPlan,
   writtenQuestion,
 } from '../../../office/acts/index.ts'
-import { textOf } from '../../../office/base/index.ts'
+import { say, textOf } from '../../../office/base/index.ts'
 import { nameKey, readRuled, wholeIn } from '../../../office/importing/index.ts'
 import type { SigningSession } from '../../../office/network/index.ts'
 import { loadMotionRoll, meetingKeys, seatIn } from '../../model/meeting.ts'
@@ -26,10 +28,11 @@ import { linesOf } from '../../store/draft.ts'
 import { toFieldErrors } from '../draft/field-errors.ts'
 import { drawShareFields, takeShare } from '../draft/share-fields.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { largePanel, paragraph } from '../frame/components.ts'
+import { largePanel } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
 import { COUNT, electionForm, field, hidden } from '../frame/fields.ts'
 import { submitRow, withContentAbove } from '../frame/patterns.ts'
+import { showPart } from '../frame/view.ts'
 import {
   type DeskPage,
   type DeskPageRequest,
@@ -101,7 +104,7 @@ async function drawWording(
     back: [linkIn(meeting, 'meeting'), texts.back],
     errors,
     body: electionForm('motion', meeting.roster.record.draft.uuid, [
-      meeting.motions.filter(isOnFloor).map((earlier) => paragraph(t.replaces({ number: earlier.number }))),
+      await showPart(texts, viewReplaced(meeting)),
       hidden('number', `${number}`),
       field({ name: 'question', label: draft.questionText, value: question, lines: 2 }, errors),
       field({ name: 'description', label: draft.description, value: description, lines: 2 }),
@@ -111,7 +114,7 @@ async function drawWording(
         { kind: 'quorum', name: 'quorum', label: decision.quorum, written: quorum },
         errors,
       ),
-      submitRow(t.put),
+      submitRow(textOf(say.motion.word, texts.tag)),
     ]),
   }
 }
@@ -178,10 +181,9 @@ async function submit(
       ...planWording(fresh, wording, reason),
       acts: planReplacements(fresh, reason).flatMap(({ acts = [] }) => acts),
     }),
-    sign: (plan, session) => putMotion(request, plan, session),
+    act: { view: WORDING.view, sign: (plan, session) => putMotion(request, plan, session) },
     path: 'motion',
     form,
-    button: texts.meeting.put,
   })
 }
 

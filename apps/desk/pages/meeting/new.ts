@@ -11,12 +11,7 @@ import {
   MIN_EARLY_VOTERS,
 } from '../../../../core/election/rules/index.ts'
 import { companionOf, MAX_VOTERS } from '../../../../core/ledger/index.ts'
-import {
-  type PublicationPlan,
-  planMeeting,
-  signPublication,
-  USUAL_MOTIONS,
-} from '../../../office/acts/index.ts'
+import { PUBLICATION, planMeeting, USUAL_MOTIONS } from '../../../office/acts/index.ts'
 import { machineTimeZone } from '../../../office/base/index.ts'
 import { DEFAULT_TERMS, findFinerScale, wholeIn } from '../../../office/importing/index.ts'
 import { draftProblems } from '../../model/draft.ts'
@@ -32,21 +27,17 @@ import { heldKey } from '../../store/keys.ts'
 import { copyLetters } from '../../store/letters.ts'
 import { organiserFile } from '../../store/profile.ts'
 import { organiserHtml, pictureIn } from '../appearance/parts.ts'
-import { plannedAppearance } from '../appearance/shown.ts'
 import { toFieldErrors } from '../draft/field-errors.ts'
-import { loadDraftLocale } from '../draft/preview.ts'
 import { loadPrinters } from '../draft/provision-fields.ts'
 import { drawScaleField } from '../draft/share-fields.ts'
 import { newId } from '../elections/new.ts'
-import { rulesHtml } from '../elections/rules.ts'
-import { ballotHtml, termsHtml } from '../elections/terms.ts'
 import { formWith, pickFields, type SubmittedForm } from '../forms.ts'
 import { details, heading, largePanel, paragraph, remark } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
 import { button, COUNT, checkbox, field, fileForm, hidden, hiddenFields, postForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { goToPage, messageScreen, submitRow, withContentAbove } from '../frame/patterns.ts'
-import { PLAN_FIELD, type SigningView, signingPage } from '../frame/signing.ts'
+import { PLAN_FIELD, signAct } from '../frame/signing.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
 import {
@@ -252,33 +243,24 @@ async function review(
     return goToPage('publish-files', draft.uuid)
   }
 
-  const record = { ...draft, draft, administrator: context.administrator }
   const fields = { ...typedIn(form), at: `${now}` }
-  const signing: SigningView<PublicationPlan> = {
-    title: texts.draft.steps.review,
-    plan,
-    summary: [
-      ballotHtml(await loadDraftLocale(texts), record, plannedAppearance(draft)),
-      termsHtml(texts, record, [
-        voters > 0 && [texts.voters.count, voters],
-        [texts.meeting.motions.label, `${file.motions}`],
-        [texts.meeting.leastVoters, `${file.leastVoters}`],
-      ]),
-    ],
-    more: [
-      postForm('new-meeting', [hiddenFields(fields), button(texts.back, 'back', 'secondary')]),
-      details(texts.publish.rules, await rulesHtml(request, [{ record }])),
-    ],
-    button: texts.meeting.publish,
-    path: 'new-meeting',
-    fields,
-    sign: async (approved, session) => {
-      await signPublication(approved, session)
-      await finishDraft(request, form, draft.uuid)
-    },
-    next,
+  const sign: typeof PUBLICATION.sign = async (approved, session) => {
+    await PUBLICATION.sign(approved, session)
+    await finishDraft(request, form, draft.uuid)
   }
-  return signingPage(request, signing, form)
+  const more = postForm('new-meeting', [hiddenFields(fields), button(texts.back, 'back', 'secondary')])
+  return signAct(
+    request,
+    {
+      act: { ...PUBLICATION, sign },
+      plan: { ...plan, voters: voters || undefined },
+      more,
+      path: 'new-meeting',
+      fields,
+      next,
+    },
+    form,
+  )
 }
 
 /** Gives the published roster the draft's list and a copied meeting's wording of the letters. Deletes the draft. */

@@ -9,7 +9,13 @@ import {
 import { utf8 } from '../../../../core/base/index.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
 import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
-import { isHandover, motionOnFloor, planMotion, signMotion } from '../../../office/acts/index.ts'
+import {
+  isHandover,
+  MOTION,
+  motionOnFloor,
+  planMotion,
+  viewMotionRequests,
+} from '../../../office/acts/index.ts'
 import { userText } from '../../../office/base/index.ts'
 import { requestsOf } from '../../../office/network/index.ts'
 import { MOTIONS_FILE, motionRollsIn } from '../../../office/register/index.ts'
@@ -51,6 +57,7 @@ import { formatOf } from '../frame/format.ts'
 import { handoverDownload, handoverForm, handoverParts } from '../frame/handover.ts'
 import { submitRow } from '../frame/patterns.ts'
 import { PLAN_FIELD } from '../frame/signing.ts'
+import { showPart } from '../frame/view.ts'
 import { workReport } from '../frame/working.ts'
 import {
   type DeskPage,
@@ -60,7 +67,7 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
-import { drawMotion, drawMotionButtons, drawMotionRequests, drawMotionTurnout } from './floor.ts'
+import { drawMotion, drawMotionButtons, drawMotionTurnout } from './floor.ts'
 import { linkIn, meetingPage, signMeetingAct } from './meeting-page.ts'
 
 export const chairPage: DeskPage = meetingPage('meeting', show, submit)
@@ -98,7 +105,7 @@ async function drawMeeting(
     ],
   ]
   const below = [
-    motion && (await drawMotionRequests(request, motion)),
+    motion && (await showPart(texts, viewMotionRequests(motion, { genesis: await network!.knownOffices() }))),
     isWorking
       ? paragraph(texts.working, { class: 'waiting' })
       : !isOver && (await drawControls(request, meeting, motion)),
@@ -117,7 +124,7 @@ async function drawMeeting(
     errors,
     body: [
       !isOver && (await drawPreparation(request, meeting, errors)),
-      block(follows, [above, motion && (await drawMotionTurnout(texts, motion)), below]),
+      block(follows, [above, motion && drawMotionTurnout(texts, motion), below]),
       await moreLinks(request, meeting),
     ],
   }
@@ -281,10 +288,9 @@ async function submit(
           await loadMotionRoll(request, fresh, motion),
         )
       },
-      sign: signMotion,
+      act: MOTION,
       path: 'meeting',
       form,
-      button: request.texts.meeting[does],
     })
 
   const { keyring } = seatIn(request, meeting)

@@ -2,19 +2,20 @@
 
 import { withdrawalLines } from '../../../../client/changes/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
-import { companionOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
+import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import { wordQuestions } from '../../../office/acts/index.ts'
 import { html, listed, userText } from '../../../office/base/index.ts'
 import { labelParts, sheetOf } from '../../../office/counting/index.ts'
 import { languageOf, votersTexts } from '../../languages.ts'
 import { liveAmong, recordsOf } from '../../model/members.ts'
 import { rowsLeft } from '../../model/paper/double-entry.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
-import { drawQuestionPreviews, loadDraftLocale } from '../draft/preview.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { actions, heading, type PageContent, paragraph, stack, subheading } from '../frame/components.ts'
 import { isolatedParagraphs } from '../frame/patterns.ts'
-import { numbersTable } from '../frame/view.ts'
+import { drawBallot } from '../frame/sheet.ts'
+import { loadViewLocale, numbersTable } from '../frame/view.ts'
 import type { DeskPage, DeskScreen } from '../page.ts'
 import type { LabelledNumbers } from '../results/totals-tables.ts'
 
@@ -28,7 +29,7 @@ export const paperFormsPage: DeskPage = electionPage({
     const texts = isSheet ? request.texts : await votersTexts(request, election.progress.letters)
     const records = liveAmong(recordsOf(election))
     const forms = records.map(async (record) => {
-      const form = isSheet ? drawSheet(texts, record) : await drawBallot(texts, record)
+      const form = isSheet ? drawSheet(texts, record) : await drawPaperBallot(texts, record)
       const content = stack([heading(userText(record.draft.name)), form])
       return html`<div class="sheet printout"${languageOf(texts)}>${content}</div>`
     })
@@ -45,11 +46,11 @@ export function showPrintout(title: string, content: PageContent): DeskScreen {
 }
 
 /** Draws the questions as the review shows them. The style sheet puts a box before each answer. */
-async function drawBallot(texts: Texts, record: ElectionRecord): Promise<PageContent> {
+async function drawPaperBallot(texts: Texts, record: ElectionRecord): Promise<PageContent> {
   const withdrawn = withdrawalLines(record, await loadChangeLocale(texts, record))
   return [
     isolatedParagraphs(withdrawn),
-    drawQuestionPreviews(await loadDraftLocale(texts), record.draft.questions, companionOf(record).rules),
+    drawBallot(wordQuestions({ election: record }, await loadViewLocale(texts), {})),
   ]
 }
 

@@ -4,17 +4,19 @@
  */
 
 import { hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
-import { planReturnKeys, signReturnKeys, testTrustees } from '../../../office/acts/index.ts'
+import { planReturnKeys, returnKeyAct, testTrustees } from '../../../office/acts/index.ts'
+import { say } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { linkButton, paragraph } from '../frame/components.ts'
+import { drawMessage } from '../frame/errors.ts'
 import { electionForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { submitRow } from '../frame/patterns.ts'
-import { signingPage } from '../frame/signing.ts'
+import { signAct } from '../frame/signing.ts'
 import { letterKind } from '../letters/ready.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 
@@ -43,18 +45,10 @@ async function show(
   const pageUrl = linkTo(PATH, uuid)
   const title = texts.elections.tasks['return-key']
   if (task.state === 'todo') {
-    const client = await request.network!.client()
-    return signingPage(
+    const plan = await planReturnKeys(await request.network!.client(), election.folder.credentials)
+    return signAct(
       request,
-      {
-        title,
-        plan: await planReturnKeys(client, election.folder.credentials),
-        summary: paragraph(t.story),
-        button: t.send,
-        path: PATH,
-        fields: { election: uuid },
-        sign: (plan, session) => signReturnKeys(plan, session, pagesOf(election)),
-      },
+      { act: returnKeyAct(pagesOf(election)), plan, path: PATH, fields: { election: uuid } },
       form,
     )
   }
@@ -63,7 +57,7 @@ async function show(
   return {
     title,
     body: [
-      paragraph(t.story),
+      drawMessage(texts, say.returnKey.story),
       task.state === 'done' && [
         paragraph(t.done),
         last?.state === 'done' && [

@@ -5,6 +5,7 @@
 
 import { isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
 import { type ApprovedSession, replacementProblems } from '../../../office/acts/index.ts'
+import { listProblems, say } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { ownRecord } from '../../model/members.ts'
 import { partNames } from '../../model/safekeeping/registers.ts'
@@ -14,17 +15,17 @@ import { hasCodesFor, planCodes, publishCodes, publishedRolls } from '../../mode
 import { partsOf, readPart } from '../../model/voters/comparison.ts'
 import { hashList } from '../../model/voters/list.ts'
 import { makerOf } from '../../model/voters/maker.ts'
-import { planFrom } from '../../model/voters/rolls.ts'
 import type { StoredList } from '../../store/election.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { details, type PageContent, paragraph } from '../frame/components.ts'
+import { details, type PageContent } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
+import { drawMessage } from '../frame/errors.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { handoverDownload, handoverForm } from '../frame/handover.ts'
 import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
 import { backupForm } from '../safekeeping/backup.ts'
-import { drawOutcome, listProblems, showRollSigning } from './signing.ts'
+import { drawOutcome, showRollSigning } from './signing.ts'
 import { drawTableLinks } from './table.ts'
 
 export const codesPage: DeskPage = electionPage({
@@ -87,7 +88,10 @@ export function drawTakeover({ texts }: DeskPageRequest, election: DeskElection)
   const form = electionForm('codes', election.uuid, button(texts.codes.takeOver, undefined, 'secondary'))
   return (
     mayMakeCodes(election.snapshot) &&
-    details(texts.codes.takeOver, [paragraph(texts.codes.rival({ name: nameMaker(election) })), form])
+    details(texts.codes.takeOver, [
+      drawMessage(texts, say.roll.problems['rival-roll']({ name: nameMaker(election) })),
+      form,
+    ])
   )
 }
 
@@ -110,32 +114,27 @@ export async function showCodesSigning(
 ): Promise<PageResponse> {
   const { texts } = request
   const { uuid, folder, progress, snapshot } = election
-  const t = texts.codes
   const voters = offered ?? progress.voters!
   const { problems: doubts, ...codes } = await planCodes(request, election, voters)
-  const { count, keepsCodes } = codes
+  const { keepsCodes } = codes
   const record = ownRecord(election)
   const needsLetters = !keepsCodes && record !== undefined && isCorrectedElectionCopy(record)
-  const [story, begin] = keepsCodes ? [t.keptStory, t.keep] : [t.story, t.make({ count })]
 
   const [rival] = othersRolls(snapshot)
-  const source = { list: await hashList(folder, voters), codes, published: publishedRolls(election) }
   const isElsewhere = hasCodesElsewhere(snapshot)
+  const isResumed = hasCodesFor(election, voters)
+  const replaces = offered !== undefined || (isElsewhere && !keepsCodes)
+  const digests = { list: await hashList(folder, voters), published: publishedRolls(election) }
+  const t = say.roll.problems
   const problems = listProblems({
-    'other-desk': isElsewhere && texts.elections.obstacles['other-desk'],
-    'rival-roll': rival !== undefined && t.rival({ name: snapshot.nameOf(rival.publisher) }),
+    'other-desk': isElsewhere && t['other-desk'],
+    'rival-roll': rival !== undefined && t['rival-roll']({ name: snapshot.nameOf(rival.publisher) }),
   })
-  const ofMaker = hasCodesFor(election, voters) ? [] : replacementProblems(election.members)
 
   const signing = {
-    title: t.title,
-    plan: await planFrom(request, election, source, [...problems, ...ofMaker, ...doubts]),
-    summary: [
-      paragraph(offered || (isElsewhere && !keepsCodes) ? t.replaces : story),
-      needsLetters && paragraph(texts.publish.letters({ areKept: false })),
-    ],
+    source: { kind: 'codes', ...codes, ...digests, replaces, isResumed, needsLetters } as const,
+    problems: [...problems, ...(isResumed ? [] : replacementProblems(election.members)), ...doubts],
     more: !offered && details(texts.voters.title, drawTableLinks(texts, uuid)),
-    button: hasCodesFor(election, voters) ? t.goOn : begin,
     path: offered ? 'voters' : 'codes',
     fields: offered ? { does: 'take', seen: form!.text('seen') } : {},
     next: linkTo('codes', uuid),

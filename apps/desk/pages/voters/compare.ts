@@ -4,8 +4,8 @@
  */
 
 import { registrarSeatOf } from '../../../../core/ledger/index.ts'
-import { hashOfPlan, rollStatusOf } from '../../../office/acts/index.ts'
-import { type Html, userText } from '../../../office/base/index.ts'
+import { describeRoll, hashOfPlan, rollStatusOf } from '../../../office/acts/index.ts'
+import { type Html, listProblems, say, userText } from '../../../office/base/index.ts'
 import { PeopleDiffer } from '../../../office/register/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { NEW_LETTERS } from '../../model/safekeeping/registers.ts'
@@ -13,10 +13,9 @@ import { hasSignedOthersRoll, othersRolls } from '../../model/tasks/index.ts'
 import { hasOwnKey } from '../../model/tasks/task.ts'
 import { comparedIn, compareParts, comparingOf, signCompared } from '../../model/voters/comparison.ts'
 import { namesMaker } from '../../model/voters/maker.ts'
-import { planFrom } from '../../model/voters/rolls.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { countedLines, details, facts, lead, list, paragraph } from '../frame/components.ts'
+import { countedLines, facts, paragraph } from '../frame/components.ts'
 import { codeOf } from '../frame/errors.ts'
 import { choices, electionFileForm, fileField } from '../frame/fields.ts'
 import { handoverParts } from '../frame/handover.ts'
@@ -33,7 +32,7 @@ import {
 } from '../page.ts'
 import { drawTakeover } from './codes.ts'
 import { collectPlainParts, drawPlainFields } from './plain-parts.ts'
-import { drawOutcome, listProblems, showRollSigning } from './signing.ts'
+import { drawOutcome, showRollSigning } from './signing.ts'
 
 export const comparePage: DeskPage = electionPage({ path: 'compare', show, submit })
 
@@ -48,7 +47,6 @@ async function show(
 ): Promise<PageResponse> {
   const { texts } = request
   const { snapshot } = election
-  const t = texts.compare
   const compared = request.query.file === undefined ? comparedIn(request, election) : undefined
   if (compared === undefined || (await comparingOf(election)) !== 'sign')
     return askForFile(request, election, form ? { '': texts.signing.changed } : {})
@@ -62,24 +60,18 @@ async function show(
     return askForFile(request, election, { '': texts.errors['roll-unknown'] })
 
   const doubts = listProblems({
-    'rival-roll': snapshot.files.roll !== undefined && t.twoLists,
-    'withdraws-signature': hasSignedOthersRoll(snapshot) && t.withdraws,
+    'rival-roll': snapshot.files.roll !== undefined && say.roll.problems['own-codes'],
+    'withdraws-signature': hasSignedOthersRoll(snapshot) && say.roll.problems['withdraws-signature'],
   })
-  const source = { rolls: hashOfPlan(compared.plan), list: compared.list }
+  const digests = { rolls: hashOfPlan(compared.plan), list: compared.list }
 
   return showRollSigning(
     request,
     election,
     {
-      title: texts.enrolment.signTitle,
-      plan: await planFrom(request, election, source, [...doubts, ...problems]),
-      summary: [
-        lead(t.matches({ count: all.people.length })),
-        NEW_LETTERS in compared.parts && paragraph(texts.publish.letters({ areKept: false })),
-      ],
-      more: details(t.limits, [paragraph(t.limitsStory), list(t.limitsList)]),
+      source: { kind: 'file', ...describeRoll(all), ...digests, needsLetters: NEW_LETTERS in compared.parts },
+      problems: [...doubts, ...problems],
       signers: standing.signers,
-      button: texts.enrolment.signTitle,
       path: 'compare',
       back: [linkTo('compare', election.uuid, { file: 'other' }), texts.voters.other],
       sign: (approved, session) => signCompared(request, election, compared, approved, session),

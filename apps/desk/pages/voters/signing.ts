@@ -1,68 +1,84 @@
 /** The parts that all pages share on which a registrar signs a roll. */
 
-import { type ElectionRecord, isDraft, registrarSeatOf } from '../../../../core/ledger/index.ts'
-import type { ActPlan } from '../../../office/acts/index.ts'
-import type { Problem } from '../../../office/base/index.ts'
-import { requestDeadline, signaturesOf } from '../../../office/network/index.ts'
+import {
+  earlierPaperVoters,
+  planSource,
+  type RollSource,
+  type SourcePlan,
+  viewRoll,
+  viewSource,
+} from '../../../office/acts/index.ts'
+import { textOf } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { recordsIn, singleMember } from '../../model/members.ts'
+import { ownRecord, singleMember } from '../../model/members.ts'
+import { settleEarlierPaper } from '../../model/paper/earlier-paper.ts'
 import { hasOwnKey } from '../../model/tasks/task.ts'
-import { electionSummary } from '../elections/summary.ts'
+import { rulesLink } from '../elections/rules.ts'
+import { drawSubject, fetchSubject } from '../elections/summary.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { type PageContent, paragraph } from '../frame/components.ts'
 import { buttonLine } from '../frame/patterns.ts'
-import type { SigningView } from '../frame/signing.ts'
+import { type ActSigning, signAct } from '../frame/signing.ts'
 import type { DeskPageRequest, PageResponse } from '../page.ts'
-import { signAfterPaperQuestion } from './earlier-paper.ts'
+import { askAboutEarlierPaper } from './earlier-paper.ts'
 
-type RollSigning<P extends ActPlan> = Omit<SigningView<P>, 'fields'> &
-  Partial<Pick<SigningView<P>, 'fields'>> & {
-    /** The registrars who have signed the same rolls. */
-    readonly signers?: readonly Uint8Array[]
-    /** The elections or exchanges that take the rolls. Default: the election, or its ballot papers. */
-    readonly records?: readonly ElectionRecord[]
+type RollSigning = Pick<ActSigning<SourcePlan>, 'path' | 'next' | 'back' | 'more'> &
+  Pick<SourcePlan, 'signers' | 'records' | 'problems'> & {
+    readonly source: RollSource & Readonly<Record<string, unknown>>
+    readonly fields?: ActSigning<SourcePlan>['fields']
+    readonly sign: ActSigning<SourcePlan>['act']['sign']
   }
 
-/** Shows a roll's plan with its election. Takes no signature while a file of the election cannot be shown. */
-export async function showRollSigning<P extends ActPlan>(
+/**
+ * Signs the rolls that follow from a source. First asks whether the paper ballots of a copy's original still
+ * count. Takes no signature while a file of the election cannot be shown.
+ */
+export async function showRollSigning(
   request: DeskPageRequest,
   election: DeskElection,
-  signing: RollSigning<P>,
+  { source, problems, signers, records, sign, ...place }: RollSigning,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
-  const { uuid, members, snapshot } = election
-  const { title, signers = [], records = recordsIn(members) } = signing
-
+  const { texts } = request
+  const { uuid, members, snapshot, progress, lineage } = election
   const { files, exchanges = [] } = snapshot
+  const title = textOf(viewSource(source).title, texts.tag)
+  const subject = await fetchSubject(request, election)
+  if (!subject.isShownWhole) return { title, body: await drawSubject(request, election) }
+
+  const copy = ownRecord(election)
+  const onPaper = copy && exchanges.length === 0 ? earlierPaperVoters(copy, lineage) : 0
+  const carry = form?.text('carry') ?? ''
+  const fields = { election: uuid, ...place.fields }
+  if (onPaper > 0 && carry !== 'yes' && carry !== 'no')
+    return askAboutEarlierPaper(request, { ...place, title, fields }, onPaper)
+
   const rolls = [...members, ...exchanges].flatMap((member) => singleMember(member).rolls)
-  const hasSigned = rolls.some((roll) => hasOwnKey(snapshot, roll.signers))
-  const { summary, more, isShownWhole } = await electionSummary(request, election, {
-    hasSeenBallot: (files.hasDraft && election.progress.publisher !== undefined) || hasSigned,
-  })
-  if (!isShownWhole) return { title, body: [summary, more] }
-
-  const { record } = members[0]!
-  const signed = signers.map((key) => registrarSeatOf(record, key))
-  const shared = {
-    summary: [signing.summary, summary],
-    more: [more, signing.more],
-    signatures: signaturesOf(
-      record,
-      signed,
-      requestDeadline(
-        'roll',
-        records.filter((copy) => isDraft(copy) && !copy.roll),
-      ),
-    ),
-    fields: { election: uuid, ...signing.fields },
+  const hasSeen =
+    (files.hasDraft && progress.publisher !== undefined) ||
+    rolls.some((roll) => hasOwnKey(snapshot, roll.signers))
+  const isCarried = onPaper > 0 ? carry === 'yes' : undefined
+  const plan: SourcePlan = {
+    ...planSource({ ...subject, seen: hasSeen ? 'terms' : subject.seen }, source, problems),
+    signers,
+    records,
+    isCarried,
   }
-
-  return signAfterPaperQuestion(request, election, { ...signing, ...shared }, form)
-}
-
-/** Returns the problems, by their codes, for which a page has a text. */
-export function listProblems(texts: Readonly<Record<string, string | false>>): readonly Problem[] {
-  return Object.entries(texts).flatMap(([code, text]) => (text ? [{ code, message: () => text }] : []))
+  const signAll: typeof sign = async (approved, session) => {
+    await sign(approved, session)
+    if (isCarried !== undefined) await settleEarlierPaper(request, uuid, isCarried, session)
+  }
+  return signAct(
+    request,
+    {
+      ...place,
+      act: { view: viewRoll, sign: signAll },
+      plan,
+      fields: onPaper > 0 ? { ...fields, carry } : fields,
+      more: [rulesLink(texts, uuid), place.more],
+    },
+    form,
+  )
 }
 
 /** Says how a page's last work has ended and how things stand, and leads on to the tasks. */

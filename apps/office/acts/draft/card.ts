@@ -1,15 +1,16 @@
 /** Draws an election's card for a terminal: its ballot, its times, its trustees and its registrars. */
+
 import { custodyLines, ENGLISH_CUSTODY, holderText } from '../../../../client/custody/index.ts'
 import type { Custody } from '../../../../client/index.ts'
-import type { Booklet } from '../../../../core/election/files/index.ts'
 import type { AccompaniedDraft } from '../../../../core/ledger/index.ts'
 import { briefTime } from '../../base/format/local-time.ts'
-import { durationText, oneLine, pairs } from '../../base/format/text.ts'
-import { ballotPreview, provisionsPreview } from './preview.ts'
+import { durationText, pairs } from '../../base/format/text.ts'
+import { englishLines } from '../view-lines.ts'
+import { viewBallots } from './ballot.ts'
+import { provisionsPreview } from './preview.ts'
 
 export interface CardOptions {
   readonly timeZone: string
-  readonly booklet?: Booklet | undefined
   /** Rows that replace the card's row of the same name, or follow its rows. */
   readonly rows?: readonly (readonly [name: string, value: string])[]
 }
@@ -18,7 +19,7 @@ export interface CardOptions {
 export function electionCard(
   draft: AccompaniedDraft,
   custody: Custody,
-  { timeZone, booklet, rows = [] }: CardOptions,
+  { timeZone, rows = [] }: CardOptions,
 ): readonly string[] {
   const { opensAt, closesAt } = draft
   const named = new Map([
@@ -29,8 +30,7 @@ export function electionCard(
     ...rows,
   ])
   return [
-    ...ballotPreview(draft, oneLine, booklet),
-    '',
+    ...englishLines(viewBallots([{ election: { ...draft, draft } }])),
     ...pairs([...named]).split('\n'),
     ...provisionsPreview({ ...draft, draft }, timeZone),
     ...unusualFacts(custody),

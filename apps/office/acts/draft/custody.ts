@@ -25,11 +25,6 @@ export function custodyProblems({ alone, outsideSuffice, loneValidator }: Custod
   return problems.filter((problem) => problem !== false)
 }
 
-/** Whether {@link custodyText} describes this problem. */
-export function isAboutCustody({ code }: Problem): boolean {
-  return ['lone-trustee', 'outside-trustees', 'lone-validator'].includes(code)
-}
-
 /** Tells a voter who can decrypt. If the network does not answer, says so and lets the voter continue. */
 export async function printCustody(client: Client, uuid: string, reporter: Reporter): Promise<void> {
   const custody = await asResult(client.custody(uuid))

@@ -94,6 +94,12 @@ export interface PublicationPlan extends ActPlan<Publication>, Omit<Elections, '
   readonly original?: ElectionRecord
   /** The other elections of which a warning speaks, because they have the name of a draft. */
   readonly namesakes: readonly ElectionSummary[]
+  /** How many voters of the list get each ballot paper. */
+  readonly allotted?: readonly number[] | undefined
+  /** What only a front end knows: the size of its list, its polling place, and where it serves documents. */
+  readonly voters?: number | undefined
+  readonly paperPlace?: string | undefined
+  readonly documentAt?: (question: number) => string
 }
 
 export interface PlanContext extends DraftFileContext, SeriesOrigin {
@@ -289,6 +295,7 @@ export function publicationOf({ drafts, ...more }: Elections, context: PlanConte
     ],
     namesakes,
     custodies,
+    allotted: papers && context.list && allot(papers.series, context.list).places.map(({ length }) => length),
   }
 }
 
@@ -302,7 +309,7 @@ export function byElectorate<T>(
   const keys = itemLists.map((items) => items.map(keyOf))
   const isCommon = (item: T): boolean => keys.every((itemKeys) => itemKeys.includes(keyOf(item)))
   const particular = names?.flatMap((name, i) =>
-    (itemLists[i] ?? []).flatMap((item) => (isCommon(item) ? [] : named(item, name))),
+    (itemLists[i] ?? []).flatMap((item) => (isCommon(item) ? [] : [named(item, name)])),
   )
   return [...(itemLists[0] ?? []).filter(isCommon), ...(particular ?? [])]
 }
@@ -320,7 +327,7 @@ function findCommonProblems(
       code: 'return-key-late',
       field: ['opensAt'],
       message: (t) => t.publish.returnKey,
-      advice: 'the printer must run psephos roll return-key before the opening, or the election is abandoned',
+      remedy: 'send-key-early',
     })
   return problems
 }
@@ -391,7 +398,7 @@ function readPoll({ draft, exchange }: DividedFile, context: PlanContext): Plann
   if (exchange && context.listed)
     return refuse(
       'usage',
-      '--voters: each electorate has a list of its own, so the exchanges cannot follow ' +
+      'each electorate has a list of voters of its own, so the exchanges cannot follow ' +
         'from one list; say in the draft how many voters each electorate has, such as { name: ' +
         'Athens, exchange: { voters: 240 } }',
     )

@@ -1,18 +1,15 @@
-/** Shows a draft as voters will see it, so that the administrator can check it before it becomes final. */
+/** Words questions and rules for the commands that show an election or cast a ballot. */
 
 import { originLines, provisionLines } from '../../../../client/changes/index.ts'
 import { PLAIN_ENGLISH, tieRules } from '../../../../client/counting/index.ts'
-import { readDescription } from '../../../../client/index.ts'
 import {
   costText,
   ENGLISH_RULES,
-  impliedLines,
   localeForRules,
   quorumLines,
   ruleLines,
 } from '../../../../client/rules/index.ts'
 import type { CountingMethod } from '../../../../core/election/counting/index.ts'
-import type { Booklet, Profile } from '../../../../core/election/files/index.ts'
 import {
   type AnyQuestion,
   isLists,
@@ -24,75 +21,15 @@ import type { ElectionRules, QuestionRule } from '../../../../core/election/rule
 import {
   type AccompaniedDraft,
   companionOf,
-  isRoster,
   pollIdIn,
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
 import { ENGLISH_CHANGES } from '../../base/format/english.ts'
-import { localTimeText } from '../../base/format/local-time.ts'
-import { durationText, oneLine } from '../../base/format/text.ts'
-import {
-  bookletIn,
-  organiserLines,
-  profileLines,
-  questionNotes,
-} from '../../importing/drafts/appearance/text.ts'
+import { oneLine } from '../../base/format/text.ts'
 
 /** Returns the rules in a draft's companion, if it has any. */
 export function rulesIn(draft: AccompaniedDraft): ElectionRules | undefined {
   return companionOf({ ...draft, draft }).rules
-}
-
-/**
- * Returns lines with all texts, rules and times of a draft. Times are local to `timeZone`. `describe` formats
- * the description.
- */
-export function draftPreview(
-  draft: AccompaniedDraft,
-  timeZone: string,
-  describe: (text: string) => string = (text) => text,
-  booklet?: Booklet,
-): readonly string[] {
-  const { opensAt, closesAt } = draft
-  return [
-    ...ballotPreview(draft, describe, booklet),
-    '',
-    `opens   ${localTimeText(opensAt, timeZone)}`,
-    `closes  ${localTimeText(closesAt, timeZone)}, ${durationText(closesAt - opensAt)} later`,
-    ...provisionsPreview({ ...draft, draft }, timeZone),
-  ]
-}
-
-/** Returns the lines of {@link draftPreview} that have the texts and rules. */
-export function ballotPreview(
-  draft: AccompaniedDraft,
-  describe: (text: string) => string,
-  booklet: Booklet | undefined = bookletIn(draft),
-): readonly string[] {
-  const { uuid, name } = draft
-  const questions = isRoster({ ...draft, draft }) ? [] : draft.questions
-  const { text } = readDescription(draft.description)
-  const { rules, appearance } = companionOf({ ...draft, draft })
-  const quorum = quorumPreview(uuid, rules)
-
-  return [
-    oneLine(name),
-    ...organiserLines(appearance),
-    ...(text === '' ? [] : [describe(text)]),
-    ...questions.flatMap((question, i) => [
-      '',
-      ...questionPreview(
-        question,
-        rules,
-        i,
-        questions.length === 1 ? '' : `${i + 1}. `,
-        booklet?.profiles[i],
-      ),
-      ...questionNotes(appearance?.questions?.[i]),
-    ]),
-    ...(quorum.length === 0 ? [] : ['', ...quorum]),
-    ...notesOn(questions),
-  ]
 }
 
 /** Returns the lines about an election's series, the election that it corrects, and its provisions. */
@@ -135,38 +72,6 @@ export function withCosts(answers: readonly string[], rule: QuestionRule | undef
     const cost = costText(k, rule, ENGLISH_RULES)
     return cost === undefined ? answer : `${cost}: ${answer}`
   })
-}
-
-function questionPreview(
-  question: AnyQuestion,
-  rules: ElectionRules | undefined,
-  index: number,
-  number: string,
-  profiles: readonly Profile[] = [],
-): readonly string[] {
-  const rule = rules?.questions[index]
-  return [
-    `${number}${oneLine(question.question)}  (${ruleText(question)})`,
-    ...answerLines(question, rule).flatMap((line, answer) => [line, ...profileLines(profiles[answer])]),
-    ...gradeLines(question),
-    ...tieLines(question),
-    ...rulePreview(question, rules, index),
-    ...impliedLines(question, rule, ENGLISH_RULES).map((line) => `   ${oneLine(line)}`),
-    ...abstainingNote(question, rule),
-  ]
-}
-
-/** Says so if a question for seats has no way to abstain, because the author may take an answer for one. */
-function abstainingNote(question: AnyQuestion, rule: QuestionRule | undefined): readonly string[] {
-  if (rule === undefined || !('seats' in rule) || rule.cannotWin !== undefined) return []
-  if (!('min' in question) || question.blank || question.min === 0) return []
-  return ['   Voters cannot abstain. That needs blank: true, or an answer that is named in cannotWin.']
-}
-
-/** Returns a separate line for each grade, because a grade with commas could look like several grades. */
-function gradeLines(question: AnyQuestion): readonly string[] {
-  const grades = (isNumbers(question) && statedMethod(question)?.grades) || []
-  return grades.map((grade, i) => `   grade ${i + 1} of ${grades.length}: ${oneLine(grade)}`)
 }
 
 /**
@@ -216,19 +121,6 @@ function countingText(question: NumbersQuestion): string {
   return method === 'score'
     ? `give each answer up to ${most} points; ${counted}`
     : `rank the answers; ${counted}`
-}
-
-/** Returns the notes that an administrator must read before drafting questions with rankings or grades. */
-function notesOn(questions: readonly AnyQuestion[]): readonly string[] {
-  return questions.some(isNumbers)
-    ? [
-        '',
-        'After the election, everybody can see each ranking and each grade, without the voter. ' +
-          'So a voter can be asked for an unusual one as a proof.',
-        'If people also vote on paper, psephos names winners only after the registrars have entered ' +
-          'their rankings and grades.',
-      ]
-    : []
 }
 
 /** Says how many answers a voter may choose. */

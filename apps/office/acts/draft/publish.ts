@@ -8,6 +8,8 @@ import {
   hasEndedWithoutResult,
 } from '../../../../core/ledger/index.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { count } from '../../base/format/text.ts'
 import { hasUnequalWeights } from '../../importing/drafts/default-terms.ts'
@@ -52,14 +54,11 @@ export async function requireUnusedUuid(plan: PublicationPlan, session: SigningS
   if ((await unlessUnknown(session.client.election(uuid))) === undefined) return
 
   const record = await fetchOwnRecord(session, uuid)
-  const advice = 'For a new election, change or delete "uuid" in the file, and make new codes for the new id'
-  if (hasEndedWithoutResult(record))
-    throw existsError(
-      `election ${uuid} has ended without a result, and its id cannot be used again. ${advice}`,
-    )
+  const { name } = record.draft
+  if (hasEndedWithoutResult(record)) throw new Refusal('election-exists', t.ended({ name }), 'new-uuid')
   if (plan.content.exchanges.length > 0) return
   if (serialiseDraft(record.draft) !== serialiseDraft(draft))
-    throw existsError(`you have already drafted election ${uuid}, and a draft cannot be changed. ${advice}`)
+    throw new Refusal('election-exists', t.differs({ name }), 'new-uuid')
 }
 
 /** Returns the elections of the plan, once they are final with their exchanges and files. */
@@ -133,6 +132,8 @@ async function publishExchanges(
   await sendDrafts(session, missing)
 }
 
+const t = say.publication.errors
+
 const existsError = (message: string): OfficeError => new OfficeError('election-exists', message)
 
 async function fetchOwnRecord({ client, key }: SigningSession, uuid: string): Promise<ElectionRecord> {
@@ -148,17 +149,13 @@ function requireSameDraft(
   { papers, poll }: PublicationPlan,
 ): void {
   if (papers && hasEndedWithoutResult(record))
-    throw existsError(
-      `you have drafted this file before, and its paper "${draft.name}" has ended without a result. ` +
-        'To draft all papers anew, add a line such as "nonce: 2" to the file',
-    )
+    throw new Refusal('election-exists', t.ended({ name: draft.name }), 'new-nonce')
   requireUncancelled(record)
   if (serialiseDraft(record.draft) === serialiseDraft(draft)) return
-  const advice = poll || papers ? 'another name or other times' : 'another "uuid", or none'
-  throw existsError(
-    `you have already drafted "${draft.name}" with other registrars, trustees or texts, and a draft cannot ` +
-      `be changed; give the new one ${advice}`,
-  )
+  const message = t.differs({ name: draft.name })
+  throw poll || papers
+    ? new Refusal('election-exists', t.rename({ text: message }))
+    : new Refusal('election-exists', message, 'new-uuid')
 }
 
 function requireSameExchange(record: ElectionRecord, exchange: ElectionDraft, election: ElectionDraft): void {

@@ -11,6 +11,8 @@ import {
   type TransactionOf,
   transactionId,
 } from '../../../../core/ledger/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { isFailure, OfficeError } from '../../base/error.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
 import type { SigningSession } from '../../network/session.ts'
@@ -89,11 +91,8 @@ function requireOwn(record: ElectionRecord, sent: SignedDraft): void {
 /** Fails if an earlier run of the command has drafted this election, and it was cancelled since. */
 export function requireUncancelled(record: ElectionRecord): void {
   if (statusOf(record) !== 'cancelled') return
-  throw new OfficeError(
-    'election-exists',
-    `"${record.draft.name}" was drafted before and has ended by a cancellation; ` +
-      'give the new draft another name or other times',
-  )
+  const t = say.publication.errors
+  throw new Refusal('election-exists', t.rename({ text: t.ended({ name: record.draft.name }) }))
 }
 
 export function idTaken({ draft, administrator }: ElectionRecord): OfficeError {

@@ -1,117 +1,183 @@
 /**
- * Shows a registrar an election's name, questions, rules and times as they are on the chain. The draft file
- * that the registrar was given may say something else.
+ * Shows the terms of elections: their ballots, times and powers, and who can decrypt. An administrator reads them
+ * before publishing. A registrar reads them as the chain has them, because a draft file may say something else.
  */
 
-import { historyLines } from '../../../../client/changes/index.ts'
+import { historyLines, originLines } from '../../../../client/changes/index.ts'
+import { custodyLines } from '../../../../client/custody/index.ts'
 import { type Client, type Custody, readDescription, readOriginals } from '../../../../client/index.ts'
-import { present, shell } from '../../../../core/base/index.ts'
-import type { Booklet } from '../../../../core/election/files/index.ts'
-import { filesOf, type Translations } from '../../../../core/election/rules/index.ts'
+import { isNumbers } from '../../../../core/election/index.ts'
+import { exchangeIn } from '../../../../core/election/internal.ts'
+import { MAX_SPARES } from '../../../../core/election/rules/index.ts'
 import {
+  closingOf,
   companionOf,
   type ElectionDraft,
   type ElectionRecord,
+  isRoster,
   lacksCompanion,
+  maxWaitBeforeCountMsOf,
   provisionsOf,
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
-import { ENGLISH_CHANGES } from '../../base/format/english.ts'
-import { machineTimeZone } from '../../base/format/local-time.ts'
-import { durationText, oneLine } from '../../base/format/text.ts'
-import { FOR_PERSON, FOR_SCRIPTS, type Wording } from '../../base/format/wording.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { canShowTimesIn } from '../../base/format/local-time.ts'
 import { VOTING_FAIR_MS } from '../../base/limits.ts'
 import { fetchPublished } from '../../importing/drafts/appearance/published.ts'
-import { differenceLines } from '../../importing/drafts/differences.ts'
-import { electionCard } from './card.ts'
-import { draftPreview } from './preview.ts'
+import { type Part, type Text, type ViewLocale, wordText } from '../view.ts'
+import type { ShownBallot } from './ballot.ts'
+import { byElectorate } from './plan.ts'
+import { mayBeElectorate } from './preview.ts'
 
-/** The blocks of Unicode whose characters are written from right to left. */
-const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefe\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u
+export interface Terms extends ShownBallot {
+  readonly custody: Custody
+}
 
-export function isShortElection({ opensAt, closesAt }: ElectionDraft): boolean {
+export interface PublishedTerms extends Terms {
+  readonly election: ElectionRecord
+  /** The election that a copy corrects. */
+  readonly original: ElectionRecord | undefined
+}
+
+type Fact = readonly [label: string, value: string]
+
+/** Reads an election's terms. Fails if voters could not load one of its files. */
+export async function fetchTerms(client: Client, election: ElectionRecord): Promise<PublishedTerms> {
+  const { logo, booklet } = await fetchPublished(client, election)
+  const original = (await readOriginals(client, election)).at(-1)?.record
+  return { election, logo, booklet, original, custody: await client.custody(election.draft.uuid) }
+}
+
+/** Returns a function that writes times in an election's zone. */
+export function timeWriter(election: WithCompanion, locale: ViewLocale): (ms: number) => string {
+  const { timeZone } = companionOf(election)
+  const zone = timeZone !== undefined && canShowTimesIn(timeZone) ? timeZone : locale.timeZone
+  return (ms) => locale.format.timeWithZone(ms, zone)
+}
+
+/** Words each election. A line that not all of them share gets the name of its election. */
+export function wordEach<T extends Terms>(
+  elections: readonly T[],
+  locale: ViewLocale,
+  word: (terms: T) => readonly (string | false | undefined)[],
+): readonly string[] {
+  const lines = elections.map((terms) => word(terms).flatMap((line) => line || []))
+  return byElectorate(namesIn(elections), lines, String, (line, name) => `${locale.name(name)}: ${line}`)
+}
+
+function namesIn(elections: readonly Terms[]): readonly string[] {
+  return elections.map(({ election }) => election.draft.name)
+}
+
+/** Shows the times, and each power of the registrars in one line. They follow the facts of `first`. */
+export function viewPowers(
+  elections: readonly Terms[],
+  first: readonly (readonly [Text, Text] | false)[] = [],
+): Part {
+  return ({ terms: t }, locale) => {
+    const facts = byElectorate(
+      namesIn(elections),
+      elections.map((terms) => listFacts(terms, locale)),
+      (fact) => JSON.stringify(fact),
+      ([label, value], name): Fact => [`${locale.name(name)}: ${label}`, value],
+    )
+    const list = wordEach(elections, locale, ({ election }) => {
+      const { withdrawals, oneBallot, returnCodes } = provisionsOf(election)
+      return [withdrawals && t.withdrawals, oneBallot && t.oneBallot, returnCodes && t.returnCodes]
+    })
+    const own = first.flatMap((fact) =>
+      fact ? [[wordText(fact[0], locale), wordText(fact[1], locale)] as const] : [],
+    )
+    return [{ facts: [...own, ...facts] }, ...(list.length > 0 ? [{ list }] : [])]
+  }
+}
+
+function listFacts({ election, custody }: Terms, locale: ViewLocale): readonly Fact[] {
+  const t = locale.office.terms
+  const { duration, names } = locale.format
+  const time = timeWriter(election, locale)
+  const { opensAt, closesAt, registrarThreshold, registrars } = election.draft
+  const { closing, spares, paper, release, reconcile, leastBallots } = provisionsOf(election)
+  const { earliest = closesAt, latest = closesAt, reopenMs = 0, leastVoters = 0 } = closing ?? {}
+  const isMeeting = isRoster(election)
+
+  const facts: readonly (Fact | false)[] = [
+    [t.opens, time(opensAt)],
+    [t.closes, `${time(closingOf(election))} · ${duration(closingOf(election) - opensAt)}`],
+    latest > closesAt && [t.latest, time(latest)],
+    earliest < closesAt &&
+      !isMeeting && [t.earliest, `${time(earliest)} · ${t.leastBallots}: ${leastVoters}`],
+    isMeeting && [t.leastVoters, `${leastVoters}`],
+    reopenMs > 0 && [t.reopen, duration(reopenMs)],
+    spares !== undefined && [t.spares, spares < MAX_SPARES ? `${spares}` : t.yesNo[0]!],
+    paper !== undefined && !isMeeting && [t.paper, t.yesNo[paper ? 0 : 1]!],
+    leastBallots !== undefined && !isMeeting && [t.leastBallots, `${leastBallots}`],
+    release === true && !reconcile && [t.release, duration(maxWaitBeforeCountMsOf(election))],
+    [
+      t.registrars,
+      `${locale.name(`${registrarThreshold}/${registrars.length}`)} · ${names(custody.registrars.map(locale.name))}`,
+    ],
+  ]
+  return facts.filter((fact) => fact !== false)
+}
+
+/** Tells a registrar what the terms of published elections do not show at a glance. */
+export function viewDoubts(elections: readonly PublishedTerms[], isOfPoll: boolean): Part {
+  return ({ terms: t, publish }, locale) =>
+    wordEach(elections, locale, ({ election }) => {
+      const { uuid, description } = election.draft
+      return [
+        companionOf(election).rules && (isOfPoll || mayBeElectorate(uuid)) && t.rulesOfPoll,
+        lacksCompanion(election) && t.lacksRules,
+        readDescription(description).file && `${t.readTranslations} ${locale.name(`(results.html#${uuid})`)}`,
+        ...historyLines(election, locale),
+        isShort(election.draft) && !provisionsOf(election).opensByHand && publish.times.short,
+      ]
+    })
+}
+
+function isShort({ opensAt, closesAt }: ElectionDraft): boolean {
   return closesAt - opensAt < VOTING_FAIR_MS
 }
 
-/**
- * Returns the name, the questions and the times of an election. The times come after the texts, so that a long
- * text cannot push the times off the screen. With `custody`, the lines are for a person, and have the card.
- */
-export function termsLines(
-  record: WithCompanion & Pick<ElectionRecord, 'changes'>,
-  booklet?: Booklet,
-  custody?: Custody,
-): readonly string[] {
-  const { draft, companion } = record
-  const { stress } = custody ? FOR_PERSON : FOR_SCRIPTS
-  const whole = { ...draft, ...present({ companion }) }
-  const timeZone = machineTimeZone()
-  const { uuid, description } = draft
-  const lines = [
-    ...translationLines(companionOf(record).translations, stress),
-    ...translationLines(booklet?.translations, stress),
-    ...(custody
-      ? electionCard(whole, custody, { timeZone, booklet })
-      : draftPreview(whole, timeZone, oneLine, booklet)),
-  ]
+/** Says who can decrypt, and which rules the facts leave out. A danger is a problem of the plan instead. */
+export function viewBackground(elections: readonly Terms[], more?: Part): Part {
+  const lines: Part = (_, locale) =>
+    wordEach(elections, locale, (terms) => [
+      ...custodyLines(terms.custody, locale.custody).facts,
+      // The sheet names each of several papers.
+      ...(elections.length === 1 ? originLines(terms.election, locale) : []),
+      ...listFinerRules(terms.election, locale),
+    ])
+  return { folded: say.terms.background, parts: [lines, more] }
+}
+
+function listFinerRules(
+  election: WithCompanion,
+  { office, changes, format }: ViewLocale,
+): readonly (string | false | undefined)[] {
+  const t = changes.provisions
+  const { draft } = election
+  const { opensByHand, closing, returnCodes, release, reconcile, releaseMs, countMs } = provisionsOf(election)
+  const rules = companionOf(election).rules?.questions ?? []
+  const isCompulsory = draft.questions.some((question, i) => {
+    const rule = rules[i]
+    return (
+      rule && 'seats' in rule && !rule.cannotWin && 'min' in question && !question.blank && question.min > 0
+    )
+  })
+  const isShortened = !isShort(draft) && closing && isShort({ ...draft, closesAt: closing.earliest })
 
   return [
-    `The network has election ${uuid} as follows. Compare it with what voters are told.`,
-    ...lines.map((line) => line && `  ${line}`),
-    lines.some((line) => RIGHT_TO_LEFT.test(line)) &&
-      `Some characters are written from ${stress('right to left')}, so voters may see the words in another order than ` +
-        "this terminal. Read the texts on the observers' page or at the desk.",
-    readDescription(description).file !== undefined &&
-      `It has ${stress('translations')}, which are not shown here and can mislead voters. ` +
-        "Read them on the observers' page. Do not sign while that page lacks them.",
-    filesOf(companionOf(record).appearance).length > 0 &&
-      `It has ${stress('files')}, whose pictures and documents are not shown here and can mislead voters. ` +
-        shell`Look at them: psephos election files ${uuid} --out DIRECTORY --home DIR`,
-    lacksCompanion(record) &&
-      `It names ${stress('rules that the network does not have')}, so its result will name no winner.`,
-    ...historyLines(record, ENGLISH_CHANGES).map(
-      (line) => `${stress('Changed')} since the draft, on ${oneLine(line)}`,
-    ),
-    shortnessLine(record, stress('less than a day')),
-  ].filter((line) => line !== false)
-}
-
-function shortnessLine(record: WithCompanion, short: string): string | false {
-  const { draft } = record
-  const { closing, opensByHand } = provisionsOf(record)
-  if (opensByHand) return false
-  if (isShortElection(draft))
-    return `Voters have ${short}: it is open for ${durationText(draft.closesAt - draft.opensAt)}.`
-  const isShortened = closing !== undefined && isShortElection({ ...draft, closesAt: closing.earliest })
-  return isShortened && `With the earliest closing, voters have ${short}.`
-}
-
-/** Returns the terms with all statements. Fails if voters could not load one of the election's files. */
-export async function readTerms(
-  client: Client,
-  record: ElectionRecord,
-  hasCard = false,
-): Promise<readonly string[]> {
-  const custody = hasCard ? await client.custody(record.draft.uuid) : undefined
-  const lines = termsLines(record, (await fetchPublished(client, record)).booklet, custody)
-  const original = (await readOriginals(client, record)).at(-1)
-  if (original === undefined) return lines
-  return [
-    ...lines,
-    ...differenceLines(original.record, record, machineTimeZone(), hasCard ? FOR_PERSON : FOR_SCRIPTS),
+    opensByHand ? t.opensByHand : isShortened && office.terms.shortened,
+    returnCodes && t.returnCodes,
+    reconcile && t.reconcile,
+    !release &&
+      releaseMs !== undefined &&
+      t.longestWait({ duration: format.duration(maxWaitBeforeCountMsOf(election)) }),
+    countMs !== undefined && t.longestCount({ duration: format.duration(countMs) }),
+    isCompulsory && office.terms.noAbstention,
+    rules.some(({ kind }) => kind === 'budget') && office.terms.overBudget,
+    draft.questions.some(isNumbers) && !exchangeIn(draft.questions) && office.terms.rankings,
   ]
-}
-
-function translationLines(
-  translations: Translations | undefined,
-  stress: Wording['stress'],
-): readonly string[] {
-  return Object.entries(translations ?? {}).flatMap(([language, texts]) => [
-    `${stress('Translations')} that voters see (${language}):`,
-    ...Object.entries(texts).flatMap(([original, text]) => [
-      `   - ${oneLine(original)}`,
-      `     = ${oneLine(text)}`,
-    ]),
-    '',
-  ])
 }

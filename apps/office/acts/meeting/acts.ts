@@ -19,6 +19,8 @@ import {
   hasEndedWithoutResult,
   isDraft,
 } from '../../../../core/ledger/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { isFailure, OfficeError } from '../../base/error.ts'
 import {
   awaitedBy,
@@ -60,7 +62,7 @@ export function motionOnFloor({ motions }: MeetingProceedings, number?: number):
   const motion = number === undefined ? currentMotion(motions) : motions[number - 1]
   if (motion !== undefined && isOnFloor(motion)) return motion
   const what = motion === undefined ? 'there is no such motion' : `motion ${motion.number} is over`
-  throw new OfficeError('motion-moved-on', `${what}; psephos meeting show says how far the meeting is`)
+  throw new Refusal('motion-moved-on', what, 'show-meeting')
 }
 
 /** Plans the next motion. `reason` says why it replaces earlier ones. */
@@ -106,8 +108,7 @@ export async function signWording(
 function rethrowWithSeatAdvice(error: unknown): never {
   if (!isFailure(error, 'unknown-registrar', 'draft-invalid') || !/registrar|trustee/.test(error.message))
     throw error
-  const advice = 'If an officer has left, the registrars name a successor: psephos change successor --help'
-  throw new OfficeError(error.code, `${error.message}. ${advice}`, error)
+  throw new Refusal(error.code, say.motion.errors.officerLeft({ reason: error.message }), 'name-successor')
 }
 
 /** Plans a registrar's act. Signing and opening need the motion's `roll`. A published wording never changes. */
@@ -143,11 +144,7 @@ export function requireMotionAllowed({ act, meeting, motion, roll }: MotionPlan)
   if (act === 'open' && motion.stage === 'open') return
 
   const onFloor = act === 'open' ? motionOnFloor(meeting).number : number
-  if (onFloor !== number)
-    throw new OfficeError(
-      'motion-moved-on',
-      `motion ${onFloor} is still on the floor; close or cancel it first`,
-    )
+  if (onFloor !== number) throw new Refusal('motion-moved-on', say.motion.errors.onFloor({ number: onFloor }))
   requireSitting(meeting)
 
   const unusual = listUnusualTerms(meeting.roster.record, motion).join(', and ')

@@ -23,6 +23,7 @@ import {
   provisionsOf,
   seriesId,
 } from '../../../../core/ledger/index.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, orFail } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { readDraft } from '../../importing/drafts/draft-file.ts'
@@ -44,10 +45,7 @@ export function planMeeting(json: unknown, around: PlanContext): PublicationPlan
   const parsed = FILE.safeParse(json)
   if (!parsed.success) {
     const { path, message } = parsed.error.issues[0]!
-    throw new OfficeError(
-      'draft-invalid',
-      `${path.join('.') || 'the meeting'}: ${message}; see psephos meeting draft --help`,
-    )
+    throw new Refusal('draft-invalid', `${path.join('.') || 'the meeting'}: ${message}`, 'meeting-fields')
   }
 
   const { motions, leastVoters, ...fields } = parsed.data

@@ -3,6 +3,7 @@
  * vouches for a register. So the fingerprint comes from a register that the signer has compared or made,
  * never from the chain, and no option skips that.
  */
+
 import type { Client } from '../../../../client/index.ts'
 import { equalBytes, toHex } from '../../../../core/base/index.ts'
 import { rollDigest, rollEntries } from '../../../../core/election/index.ts'
@@ -13,10 +14,11 @@ import {
   lacksCodeMakerRollSignature,
   MAKER_SEAT,
   MAX_ROLL_REPLACEMENTS,
-  WITHOUT_MAKER,
 } from '../../../../core/ledger/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, usageError } from '../../base/error.ts'
 import { nameOf } from '../../network/party-names.ts'
 import { pollUntil } from '../../network/transactions.ts'
@@ -45,7 +47,7 @@ export function withFingerprint(roll: RollFile, uuid: string, registers: readonl
   throw new OfficeError(
     'register-unsealed',
     `election ${uuid} names a maker of the codes, so it needs one register with a valid seal of the whole ` +
-      'roll. Take roll.json and the register as psephos credentials generate or copy wrote them',
+      'roll. Take roll.json and the register as they were written with the codes',
   )
 }
 
@@ -75,10 +77,7 @@ export async function requireMakerFirst(
   if (!publishes) return
   if (!isNamedCodeMaker(record, registrar)) throw await fetchNotMakerError(election)
   if (isNewRoll(record, roll) && rollsLeft(record) === 0)
-    throw new OfficeError(
-      'refused',
-      `the maker's seat has replaced its roll ${MAX_ROLL_REPLACEMENTS} times; ${WITHOUT_MAKER}`,
-    )
+    throw new Refusal('refused', say.roll.errors.rollsUsed({ count: MAX_ROLL_REPLACEMENTS }))
 }
 
 /**
@@ -94,9 +93,10 @@ export async function withOwnRegister(
   if (registrar === undefined || roll.fingerprint !== undefined) return roll
   if (isNamedCodeMaker(record, registrar) && (await pathExists(await credentialsIn(directory))))
     return withFingerprint(roll, uuid, [await readRegisterFile(uuid, register)])
-  throw usageError(
-    `election ${uuid} names a maker of the codes, so your signature covers the register. ` +
-      `Compare it with your own list of voters: add --voters FILE${series ? '' : ' --register FILE'}`,
+  throw new Refusal(
+    'usage',
+    `election ${uuid} names a maker of the codes, so your signature covers the register. Compare it with your own list of voters`,
+    series ? 'add-voters' : 'add-lists',
   )
 }
 
@@ -118,20 +118,12 @@ export async function requireMakersRegister(election: MakersElection, roll: Roll
 
   if (lacksCodeMakerRollSignature(now)) throw await fetchNotMakerError(election)
   if (isAsMakerSigned(now, roll)) return
-  throw new OfficeError(
-    'register-differs',
-    'the maker of the codes has signed another register or other spare codes than you have. ' +
-      'Ask the maker why they differ, and tell the other registrars',
-  )
+  throw new Refusal('register-differs', say.roll.errors.otherRegister)
 }
 
 async function fetchNotMakerError({ client, record }: MakersElection): Promise<OfficeError> {
   const name = nameOf(await client.genesis(), 'registrar', findNamedCodeMaker(record)!)
-  return new OfficeError(
-    'not-maker',
-    `only ${name} can publish the roll of election ${record.draft.uuid}, and must sign it first. ` +
-      `If ${name} cannot, ${WITHOUT_MAKER}`,
-  )
+  return new Refusal('not-maker', say.roll.errors.notMaker({ name }))
 }
 
 /** Whether the maker has not begun to publish this roll, or has replaced it. */

@@ -5,7 +5,7 @@
  */
 
 import type { CertifiedElection, Client } from '../../../../client/index.ts'
-import { equalBytes, shell } from '../../../../core/base/index.ts'
+import { equalBytes } from '../../../../core/base/index.ts'
 import {
   buildDraftWithCurrentOfficers,
   type ElectionRecord,
@@ -18,7 +18,8 @@ import {
   signTransaction,
 } from '../../../../core/ledger/index.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
-import { textOf } from '../../base/diagnostics/message.ts'
+import { say, textOf } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { returnCodesError } from '../../importing/drafts/return-codes.ts'
@@ -36,6 +37,7 @@ import {
 } from '../../register/codes/return-secret.ts'
 import type { RollFile } from '../../register/codes/roll.ts'
 import { type ActPlan, type ApprovedPlan, type ApprovedSession, coveredBy } from '../plan.ts'
+import type { UnreportedAct } from '../view.ts'
 import { rollStatusOf } from './roll-transactions.ts'
 import { testTrustees } from './trustees-test.ts'
 
@@ -49,6 +51,22 @@ export interface ReturnKeyStatus {
 /** The content has the state of each secret in a directory. Signing sends the keys that are `due`. */
 export interface ReturnKeyPlan extends ActPlan<readonly (ReturnKeyStatus['state'] | 'due')[]> {
   readonly secrets: readonly (ReturnSecret & { readonly read: CertifiedElection })[]
+}
+
+/** Signing also tests the trustees through the voters' `pages`. */
+export function returnKeyAct(
+  pages?: readonly string[],
+): UnreportedAct<ReturnKeyPlan, readonly ReturnKeyStatus[]> {
+  const { title, action, story } = say.returnKey
+  return {
+    view: ({ secrets }) => ({
+      title,
+      action,
+      subject: secrets.map(({ read }) => read.record.draft.name),
+      parts: story,
+    }),
+    sign: (plan, session) => signReturnKeys(plan, session, pages),
+  }
 }
 
 export function isPrinter(record: ElectionRecord, registrar: Uint8Array): boolean {
@@ -85,10 +103,10 @@ export async function requirePrintersRoll(
     const returnSecret = (await loadReturnSecrets(directory)).find(({ election }) => election === uuid)
     if (returnSecret !== undefined && (await belongsTo(returnSecret, roll.hash)))
       return requireOwner(returnSecret, publicKey)
-    throw new OfficeError(
+    throw new Refusal(
       'return-secret-missing',
-      `election ${uuid} has return codes, but ${directory} lacks the secret of this roll. Make the codes ` +
-        'yourself with psephos credentials generate --draft FILE, and give the roll in their directory',
+      `election ${uuid} has return codes, but ${directory} lacks the secret of this roll`,
+      'make-own-codes',
     )
   }
 
@@ -98,11 +116,7 @@ export async function requirePrintersRoll(
   // The printer's signature follows its roll, and may not have reached these peers yet.
   if (rollStatusOf(record, roll) !== undefined && hasSigned(await pollUntil(read, hasSigned))) return
   const [printer] = namesOf(await client.genesis(), 'registrar', registrars)
-  throw new OfficeError(
-    'not-printer',
-    `election ${uuid} has return codes, so ${printer} must make the codes and publish their roll. ` +
-      'Sign that roll afterwards',
-  )
+  throw new Refusal('not-printer', say.roll.errors.notPrinter({ name: printer! }))
 }
 
 /** Finds the return keys that are due for the codes in a directory. */
@@ -111,7 +125,7 @@ export async function planReturnKeys(client: Client, directory: string): Promise
   if (stored.length === 0)
     throw new OfficeError(
       'return-secret-missing',
-      `${directory} has no secret of return codes; name the directory that psephos credentials generate wrote`,
+      `${directory} has no secret of return codes; name the directory in which you made the codes`,
     )
 
   const secrets = await Promise.all(
@@ -129,7 +143,7 @@ export async function planReturnKeys(client: Client, directory: string): Promise
 }
 
 /** Sends the due keys, and tests the trustees through the voters' `pages`. It can be repeated. */
-export async function signReturnKeys(
+async function signReturnKeys(
   { content, secrets }: ApprovedPlan<ReturnKeyPlan>,
   session: SigningSession,
   pages: readonly string[] = [],
@@ -204,9 +218,10 @@ export async function requireKeysSent(client: Client, directory: string): Promis
   const { elections, content } = await planReturnKeys(client, directory)
   const waiting = elections.find((_, i) => content[i] !== 'sent' && content[i] !== 'unneeded')
   if (waiting === undefined) return
-  throw new OfficeError(
+  throw new Refusal(
     'return-key-unsent',
-    `nothing was deleted, because election ${waiting} cannot open without its return key. ` +
-      shell`Send it first: psephos roll return-key ${directory} --key REGISTRAR.key --home DIR`,
+    `nothing was deleted, because election ${waiting} cannot open without its return key`,
+    'send-return-key',
+    { directory },
   )
 }

@@ -5,13 +5,15 @@ import { toHex } from '../../../../core/base/index.ts'
 import { rollDigest, rollEntries } from '../../../../core/election/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
-import { OfficeError, usageError } from '../../base/error.ts'
+import { OfficeError } from '../../base/error.ts'
 import { requireEligible } from '../../importing/drafts/eligible.ts'
 import { rescale } from '../../importing/voters/scale.ts'
 import type { VoterList } from '../../importing/voters/voter-list.ts'
 import type { VotersFile } from '../../importing/voters/voters-file.ts'
 import { correctList, loadOriginalRegister, type OldFiles } from '../../register/codes/changes/copy.ts'
+import type { VoterMark } from '../../register/codes/compare.ts'
 import {
   type ComparedPeople,
   type ComparedVoter,
@@ -69,6 +71,8 @@ export interface ListInput extends Partial<OldFiles> {
 export interface RollComparison {
   readonly roll: RollFile
   readonly compared: 'nothing' | 'numbers' | 'people'
+  /** The marks that the register gives its voters, but the list has for none. */
+  readonly unlisted: readonly VoterMark[]
   /** The voters on the roll, if `compared` is `people`. */
   readonly people: readonly ComparedVoter[]
   /** The lines that a registrar keeps of the registers: `people`, and those that belong to no person. */
@@ -105,18 +109,18 @@ export async function compareWithList(
   const { register: files = [], despiteExchange = false, signer } = options
   const path = options.list?.path
   if (path === undefined && files.length > 0)
-    throw usageError('--register needs your own list of voters to compare it with: add --voters FILE')
+    throw new Refusal('usage', 'a register can only be compared with your own list of voters', 'add-voters')
   const mayOmit = options.missing === 'omit'
   if (mayOmit && files.length === 0)
-    throw usageError('--missing omit names the voters who are left out: add --voters FILE --register FILE')
+    throw new Refusal('usage', 'only a list and a register show which voters are left out', 'add-lists')
 
   if (path === undefined || list === undefined) {
     requireEligibleUnlisted(roll, target)
-    return { roll, compared: 'nothing', people: [], lines: [], registers: [] }
+    return { roll, compared: 'nothing', unlisted: [], people: [], lines: [], registers: [] }
   }
   if (files.length === 0) {
     compareNumbers(file, rollOfPeople(roll), path, list)
-    return { roll, compared: 'numbers', people: [], lines: [], registers: [] }
+    return { roll, compared: 'numbers', unlisted: [], people: [], lines: [], registers: [] }
   }
 
   const entries = rollEntries(rollOfPeople(roll))
@@ -166,6 +170,7 @@ export async function compareWithList(
   return {
     roll: fingerprinted,
     compared: 'people',
+    unlisted: compared.unlisted,
     people,
     lines: [...people, ...spares],
     registers: whole,
@@ -204,15 +209,20 @@ async function fetchExpectedVoters(
   const listed = options.list?.voters
   if (oldRegister === undefined) return listed
   if (target === undefined || listed === undefined)
-    throw usageError('--old-register needs the election and your list of voters (--voters)')
+    throw new Refusal(
+      'usage',
+      "the original's register needs the election and your list of voters",
+      'add-voters',
+    )
 
   const { client, record } = target
   const book = await loadOriginalRegister(client, record, { ...options, oldRegister })
   const { draft, roll } = book.elections[0]!.record
   if (roll === undefined)
-    throw usageError(
-      `${draft.uuid} accepted no roll, so leave out --old-register. ` +
-        'For a ballot paper, give a list with only the voters of that paper',
+    throw new Refusal(
+      'usage',
+      `${draft.uuid} accepted no roll, so it has no register. For a ballot paper, give a list with only the voters of that paper`,
+      'omit-old-register',
     )
 
   if (signer !== undefined) {
@@ -260,10 +270,10 @@ function requireOwnRoll(
 async function requireNoExchanges({ client, record: { draft } }: RollTarget, voters: number): Promise<void> {
   const exchanges = await client.exchanges(await client.election(draft.uuid))
   if (!canBeExchanged(heldExchanges(exchanges), voters)) return
-  throw new OfficeError(
+  throw new Refusal(
     'register-unfit',
-    `election ${draft.uuid} has exchanges, so no register can say whose credential is whose. ` +
-      'Leave out --register. If another registrar sent you a register of this roll, tell the others',
+    `election ${draft.uuid} has exchanges, so no register can say whose credential is whose. If another registrar sent you a register of this roll, tell the others`,
+    'omit-register',
   )
 }
 

@@ -11,7 +11,7 @@ import {
   currentRecords,
   type ElectionGroup,
 } from '../../../../client/index.ts'
-import { equalBytes, shell, toHex } from '../../../../core/base/index.ts'
+import { equalBytes, toHex } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import {
   type ElectionRecord,
@@ -25,7 +25,7 @@ import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { type Reporter, reportFact } from '../../base/diagnostics/reporter.ts'
-import { OfficeError, usageError } from '../../base/error.ts'
+import { OfficeError } from '../../base/error.ts'
 import { requiredScale, requireScale, rescale, scaleOf } from '../../importing/voters/scale.ts'
 import type { VotersFile } from '../../importing/voters/voters-file.ts'
 import { listWarnings } from '../../importing/voters/warnings.ts'
@@ -67,7 +67,7 @@ import { type ProblemCollector, withProblems } from '../../register/rolls/proble
 import { allot, limitedPaperName } from '../../register/rolls/series/allot.ts'
 import type { RollPaths } from '../../register/rolls/series/registers.ts'
 import { custodyProblems } from '../draft/custody.ts'
-import { readTerms } from '../draft/terms.ts'
+import { fetchTerms, type PublishedTerms } from '../draft/terms.ts'
 import type { ActPlan, ApprovedPlan } from '../plan.ts'
 import { saveNote } from '../release/carried-notes.ts'
 import { replacementProblems, requireMakerFirst, requireMakersRegister, withOwnRegister } from './maker.ts'
@@ -96,15 +96,12 @@ export interface RollInput extends ListInput, ListedExchangeOptions {
   readonly isRepeatable?: boolean
   /** Whether to note where the register of ballot papers is, so that a release finds it. */
   readonly notesPath?: boolean
-  /** Whether the terms are cards for a terminal. A card also names the trustees and registrars. */
-  readonly hasCards?: boolean
 }
 
 /** A roll that has passed the checks for its election. */
 export interface CheckedRoll extends RollComparison {
   readonly record: ElectionRecord
-  /** The election as the network has it, in lines for a terminal. */
-  readonly terms: readonly string[]
+  readonly terms: PublishedTerms
   readonly weights: WeightReport
   /** True if the roll was compared with the result of the election's exchanges and matched it. */
   readonly isExchanged: boolean
@@ -143,7 +140,11 @@ export async function planRolls(
   requireCurrent(currentRecords(group))
   const papers = isPaperGroup(group) ? group : undefined
   if (papers && registrar && !publishes && list === undefined)
-    throw usageError('only your own list of voters shows who must get which ballot paper; add --voters FILE')
+    throw new Refusal(
+      'usage',
+      'only your own list of voters shows who must get which ballot paper',
+      'add-voters',
+    )
   const around = papers ?? (await fetchPapersAround(client, group.members[0]!.read.record))
 
   const plan = await withProblems(reporter, async (collector) => {
@@ -165,8 +166,8 @@ export async function planRolls(
   })
 
   const { all, rolls, register } = plan
-  const { record, compared } = rolls[0]!
-  const custody = await client.custody(record.draft.uuid)
+  const { record, compared, terms } = rolls[0]!
+  const { custody } = terms
   const problems = [
     ...plan.problems,
     ...custodyProblems(custody),
@@ -216,8 +217,14 @@ async function checkRevocations(
 
   const files = oldRegister === undefined ? input.oldFiles : { ...input, oldRegister }
   if (files === undefined || !(await pathExists(register))) {
-    const advice = 'To find out, add --voters FILE --register FILE --old-register FILE'
-    return [{ code: 'revocations-unchecked', message: (t) => t.spares.mayRevive, advice, isAdvisory: true }]
+    return [
+      {
+        code: 'revocations-unchecked',
+        message: say.spares.mayRevive,
+        remedy: 'compare-original',
+        isAdvisory: true,
+      },
+    ]
   }
   const revived = await findRevivedVoters(client, copy, { ...files, register })
   const names = quotedNames(revived.map(labelOf))
@@ -286,7 +293,7 @@ async function checkMemberRoll(
     await requireReserveNeeded(client, record)
   }
 
-  const terms = await readTerms(client, record, input.hasCards)
+  const terms = await fetchTerms(client, record)
   const isExchanged = await checkExchanges(client, record, roll, input, collector)
   const comparison = await compareWithList(roll, { client, record }, input, collector)
 
@@ -332,10 +339,9 @@ function requireTakes(
 
   const cosigns = registrar !== undefined && !publishes
   if (hasEndedWithoutResult(record) && (cosigns || (publishes && record.roll === undefined)))
-    throw new OfficeError(
+    throw new Refusal(
       cosigns ? 'refused' : 'wrong-phase',
-      `election ${uuid} was abandoned: ${record.reason ?? 'no reason is given'}; ` +
-        'it needs a new draft with another id, and new codes. Publish their roll before the new opening',
+      say.roll.errors.abandoned({ name: record.draft.name, reason: record.reason ?? '–' }),
     )
   // After an interruption, some ballot papers may have accepted their rolls already.
   if (record.roll !== undefined && (!isKnown || (publishes && id === uuid)))
@@ -345,15 +351,18 @@ function requireTakes(
         `${eligibleOf(record)!.voters} voters, with hash ${toHex(record.roll.hash)}. ` +
         'An accepted roll cannot be replaced',
     )
+
+  const unknown = `this roll (hash ${toHex(roll.hash)}) for election ${uuid}`
   if (cosigns && !isKnown)
-    throw new OfficeError(
-      'roll-unknown',
-      provisionsOf(record).maker
-        ? `the maker has not published this roll (hash ${toHex(roll.hash)}) for election ${uuid}, ` +
-            'or has replaced it; ask for its newest roll and register'
-        : `nobody has published this roll (hash ${toHex(roll.hash)}) for election ${uuid}; ` +
-            shell`publish it with psephos roll publish ${id} ${roll.file} --key REGISTRAR.key --home DIR`,
-    )
+    throw provisionsOf(record).maker
+      ? new Refusal(
+          'roll-unknown',
+          `the maker has not published ${unknown}, or has replaced it; ask for its newest roll and register`,
+        )
+      : new Refusal('roll-unknown', `nobody has published ${unknown}`, 'publish-roll', {
+          id,
+          file: roll.file,
+        })
 }
 
 /**

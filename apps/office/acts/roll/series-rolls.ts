@@ -2,31 +2,34 @@
 
 import { toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
-import { isFailure, OfficeError, usageError } from '../../base/error.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
+import { isFailure, OfficeError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { personKey } from '../../importing/voters/directory.ts'
 import { type PaperGroup, requireSameTerms } from '../../network/queries/papers.ts'
 import { labelOf, PeopleDiffer } from '../../register/codes/compare.ts'
-import { readRoll } from '../../register/codes/roll.ts'
+import { readRoll, rollOfPeople } from '../../register/codes/roll.ts'
 import { requireSameSpares } from '../../register/codes/signed-roll.ts'
 import type { ProblemCollector } from '../../register/rolls/problem-collector.ts'
-import { audienceOf, audienceText, requireAllotment } from '../../register/rolls/series/allot.ts'
+import { requireAllotment } from '../../register/rolls/series/allot.ts'
 import { type RollPaths, withRegisters } from '../../register/rolls/series/registers.ts'
+import type { PublishedTerms } from '../draft/terms.ts'
 import { compareWithList, type ListInput, type RollComparison } from './roll-list.ts'
 
-type PaperRoll = RollComparison & { readonly record: ElectionRecord; readonly terms: readonly string[] }
+type PaperRoll = RollComparison & { readonly record: ElectionRecord; readonly terms: PublishedTerms }
 
 /** Runs `check` for each paper's roll in a `registers.zip`, with the voters who get that paper by the list. */
 export async function comparePapers<Roll extends PaperRoll>(
   group: PaperGroup,
   file: string,
-  { list, register, missing, hasCards }: ListInput & { readonly hasCards?: boolean },
+  { list, register, missing }: ListInput,
   check: (uuid: string, files: RollPaths, input: ListInput) => Promise<Roll>,
   collector: ProblemCollector,
 ): Promise<{ readonly all: RollComparison; readonly rolls: readonly Roll[] }> {
   const { id, series, members } = group
   if (register !== undefined || missing !== undefined)
-    throw usageError(`leave out --register and --missing: ${file} has the registers of all voters`)
+    throw new Refusal('usage', `${file} has the registers of all voters`, 'omit-register')
   requireSameTerms(group)
 
   const indexes = list && requireAllotment(series, list)
@@ -50,9 +53,10 @@ export async function comparePapers<Roll extends PaperRoll>(
       const paper = await check(record.draft.uuid, paths, inputOf(paths, part)).catch(ofPaper(record))
       requireSameLines(lines, paper)
       requireSameSpares(all.lines, paper.lines, paper.record)
-      const title = hasCards ? 'Ballot paper' : 'BALLOT PAPER'
-      const head = `${title} ${number + 1} of ${members.length}, for ${audienceText(audienceOf(series, number))}`
-      rolls.push({ ...paper, terms: [head, ...paper.terms] })
+      rolls.push({
+        ...paper,
+        terms: { ...paper.terms, paper: number, voters: rollOfPeople(paper.roll).voters },
+      })
     }
 
     if (rolls.length > 0) return { all, rolls }
@@ -66,8 +70,13 @@ export function ofPaper({ draft }: ElectionRecord): (error: unknown) => never {
   const mark = (names: readonly string[]): readonly string[] => names.map((name) => `${paper}: ${name}`)
   return (error) => {
     if (!isFailure(error)) throw error
-    if (!(error instanceof PeopleDiffer))
-      throw new OfficeError(error.code, `ballot paper "${paper}": ${error.message}`, error)
+    if (!(error instanceof PeopleDiffer)) {
+      const { words, remedy, values } = error instanceof Refusal ? error : ({} as Partial<Refusal>)
+      const message = words
+        ? say.papers.about({ name: paper, text: words })
+        : `ballot paper "${paper}": ${error.message}`
+      throw new Refusal(error.code, message, remedy, values)
+    }
     const { strangers, missing, reweighted } = error.differences
     throw new PeopleDiffer({
       strangers: mark(strangers),

@@ -40,3 +40,10 @@ export function mergeProblems(problems: readonly Problem[]): readonly Problem[] 
     },
   )
 }
+
+/** Returns a problem for each code that has a message. */
+export function listProblems(
+  messages: Readonly<Record<string, TranslatableMessage | false>>,
+): readonly Problem[] {
+  return Object.entries(messages).flatMap(([code, message]) => (message ? [{ code, message }] : []))
+}

@@ -101,7 +101,22 @@ export type Remedy =
   | 'choose-holder'
   | 'accept-difference'
   | 'give-lot'
-// Drafts and rolls
+  // Drafts and rolls
+  | 'compare-people'
+  | 'add-voters'
+  | 'add-lists'
+  | 'compare-original'
+  | 'omit-register'
+  | 'omit-old-register'
+  | 'publish-roll'
+  | 'make-own-codes'
+  | 'send-return-key'
+  | 'send-key-early'
+  | 'show-meeting'
+  | 'name-successor'
+  | 'meeting-fields'
+  | 'new-uuid'
+  | 'new-nonce'
 
 /** The desk shows `words` in the clerk's language. A refusal that no clerk meets there can have an English string. */
 export class Refusal extends OfficeError {

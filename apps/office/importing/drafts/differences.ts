@@ -5,7 +5,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { withdrawnName } from '../../../../client/changes/index.ts'
-import { equalBytes, toHex } from '../../../../core/base/index.ts'
+import { equalBytes } from '../../../../core/base/index.ts'
 import { splitDescription } from '../../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
@@ -16,9 +16,6 @@ import {
   type WithCompanion,
   withdrawalsOf,
 } from '../../../../core/ledger/index.ts'
-import { localTimeText } from '../../base/format/local-time.ts'
-import { oneLine } from '../../base/format/text.ts'
-import { FOR_SCRIPTS, type Wording } from '../../base/format/wording.ts'
 import { isFields } from './rules.ts'
 
 type Path = readonly (string | number)[]
@@ -61,36 +58,6 @@ export function compareWithOriginal(
   return differences.filter(
     ({ path }) => !idle.includes(path.join('.')) && !(isInPlace && path[0] === 'series'),
   )
-}
-
-/** Writes the old and the new value of a difference. */
-export function differenceValues(
-  { path, before, after }: DraftDifference,
-  time: (ms: number) => string,
-): readonly string[] {
-  return [before, after].map((value) => {
-    if (value === undefined) return '–'
-    if (value instanceof Uint8Array) return toHex(value)
-    return TIME_PATH.test(path.join('.')) ? time(Number(value)) : JSON.stringify(value)
-  })
-}
-
-/** Names the place of a difference, such as `questions 1 answers 3`. */
-export function pathText(path: Path): string {
-  return path.map((key) => (typeof key === 'number' ? key + 1 : key)).join(' ')
-}
-
-export function differenceLines(
-  original: ElectionRecord,
-  copy: WithCompanion,
-  timeZone: string,
-  { stress }: Wording = FOR_SCRIPTS,
-): readonly string[] {
-  const lines = compareWithOriginal(original, copy).map((difference) => {
-    const values = differenceValues(difference, (ms) => localTimeText(ms, timeZone))
-    return `   ${oneLine(`${pathText(difference.path)}: ${values.join(' -> ')}`)}`
-  })
-  return ['', `${stress('Differences')} from election ${original.draft.uuid}: ${lines.length}`, ...lines]
 }
 
 function signedFields(election: WithCompanion): object {

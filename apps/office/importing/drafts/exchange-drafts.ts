@@ -8,8 +8,7 @@ import { type ExchangeTerms, exchangeQuestion, exchangeUuid } from '../../../../
 import type { AccompaniedDraft, ElectionDraft } from '../../../../core/ledger/index.ts'
 import { isKeyGapLong } from '../../base/diagnostics/key-gap.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
-import { fieldTime, localTimeText } from '../../base/format/local-time.ts'
-import { count, durationText } from '../../base/format/text.ts'
+import { fieldTime } from '../../base/format/local-time.ts'
 import { EXCHANGE_VOTERS_MIN } from '../../base/limits.ts'
 import { ownVotes, scaleOf } from '../voters/scale.ts'
 import type { ExchangeFields } from './exchange-field.ts'
@@ -98,45 +97,6 @@ function exchangeName(
     ...(isReserve ? ['in reserve'] : []),
   ]
   return `${name} (${parts.join(', ')})`
-}
-
-/** Returns preview lines that list, in chronological order, what happens before the election opens. */
-export function exchangePreview(
-  { first, reserve }: ExchangePlan,
-  { opensAt }: ElectionDraft,
-  timeZone: string,
-): readonly string[] {
-  const at = (ms: number): string => localTimeText(ms, timeZone)
-  const span = (times: typeof first): string => durationText(times.closesAt - times.opensAt)
-  return [
-    '',
-    'Voters exchange their tickets for credentials before the election, ' +
-      'so registrars learn who votes only if the trustees help them:',
-    `   until ${at(first.opensAt)}`,
-    '      voters log in; then registrars publish and sign the roll of each exchange',
-    `   ${at(first.opensAt)}, ${span(first)} long`,
-    '      the exchange; then the trustees shuffle the credentials and decrypt them',
-    '      if voters get letters, they must exchange their tickets in this time, or they cannot vote',
-    ...(reserve
-      ? [
-          `   ${at(reserve.opensAt)}, ${span(reserve)} long`,
-          '      the same in reserve, in case that the first exchange is abandoned',
-        ]
-      : []),
-    `   until ${at(opensAt)}`,
-    '      registrars publish and sign the roll of the election, and voters see whether they are on it',
-  ]
-}
-
-/** Says how many voters are shuffled together. */
-export function sizesPreview({ sizes }: Pick<ExchangePlan, 'sizes'>): readonly string[] {
-  return sizes.map((size) => `   ${sizeText(size, sizes.length > 1)}`)
-}
-
-function sizeText({ weight, weightScale, voters }: PlannedExchangeSize, isWeighted: boolean): string {
-  const voterCount = voters === undefined ? 'all voters' : count(voters, 'voter')
-  const ofWeight = isWeighted ? ` of weight ${votesText(weight, weightScale)}` : ''
-  return `${voterCount}${ofWeight}: shuffled together`
 }
 
 /** Returns the risks of a plan that the ledger would accept. */

@@ -77,7 +77,12 @@ export interface ComparedPeople {
    * list.
    */
   readonly aliased: readonly string[]
+  /** The marks that the register has, but the list has for no voter. They make no voter `aliased`. */
+  readonly unlisted: readonly VoterMark[]
 }
+
+export type VoterMark = 'id' | 'email'
+const MARKS: readonly VoterMark[] = ['id', 'email']
 
 /**
  * Compares the people in a register with the list of voters, and throws if they differ. Voters are allowed to
@@ -111,6 +116,8 @@ export function comparePeople(
   const reweighted: string[] = []
   const borrowers: string[] = []
   const aliased: string[] = []
+  const lacking = MARKS.filter((mark) => !list.some((voter) => voter[mark]))
+  const unlisted = new Set<VoterMark>()
   for (const [i, person] of register.entries()) {
     const voter = find(person)
     if (voter === undefined || credentialByVoter.has(voter)) {
@@ -121,9 +128,11 @@ export function comparePeople(
     credentialByVoter.set(voter, credentials[i]!)
     const aliases = aliasesOf(person, voter)
     const isBorrowed =
-      aliases.some((alias) => listed.has(nameKey(alias))) || hasMarkOfAnother(person, voter, marks)
+      aliases.some((mark) => listed.has(nameKey(person[mark]!))) || hasMarkOfAnother(person, voter, marks)
     if (isBorrowed) borrowers.push(labelOf(voter))
-    if (aliases.length > 0) aliased.push(`${labelOf(voter)}: ${aliases.join(', ')}`)
+    for (const mark of aliases) if (lacking.includes(mark)) unlisted.add(mark)
+    const differing = aliases.filter((mark) => !lacking.includes(mark)).map((mark) => person[mark])
+    if (differing.length > 0) aliased.push(`${labelOf(voter)}: ${differing.join(', ')}`)
     if (voter.weight !== (exchange?.weight ?? weights.get(credentials[i]!))) reweighted.push(labelOf(voter))
   }
 
@@ -142,6 +151,7 @@ export function comparePeople(
     withoutTicket: absent.filter(({ weight }) => weight === exchange?.weight).map(labelOf),
     omitted,
     aliased,
+    unlisted: [...unlisted],
   }
 }
 
@@ -158,13 +168,10 @@ export function cellsOf({
   return [name, id, email, ...others].map(nameKey).filter((key) => key !== '')
 }
 
-/**
- * Returns the voter number and the e-mail address from a line of the register, each only if it is missing
- * from the voter's row of the list.
- */
-function aliasesOf({ id = '', email = '' }: ListedPerson, voter: ListedVoter): readonly string[] {
-  const cells = cellsOf(voter)
-  return [id, email].filter((text) => nameKey(text) !== '' && !cells.includes(nameKey(text)))
+/** Returns the marks in a line of the register that are missing from the voter's row of the list. */
+function aliasesOf(person: ListedPerson, voter: ListedVoter): readonly VoterMark[] {
+  const cells = ['', ...cellsOf(voter)]
+  return MARKS.filter((mark) => !cells.includes(nameKey(person[mark] ?? '')))
 }
 
 /** Returns a person's name, voter number and e-mail address, normalised with `nameKey`. */

@@ -117,7 +117,7 @@ describe('commands for an election that names its maker', () => {
         await says(sign(1, codes, sorted), /is accepted/)
         const check = ['roll', 'check', roll, '--election', uuid]
         await says(run(...check, ...voters, '--register', sorted), /cover exactly this register/)
-        await says(run(...check), /NOT COMPARED.*has accepted it/s)
+        await says(run(...check), /Not compared.*has accepted it/s)
         const file = JSON.parse(readFileSync(roll, 'utf8'))
         const other = write('other.json', JSON.stringify({ ...file, spares: file.spares.slice(1) }))
         await says(run('roll', 'check', other, '--election', uuid), /accepted other spare codes/, 1)

@@ -2,19 +2,12 @@
 
 import { strict as assert } from 'node:assert'
 import { custodySection } from '../../../../apps/desk/pages/elections/custody.ts'
-import { ballotHtml, termsHtml, termsWarningsHtml } from '../../../../apps/desk/pages/elections/terms.ts'
-import { stack } from '../../../../apps/desk/pages/frame/components.ts'
 import { formatOf } from '../../../../apps/desk/pages/frame/format.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
-import { TEXTS as RESULTS } from '../../../../apps/locales/compiled/results.ts'
-import { termsLines } from '../../../../apps/office/acts/draft/terms.ts'
 import { clockTime, localTime } from '../../../../apps/office/base/format/local-time.ts'
 import { createTimeWriter, readLanguage } from '../../../../apps/office/documents/letters/language.ts'
-import { PLAIN_ENGLISH } from '../../../../client/counting/index.ts'
-import { ENGLISH_RULES } from '../../../../client/rules/index.ts'
 import { isoTime } from '../../../../core/base/index.ts'
 import { exchangeQuestion } from '../../../../core/election/internal.ts'
-import type { WithCompanion } from '../../../../core/ledger/index.ts'
 import { genesisFile } from '../../../../core/ledger/index.ts'
 import { MAX_TEXT_BYTES, MAX_TOTAL_WEIGHT } from '../../../../core/ledger/limits.ts'
 import type { HttpResponder } from '../../../../network/index.ts'
@@ -40,6 +33,7 @@ import { draftBy } from '../../../support/ledger/offices.ts'
 import { assertRefused } from '../../../support/ledger/rejections.ts'
 import { aNodeNetwork, type NodeNetwork } from '../../../support/node/node-network.ts'
 import { throughOlderNode } from '../../../support/node/older-node.ts'
+import { termsPage, termsText } from '../../../support/office/terms.ts'
 import { runCommand } from '../../../support/processes/command-line.ts'
 
 const DAY_MS = 86_400_000
@@ -72,12 +66,6 @@ function withElection(ms: number, use: (commands: ChainCommands, rolls: () => nu
   })
 }
 
-const WORDS = { ...ENGLISH_RULES, texts: TEXTS, choiceRule: RESULTS.rule, counting: PLAIN_ENGLISH.texts }
-
-function atTheDesk(record: WithCompanion): string {
-  return stack([ballotHtml(WORDS, record), termsHtml(TEXTS, record), termsWarningsHtml(TEXTS, record)]).text
-}
-
 describe('the terms: an election whose times differ from those in the file of its administrator', () => {
   it('is shown as the chain has it to registrars who publish, check or sign its roll', () =>
     withElection(60_000, async ({ run, path, key }) => {
@@ -89,7 +77,7 @@ describe('the terms: an election whose times differ from those in the file of it
       ]) {
         assert.equal(exitCode, 0, stderr)
         assert.ok(stderr.includes(name) && stderr.includes(aDraft().questions[0]!.question), stderr)
-        assert.match(stderr, /opens .*\n {2}closes .*, 1 minute later\nVoters have LESS THAN A DAY/)
+        assert.match(stderr, /Voting begins: .*\nVoting ends: .* 1 minute\n.*less than a day/s)
       }
     }))
 
@@ -128,17 +116,16 @@ describe('the terms: an election whose times differ from those in the file of it
     assert.match(text, /transferable vote.*3/i)
   })
 
-  it('is shown with a blank vote that it forbids, and with a warning of words that can change places', () => {
+  it('is shown with a blank vote that it forbids, and with a warning of words that can change places', async () => {
     const extra = JSON.stringify({ type: 'PreferentialVoting', method: 'STV', seats: 1, blank: false })
     const answers = ['\u05be Ann \u05be instead of \u05be Bob', 'Cy']
     const draft = aDraft({ questions: [{ type: 'NonHomomorphic', question: 'Council', answers, extra }] })
-    const linesOf = (shown: typeof draft): string => termsLines({ draft: shown }).join('\n')
-    assert.match(linesOf(draft), /no blank vote.*RIGHT TO LEFT/s)
-    assert.doesNotMatch(linesOf(aDraft()), /RIGHT TO LEFT/)
-    assert.match(atTheDesk({ draft }), /cannot leave this question blank/)
+    assert.match(termsText({ draft }), /cannot leave this question blank.*right to left/s)
+    assert.doesNotMatch(termsText({ draft: aDraft() }), /right to left/)
+    assert.match(await termsPage({ draft }), /cannot leave this question blank/)
   })
 
-  it('is shown with each of its grades, and with a warning of its translations', () => {
+  it('is shown with each of its grades, and with a warning of its translations', async () => {
     const extra = JSON.stringify({
       type: 'ScoreVoting',
       method: 'MajorityJudgment',
@@ -148,9 +135,8 @@ describe('the terms: an election whose times differ from those in the file of it
       description: `Translations: ${'a'.repeat(64)}`,
       questions: [{ type: 'NonHomomorphic', question: 'Council', answers: ['A', 'B'], extra }],
     })
-    const lines = termsLines({ draft })
-    assert.match(lines.join('\n'), /grade 2 of 2: Good, Poor.*TRANSLATIONS/s)
-    assert.match(atTheDesk({ draft }), /<li><bdi>Good, Poor<.*has translations/s)
+    assert.match(termsText({ draft }), /grade 2 of 2: Good, Poor.*has translations/s)
+    assert.match(await termsPage({ draft }), /<li><bdi>Good, Poor<.*has translations/s)
   })
 
   it('cannot hide a question from the terms by making it look like an exchange', () => {
@@ -161,19 +147,19 @@ describe('the terms: an election whose times differ from those in the file of it
     assertRefused(chain, sent, 'draft-invalid', 'check', /must be the only question/)
   })
 
-  it('is shown at the desk with its length, and with a warning if that is short', () => {
-    const shown = (ms: number): string => atTheDesk({ draft: aDraft({ opensAt, closesAt: opensAt + ms }) })
-    assert.match(shown(60_000), /Voting ends.*<br>1 minute<.*less than a day/s)
-    assert.match(shown(1.5 * DAY_MS), /<br>1 day, 12 hours</)
+  it('is shown with its length, and with a warning if that is short', () => {
+    const shown = (ms: number): string => termsText({ draft: aDraft({ opensAt, closesAt: opensAt + ms }) })
+    assert.match(shown(60_000), /Voting ends.* 1 minute\n.*less than a day/s)
+    assert.match(shown(1.5 * DAY_MS), / 1 day, 12 hours\n/)
     assert.doesNotMatch(shown(DAY_MS), /less than a day/)
   })
 })
 
 describe('the rules in the terms: an administrator that makes an election part of a poll', () => {
-  it('has the desk tell registrars that the rules apply to the whole poll', () => {
+  it('has registrars told that the rules apply to the whole poll', () => {
     const shown = (uuid: string): string => {
       const { companion, ...draft } = aDraftWith(COMPANION, { uuid, questions: RULED_QUESTIONS })
-      return atTheDesk({ draft, companion })
+      return termsText({ draft, companion })
     }
     assert.match(shown(`${'A'.repeat(28)}11`), /all groups of voters together/)
     assert.doesNotMatch(shown('A'.repeat(14)), /all groups/)

@@ -1,6 +1,6 @@
 /** Bases, answers that cannot win and cents, from a draft file to its verdict. */
+
 import { strict as assert } from 'node:assert'
-import { draftPreview } from '../../../../apps/office/acts/draft/preview.ts'
 import { collectProblems } from '../../../../apps/office/importing/drafts/draft-field.ts'
 import { readDraft } from '../../../../apps/office/importing/drafts/draft-file.ts'
 import { checkRuled } from '../../../../apps/office/importing/drafts/rules.ts'
@@ -14,6 +14,7 @@ import {
 import { aDraftWith, draftBy } from '../../../support/ledger/companions.ts'
 import { aChainOfVersion, aGenesis, aTrustee, extend } from '../../../support/ledger/ledger-builders.ts'
 import { assertRefused } from '../../../support/ledger/rejections.ts'
+import { termsText } from '../../../support/office/terms.ts'
 
 const HALF = 'more than 1/2 of valid votes'
 const QUESTION = { question: 'Who?', answers: ['Ada', 'Bo', 'Cy'], blank: true, min: 1, max: 1 }
@@ -50,6 +51,11 @@ function resultOf(rule: object, votes: readonly number[]): string {
   const { headline, reasons, table } = resultView(decision, ENGLISH_VERDICTS).questions[0]!
   const rows = table!.rows.flatMap(({ name, cells, mark }) => [name, ...cells, mark])
   return [...headline, ...reasons, ...rows].filter(Boolean).join(' ')
+}
+
+function termsOf(rule: object): string {
+  const draft = draftOf(rule)
+  return termsText({ ...draft, draft })
 }
 
 describe('a rule that says what it counts', () => {
@@ -89,14 +95,13 @@ describe('a rule that says what it counts', () => {
   it('spends a budget to the cent', () => {
     const rule = { ...BUDGET, budget: '3.30', costs: { Ada: '1.10', Bo: '2,2' }, cannotWin: 'Cy' }
     assert.match(resultOf(rule, [0, 2, 1, 100]), /^Funded: Ada and Bo.*Left: 0.00 EUR. Cy 100 cannot win/)
-    assert.match(draftPreview(draftOf(rule), 'UTC').join('\n'), /2\.20 EUR: Bo/)
+    assert.match(termsOf(rule), /2\.20 EUR: Bo/)
     assert.equal(faultOf({ ...rule, budget: MAX_BUDGET_WITH_CENTS }), 'accepted')
     assert.match(faultOf({ ...rule, budget: MAX_BUDGET_WITH_CENTS + 1 }), /must be whole numbers/)
   })
 
   it('is spelled out in the preview', () => {
-    const previewOf = (rule: object) =>
-      draftPreview(draftOf({ seats: 2, majority: HALF, ...rule }), 'UTC').join(' ')
+    const previewOf = (rule: object) => termsOf({ seats: 2, majority: HALF, ...rule }).replaceAll('\n', ' ')
     assert.match(
       previewOf({ max: 2 }),
       /leaves out blank ballots and invalid.*counts once.*can win: Ada, Bo and Cy\./,
@@ -105,7 +110,7 @@ describe('a rule that says what it counts', () => {
       previewOf({ majority: `${HALF} plus blank ballots` }),
       /The share of the valid ballots leaves out invalid ballots\./,
     )
-    assert.match(previewOf({ blank: false }), /cannot abstain.*cannotWin/)
+    assert.match(previewOf({ blank: false }), /cannot abstain/)
     assert.doesNotMatch(previewOf({ blank: false, cannotWin: 'Cy' }), /cannot abstain/)
     assert.match(
       previewOf({ cannotWin: 'Cy', ties: 'answer-order' }),

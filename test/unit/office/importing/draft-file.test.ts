@@ -1,11 +1,11 @@
 import { strict as assert } from 'node:assert'
-import { draftPreview } from '../../../../apps/office/acts/draft/preview.ts'
 import { readDraft, readTimeField } from '../../../../apps/office/importing/drafts/draft-file.ts'
 import { toHex, unwrap } from '../../../../core/base/index.ts'
 import { isStrictPublicKey } from '../../../../core/crypto/index.ts'
 import { provisionsOf } from '../../../../core/ledger/index.ts'
 import { hexBytes } from '../../../support/client/certified-peers.ts'
 import { aGenesis, aTrustee, keyOf } from '../../../support/ledger/ledger-builders.ts'
+import { termsText } from '../../../support/office/terms.ts'
 
 const NOW = Date.UTC(2027, 4, 1, 12)
 const TRUSTEES = [1, 2, 3, 4].map((i) => aTrustee(`trustee ${i}`))
@@ -181,11 +181,11 @@ describe('the file of a draft', () => {
       ['A', 'Ada'],
       ['B', 'Bo'],
     ])
-    const preview = draftPreview(draft, 'UTC').join('\n')
-    assert.match(preview, /rank the answers; counted by STV, 2 seats/)
-    assert.match(preview, /give each answer a grade: Good, Poor; "Good" counts as the best/)
-    assert.match(preview, /choose one list, and at least one candidate of it/)
-    assert.match(preview, /everybody can see each ranking/)
+    const preview = termsText({ ...draft, draft })
+    assert.match(preview, /Rank the answers.*Single transferable vote for 2 seats/s)
+    assert.match(preview, /Give each answer a grade: Good, Poor\..*the best\. \(Good\)/)
+    assert.match(preview, /Choose one list, and at least one of its candidates/)
+    assert.match(preview, /Each ranking and each grade becomes public/)
   })
 
   const counted = (more: object): object => ({

@@ -1,16 +1,16 @@
 /** The rules in a draft file. */
+
 import { strict as assert } from 'node:assert'
-import { draftPreview, rulesIn } from '../../../../apps/office/acts/draft/preview.ts'
-import { termsLines } from '../../../../apps/office/acts/draft/terms.ts'
+import { rulesIn } from '../../../../apps/office/acts/draft/preview.ts'
 import { readDraft } from '../../../../apps/office/importing/drafts/draft-file.ts'
 import { checkEligible } from '../../../../apps/office/importing/drafts/eligible.ts'
 import { identifyDrafts, readPollDraft } from '../../../../apps/office/importing/drafts/poll-file.ts'
 import { readStructured } from '../../../../apps/office/importing/tables/yaml-or-json.ts'
 import { type CodedError, type Result, unwrap, utf8 } from '../../../../core/base/index.ts'
 import type { ElectionRules } from '../../../../core/election/rules/index.ts'
-import type { WithCompanion } from '../../../../core/ledger/index.ts'
 import { draftBody } from '../../../../core/ledger/index.ts'
 import { aGenesis, aTrustee } from '../../../support/ledger/ledger-builders.ts'
+import { termsText } from '../../../support/office/terms.ts'
 
 const AROUND = { genesis: aGenesis({ trustees: [aTrustee('one')] }), now: 0, newUuid: () => 'aaaaaaaaaaaaaa' }
 const PLAIN = 'answers: [No, Yes, 2027], min: 1, max: 1'
@@ -165,17 +165,16 @@ describe('the rules in a draft file', () => {
     const key = new Uint8Array(32)
     const { drafts } = unwrap(identifyDrafts(poll, { networkId: key, administrator: key }))
     for (const i of [0, 1])
-      assert.match(draftPreview(drafts[i]!, 'UTC').join('\n'), /2 seats.*sum of all electorates/s)
+      assert.match(termsText({ ...drafts[i]!, draft: drafts[i]! }), /2 seats.*all groups of voters together/s)
   })
 
   it('are shown to registrars with costs and translations, or named as missing', () => {
     const draft = unwrap(
       read(`${BUDGET}, costs: [1, 2, 3]`, 'quorum: at least 3 voters\ntranslations: {de: {No: Ja}}'),
     )
-    const shown = (record: WithCompanion): string => termsLines(record).join('\n')
-    const terms = shown(draftBody(draft, new Uint8Array(32)))
-    assert.match(terms, /- No\s+= Ja.*2\sEUR: Yes.*budget is 900\sEUR.*at least 3 voters/s)
-    assert.doesNotMatch(terms, /Companion|DOES NOT HAVE/)
-    assert.match(shown({ draft }), /DOES NOT HAVE/)
+    const terms = termsText(draftBody(draft, new Uint8Array(32)))
+    assert.match(terms, /2\sEUR: Yes.*budget is 900\sEUR.*at least 3 voters.*- No\s+= Ja/s)
+    assert.doesNotMatch(terms, /Companion|does not have/)
+    assert.match(termsText({ draft }), /does not have/)
   })
 })

@@ -43,6 +43,27 @@ import type { CommandRun } from '../../../support/processes/command-line.ts'
 const [ONE, TWO] = [new Uint8Array(32).fill(1), new Uint8Array(32).fill(2)]
 
 describe('a register', () => {
+  it('has its addresses named one by one only if the list has addresses, too', () => {
+    const entries = [ONE, TWO].map((credential) => ({ credential, weight: 1n }))
+    const register = [
+      { name: 'Ada', email: 'ada@town.example', credentialOf: () => ONE },
+      { name: 'Ben', email: 'ben@town.example', credentialOf: () => TWO },
+    ]
+    const compare = (ada: object) => {
+      const list = [
+        { name: 'Ada', weight: 1n, ...ada },
+        { name: 'Ben', weight: 1n },
+      ]
+      const { aliased, unlisted } = comparePeople(entries, register, list)
+      return { aliased, unlisted }
+    }
+    assert.deepEqual(compare({}), { aliased: [], unlisted: ['email'] })
+    assert.deepEqual(compare({ email: 'ada@town.example' }), {
+      aliased: ['Ben: ben@town.example'],
+      unlisted: [],
+    })
+  })
+
   it("is refused if an address is another voter's cell in a further column of the list", () => {
     const list = [
       { name: 'Ada', id: '1', weight: 1n, others: ['4711'] },
@@ -219,11 +240,8 @@ describe('the comparison of people: the commands of a second registrar', () => {
       publish(scene)
       const roll = await commandsOf(scene)
       const check = ['check', `${ROLL}\n`, '--election', election, '--voters', LIST]
-      assert.match((await roll(...check)).stdout, /NOT COMPARED: whether they are the same people/)
-      assert.match(
-        (await roll(...check, '--register', REGISTER)).stdout,
-        /each credential belongs to a different person/,
-      )
+      assert.match((await roll(...check)).stdout, /Not compared: whether they are the same people/)
+      assert.match((await roll(...check, '--register', REGISTER)).stdout, /match your list/)
       const sign = ['sign', election, `${ROLL}\n`]
       for (const register of Object.values(FALSE_REGISTERS))
         assert.match(
@@ -232,7 +250,7 @@ describe('the comparison of people: the commands of a second registrar', () => {
         )
       assert.match((await roll(...sign, '--register', REGISTER)).stderr, /add --voters/)
       assert.equal(recordOf(scene.chain, election).roll, undefined)
-      assert.match((await roll(...sign)).stdout, /is accepted.*NOT COMPARED: who is on the roll/s)
+      assert.match((await roll(...sign)).stdout, /is accepted.*Not compared: who is on the roll/s)
     }, SECOND))
 
   it('show a person the size of the roll and the missing comparison before the question', () =>
@@ -248,10 +266,7 @@ describe('the comparison of people: the commands of a second registrar', () => {
       const roll = await commandsOf(scene, { columns: 200, stderr, terminal: { ask } })
 
       assert.equal((await roll('sign', election, `${ROLL}\n`)).exitCode, 1)
-      assert.match(
-        screen,
-        /\nwarning: this roll is not compared with a list\. .*\nSign this roll of \d voters\?/s,
-      )
+      assert.match(screen, /Not compared: who.*add --voters FILE.*\nSign this roll of \d voters\?/s)
       assert.equal(recordOf(scene.chain, election).roll, undefined)
 
       const { stdout } = await roll('sign', election, `${ROLL}\n`)
@@ -337,7 +352,7 @@ describe('what is not compared: a registrar who follows the documented commands'
   it('is told who is left out of a roll, and which addresses only the register has', () =>
     afterSigning(async (_roll, _folder, { stderr }) => {
       assert.match(stderr, /not on the roll: "Ada \(99\)"/)
-      assert.match(stderr, /Not compared.*Ben \(12\): ada@town\.example/)
+      assert.match(stderr, /no e-mail addresses, so strike off no voter by an address alone/)
     }))
 
   it("is told if only another registrar's files say which voter a line means", () =>

@@ -1,12 +1,12 @@
 /** Describes an election's appearance at a terminal. */
-import { accentsOf, plainProse } from '../../../../../client/drawing/index.ts'
+import { plainProse } from '../../../../../client/drawing/index.ts'
 import {
   type Booklet,
   decodeBooklet,
   findFile,
   type Profile,
 } from '../../../../../core/election/files/index.ts'
-import type { Appearance, QuestionAppearance } from '../../../../../core/election/rules/index.ts'
+import type { QuestionAppearance } from '../../../../../core/election/rules/index.ts'
 import { type AccompaniedDraft, companionOf } from '../../../../../core/ledger/index.ts'
 import { orFail } from '../../../base/error.ts'
 import { oneLine } from '../../../base/format/text.ts'
@@ -18,23 +18,16 @@ export function bookletIn(draft: AccompaniedDraft): Booklet | undefined {
   return bytes && orFail(decodeBooklet(bytes, appearance, draft.questions))
 }
 
-export function organiserLines({ organiser }: Appearance = {}): readonly string[] {
-  if (organiser === undefined) return []
-  const { name, colour, logo } = organiser
-  const marks = [colour && `colour ${colour}`, logo && 'with a logo'].filter(Boolean).join(', ')
-  const legible = colour && accentsOf(colour).light
-  return [
-    `Organiser${marks && ` (${marks})`}: ${oneLine(name)}`,
-    ...(legible === colour ? [] : [`The colour is too light for text, so pages use ${legible}.`]),
-  ]
-}
-
 /** Returns indented lines about a question's order and document. */
 export function questionNotes({ randomOrder, document }: QuestionAppearance = {}): readonly string[] {
   return [
     ...(randomOrder ? ['   Each voter sees the answers in a random order.'] : []),
-    ...(document ? [`   Document (PDF, ${sizeText(document.file.bytes)}): ${oneLine(document.name)}`] : []),
+    ...(document ? [`   ${documentLine(document.name, document.file.bytes)}`] : []),
   ]
+}
+
+export function documentLine(name: string, bytes: number): string {
+  return `Document (PDF, ${sizeText(bytes)}): ${oneLine(name)}`
 }
 
 /** Returns the lines below an answer. A bar before each line of a statement keeps it from posing as an answer. */

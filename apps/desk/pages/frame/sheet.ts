@@ -1,0 +1,87 @@
+/** The desk's renderer of ballot papers. */
+import type { WordedAnswer, WordedBallot, WordedQuestion } from '../../../office/acts/index.ts'
+import { type Html, html, userText } from '../../../office/base/index.ts'
+import { lineHtml, proseHtml } from '../../../office/documents/index.ts'
+import { organiserHtml, pictureHtml } from '../appearance/parts.ts'
+import {
+  block,
+  heading,
+  link,
+  list,
+  type PageContent,
+  paragraph,
+  remark,
+  section,
+  strong,
+  subheading,
+} from './components.ts'
+
+export function drawBallot({
+  organiser,
+  name,
+  description,
+  audience,
+  questions = [],
+  quorum,
+  translations = [],
+}: WordedBallot): PageContent {
+  return [
+    organiserHtml(organiser, organiser?.logo),
+    name !== undefined && heading(userText(name)),
+    description && proseHtml(description),
+    audience && paragraph(lineHtml(audience)),
+    questions.map(drawQuestion),
+    quorum && drawSentences(quorum),
+    translations.map((language) => [
+      subheading(language.heading),
+      list(
+        language.pairs.map(
+          ([original = '', text = '']) => html`${userText(original)}<br>${strong(userText(text))}`,
+        ),
+      ),
+    ]),
+  ]
+}
+
+function drawQuestion({
+  number,
+  text,
+  rule,
+  grades,
+  document,
+  notes,
+  answers,
+  decision,
+}: WordedQuestion): Html {
+  return section({ class: 'ballot' }, [
+    subheading([number && html`<span class="place">${number}</span>`, userText(text)]),
+    remark(userText(rule)),
+    // On a shared line, the name of one grade could look like several grades.
+    grades.length > 0 && list(grades.map(userText), 'numbers', { class: 'quiet' }),
+    document?.address && paragraph(link(document.address, [userText(document.name), ' (PDF)'])),
+    notes.map((note) => remark(note)),
+    drawAnswers(answers),
+    decision.map(drawSentences),
+  ])
+}
+
+function drawSentences(sentences: string): Html {
+  return paragraph(html`<bdi>${lineHtml(sentences)}</bdi>`)
+}
+
+function drawAnswers(answers: readonly WordedAnswer[]): Html {
+  const items = answers.map(({ text, cost, statement, picture, candidates }) => {
+    const line = cost === undefined ? userText(text) : html`${userText(text)} ${strong(userText(cost))}`
+    const profile = [pictureHtml(picture), block({}, [line, statement && proseHtml(statement)])]
+    return [
+      (statement ?? picture) ? block({ class: 'presented' }, profile) : line,
+      candidates && drawAnswers(candidates),
+    ]
+  })
+  return list(
+    items,
+    answers.some(({ statement, picture, candidates }) => !candidates && (statement ?? picture))
+      ? 'rows'
+      : 'bullets',
+  )
+}

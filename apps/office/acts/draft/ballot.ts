@@ -1,0 +1,198 @@
+/** Words ballot papers as voters will read them. Each front end draws the result on one sheet. */
+import { isDeepStrictEqual } from 'node:util'
+import { methodText, tieRules } from '../../../../client/counting/index.ts'
+import { joinSentences } from '../../../../client/format/index.ts'
+import { readDescription } from '../../../../client/index.ts'
+import {
+  costText,
+  impliedLines,
+  localeForRules,
+  quorumLines,
+  ruleLines,
+} from '../../../../client/rules/index.ts'
+import { countLocaleOf } from '../../../../client/verdict/index.ts'
+import { groupBy } from '../../../../core/base/index.ts'
+import type { Booklet, Picture, Profile } from '../../../../core/election/files/index.ts'
+import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
+import { exchangeIn, statedMethod } from '../../../../core/election/internal.ts'
+import type { Appearance, ElectionOrganiser, PaperSeries } from '../../../../core/election/rules/index.ts'
+import { companionOf, isRoster, type WithCompanion } from '../../../../core/ledger/index.ts'
+import { rangeValues } from '../../../locales/index.ts'
+import { audienceOf, audienceText } from '../../register/rolls/series/allot.ts'
+import type { Part, ViewLocale } from '../view.ts'
+
+/** An election with its files. */
+export interface ShownBallot {
+  readonly election: WithCompanion
+  readonly logo?: Picture | undefined
+  readonly booklet?: Booklet | undefined
+  /** Returns the address at which a front end serves a question's document. */
+  readonly documentAt?: ((question: number) => string) | undefined
+  /** The index of a ballot paper in its series, and how many voters get it. */
+  readonly paper?: number
+  readonly voters?: number | undefined
+}
+
+/** A ballot paper, or the head that several share. Only the sentences of psephos have isolation marks. */
+export interface WordedBallot {
+  readonly organiser?: (Omit<ElectionOrganiser, 'logo'> & Pick<ShownBallot, 'logo'>) | undefined
+  readonly name?: string
+  /** In Markdown. */
+  readonly description?: string
+  readonly audience?: string
+  readonly questions?: readonly WordedQuestion[]
+  readonly quorum?: string
+  readonly translations?: readonly {
+    readonly heading: string
+    readonly pairs: readonly (readonly string[])[]
+  }[]
+}
+
+export interface WordedQuestion {
+  /** Such as "Question 2". Undefined for the only question. */
+  readonly number: string | undefined
+  readonly text: string
+  /** How voters answer. */
+  readonly rule: string
+  readonly grades: readonly string[]
+  readonly document:
+    | { readonly name: string; readonly bytes: number; readonly address: string | undefined }
+    | undefined
+  readonly notes: readonly string[]
+  readonly answers: readonly WordedAnswer[]
+  /** The paragraphs on how the answers decide. */
+  readonly decision: readonly string[]
+}
+
+export interface WordedAnswer extends Profile {
+  readonly text: string
+  readonly cost: string | undefined
+  /** Set if the answer is a list of candidates. */
+  readonly candidates?: readonly WordedAnswer[]
+}
+
+type Translation = readonly [language: string, original: string, text: string]
+
+/** Shows what voters will read. The head and the translations that all papers of a `series` share stand once. */
+export function viewBallots(ballots: readonly ShownBallot[], series?: PaperSeries): Part {
+  return ({ terms: t }, locale) => {
+    const group = (rows: readonly Translation[]) =>
+      [...groupBy(rows, ([language]) => language)].map(([language, own]) => ({
+        heading: t.translations({ language }),
+        pairs: own.map((row) => row.slice(1)),
+      }))
+    const first = ballots[0]!
+    const common = listTranslations(first)
+    if (series === undefined)
+      return { sheet: [{ ...headOf(first), ...wordQuestions(first, locale), translations: group(common) }] }
+
+    const known = ballots.map((ballot) => new Set(listTranslations(ballot).map((row) => JSON.stringify(row))))
+    const isShared = (row: Translation): boolean => known.every((rows) => rows.has(JSON.stringify(row)))
+    const isHeadShared = ballots.every((ballot) => isDeepStrictEqual(headOf(ballot, ''), headOf(first, '')))
+    const papers = ballots.map((ballot, i) => {
+      const { election, paper = i, voters } = ballot
+      const audience = audienceOf(series, paper)
+      const who = audience ? locale.name(audienceText(audience)) : t.allVoters
+      return {
+        ...(isHeadShared ? { name: election.draft.name } : headOf(ballot)),
+        audience: `${t.audience}: ${who}${voters === undefined ? '' : ` · ${t.voters}: ${voters}`}`,
+        ...wordQuestions(ballot, locale),
+        translations: group(listTranslations(ballot).filter((row) => !isShared(row))),
+      }
+    })
+    const shared = {
+      ...(isHeadShared && headOf(first, series.name)),
+      translations: group(common.filter(isShared)),
+    }
+    return { sheet: [shared, ...papers] }
+  }
+}
+
+function headOf({ election, logo }: ShownBallot, name = election.draft.name): WordedBallot {
+  const { organiser } = companionOf(election).appearance ?? {}
+  const description = readDescription(election.draft.description).text
+  return { organiser: organiser && { ...organiser, logo }, name, description }
+}
+
+function listTranslations({ election, booklet }: ShownBallot): readonly Translation[] {
+  return [companionOf(election).translations, booklet?.translations]
+    .flatMap((translations) => Object.entries(translations ?? {}))
+    .flatMap(([language, pairs]) => Object.entries(pairs).map((pair) => [language, ...pair] as const))
+}
+
+/** Words the questions and the quorum. The list of a meeting's members has none. */
+export function wordQuestions(
+  { election, booklet, documentAt }: ShownBallot,
+  locale: ViewLocale,
+  appearance: Appearance = companionOf(election).appearance ?? {},
+): WordedBallot {
+  if (isRoster(election)) return {}
+
+  const t = locale.office.terms
+  const { rules } = companionOf(election)
+  const questions = election.draft.questions.map((question, i, all): WordedQuestion => {
+    const rule = rules?.questions[i]
+    const { grades = [], isBlankAllowed } = (isNumbers(question) && statedMethod(question)) || {}
+    const { document, randomOrder } = appearance.questions?.[i] ?? {}
+    const answers = question.answers
+      .flat()
+      .map((text, k) => ({ text, cost: costText(k, rule, locale), ...booklet?.profiles[i]?.[k] }))
+    const lists = isLists(question) && question.answers.map(({ length }) => answers.splice(0, length))
+
+    return {
+      number: all.length > 1 ? t.question({ number: i + 1 }) : undefined,
+      text: question.question,
+      rule: describeRule(question, locale),
+      grades,
+      document: document && { name: document.name, bytes: document.file.bytes, address: documentAt?.(i) },
+      // The rule of a multiple-choice question already says whether a blank vote is allowed.
+      notes: [isBlankAllowed === false && t.noBlank, randomOrder && t.randomOrder].flatMap(
+        (note) => note || [],
+      ),
+      answers: lists
+        ? lists.map(([list, ...candidates]) => ({ ...list!, candidates }))
+        : exchangeIn([question])
+          ? []
+          : answers,
+      decision: [describeDecision(election, i, locale), impliedLines(question, rule, locale)]
+        .map(joinSentences)
+        .filter(Boolean),
+    }
+  })
+  return { questions, quorum: joinSentences(quorumLines(rules, locale)) }
+}
+
+/** Says how voters answer a question: by choosing, ranking or grading. */
+export function describeRule(question: AnyQuestion, { office, counting }: ViewLocale): string {
+  const t = office.terms.rule
+  if (isLists(question)) return t.lists
+  if (!isNumbers(question))
+    return t.choice({ ...rangeValues(question.min, question.max), isBlankAllowed: question.blank })
+  if (exchangeIn([question])) return counting.exchange
+
+  const { method, settings, grades = [] } = statedMethod(question) ?? {}
+  if (grades.length > 0) return `${t.grade({ grades: grades.join(', ') })} ${t.bestGrade} (${grades[0]})`
+  return method === 'approval' || method === 'score'
+    ? t.grade({ grades: `0–${settings?.most ?? 1}` })
+    : t.rank
+}
+
+/** Returns the sentences on how a question is counted and decided. */
+export function describeDecision(
+  election: WithCompanion,
+  index: number,
+  locale: ViewLocale,
+): readonly string[] {
+  const question = election.draft.questions[index]!
+  const { rules } = companionOf(election)
+  const counting = countLocaleOf(locale)
+  const isCounted = isNumbers(question) && !exchangeIn([question])
+  const method = isCounted && methodText(question, counting)
+  return [
+    ...(isCounted
+      ? [method ? locale.office.weights.sentence({ text: method }) : counting.texts.noMethod]
+      : []),
+    ...ruleLines(question, rules?.questions[index], localeForRules(rules, locale)),
+    ...tieRules(question, counting),
+  ]
+}

@@ -1,0 +1,123 @@
+/** The act that publishes an election, a poll, several ballot papers or a meeting, and what its administrator sees. */
+import { votesText } from '../../../../client/format/index.ts'
+import { decodePicture, findFile } from '../../../../core/election/files/index.ts'
+import { companionOf } from '../../../../core/ledger/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { bookletIn } from '../../importing/drafts/appearance/text.ts'
+import { hasCodes } from '../../importing/drafts/default-terms.ts'
+import { isFields } from '../../importing/drafts/rules.ts'
+import { joinTexts, type Part, type UnreportedAct, type View } from '../view.ts'
+import { viewBallots } from './ballot.ts'
+import { viewDifferences } from './differences.ts'
+import { byElectorate, type PublicationPlan } from './plan.ts'
+import { signPublication } from './publish.ts'
+import { type Terms, timeWriter, viewBackground, viewPowers } from './terms.ts'
+
+export const PUBLICATION: UnreportedAct<PublicationPlan> = { view: viewPublication, sign: signPublication }
+
+/** Sends the files that an interrupted publication has left unsent. Its drafts are final already. */
+export const RESUMPTION: typeof PUBLICATION = {
+  view: () => ({
+    title: say.publication.resume,
+    action: say.publication.resume,
+    subject: [],
+    parts: say.publication.filesMissing,
+  }),
+  sign: signPublication,
+}
+
+function viewPublication(plan: PublicationPlan): View {
+  const t = say.publication
+  const { poll, original, content } = plan
+  const first = { ...content.drafts[0]!, draft: content.drafts[0]! }
+  const isMeeting = companionOf(first).series?.kind === 'meeting'
+  return {
+    title: t.title,
+    action: poll ? t.publishPoll({ count: poll.names.length }) : isMeeting ? t.publishMeeting : t.publish,
+    subject: [],
+    parts: [viewDrafts(plan), original && viewDifferences([original], [first])],
+    details: viewDraftsBackground(plan),
+  }
+}
+
+/** Returns the terms of each draft, with the look that the very bytes of the plan give it. */
+export function listTerms({ content, custodies, documentAt, allotted }: PublicationPlan): readonly Terms[] {
+  return content.drafts.map((draft, i, drafts) => {
+    const election = { ...draft, draft }
+    const bytes = findFile(draft.files ?? [], companionOf(election).appearance?.organiser?.logo)
+    const logo = bytes && decodePicture(bytes)
+    const before = drafts.slice(0, i).flatMap(({ questions }) => questions).length
+    return {
+      election,
+      custody: custodies[i]!,
+      logo: logo?.ok ? logo.value : undefined,
+      booklet: bookletIn(draft),
+      documentAt: documentAt && ((question) => documentAt(before + question)),
+      voters: allotted?.[i],
+    }
+  })
+}
+
+export function viewDraftsBackground(plan: PublicationPlan): Part {
+  const terms = listTerms(plan)
+  const hasSum = plan.poll !== undefined && companionOf(terms[0]!.election).rules !== undefined
+  return viewBackground(terms, hasSum && say.terms.rulesOfSum)
+}
+
+/** Shows the ballots, and then the terms, so that no long text pushes the times away. */
+export function viewDrafts(plan: PublicationPlan): Part {
+  const t = say.publication
+  const { json, poll, papers, voters, paperPlace } = plan
+  const terms = listTerms(plan)
+  const first = terms[0]!
+  const { series } = companionOf(first.election)
+  const makers = [...new Set(terms.flatMap(({ custody }) => custody.maker ?? []))]
+  // The electorates of a poll share their ballot, which has the poll's name.
+  const name = poll && isFields(json) ? String(json.name) : first.election.draft.name
+  const ballot = { ...first, election: { ...first.election, draft: { ...first.election.draft, name } } }
+
+  return [
+    viewBallots(papers ? terms : [ballot], papers?.series),
+    viewPowers(terms, [
+      poll !== undefined && [t.groups, joinTexts(poll.names, ', ')],
+      makers.length > 0 && series?.kind !== 'meeting' && [t.maker, joinTexts(makers, ', ')],
+      paperPlace !== undefined && [t.paperPlace, paperPlace],
+      voters !== undefined && [say.terms.voters, `${voters}`],
+      series?.kind === 'meeting' && [t.motions, `${series.motions}`],
+    ]),
+    viewEnrolment(plan, first),
+    terms.some(({ booklet }) =>
+      booklet?.profiles.flat().some(({ statement, picture }) => statement || picture),
+    ) && t.forever,
+  ]
+}
+
+export function hasLetters({ json }: PublicationPlan): boolean {
+  return !isFields(json) || hasCodes(json)
+}
+
+/** Says that voters log in, and lists the steps before the opening with their deadlines. */
+function viewEnrolment(plan: PublicationPlan, { election }: Terms): Part {
+  if (hasLetters(plan)) return undefined
+
+  const { poll, schedules = [] } = plan
+  const { first, reserve } = schedules[0] ?? {}
+  const { opensAt } = election.draft
+  return ({ publication: { enrolment: t } }, locale) => {
+    const time = timeWriter(election, locale)
+    const sizes = schedules.map(({ sizes }) =>
+      sizes.map(({ weight, weightScale, voters = 0 }) =>
+        t.size({ voters, isWeighted: sizes.length > 1, weight: votesText(weight, weightScale) }),
+      ),
+    )
+    const list = [
+      t.before({ time: time(first?.opensAt ?? opensAt) }),
+      first && t.exchange({ from: time(first.opensAt), to: time(first.closesAt) }),
+      reserve && t.reserve({ time: time(reserve.opensAt) }),
+      first && t.roll({ time: time(opensAt) }),
+      ...byElectorate(poll?.names, sizes, String, (line, name) => `${locale.name(name)}: ${line}`),
+      first && poll && sizes.every(({ length }) => length === 1) ? t.oneVoteEach : undefined,
+    ].filter((step) => step !== undefined)
+    return [first ? t.hidden : t.logIn, { folded: t.steps, parts: [{ list }] }]
+  }
+}

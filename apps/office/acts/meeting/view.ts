@@ -1,0 +1,96 @@
+/** The acts on a motion, and what their officers see: its wording as the network has it, its turnout and its requests. */
+import {
+  isOnFloor,
+  type MeetingMotion,
+  type MeetingProceedings,
+  readDescription,
+  recordFigures,
+  turnoutOf,
+} from '../../../../client/index.ts'
+import {
+  openRequests,
+  registrarsOf,
+  supportersOf,
+  type WithCompanion,
+} from '../../../../core/ledger/index.ts'
+import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
+import type { ChangeStatus } from '../../network/queries/request-status.ts'
+import type { RollFile } from '../../register/codes/roll.ts'
+import { wordQuestions } from '../draft/ballot.ts'
+import { type Part, sayRegistrars, type UnreportedAct, type Viewer } from '../view.ts'
+import { type MotionAct, type MotionPlan, signMotion, signWording, type WordingPlan } from './acts.ts'
+import { buildMotionDraft } from './drafts.ts'
+
+export const WORDING: UnreportedAct<WordingPlan, MeetingMotion> = {
+  view({ meeting, content }) {
+    const draft = buildMotionDraft(meeting, content.wording)
+    const action = say.motion.word
+    return {
+      title: action,
+      action,
+      subject: [],
+      parts: [viewWording({ ...draft, draft }), viewReplaced(meeting)],
+      canBeUndone: true,
+    }
+  },
+  sign: signWording,
+}
+
+export const MOTION: UnreportedAct<MotionPlan, ChangeStatus | undefined> = {
+  view: ({ act, motion, roll }, viewer) => ({
+    title: say.motion[act],
+    action: say.motion[act],
+    subject: [motion.record.draft.name],
+    parts: [
+      viewWording(motion.record),
+      sayTurnout(motion),
+      viewMotionRequests(motion, viewer),
+      sayEffect(act, motion, roll),
+    ],
+    // The effect says what is final.
+    canBeUndone: true,
+  }),
+  sign: signMotion,
+}
+
+export function viewWording(election: WithCompanion): Part {
+  const description = readDescription(election.draft.description).text
+  return (_, locale) => ({ sheet: [{ description, ...wordQuestions({ election }, locale) }] })
+}
+
+/** Names the motions that a new wording replaces. */
+export function viewReplaced({ motions }: MeetingProceedings): Part {
+  return motions.filter(isOnFloor).map(({ number }) => say.motion.replaces({ number }))
+}
+
+export function sayTurnout({ record, stage }: MeetingMotion): TranslatableMessage | undefined {
+  const { roll = 0, voters } = turnoutOf(recordFigures(record))
+  return stage === 'open' || stage === 'counting'
+    ? say.motion.voted({ voted: `${voters.sum}`, all: `${roll}` })
+    : undefined
+}
+
+/** Says what a registrar's act means. */
+export function sayEffect(
+  act: MotionAct,
+  { stage }: MeetingMotion,
+  roll: RollFile | undefined,
+): TranslatableMessage | undefined {
+  if (act === 'cancel') return say.motion.cancelStory
+  if (act === 'close') return say.signing.finalLater
+  return stage === 'unsigned' && roll ? say.motion.checked({ count: roll.voters }) : undefined
+}
+
+/** Names the registrars who ask to open, close or cancel a motion, with their reasons. */
+export function viewMotionRequests({ record, time }: MeetingMotion, viewer: Pick<Viewer, 'genesis'>): Part {
+  return openRequests(record, time).map((pending): Part => {
+    const {
+      change: { kind },
+      reason,
+    } = pending.request
+    if (kind !== 'open' && kind !== 'close' && kind !== 'cancel') return undefined
+    const keys = supportersOf(pending).map((seat) => registrarsOf(record)[seat]!)
+    return (t, locale) =>
+      `${t.motion.asks[kind]({ names: sayRegistrars(viewer, keys)(t, locale) })} (${keys.length}/${record.draft.registrarThreshold}, ${locale.name(reason)})`
+  })
+}

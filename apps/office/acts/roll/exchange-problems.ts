@@ -1,0 +1,83 @@
+/** Finds what a registrar must know of an election's exchanges before signing a roll that is made at the signature. */
+
+import { votesText } from '../../../../client/format/index.ts'
+import { exchangeIn } from '../../../../core/election/internal.ts'
+import { companionOf, type ElectionRecord, hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import type { Problem } from '../../base/diagnostics/problem.ts'
+import { listProblems } from '../../base/diagnostics/problem.ts'
+import { briefTime, machineTimeZone } from '../../base/format/local-time.ts'
+import { EXCHANGE_VOTERS_MIN } from '../../base/limits.ts'
+import { statedScale } from '../../importing/voters/scale.ts'
+import type { VoterList } from '../../importing/voters/voter-list.ts'
+import { isShortExchange } from '../../register/rolls/exchange/compare.ts'
+import { groupsWithoutExchange, votesWithoutExchange } from '../../register/rolls/exchange/weights.ts'
+
+/** The sizes of rolls that are made, but perhaps not accepted. */
+type MadeRolls = readonly { readonly election: string; readonly voters: number }[]
+
+function listExchanges(records: readonly ElectionRecord[], rolls: MadeRolls) {
+  return records.flatMap(({ draft, roll }) => {
+    const stated = exchangeIn(draft.questions)
+    const voters = roll?.voters ?? rolls.find((made) => made.election === draft.uuid)?.voters
+    return stated === undefined ? [] : [{ ...stated, voters }]
+  })
+}
+
+/** Warns if some voters belong to no exchange, or if an exchange has too few voters to hide who votes. */
+export function findExchangeGaps(
+  election: ElectionRecord,
+  records: readonly ElectionRecord[],
+  list: VoterList['voters'],
+  rolls: MadeRolls = [],
+): readonly Problem[] {
+  const exchanges = listExchanges(records, rolls)
+  if (exchanges.length === 0) return []
+
+  const scale = statedScale(election)
+  const weights = [
+    ...votesWithoutExchange(exchanges, list, scale),
+    ...groupsWithoutExchange(exchanges).map(({ weight }) => votesText(weight, scale)),
+  ]
+  const small = exchanges.flatMap(({ voters = EXCHANGE_VOTERS_MIN }) =>
+    voters < EXCHANGE_VOTERS_MIN ? [voters] : [],
+  )
+  const sizes = [...new Set(small)].sort((a, b) => a - b)
+
+  const t = say.roll.problems
+  return listProblems({
+    'without-exchange': weights.length > 0 && t['without-exchange']({ votes: weights.join(', ') }),
+    'small-groups': sizes.length > 0 && t['small-groups']({ sizes: sizes.join(', ') }),
+  })
+}
+
+/** Warns of the `held` exchanges that were short, lack ballots, or were abandoned. `records` includes their reserves. */
+export function findExchangeLosses(
+  held: readonly ElectionRecord[],
+  records: readonly ElectionRecord[],
+  rolls: MadeRolls = [],
+): readonly Problem[] {
+  const t = say.roll.problems
+  const living = held.filter((record) => !hasEndedWithoutResult(record))
+  const short = living.filter(isShortExchange).map((record) => {
+    const { draft } = record
+    const zone = companionOf(record).timeZone ?? machineTimeZone()
+    return {
+      code: 'short-exchange',
+      message: t['short-exchange']({
+        from: briefTime(draft.opensAt, zone),
+        to: briefTime(draft.closesAt, zone),
+      }),
+    }
+  })
+  const lost = listExchanges(held.filter(hasEndedWithoutResult), rolls).map(({ weight, group }): Problem => {
+    const sizes = listExchanges(records, rolls).flatMap((other) =>
+      other.weight === weight && other.group === group ? (other.voters ?? []) : [],
+    )
+    const enrolled = sizes.length > 0 ? [t.hadEnrolled({ enrolled: Math.max(...sizes) })] : []
+    const sentences = [t['exchange-lost']({ weight: Number(weight) }), ...enrolled]
+    return { code: 'exchange-lost', message: (texts) => sentences.map((word) => word(texts)).join(' ') }
+  })
+  const lacksBallots = living.some(({ roll, voted }) => voted < (roll?.voters ?? 0))
+  return [...short, ...listProblems({ 'not-exchanged': lacksBallots && t['not-exchanged'] }), ...lost]
+}

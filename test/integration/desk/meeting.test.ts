@@ -119,7 +119,7 @@ describe('a meeting at the desk', () => {
       const preview = await browser.send('change', { election: roster, act: 'cancel', reason: 'Fire' })
       await browser.send('change', { ...formFields(preview.text), does: 'sign', passphrase: PASSPHRASE })
       await until('the meeting is cancelled', async () => record(0).course?.cancelledAt)
-      assert.match(preview.text, /Raise the dues\?: 1/)
+      assert.match(preview.text, /Raise the dues\?<\/bdi>: 1/)
       await until('the motion is cancelled', async () => record(1).course?.cancelledAt)
       await until(
         'the members are to be told',

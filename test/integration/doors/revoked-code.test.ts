@@ -304,6 +304,6 @@ describe('the release of ballot papers on which a revoked code has voted', () =>
 
       const { stderr } = await scene.as('registrar 2', 'election', 'release', election, '--register', file)
 
-      assert.match(stderr, /--register is only for several ballot papers/)
+      assert.match(stderr, /registers are only for several ballot papers/)
     }))
 })

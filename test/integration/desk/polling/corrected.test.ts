@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { namedIn, withClerkDecision } from '../../../../apps/desk/model/paper/copies.ts'
 import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../../../apps/desk/store/paper.ts'
-import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, paperVotingCountersOf } from '../../../../core/ledger/index.ts'
 import type { PapersScene } from '../../../support/desk/ballot-papers.ts'
 import {
   answer,
@@ -34,7 +34,15 @@ describe('the number of named voters', () => {
 })
 
 describe("the clerk's answer on a corrected ballot paper", () => {
-  const aCopy = (uuid: string, named = 0): ElectionRecord => ({ draft: { uuid }, paper: { named } }) as never
+  const aCopy = (uuid: string, struck = 0): ElectionRecord => {
+    const chain = aChain()
+    const record = recordOf(chain, anOpenElection(chain))
+    return {
+      ...record,
+      draft: { ...record.draft, uuid },
+      paper: { ...paperVotingCountersOf(record), struck },
+    }
+  }
   const aLine = (name: string, copies?: KnownVoter['copies']): KnownVoter => ({
     name,
     about: '',

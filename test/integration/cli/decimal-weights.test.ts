@@ -203,7 +203,7 @@ describe('decimal weights', () => {
       const result = succeeded(await as('', 'election', 'result', election))
       assert.match(result, /Yes +0\.0 +2\.0 +2\.0 .*\n +No +1\.5 +0\.0 +1\.5 /)
       assert.match(result, /1\.8\b.*3\.5\b/)
-      assert.match(stated, /total weight: 2\.0/)
+      assert.match(stated, /weight of these ballots: 2\.0/)
     }))
 
   it('are typed for an added voter, who keeps her share in a copy with a finer list', () =>

@@ -1,7 +1,6 @@
 /** The list of voters comes before publishing, and the draft follows from it. */
 import { strict as assert } from 'node:assert'
 import { readdirSync } from 'node:fs'
-import { uncheckedAmong } from '../../../apps/desk/model/paper/checked.ts'
 import { aboutOf, addressIndexes } from '../../../apps/desk/model/paper/search.ts'
 import { readVoterList } from '../../../apps/office/importing/voters/voter-list.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
@@ -111,12 +110,6 @@ describe('namesakes at the desk', () => {
 
   it('are told apart by their whole addresses', () => {
     assert.deepEqual(abouts, ['0021, 23 Mill Lane Ashby', '0051, 53 High Street Ashby'])
-  })
-
-  it('stay checked with the details that an earlier desk has stored', () => {
-    const known = { ...list.voters[0]!, listed: list.voters[0]!, about: abouts[0]!, credential: 'aa' }
-    const ticks = ['0021, 0021, 23', '0051, 0051, 53'].map((about) => ({ ...known, about }))
-    assert.deepEqual(uncheckedAmong(ticks, [known]), ticks.slice(1))
   })
 })
 

@@ -137,7 +137,7 @@ export async function planRolls(
 ): Promise<RollPlan> {
   const { list, registrar, publishes = false } = input
   const group = await fetchCodeGroup(client, id)
-  requireCurrent(currentRecords(group))
+  if (registrar) requireCurrent(currentRecords(group))
   const papers = isPaperGroup(group) ? group : undefined
   if (papers && registrar && !publishes && list === undefined)
     throw new Refusal(

@@ -1,4 +1,5 @@
 /** Assembles the command line: all commands and their help. Each folder defines its own commands. */
+
 import { defineAuditing } from './auditing/commands.ts'
 import { defineChange } from './change/commands.ts'
 import { Command, fullName, type Invoke, withInner } from './command.ts'
@@ -14,6 +15,7 @@ import { defineFounding, defineKeys, defineTestnet } from './founding/commands.t
 import { defineGovernance } from './governance/commands.ts'
 import { defineLight } from './light/commands.ts'
 import { defineLoad } from './load/commands.ts'
+import { defineMail } from './mail/commands.ts'
 import { defineMeeting } from './meeting/commands.ts'
 import { defineConfirmClock } from './operating/clock-command.ts'
 import { defineBackup, defineConfig, defineNode, defineRepair } from './operating/commands.ts'
@@ -56,6 +58,7 @@ const GROUPS: Readonly<Record<string, readonly Definition[]>> = {
     [defineCredentials, 'credentials'],
     [defineEnrolment, 'enrolment'],
     [defineRoll, 'roll'],
+    [defineMail, 'mail'],
     [defineChange, 'change'],
     [defineMeeting, 'meeting'],
   ],

@@ -116,6 +116,7 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: OfficeError['values']
     shell`For that, they run: psephos election declare ${String(election)} --key REGISTRAR.key --home DIR`,
   'verify-board': 'To check that nothing else is missing, run psephos verify',
   'save-evidence': 'Save it with psephos export: it is evidence against more than a third of the validators',
+  'mail-again': 'To repeat these e-mails, add --again. To correct an address, give --voter and --address',
   // Paper
   'despite-register': 'If you know why this one differs, add --despite-register',
   'give-register': 'Give it with --register FILE',

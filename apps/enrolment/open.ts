@@ -1,20 +1,16 @@
-/**
- * Opens an enrolment server: reads all files named in the settings, asks the network about the election, and
- * starts the server.
- */
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { TrustRoot } from '../../client/index.ts'
-import { toHex, unicodeText } from '../../core/base/index.ts'
+import { toHex } from '../../core/base/index.ts'
 import { hasEndedWithoutResult } from '../../core/ledger/index.ts'
-import { readKeyFile } from '../../node/home/index.ts'
 import type { Logger } from '../../node/system/index.ts'
 import { openLevelDatabase } from '../../storage/index.ts'
 import { interrupted, makePrivateDirectory, OfficeError, type Reporter } from '../office/base/index.ts'
 import { readVoters, rescaleList, unclearText, type VoterList } from '../office/importing/index.ts'
+import { loadSecretFile } from '../office/mail/index.ts'
 import { knownPeers, type NetworkConnection, readTrust, withClient } from '../office/network/index.ts'
 import { findMissingColumn } from './entries/people.ts'
-import { readEnrolmentKey, rewordMissingKey } from './key.ts'
+import { readEnrolmentKey } from './key.ts'
 import { FACTS_PAUSE_MS } from './limits.ts'
 import { importClientKey } from './log-in/authentication.ts'
 import type { SubmitterOptions } from './serving/ballot-submitter.ts'
@@ -47,11 +43,11 @@ export async function tryServerFiles(
 
   const keyed = await attempt(readTrustAndKey(settings))
   const voters = await attempt(readPeople(settings))
-  const clientSecret = await attempt(readSecret(provider.secretFile))
+  const clientSecret = await attempt(loadSecretFile(provider.secretFile))
   if (provider.authentication === 'private_key_jwt' && clientSecret !== undefined)
     await attempt(importClientKey(clientSecret))
   const mailPassword = await attempt(
-    readSecret(confirmation === 'post' ? undefined : confirmation.passwordFile),
+    loadSecretFile(confirmation === 'post' ? undefined : confirmation.passwordFile),
   )
 
   if (keyed === undefined || voters === undefined || faults.length > 0) return { faults }
@@ -96,16 +92,6 @@ export async function readPeople({
       `${file} has no column with e-mail addresses; add one, or set confirmation: post`,
     )
   return list
-}
-
-async function readSecret(path: string | undefined): Promise<string | undefined> {
-  if (path === undefined) return undefined
-  const secret =
-    unicodeText(
-      await readKeyFile(path).catch(rewordMissingKey(`no secret can be read at ${path}`)),
-    )?.text.trim() ?? ''
-  if (secret !== '') return secret
-  throw new OfficeError('file-unreadable', `${path} has no secret in it`)
 }
 
 /**

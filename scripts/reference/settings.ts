@@ -23,7 +23,8 @@ export function settingsPage(): string {
     paragraph('An enrolment server reads `enrolment.yaml`. Paths are relative to that file.'),
     fieldTable(schemaOf(ENROLMENT_SETTINGS)),
     '## Mail',
-    paragraph('These fields stand below `confirmation` in `enrolment.yaml`.'),
+    paragraph(`These fields stand below \`confirmation\` in \`enrolment.yaml\`. The file of \`psephos mail --server\`
+      has those up to \`name\`, and can have \`replyTo\` and \`pace\`.`),
     fieldTable(schemaOf(MAIL)),
   )
 }

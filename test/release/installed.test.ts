@@ -12,6 +12,7 @@ import { pathToFileURL } from 'node:url'
 import { Voter } from '../../client/programs.ts'
 import { byDepth } from '../support/basics/depth.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
+import { aMailServer, type ReceivedMail } from '../support/office/mail-server.ts'
 import { psephosJson, until } from '../support/processes/processes.ts'
 import {
   aStartedTown,
@@ -156,10 +157,10 @@ function testInstallation(makeSource: (context: Mocha.Context) => Promise<string
   async function vote(
     town: RunningTown,
     election: string,
-    member: number,
+    mail: ReceivedMail | undefined,
     answer: readonly number[],
   ): Promise<void> {
-    const credential = await readFile(join(project, `code-${member}.txt`), 'utf8')
+    const credential = /\w{5}-\w{6}-\w{5}-\w{6}/.exec(mail!.source)![0]
     const voter = await Voter.open({ genesis: await readFile(town.genesis) })
     await voter.cast({ election, credential, answers: [answer] }).finally(voter.close)
   }
@@ -206,7 +207,8 @@ function testInstallation(makeSource: (context: Mocha.Context) => Promise<string
       const offices = await someOffices(directory, 3)
       const town = await aStartedTown(offices, offices.homes.map(command))
       const { genesis, administratorKey, registrarKeys } = town
-      const keys = [genesis, administratorKey, registrarKeys[0]]
+      const smtp = await aMailServer()
+      const keys = [genesis, administratorKey, registrarKeys[0], `${smtp.settings.port}`]
       const cosign = (...args: readonly string[]) =>
         psephosJson([...args, '--yes', '--genesis', genesis, '--key', registrarKeys[1]])
       try {
@@ -234,13 +236,13 @@ function testInstallation(makeSource: (context: Mocha.Context) => Promise<string
         await skipToOpening(town, id, skipTo)
         await killAfter(/status: open/)
         await club.says(/status: open/)
-        await vote(town, id, 17, [1, 0])
+        await vote(town, id, smtp.mails[0], [1, 0])
         await Promise.all([paper.says(/1 of 3/), light.says(/^3 /m)])
 
         await Promise.all(town.homes.map((_, place) => town.kill(place)))
         await Promise.all([light, paper].map(({ says }) => says(/goes on trying/)))
         await Promise.all(town.homes.map((_, place) => town.start(place)))
-        await Promise.all([vote(town, id, 23, [1, 0]), vote(town, id, 31, [0, 1])])
+        await Promise.all([vote(town, id, smtp.mails[1], [1, 0]), vote(town, id, smtp.mails[2], [0, 1])])
         await paper.says(/\(open\): 3 of 3/)
 
         await skipToClosing(town, id, skipTo)
@@ -276,6 +278,7 @@ function testInstallation(makeSource: (context: Mocha.Context) => Promise<string
         await writeFile(join(project, 'many.mjs'), MANY_CODES)
         assert.equal(await run(project, process.execPath, 'many.mjs', ...keys), '4000\n')
       } finally {
+        await smtp.stop()
         await town.close()
       }
     }))

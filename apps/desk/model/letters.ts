@@ -11,8 +11,6 @@ import {
   type NamedPaper,
   type ReadyLetters,
   readLetters,
-  readVotersPapers,
-  type VotersPapers,
 } from '../../office/documents/index.ts'
 import { credentialsIn } from '../../office/register/index.ts'
 import { type PublishedElection, recordsOf } from './members.ts'
@@ -44,9 +42,4 @@ export function listPapers(election: PublishedElection): readonly NamedPaper[] {
     name: record.draft.name,
     status: statusOf(record),
   }))
-}
-
-/** Reads each voter's ballot papers. */
-export function loadVotersPapers(election: PublishedElection): Promise<VotersPapers> {
-  return readVotersPapers(election.folder.credentials, election.folder.uuid, listPapers(election))
 }

@@ -1,12 +1,12 @@
 /** Loads an election's recipients, their e-mails and the mail server, and says which mailing can be sent. */
 
 import { splitTelephone } from '../../../client/index.ts'
-import { toHex } from '../../../core/base/index.ts'
-import { isUpcoming, takesBallots } from '../../../core/ledger/index.ts'
-import { createReadCache, oneLine, type Problem, ROLL_BYTES_MAX, readAs } from '../../office/base/index.ts'
+import { isUpcoming } from '../../../core/ledger/index.ts'
+import { oneLine, type Problem } from '../../office/base/index.ts'
 import {
-  areBallotsFinal,
   COMPLAINT_DAYS,
+  indexChanged,
+  isMailingInTime,
   loadRecipients,
   MAILINGS,
   type Mailing,
@@ -15,7 +15,6 @@ import {
   type RiskyMailing,
   readRecipients,
 } from '../../office/mail/index.ts'
-import { rollForLetters } from '../../office/register/index.ts'
 import { findContact } from '../store/letters.ts'
 import { type DeskMailSettings, mailFile, mailLogOf, type ServerSettings, serverFile } from '../store/mail.ts'
 import { type Desk, presentSettings } from './desk.ts'
@@ -71,27 +70,18 @@ export async function loadMail(desk: Desk, election: DeskElection): Promise<Elec
   // E-mails announce or contain the voting codes, so whatever blocks the letters also blocks e-mails.
   const task = findTask(snapshot, 'letters')
   const { page, contact } = await presentSettings(desk)
+  const changed = indexChanged(await loadChangedRegister(election))
   const { telephone } = splitTelephone(election.slowest?.record.draft.description ?? '')
   return {
     ...common,
     obstacle: task === undefined ? 'others' : task.obstacle,
-    // This list is empty if the register has been deleted, which happens after the election.
-    recipients: await withValidCodes(election, await readRecipients(folder.credentials, record.addresses)),
+    // E-mails contain a voter's first code, or refer to it. This list is empty if the register is deleted.
+    recipients: (await readRecipients(folder.credentials, record.addresses)).filter(
+      ({ voter }) => !changed.has(voter),
+    ),
     page: progress.letters?.page || (page[0] ?? ''),
     contact: findContact(folder, progress, telephone) ?? contact,
   }
-}
-
-const lastShowsVotes = createReadCache<boolean>()
-
-/** Whether the letters of an election say that its weights can show a vote. */
-export async function showsVotes({ folder, slowest }: DeskElection): Promise<boolean> {
-  const file = slowest?.record.roll?.isWeighted === false ? undefined : await folder.roll()
-  if (file === undefined) return false
-  return lastShowsVotes.read(
-    [file],
-    async () => (await readAs(file, ROLL_BYTES_MAX, rollForLetters)).showsVotes,
-  )
 }
 
 /** Whether this desk sends the mailing `cast`. It then has no codes, and sends no other mailing. */
@@ -128,20 +118,6 @@ async function hasAddresses(desk: Desk, election: DeskElection): Promise<boolean
   )
 }
 
-/** Leaves out voters whose code is revoked, because e-mails contain that code or refer to it. */
-async function withValidCodes(
-  election: DeskElection,
-  recipients: readonly MailRecipient[],
-): Promise<readonly MailRecipient[]> {
-  const register = await loadChangedRegister(election)
-  if (register === undefined) return recipients
-
-  const changed = register.changes.flatMap(({ person }) => (person && register.find(person)) ?? [])
-  const revoked = changed.filter((person) => register.status(person).revoked)
-  const gone = new Set(revoked.map((person) => toHex(person.credentialOf())))
-  return recipients.filter(({ voter }) => !gone.has(voter))
-}
-
 /** Returns an election's mailings. A voter who got the code by e-mail would have no check numbers. */
 export function mailingsOf(election: DeskElection): readonly Mailing[] {
   if (checksMaker(election)) return ['cast']
@@ -160,14 +136,9 @@ export function isEarly({ election }: ElectionMail): boolean {
   return isUpcoming(election.slowest?.record)
 }
 
-/**
- * Whether a mailing may be sent now. `cast` must wait for the count. The others may be sent while voting is
- * open, and `notice` and `codes` also before it opens.
- */
-export function isInTime(mails: ElectionMail, mailing: Mailing): boolean {
-  if (mailing === 'cast') return areBallotsFinal(recordsOf(mails.election))
-  if (takesBallots(mails.election.slowest?.record)) return true
-  return isEarly(mails) && (mailing === 'notice' || mailing === 'codes')
+/** Whether a mailing may be sent now. */
+export function isInTime({ election }: ElectionMail, mailing: Mailing): boolean {
+  return isMailingInTime(mailing, election.slowest?.record, recordsOf(election))
 }
 
 /** Whether a mailing's recipients depend on who has voted, which the desk looks up only when it sends. */

@@ -43,6 +43,8 @@ export type OfficeErrorCode =
   | ('return-codes-unfit' | 'return-secret-missing' | 'return-secret-locked')
   /** The request is impossible, unknown, or made before its retraction. */
   | ('change-invalid' | 'unknown-request' | 'change-made')
+  /** An e-mail has failed or was only possibly sent. Other codes that begin with `mail-` blame the mail server. */
+  | 'mail-incomplete'
   /** The declaration needs a decision about a tie or about uncertain ballots. */
   | ('tie-open' | 'lot-unfit' | 'difference-open')
 

@@ -204,6 +204,63 @@ export interface PaperCount {
   readonly mappings?: Readonly<Record<string, string>>
 }
 
+/** A mailing. The options of `psephos mail` have the same meanings. */
+export interface MailingOptions {
+  /** `absent` is a reminder only to the voters who have not voted. */
+  readonly mailing: 'notice' | 'codes' | 'reminder' | 'absent'
+  /** The `out` of `makeCodes`. */
+  readonly directory: string
+  /** The fields of the command's file `--server`. */
+  readonly server: {
+    readonly host: string
+    readonly from: string
+    readonly name: string
+    readonly [field: string]: unknown
+  }
+  /** The password, or the secret for OAuth, unless `server` has a `passwordFile`. */
+  readonly password?: string | undefined
+  /** The address of the voters' page. Without it, give your own `text`. */
+  readonly page?: string
+  readonly contact?: string
+  readonly language?: string
+  readonly subject?: string
+  /** The text itself, with fields such as `{voter}` and `{code}`. */
+  readonly text?: string
+  readonly round?: number
+  readonly voter?: string
+  readonly address?: string
+  readonly again?: boolean
+  readonly otherRegisters?: readonly string[]
+}
+
+/** A voter who has not got an e-mail. If the `state` is `sending`, it was possibly sent. */
+export interface MissedVoter {
+  readonly name: string
+  readonly id?: string
+  readonly email?: string
+  readonly state: 'waiting' | 'sending' | 'refused' | 'returned' | 'no-address' | 'spare-code'
+  /** The mail server's answer. */
+  readonly reason?: string
+}
+
+/** A mailing that is checked, but not sent. Its view has an example with an invented code. */
+export interface MailingPlan extends Pick<Plan, 'text' | 'view' | 'problems'> {
+  /** The number of e-mails to send. */
+  readonly count: number
+  /** The voters to whom the mailing does not write. */
+  readonly skipped: readonly MissedVoter[]
+  /**
+   * Sends the e-mails, and waits while the mail server is busy. Fails with `not-accepted` unless `accept` has the code
+   * of each problem. `missed` has the voters whose e-mail has failed or was only possibly sent. If they lack a
+   * code that could still be sent, it fails at the end with `mail-incomplete`, unless `accept` has that code, too.
+   */
+  send(options?: { readonly accept?: readonly string[] }): Promise<{
+    readonly sent: number
+    readonly missed: readonly MissedVoter[]
+    readonly skipped: readonly MissedVoter[]
+  }>
+}
+
 /**
  * A registrar's open key and connection. The methods fail with an `OfficeError`. An `id` is that of an
  * election, a poll or a series. Only codes and rolls are made for each electorate of a poll separately. A
@@ -318,6 +375,11 @@ export interface Registrar {
   planStrikeRetraction(id: string, voters: readonly VoterRecord[], files: StrikeFiles): Promise<Plan<Report>>
   /** Plans to state the totals of one election's paper ballots, like `psephos election paper`. */
   planTotals(uuid: string, count: PaperCount, options?: RequestOptions): Promise<Plan<Report>>
+  /**
+   * Plans to e-mail the voters, like `psephos mail`. Each voter gets each mailing once, however often it is planned
+   * and sent, because a log in `directory` notes each e-mail.
+   */
+  planMailing(id: string, options: MailingOptions): Promise<MailingPlan>
   /** Lists the requests that wait for signatures, without rolls and strikes. */
   requests(id: string): Promise<readonly RequestStatus[]>
   /**

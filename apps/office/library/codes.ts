@@ -1,11 +1,11 @@
 /** Keeps the files of `makeCodes` whole through a crash, and reads their codes again. */
+
 import { mkdtemp, readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { equalBytes, toHex } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/index.ts'
 import {
   type ElectionRecord,
   hasEndedWithoutResult,
-  isCorrectedElectionCopy,
   madeChanges,
   provisionsOf,
   revocationOf,
@@ -21,7 +21,7 @@ import { labelOf, quotedNames } from '../register/codes/compare.ts'
 import { pointAt } from '../register/codes/credentials.ts'
 import { loadAllCodes } from '../register/codes/credentials-file.ts'
 import { pointsFor } from '../register/codes/issue.ts'
-import { asAccepted, readRoll } from '../register/codes/roll.ts'
+import { hasOtherRoll, readRoll } from '../register/codes/roll.ts'
 import { withProblems } from '../register/rolls/problem-collector.ts'
 
 /** Begins the name of a folder whose files are being written. No caller has seen its codes. */
@@ -86,7 +86,7 @@ export async function loadEarlierCodes(
     const { credentials, points } = pointsFor(id, await loadAllCodes(out))
     const codeOf = new Map(credentials.map((code, i) => [toHex(pointAt(points, i)), code]))
     const codes = people.flatMap(({ credential }) => codeOf.get(credential) ?? [])
-    if (codes.length === list.voters.length) return (await isOutdated(id, out, records)) ? undefined : codes
+    if (codes.length === list.voters.length) return (await hasOtherRoll(id, out, records)) ? undefined : codes
   } catch (error) {
     throw isFailure(error) ? existsError(error.message, error) : error
   }
@@ -111,15 +111,4 @@ export function requireUnrevoked(
           'removed. The roll is accepted, so go on without makeCodes',
       )
   }
-}
-
-/** Whether an election has accepted another roll than that in `out`. The copy of a paper has its own folder. */
-async function isOutdated(id: string, out: string, records: readonly ElectionRecord[]): Promise<boolean> {
-  for (const record of records) {
-    const { uuid } = record.draft
-    if (record.roll === undefined || (uuid !== id && isCorrectedElectionCopy(record))) continue
-    const roll = await readRoll(join(out, uuid === id ? '' : uuid, 'roll.json'))
-    if (!equalBytes(asAccepted(roll, record).hash, record.roll.hash)) return true
-  }
-  return false
 }

@@ -6,6 +6,9 @@ import { openRegistrar } from './registrar.ts'
 export { OfficeError, type OfficeErrorCode } from '../base/error.ts'
 export type {
   Change,
+  MailingOptions,
+  MailingPlan,
+  MissedVoter,
   OfficeOptions,
   PaperCount,
   Plan,

@@ -123,6 +123,8 @@ const REMEDIES: Readonly<Partial<Record<Remedy, string>>> = {
     'If the law or the verdict needs these figures, plan with "acceptDisclosure" and a "reason".',
   'join-disclosure': 'To accept that, too, plan with "acceptDisclosure".',
   'give-reason': 'Give a "reason".',
+  'mail-again':
+    'To repeat these e-mails, plan with "again". To correct an address, give "voter" and "address".',
   // Paper
   'give-register': 'Give it as "registers".',
   // Requests

@@ -33,6 +33,7 @@ import type { SigningSession } from '../network/session.ts'
 import { loadVoterRegister, type VoterRegister } from '../register/codes/voter-register.ts'
 import type { OfficeOptions, Registrar, RequestPlan } from './api.ts'
 import { checkArgument, TIME } from './arguments.ts'
+import { createMailPlanner } from './mail.ts'
 import { type Officer, offerAct, openOfficer } from './officer.ts'
 import { createPaperPlanners } from './paper.ts'
 import { createCodeMaker, createRollPlanner } from './rolls.ts'
@@ -105,6 +106,7 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
   return {
     ...createPaperPlanners(officer),
     makeCodes: createCodeMaker(officer),
+    planMailing: createMailPlanner(officer),
     planRoll: createRollPlanner(officer, true),
     planRollSignature: createRollPlanner(officer, false),
     planChange: async (id, change, more = {}) => {

@@ -26,6 +26,8 @@ export const REPLY_TIMEOUT_MS = 120_000
 export const BUSY_FIRST_WAIT_MS = 60_000
 /** How long it waits if the server has taken none. Daily limits count the last 24 hours, and lift slowly. */
 export const BUSY_WAIT_MS: number = 15 * 60_000
+/** How long a command sends before it checks again that voting is open, and whose codes are valid. */
+export const RECIPIENTS_VALID_MS: number = 5 * 60_000
 /** How long voters have to report a ballot that they did not cast. That covers an e-mail sent on a Friday. */
 export const COMPLAINT_DAYS = 4
 /** How long before its end an access token is renewed, so that it lasts for the e-mail that is under way. */

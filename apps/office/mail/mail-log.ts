@@ -1,15 +1,10 @@
-/**
- * Logs all e-mails of an election in an append-only file with one JSON object per line. One entry
- * is written to disk before an e-mail is sent, and another after the mail server has answered. So if the
- * clerk's desk is killed, the state of at most one e-mail is unknown. Even if two desks share the folder, no
- * e-mail is sent twice.
- */
-
 import { type FileHandle, open } from 'node:fs/promises'
-import { dirname } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import { jsonOf, Mutex } from '../../../core/base/index.ts'
+import { syncDirectory } from '../../../node/system/index.ts'
 import { OfficeError } from '../base/error.ts'
 import { makePrivateDirectory } from '../base/files/read-write.ts'
+import { MAIL_LOG_FILE } from '../register/codes/forget.ts'
 import { MAIL_LOG_BYTES_MAX } from './limits.ts'
 import { MAIL_ENTRY, type MailEntry, MailRecord } from './record.ts'
 import type { Mailing } from './text.ts'
@@ -20,6 +15,12 @@ export type NewMailEntry = MailEntry extends infer Entry
     ? Omit<Entry, 'at'>
     : never
   : never
+
+/** Returns the path of the log for a directory of codes. A clerk's desk keeps it in the election's folder above. */
+export function locateMailLog(directory: string, id: string): string {
+  const isOfDesk = resolve(directory).endsWith(join('elections', id, 'credentials'))
+  return resolve(directory, isOfDesk ? '..' : '.', MAIL_LOG_FILE)
+}
 
 /** The open books by path. All pages of the desk share them, so that only new entries have to be read. */
 const books = new Map<string, MailLog>()
@@ -71,6 +72,7 @@ export class MailLog {
         const line = JSON.stringify({ ...entry, at: Date.now() })
         await file.appendFile(`${start}${line}\n`).catch(unwritable)
         await file.datasync().catch(unwritable)
+        if (this.#length === 0) await syncDirectory(dirname(this.#path)).catch(unwritable)
         await this.#readNew(file)
       } finally {
         await file.close()

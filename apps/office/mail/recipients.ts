@@ -16,17 +16,19 @@ import { CREDENTIALS_BYTES_MAX } from '../base/limits.ts'
 import { extractAddress } from '../importing/voters/addresses/mail-addresses.ts'
 import type { ListedPerson } from '../importing/voters/directory.ts'
 import {
-  type CredentialHolder,
   credentialsIn,
+  type PrivateCredential,
   readCredentials,
   registerIn,
 } from '../register/codes/credentials-file.ts'
-import { type RegisterEntry, readRegister } from '../register/codes/register.ts'
+import { type RegisterEntry, readRegister, readSpareCodes } from '../register/codes/register.ts'
 import { loadReturnSecrets } from '../register/codes/return-secret.ts'
 
 export interface MailRecipient extends ListedPerson {
   /** The public credential in hexadecimal, which identifies the voter in the e-mail log (`mail-log.ts`). */
   readonly voter: string
+  /** The voter's first public credential, if `voter` is that of a spare code. */
+  readonly first?: string
   /** The voter's e-mail address; undefined if the list has no valid one. */
   readonly address?: string
   /** For the mailing `cast`: the names of the ballot papers on which a ballot counts for the voter. */
@@ -43,11 +45,16 @@ const last = createReadCache<readonly MailRecipient[]>()
 export async function readRecipients(
   directory: string,
   corrected: ReadonlyMap<string, string> = new Map(),
+  added: readonly RegisterEntry[] = [],
 ): Promise<readonly MailRecipient[]> {
   const path = await registerIn(directory)
   // The desk writes this file if its list of voters is newer than the register.
   const newer = join(directory, 'register-for-mails.csv')
-  return loadRecipients((await pathExists(path)) && (await pathExists(newer)) ? newer : path, corrected)
+  return loadRecipients(
+    (await pathExists(path)) && (await pathExists(newer)) ? newer : path,
+    corrected,
+    added,
+  )
 }
 
 /** Like {@link readRecipients}, for the path of a register. The `added` voters follow those of the register. */
@@ -83,25 +90,28 @@ function recipientAt({ address: _, ...voter }: MailRecipient, cell: string): Mai
 /** Finds the private credentials of voters. */
 export class RecipientCodes {
   readonly #uuid: string
-  readonly #holders: readonly CredentialHolder[]
+  readonly #holders: readonly PrivateCredential[]
   readonly #found = new Map<string, string>()
   #next = 0
 
-  private constructor(uuid: string, holders: readonly CredentialHolder[]) {
+  private constructor(uuid: string, holders: readonly PrivateCredential[]) {
     this.#uuid = uuid
     this.#holders = holders
   }
 
-  static async open(uuid: string, directory: string): Promise<RecipientCodes> {
+  static async open(uuid: string, directory: string, hasSpare = false): Promise<RecipientCodes> {
     if ((await loadReturnSecrets(directory)).length > 0)
       throw new OfficeError(
         'only-letters',
         textOf((t) => t.returnCodes.onlyLetters),
       )
-    return new RecipientCodes(
-      uuid,
-      await readBytesAs(await credentialsIn(directory), CREDENTIALS_BYTES_MAX, readCredentials),
-    )
+    const list = await credentialsIn(directory)
+    // The spare codes outlast the voters' codes.
+    const isForgotten = hasSpare && !(await pathExists(list))
+    return new RecipientCodes(uuid, [
+      ...(isForgotten ? [] : await readBytesAs(list, CREDENTIALS_BYTES_MAX, readCredentials)),
+      ...(hasSpare ? await readSpareCodes(directory) : []),
+    ])
   }
 
   /**

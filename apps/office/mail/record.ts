@@ -1,8 +1,3 @@
-/**
- * Computes the state of an election's e-mails from the entries in the e-mail log (`mail-log.ts`). The
- * desk cannot know whether an e-mail was delivered. It only knows that the e-mail was handed to the office's
- * mail server.
- */
 import * as z from 'zod'
 import { MAILINGS, type Mailing } from './text.ts'
 
@@ -10,7 +5,7 @@ const mailing = z.enum(MAILINGS)
 const mail = { at: z.number(), mailing, voter: z.string() }
 
 /**
- * A line of the log. `voter` is a public credential in hexadecimal, `run` identifies one desk's pass over
+ * A line of the log. `voter` is a public credential in hexadecimal, `run` identifies one pass over
  * the waiting e-mails, and `at` is in milliseconds since 1970.
  */
 export const MAIL_ENTRY = z.discriminatedUnion('what', [
@@ -19,7 +14,13 @@ export const MAIL_ENTRY = z.discriminatedUnion('what', [
   z.object({ what: z.enum(['handed', 'returned']), ...mail }),
   // `refused`: the mail server refused the e-mail permanently. `waiting`: the attempt failed temporarily, or
   // the clerk wants to send the e-mail again.
-  z.object({ what: z.enum(['refused', 'waiting']), ...mail, reason: z.string().optional() }),
+  // An entry with `seen` counts only while the e-mail has that stamp, so two runs cannot both repeat it.
+  z.object({
+    what: z.enum(['refused', 'waiting']),
+    ...mail,
+    reason: z.string().optional(),
+    seen: z.string().optional(),
+  }),
   // A mailing to `voters` people starts or resumes.
   z.object({ what: z.literal('begun'), at: z.number(), mailing, voters: z.number() }),
   // The mailing is sent once more. `round` counts the repetitions.
@@ -68,6 +69,11 @@ export class MailRecord {
   /** Returns how many times the desk has tried to send a voter the e-mail of a mailing. */
   triesOf(mailing: Mailing, voter: string): number {
     return this.#tries.get(`${mailing} ${voter}`) ?? 0
+  }
+
+  /** Returns a text that changes with each attempt to send an e-mail, and with its outcome. */
+  stampOf(mailing: Mailing, voter: string): string {
+    return `${this.stateOf(mailing, voter).what} ${this.triesOf(mailing, voter)}`
   }
 
   /** Returns when the mail server took the mailing's latest e-mail; 0 if it has taken none. */
@@ -139,6 +145,7 @@ export class MailRecord {
 
   #setState({ mailing, voter, ...entry }: Extract<MailEntry, { mailing: Mailing; voter: string }>): void {
     const { at, ...state } = entry
+    if ('seen' in state && state.seen !== this.stampOf(mailing, voter)) return
     if (state.what === 'handed') this.#handedAt.set(mailing, at)
     // If the e-mail has already been claimed, for example by another desk, ignore this claim. Only the first
     // claimant sends the e-mail.

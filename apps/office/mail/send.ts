@@ -2,9 +2,11 @@
  * Sends a mailing to voters, one e-mail after the other. A pass over the voters can be stopped at any moment,
  * and the next pass continues with the unsent e-mails.
  */
+
 import { randomUUID } from 'node:crypto'
-import { OfficeError } from '../base/error.ts'
-import { LOST_IN_A_ROW_MAX, REFUSED_IN_A_ROW_MAX } from './limits.ts'
+import { setTimeout as wait } from 'node:timers/promises'
+import { isFailure, OfficeError } from '../base/error.ts'
+import { BUSY_FIRST_WAIT_MS, BUSY_WAIT_MS, LOST_IN_A_ROW_MAX, REFUSED_IN_A_ROW_MAX } from './limits.ts'
 import type { MailLog } from './mail-log.ts'
 import { MailPacer } from './pacer.ts'
 import type { MailRecipient } from './recipients.ts'
@@ -26,6 +28,9 @@ export interface MailingJob {
   readonly mailTo: (recipient: MailRecipient) => Promise<MailText>
   readonly server: MailServer
   readonly password: string
+  /** How long {@link sendPatiently} uses this job before it loads a new one. Default: to its end. */
+  readonly validMs?: number
+  readonly onHanded?: () => void
 }
 
 /** The signals that end a pass over the voters early. */
@@ -81,6 +86,40 @@ export async function sendMailing(job: MailingJob, { pause, stop }: StopSignals)
   }
 }
 
+/**
+ * Like {@link sendMailing}, but waits while the mail server is busy. A limit can last a day, so each pass gets a new
+ * job from `loadJob`, which gets the server's refusal. `onWait` gets the controller that ends a wait early.
+ */
+export async function sendPatiently(
+  loadJob: (busy?: OfficeError) => Promise<MailingJob>,
+  ends: StopSignals,
+  onWait: (retry: AbortController | undefined) => void,
+): Promise<void> {
+  for (let busy: OfficeError | undefined; ; ) {
+    const job = await loadJob(busy)
+    const readHandedAt = async (): Promise<number> => (await job.book.read()).handedAt(job.mailing)
+    const handedAt = await readHandedAt()
+    try {
+      const outdated = job.validMs === undefined ? [] : [AbortSignal.timeout(job.validMs)]
+      await sendMailing(job, { ...ends, pause: AbortSignal.any([ends.pause, ...outdated]) })
+      if (ends.pause.aborted || !outdated[0]?.aborted) return
+      continue
+    } catch (error) {
+      if (!isFailure(error, 'mail-busy') || job.isSingle) throw error
+      busy = error
+    }
+
+    const ms = (await readHandedAt()) === handedAt ? BUSY_WAIT_MS : BUSY_FIRST_WAIT_MS
+    const retry = new AbortController()
+    onWait(retry)
+    await wait(ms, undefined, { signal: AbortSignal.any([ends.pause, ends.stop, retry.signal]) }).catch(
+      () => {},
+    )
+    onWait(undefined)
+    if (ends.pause.aborted || ends.stop.aborted) throw busy
+  }
+}
+
 /** One pass over the voters whose e-mails are waiting. */
 class Pass {
   readonly #job: MailingJob
@@ -94,7 +133,7 @@ class Pass {
     this.#stop = stop
   }
 
-  /** Sends an e-mail, unless another desk has claimed it first. */
+  /** Sends an e-mail, unless another pass has claimed it first. */
   async send(
     connection: MailConnection,
     recipient: MailRecipient,
@@ -119,6 +158,7 @@ class Pass {
         voter,
         reason: outcome.reason,
       })
+    if (outcome.what === 'handed') this.#job.onHanded?.()
     this.#count(outcome)
     return outcome.what
   }

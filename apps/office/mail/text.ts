@@ -1,8 +1,3 @@
-/**
- * Checks and fills in the templates of e-mails to voters. A template is plain text with a few fields in
- * braces. Fields are replaced in a single pass, so if a voter's name contains "{code}", that text is not
- * expanded.
- */
 import { cleanName } from '../importing/voters/names.ts'
 import { SUBJECT_LENGTH_MAX, TEXT_LENGTH_MAX } from './limits.ts'
 
@@ -14,6 +9,11 @@ export const MAILINGS = ['notice', 'codes', 'reminder', 'absent', 'cast'] as con
 export type Mailing = (typeof MAILINGS)[number]
 /** The mailings that a clerk can send only after reading a warning. */
 export type RiskyMailing = Extract<Mailing, 'codes' | 'absent' | 'cast'>
+
+/** Whether a mailing announces the election. It goes out once, also before the opening. */
+export function isInvitation(mailing: Mailing): boolean {
+  return mailing === 'notice' || mailing === 'codes'
+}
 
 export interface MailText {
   readonly subject: string

@@ -2,8 +2,9 @@
  * The preview and the trial run of a draft: what the desk serves for them, and the stand-in for the client.
  */
 import { strict as assert } from 'node:assert'
-import { TRIAL_CODE, trialElection } from '../../../apps/desk/pages/trial/draft.ts'
+import { trialElection } from '../../../apps/desk/pages/trial/draft.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
+import { TRIAL_CODE } from '../../../apps/office/mail/compose.ts'
 import type { TrialFile } from '../../../apps/pages/index.ts'
 import { createTrialVoter } from '../../../apps/pages/trial/voter.ts'
 import { openOwnBallots } from '../../../apps/pages/vote/receipts.ts'

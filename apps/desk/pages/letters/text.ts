@@ -15,6 +15,7 @@ import {
   requireDefaultTemplate,
 } from '../../../office/documents/index.ts'
 import { OWN_COLUMNS } from '../../../office/importing/index.ts'
+import { TRIAL_CODE } from '../../../office/mail/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { electionPage } from '../elections/election-page.ts'
@@ -42,7 +43,6 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
-import { TRIAL_CODE } from '../trial/draft.ts'
 import { letterKind, lettersIfAny, textKey } from './ready.ts'
 
 const PATH = 'letter-text'

@@ -3,12 +3,15 @@
  * sees which of them failed. If the mailing is risky, the clerk must first accept a warning.
  */
 
-import { type Html, html, userText } from '../../../office/base/index.ts'
+import { wordParts } from '../../../office/acts/index.ts'
+import { type Html, say, textOf } from '../../../office/base/index.ts'
 import {
+  loadMailText,
   type Mailing,
   type MailRecipient,
   type MailText,
   mailTextErrors,
+  viewMailing,
   waitingAmong,
 } from '../../../office/mail/index.ts'
 import { votersTexts } from '../../languages.ts'
@@ -29,8 +32,6 @@ import { isOutdated, type SubmittedForm } from '../forms.ts'
 import {
   actions,
   details,
-  facts,
-  heading,
   linkButton,
   panel,
   paragraph,
@@ -38,9 +39,11 @@ import {
   stack,
   withLink,
 } from '../frame/components.ts'
+import { drawMessage } from '../frame/errors.ts'
 import { button, field, hidden } from '../frame/fields.ts'
 import { textLanguageForm } from '../frame/language.ts'
 import { submitRow } from '../frame/patterns.ts'
+import { drawParts, loadViewLocale } from '../frame/view.ts'
 import { workReport } from '../frame/working.ts'
 import {
   type DeskPage,
@@ -50,21 +53,12 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
-import { TRIAL_CODE } from '../trial/draft.ts'
 import { drawOutdatedList } from '../voters/outdated-list.ts'
 import { drawLetterless, drawOutcomes, takeOutcome } from './outcomes.ts'
 import { type MailingView, mailingForm, serverFirst } from './parts.ts'
 import { missingSecret, rememberSecret, secretFrom, secretPrompt } from './secret.ts'
-import {
-  createWriter,
-  drawProgress,
-  LEFT_TO_RIGHT_MARK,
-  mailingUrl,
-  pause,
-  startSending,
-  tryNow,
-} from './sending.ts'
-import { loadMailText, loadSentText, notYetText, obstacleText } from './view.ts'
+import { drawProgress, mailingUrl, pause, startSending, tryNow } from './sending.ts'
+import { loadContent, notYetText, obstacleText } from './view.ts'
 
 export const mailingPage: DeskPage = electionPage({
   path: 'mailing',
@@ -96,7 +90,7 @@ async function drawMailing(
     return {
       ...common,
       body: [
-        paragraph(t.warnings[mailing]),
+        drawMessage(texts, say.mail.warnings[mailing]),
         mailingForm(mails, mailing, [
           actions(button(t.agree[mailing], 'agree'), linkButton(common.back[0], texts.back, 'secondary')),
         ]),
@@ -145,7 +139,7 @@ async function drawEditor(
   { mails, mailing, errors, form }: MailingView,
 ): Promise<Html> {
   const t = request.texts.mail
-  const ready = await loadMailText(request, mails, mailing)
+  const ready = await loadMailText(await loadContent(request, mails, mailing))
   const typed = (name: keyof MailText): string =>
     form?.names.includes(name) ? form.exact(name) : ready[name]
   const { election, page, settings } = mails
@@ -181,7 +175,7 @@ async function loadSeenVersion(
   mails: ElectionMail,
   mailing: Mailing,
 ): Promise<string> {
-  return versionOf([await loadMailText(request, mails, mailing), mails.server])
+  return versionOf([await loadMailText(await loadContent(request, mails, mailing)), mails.server])
 }
 
 async function drawExample(
@@ -193,34 +187,24 @@ async function drawExample(
   const { texts } = request
   const { server } = mails
   const t = texts.mail
-  const write = await createWriter(mails, mailing, await loadSentText(request, mails, mailing), TRIAL_CODE)
-  const mail = await write({
-    ...first,
-    papers: mails.election.members.map(({ record }) => record.draft.name),
-  })
+  const specimen = { ...first, papers: mails.election.members.map(({ record }) => record.draft.name) }
+  const content = await loadContent(request, mails, mailing)
+  const view = await viewMailing({ content, server, specimen, count, isCountExact: !isForSome(mailing) })
+  const locale = await loadViewLocale(texts)
+  const [title = '', ...example] = wordParts(view.parts, locale)
 
-  const forSome = { absent: t.sendAbsent, cast: t.cast.send }
-  const sendText = isForSome(mailing) ? forSome[mailing] : t.send({ count, mailing })
   return stack([
-    heading(mailing === 'cast' ? t.cast.specimen({ name: first.name }) : t.specimen({ name: first.name })),
-    sheet([
-      facts([
-        [t.from, html`${userText(server.name)} <bdi>${server.from}</bdi>`],
-        [t.to, html`<bdi>${first.address}</bdi>`],
-        [t.subject, userText(mail.subject)],
-      ]),
-      paragraph(mail.text.replaceAll(LEFT_TO_RIGHT_MARK, ''), { class: 'lines', dir: 'auto' }),
-    ]),
-    mailing === 'codes' && paragraph(texts.letters.falseCode),
+    drawParts([title]),
+    sheet(drawParts(example)),
     details(t.changeText, [
       await drawEditor(request, { mails, mailing, errors }),
       mailingForm(mails, mailing, [button(texts.resetText, 'reset', 'plain')]),
     ]),
-    paragraph(t.sendStory({ minutes: Math.max(1, Math.ceil(count / server.pace)) })),
+    drawParts(wordParts(view.details, locale)),
     mailingForm(mails, mailing, [
       hidden('seen', await loadSeenVersion(request, mails, mailing)),
       secretPrompt(request, server, errors),
-      submitRow(sendText, 'send'),
+      submitRow(`${wordParts(view.action, locale)}`, 'send'),
     ]),
   ])
 }
@@ -252,10 +236,14 @@ async function submit(
       return goOn
     case 'text': {
       const text = { subject: form.text('subject'), text: `${form.text('text')}\n` }
-      const { faults, cast } = request.texts.mail
-      const words = { ...faults, ...(mailing === 'cast' && { 'unknown-field': cast.unknownField }) }
       const errors = Object.entries(mailTextErrors(mailing, text, mails.election.name)).map(
-        ([name, fault]) => [name, words[fault]] as const,
+        ([name, fault]) => {
+          const words =
+            mailing === 'cast' && fault === 'unknown-field'
+              ? say.mail.castUnknownField
+              : say.mail.faults[fault]
+          return [name, textOf(words, request.texts.tag)] as const
+        },
       )
       if (errors.length > 0) return drawMailing(request, mails, mailing, Object.fromEntries(errors), form)
       if (isOutdated(form, mails.settings.texts[mailing] ?? null, text))

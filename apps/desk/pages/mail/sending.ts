@@ -1,37 +1,29 @@
 /** Sends mailings in the background, and shows their progress. */
 
-import { setTimeout as wait } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
-import { parsePageAddress } from '../../../../client/index.ts'
 import { html, type Reporter, warn } from '../../../office/base/index.ts'
 import {
-  BUSY_FIRST_WAIT_MS,
-  BUSY_WAIT_MS,
-  type MailFields,
+  createMailWriter,
   type Mailing,
+  type MailingJob,
   type MailRecipient,
-  type MailText,
-  quotedName,
   RecipientCodes,
-  type StopSignals,
+  selectAbsent,
   selectCounted,
-  sendMailing,
-  writeMail,
+  sendPatiently,
 } from '../../../office/mail/index.ts'
 import type { BackgroundWork } from '../../model/background-work.ts'
-import { loadVotersPapers } from '../../model/letters.ts'
 import { loadElection } from '../../model/load-election.ts'
 import { type ElectionMail, isReady, loadMail } from '../../model/mail.ts'
 import { fetchParticipation } from '../../model/paper/boxes.ts'
 import { mailLogOf } from '../../store/mail.ts'
 import { actions, block, linkButton, paragraph } from '../frame/components.ts'
-import { codeOf } from '../frame/errors.ts'
 import { button } from '../frame/fields.ts'
 import { submitRow } from '../frame/patterns.ts'
 import { type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 import { mailingForm } from './parts.ts'
 import { withSecret } from './secret.ts'
-import { loadSentText } from './view.ts'
+import { loadContent } from './view.ts'
 
 /** Returns the URL of a mailing's page. The URL also identifies the background job that sends the mailing. */
 export function mailingUrl({ election }: ElectionMail, mailing: Mailing): string {
@@ -77,19 +69,20 @@ export async function startSending(
 
   const controls: Controls = { pause: new AbortController() }
   running.set(work, (running.get(work) ?? new Map<string, Controls>()).set(pageUrl, controls))
-  const text = await loadSentText(request, mails, mailing)
+  const content = await loadContent(request, mails, mailing)
   // The key can lock long before a mailing ends, so the codes are read now.
-  const mailTo = await createWriter(mails, mailing, text)
+  const codes = mailing === 'codes' ? await RecipientCodes.open(content.id, content.directory) : undefined
+  const mailTo = await createMailWriter(content, codes)
+  const book = mailLogOf(mails.election.folder)
 
-  await work.begin(pageUrl, async (reporter) => {
-    const ends = { pause: controls.pause.signal, stop: reporter.signal() }
-    let current = mails
-    for (;;) {
-      const book = mailLogOf(current.election.folder)
+  await work.begin(pageUrl, (reporter) => {
+    const loadJob = async (busy?: Error): Promise<MailingJob> => {
+      const current = busy ? await reload(request, mails, mailing) : mails
+      if (current === undefined) throw busy
       const recipients = await fetchRecipients(request, current, order, reporter)
       if (only !== undefined && recipients.length > 0)
         await book.note({ what: 'waiting', mailing, voter: only.voter })
-      const job = {
+      return {
         mailing,
         book,
         recipients,
@@ -98,29 +91,12 @@ export async function startSending(
         server: current.server,
         password,
       }
-
-      const lastHandedAt = (await book.read()).handedAt(mailing)
-      try {
-        return await withSecret(folder, () => sendMailing(job, ends))
-      } catch (error) {
-        if (codeOf(error) !== 'mail-busy' || job.isSingle) throw error
-        const hasSent = (await book.read()).handedAt(mailing) !== lastHandedAt
-        const ms = hasSent ? BUSY_FIRST_WAIT_MS : BUSY_WAIT_MS
-        const next = (await waitForServer(controls, ends, ms)) && (await reload(request, mails, mailing))
-        if (!next) throw error
-        current = next
-      }
     }
+    const ends = { pause: controls.pause.signal, stop: reporter.signal() }
+    return withSecret(folder, () =>
+      sendPatiently(loadJob, ends, (retry) => Object.assign(controls, { retry })),
+    )
   })
-}
-
-/** Waits before the next attempt. Returns false if the mailing was paused or stopped meanwhile. */
-async function waitForServer(controls: Controls, { pause, stop }: StopSignals, ms: number): Promise<boolean> {
-  controls.retry = new AbortController()
-  const signal = AbortSignal.any([pause, stop, controls.retry.signal])
-  await wait(ms, undefined, { signal }).catch(() => undefined)
-  controls.retry = undefined
-  return !pause.aborted && !stop.aborted
 }
 
 /**
@@ -151,52 +127,10 @@ async function fetchRecipients(
 
   const client = await network!.client()
   const people = await fetchParticipation(client, election, reporter)
-  if (mailing === 'cast') {
-    const voted = selectCounted(asked, people, reporter)
-    if (voted.length === 0) warn(reporter, (t) => t.cast.none)
-    return voted
-  }
-
-  const absent = new Set(people.filter(({ way }) => way === 'none').map(({ credential }) => credential))
-  return recipients.filter(({ voter }) => absent.has(voter))
-}
-
-/**
- * An invisible Unicode character that goes before a voting code in right-to-left text. Without it, the code's
- * hyphen-separated groups would appear in the wrong order whenever the first group has only digits. The
- * voting page ignores the character, and the desk's pages leave it out.
- */
-export const LEFT_TO_RIGHT_MARK = '\u200e'
-const RIGHT_TO_LEFT = /[\p{Script=Arabic}\p{Script=Hebrew}]/u
-
-/**
- * Returns a function that composes the e-mail for a given voter. Reads the voting codes only if this is the
- * `codes` mailing.
- */
-export async function createWriter(
-  mails: ElectionMail,
-  mailing: Mailing,
-  text: MailText,
-  falseCode?: string,
-): Promise<(recipient: MailRecipient) => Promise<MailText>> {
-  const { election, page } = mails
-  const ofVoters =
-    mailing === 'cast' || !text.text.includes('{papers}') ? undefined : await loadVotersPapers(election)
-  const fieldsOf = ({ name, voter, papers = [] }: MailRecipient): MailFields => ({
-    voter: name,
-    papers: (ofVoters ? (ofVoters.get(voter) ?? [election.name]) : papers).map(quotedName).join('\n'),
-  })
-  if (mailing !== 'codes') return async (recipient) => writeMail(text, fieldsOf(recipient))
-
-  const codes = await RecipientCodes.open(election.uuid, election.folder.credentials)
-  const mark = RIGHT_TO_LEFT.test(text.text) ? LEFT_TO_RIGHT_MARK : ''
-  // Link scanners and the browser's history keep addresses, so the link has no code.
-  const address = parsePageAddress(page)
-  const link = address.ok ? `${address.value}#${election.uuid}` : page
-  return async (recipient) => {
-    const code = falseCode ?? (await codes.of(recipient))
-    return writeMail(text, { ...fieldsOf(recipient), code: mark + code, link })
-  }
+  if (mailing === 'absent') return selectAbsent(recipients, people)
+  const voted = selectCounted(asked, people, reporter)
+  if (voted.length === 0) warn(reporter, (t) => t.cast.none)
+  return voted
 }
 
 /** Shows a mailing's progress and a button to pause it. Undefined if the mailing is not being sent. */

@@ -1,16 +1,8 @@
-/** Words the e-mails of a mailing. */
-import { closingOf, openingOf, provisionsOf } from '../../../../core/ledger/index.ts'
-import { announcedEnd } from '../../../office/base/index.ts'
-import { createTimeWriter, phrasesIn, shortenDescription } from '../../../office/documents/index.ts'
-import {
-  COMPLAINT_DAYS,
-  disableFields,
-  type Mailing,
-  type MailText,
-  quotedName,
-} from '../../../office/mail/index.ts'
+/** Says what holds up a mailing, and collects what its e-mails say. */
+import type { MailContent, Mailing } from '../../../office/mail/index.ts'
 import { votersTexts } from '../../languages.ts'
-import { type ElectionMail, isEarly, isInTime, showsVotes } from '../../model/mail.ts'
+import { listPapers } from '../../model/letters.ts'
+import { type ElectionMail, isEarly, isInTime } from '../../model/mail.ts'
 import type { DeskPageRequest } from '../page.ts'
 
 /** Explains why nothing can be sent; undefined if sending is possible. */
@@ -30,78 +22,25 @@ export function notYetText(
   return isEarly(mails) ? texts.mail.notYet : undefined
 }
 
-/** Returns the text of a mailing. An invitation has the letters' notice about weights, whatever the clerk has written. */
-export async function loadMailText(
+/** Returns what the e-mails of a mailing say, in the voters' language. */
+export async function loadContent(
   request: DeskPageRequest,
   mails: ElectionMail,
   mailing: Mailing,
-): Promise<MailText> {
-  const { subject, text } = await loadOwnText(request, mails, mailing)
-  if (!isInvitation(mailing) || !(await showsVotes(mails.election))) return { subject, text }
-  const notice = phrasesIn((await votersTexts(request, mails.election.progress.letters)).tag).weights
-  return { subject, text: text.includes(notice) ? text : `${text}\n\n${notice}` }
-}
-
-function isInvitation(mailing: Mailing): boolean {
-  return mailing === 'notice' || mailing === 'codes'
-}
-
-/** Returns the text that the clerk wrote for a mailing, or else the default text in the voters' language. */
-async function loadOwnText(
-  request: DeskPageRequest,
-  mails: ElectionMail,
-  mailing: Mailing,
-): Promise<MailText> {
+): Promise<MailContent> {
   const { election, settings, page, contact } = mails
-  const written = settings.texts[mailing]
-  if (written !== undefined) return written
-
-  const record = election.slowest?.record
-  const { timeZone } = election
-  const texts = await votersTexts(request, election.progress.letters)
-  const time = (ms = 0): string => createTimeWriter(texts, timeZone)(ms)
-  const safePage = disableFields(page)
-  const safeContact = disableFields(contact)
-  const provisions = record && provisionsOf(record)
-  const closes = time(record && announcedEnd(closingOf(record), timeZone))
-  const facts = {
-    election: quotedName(election.name),
-    opens: time(record && openingOf(record)),
-    closes:
-      provisions?.closing && !provisions.opensByHand
-        ? phrasesIn(texts.tag).movable({ time: closes })
-        : closes,
-    hasCode: mailing === 'codes',
-    isAbsent: mailing === 'absent',
-    days: COMPLAINT_DAYS,
-    page: safePage,
-    hasPage: safePage !== '',
-    contact: safeContact,
-    hasContact: safeContact !== '',
+  return {
+    mailing,
+    id: election.uuid,
+    name: election.name,
+    record: election.slowest?.record,
+    papers: election.papers && listPapers(election),
+    directory: election.folder.credentials,
+    timeZone: election.timeZone,
+    language: (await votersTexts(request, election.progress.letters)).tag,
+    page,
+    contact,
+    isPractice: request.network?.isPractice === true,
+    own: settings.texts[mailing],
   }
-
-  const { subject, text } = texts.mail.ready[mailing === 'absent' ? 'reminder' : mailing]
-  const about = [
-    election.papers ? texts.mail.papers : '',
-    // Braces would be taken for fields.
-    shortenDescription(record?.draft.description ?? '')
-      .replaceAll('{', '(')
-      .replaceAll('}', ')'),
-  ]
-  const body = [text(facts), ...(isInvitation(mailing) ? about : [])]
-    .filter((part) => part !== '')
-    .join('\n\n')
-  return { subject: subject(facts), text: texts.mail.frame({ ...facts, body }) }
-}
-
-/** Returns the text as it is sent. In a practice, subject and body say so, whatever the clerk has written. */
-export async function loadSentText(
-  request: DeskPageRequest,
-  mails: ElectionMail,
-  mailing: Mailing,
-): Promise<MailText> {
-  const { subject, text } = await loadMailText(request, mails, mailing)
-  if (!request.network?.isPractice) return { subject, text }
-  const { title, notice } = (await votersTexts(request, mails.election.progress.letters)).practice
-  return { subject: `[${title}] ${subject}`, text: `${notice}\n\n${text}` }
 }

@@ -1,7 +1,3 @@
-/**
- * Converts a draft into the election that the voters' page shows in a trial run. Missing parts get
- * placeholders.
- */
 import { methodOf, toApiQuestion } from '../../../../client/index.ts'
 import type { AnyQuestion } from '../../../../core/election/index.ts'
 import { returnLinesError } from '../../../../core/election/return-codes/index.ts'
@@ -20,11 +16,6 @@ import {
   profileOf,
   withAnswers,
 } from '../../store/draft.ts'
-
-/**
- * The dummy voting code for trial runs. It looks like a real code, so that people can practise typing one.
- */
-export const TRIAL_CODE = 'TRiAL-7nKw4p-Hx9Qd-m3VbYe'
 
 const DAY_MS = 86_400_000
 

@@ -22,6 +22,7 @@ import {
   shortenDescription,
 } from '../../../office/documents/index.ts'
 import { paperLocationOf } from '../../../office/importing/index.ts'
+import { TRIAL_CODE } from '../../../office/mail/index.ts'
 import { readPages } from '../../../office/register/index.ts'
 import { votersTexts } from '../../languages.ts'
 import type { DraftContent } from '../../store/draft.ts'
@@ -30,7 +31,7 @@ import { contactOf } from '../../store/profile.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { printable } from '../frame/downloads.ts'
 import type { DeskPage, DeskPageRequest } from '../page.ts'
-import { TRIAL_CODE, trialElection } from './draft.ts'
+import { trialElection } from './draft.ts'
 import { VOTERS_PAGE } from './voters-page.ts'
 
 export const trialLetterPage: DeskPage = electionPage({

@@ -5,6 +5,7 @@
 
 import { letterLink } from '../../../../client/index.ts'
 import { html } from '../../../office/base/index.ts'
+import { TRIAL_CODE } from '../../../office/mail/index.ts'
 import { votersTexts } from '../../languages.ts'
 import { draftProblems } from '../../model/draft.ts'
 import { markTried } from '../../store/checks.ts'
@@ -15,7 +16,6 @@ import { button, electionForm } from '../frame/fields.ts'
 import { textLanguageForm } from '../frame/language.ts'
 import { goToPage } from '../frame/patterns.ts'
 import { type DeskPage, linkTo } from '../page.ts'
-import { TRIAL_CODE } from './draft.ts'
 import { VOTERS_PAGE } from './voters-page.ts'
 
 export const trialPage: DeskPage = electionPage({

@@ -6,6 +6,7 @@
 import { findFile } from '../../../../core/election/files/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html } from '../../../office/base/index.ts'
+import { TRIAL_CODE } from '../../../office/mail/index.ts'
 import type { TrialFile } from '../../../pages/index.ts'
 import { drawBarePage, HTML_TYPE } from '../../bare-page.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
@@ -14,7 +15,7 @@ import { documentDownload, loadDraftAppearance } from '../appearance/shown.ts'
 import { heading, linkButton, paragraph, section } from '../frame/components.ts'
 import { goToPage } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type DownloadResponse, linkTo } from '../page.ts'
-import { TRIAL_CODE, trialElection } from './draft.ts'
+import { trialElection } from './draft.ts'
 
 /** The folder of the page, relative to the other pages of the desk. */
 export const VOTERS_PAGE = 'vote/'

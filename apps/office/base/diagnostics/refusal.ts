@@ -79,6 +79,7 @@ export type Remedy =
   | 'await-declaration'
   | 'verify-board'
   | 'save-evidence'
+  | 'mail-again'
   // Paper
   | 'despite-register'
   | 'give-register'

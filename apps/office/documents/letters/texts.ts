@@ -56,7 +56,8 @@ export function backTextsIn(tag: string): (typeof ALL_TEXTS)['en']['back'] {
   return textsIn(tag).back
 }
 
-function textsIn(tag: string): (typeof ALL_TEXTS)['en'] {
+/** Returns the texts of letters and e-mails; in English if psephos lacks the language. */
+export function textsIn(tag: string): (typeof ALL_TEXTS)['en'] {
   const { language } = new Intl.Locale(tag)
   return Object.entries(ALL_TEXTS).find(([key]) => key === language)?.[1] ?? ALL_TEXTS.en
 }

@@ -33,8 +33,10 @@ const REGISTERS: readonly string[] = [
   'registers.zip',
   ADDED_FILE,
 ]
-/** The registers, and the file that is deleted with them. */
-export const REGISTER_FILES: readonly string[] = [...REGISTERS, MAPPING_FILE]
+/** The log of e-mails. Its corrected and refused addresses belong to the register. */
+export const MAIL_LOG_FILE = 'mail.jsonl'
+/** The registers, and the files that are deleted with them. */
+export const REGISTER_FILES: readonly string[] = [...REGISTERS, MAPPING_FILE, MAIL_LOG_FILE]
 const CODE_FORM = /\b\w{5}-\w{6}-\w{5}-\w{6}\b/g
 const LOST_CODES = "No voter's letter can be printed again."
 const LOST_REGISTER =

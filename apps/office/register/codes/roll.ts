@@ -1,5 +1,6 @@
 /** Reads and checks a roll file: the public credentials of an election. */
 
+import { join } from 'node:path'
 import { type CodedError, equalBytes, ok, present, type Result } from '../../../../core/base/index.ts'
 import { POINT_BYTES } from '../../../../core/crypto/index.ts'
 import {
@@ -10,7 +11,12 @@ import {
   payloadHash,
   weightsEndangerVotes,
 } from '../../../../core/election/index.ts'
-import { type ElectionRecord, MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  isCorrectedElectionCopy,
+  MAX_TOTAL_WEIGHT,
+  MAX_VOTERS,
+} from '../../../../core/ledger/index.ts'
 import { say, warn } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
@@ -128,4 +134,19 @@ export function warnOfWeights(
   if (warning !== undefined)
     warn(reporter, paper === undefined ? warning : (t) => t.papers.about({ name: paper, text: warning(t) }))
   return report
+}
+
+/** Whether an election has accepted another roll than that in `out`. The copy of a paper has its own folder. */
+export async function hasOtherRoll(
+  id: string,
+  out: string,
+  records: readonly ElectionRecord[],
+): Promise<boolean> {
+  for (const record of records) {
+    const { uuid } = record.draft
+    if (record.roll === undefined || (uuid !== id && isCorrectedElectionCopy(record))) continue
+    const roll = await readRoll(join(out, uuid === id ? '' : uuid, 'roll.json'))
+    if (!equalBytes(asAccepted(roll, record).hash, record.roll.hash)) return true
+  }
+  return false
 }

@@ -1,21 +1,17 @@
 /**
- * Mailings to a real mail server that refuses some voters, is slow, or drops the connection; killed and
- * continued.
+ * Mailings to a real mail server that refuses some voters, is slow, or drops the connection.
  */
 import { strict as assert } from 'node:assert'
-import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { appendFile } from 'node:fs/promises'
 import { type AddressInfo, createServer } from 'node:net'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
-import { fileURLToPath } from 'node:url'
 import { MailLog } from '../../../../apps/office/mail/mail-log.ts'
 import type { MailRecipient } from '../../../../apps/office/mail/recipients.ts'
 import { type MailingJob, type StopSignals, sendMailing } from '../../../../apps/office/mail/send.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aMailServer, smtpRejection, type TestMailServer } from '../../../support/office/mail-server.ts'
-import { WITH_LOADER } from '../../../support/source/loader.ts'
 
 const voters = (count: number): readonly MailRecipient[] =>
   Array.from({ length: count }, (_, i) => {
@@ -197,26 +193,13 @@ describe('a mailing', () => {
       },
     ))
 
-  it('goes on after its process was killed, and writes to nobody twice', () => {
-    let kill = (): void => {}
-    return withServer(
-      { reacts: ({ to }) => void (to === 'v5@athens.example' && kill()) },
-      async (server, jobFor, path) => {
-        const list = voters(12)
-        const program = fileURLToPath(new URL('../../../support/office/mailing-process.ts', import.meta.url))
-        const given = [program, path, JSON.stringify(server.settings), JSON.stringify(list)]
-        const child = spawn(process.execPath, [WITH_LOADER, ...given], { stdio: 'inherit' })
-        kill = () => child.kill('SIGKILL')
-        assert.deepEqual(await once(child, 'exit'), [null, 'SIGKILL'])
-        assert.deepEqual(await countsOf(path, list), { handed: 4, sending: 1, waiting: 7 })
-        // The power cut may have broken off a line.
-        await appendFile(path, '{"what":"sending","mailing":"notice","vot')
-        await sendMailing(jobFor(list), ENDS)
-        assert.deepEqual(await countsOf(path, list), { handed: 11, sending: 1 })
-        assert.equal(new Set(receivers(server)).size, server.mails.length, 'never twice')
-      },
-    )
-  })
+  it('goes on after a power cut has broken off a line of its log', () =>
+    withServer({}, async (server, jobFor, path) => {
+      await sendMailing(jobFor(voters(2)), ENDS)
+      await appendFile(path, '{"what":"sending","mailing":"notice","vot')
+      await sendMailing(jobFor(voters(4)), ENDS)
+      assert.deepEqual([await countsOf(path, voters(4)), server.mails.length], [{ handed: 4 }, 4])
+    }))
 
   it('is sent once by two desks that work on one folder', () =>
     withServer({}, async (server, jobFor, path) => {

@@ -1,0 +1,66 @@
+/** Implements `psephos mail`. */
+
+import { dirname, resolve } from 'node:path'
+import { parseDocument } from 'yaml'
+import { prettifyError } from 'zod'
+import { present } from '../../../core/base/index.ts'
+import { viewLines } from '../../office/acts/index.ts'
+import { DRAFT_BYTES_MAX, OfficeError, oneLine, readText, usageError } from '../../office/base/index.ts'
+import {
+  loadSecretFile,
+  MAILING_SERVER,
+  type MailingInput,
+  type MailServer,
+  planMailing,
+} from '../../office/mail/index.ts'
+import type { ConnectionOptions } from '../../office/network/index.ts'
+import { warnOfProblems, yesAdvice } from '../confirm.ts'
+import { withNetwork } from '../connect.ts'
+import type { CommandContext } from '../context.ts'
+
+type Options = ConnectionOptions &
+  Omit<MailingInput, 'mailing' | 'directory' | 'server'> & {
+    readonly server: string
+    readonly acceptMissed?: boolean
+  }
+
+export async function runMail(
+  mailing: MailingInput['mailing'],
+  id: string,
+  directory: string,
+  options: Options,
+  context: CommandContext,
+): Promise<void> {
+  const document = parseDocument(await readText(options.server, DRAFT_BYTES_MAX))
+  const { data: server, error } = MAILING_SERVER.safeParse(document.errors.length === 0 && document.toJS())
+  if (server === undefined) throw usageError(`correct ${options.server}: ${oneLine(prettifyError(error))}`)
+  const text = options.text && (await readText(options.text, DRAFT_BYTES_MAX))
+  const stored = await loadSecretFile(
+    server.passwordFile && resolve(dirname(options.server), server.passwordFile),
+  )
+
+  await withNetwork(options, context, async (connection) => {
+    const input = { ...options, ...present({ text }), mailing, directory, server }
+    const plan = await planMailing(connection, id, input, context)
+    const { count, skipped } = plan
+    context.include({ election: id, mailing, count, skipped })
+    warnOfProblems(context, plan)
+
+    if (count > 0 && !(await context.agrees(viewLines(plan.view).join('\n'), `${plan.view.action}?`)))
+      throw new OfficeError('not-confirmed', `nothing was sent.${yesAdvice(context, 'To send it')}`)
+    const password = stored ?? (count > 0 && server.user ? await askPassword(server, context) : '')
+    const outcome = await plan.send(password)
+
+    context.include(outcome)
+    context.say(
+      `E-mails handed to your mail server: ${outcome.sent}.${count > 0 ? '' : ' None was waiting.'}`,
+    )
+    if (!options.acceptMissed) plan.requireDelivered(outcome)
+    context.end({ ok: true })
+  })
+}
+
+async function askPassword({ user, oauth }: MailServer, { terminal }: CommandContext): Promise<string> {
+  if (terminal === undefined || oauth) throw usageError('add passwordFile to the settings of the mail server')
+  return terminal.ask(`Password of ${user}: `, 'hidden')
+}

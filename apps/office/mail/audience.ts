@@ -1,0 +1,149 @@
+/**
+ * Finds the people to whom a mailing writes. A voter with a spare code gets it only on request, because the mailbox
+ * may have leaked the first code. A proxy's code is never sent, because the address is the voter's.
+ */
+
+import { join } from 'node:path'
+import { type Client, currentRecords, type ElectionGroup } from '../../../client/index.ts'
+import { present, toHex } from '../../../core/base/index.ts'
+import { type ElectionRecord, isUpcoming, takesBallots } from '../../../core/ledger/index.ts'
+import { fetchVoterGroup, findVoter, withRegistersOf } from '../acts/code-change/named-voter.ts'
+import type { Reporter } from '../base/diagnostics/reporter.ts'
+import { OfficeError, usageError } from '../base/error.ts'
+import { oneLine } from '../base/format/text.ts'
+import { extractAddress } from '../importing/voters/addresses/mail-addresses.ts'
+import type { ListedPerson } from '../importing/voters/directory.ts'
+import { isPaperGroup } from '../network/queries/papers.ts'
+import { registerIn } from '../register/codes/credentials-file.ts'
+import type { RegisterEntry, SpareLine } from '../register/codes/register.ts'
+import { loadVoterRegister, type VoterRegister } from '../register/codes/voter-register.ts'
+import { REGISTERS_FILE } from '../register/rolls/series/registers.ts'
+import { type Participant, readParticipation } from '../register/turnout/participation.ts'
+import { areBallotsFinal } from './cast.ts'
+import { type MailRecipient, readRecipients } from './recipients.ts'
+import type { MailRecord, MailState } from './record.ts'
+import type { Mailing } from './text.ts'
+import { isInvitation } from './text.ts'
+
+export interface AudienceOptions {
+  readonly mailing: Exclude<Mailing, 'cast'>
+  /** The directory of the voting codes. */
+  readonly directory: string
+  /** The registers of corrected ballot papers. */
+  readonly otherRegisters?: readonly string[]
+  /** The name, number or address of the only recipient, and that voter's new address. */
+  readonly voter?: string
+  readonly address?: string
+}
+
+/** A voter who has not got the e-mail. `sending` means that the log cannot tell. */
+export interface MissedVoter extends Omit<ListedPerson, 'earlier'> {
+  readonly state: Exclude<MailState['what'], 'handed'> | 'no-address' | 'spare-code'
+  /** The mail server's answer. */
+  readonly reason?: string
+}
+
+export interface Audience {
+  readonly group: ElectionGroup
+  /** The election, or the ballot paper that is furthest behind. */
+  readonly record: ElectionRecord
+  readonly recipients: readonly MailRecipient[]
+  /** The voters to whom no mailing writes. */
+  readonly skipped: readonly MissedVoter[]
+  /** The voter of the example. Like `skipped`, it does not depend on who has voted. */
+  readonly specimen: MailRecipient
+}
+
+/** Whether a mailing may be sent now. Reminders need an open election, and `cast` must wait for the count. */
+export function isMailingInTime(
+  mailing: Mailing,
+  slowest: ElectionRecord | undefined,
+  records: readonly ElectionRecord[],
+): boolean {
+  if (mailing === 'cast') return areBallotsFinal(records)
+  return takesBallots(slowest) || (isUpcoming(slowest) && isInvitation(mailing))
+}
+
+/** Returns the recipients who have not voted, neither online nor on paper. */
+export function selectAbsent(
+  recipients: readonly MailRecipient[],
+  people: readonly Participant[],
+): readonly MailRecipient[] {
+  const absent = new Set(people.filter(({ way }) => way === 'none').map(({ credential }) => credential))
+  return recipients.filter(({ voter, first = voter }) => absent.has(first))
+}
+
+/** Returns each voter whose code has changed, by the first public credential in hexadecimal. */
+export function indexChanged(register: VoterRegister | undefined): ReadonlyMap<string, RegisterEntry> {
+  const people = register?.changes.flatMap(({ person }) => (person && register.find(person)) ?? []) ?? []
+  const changed = people.filter((person) => Object.keys(register!.status(person)).length > 0)
+  return new Map(changed.map((person) => [toHex(person.credentialOf()), person]))
+}
+
+export function toMissed(
+  { name, id, address, email }: MailRecipient,
+  state: MissedVoter['state'],
+  reason?: string,
+): MissedVoter {
+  return { name, ...present({ id, email: address ?? email, reason }), state }
+}
+
+/** Reads an election, and the voters of its register with the codes that are valid now. */
+export async function fetchAudience(
+  client: Client,
+  id: string,
+  { mailing, directory, otherRegisters = [], voter, address }: AudienceOptions,
+  logged: MailRecord,
+  reporter: Reporter,
+): Promise<Audience> {
+  if (address !== undefined && (voter === undefined || extractAddress(address) !== address))
+    throw usageError('a new address must be one e-mail address, and needs the name of its voter')
+
+  const group = await fetchVoterGroup(client, id)
+  const records = currentRecords(group)
+  const record = records.find(isUpcoming) ?? records.find(takesBallots) ?? records[0]!
+  const file = isPaperGroup(group) ? join(directory, REGISTERS_FILE) : await registerIn(directory)
+  const register = await withRegistersOf(group, [file, ...otherRegisters], loadVoterRegister)
+  const changed = indexChanged(register)
+
+  const everybody = await readRecipients(directory, logged.addresses, register.added)
+  const reachable: MailRecipient[] = []
+  const skipped: MissedVoter[] = []
+  for (const listed of voter === undefined ? everybody : [findVoter(everybody, voter)]) {
+    const person = changed.get(listed.voter)
+    const { revoked } = person ? register.status(person) : {}
+    if (revoked === 'removed') continue
+
+    const spare = person && findOwnSpare(register, person)
+    const holder = spare ? { ...listed, first: listed.voter, voter: toHex(spare.credentialOf()) } : listed
+    const recipient = { ...holder, ...present({ address: address ?? logged.addresses.get(holder.voter) }) }
+    const mayWrite = !revoked || (spare && (voter !== undefined || logged.triesOf('codes', holder.voter) > 0))
+    if (mayWrite && recipient.address !== undefined) reachable.push(recipient)
+    else skipped.push(toMissed(recipient, mayWrite ? 'no-address' : 'spare-code'))
+  }
+
+  const [specimen] = reachable
+  if (specimen === undefined)
+    throw new OfficeError(
+      'voters-unknown',
+      voter === undefined
+        ? `no voter in ${directory} has an e-mail address`
+        : `"${oneLine(voter)}" has no e-mail address, has a proxy, or was removed`,
+    )
+  const people = mailing === 'absent' && (await readParticipation(client, id, file, reporter, otherRegisters))
+  return {
+    group,
+    record,
+    recipients: people ? selectAbsent(reachable, people) : reachable,
+    skipped,
+    specimen,
+  }
+}
+
+/** Returns the spare code that is valid for a person, unless a proxy has it. */
+function findOwnSpare(register: VoterRegister, person: RegisterEntry): SpareLine | undefined {
+  const isProxy = register.changes.some(
+    (row) => row.kind === 'proxy' && row.person && register.find(row.person) === person,
+  )
+  return isProxy ? undefined : register.spares.find(({ number }) => number === register.status(person).letter)
+}

@@ -1,0 +1,139 @@
+/** Words the e-mails of a mailing, and fills them in for each voter. */
+
+import { join } from 'node:path'
+import { parsePageAddress } from '../../../client/index.ts'
+import { closingOf, type ElectionRecord, openingOf, provisionsOf } from '../../../core/ledger/index.ts'
+import { pathExists } from '../../../node/home/index.ts'
+import { createReadCache } from '../base/files/read-cache.ts'
+import { readAs } from '../base/files/read-write.ts'
+import { announcedEnd } from '../base/format/local-time.ts'
+import { ROLL_BYTES_MAX } from '../base/limits.ts'
+import { shortenDescription } from '../documents/letters/description.ts'
+import { createTimeWriter } from '../documents/letters/language.ts'
+import { phrasesIn, textsIn } from '../documents/letters/texts.ts'
+import { type NamedPaper, readVotersPapers } from '../documents/letters/voters-papers.ts'
+import { rollForLetters } from '../register/codes/roll.ts'
+import { COMPLAINT_DAYS } from './limits.ts'
+import type { MailRecipient, RecipientCodes } from './recipients.ts'
+import { disableFields, isInvitation, type Mailing, type MailText, quotedName, writeMail } from './text.ts'
+
+/** The code of examples and trial runs. It looks like a real one, so that people can practise typing. */
+export const TRIAL_CODE = 'TRiAL-7nKw4p-Hx9Qd-m3VbYe'
+
+/**
+ * An invisible character that goes before a voting code in right-to-left text. Without it, the code's groups would
+ * appear in the wrong order if the first has only digits. The voting page ignores the character.
+ */
+const LEFT_TO_RIGHT_MARK = '\u200e'
+const RIGHT_TO_LEFT = /[\p{Script=Arabic}\p{Script=Hebrew}]/u
+
+/** What the e-mails of a mailing say. */
+export interface MailContent {
+  readonly mailing: Mailing
+  /** The id of the election, or of all its ballot papers. */
+  readonly id: string
+  readonly name: string
+  /** The election, or the ballot paper that is furthest behind. */
+  readonly record: ElectionRecord | undefined
+  /** Undefined for a plain election. */
+  readonly papers: readonly NamedPaper[] | undefined
+  /** The directory of the voting codes. */
+  readonly directory: string
+  readonly timeZone: string
+  readonly language: string
+  /** The address of the voters' page, and the office that helps voters. Both can be empty. */
+  readonly page: string
+  readonly contact: string
+  readonly isPractice: boolean
+  /** Replaces the default subject or text. */
+  readonly own: Partial<MailText> | undefined
+}
+
+/** Composes the e-mail for one voter. */
+export type MailWriter = (recipient: MailRecipient) => Promise<MailText>
+
+const lastShowsVotes = createReadCache<boolean>()
+
+/** Returns the text of a mailing. An invitation has the letters' notice about weights, also in a clerk's own text. */
+export async function loadMailText(content: MailContent): Promise<MailText> {
+  const { subject, text } = { ...writeDefaultText(content), ...content.own }
+  const notice = phrasesIn(content.language).weights
+  const roll = join(content.directory, 'roll.json')
+  const isDue =
+    isInvitation(content.mailing) &&
+    content.record?.roll?.isWeighted !== false &&
+    !text.includes(notice) &&
+    (await pathExists(roll)) &&
+    (await lastShowsVotes.read(
+      [roll],
+      async () => (await readAs(roll, ROLL_BYTES_MAX, rollForLetters)).showsVotes,
+    ))
+  return { subject, text: isDue ? `${text}\n\n${notice}` : text }
+}
+
+function writeDefaultText({
+  mailing,
+  record,
+  timeZone,
+  language,
+  page,
+  contact,
+  ...content
+}: MailContent): MailText {
+  const { mail, phrases } = textsIn(language)
+  const time = createTimeWriter({ tag: language }, timeZone)
+  const provisions = record && provisionsOf(record)
+  const closes = time(record ? announcedEnd(closingOf(record), timeZone) : 0)
+  const facts = {
+    election: quotedName(content.name),
+    opens: time(record ? openingOf(record) : 0),
+    closes: provisions?.closing && !provisions.opensByHand ? phrases.movable({ time: closes }) : closes,
+    hasCode: mailing === 'codes',
+    isAbsent: mailing === 'absent',
+    days: COMPLAINT_DAYS,
+    page: disableFields(page),
+    hasPage: page !== '',
+    contact: disableFields(contact),
+    hasContact: contact !== '',
+  }
+
+  const { subject, text } = mail.ready[mailing === 'absent' ? 'reminder' : mailing]
+  // Braces would be taken for fields.
+  const about = shortenDescription(record?.draft.description ?? '')
+    .replaceAll('{', '(')
+    .replaceAll('}', ')')
+  const parts = [text(facts), ...(isInvitation(mailing) ? [content.papers && mail.papers, about] : [])]
+  return { subject: subject(facts), text: mail.frame({ ...facts, body: parts.filter(Boolean).join('\n\n') }) }
+}
+
+/** Returns the writer of a mailing. It writes examples with an invented code, unless it gets the `codes`. */
+export async function createMailWriter(content: MailContent, codes?: RecipientCodes): Promise<MailWriter> {
+  const { mailing, id, name, directory, page } = content
+  let { subject, text } = await loadMailText(content)
+  if (content.isPractice) {
+    const { mail, phrases } = textsIn(content.language)
+    ;[subject, text] = [`[${mail.practice}] ${subject}`, `${phrases.practice}\n\n${text}`]
+  }
+
+  const ofVoters =
+    mailing !== 'cast' &&
+    text.includes('{papers}') &&
+    (await readVotersPapers(directory, id, content.papers ?? []))
+  const mark = RIGHT_TO_LEFT.test(text) ? LEFT_TO_RIGHT_MARK : ''
+  // Link scanners and the browser's history keep addresses, so the link has no code.
+  const address = parsePageAddress(page)
+  const link = address.ok ? `${address.value}#${id}` : page
+  return async (recipient) => {
+    const papers = ofVoters
+      ? (ofVoters.get(recipient.first ?? recipient.voter) ?? [name])
+      : (recipient.papers ?? [])
+    const secret = mailing === 'codes' && {
+      link,
+      code: codes ? mark + (await codes.of(recipient)) : TRIAL_CODE,
+    }
+    return writeMail(
+      { subject, text },
+      { voter: recipient.name, papers: papers.map(quotedName).join('\n'), ...secret },
+    )
+  }
+}

@@ -1,0 +1,273 @@
+/** `psephos mail` and `planMailing` share one log, and write to a real mail server. */
+import { strict as assert } from 'node:assert'
+import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { Administrator, type MailingOptions, Registrar } from '../../../apps/office/library/office.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { createBallot, credentialSecret } from '../../../core/election/index.ts'
+import * as b from '../../support/ledger/ledger-builders.ts'
+import { aMailServer, smtpRejection, type TestMailServer } from '../../support/office/mail-server.ts'
+import { inTown, type OfficeTown } from '../../support/office/town.ts'
+import { aPerson } from '../../support/processes/command-line.ts'
+
+const questions = [{ question: 'Build it?', answers: ['Yes', 'No'], min: 1, max: 1 }]
+const TERMS = { name: 'Club', timeZone: 'UTC', opensAt: '+1h', closesAt: '+2h', spares: 3 }
+const voters = ['Ada', 'Ben', 'Cy', 'Dora'].map((name, id) => ({
+  name,
+  id: id + 1,
+  email: name === 'Dora' ? '' : `${name}@athens.example`,
+  columns: { Ward: `${id % 2}` },
+}))
+const page = 'https://vote.athens.example/'
+const accept = ['codes-by-mail', 'who-voted', 'no-address', 'spare-code']
+
+interface Club extends OfficeTown {
+  readonly id: string
+  readonly smtp: TestMailServer
+  readonly registrar: Registrar
+  /** Runs the command with `--yes`, and returns its JSON. */
+  mail(mailing: string, ...more: readonly string[]): Promise<ReturnType<JSON['parse']>>
+  plan(mailing: MailingOptions['mailing'], more?: object): ReturnType<Registrar['planMailing']>
+  /** Lets the voting begin, and casts a ballot with each code. */
+  open(...codes: readonly string[]): void
+  /** Returns the codes that a voter has got. */
+  codesOf(name: string): readonly string[]
+}
+
+function inClub(
+  options: Parameters<typeof aMailServer>[0] & { draft?: object; signal?: AbortSignal },
+  use: (club: Club) => Promise<void>,
+): Promise<void> {
+  const chain = b.aChain(b.aGenesis({ trustees: [b.aTrustee('trustee 1')] }))
+  return inTown(async (town) => {
+    const { path, write, run } = town
+    const { draft: fields = { questions }, signal, ...reactions } = options
+    const network = { genesisFile: path('genesis.json'), peers: [town.peer], onWarning: () => {} }
+    const administrator = await Administrator.open({ ...network, keyFile: path('administrator 1.key') })
+    const registrar = await Registrar.open({ ...network, signal, keyFile: await town.key('registrar 1') })
+    const second = await Registrar.open({ ...network, keyFile: await town.key('registrar 2') })
+    const smtp = await aMailServer(reactions)
+    try {
+      const draft = await administrator.planDraft({ ...TERMS, ...fields })
+      const doubts = { accept: ['lone-trustee', 'papers'] }
+      await draft.sign(doubts)
+      const { id } = draft
+      await registrar.makeCodes(id, { voters, out: path('stale') })
+      const { files } = await registrar.makeCodes(id, { voters, out: path('codes') })
+      await (await registrar.planRoll(id, files, voters)).sign(doubts)
+      await (await second.planRollSignature(id, files, voters)).sign(doubts)
+
+      const server = { ...smtp.settings, pace: 6000 }
+      const settings = ['--server', write('mail.yaml', JSON.stringify(server)), '--page', page]
+      await use({
+        ...town,
+        id,
+        smtp,
+        registrar,
+        mail: async (mailing, ...more) =>
+          JSON.parse(
+            (await run('mail', mailing, id, path('codes'), ...settings, ...more, '--yes', '--json')).stdout,
+          ),
+        plan: (mailing, more) =>
+          registrar.planMailing(id, { mailing, directory: path('codes'), server, page, ...more }),
+        open: (...codes) => {
+          const { draft } = b.recordOf(chain, id)
+          b.extend(chain, b.aPreparation(chain.networkId, draft, b.aRoll(1)).keys)
+          b.extend(chain, [], draft.opensAt)
+          const vote = (code: string) =>
+            createBallot(b.beleniosOf(chain, id), credentialSecret(id, code), [[1, 0]], b.seededRandom(code))
+          for (const code of codes) b.extend(chain, [b.cast(unwrap(vote(code)))])
+        },
+        codesOf: (name) =>
+          smtp.mails.flatMap(
+            ({ to, source }) => (to.startsWith(name) && source.match(/\w{5}-\w{6}-\w{5}-\w{6}/g)) || [],
+          ),
+      })
+    } finally {
+      await Promise.all([smtp.stop(), ...[administrator, registrar, second].map((one) => one.close())])
+    }
+  }, chain)
+}
+
+const namesIn = (list: readonly { name: string; state: string }[]): readonly string[] =>
+  list.map(({ name, state }) => `${name} ${state}`)
+const receivers = ({ mails }: TestMailServer): string => mails.map(({ to }) => to.split('@')[0]).join()
+
+describe('a mailing by command and by program', () => {
+  it('shows the same example, and sends nothing before it is agreed to', () =>
+    inClub({}, async ({ run, plan, id, path, smtp }) => {
+      const planned = await plan('codes')
+      const shown = await run(
+        'mail',
+        'codes',
+        id,
+        path('codes'),
+        '--server',
+        path('mail.yaml'),
+        '--page',
+        page,
+      )
+      assert.ok(shown.stdout.includes(planned.text) && planned.text.includes('TRiAL-'), shown.stdout)
+      assert.match(shown.stderr, /error: not-confirmed/)
+      assert.deepEqual(
+        [planned.count, planned.problems.map(({ code }) => code), namesIn(planned.skipped)],
+        [3, ['codes-by-mail', 'no-address'], ['Dora no-address']],
+      )
+      await assert.rejects(planned.send({ accept: ['codes-by-mail'] }), { code: 'not-accepted' })
+      assert.deepEqual([smtp.connections(), existsSync(path('codes/mail.jsonl'))], [0, false])
+    }))
+
+  it('sends each code and each round of reminders once, also if both doors run at once', () =>
+    inClub({}, async ({ mail, plan, open, codesOf, smtp, path, chain, id }) => {
+      const [first, second] = await Promise.all([
+        mail('codes'),
+        plan('codes').then((one) => one.send({ accept })),
+      ])
+      assert.deepEqual([first.ok, first.sent + second.sent, (await mail('codes')).sent], [true, 3, 0])
+      assert.equal((await mail('reminder')).error.code, 'wrong-phase')
+
+      open(...codesOf('Ben'))
+      const sent = []
+      for (const round of ['1', '1', '2', '2', '1']) sent.push((await mail('absent', '--round', round)).sent)
+      assert.deepEqual(sent, [2, 0, 2, 0, 0])
+      assert.match(receivers(smtp), /,Ada,Cy,Ada,Cy$/)
+      assert.doesNotMatch(
+        readFileSync(path('codes/mail.jsonl'), 'utf8'),
+        /Ada|athens|\w{5}-\w{6}-\w{5}-\w{6}/,
+      )
+
+      const late = await plan('reminder')
+      b.closeElection(chain, id)
+      await assert.rejects(late.send({ accept }), { code: 'wrong-phase' })
+      assert.equal((await mail('codes')).ok, true)
+    }))
+
+  it('fails until the e-mails that were refused or possibly sent are repeated, with the same code', () => {
+    let isBroken = true
+    return inClub(
+      {
+        reacts: ({ to }, drop) => void (isBroken && to.startsWith('Ada') && drop()),
+        refuses: (to) => (to === 'Cy@athens.example' ? smtpRejection(550, 'no such user') : undefined),
+      },
+      async ({ mail, plan, codesOf, smtp }) => {
+        await assert.rejects((await plan('codes')).send({ accept }), { code: 'mail-incomplete' })
+        isBroken = false
+        const { error, sent, missed } = await mail('codes')
+        assert.deepEqual(
+          [error.code, sent, namesIn(missed)],
+          ['mail-incomplete', 0, ['Ada sending', 'Cy refused']],
+        )
+
+        assert.equal((await mail('codes', '--accept-missed')).ok, true)
+        const shared = await plan('codes', { voter: 'Ben', address: 'ben@home.example' })
+        await assert.rejects(shared.send({ accept }), { code: 'not-accepted', message: /code-elsewhere/ })
+
+        for (const sent of [1, 0])
+          assert.equal((await mail('codes', '--voter', 'Cy', '--address', 'Cy@home.example')).sent, sent)
+        // The second plan is stale when it is sent.
+        for (const one of [await plan('codes', { again: true }), await plan('codes', { again: true })])
+          await one.send({ accept })
+        assert.deepEqual([receivers(smtp), new Set(codesOf('Ada')).size], ['Ada,Ben,Cy,Ada', 1])
+      },
+    )
+  })
+
+  it("sends no revoked code, a spare only on request, and never a proxy's", () =>
+    inClub({}, async ({ mail, plan, run, id, path, codesOf, open, smtp }) => {
+      const stale = await plan('codes')
+      for (const [kind, name] of [
+        ['replace', 'Ada'],
+        ['proxy', 'Ben'],
+      ] as const)
+        for (const seat of [1, 2] as const)
+          await run(
+            'change',
+            kind,
+            '--key',
+            path(`registrar ${seat}.key`),
+            '--yes',
+            id,
+            name,
+            '--reason',
+            'Asked',
+            '--register',
+            path('codes/register.csv'),
+          )
+      const { sent, skipped } = await stale.send({ accept })
+      assert.deepEqual([sent, namesIn(skipped)], [1, ['Ada spare-code', 'Ben spare-code', 'Dora no-address']])
+
+      assert.equal((await mail('codes', '--voter', 'Ben')).error.code, 'voters-unknown')
+      for (const sent of [1, 0]) assert.equal((await mail('codes', '--voter', 'Ada')).sent, sent)
+      open(...codesOf('Ada'))
+      await mail('absent')
+      await mail('reminder')
+      assert.equal(receivers(smtp), 'Cy,Ada,Cy,Ada,Cy')
+    }))
+
+  it("refuses other codes and a changed register, and keeps to a desk's log", () =>
+    inClub({}, async ({ plan, path, id }) => {
+      await assert.rejects(plan('codes', { directory: path('stale') }), { code: 'roll-differs' })
+      for (const wrong of [
+        { text: 'No code' },
+        { round: 2 },
+        { address: 'eve@athens.example' },
+        { voter: 'Ada', address: 'a@b.example, c@d.example' },
+      ])
+        await assert.rejects(plan('codes', wrong), { code: 'usage' })
+
+      const directory = path(`desk/elections/${id}/credentials`)
+      cpSync(path('codes'), directory, { recursive: true })
+      await (await plan('codes')).send({ accept })
+      cpSync(path('codes/mail.jsonl'), `${directory}/../mail.jsonl`)
+      assert.equal((await plan('codes', { directory })).count, 0)
+
+      const register = path('codes/register.csv')
+      writeFileSync(register, readFileSync(register, 'utf8').replace('Ada@athens', 'eve@athens'))
+      await assert.rejects(plan('notice'), { code: 'register-differs' })
+    }))
+
+  it("names each voter's ballot papers", () => {
+    const papers = [
+      { name: 'Mayor', questions },
+      { name: 'North', for: { Ward: 1 }, questions },
+    ]
+    return inClub({ draft: { papers, leastBallots: 1 } }, async ({ mail, smtp }) => {
+      await mail('codes')
+      assert.deepEqual(
+        smtp.mails.map(({ source }) => source.includes('North')),
+        [false, true, false],
+      )
+    })
+  })
+
+  it('takes the password from a private file or from the terminal', () =>
+    inClub(
+      {
+        authOptional: false,
+        allowInsecureAuth: true,
+        onAuth: ({ password }, _, done) =>
+          done(password === 'pears' ? null : smtpRejection(535, 'no'), { user: 'club' }),
+      },
+      async ({ mail, runAt, write, path, smtp, id }) => {
+        const save = (more: object) =>
+          write('mail.yaml', JSON.stringify({ ...smtp.settings, pace: 6000, user: 'club', ...more }))
+        const server = ['--server', save({}), '--page', page]
+        assert.equal((await mail('notice')).error.code, 'usage')
+        assert.equal(
+          (await runAt(aPerson('yes', 'pears'), 'mail', 'notice', id, path('codes'), ...server)).exitCode,
+          0,
+        )
+        writeFileSync(path('secret'), 'pears\n', { mode: 0o600 })
+        save({ passwordFile: 'secret' })
+        assert.deepEqual([(await mail('codes')).ok, smtp.mails.length], [true, 6])
+      },
+    ))
+
+  it('stops at a signal after the e-mail in flight', () => {
+    const stop = new AbortController()
+    return inClub({ signal: stop.signal, reacts: () => stop.abort() }, async ({ mail, plan }) => {
+      await assert.rejects((await plan('codes')).send({ accept }), { code: 'interrupted' })
+      await assert.rejects(plan('codes'), { code: 'interrupted' })
+      assert.deepEqual([(await mail('codes')).sent, (await mail('codes')).missed], [2, []])
+    })
+  })
+})

@@ -31,6 +31,7 @@ import { createStartCacheFile } from './chain/start-cache-file.ts'
 import { isPeerOfValidator, validatorsForGossip } from './chain/validators/validator-peers.ts'
 import { createVerifierPool } from './chain/verifier/verifier-pool.ts'
 import { dataPaths, genesisPath, type Home } from './home/home.ts'
+import { watchHandOvers } from './home/key-sets.ts'
 import { readHttpToken } from './home/keys/keys.ts'
 import { markHasBlocks, requireLinkedData } from './home/lost-data.ts'
 import { loadHomeNote, openDamageRecorder } from './home/notes.ts'
@@ -126,6 +127,7 @@ export async function startDaemon(options: {
   let history: RunningHistory | undefined
   let web: RunningWeb | undefined
   let marking: Promise<void> | undefined
+  let stopHandOvers: (() => Promise<void>) | undefined
   const clock = systemClock
   const shares = computeConnectionLimitShares(await readFileLimit(), settings)
   const opener = new PortOpener({ clock, log: (level, message, fields) => logger[level](message, fields) })
@@ -133,6 +135,7 @@ export async function startDaemon(options: {
 
   const close = async (hasFailed: boolean): Promise<void> => {
     history?.stop()
+    await stopHandOvers?.()
     await opener.stop()
     // A node that has failed must not go on signing while its clients wait for their responses.
     const graceMs = hasFailed ? 0 : STOP_GRACE_MS
@@ -254,6 +257,7 @@ export async function startDaemon(options: {
     )
   }
 
+  if (home.keys.validator) stopHandOvers = watchHandOvers(home, running.setKeys, logger)
   markHome()
   chain.onCommit(markHome)
   followValidators(chain.state())
@@ -428,13 +432,14 @@ async function openNodeAdapters(
  * validators. Skips unusable validator addresses, because the ledger does not filter them out.
  */
 function listPersistentPeerAddresses(
-  { genesis, keys, settings }: Pick<Home, 'genesis' | 'keys' | 'settings'>,
+  { genesis, keys, settings, peerId }: Pick<Home, 'genesis' | 'keys' | 'settings' | 'peerId'>,
   logger: RootLogger,
   more: readonly string[] = [],
 ): readonly string[] {
   const ownKey = keys.validator === undefined ? undefined : publicKeyOf(keys.validator)
   const others = genesis.validators.filter(
-    ({ publicKey }) => ownKey === undefined || !equalBytes(publicKey, ownKey),
+    (validator) =>
+      !(ownKey && equalBytes(validator.publicKey, ownKey)) && !isPeerOfValidator(validator, peerId),
   )
 
   const usable = others.map(({ name, addresses: listed }) => {

@@ -7,7 +7,7 @@
  */
 
 import { toHex } from '../core/base/index.ts'
-import { arithmetic, createSigner, publicKeyOf, type Random } from '../core/crypto/index.ts'
+import { arithmetic, type Random } from '../core/crypto/index.ts'
 import type { Genesis, Release } from '../core/ledger/index.ts'
 import type { SentLightBlock, Transport } from '../network/index.ts'
 import {
@@ -37,8 +37,7 @@ import { ConsensusReactor } from './consensus/reactor.ts'
 import { announceBlockIfProposer, subscribeToGossip } from './gossip/handlers.ts'
 import { OwnTransactions } from './gossip/own-transactions.ts'
 import { createGossipPublisher } from './gossip/publish.ts'
-import type { HomeKeys } from './home/keys/keys.ts'
-import { deriveTrusteePublicKey } from './home/keys/trustee-secrets.ts'
+import { type HomeKeys, type KeySet, listKeySets } from './home/keys/keys.ts'
 import { Mempool } from './mempool/mempool.ts'
 import { startLoggingReadiness } from './monitoring/health/checks.ts'
 import {
@@ -73,6 +72,7 @@ import { EnvelopeHandler } from './trustee/envelopes.ts'
 import { runMixJobOnThread } from './trustee/mixer.ts'
 import { type Sealer, ThreadSealer } from './trustee/sealer.ts'
 import { Trustee } from './trustee/trustee.ts'
+import { Trustees } from './trustee/trustees.ts'
 
 export interface NodeOptions {
   readonly name: string
@@ -147,6 +147,8 @@ export interface RunningNode extends MonitoredNode {
   readonly isProvenBehind: () => boolean
   /** Returns the light block at a height that the chain has reached. */
   lightBlock(height: number): Promise<SentLightBlock>
+  /** Replaces the node's key sets (`home/key-sets.ts`). */
+  setKeys(sets: readonly KeySet[]): Promise<void>
   /** Stops the node's parts in the reverse order of starting, and closes the ports. Idempotent. */
   stop(): Promise<void>
 }
@@ -198,9 +200,12 @@ async function assembleAndStartNode(
   const parts = await createNodeComponents(options, ports, onFailure)
   const { clock, chain, mempool, logger } = parts
   const vitals = (): Vitals => measureVitals({ ...parts, ...getAmendedGenesisAndOwnIndex(parts) })
-  const isTrustee = parts.trustee !== undefined
   const diagnostics = (): Diagnostics =>
-    buildDiagnostics({ ...parts, ...getAmendedGenesisAndOwnIndex(parts), isTrustee })
+    buildDiagnostics({
+      ...parts,
+      ...getAmendedGenesisAndOwnIndex(parts),
+      isTrustee: parts.trustees.list().length > 0,
+    })
 
   registerRpcHandlers({ ...parts, diagnostics: () => stripDiskSpaceForPeers(diagnostics()) })
   await startNodeComponents(parts)
@@ -217,6 +222,10 @@ async function assembleAndStartNode(
     mempool,
     lightBlock: (height) => loadLightBlock(height, parts),
     queues: () => listQueueFillLevels(parts),
+    setKeys: (sets) => {
+      parts.validatorSets.setKeys(sets)
+      return parts.trustees.setKeys(sets)
+    },
     stop: () => {
       stopWatching()
       const error = failure()
@@ -255,7 +264,7 @@ async function createNodeComponents(
   const strain = new StrainMeter(clock)
   const timedPorts = { ...ports, database: strain.timeWrites(ports.database) }
   const { store, ballots, chain, blocks, soundBlocks } = await openChain(options, timedPorts, logger)
-  const validatorSets = new ValidatorSets(keys.validator && createSigner(keys.validator), chain)
+  const validatorSets = new ValidatorSets(listKeySets(keys), chain)
   const network = { networkId, validatorSets, pin }
   const upgrades = new UpgradeWatch(chain, logger)
 
@@ -271,7 +280,7 @@ async function createNodeComponents(
 
   const sync = new BlockSync(network, { ...common, blocks })
   const rest = new RestScheduler(network, { ...common, wal, publish, sync })
-  const consensus = new ConsensusReactor(network, keys.validator, {
+  const consensus = new ConsensusReactor(network, {
     ...common,
     wal,
     lastSigned,
@@ -286,18 +295,16 @@ async function createNodeComponents(
   const { guards, findRunning } = ports
   const lastStop = await guards?.loadCleanStop(chain.height())
   const witnesses = new Witnesses(validatorSets, { ...common, store: soundBlocks, peers, lastStop })
-  const { reviewer, trustee } = createReviewerAndTrustee(options, ports, {
+  const { reviewer, trustees } = createReviewerAndTrustees(options, ports, {
     ...common,
+    validatorSets,
     ballots,
     decryptions,
     decideCount: (subject, count) => safety.decideCount(subject, count),
   })
 
   const tolerance = new ToleranceMonitor(
-    {
-      validator: keys.validator && publicKeyOf(keys.validator),
-      trustee: keys.trusteeSeed && deriveTrusteePublicKey(keys.trusteeSeed),
-    },
+    { validatorSets, trustees },
     { ...common, sync, peers, maySign: () => safety.maySign },
   )
 
@@ -310,15 +317,17 @@ async function createNodeComponents(
       guards,
       clockCheck,
       findRunning,
-      decryptions: trustee && decryptions,
+      get decryptions() {
+        return trustees.list().length > 0 ? decryptions : undefined
+      },
       witnesses,
       consensus,
       random,
       onMayAct: (mayAct) => {
-        for (const part of [rest, consensus, reviewer, trustee]) part?.setMayAct(mayAct)
+        for (const part of [rest, consensus, reviewer, trustees]) part.setMayAct(mayAct)
       },
       onUnlocked: () => rest.wakeNetworkUntilHeight(),
-      onWitnessed: () => trustee?.refreshDuties(),
+      onWitnessed: () => trustees.refreshDuties(),
     },
   )
 
@@ -327,7 +336,7 @@ async function createNodeComponents(
     store,
     blocks,
     verifier,
-    onDone: () => trustee?.refreshDuties(),
+    onDone: () => trustees.refreshDuties(),
   })
 
   return {
@@ -356,10 +365,10 @@ async function createNodeComponents(
     witnesses,
     safety,
     clockCheck,
-    trustee,
+    trustees,
     sealer,
     envelopes: new EnvelopeHandler(
-      { networkId, seed: keys.trusteeSeed, months: keys.trusteeMonths },
+      { networkId, trustees: () => trustees.list() },
       { ...common, ballots, sealer, random },
     ),
     reviewer,
@@ -444,13 +453,13 @@ function notifyComponentsOfCommit(parts: Parts, committed: CommittedBlock): void
   parts.sync.afterCommit()
   parts.recheck.afterCommit()
   parts.reviewer.advanceReviews()
-  parts.trustee?.refreshDuties()
+  parts.trustees.refreshDuties()
   parts.envelopes.afterCommit(committed)
   announceBlockIfProposer(committed, parts, parts.publish)
 }
 
 async function startNodeComponents(parts: Parts): Promise<void> {
-  const { chain, consensus, ownTransactions, sync, rest, safety, trustee, recheck, transport } = parts
+  const { chain, consensus, ownTransactions, sync, rest, safety, trustees, recheck, transport } = parts
 
   chain.onCommit((committed) => notifyComponentsOfCommit(parts, committed))
   watchAndLogChainChanges(chain, parts.logger)
@@ -488,7 +497,7 @@ async function startNodeComponents(parts: Parts): Promise<void> {
     },
     onPeerStatus: (peer, status, signal) => safety.queryPeer(peer, status, signal),
   })
-  trustee?.start()
+  trustees.start()
 }
 
 /**
@@ -502,7 +511,7 @@ async function stopNodeComponents(parts: Parts, hasFailed: boolean, showsFork: b
   if (!hasFailed) parts.rest.sendFarewell()
   parts.tolerance.links.stop()
   parts.rest.stop()
-  await parts.trustee?.stop()
+  await parts.trustees.stop()
   await parts.reviewer.stop()
   await parts.sync.stop()
   await parts.safety.stop()
@@ -550,28 +559,28 @@ function listQueueFillLevels({
   ]
 }
 
-/** Creates the parts that count elections. A node has a trustee only if it has a trustee's seed. */
-function createReviewerAndTrustee(
+/** Creates the parts that count elections. */
+function createReviewerAndTrustees(
   { networkId, keys, trusteeMinVoters: minVoters = 0 }: NodeOptions,
   { random, mixer = runMixJobOnThread, scratch = withMemoryScratch }: NodePorts,
   dependencies: CommonDependencies & {
+    readonly validatorSets: ValidatorSets
     readonly mempool: Mempool
     readonly ballots: BoardArchive
     readonly decryptions: DecryptionRecords
     readonly decideCount: Safety['decideCount']
   },
-): { readonly reviewer: CountReviewer; readonly trustee: Trustee | undefined } {
-  const { validator, trusteeSeed: seed, trusteeMonths: months } = keys
-  const reviewer = new CountReviewer(validator, {
+): { readonly reviewer: CountReviewer; readonly trustees: Trustees } {
+  const reviewer = new CountReviewer(() => dependencies.validatorSets.signer?.privateKey, {
     ...dependencies,
     mixer,
     scratch,
-    onChange: () => trustee?.refreshDuties(),
+    onChange: () => trustees.refreshDuties(),
   })
   const board = createLocalTrusteeBoard({ ...dependencies, reviewer })
-  const trustee: Trustee | undefined =
-    seed && new Trustee({ networkId, seed, months, minVoters }, { ...dependencies, random, board, mixer })
-  // Pause the trustee until the node may sign (`onMayAct`).
-  trustee?.setMayAct(false)
-  return { reviewer, trustee }
+  const trustees: Trustees = new Trustees(
+    listKeySets(keys),
+    (own) => new Trustee({ networkId, minVoters, ...own }, { ...dependencies, random, board, mixer }),
+  )
+  return { reviewer, trustees }
 }

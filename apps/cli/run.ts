@@ -59,6 +59,8 @@ const CHANGING_HOMES: readonly string[] = [
   'psephos db',
   'psephos confirm-clock',
   'psephos genesis join',
+  'psephos keys rotate',
+  'psephos keys retire',
   'psephos keys protect',
   'psephos keys unprotect',
   'psephos trustee init',

@@ -61,7 +61,7 @@ interface Progress {
 }
 
 export class CountReviewer {
-  readonly #key: Uint8Array | undefined
+  readonly #findKey: () => Uint8Array | undefined
   readonly #dependencies: Dependencies
   /** By the election's uuid, in the order of the next turns. */
   readonly #counts = new Map<string, Progress>()
@@ -71,9 +71,9 @@ export class CountReviewer {
   #retryAt = 0
   #isAllowed = false
 
-  /** `key` is the validator's private key, if this node has one. */
-  constructor(key: Uint8Array | undefined, dependencies: Dependencies) {
-    this.#key = key
+  /** `findKey` returns the validator's present private key, if this node has one. */
+  constructor(findKey: () => Uint8Array | undefined, dependencies: Dependencies) {
+    this.#findKey = findKey
     this.#dependencies = dependencies
   }
 
@@ -170,15 +170,16 @@ export class CountReviewer {
   }
 
   #submitFinding(record: ElectionRecord, { outcome }: Reviewed): void {
-    if (this.#key === undefined) return
+    const key = this.#findKey()
+    if (key === undefined) return
 
     const state = this.#dependencies.chain.state()
     const subject = findingSubject(state, record)
     assert(subject !== undefined, 'open work has a subject')
     const about = { uuid: record.draft.uuid, subject, ...present({ outcome }) }
-    const body = { kind: 'finding', validator: publicKeyOf(this.#key), ...about } as const
+    const body = { kind: 'finding', validator: publicKeyOf(key), ...about } as const
 
-    const finding = signTransaction(state.networkId, body, this.#key)
+    const finding = signTransaction(state.networkId, body, key)
     if (checkTransaction(state, finding, state.head.time + 1).ok) this.#addToMempool(finding)
   }
 

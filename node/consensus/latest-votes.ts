@@ -13,8 +13,10 @@
 import type { AuthenticMessage, Signed, StatementKind } from '../../consensus/index.ts'
 import { decodeCertificate, signaturesOf } from '../../consensus/index.ts'
 import { toHex } from '../../core/base/index.ts'
+import { genesisAt, type State } from '../../core/ledger/index.ts'
 import { type ChainStore, compareSlots, type WriteAheadLog } from '../../storage/index.ts'
 import { signingSlotOf } from '../chain/validators/consensus-message.ts'
+import { findSameNode } from '../chain/validators/validator-peers.ts'
 import type { ValidatorSets } from '../chain/validators/validator-sets.ts'
 import { decodeWalRecord } from '../chain/validators/wal-record.ts'
 import type { Clock } from '../system/time/clock.ts'
@@ -96,6 +98,17 @@ export class LatestVotes {
     for (let height = Math.max(1, head - RECALLED_CERTIFICATES + 1); height <= head; height++) {
       const stored = await store.loadBlock(height)
       if (stored !== undefined) this.noteCertificate(stored.certificate)
+    }
+  }
+
+  /** Lets a node's new key inherit when its old key was last heard, so that the node does not look absent. */
+  followNewKeys(state: State): void {
+    const [before, next] = [genesisAt(state, state.head.height), genesisAt(state, state.head.height + 1)]
+    for (const validator of before === next ? [] : next.validators) {
+      const predecessor = findSameNode(before.validators, validator)
+      const heard = predecessor && this.#heard.get(toHex(predecessor.publicKey))
+      const key = toHex(validator.publicKey)
+      if (heard !== undefined && !this.#heard.has(key)) this.#heard.set(key, heard)
     }
   }
 

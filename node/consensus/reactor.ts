@@ -70,7 +70,7 @@ export class ConsensusReactor {
   readonly #twinDetector: TwinDetector
   readonly #latestVotes: LatestVotes
   readonly #evidence: EvidenceSubmitter
-  readonly #acceptance: SeatAcceptance | undefined
+  readonly #acceptance: SeatAcceptance
   readonly #assembly: BlockAssembly
   readonly #preparedFetches: PreparedFetches
   readonly #runner: ConsensusRunner
@@ -80,16 +80,11 @@ export class ConsensusReactor {
   readonly #peerLimits: PeerRateLimits
   readonly #signerLimits: SignerRateLimits
 
-  /** `key` is the validator's private key. Without a key, the node follows the chain as an observer. */
-  constructor(
-    options: ConsensusOptions,
-    key: Uint8Array | undefined,
-    dependencies: ConsensusReactorDependencies,
-  ) {
+  constructor(options: ConsensusOptions, dependencies: ConsensusReactorDependencies) {
     this.#options = options
     this.#dependencies = dependencies
 
-    const { networkId, validatorSets } = options
+    const { validatorSets } = options
     const { clock, sync } = dependencies
     this.#peerLimits = new PeerRateLimits(validatorSets, clock)
     this.#signerLimits = new SignerRateLimits(clock)
@@ -101,7 +96,7 @@ export class ConsensusReactor {
     )
 
     this.#evidence = new EvidenceSubmitter(options, dependencies)
-    this.#acceptance = key && new SeatAcceptance(networkId, key, dependencies)
+    this.#acceptance = new SeatAcceptance(options, dependencies)
 
     const find = (id: string): Decoded | undefined => this.findPendingTransaction(id)
     const electionBy: FindBelenios = (uuid) => beleniosElection(dependencies.chain.state(), uuid)
@@ -134,14 +129,15 @@ export class ConsensusReactor {
   /** Turns this node's voting on or off. */
   setMayAct(isAllowed: boolean): void {
     this.#runner.setVotingAllowed(isAllowed)
-    if (isAllowed) this.#acceptance?.submitIfSeatOffered()
+    if (isAllowed) this.#acceptance.submitIfSeatOffered()
   }
 
   afterCommit(committed: CommittedBlock): void {
     this.#latestVotes.noteCertificate(committed.certificate)
+    this.#latestVotes.followNewKeys(committed.state)
     this.#evidence.afterCommit(committed)
     this.#runner.afterCommit(committed)
-    if (this.#runner.isVotingAllowed) this.#acceptance?.submitIfSeatOffered()
+    if (this.#runner.isVotingAllowed) this.#acceptance.submitIfSeatOffered()
   }
 
   async stop(): Promise<void> {
@@ -364,10 +360,11 @@ export class ConsensusReactor {
    * node's home directory was restored from a backup.
    */
   resumeAfterWalUnlock(): void {
-    const { signer } = this.#options.validatorSets
-    const ownVote = signer && this.#latestVotes.highestVoteOf(signer.publicKey)
-    // Check our latest known vote now. It could not be checked while the last-signed record was locked.
-    if (ownVote !== undefined) this.#twinDetector.checkStatement(ownVote)
+    // Check our latest known votes now. They could not be checked while the last-signed record was locked.
+    for (const { publicKey } of this.#options.validatorSets.ownKeys) {
+      const ownVote = this.#latestVotes.highestVoteOf(publicKey)
+      if (ownVote !== undefined) this.#twinDetector.checkStatement(ownVote)
+    }
 
     // Start the runner now instead of after the next commit. The chain may already be past the heights at
     // which this validator must not vote, and the next block may need this validator's vote.

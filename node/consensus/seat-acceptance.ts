@@ -4,23 +4,19 @@
  * submits an acceptance transaction. It submits the transaction again after each block, until the transaction
  * is final.
  */
-import { toHex } from '../../core/base/index.ts'
-import { publicKeyOf } from '../../core/crypto/index.ts'
+import { equalBytes, toHex } from '../../core/base/index.ts'
 import { awaitedSeat, encodeTransaction, SETTLED_AHEAD, signTransaction } from '../../core/ledger/index.ts'
+import type { ConsensusOptions, OwnKey } from '../chain/validators/validator-sets.ts'
 import type { EvidenceSubmitterDependencies } from './evidence.ts'
 
 export class SeatAcceptance {
-  readonly #networkId: Uint8Array
-  readonly #key: Uint8Array
-  readonly #publicKey: Uint8Array
+  readonly #options: ConsensusOptions
   readonly #dependencies: EvidenceSubmitterDependencies
   /** Height of the latest decision for which this node has submitted an acceptance. */
   #lastAcceptedDecision = 0
 
-  constructor(networkId: Uint8Array, key: Uint8Array, dependencies: EvidenceSubmitterDependencies) {
-    this.#networkId = networkId
-    this.#key = key
-    this.#publicKey = publicKeyOf(key)
+  constructor(options: ConsensusOptions, dependencies: EvidenceSubmitterDependencies) {
+    this.#options = options
     this.#dependencies = dependencies
   }
 
@@ -29,14 +25,23 @@ export class SeatAcceptance {
    * the node has caught up and could vote.
    */
   submitIfSeatOffered(): void {
+    for (const key of this.#options.validatorSets.ownKeys) this.#submitFor(key)
+  }
+
+  #submitFor({ publicKey: validator, privateKey }: OwnKey): void {
+    const { networkId, validatorSets } = this.#options
     const { chain, mempool, logger, onFailure } = this.#dependencies
     const state = chain.state()
-    const validator = this.#publicKey
     const awaited = awaitedSeat(state, validator)
     if (awaited === undefined || awaited.measure.from <= state.head.height + SETTLED_AHEAD) return
 
     const { decided, measure } = awaited
-    const acceptance = signTransaction(this.#networkId, { kind: 'acceptance', validator, decided }, this.#key)
+    // A node signs for one seat only, so a second seat would be silent.
+    const held = validatorSets.ownSeatAt(measure.from)?.signer.publicKey
+    const changes = measure.kind === 'offices' ? measure.changes : []
+    if (held && !changes.some(({ leaving }) => leaving && equalBytes(leaving, held))) return
+
+    const acceptance = signTransaction(networkId, { kind: 'acceptance', validator, decided }, privateKey)
     const isFirstAttempt = this.#lastAcceptedDecision !== decided
     this.#lastAcceptedDecision = decided
 

@@ -11,16 +11,17 @@
  *     keys/validator.key    signs consensus statements (missing if the node is not a validator)
  *     keys/trustee.seed     the trustee's seed and any month key, from which its secrets follow
  *                           (missing if the node is not a trustee)
+ *     keys/1/, keys/2/      a further validator's key, seed and card from each rotation (`key-sets.ts`)
  *     has-blocks            shows that `data/` must have a chain (`lost-data.ts`)
  *     data/                 database, WAL and last-signed record; created by the daemon, and
  *                           locked by the process that uses the home
  *
- * The three keys are either all unencrypted or all encrypted with the same passphrase. An encrypted key is
+ * The keys are either all unencrypted or all encrypted with the same passphrase. An encrypted key is
  * bound to its purpose, so that it cannot be used in place of another key (`./keys/keystore.ts`).
  */
 
 import { statSync } from 'node:fs'
-import { mkdir, readFile, stat } from 'node:fs/promises'
+import { mkdir, readdir, readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { TrustRoot } from '../../client/index.ts'
 import { fromUtf8, present, shell, unicodeText, utf8 } from '../../core/base/index.ts'
@@ -31,9 +32,17 @@ import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
 import { NodeError } from '../system/error.ts'
 import { createDirectoryAtomically, createFileAtomically } from '../system/files/durable-writes.ts'
 import { createUnsignedTrusteeCard, encodeCard } from './card.ts'
-import { type HomeKeys, loadKey, type NodeKeys, type PassphraseProvider, saveKey } from './keys/keys.ts'
+import {
+  assembleKeySet,
+  type HomeKeys,
+  type KeySet,
+  listSecrets,
+  loadKey,
+  type NodeKeys,
+  type PassphraseProvider,
+  saveKey,
+} from './keys/keys.ts'
 import type { KeyProtection, KeyPurpose } from './keys/keystore.ts'
-import { decodeSeedAndMonthKey, encodeSeedAndMonthKey } from './keys/trustee-months.ts'
 import { formatSettingsYaml, type NodeSettings, parseSettings } from './settings.ts'
 
 export interface HomeOfNoNetwork {
@@ -68,13 +77,35 @@ export interface KeyFile {
   readonly purpose: KeyPurpose
 }
 
-export function homeKeyFiles(directory: string): Readonly<Record<keyof NodeKeys, KeyFile>> {
-  const keys = join(directory, 'keys')
+/** Returns the folder of a key set. The first set, whose number is 0, lies beside the network key. */
+export function keySetPath(directory: string, number: number): string {
+  return join(directory, 'keys', number === 0 ? '' : `${number}`)
+}
+
+/** Lists the numbers of a home's key sets in ascending order, beginning with 0. */
+export async function listKeySetNumbers(directory: string): Promise<readonly number[]> {
+  const folder = keySetPath(directory, 0)
+  const names = (await pathExists(folder)) ? await readdir(folder) : []
+  return [0, ...names.filter((name) => /^[1-9]\d{0,8}$/.test(name)).map(Number)].sort((a, b) => a - b)
+}
+
+export function homeKeyFiles(directory: string, set = 0): Readonly<Record<keyof NodeKeys, KeyFile>> {
+  const keys = keySetPath(directory, set)
   return {
-    network: { path: join(keys, 'network.key'), purpose: 'network' },
+    network: { path: join(directory, 'keys', 'network.key'), purpose: 'network' },
     validator: { path: join(keys, 'validator.key'), purpose: 'validator' },
     trusteeSeed: { path: join(keys, 'trustee.seed'), purpose: 'trustee' },
   }
+}
+
+/** Lists the key files that exist in any set of a home, without the network key. */
+export async function listKeySetFiles(directory: string): Promise<readonly KeyFile[]> {
+  const files: KeyFile[] = []
+  for (const number of await listKeySetNumbers(directory)) {
+    const { validator, trusteeSeed } = homeKeyFiles(directory, number)
+    for (const file of [validator, trusteeSeed]) if (await pathExists(file.path)) files.push(file)
+  }
+  return files
 }
 
 export const BACKUP_MANIFEST = 'backup.json'
@@ -176,12 +207,9 @@ export async function createHomeWithoutGenesis(
   const settings = parseSettings(text, SETTINGS_NAME)
 
   await mkdir(join(directory, 'keys'), { recursive: true, mode: 0o700 })
-  const { trusteeSeed: seed, trusteeMonths: months } = keys
-  const secrets = { ...keys, trusteeSeed: seed && encodeSeedAndMonthKey({ seed, months }) }
-  for (const [name, { path, purpose }] of Object.entries(homeKeyFiles(directory))) {
-    const secret = secrets[name as keyof NodeKeys]
-    if (secret !== undefined) await saveKey(path, secret, purpose, protection)
-  }
+  const files = homeKeyFiles(directory)
+  for (const [role, secret] of [['network', keys.network] as const, ...listSecrets(keys)])
+    await saveKey(files[role].path, secret, files[role].purpose, protection)
 
   const peerId = await savePeerId(directory, keys.network)
   const cardFile =
@@ -210,7 +238,8 @@ const SETTINGS_NAME = 'node.yaml'
 export const settingsPath = (directory: string): string => join(directory, SETTINGS_NAME)
 export const genesisPath = (directory: string): string => join(directory, 'genesis.json')
 export const peerIdPath = (directory: string): string => join(directory, 'peer-id')
-export const cardPath = (directory: string): string => join(directory, 'card.json')
+export const cardPath = (directory: string, set = 0): string =>
+  join(set === 0 ? directory : keySetPath(directory, set), 'card.json')
 
 export async function savePeerId(directory: string, networkKey: Uint8Array): Promise<string> {
   const peerId = derivePeerName(networkKey)
@@ -275,15 +304,17 @@ export async function loadHomeWithKeys(
 ): Promise<Home> {
   const home = await readHome(directory)
   const askOnce = ask && memoizePassphraseProvider(ask)
-  const files = homeKeyFiles(directory)
   const load = ({ path, purpose }: KeyFile): Promise<Uint8Array> => loadKey(path, purpose, askOnce)
   const loadOptional = async (file: KeyFile): Promise<Uint8Array | undefined> =>
-    which === 'all keys' && (await pathExists(file.path)) ? load(file) : undefined
+    (await pathExists(file.path)) ? load(file) : undefined
 
-  const network = await load(files.network)
-  const validator = await loadOptional(files.validator)
-  const secret = await loadOptional(files.trusteeSeed)
-  const { seed: trusteeSeed, months: trusteeMonths } = secret ? decodeSeedAndMonthKey(secret) : {}
+  const network = await load(homeKeyFiles(directory).network)
+  const sets = new Map<number, KeySet>()
+  for (const number of which === 'all keys' ? await listKeySetNumbers(directory) : []) {
+    const { validator, trusteeSeed } = homeKeyFiles(directory, number)
+    sets.set(number, assembleKeySet(await loadOptional(validator), await loadOptional(trusteeSeed)))
+  }
+  const later = sets.size > 1 ? new Map([...sets].slice(1)) : undefined
 
   const peerId = derivePeerName(network)
   if (home.peerId !== undefined && home.peerId !== peerId)
@@ -291,7 +322,7 @@ export async function loadHomeWithKeys(
       'settings-invalid',
       `${peerIdPath(directory)} is not the peer id of keys/network.key, which is ${peerId}: correct the file`,
     )
-  return { ...home, peerId, keys: present({ network, validator, trusteeSeed, trusteeMonths }) }
+  return { ...home, peerId, keys: present({ network, ...sets.get(0), later }) }
 }
 
 function parsePeerId(file: Uint8Array, path: string): string {

@@ -33,6 +33,7 @@ export {
   type Home,
   homeKeyFiles,
   isHomeWithoutGenesis,
+  listKeySetNumbers,
   loadHomeWithKeys,
   memoizePassphraseProvider,
   OTHER_LINE_ENDS,
@@ -47,10 +48,13 @@ export {
   settingsPath,
 } from './home.ts'
 export { deleteTemporaryKeyFiles, withKeyFilesLock } from './key-lock.ts'
+export { addKeySet, destroyKeySets, handOverKeySets, judgeKey, type KeyStanding } from './key-sets.ts'
 export {
   decodeOrDecryptKeyFile,
   encodeKeyFile,
   generateNodeKeys,
+  type KeySet,
+  listKeySets,
   loadKey,
   type PassphraseProvider,
   readHttpToken,
@@ -65,7 +69,7 @@ export {
   type KeyProtection,
   normalisePassphrase,
 } from './keys/keystore.ts'
-export { MAX_KEY_FILE_BYTES } from './keys/limits.ts'
+export { MAX_KEY_FILE_BYTES, MAX_KEY_SETS } from './keys/limits.ts'
 export { createPracticeKey, requireNonPracticeKey } from './keys/practice.ts'
 export {
   createFirstMonthKey,
@@ -89,7 +93,7 @@ export {
   MAX_SETTINGS_CHARACTERS,
 } from './limits.ts'
 export { hasHadBlocks } from './lost-data.ts'
-export { loadHomeNote, saveHomeNote } from './notes.ts'
+export { loadBackupFolderFromSetup, loadHomeNote, saveHomeNote } from './notes.ts'
 export {
   dropRootPermanently,
   type HomeOwner,

@@ -1,6 +1,6 @@
 /** Lets only one command at a time rewrite the key files of a home. */
-import { mkdir, readdir, realpath, unlink } from 'node:fs/promises'
-import { join } from 'node:path'
+import { mkdir, readdir, realpath, rm } from 'node:fs/promises'
+import { basename, join } from 'node:path'
 import { openLevelDatabase, StorageError } from '../../storage/index.ts'
 import { NodeError } from '../system/error.ts'
 import { syncDirectory, TEMPORARY_NAME } from '../system/files/durable-writes.ts'
@@ -45,9 +45,14 @@ export async function withKeyFilesLock<T>(directory: string, change: () => Promi
   }
 }
 
+/** Returns the file in which a command hands keys to the running node. Its name keeps it out of backups. */
+export const handOverPath = (directory: string): string => join(directory, 'keys', 'hand-over.new')
+
 /** Deletes the temporary files that a killed process has left. They may hold an unencrypted or older key. */
 export async function deleteTemporaryKeyFiles(directory: string): Promise<void> {
   const folder = join(directory, 'keys')
-  for (const name of await readdir(folder)) if (TEMPORARY_NAME.test(name)) await unlink(join(folder, name))
+  for (const name of await readdir(folder, { recursive: true }))
+    if (TEMPORARY_NAME.test(basename(name)) || /^(?:\d+|hand-over)\.new(?:-\w{6})?$/.test(name))
+      await rm(join(folder, name), { recursive: true, force: true })
   await syncDirectory(folder)
 }

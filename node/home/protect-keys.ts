@@ -8,8 +8,8 @@ import { replaceFileAtomically } from '../system/files/durable-writes.ts'
 import {
   homeKeyFiles,
   type KeyFile,
+  listKeySetFiles,
   memoizePassphraseProvider,
-  pathExists,
   readHomeWithOptionalGenesis,
   savePeerId,
 } from './home.ts'
@@ -33,10 +33,7 @@ export async function setHomeKeysPassphrase(
 ): Promise<ProtectedKeys> {
   const { peerId } = await readHomeWithOptionalGenesis(directory)
   return withKeyFilesLock(directory, async () => {
-    const files: KeyFile[] = []
-    for (const file of Object.values(homeKeyFiles(directory)))
-      if (file.purpose === 'network' || (await pathExists(file.path))) files.push(file)
-
+    const files = [homeKeyFiles(directory).network, ...(await listKeySetFiles(directory))]
     const opened = await loadAndDecryptKeyFiles(files, protection, ask)
     const network = opened.find(({ purpose }) => purpose === 'network')
     // Homes created by release 0.1 have no `peer-id` file, so add it. Without that file, a client on this

@@ -11,9 +11,11 @@
  */
 import { readdir, rm } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
-import { shell, toHex } from '../../core/base/index.ts'
+import { equalBytes, shell, toHex } from '../../core/base/index.ts'
+import { genesisAt } from '../../core/ledger/index.ts'
 import { copyLevelDatabase, StorageError, systemFiles } from '../../storage/index.ts'
 import { createStartCacheFile } from '../chain/start-cache-file.ts'
+import { isPeerOfValidator } from '../chain/validators/validator-peers.ts'
 import { loadAncestorDirectoryIds } from '../home/backup-presence.ts'
 import {
   BACKUP_MANIFEST,
@@ -30,7 +32,7 @@ import { createDirectoryAtomically } from '../system/files/durable-writes.ts'
 import { toNodeErrorWithAdvice } from '../system/process/lifetime.ts'
 import { findDamageMessage, type OnHeight } from './check-chain.ts'
 import { isDirectoryEmptyOrMissing } from './check-data.ts'
-import { checkHome, listBackupDamage } from './check-home.ts'
+import { type CheckedHome, checkHome, listBackupDamage } from './check-home.ts'
 import { listFilesToBackUp } from './inventory.ts'
 import { MAX_NOTED_REASON_LENGTH } from './limits.ts'
 import {
@@ -204,9 +206,22 @@ async function createVerifiedHomeCopy(options: BackupOptions): Promise<Omit<Back
       history,
       isLocked,
       skipped,
-      missingKeys: faults.map(({ what }) => withHomePaths(what)),
+      missingKeys: [...faults.map(({ what }) => withHomePaths(what)), ...listLostRotations(checked)],
     }
   })
+}
+
+/** Finds out if the home comes from a backup that is older than a rotation. The newer backups must then stay. */
+function listLostRotations({
+  chain: { state },
+  files: { validators, peerId },
+}: CheckedHome): readonly string[] {
+  if (state === undefined || peerId === undefined || validators.length === 0) return []
+  const seat = genesisAt(state, Number.POSITIVE_INFINITY).validators.find((one) =>
+    isPeerOfValidator(one, peerId),
+  )
+  const isHeld = seat === undefined || validators.some((key) => equalBytes(key, seat.publicKey))
+  return isHeld ? [] : [`the new key of the validator "${seat.name}" is missing`]
 }
 
 function createDamagedCopyError(what: string, { home, out }: BackupOptions): NodeError {

@@ -16,6 +16,7 @@ import {
   dataPaths,
   genesisPath,
   homeKeyFiles,
+  listKeySetNumbers,
   memoizePassphraseProvider,
   parseGenesisOrThrow,
   pathExists,
@@ -92,8 +93,11 @@ export async function inspectHomeFiles(
   if (faults.length === 0) await tryRead(peerIdPath(directory), () => readHomeWithOptionalGenesis(directory))
 
   const peerId = unicodeText((await readIfExists(peerIdPath(directory))) ?? new Uint8Array())?.text.trim()
-  const card = await tryRead(cardPath(directory), () => loadKeyClaimsFromCard(directory))
-  const claims = { ...inferKeyClaimsWithoutCard(peerId, network), ...card }
+  const claims = new Map<number, KeyClaims>()
+  for (const set of await listKeySetNumbers(directory)) {
+    const card = await tryRead(cardPath(directory, set), () => loadKeyClaimsFromCard(directory, set))
+    claims.set(set, { ...inferKeyClaimsWithoutCard(peerId, set === 0 ? network : undefined), ...card })
+  }
   const keys = await checkHomeKeys(directory, claims, {
     ...options,
     ask: options.ask && memoizePassphraseProvider(options.ask),
@@ -132,12 +136,14 @@ async function loadGenesis(directory: string): Promise<TrustRoot | undefined> {
   return undefined
 }
 
-async function loadKeyClaimsFromCard(directory: string): Promise<Partial<KeyClaims>> {
-  const bytes = await readIfExists(cardPath(directory))
+async function loadKeyClaimsFromCard(directory: string, set: number): Promise<Partial<KeyClaims>> {
+  const path = cardPath(directory, set)
+  const bytes = await readIfExists(path)
+  if (bytes === undefined && set > 0) throw new NodeError('home-missing', path)
   if (bytes === undefined) return {}
 
-  const [file, card, trusteeCard] = ['card.json', decodeCard(bytes), decodeTrusteeCard(bytes)]
-  if (trusteeCard === undefined) throw new NodeError('card-invalid', `${cardPath(directory)} is damaged`)
+  const [file, card, trusteeCard] = [relative(directory, path), decodeCard(bytes), decodeTrusteeCard(bytes)]
+  if (trusteeCard === undefined) throw new NodeError('card-invalid', `${path} is damaged`)
   if (!card.ok || card.value.office !== 'validator')
     return { trusteeSeed: { name: trusteeCard.publicKey, file, isSigned: false } }
 

@@ -102,11 +102,11 @@ function buildWalSignerContext(
   files: CheckedFiles,
   chain: CheckedDatabase,
 ): Signatory {
-  const sets = chain.count === 0 && files.validator !== undefined ? chain.sets : undefined
+  const sets = chain.count === 0 && files.validators.length > 0 ? chain.sets : undefined
   return {
     networkId,
     // An unknown key has no seat, so it counts as having signed at the WAL's height.
-    publicKey: files.validator ?? new Uint8Array(),
+    publicKeys: files.validators,
     genesisAt: sets?.genesisAt ?? (() => genesis),
     isCertain: sets !== undefined,
   }
@@ -114,7 +114,7 @@ function buildWalSignerContext(
 
 /** Takes the validators from the newest of the chain, the checkpoint and the genesis file. */
 function summariseKnownValidators(
-  { trust, validator, hasValidatorKey }: CheckedFiles,
+  { trust, validators: ownKeys, hasValidatorKey }: CheckedFiles,
   chain: CheckedDatabase,
 ): KnownValidators {
   if (trust === undefined) return { count: 0, isLone: false, isJoinDecided: false, addresses: [] }
@@ -134,7 +134,8 @@ function summariseKnownValidators(
   }
   addressLists.push(...[...validators, ...joining].map(({ addresses }) => addresses))
 
-  const isOwn = (key: Uint8Array): boolean => (validator ? equalBytes(key, validator) : hasValidatorKey)
+  const isOwn = (key: Uint8Array): boolean =>
+    ownKeys.length > 0 ? ownKeys.some((own) => equalBytes(key, own)) : hasValidatorKey
   return {
     count: keys.length,
     isLone: keys.length === 1 && keys.every(isOwn),

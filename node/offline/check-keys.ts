@@ -52,8 +52,8 @@ export interface CheckedKeys {
   readonly faults: readonly FileDamage[]
   /** Whether a key stayed closed for want of the passphrase. */
   readonly isLocked: boolean
-  /** The validator's public key, from its key or its card. */
-  readonly validator: Uint8Array | undefined
+  /** The validator's public key in each key set, from the key or its card. Empty if one is unknown. */
+  readonly validators: readonly Uint8Array[]
   readonly peerId: string | undefined
 }
 
@@ -63,18 +63,18 @@ const PUBLIC_NAMES: Readonly<Record<keyof NodeKeys, (secret: Uint8Array) => stri
   trusteeSeed: (secret) => toHex(deriveTrusteePublicKey(decodeSeedAndMonthKey(secret).seed)),
 }
 
-/** Checks the keys. Fails with `passphrase-wrong` if the passphrase opens none of them. */
+/** Checks the keys against the claims for each set, by its number. Fails with `passphrase-wrong` if the passphrase opens none of them. */
 export async function checkHomeKeys(
   directory: string,
-  claims: KeyClaims,
+  claimsBySet: ReadonlyMap<number, KeyClaims>,
   options: KeyCheckOptions,
 ): Promise<CheckedKeys> {
   const faults: FileDamage[] = []
-  const names: Partial<Record<keyof NodeKeys, string>> = {}
   const conditions: KeyCondition[] = []
 
-  for (const [role, file] of Object.entries(homeKeyFiles(directory)) as [keyof NodeKeys, KeyFile][]) {
-    const [path, claim] = [relative(directory, file.path), claims[role]]
+  const check = async (set: number, role: keyof NodeKeys): Promise<string | undefined> => {
+    const file = homeKeyFiles(directory, set)[role]
+    const [path, claim] = [relative(directory, file.path), claimsBySet.get(set)?.[role]]
     const source = options.replaced?.paths.includes(path) ? join(options.replaced.backup, path) : file.path
     const key = await runAsRootIfPathNamed(source, () =>
       tryDecryptKeyFile({ ...file, path: source }, options.ask),
@@ -84,13 +84,24 @@ export async function checkHomeKeys(
     if (key.is === 'missing' && (role === 'network' || claim !== undefined))
       faults.push({ path, kind: role === 'network' ? 'file' : 'missing-key', what: `${source} is missing` })
     if (key.is === 'damaged' || key.is === 'refused') faults.push({ path, kind: 'file', what: key.what })
-    if (key.is !== 'plain' && key.is !== 'opened') continue
+    if (key.is !== 'plain' && key.is !== 'opened') return claim?.name
 
-    names[role] = PUBLIC_NAMES[role](key.secret)
-    if (key.is === 'opened' || claim === undefined || claim.name === names[role]) continue
+    // A backup may have an earlier key under this name. A killed `keys retire` leaves a later set's key here.
+    const name = PUBLIC_NAMES[role](key.secret)
+    const isNamed = [...claimsBySet].some(([number, claims]) => number >= set && claims[role]?.name === name)
+    if ((key.is === 'opened' && source === file.path) || claim === undefined || isNamed) return name
     faults.push({ path, kind: 'file', what: `${source} is not the key that ${claim.file} names` })
-    if (claim.isSigned) names[role] = claim.name
-    else faults.push({ path: claim.file, kind: 'file', what: `${claim.file} does not fit ${source}` })
+    if (claim.isSigned) return claim.name
+    faults.push({ path: claim.file, kind: 'file', what: `${claim.file} does not fit ${source}` })
+    return name
+  }
+
+  const peerId = await check(0, 'network')
+  const validators: (Uint8Array | undefined)[] = []
+  for (const set of claimsBySet.keys()) {
+    const name = await check(set, 'validator')
+    validators.push(name === undefined ? undefined : fromHex(name))
+    await check(set, 'trusteeSeed')
   }
 
   if (conditions.some(({ is }) => is === 'refused') && !conditions.some(({ is }) => is === 'opened'))
@@ -99,12 +110,11 @@ export async function checkHomeKeys(
       'the passphrase opens no encrypted key of the home: give the right one',
     )
 
-  const validator = names.validator ?? claims.validator?.name
   return {
     faults,
     isLocked: conditions.some(({ is }) => is === 'locked'),
-    validator: validator === undefined ? undefined : fromHex(validator),
-    peerId: names.network ?? claims.network?.name,
+    validators: validators.every((key) => key !== undefined) ? validators : [],
+    peerId,
   }
 }
 

@@ -27,6 +27,14 @@ export async function isFileSameAsInBackup(
   return bytes !== undefined && toHex(sha256(bytes)) === findFileHashInManifest(manifest, path)
 }
 
+/** Whether the last checked backup is still there, and has these files of the home as they are now. */
+export async function isInLastBackup(home: string, paths: readonly string[]): Promise<boolean> {
+  const good = (await loadHomeNote(home, 'backup'))?.good
+  const manifest = good && (await loadBackupManifest(good.place).catch(() => undefined))
+  if (manifest === undefined) return false
+  return (await Promise.all(paths.map((path) => isFileSameAsInBackup(home, manifest, path)))).every(Boolean)
+}
+
 /** Returns the faults that the last backup reveals; none if that backup cannot be read. */
 export async function findDamageAgainstBackup(home: string): Promise<readonly FileDamage[]> {
   const good = (await loadHomeNote(home, 'backup'))?.good

@@ -71,7 +71,7 @@ export async function gatherRepairContext(
   const isAtStake =
     files.hasValidatorKey && !canOthersFormQuorum(members.count) && (!plan.ok || plan.steps.length > 0)
   const peers = members.isLone ? (files.settings?.peers ?? []) : []
-  const self = { key: files.validator, peer: files.peerId }
+  const self = { key: files.validators[0], peer: files.peerId }
   const copies = selectLiveCopyAddresses(peers, chain.state ?? files.trust, self).map(requirePeerIdInAddress)
   if (!options.asksEveryNode && options.peers.length + copies.length === 0 && !isAtStake) return context
 

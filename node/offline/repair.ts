@@ -106,7 +106,7 @@ async function checkHomeAndPlanRepair(options: RepairOptions): Promise<Repair> {
   // A home without a network has nothing to repair, and this reader says so.
   if (files.trust === undefined && !files.faults.some(isFixableOnlyFromBackup)) await readHome(home)
 
-  const needsKey = files.hasValidatorKey && files.validator === undefined && files.faults.length === 0
+  const needsKey = files.hasValidatorKey && files.validators.length === 0 && files.faults.length === 0
   const checked = await checkHome(home, { ask: options.opensKeys || needsKey ? ask : undefined, onHeight })
   try {
     const judged = await dropGenesisFaultIfSameInBackup(checked, choices.backup)

@@ -8,7 +8,7 @@
  */
 import { dirname, join, resolve } from 'node:path'
 import { assert, toHex } from '../../core/base/index.ts'
-import { BACKUP_MANIFEST, dataPaths, homeKeyFiles, pathExists } from '../home/home.ts'
+import { BACKUP_MANIFEST, dataPaths, listKeySetFiles } from '../home/home.ts'
 import { markHasBlocks } from '../home/lost-data.ts'
 import type { NodeSettings } from '../home/settings.ts'
 import { markHomeRestored } from '../safety/restored-home.ts'
@@ -155,7 +155,7 @@ async function markRestoredAndPlanRecovery(
   options: RestoreOptions,
 ): Promise<RestoredHome> {
   const { directory: draft, files, members } = checked
-  if (await pathExists(homeKeyFiles(draft).trusteeSeed.path))
+  if ((await listKeySetFiles(draft)).some(({ purpose }) => purpose === 'trustee'))
     await openDecryptionRecords(draft).markRestored(options.now)
   // Mark the home as restored even if the backup has no chain, because the original home may have voted after
   // the backup was made.

@@ -210,7 +210,7 @@ export class DecryptionGate {
     if (text === this.#savedWaitingJson) return
 
     try {
-      await this.#dependencies.decryptions.saveAwaitingPermission(waiting)
+      await this.#dependencies.decryptions.saveAwaitingPermission(waiting, toHex(this.#options.publicKey))
       this.#savedWaitingJson = text
     } catch (error) {
       const reason = reasonOf(error)

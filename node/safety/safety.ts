@@ -361,21 +361,26 @@ export class Safety {
   }
 
   #listOtherValidators(known: readonly Witness[]): readonly OtherValidator[] {
-    const { consensus, chain } = this.#dependencies
+    const { consensus, chain, transport } = this.#dependencies
     const headId = toHex(chain.state().head.id)
     const { validators } = this.#options.validatorSets.currentAmendedGenesis()
-    return validators.toSpliced(this.#seat ?? validators.length, 1).map((validator) => {
-      const { name, publicKey } = validator
-      // A validator behind a sentry answers no question, but its votes arrive.
-      const vote = this.#lastStop === 'clean' ? undefined : consensus.highestVoteOf(publicKey)?.statement
-      const isForHead = vote !== undefined && 'blockId' in vote && vote.blockId === headId
-      if (isForHead && consensus.lastHeardByValidator().has(toHex(publicKey))) this.#voters.add(name)
+    // A home from before a rotation lacks the key of its own seat. It must still recover, to accept other keys.
+    const own =
+      this.#seat ?? validators.findIndex((validator) => isPeerOfValidator(validator, transport.self))
+    return validators
+      .filter((_, index) => index !== own)
+      .map((validator) => {
+        const { name, publicKey } = validator
+        // A validator behind a sentry answers no question, but its votes arrive.
+        const vote = this.#lastStop === 'clean' ? undefined : consensus.highestVoteOf(publicKey)?.statement
+        const isForHead = vote !== undefined && 'blockId' in vote && vote.blockId === headId
+        if (isForHead && consensus.lastHeardByValidator().has(toHex(publicKey))) this.#voters.add(name)
 
-      const witness = known.find(({ peer }) => isPeerOfValidator(validator, peer))
-      const isPresent = witness?.height !== undefined || this.#voters.has(name)
-      const isOnChain = isPresent || (witness?.hasOtherChain ? false : undefined)
-      return { name, isOnChain, height: this.#recovery?.heightOf(publicKey) }
-    })
+        const witness = known.find(({ peer }) => isPeerOfValidator(validator, peer))
+        const isPresent = witness?.height !== undefined || this.#voters.has(name)
+        const isOnChain = isPresent || (witness?.hasOtherChain ? false : undefined)
+        return { name, isOnChain, height: this.#recovery?.heightOf(publicKey) }
+      })
   }
 
   async #takeSteps(guards: HomeGuards): Promise<void> {

@@ -22,7 +22,8 @@ import { decodeWalRecord, hasDoNotVoteWalRecord } from '../chain/validators/wal-
 
 export interface Signatory {
   readonly networkId: Uint8Array
-  readonly publicKey: Uint8Array
+  /** The validator's keys in all key sets of the home. */
+  readonly publicKeys: readonly Uint8Array[]
   /** Returns the genesis file with the amendments that apply at a height. */
   readonly genesisAt: (height: number) => Genesis
   /**
@@ -56,7 +57,7 @@ export function createSigningBarrier(height: number): SignedSlot {
  */
 export function deriveLastSignedFromWal(
   wal: { readonly height: number; readonly records: readonly Uint8Array[] },
-  { networkId, publicKey, genesisAt, isCertain }: Signatory,
+  { networkId, publicKeys, genesisAt, isCertain }: Signatory,
 ): SignedSlot | undefined {
   const { height, records } = wal
   if (height === 0) return undefined
@@ -64,7 +65,7 @@ export function deriveLastSignedFromWal(
 
   const { validators: seats, parameters: timing } = genesisAt(height)
   const validators: ValidatorSet = { keys: seats.map((seat) => seat.publicKey) }
-  const self = validators.keys.findIndex((key) => equalBytes(key, publicKey))
+  const self = validators.keys.findIndex((key) => publicKeys.some((own) => equalBytes(key, own)))
   if (self < 0) return isCertain ? createSigningBarrier(height - 1) : createSigningBarrier(height)
 
   let state = createState({ height, validators, timing, self })

@@ -206,8 +206,10 @@ const ALLOWED = z.looseObject({ version: z.literal(1), allowed: z.array(TALLY) }
 export class DecryptionRecords {
   readonly home: string
   readonly #files: DurableFiles
-  /** Serialises the changes of `decrypted.json`, which a node can mark while its trustee adds to it. */
+  /** Serialises the changes of files, which a node shares with the trustees of all its key sets. */
   readonly #changes = new Mutex()
+  /** The waiting decryptions of each of these trustees. */
+  readonly #waiting = new Map<string, readonly WaitingDecryption[]>()
   /** The latest known bytes of `decrypted.json`, parsed. Each decryption reads this long file four times. */
   #shared: { readonly bytes: Uint8Array; readonly content: DecryptedFile } | undefined
 
@@ -269,11 +271,13 @@ export class DecryptionRecords {
   }
 
   /** Replaces the record of an election's key ceremony. Resolves when the new record is durable. */
-  async saveCeremonyRecord(file: number, answers: CeremonyRecord): Promise<void> {
-    const path = ceremonyRecordPath(file)
-    const content = (await this.#readJsonFile(path, CEREMONIES)) ?? { version: 1, elections: [] }
-    const others = content.elections.filter((entry) => !isSameElectionAndTrustee(entry, answers))
-    await this.#writeJsonFile(path, { ...content, elections: [...others, answers] })
+  saveCeremonyRecord(file: number, answers: CeremonyRecord): Promise<void> {
+    return this.#changes.runExclusive(async () => {
+      const path = ceremonyRecordPath(file)
+      const content = (await this.#readJsonFile(path, CEREMONIES)) ?? { version: 1, elections: [] }
+      const others = content.elections.filter((entry) => !isSameElectionAndTrustee(entry, answers))
+      await this.#writeJsonFile(path, { ...content, elections: [...others, answers] })
+    })
   }
 
   /**
@@ -338,9 +342,13 @@ export class DecryptionRecords {
     return (content?.waiting ?? []) as unknown as readonly WaitingDecryption[]
   }
 
-  async saveAwaitingPermission(waiting: readonly WaitingDecryption[]): Promise<void> {
-    if (JSON.stringify(await this.loadAwaitingPermission()) === JSON.stringify(waiting)) return
-    await this.#writeJsonFile(WAITING_PATH, { version: 1, waiting })
+  /** Replaces the list of the trustee with this key, and keeps those of this process's other trustees. */
+  saveAwaitingPermission(own: readonly WaitingDecryption[], trustee = ''): Promise<void> {
+    return this.#changes.runExclusive(async () => {
+      const waiting = [...this.#waiting.set(trustee, own).values()].flat()
+      if (JSON.stringify(await this.loadAwaitingPermission()) === JSON.stringify(waiting)) return
+      await this.#writeJsonFile(WAITING_PATH, { version: 1, waiting })
+    })
   }
 
   async isAllowed(subject: DecryptionOf, hash: string): Promise<boolean> {

@@ -113,14 +113,16 @@ export class TwinDetector {
    */
   async fetchOwnLastVoteFromPeer(peer: PeerName, signal: AbortSignal, isAgain = false): Promise<boolean> {
     const { transport, logger } = this.#dependencies
-    const { signer } = this.#options.validatorSets
-    if (signer === undefined || (this.#answeredPeers.has(peer) && !isAgain)) return true
+    if (this.#answeredPeers.has(peer) && !isAgain) return true
 
     try {
-      const request = encodeStatementRequest({ validator: signer.publicKey })
-      for await (const chunk of transport.request(peer, 'statement', request, signal)) {
-        if (!this.checkEncodedStatement(chunk))
-          transport.penalise(peer, PENALTY_BAD_STATEMENT, 'a false statement of ours')
+      // An old disk does not know which of its keys has signed last.
+      for (const { publicKey: validator } of this.#options.validatorSets.ownKeys) {
+        const request = encodeStatementRequest({ validator })
+        for await (const chunk of transport.request(peer, 'statement', request, signal)) {
+          if (!this.checkEncodedStatement(chunk))
+            transport.penalise(peer, PENALTY_BAD_STATEMENT, 'a false statement of ours')
+        }
       }
       this.#answeredPeers.set(peer, true)
       return true
@@ -132,18 +134,19 @@ export class TwinDetector {
   }
 
   /**
-   * Judges a statement if our key signed it, and returns whether it did. Does not check the validator index,
+   * Judges a statement if one of our keys signed it, and returns whether it did. Does not check the validator index,
    * because this node may not know the validator set of that height yet.
    */
   checkEncodedStatement(bytes: Uint8Array): boolean {
     const { networkId, validatorSets } = this.#options
     const signed = decodeSigned(bytes)
-    const key = validatorSets.signer?.publicKey
-    if (!signed.ok || key === undefined) return false
+    if (!signed.ok) return false
 
     const { statement, signature } = signed.value
-    if (!verifySignature(statementBytes(networkId, statement), signature, key)) return false
-    this.#checkOwnStatement(statement)
+    const message = statementBytes(networkId, statement)
+    const key = validatorSets.ownKeys.find(({ publicKey }) => verifySignature(message, signature, publicKey))
+    if (key === undefined) return false
+    if (validatorSets.listGuardedKeysAt(statement.height).includes(key)) this.#checkOwnStatement(statement)
     return true
   }
 

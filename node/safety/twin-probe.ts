@@ -55,7 +55,7 @@ export class TwinProbe {
     const request = encodeAroundRequest({ nonce, validator, hops: 0 })
     try {
       for await (const chunk of transport.request(peer, 'around', request, signal))
-        return this.#isSignedBy(validator, nonce, chunk)
+        return this.#isSignedByTwin(nonce, chunk)
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error
       if (error.code !== 'refused') this.#asked.delete(peer)
@@ -63,7 +63,7 @@ export class TwinProbe {
     return false
   }
 
-  #isSignedBy(key: Uint8Array, nonce: Uint8Array, chunk: Uint8Array): boolean {
+  #isSignedByTwin(nonce: Uint8Array, chunk: Uint8Array): boolean {
     const relayed = decodeRelayed(chunk)
     const answer = relayed.ok ? decodeReached(relayed.value.reached) : undefined
     if (!answer?.ok) return false
@@ -71,6 +71,9 @@ export class TwinProbe {
     // A twin without blocks sends no certificate.
     const certificate = decodeCertificate(answer.value.certificate)
     const bytes = reachedBytes(this.#options.networkId, nonce, certificate.ok ? certificate.value.height : 0)
-    return verifySignature(bytes, answer.value.signature, key)
+    // The answer names its own height, so only the keys that have not lost their seats count.
+    return this.#options.validatorSets
+      .listGuardedKeysAt(Number.POSITIVE_INFINITY)
+      .some(({ publicKey }) => verifySignature(bytes, answer.value.signature, publicKey))
   }
 }

@@ -165,14 +165,17 @@ export class Witnesses {
 
   /** Asks a witness once whether it has heard this disk's last votes. Later votes would prove nothing. */
   async askAboutOutage(peer: PeerName, guards: HomeGuards, signal: AbortSignal): Promise<void> {
-    const [witness, key] = [this.#known.get(peer), this.#sets.signer?.publicKey]
-    if (witness === undefined || witness.hasLasted !== undefined || key === undefined) return
+    const [witness, keys] = [
+      this.#known.get(peer),
+      this.#sets.ownKeys.map(({ publicKey }) => toHex(publicKey)),
+    ]
+    if (witness === undefined || witness.hasLasted !== undefined || keys.length === 0) return
 
     const { transport } = this.#dependencies
     try {
       for await (const chunk of transport.request(peer, 'diagnostics', new Uint8Array(0), signal)) {
         const report = REPORT.safeParse(fromJson(chunk)).data
-        const heard = report?.validators.find(({ publicKey }) => publicKey === toHex(key))?.lastHeard
+        const heard = report?.validators.find(({ publicKey }) => keys.includes(publicKey))?.lastHeard
         const isRecent =
           heard !== undefined && heard.height + 1 >= (guards.lastSigned.lastSlot()?.height ?? 0)
         witness.hasLasted = isRecent && !guards.hasSigned

@@ -34,7 +34,7 @@ import {
 import { type EnvelopesRequest, NetworkError } from '../../network/index.ts'
 import type { BallotArchive } from '../chain/ballot-archive.ts'
 import type { Chain, CommittedBlock } from '../chain/chain.ts'
-import type { MonthKey } from '../home/keys/trustee-months.ts'
+import type { TrusteeKeys } from '../home/keys/trustee-months.ts'
 import { deriveTrusteePublicKey } from '../home/keys/trustee-secrets.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { QueueFill } from '../system/meter.ts'
@@ -45,9 +45,8 @@ import type { Sealer } from './sealer.ts'
 
 interface Options {
   readonly networkId: Uint8Array
-  /** Absent if the node has no trustee. Then it refuses all requests. */
-  readonly seed: Uint8Array | undefined
-  readonly months?: MonthKey | undefined
+  /** Lists the node's trustees. Without any, the node refuses all requests. */
+  readonly trustees: () => readonly TrusteeKeys[]
 }
 
 export interface EnvelopesDependencies {
@@ -200,19 +199,22 @@ export class EnvelopeHandler {
 
   /** Decrypts this trustee's share. Returns undefined if it is no member, or has no valid share. */
   #decryptReturnKeyShare(record: ElectionRecord): Member | undefined {
-    const { networkId, seed, months } = this.#options
+    const { networkId, trustees } = this.#options
     const { chain, random, logger } = this.#dependencies
     const { uuid } = record.draft
     const ceremony = electionCeremony(chain.state(), uuid)
     const { returnKey } = record
     assert(ceremony !== undefined && returnKey !== undefined, 'the election has a ceremony and a return key')
 
-    const index = seed && trusteePlace(record.draft, deriveTrusteePublicKey(seed))
+    const placeOf = ({ seed }: TrusteeKeys): number | undefined =>
+      trusteePlace(record.draft, deriveTrusteePublicKey(seed))
+    const own = trustees().find((keys) => placeOf(keys) !== undefined)
+    const index = own && placeOf(own)
     const number = index === undefined ? undefined : memberNumber(ceremony, index)
-    if (seed === undefined || index === undefined || number === undefined) return undefined
+    if (own === undefined || index === undefined || number === undefined) return undefined
 
     const context = { networkId, uuid, index: number + 1 }
-    const secrets = deriveCeremonySecrets({ networkId, seed, months }, index, { record, ceremony })
+    const secrets = deriveCeremonySecrets({ networkId, ...own }, index, { record, ceremony })
     const share = secrets.ok ? openReturnShare(returnKey, context, secrets.value.keys.decryption) : secrets
     if (share.ok)
       return { index: context.index, share: share.value, proof: proveShare(context, share.value, random) }

@@ -65,7 +65,7 @@ const proposeUpgrade = (home: string): Promise<unknown> =>
 type Case = readonly [alert: string, of: 'lone' | 'pair' | 'old', cause: (stage: Stage) => unknown]
 
 /** The case of each kind of task, except those that need decisions about members. They run in this order. */
-const CASES: Readonly<Record<Exclude<OperatorTaskCode, 'limit' | 'retired'>, Case>> = {
+const CASES: Readonly<Record<Exclude<OperatorTaskCode, 'keys' | 'limit' | 'retired'>, Case>> = {
   backup: [
     'PsephosTask',
     'lone',

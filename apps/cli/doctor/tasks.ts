@@ -16,6 +16,7 @@ const BASES: Readonly<Record<OperatorTaskCode, CheckBasis | undefined>> = {
   clock: 'claimed',
   port: 'claimed',
   limit: 'claimed',
+  keys: 'claimed',
   retired: 'claimed',
   log: 'claimed',
   visitors: 'claimed',

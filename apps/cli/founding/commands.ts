@@ -1,10 +1,10 @@
 /**
- * Defines the commands `testnet`, `init`, `genesis create`, `show` and `join`, and `keys create`, `protect`
- * and `unprotect`.
+ * Defines the commands `testnet`, `init`, `genesis create`, `show` and `join`, and the group `keys`.
  */
 import { Option } from 'commander'
 import type { Command } from '../command.ts'
 import {
+  HEIGHT_MAX,
   PROTOCOL_VERSION_MAX,
   TESTNET_DEFAULTS,
   TESTNET_REGISTRARS_MAX,
@@ -145,15 +145,16 @@ The same name and cards, in any order, give the same bytes on every machine. So 
 const GENESIS_HELP = `
 Each institution makes a home and a card (psephos init), and sends the card to the others. One of them makes
 the genesis file from all cards. Each institution looks at the file, compares the network id with the others
-by telephone, and joins. docs/guides/validators.md describes all steps.`
+by telephone, and joins. psephos setup found does all these steps.`
 
 export function defineKeys(program: Command): void {
   const keys = program
     .command('keys')
-    .summary('keys of administrators and registrars; passphrases')
-    .description('make keys of administrators and registrars; set, change or remove passphrases')
+    .summary('make and replace keys; passphrases')
+    .description("make clerks' keys; replace an institution's keys; set, change or remove passphrases")
     .explain(KEYS_HELP)
   defineKeysCreate(keys)
+  defineRotation(keys)
 
   addKeyOptions(keys.command('protect'))
     .description('encrypt keys, or change their passphrase')
@@ -197,6 +198,45 @@ governance propose join).`)
         '--name "Clerk of Athens" --out clerk.key --passphrase-file FILE',
     )
     .runs(async () => (await import('./keys.ts')).runKeysCreate)
+}
+
+function defineRotation(keys: Command): void {
+  const define = (name: string): Command =>
+    keys
+      .command(name)
+      .requiredOption('--home <dir>', "the node's home")
+      .option(
+        '--peer <address...>',
+        'web addresses or multiaddrs of peers to ask, instead of those of the home',
+      )
+      .passphrase('of the keys in the home')
+      .yes()
+      .timeout()
+
+  define('rotate')
+    .description('give a running institution new keys, in its home and at its address')
+    .option('--backup <folder>', 'the folder for the backup (default: that of setup, or of the last backup)')
+    .number('--at <height>', 'the first height of the new keys, even during a key ceremony', {
+      min: 1,
+      max: HEIGHT_MAX,
+    })
+    .option('--trustee', "also replace a trustee's key that this home has lost")
+    .option('--again', 'begin a further rotation, although the home still has the old keys of the last one')
+    .explain(`
+The command makes the keys, hands them to the running node, backs up the home, and proposes the change. The
+other validators approve it with psephos governance approve. The node then changes keys by itself, and keeps
+the old trustee's key for the elections that have it. If the command is interrupted, or its motion ends without
+effect, run it again. Without a terminal or --yes, it only previews. The node's peer id and its key stay.`)
+    .examples('psephos keys rotate --home ./home')
+    .runs(async () => (await import('./rotate.ts')).runKeysRotate)
+
+  define('retire')
+    .description(
+      'destroy the keys that a rotation has replaced, or has never used, if no election needs them',
+    )
+    .option('--give-up <uuid...>', 'elections that the network lacks, and that will never be held')
+    .examples('psephos keys retire --home ./home')
+    .runs(async () => (await import('./retire.ts')).runKeysRetire)
 }
 
 function officeOption(text: string): Option {

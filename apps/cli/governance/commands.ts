@@ -43,6 +43,10 @@ export function defineGovernance(program: Command): void {
       '<id>',
       'the id from `governance list`; with fewer than 40 of its digits, you are asked to confirm',
     )
+    .option(
+      '--check <fingerprint>',
+      'for `psephos keys rotate`: the fingerprint that the institution reads to you',
+    )
     .yes()
     .timeout()
     .examples('psephos governance approve ID --home ./node')

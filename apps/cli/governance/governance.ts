@@ -7,7 +7,7 @@ import { defaultHeight } from '../../../client/index.ts'
 import { durationText, equalBytes, toHex } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import type { Measure, OpenMotion } from '../../../core/ledger/index.ts'
-import { type Home, loadHomeWithKeys } from '../../../node/home/index.ts'
+import { type Home, listKeySets, loadHomeWithKeys } from '../../../node/home/index.ts'
 import { OfficeError, usageError } from '../../office/base/index.ts'
 import {
   type ConnectionOptions,
@@ -31,6 +31,7 @@ import {
   readGovernanceState,
 } from './decisions.ts'
 import { confirmEffects } from './effects.ts'
+import { requireCallForNewKeys } from './new-keys.ts'
 import { findLeader, pursue, type Wish } from './pursue.ts'
 import { confirmUpgrade } from './releases.ts'
 import { requireMeant } from './short-id.ts'
@@ -59,7 +60,7 @@ export async function runGovernanceShow(options: ConnectionOptions, context: Com
 
 export async function runGovernanceApprove(
   id: string,
-  options: DecideOptions,
+  options: DecideOptions & { readonly check?: string },
   context: CommandContext,
 ): Promise<void> {
   if (!/^[0-9a-f]+$/.test(id) || id.length < MOTION_DIGITS_MIN || id.length > 64)
@@ -87,6 +88,7 @@ export async function runGovernanceApprove(
     requireUsableAddresses(namedMotion.measure, state.genesis.at(Number.POSITIVE_INFINITY))
     if (id.length < SAFE_ID_DIGITS) await requireMeant(id, namedMotion, connection.client, state, context)
     else for (const line of addressLines(namedMotion.measure)) context.show(line)
+    await requireCallForNewKeys(namedMotion.measure, state.genesis.next, options.check, context)
     await confirmEffects(connection, namedMotion.measure, state, options, context)
     await confirmDelay(namedMotion.measure, state, context)
     await sendMotion(
@@ -139,14 +141,16 @@ export async function withValidator(
   const opened = await withHomePassphrase({ ...options, home }, context, (ask) => loadHomeWithKeys(home, ask))
   const reason = `${home} is not the home of a validator of this network`
   const stranger = new OfficeError('unknown-validator', reason)
-  const { validator: privateKey } = opened.keys
-  if (privateKey === undefined) throw stranger
-  const publicKey = publicKeyOf(privateKey)
+  const ownKeys = listKeySets(opened.keys).flatMap(({ validator: privateKey }) =>
+    privateKey ? { publicKey: publicKeyOf(privateKey), privateKey } : [],
+  )
+  if (ownKeys.length === 0) throw stranger
 
   await withNetwork(options, context, async (connection) => {
     const state = await readGovernanceState(connection)
-    if (!state.read.keys.some((key) => equalBytes(key, publicKey))) throw stranger
-    await use(connection, { publicKey, privateKey }, state, opened)
+    const seated = ownKeys.find(({ publicKey }) => state.read.keys.some((key) => equalBytes(key, publicKey)))
+    if (seated === undefined) throw stranger
+    await use(connection, seated, state, opened)
   })
 }
 

@@ -21,6 +21,10 @@ const TIME = NUMBER.min(-8.64e15).max(8.64e15)
 const MAX_SERVERS = 2048
 
 const LOSS = z.looseObject({ count: NUMBER, agoMs: NUMBER }).optional()
+const RETIREMENT = z.looseObject({
+  count: NUMBER,
+  elections: listOf(z.looseObject({ uuid: TEXT, name: TEXT })),
+})
 const RELEASE = { release: TEXT.optional(), knownTo: NUMBER.optional() }
 
 /** Maps each of the named fields of `T` to the same schema. The compiler checks the field names. */
@@ -84,9 +88,8 @@ const REPORT = z.looseObject({
       }),
     ).refine(({ length }) => length <= MAX_SERVERS),
   }),
-  retirement: z
-    .looseObject({ count: NUMBER, elections: listOf(z.looseObject({ uuid: TEXT, name: TEXT })) })
-    .optional(),
+  retirement: RETIREMENT.optional(),
+  rotation: RETIREMENT.extend({ step: TEXT, from: NUMBER.optional() }).optional(),
   protocol: z.looseObject({
     version: NUMBER,
     knownTo: NUMBER,

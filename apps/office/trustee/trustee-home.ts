@@ -6,7 +6,7 @@
  */
 
 import { readFile } from 'node:fs/promises'
-import { toHex } from '../../../core/base/index.ts'
+import { shell, toHex } from '../../../core/base/index.ts'
 import {
   cardPath,
   createFirstMonthKey,
@@ -37,6 +37,7 @@ import {
 } from '../../../node/home/index.ts'
 import { openDecryptionRecords } from '../../../node/safety/index.ts'
 import { NodeError, replaceFileAtomically, systemClock, systemRandom } from '../../../node/system/index.ts'
+import { OfficeError } from '../base/error.ts'
 
 /** The content of a trustee's home. If `seed` is omitted, a new seed and month key are created. */
 export interface TrusteeHomeContent extends Partial<TrusteeKeys> {
@@ -68,8 +69,14 @@ export async function createTrusteeHome(
   return { home, card: createUnsignedTrusteeCard(name, keys.trusteeSeed) }
 }
 
-/** Returns the trustee's seed. Fails with `trustee-missing` if the home has no trustee. */
+/** Returns the trustee's seed. Fails with `trustee-missing` if the home has none, and if it has several. */
 export function requireSeed({ directory, keys }: Home): Uint8Array {
+  if (keys.later !== undefined)
+    throw new OfficeError(
+      'several-keys',
+      'this command handles one trustee, but the home has old and new keys from a rotation. psephos backup ' +
+        shell`saves them all. To get back to one set, run psephos keys retire --home ${directory}`,
+    )
   if (keys.trusteeSeed !== undefined) return keys.trusteeSeed
   throw new NodeError(
     'trustee-missing',

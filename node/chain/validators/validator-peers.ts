@@ -25,6 +25,15 @@ export function peerOfValidator({ addresses }: Pick<GenesisValidator, 'addresses
   return peersAt(addresses)[0]
 }
 
+/** Finds the validator that runs on the same node as another one, perhaps with an earlier key. */
+export function findSameNode(
+  validators: readonly GenesisValidator[],
+  other: GenesisValidator,
+): GenesisValidator | undefined {
+  const peer = peerOfValidator(other)
+  return peer === undefined ? undefined : validators.find((validator) => isPeerOfValidator(validator, peer))
+}
+
 /** Describes a list of validators for the gossip layer. */
 export const validatorsForGossip: (validators: readonly GenesisValidator[]) => GossipValidators = memoize(
   (validators) => ({

@@ -6,7 +6,7 @@
  */
 import { type FileHandle, open } from 'node:fs/promises'
 import { resolve } from 'node:path'
-import { fromHex, shell, toHex, unicodeText, utf8 } from '../../../core/base/index.ts'
+import { fromHex, present, shell, toHex, unicodeText, utf8 } from '../../../core/base/index.ts'
 import { PRIVATE_KEY_BYTES, type Random } from '../../../core/crypto/index.ts'
 import { NodeError } from '../../system/error.ts'
 import { createFileAtomically } from '../../system/files/durable-writes.ts'
@@ -21,7 +21,7 @@ import {
   type KeyPurpose,
 } from './keystore.ts'
 import { MAX_HTTP_TOKEN_LENGTH, MAX_KEY_FILE_BYTES, MIN_PASSPHRASE_LENGTH } from './limits.ts'
-import type { MonthKey } from './trustee-months.ts'
+import { decodeSeedAndMonthKey, encodeSeedAndMonthKey, type MonthKey } from './trustee-months.ts'
 
 /** The private keys of a node, 32 bytes each. */
 export interface NodeKeys {
@@ -33,9 +33,34 @@ export interface NodeKeys {
   readonly trusteeSeed?: Uint8Array
 }
 
-/** The keys in a home. A trustee's month key is in the file of its seed (`trustee-months.ts`). */
-export interface HomeKeys extends NodeKeys {
+/** The keys that a rotation replaces (`../key-sets.ts`). A month key is in the file of its seed. */
+export interface KeySet extends Omit<NodeKeys, 'network'> {
   readonly trusteeMonths?: MonthKey | undefined
+}
+
+export interface HomeKeys extends NodeKeys, KeySet {
+  /** The sets that rotations have added, by their numbers in ascending order. */
+  readonly later?: ReadonlyMap<number, KeySet>
+}
+
+/** Lists all key sets, the oldest first. */
+export function listKeySets(keys: Omit<HomeKeys, 'network'>): readonly KeySet[] {
+  return [keys, ...(keys.later?.values() ?? [])]
+}
+
+/** Lists the secrets in the files of a key set. */
+export function listSecrets(keys: KeySet): readonly (readonly ['validator' | 'trusteeSeed', Uint8Array])[] {
+  const { validator, trusteeSeed: seed, trusteeMonths: months } = keys
+  return [
+    ...(validator ? [['validator', validator] as const] : []),
+    ...(seed ? [['trusteeSeed', encodeSeedAndMonthKey({ seed, months })] as const] : []),
+  ]
+}
+
+/** Makes a key set from the secrets that {@link listSecrets} has listed. */
+export function assembleKeySet(validator: Uint8Array | undefined, trustee: Uint8Array | undefined): KeySet {
+  const { seed: trusteeSeed, months: trusteeMonths } = trustee ? decodeSeedAndMonthKey(trustee) : {}
+  return present({ validator, trusteeSeed, trusteeMonths })
 }
 
 /** Returns the passphrase for the encrypted keys, already normalised with `normalisePassphrase`. */

@@ -30,6 +30,11 @@ export const MAX_PASSPHRASE_LENGTH = 1024
  */
 export const MAX_MONTHS_AHEAD = 1200
 
+/** Maximum number of key sets in a home. Each costs a start two runs of scrypt, and a request to each peer. */
+export const MAX_KEY_SETS = 8
+/** How long a running node may take to notice a hand-over of keys. */
+export const HAND_OVER_POLL_MS = 1000
+
 /** Maximum length of an HTTP token. A longer file is probably not a token. */
 export const MAX_HTTP_TOKEN_LENGTH = 1024
 

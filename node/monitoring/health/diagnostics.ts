@@ -34,7 +34,7 @@ import type { ConsensusReactor } from '../../consensus/reactor.ts'
 import type { Mempool } from '../../mempool/mempool.ts'
 import type { Safety } from '../../safety/safety.ts'
 import type { Witnesses } from '../../safety/witnesses.ts'
-import type { Retirement, ToleranceMonitor, ToleranceReport } from '../tolerance/monitor.ts'
+import type { Retirement, Rotation, ToleranceMonitor, ToleranceReport } from '../tolerance/monitor.ts'
 import type { JudgedValidator } from '../tolerance/validator-states.ts'
 import { type HealthCheck, runHealthChecks } from './checks.ts'
 import { listNodeProblems, type NodeCondition } from './conditions.ts'
@@ -137,6 +137,8 @@ export interface Diagnostics {
   readonly tolerance: ToleranceReport
   /** Set if this node's validator has left: the elections that still need its trustee's key. */
   readonly retirement?: Retirement
+  /** Set while this node changes its keys, keeps old ones, or lacks its new ones. */
+  readonly rotation?: Rotation
   /** The protocol version, and any upgrade. */
   readonly protocol: ProtocolStatus
   /** A limited number of open motions, the awaited ones first. Empty while the node catches up. */
@@ -284,6 +286,7 @@ export function buildDiagnostics(sources: Sources): Diagnostics {
     quorum: vitals.quorum,
     tolerance,
     retirement: sources.tolerance.findRetirement(vitals),
+    rotation: sources.tolerance.findRotation(vitals),
     protocol: sources.upgrades.status(),
     motions: sync.isCaughtUp ? listOpenMotions(state, sources) : [],
     isCatchingUp: !sync.isCaughtUp,

@@ -3,7 +3,7 @@ import { stat } from 'node:fs/promises'
 import { present } from '../../../core/base/index.ts'
 import { isBackupGone } from '../../home/backup-presence.ts'
 import { checkpointPath } from '../../home/checkpoint.ts'
-import { homeKeyFiles, type PublicHome } from '../../home/home.ts'
+import { listKeySetFiles, listKeySetNumbers, type PublicHome } from '../../home/home.ts'
 import { loadBackupFolderFromSetup, loadHomeNote } from '../../home/notes.ts'
 import { listOutdatedSettings } from '../../home/running-settings.ts'
 import { detectStartStopCommands } from '../../home/service.ts'
@@ -41,6 +41,7 @@ export async function loadHomeFacts({
     isBackupGone: backup?.good !== undefined && (await isBackupGone(backup.good)),
     backupFolder,
     changedAt,
+    hasLaterKeys: (await listKeySetNumbers(directory).catch(() => [])).length > 1,
     certificate,
     outdatedSettings: await listOutdatedSettings(directory),
   }
@@ -61,15 +62,10 @@ async function loadDecryptionsAwaitingOperator(directory: string): Promise<reado
 
 /** Returns when a key or the checkpoint last changed, or undefined without a validator or a trustee. */
 async function readLastKeyChangeTime(directory: string): Promise<number | undefined> {
-  const { validator, trusteeSeed } = homeKeyFiles(directory)
-  const [validatorAt, trusteeAt, checkpointAt] = await Promise.all(
-    [validator.path, trusteeSeed.path, checkpointPath(directory)].map((path) =>
-      stat(path).then(
-        ({ mtimeMs }) => Math.floor(mtimeMs),
-        () => undefined,
-      ),
-    ),
+  const keys = (await listKeySetFiles(directory).catch(() => [])).map(({ path }) => path)
+  if (keys.length === 0) return undefined
+  const stats = await Promise.all(
+    [...keys, checkpointPath(directory)].map((path) => stat(path).catch(() => undefined)),
   )
-  if (validatorAt === undefined && trusteeAt === undefined) return undefined
-  return Math.max(validatorAt ?? 0, trusteeAt ?? 0, checkpointAt ?? 0)
+  return Math.floor(Math.max(...stats.map((about) => about?.mtimeMs ?? 0)))
 }

@@ -22,6 +22,7 @@ import {
 import type { WaitingDecryption } from '../../safety/trustee-decryptions.ts'
 import { CLOCK_HOLD_MS } from '../../system/limits.ts'
 import { describeClosedPort } from '../../web/closed-port.ts'
+import type { Retirement } from '../tolerance/monitor.ts'
 import { describeClockDoubt } from './checks.ts'
 import type { CopyReport } from './copies.ts'
 import type { Diagnostics } from './diagnostics.ts'
@@ -41,6 +42,7 @@ export const TASK_CODES = [
   'port',
   'certificate',
   'recovery',
+  'keys',
   'backup',
   'copy',
   'release',
@@ -85,6 +87,8 @@ export interface HomeFacts {
   readonly backupFolder?: string | undefined
   /** When a key or the checkpoint last changed. Absent if the home has nothing that needs a backup. */
   readonly changedAt?: number | undefined
+  /** Whether a rotation has added keys to the home. */
+  readonly hasLaterKeys?: boolean
   readonly certificate?: HomeNotes['certificate'] | undefined
   /** The settings that have changed since the node took them. */
   readonly outdatedSettings?: readonly string[]
@@ -108,6 +112,7 @@ export type NodeFacts = Pick<
   | 'patienceMs'
   | 'nearLimits'
   | 'retirement'
+  | 'rotation'
 >
 
 interface Facts {
@@ -131,6 +136,7 @@ const RULES: Readonly<Record<OperatorTaskCode, (facts: Facts) => Tasks>> = {
   port: listPortBindFailureTasks,
   certificate: listTlsCertificateTasks,
   recovery: listRecoveryTasks,
+  keys: listRotationTasks,
   backup: listBackupTasks,
   copy: listLiveCopyTasks,
   release: listInstallReleaseTasks,
@@ -456,10 +462,46 @@ function listLifetimeLimitTasks({ node, network, atHome }: Facts): Tasks {
   })
 }
 
+function formatElections({ count, elections }: Retirement): string {
+  const names = elections.map(({ name, uuid }) => `"${name}" (${uuid})`)
+  return listText(count > names.length ? [...names, `${count - names.length} more`] : names)
+}
+
+function listRotationTasks({ node, home, atHome }: Facts): Tasks {
+  const rotation = node?.rotation
+  const task = (text: string, command: string, urgency: TaskUrgency = 'soon'): Tasks => [
+    { urgency, text, command: shell`psephos ${command.split(' ')} ${atHome}` },
+  ]
+  const isUnknownToNode = home?.hasLaterKeys && node?.role === 'validator' && !node.isCatchingUp
+  if (rotation?.step === 'unproposed' || (rotation === undefined && isUnknownToNode))
+    return task(
+      'The new keys have no open motion, so the old ones stay. Go on, or see psephos keys retire:',
+      'keys rotate',
+    )
+  if (rotation === undefined) return []
+
+  const { step, from, count } = rotation
+  if (step === 'missing') {
+    const text =
+      'The validators have given this node new keys, but its home lacks them. Delete no backup. Stop the node, ' +
+      'and restore the newest backup. Only if no backup has the keys, make others:'
+    return task(text, 'keys rotate', 'now')
+  }
+  if (step === 'proposed')
+    return task(`The new keys wait for the other validators' approvals.`, 'governance list')
+  if (step === 'decided')
+    return task(`The node changes to its new keys by height ${from}. Keep it running.`, 'governance list')
+  return count > 0
+    ? task(
+        `The new keys are in use. The old ones are needed to count ${formatElections(rotation)}.`,
+        'keys retire',
+      )
+    : task('The new keys are in use. Destroy the old ones once no result can be contested:', 'keys retire')
+}
+
 function listRetirementTasks({ node, atHome }: Facts): Tasks {
   if (node?.retirement === undefined) return []
-  const { count, elections } = node.retirement
-  const [first] = elections
+  const [first] = node.retirement.elections
   if (first === undefined) {
     const text =
       'This node has left the network, and no election needs its key. Stop it, and delete its directory and ' +
@@ -467,8 +509,7 @@ function listRetirementTasks({ node, atHome }: Facts): Tasks {
     return [{ urgency: 'soon', text, command: shell`psephos status --can-stop ${atHome}` }]
   }
 
-  const names = elections.map(({ name, uuid }) => `"${name}" (${uuid})`)
-  const all = listText(count > names.length ? [...names, `${count - names.length} more`] : names)
+  const all = formatElections(node.retirement)
   const text = `This node has left the network. Keep it running, because its key is needed to count ${all}.`
   return [{ urgency: 'soon', text, command: shell`psephos election show ${first.uuid} ${atHome}` }]
 }

@@ -67,7 +67,7 @@ export interface PeerLinksDependencies {
 }
 
 export class PeerLinks {
-  readonly #trustee: Uint8Array
+  readonly #findTrustee: () => Uint8Array | undefined
   readonly #dependencies: PeerLinksDependencies
   #neighbours = new Map<PeerName, Neighbour>()
   /** When each known node's connection was found to have ended, on the monotonic clock. */
@@ -80,8 +80,8 @@ export class PeerLinks {
   #toldRows: readonly LinkRow[] = []
   #changedAt = Number.NEGATIVE_INFINITY
 
-  constructor(trustee: Uint8Array | undefined, dependencies: PeerLinksDependencies) {
-    this.#trustee = trustee ?? new Uint8Array(0)
+  constructor(findTrustee: () => Uint8Array | undefined, dependencies: PeerLinksDependencies) {
+    this.#findTrustee = findTrustee
     this.#dependencies = dependencies
     const receive = (from: PeerName, request: Uint8Array): Promise<void> => this.#receive(from, request)
     dependencies.transport.handle('links', async function* (from, request) {
@@ -280,7 +280,7 @@ export class PeerLinks {
       .sort()
       .slice(0, MAX_LINKS)
     const isSigning = !this.#stopping.signal.aborted && maySign()
-    return { peer: transport.self, links, isSigning, trustee: this.#trustee }
+    return { peer: transport.self, links, isSigning, trustee: this.#findTrustee() ?? new Uint8Array(0) }
   }
 }
 

@@ -5,6 +5,7 @@ import {
   electionCeremony,
   type Genesis,
   genesisAt,
+  governance,
   isDraft,
   liveElections,
   type State,
@@ -13,8 +14,15 @@ import {
 import type { PeerName, Transport } from '../../../network/index.ts'
 import type { BlockSync } from '../../block-sync/block-sync.ts'
 import type { Chain } from '../../chain/chain.ts'
-import { validatorsForGossip } from '../../chain/validators/validator-peers.ts'
+import {
+  findSameNode,
+  isPeerOfValidator,
+  validatorsForGossip,
+} from '../../chain/validators/validator-peers.ts'
+import type { ValidatorSets } from '../../chain/validators/validator-sets.ts'
+import { judgeKey } from '../../home/key-sets.ts'
 import type { Clock } from '../../system/time/clock.ts'
+import type { Trustees } from '../../trustee/trustees.ts'
 import { MAX_WAITING_ELECTIONS } from '../health/limits.ts'
 import type { Vitals } from '../health/vitals.ts'
 import { PeerLinks } from './links.ts'
@@ -53,10 +61,17 @@ export interface Retirement {
   readonly elections: readonly { readonly uuid: string; readonly name: string }[]
 }
 
-/** This node's public keys. */
+/** How far a change of this node's keys has come (`home/key-sets.ts`). The elections need an old key. */
+export interface Rotation extends Retirement {
+  /** `missing`: the validators have seated a key at this node, or will, and the node lacks that key. */
+  readonly step: 'unproposed' | 'proposed' | 'decided' | 'done' | 'missing'
+  /** For a motion or decision, the latest height at which the new keys apply. */
+  readonly from?: number
+}
+
 interface OwnKeys {
-  readonly validator: Uint8Array | undefined
-  readonly trustee: Uint8Array | undefined
+  readonly validatorSets: Pick<ValidatorSets, 'ownKeys'>
+  readonly trustees: Pick<Trustees, 'list'>
 }
 
 interface Dependencies {
@@ -86,7 +101,7 @@ export class ToleranceMonitor {
       peers().some((address) => address.endsWith(`/p2p/${peer}`))
     const isSeated = (peer: PeerName): boolean =>
       validatorsForGossip(nextGenesisOf(chain.state()).validators).peers.has(peer)
-    this.links = new PeerLinks(keys.trustee, {
+    this.links = new PeerLinks(() => this.#findPresentTrustee(), {
       transport,
       clock,
       isKnown: (peer) => this.#listMembers().peers.has(peer) || isConfigured(peer),
@@ -137,20 +152,52 @@ export class ToleranceMonitor {
     return peer === undefined ? undefined : this.links.lostAgoMs(peer)
   }
 
+  /** Returns the key of this node's trustee in office, or else of its oldest one. */
+  #findPresentTrustee(): Uint8Array | undefined {
+    const own = this.#keys.trustees.list().map(({ publicKey }) => publicKey)
+    const { trustees } = nextGenesisOf(this.#dependencies.chain.state())
+    return own.findLast((key) => trustees.some(({ publicKey }) => equalBytes(publicKey, key))) ?? own[0]
+  }
+
   /** Returns undefined unless this node was a validator, and has lost all its offices for good. */
-  findRetirement({ isCatchingUp }: Vitals): Retirement | undefined {
+  findRetirement(vitals: Vitals): Retirement | undefined {
     const state = this.#dependencies.chain.state()
-    const { validator, trustee } = this.#keys
-    if (isCatchingUp || validator === undefined || !this.#listMembers().validators.has(toHex(validator)))
+    const { validatorSets, trustees } = this.#keys
+    const own = new Set(
+      [...validatorSets.ownKeys, ...trustees.list()].map(({ publicKey }) => toHex(publicKey)),
+    )
+    const wasValidator = [...own].some((key) => this.#listMembers().validators.has(key))
+    if (vitals.isCatchingUp || !wasValidator || this.findRotation(vitals)?.step === 'missing')
       return undefined
 
-    const isOwn = ({ publicKey }: { readonly publicKey: Uint8Array }): boolean =>
-      [validator, trustee].some((key) => key !== undefined && equalBytes(key, publicKey))
     const files = [nextGenesisOf(state), ...listComingGenesisFiles(state)]
-    if (files.some(({ validators, trustees }) => [...validators, ...trustees].some(isOwn))) return undefined
+    const holders = files.flatMap((file) => [...file.validators, ...file.trustees])
+    if (holders.some(({ publicKey }) => own.has(toHex(publicKey)))) return undefined
+    return nameElections(this.#listOwnElections())
+  }
 
-    const elections = this.#listOwnElections().map(({ draft: { uuid, name } }) => ({ uuid, name }))
-    return { count: elections.length, elections: elections.slice(0, MAX_WAITING_ELECTIONS) }
+  /** Returns undefined if this node has one key set that fits the chain, or if it has left the network. */
+  findRotation({ isCatchingUp }: Vitals): Rotation | undefined {
+    const { chain, transport } = this.#dependencies
+    const [state, { ownKeys }] = [chain.state(), this.#keys.validatorSets]
+    if (isCatchingUp || ownKeys.length === 0) return undefined
+
+    const { motions } = governance(state)
+    const standings = ownKeys.map(({ publicKey }) => judgeKey(publicKey, state, state.head.height, motions))
+    const pending =
+      standings.find(({ is }) => is === 'decided') ?? standings.find(({ is }) => is === 'proposed')
+    const inOffice = this.#findPresentTrustee()
+    const kept = nameElections(this.#listOwnElections((key) => key !== inOffice))
+    if (ownKeys.length > 1 && pending !== undefined && 'measure' in pending)
+      return { ...kept, step: pending.is, from: pending.measure.from }
+
+    const seat = genesisAt(state, Number.POSITIVE_INFINITY).validators.find((validator) =>
+      isPeerOfValidator(validator, transport.self),
+    )
+    if (seat !== undefined && !ownKeys.some(({ publicKey }) => equalBytes(publicKey, seat.publicKey)))
+      return { ...kept, step: 'missing' }
+    if (ownKeys.length === 1 || !standings.some(({ is }) => is === 'seated')) return undefined
+    return { ...kept, step: standings.at(-1)?.is === 'unused' ? 'unproposed' : 'done' }
   }
 
   #listStopHarms(survey: Survey & { readonly self: number }, vitals: Vitals): readonly string[] {
@@ -167,8 +214,11 @@ export class ToleranceMonitor {
       formatNames([...new Set(named.map(({ name }) => `"${name}"`))])
 
     const harms: string[] = []
-    const canSpare = ({ validators }: Genesis): boolean =>
-      canSpareForBlocks(reseatServers(servers, validators, 'no'), self)
+    // A node that changes its keys stays the same server.
+    const canSpare = ({ validators }: Genesis): boolean => {
+      const seats = validators.map((seat) => findSameNode(nextGenesisOf(state).validators, seat) ?? seat)
+      return canSpareForBlocks(reseatServers(servers, seats, 'no'), self)
+    }
     if (vitals.isValidator && vitals.validators.length === vitals.quorum)
       harms.push('A network of this size needs every validator, so ballots wait during any stop.')
     else if (!canSpareForBlocks(servers, self))
@@ -185,10 +235,13 @@ export class ToleranceMonitor {
   }
 
   /** Includes elections whose ceremony has left this trustee out, because an exchange has its own ceremony. */
-  #listOwnElections(): readonly ElectionRecord[] {
-    const { trustee } = this.#keys
+  #listOwnElections(isWanted: (key: Uint8Array) => boolean = () => true): readonly ElectionRecord[] {
+    const keys = this.#keys.trustees
+      .list()
+      .flatMap(({ publicKey }) => (isWanted(publicKey) ? [publicKey] : []))
+    if (keys.length === 0) return []
     const records = liveElections(this.#dependencies.chain.state())
-    return records.filter(({ draft }) => trustee !== undefined && trusteePlace(draft, trustee) !== undefined)
+    return records.filter(({ draft }) => keys.some((key) => trusteePlace(draft, key) !== undefined))
   }
 
   /** Whether the only validator has this node in its settings, or may have. */
@@ -207,6 +260,11 @@ export class ToleranceMonitor {
     if (this.#members?.of !== of) this.#members = { of, members: listMembers(state) }
     return this.#members.members
   }
+}
+
+function nameElections(records: readonly ElectionRecord[]): Retirement {
+  const first = records.slice(0, MAX_WAITING_ELECTIONS)
+  return { count: records.length, elections: first.map(({ draft: { uuid, name } }) => ({ uuid, name })) }
 }
 
 function nextGenesisOf(state: State): Genesis {

@@ -8,6 +8,7 @@
  *    too. Otherwise the last node to report a stop would look like the only link to the stopped one.
  * 3. A silent validator does not sign. But if the silent ones are a quorum, they may go on without this node.
  * 4. A trustee's key is on its validator's node, unless that node tells another key. Else its place is unknown.
+ *    A node that has rotated its keys tells the present one, and keeps the earlier ones that are needed.
  *
  * Remaining risks: a node with a trustee's key may still refuse to decrypt, for example after a restore. An
  * exchange's key counts only while tickets wait for it.
@@ -164,14 +165,18 @@ function listElections(
   servers: readonly Server[],
   { state, members, rows }: SurveyInputs,
 ): readonly SurveyedElection[] {
+  const keys = [...members.holders.keys()]
+  const peerOf = (key: string): PeerName | undefined =>
+    members.validators.get(members.holders.get(key) ?? '')?.peer
   const findKey = ({ name, publicKey }: Party): SurveyedKey => {
     const key = toHex(publicKey)
-    const holder = members.holders.get(key)
-    const server = servers.findIndex((candidate) => {
-      const row = candidate.peer === undefined ? undefined : rows.get(candidate.peer)
-      return row === undefined
-        ? holder !== undefined && candidate.publicKey === holder
-        : toHex(row.trustee) === key
+    const server = servers.findIndex(({ peer, publicKey: validator }) => {
+      const row = peer === undefined ? undefined : rows.get(peer)
+      const isItsNode = peer !== undefined && peer === peerOf(key)
+      if (row === undefined)
+        return isItsNode || (validator !== undefined && validator === members.holders.get(key))
+      const told = toHex(row.trustee)
+      return told === key || (isItsNode && peerOf(told) === peer && keys.indexOf(told) > keys.indexOf(key))
     })
     return server < 0 ? { name } : { name: servers[server]?.name ?? name, server }
   }

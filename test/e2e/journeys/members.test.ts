@@ -15,11 +15,13 @@ import { reservePorts } from '../../support/processes/ports.ts'
 describe('an institution', () => {
   journey(
     'members',
-    'founds a network, replaces a registrar, and decides with a newcomer',
+    'founds a network, changes its keys, replaces a registrar, and decides with a newcomer',
     async (city, colleague) => {
       const port = await reservePorts(4)
       await found(city, colleague, port)
       city.uses({ DIR: 'city' })
+      await city.runs(`${city.looksUp('validators', 'keys rotate')} --backup backups`, AGREE)
+      await city.runs('until psephos status --home DIR | grep "keys retire"; do sleep 1; done')
       await city.runs('psephos election draft election.yaml --key clerk.key --home city', PASSPHRASE, AGREE)
       city.uses({ UUID: await city.sees(DRAFTED) })
 
@@ -35,6 +37,7 @@ describe('an institution', () => {
       await colleague.runs('psephos election show UUID --home DIR')
       await colleague.sees('Notary')
 
+      await city.runs('psephos keys retire --home DIR', AGREE)
       await admitUniversity(city, port + 1)
       await city.runs(`${city.looksUp('validators', 'propose parameter')} --at 50000`)
       await city.follows('validators', 'governance list')

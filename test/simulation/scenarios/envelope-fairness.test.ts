@@ -46,7 +46,7 @@ describe('an administrator who floods a trustee with ballots', () => {
   function aTrustee() {
     const jobs: { readonly election: string; end(): void }[] = []
     const answers = new EnvelopeHandler(
-      { networkId: network.networkId, seed: seedOf(network.genesis.trustees[0]!.name) },
+      { networkId: network.networkId, trustees: () => [{ seed: seedOf(network.genesis.trustees[0]!.name) }] },
       {
         chain: { state, loadStateWithElection: async () => ({ state, head: () => undefined }) },
         ballots: { loadBallot: async () => (votes[0] as TransactionOf<'ballot'>).ballot },

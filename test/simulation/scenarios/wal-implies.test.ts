@@ -12,7 +12,7 @@ const DEAF_OF_MS = [9000, 5000] as const
 
 function signatory({ genesis, networkId }: NodeNetwork, self: number): Signatory {
   const { publicKey } = genesis.validators[self]!
-  return { networkId, publicKey, genesisAt: () => genesis, isCertain: true }
+  return { networkId, publicKeys: [publicKey], genesisAt: () => genesis, isCertain: true }
 }
 
 /** Tells what is signed, as the record has it by then. */

@@ -26,8 +26,8 @@ export const JOURNEYS: Readonly<Record<string, readonly string[]>> = {
   operator:
     list(`setup, start, keys create, admit, status, top, doctor, pages check, pages export, backup, db check,
     db stat, db compact, restore, repair, confirm-clock`),
-  members:
-    list(`init, genesis create, genesis join, keys protect, keys unprotect, governance propose parameter,
+  members: list(`init, genesis create, genesis join, keys protect, keys unprotect, keys rotate, keys retire,
+    governance propose parameter,
     governance propose join, governance propose leave, governance propose address, governance propose upgrade,
     governance approve, governance list, change successor`),
   trustee:

@@ -102,7 +102,7 @@ function impliedByJournal(): FuzzTarget {
   const genesis = aGenesis({ validators: 4 })
   const signatory = {
     networkId: new Uint8Array(32).fill(4),
-    publicKey: keyOf('validator 2'),
+    publicKeys: [keyOf('validator 2')],
     genesisAt: () => genesis,
     isCertain: true,
   }

@@ -1,6 +1,7 @@
 /** Whole nodes with their trustees on virtual time. They open their homes as the daemon does. */
 import { strict as assert } from 'node:assert'
 import { quorum } from '../../../../consensus/index.ts'
+import { present } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import {
   type ElectionRecord,
@@ -12,6 +13,7 @@ import {
   type Transaction,
 } from '../../../../core/ledger/index.ts'
 import { derivePeerName, type Transport } from '../../../../network/index.ts'
+import type { KeySet } from '../../../../node/home/keys/keys.ts'
 import { type Logger, type RunningNode, startNode } from '../../../../node/index.ts'
 import { HomeGuards } from '../../../../node/safety/restored-home.ts'
 import { openDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
@@ -59,6 +61,8 @@ export interface RollbackWorldOptions {
   /** Whether validators trust their disks and ignore their copies. The checkers must convict them. */
   readonly isTrusting?: boolean | undefined
   readonly write?: WriteLine | undefined
+  /** A short notice, and more time for the election, let validators change while it is open. */
+  readonly terms?: { readonly noticeBlocks: number; readonly openMs: number } | undefined
 }
 
 export class RollbackMachine {
@@ -66,6 +70,8 @@ export class RollbackMachine {
   writes: Write[] = []
   /** The peers of its settings. */
   peers: readonly string[] = []
+  /** The key sets that rotations have added to its home. */
+  later: readonly KeySet[] = []
   /** Whether its disk and its requests take time, so that it can die between two steps. */
   isSlow = false
   /** Whether it never starts again. */
@@ -176,7 +182,7 @@ export class RollbackMachine {
     const keys =
       seat === undefined ? {} : { validator: privateKeyOf(nameOf(seat)), trusteeSeed: trusteeSeedAt(seat) }
     const node = await startNode(
-      { name, genesis, networkId, keys },
+      { name, genesis, networkId, keys: { ...keys, later: new Map(this.later.entries()) } },
       {
         clock,
         machineTime: { fetchNtpState: async () => this.ntp, loadConfirmation: async () => undefined },
@@ -227,6 +233,7 @@ export class RollbackWorld {
       validators: n,
       trustees: seats.map(trusteeAt),
       addresses: Object.fromEntries(addresses),
+      ...present({ noticeBlocks: options.terms?.noticeBlocks }),
     })
     this.networkId = networkIdOf(genesisFile(this.genesis))
     this.clock = clock
@@ -258,11 +265,12 @@ export function addressOf({ peer }: Pick<RollbackMachine, 'peer'>): string {
 }
 
 /** Holds the key ceremony of an election, once in a process, and returns the writes of all disks. */
-const prepared = memoizeByKey(async (n: number): Promise<readonly (readonly Write[])[]> => {
-  const world = new RollbackWorld(n, GENESIS_TIME + 1, { dice: createDice('preparation') })
+const prepared = memoizeByKey(async (key: string): Promise<readonly (readonly Write[])[]> => {
+  const { n, terms } = JSON.parse(key) as { n: number } & Pick<RollbackWorldOptions, 'terms'>
+  const world = new RollbackWorld(n, GENESIS_TIME + 1, { dice: createDice('preparation'), terms })
   const [first] = world.machines as [RollbackMachine]
   const trustees = { mandatoryTrustees: [], trustees: world.genesis.trustees, trusteeThreshold: quorum(n) }
-  const times = { opensAt: BEGINS_AT, closesAt: BEGINS_AT + OPEN_MS }
+  const times = { opensAt: BEGINS_AT, closesAt: BEGINS_AT + (terms?.openMs ?? OPEN_MS) }
   const { draft, chunks, signatures } = aPreparation(
     world.networkId,
     aDraft({ ...trustees, ...times }),
@@ -283,7 +291,7 @@ const prepared = memoizeByKey(async (n: number): Promise<readonly (readonly Writ
 
 /** Starts a network of `n` validators, and returns when its election is open. */
 export async function aWorld(n: number, options: RollbackWorldOptions): Promise<RollbackWorld> {
-  const disks = await prepared(n)
+  const disks = await prepared(JSON.stringify({ n, terms: options.terms }))
   const world = new RollbackWorld(n, BEGINS_AT, options)
   for (const [index, machine] of world.machines.entries()) {
     machine.writes = [...disks[index]!]

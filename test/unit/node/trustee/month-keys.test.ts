@@ -155,7 +155,7 @@ describe('a trustee with month keys', () => {
     const { logger, lines } = aCollectedLog()
     const ask = (keys: TrusteeKeys): Promise<Uint8Array> =>
       new EnvelopeHandler(
-        { networkId, ...keys },
+        { networkId, trustees: () => [keys] },
         { chain, ballots, sealer: createInlineSealer('A'), random: seededRandom('A'), logger },
       ).answerRequest({ uuid: draft.uuid }, 'a host', new AbortController().signal)
     const { returnKey } = recordOn(on, draft.uuid)

@@ -70,7 +70,7 @@ function startAnswering(
     return trick ? trick(job, honestly) : honestly(job)
   }
   const answers = new EnvelopeHandler(
-    { networkId, seed: seedOf(name) },
+    { networkId, trustees: () => [{ seed: seedOf(name) }] },
     {
       chain: node.chain,
       ballots: {

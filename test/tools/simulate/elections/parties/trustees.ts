@@ -40,7 +40,7 @@ function startReviewer(world: ElectionWorld, name: string): CountReviewer {
   const { node, final } = world.site
   const piece = async (id: Uint8Array): Promise<Uint8Array> =>
     (final.get(toHex(id))!.transaction as TransactionOf<'mixingPiece'>).content
-  return new CountReviewer(privateKeyOf(name), {
+  return new CountReviewer(() => privateKeyOf(name), {
     clock: { ...world.clock, setTimer: () => ({ cancel: () => undefined }) },
     chain: node.chain,
     mempool: { add: (bytes) => world.send(name, unwrap(decodeTransaction(bytes))) },

@@ -1,0 +1,162 @@
+/** Reads what the network says about a home's key sets, for `psephos keys rotate` and `retire`. */
+import type { Client } from '../../../client/index.ts'
+import { equalBytes, shell, toHex } from '../../../core/base/index.ts'
+import { publicKeyOf } from '../../../core/crypto/index.ts'
+import { exchangeIn } from '../../../core/election/internal.ts'
+import {
+  type ElectionRecord,
+  hasEnded,
+  hasResult,
+  isDraft,
+  membershipOf,
+  trusteePlace,
+} from '../../../core/ledger/index.ts'
+import {
+  cardPath,
+  deleteTemporaryKeyFiles,
+  deriveTrusteePublicKey,
+  type Home,
+  handOverKeySets,
+  judgeKey,
+  type KeySet,
+  type KeyStanding,
+  loadHomeWithKeys,
+  memoizePassphraseProvider,
+  type PassphraseProvider,
+  readHome,
+  withKeyFilesLock,
+} from '../../../node/home/index.ts'
+import { openDecryptionRecords } from '../../../node/safety/index.ts'
+import { oneLine } from '../../office/base/index.ts'
+import type { NetworkConnection } from '../../office/network/index.ts'
+import { fetchChainView } from '../../office/trustee/index.ts'
+import { withNetwork } from '../connect.ts'
+import type { CommandContext, PromptOptions } from '../context.ts'
+import { type GovernanceState, readGovernanceState } from '../governance/decisions.ts'
+import type { DecideOptions } from '../governance/governance.ts'
+import { homePassphrase } from '../setup/stored-passphrase.ts'
+import { readCard } from './genesis.ts'
+
+/** How long unused keys serve for a further motion. Older ones may have been stolen with the keys in use. */
+export const FRESH_KEYS_MS = 3_600_000
+/** How long a command waits for the running node to take its keys. */
+const MAX_HAND_OVER_MS = 30_000
+
+export interface KeySetsOptions extends DecideOptions, PromptOptions {
+  readonly home: string
+}
+
+export interface JudgedKeySet {
+  readonly number: number
+  readonly keys: KeySet
+  /** The public keys. */
+  readonly validator: Uint8Array | undefined
+  readonly trustee: Uint8Array | undefined
+  readonly standing: KeyStanding
+  /** When a rotation made the set. 0 for the first set. */
+  readonly madeAt: number
+}
+
+export interface OpenedKeySets {
+  readonly home: Home
+  readonly ask: PassphraseProvider
+  readonly connection: NetworkConnection
+  readonly state: GovernanceState
+  /** The oldest first. */
+  readonly sets: readonly JudgedKeySet[]
+}
+
+/** Locks and opens a home's keys, tidies up after a killed command, and runs `use` with a certified state. */
+export async function withKeySets(
+  options: KeySetsOptions,
+  context: CommandContext,
+  use: (opened: OpenedKeySets) => Promise<void>,
+): Promise<void> {
+  const { directory } = await readHome(options.home)
+  const ask = memoizePassphraseProvider(homePassphrase(options, context))
+  await withKeyFilesLock(directory, async () => {
+    const home = await loadHomeWithKeys(directory, ask)
+    await deleteTemporaryKeyFiles(directory)
+    await withNetwork(options, context, async (connection) => {
+      const state = await readGovernanceState(connection)
+      const sets: JudgedKeySet[] = []
+      for (const [number, keys] of [[0, home.keys] as const, ...(home.keys.later ?? [])]) {
+        const madeAt = number === 0 ? 0 : Date.parse((await readCard(cardPath(directory, number))).made)
+        sets.push(judgeKeySet({ number, keys, madeAt }, state))
+      }
+      await use({ home, ask, connection, state, sets })
+    })
+  })
+}
+
+export function judgeKeySet(
+  set: Pick<JudgedKeySet, 'number' | 'keys' | 'madeAt'>,
+  { network, read }: GovernanceState,
+): JudgedKeySet {
+  const validator = set.keys.validator && publicKeyOf(set.keys.validator)
+  const trustee = set.keys.trusteeSeed && deriveTrusteePublicKey(set.keys.trusteeSeed)
+  const standing = validator && judgeKey(validator, network, read.height, read.governance.motions)
+  return { ...set, validator, trustee, standing: standing ?? { is: 'former' } }
+}
+
+export function isSameKey(first: Uint8Array | undefined, second: Uint8Array | undefined): boolean {
+  return first !== undefined && second !== undefined && equalBytes(first, second)
+}
+
+/** Gives the running node these sets in place of its present ones. Returns whether it has taken them. */
+export function handOver(
+  home: Home,
+  sets: readonly JudgedKeySet[],
+  { timeout }: DecideOptions,
+): Promise<boolean> {
+  const offered = sets.map(({ keys }) => keys)
+  return handOverKeySets(home, offered, Math.min(1000 * timeout, MAX_HAND_OVER_MS))
+}
+
+/** An election that needs a trustee's key. */
+export interface KeyNeed {
+  readonly uuid: string
+  /** Names the election, and says what it needs the key for. */
+  readonly text: string
+  /** Whether a key ceremony is still to come or to end. A key that has lost its office cannot take part. */
+  readonly isCeremony: boolean
+}
+
+/** Lists the elections that need a trustee's key. `giveUp` has the ids of those that will never be held. */
+export async function fetchKeyNeeds(
+  { client, home }: { readonly client: Client; readonly home: Home },
+  trustee: Uint8Array,
+  context: CommandContext,
+  giveUp: readonly string[] = [],
+): Promise<readonly KeyNeed[]> {
+  const records = new Map<string, ElectionRecord>()
+  const needs: KeyNeed[] = []
+  for await (const { record, ceremony } of (await fetchChainView(client, context)).elections()) {
+    const { uuid, name } = record.draft
+    records.set(uuid, record)
+    if (hasEnded(record) || trusteePlace(record.draft, trustee) === undefined) continue
+
+    const member = membershipOf(record)
+    const isMeeting = member?.series.kind === 'meeting' && member.number === 0
+    const isMaking = isDraft(record) && ceremony.step !== 'done'
+    const need = isMaking ? 'is making its key' : isMeeting ? 'can get further motions' : 'is not counted yet'
+    needs.push({ uuid, text: `"${oneLine(name)}" (${uuid}) ${need}`, isCeremony: isMaking || isMeeting })
+  }
+
+  // An exchange's key opens tickets until the end of its election, which must have the same trustees.
+  const addAbsent = (uuid: string, why: string, isCeremony: boolean): void => {
+    const text = `${uuid} ${why}. ${shell`If it will never be held, add --give-up ${uuid}`}`
+    if (!records.has(uuid) && !giveUp.includes(uuid)) needs.push({ uuid, text, isCeremony })
+  }
+  for (const record of records.values()) {
+    const served = exchangeIn(record.draft.questions)?.election
+    const isOurs = trusteePlace(record.draft, trustee) !== undefined
+    if (served !== undefined && isOurs && (hasResult(record) || !hasEnded(record)))
+      addAbsent(served, 'has an exchange, but is not drafted yet', true)
+  }
+
+  const own = { network: toHex(home.networkId), trustee: toHex(trustee) }
+  for (const uuid of await openDecryptionRecords(home.directory).loadCeremonyElectionUuids(own))
+    addAbsent(uuid, 'had a key ceremony, but the network lacks it', false)
+  return needs
+}

@@ -1,0 +1,350 @@
+/**
+ * Implements `psephos keys rotate` (`node/home/key-sets.ts`). It finds its next step in the home and on the chain,
+ * so it goes on after a kill, or after a motion has ended without effect:
+ *
+ *     1. add a key set   2. hand it to the node   3. back up the home   4. propose the change
+ *
+ * No motion exists before the node and a checked backup have the keys. The node then accepts its seat with the new
+ * key, and the change lapses if it does not.
+ */
+import { dirname, join, relative } from 'node:path'
+import { scheduleMeasure } from '../../../client/index.ts'
+import { durationText, isoTime, shell, toHex } from '../../../core/base/index.ts'
+import { publicKeyOf } from '../../../core/crypto/index.ts'
+import {
+  type GenesisValidator,
+  type Measure,
+  noticeBlocks,
+  type OfficeChange,
+  type Party,
+} from '../../../core/ledger/index.ts'
+import {
+  addKeySet,
+  cardPath,
+  createFirstMonthKey,
+  decodeKeystore,
+  deriveTrusteePublicKey,
+  deriveTrusteeSigningKey,
+  generateNodeKeys,
+  type Home,
+  homeKeyFiles,
+  type KeySet,
+  loadBackupFolderFromSetup,
+  loadHomeNote,
+  MAX_KEY_SETS,
+  readKeyFile,
+  signCard,
+  type ValidatorCard,
+} from '../../../node/home/index.ts'
+import { backupHome, formatDatedBackupName, isInLastBackup } from '../../../node/offline/index.ts'
+import { systemRandom } from '../../../node/system/index.ts'
+import { OfficeError, oneLine, orFail, usageError } from '../../office/base/index.ts'
+import { fingerprintOfCards } from '../../office/founding/index.ts'
+import { requireCurrentNetwork } from '../../office/network/index.ts'
+import { yesAdvice } from '../confirm.ts'
+import type { CommandContext } from '../context.ts'
+import { type GovernanceState, outcomeText, overtakenLines } from '../governance/decisions.ts'
+import { fingerprintOfChanges } from '../governance/new-keys.ts'
+import { pursue } from '../governance/pursue.ts'
+import { sayAdvice } from '../say-advice.ts'
+import { readCard } from './genesis.ts'
+import {
+  FRESH_KEYS_MS,
+  fetchKeyNeeds,
+  handOver,
+  isSameKey,
+  type JudgedKeySet,
+  judgeKeySet,
+  type KeySetsOptions,
+  type OpenedKeySets,
+  withKeySets,
+} from './key-sets.ts'
+
+interface RotateOptions extends KeySetsOptions {
+  readonly backup?: string
+  readonly at?: number
+  readonly again?: boolean
+  readonly trustee?: boolean
+}
+
+/** How long after its keys were made a repeated command means the same rotation. A motion stays open for a day. */
+const SAME_ROTATION_MS = 2 * 86_400_000
+
+/** The offices that get new keys. */
+interface Offices {
+  readonly seat: GenesisValidator
+  readonly trustee: Party | undefined
+}
+
+export async function runKeysRotate(options: RotateOptions, context: CommandContext): Promise<void> {
+  await withKeySets(options, context, async (opened) => {
+    const { home, state, sets } = opened
+    const seated = sets.find(({ standing }) => standing.is === 'seated')
+    const pending = sets.slice(1).findLast(({ standing }) => 'measure' in standing)
+    if (pending !== undefined) {
+      await requireHandOver(home, sets, options)
+      return reportPending(pending, state, options, context)
+    }
+
+    const newest = sets.at(-1)!
+    const isConvicted = state.convictions.some(({ validator }) => isSameKey(validator, seated?.validator))
+    const signer = seated?.keys.validator &&
+      !isConvicted && { publicKey: seated.validator!, privateKey: seated.keys.validator }
+    if (signer && newest === seated && Date.now() - newest.madeAt < SAME_ROTATION_MS && !options.again) {
+      sayAdvice(
+        context,
+        `The keys that were made at ${isoTime(newest.madeAt)} are in use. To replace these too, add --again.`,
+        shell`This shows when the old ones can be destroyed: psephos keys retire --home ${home.directory}`,
+      )
+      return context.end({ ok: true, step: 'done', changed: false })
+    }
+
+    const offices = findOffices(opened, seated, options.trustee === true || !signer)
+    const isFresh = newest.standing.is === 'unused' && Date.now() - newest.madeAt < FRESH_KEYS_MS
+    const next = isFresh ? newest : createKeySet(opened)
+    const measure = buildMeasure(offices, next, state, options.at)
+    const folder = await findBackupFolder(options)
+    const preview = await previewRotation(opened, offices, measure, folder, options, context)
+    if (options.at === undefined) requireNoRival(offices, state)
+    if (!(await context.agrees(preview.join('\n'), 'Change the keys?'))) {
+      context.say(`\nNothing was changed.${yesAdvice(context, 'To do it')}`)
+      return context.end({ ok: true, step: 'preview', changed: false })
+    }
+
+    if (!isFresh) await saveKeySet(opened, next.keys, offices.seat)
+    await requireHandOver(home, isFresh ? sets : [...sets, next], options)
+    await backUpKeySet(opened, next.number, folder, options, context)
+
+    if (!signer) return askOthersToPropose(cardPath(home.directory, next.number), context)
+    const wish = { measure, timing: options.at === undefined ? 'latest' : 'exact' } as const
+    const outcome = await pursue(opened.connection, signer, state, wish, options)
+    reportPending(judgeKeySet(next, outcome.state), outcome.state, options, context, true)
+  })
+}
+
+/**
+ * A home that has lost the key of its seat still knows the seat by its peer id. With `isByName`, it also takes the
+ * office of a trustee with its name. Other validators do that with any card.
+ */
+function findOffices(
+  { home, state, sets }: OpenedKeySets,
+  seated: JudgedKeySet | undefined,
+  isByName: boolean,
+): Offices {
+  const { validators, trustees } = state.genesis.next
+  const seat =
+    validators.find(({ publicKey }) => isSameKey(publicKey, seated?.validator)) ??
+    validators.find(({ addresses }) => addresses[0]?.endsWith(`/p2p/${home.peerId}`))
+  if (seat === undefined || sets[0]?.validator === undefined)
+    throw new OfficeError(
+      'unknown-validator',
+      `${home.directory} is not the home of a validator of this network`,
+    )
+  if (!seat.addresses[0]?.endsWith(`/p2p/${home.peerId}`))
+    throw new OfficeError('measure-invalid', "the network lists another node's address for this validator")
+
+  const held = trustees.find(({ publicKey }) => sets.some(({ trustee }) => isSameKey(trustee, publicKey)))
+  const trustee = held ?? (isByName ? trustees.find(({ name }) => name === seat.name) : undefined)
+  return { seat, trustee }
+}
+
+/** The first decision would end the other motion, whose keys and backup would be made in vain. */
+function requireNoRival({ seat }: Offices, { read }: GovernanceState): void {
+  const isRival = ({ office, leaving }: OfficeChange): boolean =>
+    office === 'validator' && !isSameKey(leaving, seat.publicKey)
+  if (
+    read.governance.motions.some(({ measure }) => measure.kind === 'offices' && measure.changes.some(isRival))
+  )
+    throw new OfficeError(
+      'motion-exists',
+      'only one validator can change at a time, and another change is proposed: see psephos governance list. ' +
+        'Run this again after it, or give --at if it is urgent',
+    )
+}
+
+function createKeySet({ home, state, sets }: OpenedKeySets): JudgedKeySet {
+  if (sets.length >= MAX_KEY_SETS)
+    throw new OfficeError(
+      'too-many-keys',
+      shell`a home has at most ${MAX_KEY_SETS} sets of keys: first run psephos keys retire --home ${home.directory}`,
+    )
+  const { network: _, ...made } = generateNodeKeys(systemRandom)
+  const keys = { ...made, trusteeMonths: createFirstMonthKey(systemRandom) }
+  return judgeKeySet({ number: sets.at(-1)!.number + 1, keys, madeAt: Date.now() }, state)
+}
+
+async function saveKeySet({ home, ask }: OpenedKeySets, keys: KeySet, seat: GenesisValidator): Promise<void> {
+  const [validator, seed] = [keys.validator!, keys.trusteeSeed!]
+  const fields = {
+    office: 'validator',
+    name: seat.name,
+    publicKey: toHex(publicKeyOf(validator)),
+    trustee: toHex(deriveTrusteePublicKey(seed)),
+    addresses: seat.addresses,
+    made: new Date().toISOString(),
+  } as const
+  const card: ValidatorCard = signCard(fields, [validator, deriveTrusteeSigningKey(seed)])
+
+  const keystore = decodeKeystore(await readKeyFile(homeKeyFiles(home.directory).network.path))
+  const protection = keystore.ok ? { passphrase: await ask(), scryptN: keystore.value.kdf.n } : undefined
+  await addKeySet(home.directory, keys, card, protection)
+}
+
+/** The same node goes on, so no operator needs the exact height. The change then applies as early as it can. */
+function buildMeasure(
+  { seat, trustee }: Offices,
+  next: JudgedKeySet,
+  { read, genesis }: GovernanceState,
+  at: number | undefined,
+): Measure {
+  const changes: OfficeChange[] = [
+    { office: 'validator', leaving: seat.publicKey, joining: { ...seat, publicKey: next.validator! } },
+  ]
+  if (trustee !== undefined) {
+    const joining = { name: trustee.name, publicKey: next.trustee!, addresses: [] }
+    changes.push({ office: 'trustee', leaving: trustee.publicKey, joining })
+  }
+
+  requireCurrentNetwork(read)
+  const intent = { kind: 'offices', changes, ...(at === undefined && { isLatest: true as const }) } as const
+  return orFail(
+    scheduleMeasure(
+      intent,
+      at,
+      { ...read, overtakes: at !== undefined },
+      genesis.next,
+      'run this again then',
+    ),
+  )
+}
+
+async function findBackupFolder({ home, backup }: RotateOptions): Promise<string> {
+  const last = (await loadHomeNote(home, 'backup'))?.good?.place
+  const folder = backup ?? (await loadBackupFolderFromSetup(home)) ?? (last && dirname(last))
+  if (folder === undefined)
+    throw usageError('the new keys need a backup: give --backup FOLDER, on another disk than the home')
+  return folder
+}
+
+/** Describes the rotation. Refuses one that would shut the trustee out of a key ceremony, unless it is urgent. */
+async function previewRotation(
+  { home, connection, state, sets }: OpenedKeySets,
+  { seat, trustee }: Offices,
+  measure: Measure,
+  folder: string,
+  { at }: RotateOptions,
+  context: CommandContext,
+): Promise<readonly string[]> {
+  const { client } = connection
+  const needs = trustee ? await fetchKeyNeeds({ client, home }, trustee.publicKey, context) : []
+  const ceremony = needs.find(({ isCeremony }) => isCeremony)
+  const { next, height } = state.genesis
+  if (ceremony !== undefined && at === undefined)
+    throw new OfficeError(
+      'key-needed',
+      `the election ${ceremony.text}, and the old key could take no part after the change. Wait for it. ` +
+        `If the keys must go all the same, give a height such as --at ${height + 3 * noticeBlocks(next)}`,
+    )
+
+  const blocks = 'isLatest' in measure ? noticeBlocks(next) : measure.from - height
+  const time = durationText(blocks * next.parameters.heartbeatMs)
+  const when = 'isLatest' in measure ? `${time} after a quorum has approved` : `${time} from now`
+  const holds = (role: 'validator' | 'trustee', party?: Party): boolean =>
+    sets.some((set) => isSameKey(set[role], party?.publicKey))
+  const fate = holds('trustee', trustee)
+    ? 'The node keeps the old key for it'
+    : 'This home lacks the key for it'
+  return [
+    ...(holds('validator', seat)
+      ? []
+      : ['This home lacks its present keys. If a backup has them, restore that instead.']),
+    `"${oneLine(seat.name)}" gets a new key as validator${trustee ? ' and as trustee' : ''}, at the same address.`,
+    ...(trustee
+      ? []
+      : ["This home lacks the trustee's key, so that one stays. If it is lost, add --trustee."]),
+    `The home is backed up into ${folder} first. The node changes keys by itself, about ${when}.`,
+    'After a theft, first change the passphrase with psephos keys protect, and choose another --backup.',
+    ...needs.map(
+      ({ text, isCeremony }) => `The election ${text}. ${isCeremony ? 'It may lose this trustee' : fate}.`,
+    ),
+    ...(measure.kind === 'offices' ? overtakenLines(measure, state) : []),
+  ]
+}
+
+async function requireHandOver(
+  home: Home,
+  sets: readonly JudgedKeySet[],
+  options: RotateOptions,
+): Promise<void> {
+  if (await handOver(home, sets, options)) return
+  throw new OfficeError(
+    'node-not-running',
+    'the node has not taken the new keys. Start it, or restart it if it runs an earlier release. ' +
+      'Then run this command again',
+  )
+}
+
+async function backUpKeySet(
+  { home: { directory }, ask }: OpenedKeySets,
+  number: number,
+  folder: string,
+  { passphraseFile: file }: RotateOptions,
+  context: CommandContext,
+): Promise<void> {
+  const { validator, trusteeSeed } = homeKeyFiles(directory, number)
+  if (
+    await isInLastBackup(
+      directory,
+      [validator, trusteeSeed].map(({ path }) => relative(directory, path)),
+    )
+  )
+    return
+
+  context.progress('backing up the home')
+  const now = Date.now()
+  const out = join(folder, formatDatedBackupName(now))
+  await backupHome({ home: directory, out, now, passphrase: { ask, file }, release: context.version })
+  context.say(`\n${out} has the old and the new keys. Earlier backups lack the new ones.`)
+}
+
+async function askOthersToPropose(cardFile: string, context: CommandContext): Promise<void> {
+  const card = await readCard(cardFile)
+  const check = fingerprintOfCards([card])
+  sayAdvice(
+    context,
+    `This home has no key that may propose a change. Send ${cardFile} to the other validators, who run:`,
+    shell`  psephos admit card.json --in-place-of ${card.name} --home DIR`,
+    `They call you for this fingerprint: ${check}`,
+  )
+  context.end({ ok: true, step: 'unproposed', changed: true, cardFile, check })
+}
+
+function reportPending(
+  { standing, validator }: JudgedKeySet,
+  state: GovernanceState,
+  { home }: RotateOptions,
+  context: CommandContext,
+  changed = false,
+): void {
+  const check =
+    'measure' in standing && standing.measure.kind === 'offices'
+      ? fingerprintOfChanges(standing.measure.changes)
+      : undefined
+  if (standing.is === 'proposed') {
+    sayAdvice(context, outcomeText(standing.measure, state), `They call you for this fingerprint: ${check}`)
+  } else
+    sayAdvice(
+      context,
+      `Decided: the node changes to its new keys${'measure' in standing ? ` by height ${standing.measure.from}` : ''}.`,
+      shell`Keep it running. This shows what comes next: psephos status --home ${home}`,
+    )
+  const step = standing.is === 'proposed' ? 'proposed' : 'decided'
+  context.end({
+    ok: true,
+    step,
+    changed,
+    check,
+    validator: toHex(validator!),
+    ...('id' in standing && { motion: toHex(standing.id) }),
+  })
+}

@@ -12,17 +12,20 @@ import {
 import { concatAll, equalBytes, present, toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import {
+  agreedTotals,
   closingOf,
   type ElectionRecord,
   type ElectionStatus,
+  hasEnded,
   hasEndedWithoutResult,
   isRoster,
   listOriginalsOfElectionCopy,
   registrarsOf,
   statusOf,
+  votersOnPaper,
 } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/base/index.ts'
-import { isPaperGroup, type PaperGroup } from '../../office/network/index.ts'
+import { isPaperGroup, isTooOld, type PaperGroup } from '../../office/network/index.ts'
 import type { ElectionFolder } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'
 import { fileSchema, JsonFile, STRINGS_BY_NAME } from '../store/json-file.ts'
@@ -114,6 +117,19 @@ export async function readPlace(network: NetworkCache, id: string): Promise<Cach
     return { group, read, voteId, holderId: holder.record.draft.uuid, lineage }
   })
   return { ...reading, ...present({ value, problem }) }
+}
+
+/** Whether release 0.9 must still finish a vote, with its papers and copies, or the silent network leaves that open. */
+export async function mayNeedOlderDesk(network: NetworkCache, id: string): Promise<boolean> {
+  const { value, problem } = await readPlace(network, id)
+  if (value === undefined) return problem !== undefined
+
+  return value.lineage.filter(isTooOld).some((record) => {
+    const lacksTotals = votersOnPaper(record) > 0 && agreedTotals(record) === undefined
+    return (
+      !hasEnded(record) || (statusOf(record) === 'tallied' && (record.ending !== undefined || lacksTotals))
+    )
+  })
 }
 
 /** Returns an election that the network does not show. */

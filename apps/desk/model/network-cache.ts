@@ -26,7 +26,6 @@ import {
 } from '../../../client/index.ts'
 import { type CodedError, present, reasonOf, toHex } from '../../../core/base/index.ts'
 import type { ElectionRecord, ElectionSummary, Genesis } from '../../../core/ledger/index.ts'
-import { agreedTotals, hasEnded, statusOf, votersOnPaper } from '../../../core/ledger/index.ts'
 import type { Reporter } from '../../office/base/index.ts'
 import { hasOtherValidators, newerCheckpoint } from '../../office/founding/index.ts'
 import {
@@ -185,17 +184,6 @@ export class NetworkCache {
   /** Returns an election's record; undefined if it is unknown, or the network has never answered. */
   async record(uuid: string): Promise<ElectionRecord | undefined> {
     return (await this.election(uuid)).value?.record
-  }
-
-  /** Whether an election is one that release 0.9 must still finish, or the silent network leaves that open. */
-  async mayNeedOlderDesk(uuid: string): Promise<boolean> {
-    const { value, problem } = await this.election(uuid)
-    if (value === undefined) return problem !== undefined
-
-    const { record } = value
-    const lacksTotals = votersOnPaper(record) > 0 && agreedTotals(record) === undefined
-    const isProvisional = statusOf(record) === 'tallied' && (record.ending !== undefined || lacksTotals)
-    return isTooOld(record) && (!hasEnded(record) || isProvisional)
   }
 
   /** Returns the records of those elections that are known. */

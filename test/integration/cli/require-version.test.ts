@@ -1,18 +1,25 @@
 /** Officers need protocol version 6. Readers do not. */
 
 import { strict as assert } from 'node:assert'
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { isoTime, toHex } from '../../../core/base/index.ts'
 import { compareCredentials } from '../../../core/election/index.ts'
-import { atADesk } from '../../support/desk/desk.ts'
+import { memberUuid, seriesId } from '../../../core/ledger/index.ts'
+import { COPY } from '../../support/client/voters-with-codes.ts'
+import { atADesk, PASSPHRASE } from '../../support/desk/desk.ts'
+import { filesWithText } from '../../support/desk/plain-codes.ts'
 import { atSecond, frozenWith, RANGE } from '../../support/ledger/changes.ts'
-import { aDraftWith } from '../../support/ledger/companions.ts'
+import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
 import { upgradeTo } from '../../support/ledger/governance-builders.ts'
 import {
   aChain,
+  aDraft,
   aGenesis,
   aRoll,
   aTrustee,
   extend,
+  keyOf,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
 import { inTown, says } from '../../support/office/town.ts'
@@ -84,6 +91,26 @@ describe('protocol version 5', () => {
         for (const page of ['changes', 'paper', 'release'])
           assert.match((await browser.open(`${page}?election=${election}`)).text, old, page)
         assert.match((await browser.post('change', { election, act: 'cancel', reason: 'No' })).text, old)
+      },
+      { protocolVersion: 5, registrars: 3 },
+    ))
+
+  it('has ballot papers whose lists the desk leaves readable for release 0.9', () =>
+    atADesk(
+      async ({ browser, chain, folder }) => {
+        const series = { kind: 'papers', name: 'Day', nonce: COPY, papers: ['Mayor', 'Council'] } as const
+        const id = seriesId(chain.networkId, keyOf('administrator 1'), aDraft(), series)
+        for (const [number, name] of series.papers.entries())
+          extend(chain, [draftBy(chain, aDraftWith({ series }, { uuid: memberUuid(id, number), name }))])
+        for (const [uuid, file] of [
+          [id, 'voters-1.csv'],
+          [COPY, 'voters-2.csv'],
+        ] as const) {
+          mkdirSync(join(folder, 'elections', uuid), { recursive: true })
+          writeFileSync(join(folder, 'elections', uuid, file), 'Name\nQuentin\n')
+        }
+        await browser.post('unlock', { passphrase: PASSPHRASE })
+        assert.deepEqual(filesWithText(folder, 'Quentin'), ['voters-1.csv'])
       },
       { protocolVersion: 5, registrars: 3 },
     ))

@@ -18,6 +18,7 @@ import {
 import { loadCounted, registerPath } from '../../store/enrolment.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { findAcceptedRegisters } from '../enrolment/registers.ts'
+import { unlessFailed } from '../failures.ts'
 import { loadChangedRegister } from '../spares.ts'
 import { loadAcceptedList } from '../voters/list.ts'
 import { findStoredRegister } from '../voters/stored-register.ts'
@@ -99,11 +100,14 @@ async function loadElectorate(
     const registered = await Promise.all([...registers].map(([uuid, path]) => readRegister(uuid, path)))
     if (register)
       registered.push(register.added.map(({ name, id = '', credentialOf }) => ({ name, id, credentialOf })))
-    const list = await loadAcceptedList(election.folder, election.progress).catch(() => undefined)
+    const list = await unlessFailed(loadAcceptedList(election.folder, election.progress))
     const address = list ? addressIndexes(list) : []
     const { people, absent } = list
       ? electorateOf(registered.flat(), list.voters)
-      : electorateWithMissing(registered.flat(), await loadUnregistered(election, registers).catch(() => []))
+      : electorateWithMissing(
+          registered.flat(),
+          (await unlessFailed(loadUnregistered(election, registers))) ?? [],
+        )
     const voters = people.map(({ credentialOf, isSecret: _, ...person }) => ({
       ...person,
       about: aboutOf({ ...person, others: person.listed?.others ?? [] }, address),

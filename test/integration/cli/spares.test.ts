@@ -446,4 +446,27 @@ describe('spare codes by commands', () => {
         )
       assert.equal(recordOf(scene.chain, second).paper?.struck, 1)
     }))
+
+  it('carry no strike of an earlier original that its copy has taken back', () =>
+    withSigned(async (scene) => {
+      const { as, path, chain } = scene
+      for (const name of ['Ada', 'Cy']) await strikeOff(scene, name)
+      const first = await corrected(scene, scene.uuid, 'codes', 'first')
+      const wrong = [await scene.save('wrong.csv', 'Cy\n'), '--register', path('first/register.csv')]
+      for (const one of [1, 2] as const) succeeded(await carry(scene, one, first, 'codes', 'first'))
+      for (const one of [1, 2])
+        succeeded(
+          await as(`registrar ${one}`, 'roll', 'unstrike', first, ...wrong, '--reason', 'Slip', '--yes'),
+        )
+
+      const second = await corrected(scene, first, 'first', 'second')
+      assert.match(
+        told(await carry(scene, 1, second, 'codes', 'second')),
+        /register-unfit: a strike was taken back/,
+      )
+      cpSync(path('first'), path(first), { recursive: true })
+      for (const one of [1, 2] as const)
+        assert.doesNotMatch(succeeded(await carry(scene, one, second, 'codes', 'second')), /Cy/)
+      assert.equal(recordOf(chain, second).paper?.struck, 1)
+    }))
 })

@@ -18,7 +18,6 @@ import { originalsIn, recordsOf } from '../members.ts'
 import { loadChangedRegister, registerFor } from '../spares.ts'
 import { refusedIn } from './copies.ts'
 import { loadPaperPeople } from './people.ts'
-import { fetchTakenBack } from './unstrike.ts'
 
 /** Finds the people who are struck off in a copy's original only; undefined without both registers. */
 async function compareWithOriginal(
@@ -35,7 +34,11 @@ async function compareWithOriginal(
   const client = await network!.client()
   // A voter who showed a code from a telephone can be in no register.
   const carried = await unlessFailed(
-    fetchCarriedStrikes(client, copy, { register, oldRegister }),
+    fetchCarriedStrikes(client, copy, {
+      register,
+      oldRegister,
+      registerOf: (other) => registerFor(home, other),
+    }),
     'register-unfit',
   )
   if (carried === undefined) return undefined
@@ -43,12 +46,9 @@ async function compareWithOriginal(
   const find = finderOf((await loadPaperPeople(home)) ?? [])
   const lacking = await fetchUncarried(client, copy, carried.voters)
   const people = lacking.flatMap(({ person }) => find(person) ?? [])
-  // A cancelled ballot paper keeps a wrong strike that the registrars later take back on the other papers.
-  const ended = original.course?.cancelledAt ?? Infinity
-  const restored = await fetchTakenBack(client, home, people, ({ time }) => time >= ended)
   return {
-    found: carried.voters.length - lacking.length + people.length,
-    uncarried: people.filter((voter) => !restored.includes(voter)),
+    found: carried.voters.length + carried.restored - lacking.length + people.length,
+    uncarried: people,
   }
 }
 

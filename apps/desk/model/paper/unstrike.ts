@@ -64,7 +64,7 @@ export async function signUnstrike(
 }
 
 /** Returns those of the voters whose strike one of the chosen acts has taken back, on any ballot paper. */
-export async function fetchTakenBack(
+async function fetchTakenBack(
   client: Client,
   election: DeskElection,
   voters: readonly KnownVoter[],

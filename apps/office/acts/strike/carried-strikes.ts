@@ -1,18 +1,23 @@
 /** Finds the voters of a corrected copy who were struck off in its original. Their credentials differ. */
 
-import { type CertifiedElection, type Client, readOriginals } from '../../../../client/index.ts'
+import { dirname, join } from 'node:path'
+import { allRecords, type CertifiedElection, type Client, readOriginals } from '../../../../client/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import {
+  draftedAt,
   type ElectionRecord,
   firstCredential,
   isCorrectedElectionCopy,
 } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../base/error.ts'
 import type { ListedPerson } from '../../importing/voters/directory.ts'
+import { fetchPapersAround } from '../../network/queries/papers.ts'
 import { singleRegister } from '../../register/codes/changes/added.ts'
 import { loadEndedRegister, type OldFiles } from '../../register/codes/changes/copy.ts'
 import { labelOf } from '../../register/codes/compare.ts'
+import { registersIn } from '../../register/codes/forget.ts'
 import { loadVoterRegister, type VoterRegister } from '../../register/codes/voter-register.ts'
+import { struckKeys, takenBackKeys } from '../../register/turnout/double-votes.ts'
 import type { PaperVoter } from '../../register/turnout/paper-voters.ts'
 import { noteCarried } from '../release/carried-notes.ts'
 import { electionName } from '../requests/requests.ts'
@@ -28,6 +33,8 @@ export interface CarriedStrikes {
   readonly voters: readonly CarriedVoter[]
   /** The names of struck-off voters who are missing from the copy. */
   readonly absent: readonly string[]
+  /** How many more are left out, because their strikes were taken back after the original had ended. */
+  readonly restored: number
 }
 
 /** Loads the register of any original of a copy, because an earlier copy may have ended without the strikes. */
@@ -47,19 +54,62 @@ async function loadAnyOriginalRegister(
   return loadEndedRegister(client, copy, files)
 }
 
+/** An ended election keeps a wrong strike. Finds whose was taken back since, in a copy or on another ballot paper. */
+async function fetchRestoredPeople(
+  client: Client,
+  copy: ElectionRecord,
+  former: VoterRegister,
+  files: OldFiles & { readonly register: string },
+): Promise<ReadonlySet<ListedPerson | undefined>> {
+  const ended = former.elections[0]!.record
+  const since = ended.course?.cancelledAt ?? draftedAt(ended)
+  const papers = await fetchPapersAround(client, ended)
+  const others = papers ? allRecords(papers) : (await readOriginals(client, copy)).map(({ record }) => record)
+
+  const people = new Set<ListedPerson | undefined>()
+  for (const [uuid, record] of new Map([...others, copy].map((one) => [one.draft.uuid, one]))) {
+    const later = record.unstrikes?.filter(({ time }) => time >= since) ?? []
+    if (later.length === 0 || uuid === ended.draft.uuid) continue
+
+    const folder = join(dirname(dirname(files.oldRegister)), uuid)
+    const path =
+      record === copy
+        ? files.register
+        : ((await files.registerOf?.(record)) ?? (await registersIn(folder))[0])
+    const register = path === undefined ? undefined : await loadVoterRegister(singleRegister(record, path))
+    const struck = (await struckKeys(client, uuid)).credentials
+    for (const key of (await takenBackKeys(client, record, later)).credentials) {
+      const first = toHex(firstCredential(record, fromHex(key)!))
+      if (struck.has(first)) continue
+      const person = register?.elections[0]?.owners.get(first)
+      if (person === undefined)
+        throw new OfficeError(
+          'register-unfit',
+          `a strike was taken back in ${electionName(record)}, and must not return. ` +
+            `To show whose it was, put your register of that election into the folder ${folder}`,
+        )
+      people.add(former.find(person))
+    }
+  }
+  return people
+}
+
 /** Matches the people by the registers of both elections. `register` is that of the copy. */
 export async function fetchCarriedStrikes(
   client: Client,
   copy: ElectionRecord,
   files: OldFiles & { readonly register: string },
 ): Promise<CarriedStrikes> {
-  const { record, owners } = (await loadAnyOriginalRegister(client, copy, files)).elections[0]!
+  const former = await loadAnyOriginalRegister(client, copy, files)
+  const { record, owners } = former.elections[0]!
   const { uuid } = record.draft
   const present = await loadVoterRegister(singleRegister(copy, files.register))
 
   const firsts = [...(await client.struckOff(uuid))].map((key) =>
     toHex(firstCredential(record, fromHex(key)!)),
   )
+
+  const takenBack = firsts.length > 0 ? await fetchRestoredPeople(client, copy, former, files) : new Set()
 
   const voters: CarriedVoter[] = []
   const absent: string[] = []
@@ -70,6 +120,7 @@ export async function fetchCarriedStrikes(
         'register-unfit',
         `${files.oldRegister} lacks a voter who was struck off in ${uuid}`,
       )
+    if (takenBack.has(former.find(person) ?? person)) continue
 
     const inCopy = present.find(person)
     const credential = inCopy && present.currentCode(inCopy)
@@ -77,7 +128,8 @@ export async function fetchCarriedStrikes(
     else voters.push({ name: labelOf(person), credential, person })
   }
 
-  return { original: await client.election(uuid), voters, absent }
+  const restored = new Set(firsts).size - voters.length - absent.length
+  return { original: await client.election(uuid), voters, absent, restored }
 }
 
 /** Strikes the original's paper voters off a copy. The desk and a roll's signature ask for this beforehand. */

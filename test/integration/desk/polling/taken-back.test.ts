@@ -1,5 +1,7 @@
 /** Strikes that are taken back or carried over, with ballot papers, polls and repeated corrections. */
 import { strict as assert } from 'node:assert'
+import { cpSync } from 'node:fs'
+import { join } from 'node:path'
 import { namedIn } from '../../../../apps/desk/model/paper/copies.ts'
 import { isoTime } from '../../../../core/base/index.ts'
 import { isCancelledAfterCount } from '../../../../core/ledger/index.ts'
@@ -173,6 +175,22 @@ describe('a strike that was taken back', () => {
       const copy = await aCopyOfPaper(scene, mayor)
       await carryAtDesk(scene, scene.id)
       assert.deepEqual([recordOf(scene.chain, copy), scene.records()[2]!].map(namedIn), [0, 0])
+
+      const old = join(plainCodes(scene.folder, scene.id), mayor, 'register.csv')
+      const files = ['--register', fileOf(scene, copy), '--old-register', old]
+      succeeded(await scene.as('registrar 2', 'roll', 'carry', copy, ...files, '--yes'))
+      assert.equal(namedIn(recordOf(scene.chain, copy)), 0)
+    }))
+})
+
+describe('a plain register of release 0.8', () => {
+  it('shows no voter while the list that tells namesakes apart is locked', () =>
+    withOpenPapers(async ({ folder, id, restart }) => {
+      cpSync(plainCodes(folder, id), join(folder, 'elections', id, 'credentials'), { recursive: true })
+      const browser = await restart({ unlocks: false })
+      const { text } = await browser.send('paper', { election: id, does: 'find', name: 'Ada' })
+      assert.doesNotMatch(text, /name="voter"/)
+      assert.match(text, /action="unlock"/)
     }))
 })
 

@@ -23,7 +23,7 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: OfficeError['values']
     shell`To see how it stands: psephos election show ${String(election)} --home DIR`,
   'save-election-json': 'save the whole output of "psephos election show UUID --json", and give that file',
   'use-meeting': ({ roster }) => `use psephos meeting, or give the uuid of its roster, ${roster}`,
-  'show-meeting': "psephos meeting show --json has each motion's turnout",
+  'show-turnout': "psephos meeting show --json has each motion's turnout",
   'repeat-draft': 'To do so, repeat psephos election draft with the same file',
   'save-unencrypted': 'At that desk, open the task "Pass on the register", and save the unencrypted files',
   // Lists
@@ -178,7 +178,6 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: OfficeError['values']
   'send-key-early':
     'The printer must run psephos roll return-key before the opening, or the election is abandoned',
   'show-meeting': 'To see how far the meeting is, use psephos meeting show',
-  'name-successor': 'See psephos change successor --help',
   'meeting-fields': 'See psephos meeting draft --help',
   'new-uuid': 'For a new election, change or delete "uuid" in the file, and make new codes for the new id',
   'new-nonce': 'To draft all papers anew, add a line such as "nonce: 2" to the file',

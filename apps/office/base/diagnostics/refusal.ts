@@ -18,7 +18,7 @@ export type Remedy =
   | 'show-election'
   | 'save-election-json'
   | 'use-meeting'
-  | 'show-meeting'
+  | 'show-turnout'
   | 'repeat-draft'
   | 'save-unencrypted'
   // Lists
@@ -114,7 +114,6 @@ export type Remedy =
   | 'send-return-key'
   | 'send-key-early'
   | 'show-meeting'
-  | 'name-successor'
   | 'meeting-fields'
   | 'new-uuid'
   | 'new-nonce'

@@ -134,7 +134,7 @@ async function fetchVotes(client: Client, uuid: string, reporter: Reporter): Pro
   const paper = await client.struckOff(uuid)
   const read = await client.election(uuid)
   if (isRoster(read.record))
-    throw new Refusal('refused', "a meeting's roster does not show who has voted", 'show-meeting')
+    throw new Refusal('refused', "a meeting's roster does not show who has voted", 'show-turnout')
 
   const ways = new Map<string, VotingChannel>()
   for (const key of electronic) if (!revocationOf(read.record, fromHex(key)!)) ways.set(key, 'electronic')

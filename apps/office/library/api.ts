@@ -373,6 +373,12 @@ export interface Registrar {
   planStrike(id: string, voters: readonly VoterRecord[], files: StrikeFiles): Promise<Plan<Report>>
   /** Plans to take back your signature under strikes that lack others, like `psephos roll strike --retract`. */
   planStrikeRetraction(id: string, voters: readonly VoterRecord[], files: StrikeFiles): Promise<Plan<Report>>
+  /** Plans to take back strikes that are made, like `psephos roll unstrike`. */
+  planUnstrike(
+    id: string,
+    voters: readonly VoterRecord[],
+    options: StrikeFiles & { readonly reason?: string },
+  ): Promise<RequestPlan>
   /** Plans to state the totals of one election's paper ballots, like `psephos election paper`. */
   planTotals(uuid: string, count: PaperCount, options?: RequestOptions): Promise<Plan<Report>>
   /**

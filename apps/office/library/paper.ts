@@ -1,14 +1,17 @@
 /** Implements the methods of `Registrar` for votes on paper. */
 
 import * as z from 'zod'
-import { utf8 } from '../../../core/base/index.ts'
+import { present, utf8 } from '../../../core/base/index.ts'
+import { requireNameless } from '../acts/code-change/named-voter.ts'
+import type { CosigningPlan } from '../acts/cosign.ts'
 import { planCountedTotals, TOTALS } from '../acts/paper/paper-count.ts'
 import type { ListedVoters, PaperFile } from '../acts/strike/list-strikes.ts'
-import { findListedVoters, planListStrikes } from '../acts/strike/list-strikes.ts'
+import { findListedVoters, planListStrikes, withDoubts } from '../acts/strike/list-strikes.ts'
 import { planStrikeRetraction, STRIKE, STRIKE_RETRACTION } from '../acts/strike/strike.ts'
+import { planUnstrike } from '../acts/strike/unstrike.ts'
 import type { SigningSession } from '../network/session.ts'
 import { findPaperVoters, loadKnownVoters } from '../register/turnout/paper-voters.ts'
-import type { Registrar } from './api.ts'
+import type { Registrar, RequestPlan } from './api.ts'
 import { checkArgument } from './arguments.ts'
 import { type Officer, offerAct } from './officer.ts'
 import { buildVoterList } from './voters.ts'
@@ -19,7 +22,8 @@ const ACCEPTING = z.strictObject({ reason: z.string().optional(), acceptDisclosu
 
 export function createPaperPlanners(
   officer: Officer,
-): Pick<Registrar, 'planStrike' | 'planStrikeRetraction' | 'planTotals'> {
+  offerRequest: (plan: (session: SigningSession) => Promise<CosigningPlan>) => Promise<RequestPlan>,
+): Pick<Registrar, 'planStrike' | 'planUnstrike' | 'planStrikeRetraction' | 'planTotals'> {
   const prepareSearch = (...[id, voters, files]: Parameters<Registrar['planStrike']>) => {
     checkArgument('id', ID, id)
     const list = buildVoterList(voters)
@@ -56,6 +60,19 @@ export function createPaperPlanners(
           const { elections, voters } = await find(session)
           return planStrikeRetraction(session.client, elections, voters)
         },
+      })
+    },
+    planUnstrike: async (id, listed, { reason, ...files }) => {
+      const find = prepareSearch(id, listed, files)
+      const options = checkArgument(
+        'options',
+        z.strictObject({ reason: ID.exactOptional() }),
+        present({ reason }),
+      )
+      return offerRequest(async (session) => {
+        const { elections, voters, doubts } = await find(session)
+        for (const voter of voters) requireNameless(reason, voter)
+        return withDoubts(await planUnstrike(session, elections, voters, session.key, options), doubts)
       })
     },
     planTotals: async (uuid, count, options = {}) => {

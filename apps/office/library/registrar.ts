@@ -104,7 +104,7 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
   }
 
   return {
-    ...createPaperPlanners(officer),
+    ...createPaperPlanners(officer, (plan) => offerRequest(officer, plan)),
     makeCodes: createCodeMaker(officer),
     planMailing: createMailPlanner(officer),
     planRoll: createRollPlanner(officer, true),

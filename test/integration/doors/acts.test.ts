@@ -234,6 +234,22 @@ const REQUESTS: readonly Row[] = [
 
 describe('desk, command and library show the same facts before', () => {
   for (const row of [...PAPER, ...REQUESTS]) it(row.act, () => withScene((scene) => checkRow(row, scene)))
+
+  it('lets a program take a strike back', () =>
+    withScene(async (scene) => {
+      await strikeAtDesk(scene, 'Eva')
+      await scene.as('registrar 2', ...(await paperArgs(scene, 'strike', 'Eva')), '--yes')
+      const [id, voters, files] = paperInput(scene, 'Eva')
+      await withFrontEnds(
+        scene,
+        async ({ registrar }) => {
+          const plan = await registrar.planUnstrike(id, voters, { ...files, reason: 'Wrong line' })
+          await plan.sign({ accept: plan.problems.map(({ code }) => code) })
+          assert.ok(waitsFor('unstrike')(scene))
+        },
+        'registrar 1',
+      )
+    }))
 })
 
 async function checkRow(row: Row, scene: SparesScene): Promise<void> {

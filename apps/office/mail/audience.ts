@@ -15,8 +15,8 @@ import { extractAddress } from '../importing/voters/addresses/mail-addresses.ts'
 import type { ListedPerson } from '../importing/voters/directory.ts'
 import { isPaperGroup } from '../network/queries/papers.ts'
 import { registerIn } from '../register/codes/credentials-file.ts'
-import type { RegisterEntry, SpareLine } from '../register/codes/register.ts'
-import { loadVoterRegister, type VoterRegister } from '../register/codes/voter-register.ts'
+import type { RegisterEntry } from '../register/codes/register.ts'
+import { findOwnSpare, loadVoterRegister, type VoterRegister } from '../register/codes/voter-register.ts'
 import { REGISTERS_FILE } from '../register/rolls/series/registers.ts'
 import { type Participant, readParticipation } from '../register/turnout/participation.ts'
 import { areBallotsFinal } from './cast.ts'
@@ -138,12 +138,4 @@ export async function fetchAudience(
     skipped,
     specimen,
   }
-}
-
-/** Returns the spare code that is valid for a person, unless a proxy has it. */
-function findOwnSpare(register: VoterRegister, person: RegisterEntry): SpareLine | undefined {
-  const isProxy = register.changes.some(
-    (row) => row.kind === 'proxy' && row.person && register.find(row.person) === person,
-  )
-  return isProxy ? undefined : register.spares.find(({ number }) => number === register.status(person).letter)
 }

@@ -300,3 +300,11 @@ export function currentCodeIn(box: RegisterElection, registered: Uint8Array): Ui
   const first = credentialIn(box, registered)
   return first && currentCredential(box.read.record, first)
 }
+
+/** Returns the spare code that is valid for a person, unless a proxy has it. */
+export function findOwnSpare(register: VoterRegister, person: RegisterEntry): RegisterEntry | undefined {
+  const isProxy = register.changes.some(
+    (row) => row.kind === 'proxy' && row.person && register.find(row.person) === person,
+  )
+  return isProxy ? undefined : register.spares.find(({ number }) => number === register.status(person).letter)
+}

@@ -173,4 +173,13 @@ describe('a draft file without terms', () => {
         NAMES.length / 2,
       ),
     )
+
+  it(
+    'takes no roll without spares unseen, because it may have only half the members',
+    withDraft(
+      { ...QUORUM, spares: 0 },
+      async ({ roll, errorOf }) => assert.equal(await errorOf(1, 'roll publish', roll), 'eligible-missing'),
+      NAMES.length / 2,
+    ),
+  )
 })

@@ -193,10 +193,11 @@ async function requireAllEligible(
   )
 }
 
-/** A registrar's codes come with the draft's spares. So a roll without any may have only those who enrolled. */
+/** A roll without spares may have only those who enrolled. Only a list of voters shows that it has all. */
 function requireEligibleUnlisted(roll: RollFile, target: RollTarget | undefined): void {
-  if (target && provisionsOf(target.record).spares && letterCounts(roll).spareLetters === 0)
-    requireEligible(target.record)
+  if (target === undefined || letterCounts(roll).spareLetters > 0) return
+  const doubt = 'The rules count all eligible voters, and this roll may leave some out.'
+  requireEligible(target.record, [], new Refusal('eligible-missing', doubt, 'add-voters'))
 }
 
 /** Returns the registrar's list; for a corrected copy, after the changes of the cancelled election. */

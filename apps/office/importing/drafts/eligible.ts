@@ -62,7 +62,11 @@ export function checkEligible(
  * Fails if a rule needs all eligible voters, and the draft has fewer than are known. Call it for a roll that leaves
  * some out. `listed` has the weights on a list of voters in the election's scale, and is empty without a list.
  */
-export function requireEligible(record: ElectionRecord, listed: readonly bigint[] = []): void {
+export function requireEligible(
+  record: ElectionRecord,
+  listed: readonly bigint[] = [],
+  refusal?: Refusal,
+): void {
   const { rules } = companionOf(record)
   if (record.roll !== undefined || rules === undefined || !dependsOnEligible(rules)) return
   const { eligible } = rules
@@ -70,7 +74,7 @@ export function requireEligible(record: ElectionRecord, listed: readonly bigint[
   const { questions, quorum } = rules
   const countsWeight = dependsOnEligible({ questions, ...(quorum?.counts === 'weights' && { quorum }) })
   if (eligible && eligible.people >= listed.length && (!countsWeight || eligible.weight >= weight)) return
-  throw new Refusal('eligible-missing', say.eligibleUnstated)
+  throw refusal ?? new Refusal('eligible-missing', say.eligibleUnstated)
 }
 
 function hasWeights({ weights = [] }: ExchangeFields): boolean {

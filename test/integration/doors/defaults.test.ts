@@ -65,8 +65,9 @@ function withDraft(
 
         const listOf = (count: number): string =>
           write(`${count}.csv`, `name\n${NAMES.slice(0, count).join('\n')}\n`)
+        const spares = 'spares' in fields ? ['--spares', `${fields.spares}`] : []
         const making = ['--voters', listOf(enrolled), '--election', uuid, '--out', path('codes')]
-        succeeded(await runCommand(['credentials', 'generate', ...making]))
+        succeeded(await runCommand(['credentials', 'generate', ...making, ...spares]))
         const files = ['--voters', listOf(NAMES.length), '--register', path('codes/register.csv')]
         const roll = path('codes/roll.json')
 

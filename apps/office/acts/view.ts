@@ -176,7 +176,7 @@ export function sayRegistrars(
   return (_, { format, name }) => format.names(namesOf(genesis, 'registrar', keys).map(name))
 }
 
-export function wordSigning(
+function wordSigning(
   { signatures, canBeUndone }: Pick<View, 'signatures' | 'canBeUndone'>,
   viewer: Viewer,
   locale: ViewLocale,

@@ -11,13 +11,12 @@ import {
   acceptDisclosure,
   approve,
   hashOfPlan,
-  type Viewer,
+  type WordedView,
   withConsequences,
-  wordSigning,
   wordView,
 } from '../../../office/acts/index.ts'
-import { type HtmlPart, mergeProblems } from '../../../office/base/index.ts'
-import { openSession, type SignatureProgress } from '../../../office/network/index.ts'
+import { mergeProblems } from '../../../office/base/index.ts'
+import { openSession } from '../../../office/network/index.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { heldKey, isRemoved, keyPath } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -39,29 +38,17 @@ import { drawParts, loadViewLocale } from './view.ts'
 /** The name of the field with the plan's hash. */
 export const PLAN_FIELD = 'plan'
 
-interface SigningView<P extends ActPlan> extends Pick<DeskScreen, 'title' | 'back' | 'statesDeadline'> {
+/** An act, its plan, and its place among the desk's pages. */
+export interface ActSigning<P extends ActPlan> extends Pick<DeskScreen, 'back' | 'statesDeadline'> {
+  readonly act: Pick<Act<P, unknown>, 'view'> & {
+    readonly sign: (plan: ApprovedPlan<P>, session: ApprovedSession) => Promise<unknown>
+  }
   readonly plan: P
-  /** The plan's content, for the clerk. */
-  readonly summary: PageContent
-  /** Stands below the button: folded details, and links to other ways. */
-  readonly more?: PageContent
-  /** The signatures before this one. Undefined if the act needs only one. */
-  readonly signatures?: SignatureProgress | undefined
-  /** Whether the act can be taken back or corrected after its last signature. */
-  readonly canBeUndone?: boolean
-  readonly button: HtmlPart
   /** The page that takes the form, and the fields from which it plans again. */
   readonly path: string
   readonly fields: Readonly<Record<string, string>>
-  readonly sign: (plan: ApprovedPlan<P>, session: ApprovedSession) => Promise<unknown>
   /** The address of the page that shows the progress and the outcome. Default: that of `path`. */
   readonly next?: string
-}
-
-/** An act, its plan, and its place among the desk's pages. */
-export interface ActSigning<P extends ActPlan>
-  extends Pick<SigningView<P>, 'plan' | 'path' | 'fields' | 'next' | 'back' | 'statesDeadline'> {
-  readonly act: Pick<Act<P, unknown>, 'view'> & Pick<SigningView<P>, 'sign'>
   /** Says how the desk has got the act's input. */
   readonly input?: PageContent
   /** The desk's own forms and links, below the button. */
@@ -71,45 +58,27 @@ export interface ActSigning<P extends ActPlan>
 /** Shows an act's view. If `form` comes from the page of this very plan, signs it in the background instead. */
 export async function signAct<P extends ActPlan>(
   request: DeskPageRequest,
-  { act, input, more, ...place }: ActSigning<P>,
+  signing: ActSigning<P>,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
-  const plan = await addConsequences(request, place.plan)
-  const viewer = await loadViewer(request, plan)
-  const view = act.view(plan, viewer)
-  const { title, button, parts, details, ways } = wordView(view, viewer, await loadViewLocale(request.texts))
-  const summary = [input, drawParts(parts)]
-  const below = [more, drawRemedies(request.texts, ways, place.fields.election), drawParts(details)]
-  return signingPage(
-    request,
-    { ...view, ...place, plan, title, button, summary, more: below, sign: act.sign },
-    form,
-  )
-}
+  const { texts, folder, network, work, now } = request
+  const { act, next = linkTo(signing.path, signing.fields.election) } = signing
+  const plan = await addConsequences(request, signing.plan)
+  const genesis = await network!.knownOffices()
+  const publicKey = await heldKey(folder, plan.office)
+  const viewer = { genesis, publicKey, now }
+  const unworded = act.view(plan, viewer)
+  const view = wordView(unworded, viewer, await loadViewLocale(texts))
 
-async function loadViewer({ network, folder, now }: DeskPageRequest, { office }: ActPlan): Promise<Viewer> {
-  return { genesis: await network!.knownOffices(), publicKey: await heldKey(folder, office), now }
-}
-
-/** Shows a plan. If `form` comes from the page of this very plan, signs it in the background instead. */
-async function signingPage<P extends ActPlan>(
-  request: DeskPageRequest,
-  view: SigningView<P>,
-  form?: SubmittedForm,
-): Promise<PageResponse> {
-  const { texts, folder, network, work } = request
   if (await network!.isTooOld()) return messageScreen(view.title, texts.errors['wrong-version'])
+  if (publicKey && isRemoved(genesis, plan.office, publicKey))
+    return messageScreen(view.title, texts.successor.removed)
 
-  const plan = await addConsequences(request, view.plan)
-  const signing = { ...view, plan }
-  const { next = linkTo(view.path, view.fields.election) } = view
-
-  const ownKey = await heldKey(folder, plan.office)
-  if (ownKey && isRemoved(await network!.knownOffices(), plan.office, ownKey))
-    return messageScreen(signing.title, texts.successor.removed)
-
+  const { statesDeadline = unworded.signatures?.deadline !== undefined } = signing
+  const draw = (errors: FieldErrors, sent?: SubmittedForm): Promise<DeskScreen> =>
+    drawPlan(request, { ...signing, plan, statesDeadline }, view, errors, sent)
   const shown = form?.text(PLAN_FIELD)
-  if (!form || !shown) return drawPlan(request, signing, {})
+  if (!form || !shown) return draw({})
 
   // A double click sends the form twice. The second request then leads to the outcome of the first.
   const isRepeated = (): boolean => {
@@ -117,15 +86,15 @@ async function signingPage<P extends ActPlan>(
     return last?.plan === shown && (last.state === 'running' || last.since > request.now)
   }
   if (isRepeated()) return { goTo: next }
-  if (shown !== hashOfPlan(plan)) return drawPlan(request, signing, { '': texts.signing.changed })
+  if (shown !== hashOfPlan(plan)) return draw({ '': texts.signing.changed })
 
   const accepting = takeDisclosure(request, plan, form)
-  if ('errors' in accepting) return drawPlan(request, signing, accepting.errors, form)
+  if ('errors' in accepting) return draw(accepting.errors, form)
 
   const opened = await unlocked(request, plan.office, form)
-  if ('errors' in opened) return drawPlan(request, signing, opened.errors, form)
+  if ('errors' in opened) return draw(opened.errors, form)
   if (isRepeated()) return { goTo: next }
-  if (work.isRunningAt(next)) return drawPlan(request, signing, { '': texts.signing.busy })
+  if (work.isRunningAt(next)) return draw({ '': texts.signing.busy })
 
   const key = { ...opened.key, office: plan.office, path: keyPath(folder, plan.office) }
   await work.begin(
@@ -134,7 +103,7 @@ async function signingPage<P extends ActPlan>(
       network!.whileSending(reporter, async (connection) => {
         const session = await openSession(connection, key, { timeoutS: FINALITY_TIMEOUT_S, reporter })
         const approved = approve(acceptDisclosure(plan, accepting, session.key), shown)
-        await signing.sign(approved, { ...session, approved })
+        await act.sign(approved, { ...session, approved })
       }),
     shown,
   )
@@ -157,51 +126,43 @@ export function drawProblems({ texts }: DeskPageRequest, plan: ActPlan): readonl
 
 async function drawPlan<P extends ActPlan>(
   request: DeskPageRequest,
-  signing: SigningView<P>,
+  { plan, path, fields, input, more, back, statesDeadline = false }: ActSigning<P>,
+  { title, button, parts, details, signing, finality, ways }: WordedView,
   errors: FieldErrors,
   sent?: SubmittedForm,
 ): Promise<DeskScreen> {
-  const { now } = request
-  const { title, back, plan, summary, fields } = signing
+  const { texts, now } = request
   const doubts = drawProblems(request, plan)
   const safer = drawRemedies(
-    request.texts,
+    texts,
     plan.problems.map(({ remedy }) => remedy),
     fields.election,
   )
 
-  const form = postForm(signing.path, [
+  const form = postForm(path, [
     hiddenFields({ ...fields, [PLAN_FIELD]: hashOfPlan(plan) }),
     drawDisclosure(request, plan, errors, sent),
-    await drawEffect(request, signing),
+    signing.length > 0 && drawParts([{ facts: signing }]),
+    finality && paragraph(finality, { class: 'effect' }),
     await unlockField(request, plan.office, errors),
-    submitRow(signing.button),
+    submitRow(button),
   ])
 
   return {
     title,
     errors,
     ...(back && { back }),
-    statesDeadline: signing.statesDeadline ?? signing.signatures?.deadline !== undefined,
+    statesDeadline,
     notices: [{ rank: 'act', when: doubts.length > 0, deadline: now, content: [doubts, safer] }],
-    body: [summary, form, signing.more],
+    body: [
+      input,
+      drawParts(parts),
+      form,
+      more,
+      drawRemedies(texts, ways, fields.election),
+      drawParts(details),
+    ],
   }
-}
-
-/** Says who has signed, who must sign after this clerk, by when, and whether the act is final. */
-async function drawEffect<P extends ActPlan>(
-  request: DeskPageRequest,
-  view: SigningView<P>,
-): Promise<PageContent> {
-  const { signing, finality } = wordSigning(
-    view,
-    await loadViewer(request, view.plan),
-    await loadViewLocale(request.texts),
-  )
-  return [
-    signing.length > 0 && drawParts([{ facts: signing }]),
-    finality && paragraph(finality, { class: 'effect' }),
-  ]
 }
 
 /** Returns the error for a form that signs a plan, on a page that has no plan to sign any more. */

@@ -2,7 +2,7 @@
 import { accentsOf } from '../../../client/drawing/index.ts'
 import { indent, oneLine } from '../base/format/text.ts'
 import { documentLine, profileLines } from '../importing/drafts/appearance/text.ts'
-import type { WordedAnswer, WordedBallot, WordedQuestion } from './draft/ballot.ts'
+import type { WordedAnswer, WordedBallot, WordedQuestion } from './draft/worded-ballot.ts'
 
 /** The blocks of Unicode whose characters are written from right to left. */
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefe\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u

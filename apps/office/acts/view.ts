@@ -16,7 +16,7 @@ import { oneLine } from '../base/format/text.ts'
 import { namesOf } from '../network/party-names.ts'
 import type { SignatureProgress } from '../network/queries/signatures.ts'
 import type { SigningSession } from '../network/session.ts'
-import type { WordedBallot } from './draft/ballot.ts'
+import type { WordedBallot } from './draft/worded-ballot.ts'
 import type { ActPlan, ApprovedPlan } from './plan.ts'
 
 export interface Act<P extends ActPlan, Outcome, Json = Readonly<Record<string, unknown>>> {

@@ -12,14 +12,15 @@ import {
 } from '../../../../client/rules/index.ts'
 import { countLocaleOf } from '../../../../client/verdict/index.ts'
 import { groupBy } from '../../../../core/base/index.ts'
-import type { Booklet, Picture, Profile } from '../../../../core/election/files/index.ts'
+import type { Booklet, Picture } from '../../../../core/election/files/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
 import { exchangeIn, statedMethod } from '../../../../core/election/internal.ts'
-import type { Appearance, ElectionOrganiser, PaperSeries } from '../../../../core/election/rules/index.ts'
+import type { Appearance, PaperSeries } from '../../../../core/election/rules/index.ts'
 import { companionOf, isRoster, type WithCompanion } from '../../../../core/ledger/index.ts'
 import { rangeValues } from '../../../locales/index.ts'
 import { audienceOf, audienceText } from '../../register/rolls/series/allot.ts'
 import type { Part, ViewLocale } from '../view.ts'
+import type { WordedBallot, WordedQuestion } from './worded-ballot.ts'
 
 /** An election with its files. */
 export interface ShownBallot {
@@ -31,44 +32,6 @@ export interface ShownBallot {
   /** The index of a ballot paper in its series, and how many voters get it. */
   readonly paper?: number
   readonly voters?: number | undefined
-}
-
-/** A ballot paper, or the head that several share. Only the sentences of psephos have isolation marks. */
-export interface WordedBallot {
-  readonly organiser?: (Omit<ElectionOrganiser, 'logo'> & Pick<ShownBallot, 'logo'>) | undefined
-  readonly name?: string
-  /** In Markdown. */
-  readonly description?: string
-  readonly audience?: string
-  readonly questions?: readonly WordedQuestion[]
-  readonly quorum?: string
-  readonly translations?: readonly {
-    readonly heading: string
-    readonly pairs: readonly (readonly string[])[]
-  }[]
-}
-
-export interface WordedQuestion {
-  /** Such as "Question 2". Undefined for the only question. */
-  readonly number: string | undefined
-  readonly text: string
-  /** How voters answer. */
-  readonly rule: string
-  readonly grades: readonly string[]
-  readonly document:
-    | { readonly name: string; readonly bytes: number; readonly address: string | undefined }
-    | undefined
-  readonly notes: readonly string[]
-  readonly answers: readonly WordedAnswer[]
-  /** The paragraphs on how the answers decide. */
-  readonly decision: readonly string[]
-}
-
-export interface WordedAnswer extends Profile {
-  readonly text: string
-  readonly cost: string | undefined
-  /** Set if the answer is a list of candidates. */
-  readonly candidates?: readonly WordedAnswer[]
 }
 
 type Translation = readonly [language: string, original: string, text: string]

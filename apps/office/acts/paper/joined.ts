@@ -6,7 +6,7 @@ import { listChecks } from '../release/view.ts'
 import type { AnyPlan } from '../requests/plan.ts'
 import { listVoters, type StrikePlan } from '../strike/strike.ts'
 import type { Part, View, Viewer } from '../view.ts'
-import type { JointTotalsPlan } from './paper-count.ts'
+import type { JointTotalsPlan } from './totals-plan.ts'
 import { viewTotals } from './view.ts'
 
 interface PaperActs {

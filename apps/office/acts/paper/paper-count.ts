@@ -18,10 +18,9 @@ import { FOR_PERSON } from '../../base/format/wording.ts'
 import { sheetOf } from '../../counting/ballots/paper-figures.ts'
 import { loadTotalsDetails, readPaperCount } from '../../counting/ballots/paper-files.ts'
 import { type AnyRequested, idOf, waitingActs } from '../../network/queries/request-status.ts'
-import { type SignatureProgress, signaturesOf } from '../../network/queries/signatures.ts'
+import { signaturesOf } from '../../network/queries/signatures.ts'
 import {
   lastTotals,
-  type StatedTotals,
   statedTotals,
   totalsOutcome,
   totalsWarnings,
@@ -29,28 +28,15 @@ import {
 import { requireCurrent } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { byElectorate } from '../draft/plan.ts'
-import type { ActPlan } from '../plan.ts'
 import { reopeningProblems } from '../requests/reopening.ts'
 import { planRequests } from '../requests/requests.ts'
 import { sendRequests, timeAfter } from '../requests/send.ts'
 import { readGroupForActs } from '../requests/subjects.ts'
 import type { Act } from '../view.ts'
 import { paperText, paperView } from './paper-text.ts'
+import type { JointTotalsPlan, TotalsPlan } from './totals-plan.ts'
 import { findUnusualShares } from './unusual-shares.ts'
 import { viewTotals } from './view.ts'
-
-/** `number` counts this registrar's statements. */
-export interface TotalsPlan extends ActPlan<{ readonly totals: PaperTotals; readonly number: number }> {
-  readonly record: ElectionRecord
-  /** Whether there is nothing to sign, because another signature of this registrar would change nothing. */
-  readonly isStated: boolean
-  /** This registrar's earlier totals, if they differ. */
-  readonly replaced: PaperTotals | undefined
-  /** The totals that count now, if they differ. */
-  readonly agreed: PaperTotals | undefined
-  readonly rivals: readonly StatedTotals[]
-  readonly signatures: SignatureProgress
-}
 
 const WITHOUT_RANKINGS: Problem = {
   code: 'rankings-missing',
@@ -147,11 +133,6 @@ export async function planCountedTotals(
 
   const group = currentRecords(await readGroupForActs(client, uuid))
   return { ...joinTotals([planTotals(record, key.publicKey, totals, timeAfter(time), group)]), account }
-}
-
-/** The totals of several ballot papers, which a registrar approves together. */
-export interface JointTotalsPlan extends ActPlan<readonly TotalsPlan['content'][]> {
-  readonly parts: readonly TotalsPlan[]
 }
 
 /** Joins the plans of ballot papers. A warning that all of them share appears once. */

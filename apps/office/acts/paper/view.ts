@@ -2,23 +2,27 @@
 
 import { votesText } from '../../../../client/format/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
-import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/index.ts'
-import { areSameTotals, registrarsOf } from '../../../../core/ledger/index.ts'
+import {
+  areSameTotals,
+  type ElectionRecord,
+  type PaperTotals,
+  registrarsOf,
+} from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { PAPER_DIFFERENCES_MAX } from '../../base/limits.ts'
-import type { CountingSheet, TotalsRow } from '../../counting/ballots/paper-figures.ts'
 import {
+  type CountingSheet,
   comparePaperTotals,
   labelParts,
   listPaperFigures,
   putBlankLast,
   rowScale,
   sheetOf,
+  type TotalsRow,
 } from '../../counting/ballots/paper-figures.ts'
 import { nameOf } from '../../network/party-names.ts'
-import type { Part, Text, View, Viewer } from '../view.ts'
-import { joinTexts } from '../view.ts'
-import type { JointTotalsPlan, TotalsPlan } from './paper-count.ts'
+import { joinTexts, type Part, type Text, type View, type Viewer } from '../view.ts'
+import type { JointTotalsPlan, TotalsPlan } from './totals-plan.ts'
 
 export function viewTotals({ parts }: JointTotalsPlan, viewer: Viewer, hasPapers = parts.length > 1): View {
   const headed = ({ record }: TotalsPlan, part: Part): Part => [

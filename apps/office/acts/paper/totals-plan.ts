@@ -1,0 +1,23 @@
+/** The plans of paper totals, which `paper-count.ts` makes and `view.ts` shows. */
+import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/index.ts'
+import type { SignatureProgress } from '../../network/queries/signatures.ts'
+import type { StatedTotals } from '../../network/queries/totals-status.ts'
+import type { ActPlan } from '../plan.ts'
+
+/** `number` counts this registrar's statements. */
+export interface TotalsPlan extends ActPlan<{ readonly totals: PaperTotals; readonly number: number }> {
+  readonly record: ElectionRecord
+  /** Whether there is nothing to sign, because another signature of this registrar would change nothing. */
+  readonly isStated: boolean
+  /** This registrar's earlier totals, if they differ. */
+  readonly replaced: PaperTotals | undefined
+  /** The totals that count now, if they differ. */
+  readonly agreed: PaperTotals | undefined
+  readonly rivals: readonly StatedTotals[]
+  readonly signatures: SignatureProgress
+}
+
+/** The totals of several ballot papers, which a registrar approves together. */
+export interface JointTotalsPlan extends ActPlan<readonly TotalsPlan['content'][]> {
+  readonly parts: readonly TotalsPlan[]
+}

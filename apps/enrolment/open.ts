@@ -1,3 +1,7 @@
+/**
+ * Opens an enrolment server: reads all files named in the settings, asks the network about the election, and
+ * starts the server.
+ */
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { TrustRoot } from '../../client/index.ts'

@@ -1,3 +1,4 @@
+/** Defines the mail server in the setting `confirmation` of `enrolment.yaml`. */
 import * as z from 'zod'
 import { listFields, MAIL_ACCOUNT, SUBJECT_LENGTH_MAX, TEXT_LENGTH_MAX } from '../../office/mail/index.ts'
 

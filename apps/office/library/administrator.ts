@@ -1,3 +1,4 @@
+/** Implements `Administrator` of `psephos/office`. */
 import * as z from 'zod'
 import { utf8 } from '../../../core/base/index.ts'
 import { fetchPublishedRecords, planDraftOnce } from '../acts/draft/earlier-run.ts'

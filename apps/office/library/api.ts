@@ -1,3 +1,4 @@
+/** The types of `psephos/office`. They are plain data, so that the office's own types stay free to change. */
 import type { ElectionDecision } from '../../../client/api.ts'
 
 /** The network and the key with which an administrator or a registrar works. */

@@ -1,3 +1,4 @@
+/** The types of `psephos/office` for drafts. They follow from the schema of draft files. */
 import type { ElectionFile, PapersFile, PollFile } from '../importing/drafts/file-types.ts'
 import type { Plan, Registrar, RequestPlan, VoterRecord } from './api.ts'
 

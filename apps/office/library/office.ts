@@ -1,3 +1,7 @@
+/**
+ * The entry point of `psephos/office`, with which Node.js programs do the work of administrators and
+ * registrars.
+ */
 import { openAdministrator } from './administrator.ts'
 import type * as api from './api.ts'
 import type * as drafts from './drafts.ts'

@@ -1,3 +1,10 @@
+/**
+ * Logs all e-mails of an election in an append-only file with one JSON object per line. One entry
+ * is written to disk before an e-mail is sent, and another after the mail server has answered. So if the
+ * clerk's desk is killed, the state of at most one e-mail is unknown. Even if two desks share the folder, no
+ * e-mail is sent twice.
+ */
+
 import { type FileHandle, open } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import { jsonOf, Mutex } from '../../../core/base/index.ts'

@@ -1,3 +1,8 @@
+/**
+ * Computes the state of an election's e-mails from the entries in the e-mail log (`mail-log.ts`). The
+ * desk cannot know whether an e-mail was delivered. It only knows that the e-mail was handed to the office's
+ * mail server.
+ */
 import * as z from 'zod'
 import { MAILINGS, type Mailing } from './text.ts'
 

@@ -1,3 +1,8 @@
+/**
+ * Checks and fills in the templates of e-mails to voters. A template is plain text with a few fields in
+ * braces. Fields are replaced in a single pass, so if a voter's name contains "{code}", that text is not
+ * expanded.
+ */
 import { cleanName } from '../importing/voters/names.ts'
 import { SUBJECT_LENGTH_MAX, TEXT_LENGTH_MAX } from './limits.ts'
 

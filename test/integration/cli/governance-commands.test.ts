@@ -1,3 +1,4 @@
+/** What validators decide by commands, against peers on real connections whose chain is the test's. */
 import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'

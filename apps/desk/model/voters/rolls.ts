@@ -1,3 +1,7 @@
+/**
+ * Plans and signs the rolls that this desk makes itself. They come into being only when the clerk signs, because
+ * codes are random and exchanges take long to verify. So the clerk approves the source from which they follow.
+ */
 import { equalBytes } from '../../../../core/base/index.ts'
 import {
   type ApprovedSession,

@@ -1,3 +1,7 @@
+/**
+ * Converts a draft into the election that the voters' page shows in a trial run. Missing parts get
+ * placeholders.
+ */
 import { methodOf, toApiQuestion } from '../../../../client/index.ts'
 import type { AnyQuestion } from '../../../../core/election/index.ts'
 import { returnLinesError } from '../../../../core/election/return-codes/index.ts'

@@ -1,3 +1,16 @@
+/**
+ * Publishes a plan. It skips what an interrupted run has published, so it can be repeated.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - An administrator can make an exchange too short, or omit a group. Registrars notice a missing group by
+ *   giving their own list to `roll exchange --voters`.
+ * - An administrator can tell a poll's electorates different things, or supply false times for the letters.
+ *   Registrars should print letters from their own `election show --json`.
+ * - An administrator can omit a ballot paper, or withdraw a draft until its roll is accepted.
+ * - False drafts slow down the list of elections. If two ids differ only in capitals, a clerk's desk on
+ *   Windows or macOS opens only one of the elections.
+ */
+
 import { asResult, type CertifiedElection, readDescription, unlessUnknown } from '../../../../client/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
 import { anyQuestionsJson, createUuid } from '../../../../core/election/index.ts'

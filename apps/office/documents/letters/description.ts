@@ -1,3 +1,4 @@
+/** Fits an election's description, which can have pages, into a letter or an e-mail. */
 import { plainProse } from '../../../../client/drawing/index.ts'
 import { readDescription, splitTelephone } from '../../../../client/index.ts'
 import { LETTER_DESCRIPTION_WIDTH_MAX } from '../../base/limits.ts'

@@ -1,3 +1,4 @@
+/** Writes the table of a vote as HTML, for reports and for the clerk's desk. */
 import { drawOverview } from '../../../../client/drawing/index.ts'
 import { type OverviewPaper, overviewRows } from '../../../../client/verdict/index.ts'
 import type { Texts as ResultTexts } from '../../../locales/compiled/results.ts'

@@ -1,3 +1,5 @@
+/** Builds the drafts of an election's exchanges, and the preview and warnings for the administrator. */
+
 import { votesText } from '../../../../client/format/index.ts'
 import { bigEndian, toHex } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'

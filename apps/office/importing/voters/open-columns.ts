@@ -1,3 +1,13 @@
+/**
+ * Finds the columns that may be meant to select rows (`selection.ts`). psephos never proposes a selection,
+ * because "yes" can also stand under "Moved away".
+ *
+ * In a station's list, every column is open unless it matches the register. Desk and terminal ask about it. For
+ * scripts, see `acts/strike/marked-list.ts`.
+ *
+ * A list of voters has nothing to be compared with. There, a column without a role is open if it has few values,
+ * or if it is filled in only some rows. Dates, times and numbers count as one value beside words.
+ */
 import { FEW_VALUES_MAX, OFFERED_VALUES_MAX } from '../../base/limits.ts'
 import { optionValue } from '../tables/mapping.ts'
 import type { TableRow } from '../tables/table.ts'

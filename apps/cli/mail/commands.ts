@@ -1,3 +1,4 @@
+/** Defines the `mail` commands. */
 import { Argument } from 'commander'
 import type { Command } from '../command.ts'
 

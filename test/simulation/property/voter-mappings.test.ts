@@ -1,10 +1,12 @@
 /** Lists with random headings and columns in any order, whose true voters the test knows. */
+
 import { strict as assert } from 'node:assert'
 import { isDeepStrictEqual } from 'node:util'
 import fc from 'fast-check'
 import type { VoterMapping } from '../../../apps/office/importing/voters/mapping.ts'
 import { readVoterList, type VoterList } from '../../../apps/office/importing/voters/voter-list.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
+import { terminalLine } from '../../support/office/remedies.ts'
 
 const RUNS = { numRuns: 400 }
 const GIVEN = ['Ida', 'Jon', 'Kai', 'Lea', 'Max', 'Noa', 'Ola', 'Per']
@@ -116,7 +118,7 @@ describe('a list with random headings, in any order of columns', () => {
     fc.assert(
       fc.property(LIST, ({ text, truth }) => {
         const list = readVoterList(utf8(text))
-        if (!list.ok) return assert.match(list.error.detail, / --[a-z]/)
+        if (!list.ok) return assert.match(terminalLine(list.error), / --[a-z]/)
         const outcome = outcomeOf(list.value)
         const named = new Set(list.value.layout.doubts.map(({ option }) => option))
         const parts = Object.keys(REMEDIES) as (keyof typeof REMEDIES)[]

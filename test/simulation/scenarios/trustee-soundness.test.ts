@@ -210,7 +210,7 @@ describe('trustees that run alone', () => {
         new RegExp(`"voters":2,"minVoters":3,"command":"psephos trustee allow ${uuid} --home memory"`),
       )
     const [waiting, ...others] = await decryptions.loadAwaitingPermission()
-    assert.ok(waiting && others.length === 0)
+    assert.ok(waiting && others.length === NAMES.length - 1, 'each trustee asks for itself')
     assert.deepEqual([waiting.election, waiting.voters, waiting.reason], [uuid, 2, 'few-voters'])
     await decryptions.allow(waiting, waiting.hash)
     await look(shown, stage, clock, { decryptions, minVoters: 3 })

@@ -35,8 +35,7 @@ import {
   type RequestSigner,
   rejectionError,
 } from './requests/requests.ts'
-import type { Text } from './view.ts'
-import { joinTexts, type View, type Viewer } from './view.ts'
+import { joinTexts, type Part, type Text, type View, type Viewer } from './view.ts'
 
 /** The validators' decisions. */
 export interface ValidatorDecisions extends Amended {
@@ -184,23 +183,35 @@ export function planSuccession(
 }
 
 export function viewSuccession({ genesis }: Viewer, { office, requests, leftOut }: AnyPlan): Partial<View> {
-  const change = requests[0]!.request.change as SuccessionAct
-  // A trustee with new keys keeps its name.
-  const sayHolder = (key: Uint8Array): Text =>
-    joinTexts([nameOf(genesis, change.office, key), `(${toHex(key).slice(0, 16)})`])
-  return {
-    title: say.successor.title,
-    action: say.successor.sign,
-    parts: [
+  // One request can name another seat, or another successor, in each of its elections.
+  const seats = groupBy(requests, ({ request }) => {
+    const { leaving, joining } = request.change as SuccessionAct
+    return toHex(leaving) + toHex(joining)
+  })
+  const viewSeat = (parts: AnyPlan['requests']): Part => {
+    const change = parts[0]!.request.change as SuccessionAct
+    // A trustee with new keys keeps its name.
+    const sayHolder = (key: Uint8Array): Text =>
+      joinTexts([nameOf(genesis, change.office, key), `(${toHex(key).slice(0, 16)})`])
+    const names = parts.map(({ record }) => record.draft.name)
+    return [
       (_, { changes }) => changes.kinds.succeed[change.office],
       {
         facts: [
           [say.successor.leaving, sayHolder(change.leaving)],
           [say.successor.joining, sayHolder(change.joining)],
+          seats.size > 1 && [say.request.appliesTo, joinTexts(names, ', ')],
         ],
       },
       office === 'administrator' && say.successor.standIn,
       change.office === 'trustee' ? say.successor.ofTrustee : say.successor.story,
+    ]
+  }
+  return {
+    title: say.successor.title,
+    action: say.successor.sign,
+    parts: [
+      [...seats.values()].map(viewSeat),
       leftOut.map(({ record }) => say.ending.leftOut({ name: record.draft.name })),
     ],
   }

@@ -193,7 +193,10 @@ export function planRevocation(
     view: () => ({
       title: say.totals.release,
       action: say.request.sign,
-      parts: { facts: [[say.request.appliesTo, next.record.draft.name]] },
+      parts: [
+        (_, { changes }) => changes.kinds.remove,
+        { facts: [[say.request.appliesTo, next.record.draft.name]] },
+      ],
     }),
     revocation: { ...next, hasNext: unsigned.length > 1 },
   }

@@ -81,19 +81,21 @@ function viewRequest(plan: AnyPlan, viewer: Viewer): View {
 /** Words a change of plans, the withdrawal of a draft, or the retraction from any request. */
 function viewChange(plan: AnyPlan): Partial<View> {
   const { requests } = plan
-  const names: Part = (_, locale) => [
-    ...new Set(
-      requests.map(({ record, request }) =>
-        changeText(request.change, record.draft, inZoneOf(record, locale)),
-      ),
-    ),
-  ]
+  // The ledger lets one request ask for different things in its elections, so none stands for the others.
+  const names: Part = (_, locale) => {
+    const texts = requests.map(({ record, request }) =>
+      changeText(request.change, record.draft, inZoneOf(record, locale)),
+    )
+    if (new Set(texts).size === 1) return texts[0]!
+    return texts.map((text, i) => `${locale.name(requests[i]!.record.draft.name)}: ${text}`)
+  }
   if (plan.act === 'retraction') return { title: say.request.retract, parts: [names, listSubjects(plan)] }
 
-  const act = plan.act === 'draft-withdrawal' ? 'draft' : actOf(requests[0]!)
+  const acts = requests.flatMap((part) => (plan.act === 'draft-withdrawal' ? 'draft' : (actOf(part) ?? [])))
+  const [act] = acts
   if (act === undefined) return { parts: [names, listSubjects(plan)] }
 
-  const isOfVoting = act !== 'draft' && act !== 'void'
+  const isOfVoting = acts.some((one) => one !== 'draft' && one !== 'void')
   // A sum would count a voter once for each ballot paper.
   const turnouts = requests.map(({ record: { draft, voted } }) =>
     joinTexts([requests.length > 1 && draft.name, (_, { format }) => format.number(voted)], ': '),
@@ -102,9 +104,11 @@ function viewChange(plan: AnyPlan): Partial<View> {
     title: say.request.acts[act],
     button: say.request.sign,
     ...(act === 'withdraw' && { action: say.request.sign }),
+    // Only the reason announces a correction, and another registrar may have written it.
+    ...(act === 'correct' && { action: say.request.acts.cancel }),
     parts: [
       isOfVoting && act !== 'correct' && names,
-      say.request.effects[act === 'shorten' ? 'move' : act],
+      [...new Set(acts.map((one) => say.request.effects[one === 'shorten' ? 'move' : one]))],
       listSubjects(plan),
       isOfVoting && { facts: [[say.request.voted, joinTexts(turnouts, ', ')]] },
       requests.some((part) => outcomeOf(part).signers.length > 0) && say.request.ownCheck,

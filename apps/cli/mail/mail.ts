@@ -55,7 +55,7 @@ export async function runMail(
     context.say(
       `E-mails handed to your mail server: ${outcome.sent}.${count > 0 ? '' : ' None was waiting.'}`,
     )
-    if (!options.acceptMissed) plan.requireDelivered(outcome)
+    plan.requireDelivered(outcome, options.acceptMissed)
     context.end({ ok: true })
   })
 }

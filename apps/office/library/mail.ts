@@ -48,7 +48,7 @@ export function createMailPlanner(officer: Officer): Registrar['planMailing'] {
             const { accept } = checkArgument('options', SIGNING, more)
             requireAccepted(plan.problems, accept)
             const outcome = await plan.send(password ?? '')
-            if (!accept.includes('mail-incomplete')) plan.requireDelivered(outcome)
+            plan.requireDelivered(outcome, accept.includes('mail-incomplete'))
             return outcome
           }),
       }

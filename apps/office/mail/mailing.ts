@@ -81,8 +81,8 @@ export interface MailingPlan extends Pick<MailingOutcome, 'skipped'> {
   readonly problems: readonly Problem[]
   /** Warns of missed voters, unless {@link requireDelivered} fails for them. */
   send(password: string): Promise<MailingOutcome>
-  /** Fails if a voter may lack a code that can still be sent. */
-  requireDelivered(outcome: MailingOutcome): void
+  /** Fails if a voter may lack a code that can still be sent. If that `isAccepted`, warns instead. */
+  requireDelivered(outcome: MailingOutcome, isAccepted?: boolean): void
 }
 
 /** What a mailing will do, by the log as it was at the plan. */
@@ -164,9 +164,10 @@ export async function planMailing(
     ),
     problems: listProblems(mailing, work, skipped),
     send,
-    requireDelivered: ({ missed }) => {
-      if (missed.length > 0 && isUrgent())
-        throw new Refusal('mail-incomplete', describeMissed(missed), 'mail-again', { missed })
+    requireDelivered: ({ missed }, isAccepted) => {
+      if (missed.length === 0 || !isUrgent()) return
+      if (isAccepted) reporter.warn(describeMissed(missed))
+      else throw new Refusal('mail-incomplete', describeMissed(missed), 'mail-again', { missed })
     },
   }
 }

@@ -63,10 +63,11 @@ function inClub(
         id,
         smtp,
         registrar,
-        mail: async (mailing, ...more) =>
-          JSON.parse(
-            (await run('mail', mailing, id, path('codes'), ...settings, ...more, '--yes', '--json')).stdout,
-          ),
+        mail: async (mailing, ...more) => {
+          const options = [...settings, ...more, '--yes', '--json']
+          const { stdout, stderr } = await run('mail', mailing, id, path('codes'), ...options)
+          return { ...JSON.parse(stdout), stderr }
+        },
         plan: (mailing, more) =>
           registrar.planMailing(id, { mailing, directory: path('codes'), server, page, ...more }),
         open: (...codes) => {
@@ -157,7 +158,9 @@ describe('a mailing by command and by program', () => {
           ['mail-incomplete', 0, ['Ada sending', 'Cy refused']],
         )
 
-        assert.equal((await mail('codes', '--accept-missed')).ok, true)
+        const accepted = await mail('codes', '--accept-missed')
+        assert.equal(accepted.ok, true)
+        assert.match(accepted.stderr, /Ada.*Cy/)
         const shared = await plan('codes', { voter: 'Ben', address: 'ben@home.example' })
         await assert.rejects(shared.send({ accept }), { code: 'not-accepted', message: /code-elsewhere/ })
 

@@ -1,4 +1,7 @@
-/** The page that signs the strikes of all voters who wait on the page `paper.ts`, and with `again=yes` the unfinished ones. */
+/**
+ * The page that signs the strikes of all voters who wait on the page `paper.ts`, and with `again=yes` the unfinished
+ * ones. `showStrikes` answers the GET and each form, and plans anew every time. `signAct` shows the plan or signs it.
+ */
 
 import { listVoters, STRIKE } from '../../../office/acts/index.ts'
 import { say, textOf } from '../../../office/base/index.ts'
@@ -54,6 +57,7 @@ async function showStrikes(
     {
       act: {
         view: STRIKE.view,
+        // Signs as `STRIKE.sign` does, and notes the outcome in the desk's list.
         sign: (approved, session) => signWaitingStrikes(election, approved, session),
       },
       plan,

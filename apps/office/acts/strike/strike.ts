@@ -3,7 +3,7 @@
  * repeat a strike with a longer list or after an interruption.
  *
  * A front end finds the voters (`list-strikes.ts`, or the desk's own list) and calls `planStrikes`. Then it shows
- * and signs the plan as the act `STRIKE`. `send.ts` packs the signatures into transactions.
+ * and signs the plan as the act `STRIKE`. `send.ts` packs the voters into lists, and `../requests/send.ts` signs them.
  *
  * If the roll comes from an exchange, registers contain only tickets, and nobody knows which credential
  * belongs to which voter. The trustees then open each struck-off ticket: they decrypt the credential that was
@@ -67,6 +67,7 @@ export async function planStrikes(
   voters: readonly PaperVoter[],
   reporter?: Reporter,
 ): Promise<StrikePlan> {
+  // A strike and its retraction name the same keys, so both begin with this plan.
   const plan = await planStrikeRetraction(client, elections, voters, reporter)
   // Only here, because an earlier release may have signed such a strike, which must stay retractable.
   if (!plan.records.every(takesPaperCodes) && voters.some((voter) => voter.isCode || voter.citesCode))

@@ -199,7 +199,7 @@ describe('bad input', () => {
   it('a signature under the roll of an election that was abandoned meanwhile', async () => {
     const uuid = await anAbandonedElection(town, skipTo)
     const late = ['roll', 'sign', uuid, election.roll, '--key', town.registrarKeys[1], '--home', home]
-    await expectFailure(late, 'refused', /was abandoned: .*; it needs a new draft/)
+    await expectFailure(late, 'refused', /was abandoned .*needs a new draft/)
   })
 
   it('a damaged archive, and an export over a file that it does not extend', async () => {

@@ -92,7 +92,7 @@ describe('psephos meeting', () => {
       replaceCode()
       assert.match((await act(1, 'open', 1)).stderr, /does not have the codes that are valid now/)
       await word('Raise the dues?')
-      assert.match((await act(1, 'open', 2)).stderr, /motion 1 is still on the floor/)
+      assert.match((await act(1, 'open', 2)).stderr, /motion-moved-on: Motion 1 /)
       for (const registrar of [1, 2] as const) await act(registrar, 'cancel', 1, '--reason', 'A stolen code')
       for (const registrar of [1, 2, 1] as const) await act(registrar, 'open', 2)
       assert.deepEqual([vote(2, 0), vote(2, SPARE)], [false, true])

@@ -200,7 +200,6 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/enrolment/entries/records.ts readStatus': 'nothing: what the server itself has stored',
   'apps/enrolment/settings.ts readSettings': 'parseSettings',
   'apps/office/network/session.ts openSession': 'nothing: a key and a connection that are open',
-  'apps/office/acts/draft/terms.ts readTerms': 'nothing: what the client has verified',
   'apps/office/register/codes/register.ts readSpareCodes': 'readCredentials',
   'apps/office/register/turnout/registered-list.ts readForRegisters': 'readVoterList',
   'apps/office/register/turnout/registered-list.ts readPeople': 'readVoterList',

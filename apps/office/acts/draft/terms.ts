@@ -56,7 +56,7 @@ export function timeWriter(election: WithCompanion, locale: ViewLocale): (ms: nu
 }
 
 /** Words each election. A line that not all of them share gets the name of its election. */
-export function wordEach<T extends Terms>(
+function wordEach<T extends Terms>(
   elections: readonly T[],
   locale: ViewLocale,
   word: (terms: T) => readonly (string | false | undefined)[],

@@ -41,7 +41,7 @@ function viewPublication(plan: PublicationPlan): View {
 }
 
 /** Returns the terms of each draft, with the look that the very bytes of the plan give it. */
-export function listTerms({ content, custodies, documentAt, allotted }: PublicationPlan): readonly Terms[] {
+function listTerms({ content, custodies, documentAt, allotted }: PublicationPlan): readonly Terms[] {
   return content.drafts.map((draft, i, drafts) => {
     const election = { ...draft, draft }
     const bytes = findFile(draft.files ?? [], companionOf(election).appearance?.organiser?.logo)

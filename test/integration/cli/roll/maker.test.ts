@@ -79,7 +79,7 @@ describe('commands for an election that names its maker', () => {
     withMaker(
       async ({ chain, uuid, generate, publish, sign }) => {
         const [old, fresh] = [await generate('old'), await generate('fresh')]
-        await says(publish(1, old), /not-maker: only registrar 2 can publish.*corrected copy/s, 1)
+        await says(publish(1, old), /not-maker: Only registrar 2 .*corrected copy/s, 1)
         await says(publish(2, old), /2 more registrars.*only from registrar 2/s)
         await says(sign(1, old), /1 more registrar/)
         await says(publish(2, fresh), /Their signatures lapse/)
@@ -129,7 +129,7 @@ describe('commands for an election that names its maker', () => {
     withMaker(async ({ uuid, voters, as, path, generate, publish }) => {
       const codes = await generate('codes')
       for (const name of ['roll.json', 'register.csv']) copyFileSync(join(codes, name), path(name))
-      await says(publish(2, path('')), /add --voters FILE --register FILE/, 2)
+      await says(publish(2, path('')), /--voters FILE --register FILE/, 2)
       copyFileSync(join(await generate('other'), 'register.csv'), join(codes, 'register.csv'))
       await says(publish(2, codes), /register-unsealed/, 1)
       await says(
@@ -177,7 +177,7 @@ describe('commands for an election that names its maker', () => {
       for (const by of [1, 3] as const)
         await says(change(by, 'successor', uuid), /successor must make the voting codes/)
       const own = await generate('own')
-      await says(publish(1, own), /only registrar 4 can publish/, 1)
+      await says(publish(1, own), /not-maker: Only registrar 4 /, 1)
       succeeded(await publish(4, own))
       await says(sign(3, own), /is accepted/)
     }))
@@ -256,7 +256,7 @@ describe('commands for an election that names its maker', () => {
             ...(act === 'sign' ? list : []),
           )
         const [old, fresh] = [await generated(scene, 'old'), await generated(scene, 'fresh')]
-        await says(roll(1, 'publish', old), /only registrar 2 can publish/, 1)
+        await says(roll(1, 'publish', old), /not-maker: Only registrar 2 /, 1)
         for (const directory of [old, fresh]) succeeded(await roll(2, 'publish', directory))
         const first = memberUuid(id, 0)
         await says(as('registrar 2', 'roll', 'publish', first, join(old, first, 'roll.json')), /common id/, 2)

@@ -58,7 +58,7 @@ describe('the parties of a draft file', () => {
         assert.equal((await draftWith('trustee 1')).exitCode, 0)
         const changed = await draftWith('trustee 2')
         assert.notEqual(changed.exitCode, 0)
-        assert.match(changed.stderr, /already drafted "Pool: Athens" with other registrars, trustees/)
+        assert.match(changed.stderr, /election-exists: .*"Pool: Athens" with other texts/)
       },
     ))
 })

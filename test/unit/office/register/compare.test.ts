@@ -248,7 +248,7 @@ describe('the comparison of people: the commands of a second registrar', () => {
           (await roll(...sign, '--voters', LIST, '--register', register)).stderr,
           /^error: people-differ/m,
         )
-      assert.match((await roll(...sign, '--register', REGISTER)).stderr, /add --voters/)
+      assert.match((await roll(...sign, '--register', REGISTER)).stderr, /usage: .*--voters FILE/)
       assert.equal(recordOf(scene.chain, election).roll, undefined)
       assert.match((await roll(...sign)).stdout, /is accepted.*Not compared: who is on the roll/s)
     }, SECOND))

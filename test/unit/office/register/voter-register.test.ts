@@ -280,7 +280,7 @@ describe('a corrected copy', () => {
       const sign = ['roll', 'sign', copy, path('copy/roll.json'), ...list]
       sign.push('--register', path('copy/register.csv'))
       const { stderr } = await as('registrar 2', ...sign, '--old-register', path('codes/register.csv'))
-      assert.match(stderr, /leave out --old-register/)
+      assert.match(stderr, /Leave out --old-register/)
       assert.match(succeeded(await as('registrar 2', ...sign)), /is accepted/)
     }))
 })

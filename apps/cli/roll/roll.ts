@@ -9,6 +9,7 @@ import {
   awaitsReturnKey,
   type CheckedRoll,
   checkRoll,
+  custodyText,
   englishLines,
   planRolls,
   ROLL,
@@ -80,6 +81,7 @@ export async function runCheck(
         ? `Nobody has published it for election ${election} yet.`
         : `${state}. Signed by ${signers.join(', ') || 'nobody yet'}; ${registrarThreshold} must sign.`,
       ...(roll.fingerprint && signers.length > 0 ? ['Their signatures cover exactly this register.'] : []),
+      ...custodyText(plan.custody),
     )
     const standing = { isPublished: status !== undefined, accepted: status?.accepted === true }
     context.end({ ...sound, ...standing, signers, registrarThreshold, custody: plan.custody })

@@ -9,7 +9,7 @@ import {
   rollStatusOf,
   viewComparison,
 } from '../../office/acts/index.ts'
-import { table, usageError } from '../../office/base/index.ts'
+import { say, table, usageError } from '../../office/base/index.ts'
 import { loadPapers } from '../../office/network/index.ts'
 import { type CredentialsOptions, generatePapers, rollOfPeople } from '../../office/register/index.ts'
 import type { CommandContext } from '../context.ts'
@@ -96,10 +96,8 @@ export function reportPapers(id: string, { all, rolls: papers }: RollPlan, conte
 /** Says how far a roll was compared with the registrar's list, and how to compare more. */
 export function comparisonLines(...roll: Parameters<typeof describeRoll>): readonly string[] {
   const figures = describeRoll(...roll)
-  if (figures.compared === 'exchanges') return englishLines(viewComparison(figures))
-  const limit = 'This does not show that these people have their codes, or that their maker has deleted them.'
-  return [
-    ...englishLines(viewComparison(figures)),
-    figures.compared === 'people' ? limit : withRemedy('', 'compare-people'),
-  ]
+  const lines = englishLines([viewComparison(figures), figures.compared === 'people' && say.roll.limit])
+  return ['nothing', 'numbers'].includes(figures.compared)
+    ? [...lines, withRemedy('', 'compare-people')]
+    : lines
 }

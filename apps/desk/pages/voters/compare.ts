@@ -4,7 +4,7 @@
  */
 
 import { registrarSeatOf } from '../../../../core/ledger/index.ts'
-import { describeRoll, hashOfPlan, rollStatusOf } from '../../../office/acts/index.ts'
+import { COMPARISON_LIMITS, describeRoll, hashOfPlan, rollStatusOf } from '../../../office/acts/index.ts'
 import { type Html, listProblems, say, userText } from '../../../office/base/index.ts'
 import { PeopleDiffer } from '../../../office/register/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -22,6 +22,7 @@ import { handoverParts } from '../frame/handover.ts'
 import { buttonLine, submitRow, toOptions } from '../frame/patterns.ts'
 import { PLAN_FIELD } from '../frame/signing.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
+import { showPart } from '../frame/view.ts'
 import {
   type DeskPage,
   type DeskPageRequest,
@@ -71,6 +72,7 @@ async function show(
     {
       source: { kind: 'file', ...describeRoll(all), ...digests, needsLetters: NEW_LETTERS in compared.parts },
       problems: [...doubts, ...problems],
+      more: await showPart(texts, COMPARISON_LIMITS),
       signers: standing.signers,
       path: 'compare',
       back: [linkTo('compare', election.uuid, { file: 'other' }), texts.voters.other],

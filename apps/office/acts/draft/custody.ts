@@ -1,6 +1,7 @@
 /** Tells a person at a terminal who can decrypt an election's ballots. */
 import { custodyLines } from '../../../../client/custody/index.ts'
 import { asResult, type Client, type Custody } from '../../../../client/index.ts'
+import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { type Reporter, reportFact } from '../../base/diagnostics/reporter.ts'
 import { oneLine } from '../../base/format/text.ts'
@@ -13,9 +14,15 @@ export function custodyText(custody: Custody): readonly string[] {
 
 /** Returns the ways in which one party could read every ballot, or control the record. */
 export function custodyProblems({ alone, outsideSuffice, loneValidator }: Custody): readonly Problem[] {
-  const names = alone.map(({ name }) => oneLine(name)).join(', ')
+  // An administrator chooses the name of an outside trustee, so it must not pass for one of the network.
+  const names: TranslatableMessage = ({ custody: { holders } }) =>
+    alone
+      .map(({ name, standing }) =>
+        standing === 'network' ? oneLine(name) : holders[standing]({ name: oneLine(name) }),
+      )
+      .join(', ')
   const problems: readonly (Problem | false)[] = [
-    alone.length > 0 && { code: 'lone-trustee', message: (t) => t.custody.alone({ names }) },
+    alone.length > 0 && { code: 'lone-trustee', message: say.custody.alone({ names }) },
     outsideSuffice && { code: 'outside-trustees', message: (t) => t.custody.outside },
     loneValidator !== undefined && {
       code: 'lone-validator',

@@ -138,14 +138,14 @@ export function viewRoll(plan: SourcePlan, viewer: Viewer): View {
   const { content, terms, isCarried, signers = [], records = terms.map(({ election }) => election) } = plan
   const { election } = terms[0]!
   const own = viewSource(content.source)
-  const shown = viewSubject(plan, viewer)
+  const shown = viewSubject(plan, viewer, own.details)
   const waiting = records.filter((record) => isDraft(record) && !record.roll)
   const seats = signers.map((key) => registrarSeatOf(election, key))
   return {
     ...own,
     subject: [],
     parts: [isCarried !== undefined && say.roll.carries({ isCarried }), own.parts, shown.parts],
-    details: [shown.details, own.details],
+    details: shown.details,
     signatures: signaturesOf(election, seats, requestDeadline('roll', waiting)),
   }
 }
@@ -163,10 +163,7 @@ export function viewSource(
         action: t.action({ count: source.voters }),
         button: t.title,
         parts: [viewComparison(source), letters],
-        details: source.compared === 'people' && {
-          folded: t.limits,
-          parts: [t.limitsStory, ({ roll }) => ({ list: roll.limitsList })],
-        },
+        details: source.compared === 'people' && t.limit,
         ways: isChecked ? [] : ['compare-people'],
       }
     }
@@ -190,6 +187,12 @@ export function viewSource(
   }
 }
 
+/** Explains at length what a comparison cannot show, for a front end that can fold it. */
+export const COMPARISON_LIMITS: Part = {
+  folded: say.roll.limits,
+  parts: [say.roll.limitsStory, ({ roll }) => ({ list: roll.limitsList })],
+}
+
 /** Says how many voters a roll has, and what its comparison with the registrar's own list shows. */
 export function viewComparison({ voters: count, votes, spares, compared, unlisted }: RollFigures): Part {
   const t = say.roll
@@ -205,6 +208,7 @@ export function viewComparison({ voters: count, votes, spares, compared, unliste
 export function viewSubject(
   { id, series, isOfPoll, terms, seen }: RollSubject,
   { genesis }: Pick<Viewer, 'genesis'>,
+  more?: Part,
 ): Pick<View, 'parts' | 'details'> {
   const copies = terms.filter(({ original }) => original !== undefined)
   const compared = [copies.map(({ original }) => original!), copies.map(({ election }) => election)] as const
@@ -216,7 +220,7 @@ export function viewSubject(
     ]),
     viewDoubts(terms, isOfPoll),
   ]
-  const background = viewBackground(terms, say.terms.compare)
+  const background = viewBackground(terms, [say.terms.compare, more])
 
   const isFolded = seen === 'terms' || (seen === 'originals' && areDifferencesPlain(...compared))
   return {

@@ -113,7 +113,7 @@ describe('the names of parties: a draft with names that are not its own', () => 
       const answers = ['yes', 'no']
       const person = { ask: async () => answers.shift()! }
       const signing = await runAt(person, 'roll', 'sign', uuid, file, '--key', await key('registrar 2'))
-      assert.match(signing.stderr, OUTSIDE_SUFFICE)
+      assert.match(signing.stderr, /not-confirmed: .*outside trustees could read every ballot/)
       assert.deepEqual(recordOf(chain, uuid).rolls[0]?.signers, [])
     })
   })

@@ -54,20 +54,26 @@ export function planSignature(
     return missed.length > 0 ? planRevocation(signer, options) : checkRelease(plan, options)
 
   if (act.kind === 'totals') {
-    const { problems, warnings = [] } = planTotals(
-      records[0]!,
-      signer.publicKey,
-      act.totals,
-      now,
-      options.group ?? current,
+    // One request can state the totals of several ballot papers.
+    const stated = parts.flatMap(({ record, request: { change } }) =>
+      change.kind === 'totals'
+        ? planTotals(record, signer.publicKey, change.totals, now, options.group ?? current)
+        : [],
     )
-    const view = () => ({
-      title: say.totals.title,
-      action: say.totals.sign({ ballots: act.totals.ballots }),
-      parts: listTotals(records[0]!, act.totals),
-      canBeUndone: true,
-    })
-    return { ...plan, problems, warnings, view }
+    return {
+      ...plan,
+      problems: stated.flatMap(({ problems }) => problems),
+      warnings: stated.flatMap(({ warnings = [] }) => warnings),
+      view: () => ({
+        title: say.totals.title,
+        action: stated.length > 1 ? say.totals.signAll : say.totals.sign({ ballots: act.totals.ballots }),
+        parts: stated.map(({ record, content }) => [
+          stated.length > 1 && { heading: record.draft.name },
+          listTotals(record, content.totals),
+        ]),
+        canBeUndone: true,
+      }),
+    }
   }
 
   if (act.kind !== 'declare') return plan

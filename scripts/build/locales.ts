@@ -38,10 +38,10 @@ const CLIENT_PARTS = ['acts', 'causes', 'changes', 'counting', 'custody', 'rules
  * The sets of messages that are needed synchronously and so cannot be loaded with a dynamic import. Their
  * modules export all languages as `ALL_TEXTS`.
  */
-const EAGER_PARTS = ['letters', 'office']
+const EAGER_PARTS = ['letters']
 
-/** The parts that pages load on demand, and warnings need at once. `PART-eager.ts` has their `ALL_TEXTS`. */
-const ALSO_EAGER_PARTS = ['causes']
+/** The parts of which only some code needs all languages at once. `PART-eager.ts` has their `ALL_TEXTS`. */
+const ALSO_EAGER_PARTS = ['causes', 'office']
 
 const HEAD = '// Compiled from apps/locales/ by `npm run build:locales`. Do not edit.\n// @ts-nocheck\n'
 

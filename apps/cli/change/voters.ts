@@ -73,5 +73,5 @@ export function runVoters(
 }
 
 function printEntries(entries: readonly VoterChangeRow[], context: CommandContext): void {
-  context.say(...entries.map((entry) => oneLine(textOf(entryText(entry), 'en'))))
+  context.say(...entries.map((entry) => oneLine(textOf(entryText(entry)))))
 }

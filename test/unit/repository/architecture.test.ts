@@ -122,6 +122,11 @@ describe('the architecture', () => {
     ])
   })
 
+  it('lets only the desk load all languages of the office', () => {
+    const loading = PRODUCT.filter(({ text }) => text.includes('compiled/office-eager.ts'))
+    assert.deepEqual([...new Set(loading.map(({ path }) => path.split('/')[1]))], ['desk'])
+  })
+
   it('lets only the signing frames, and the practice, approve a plan', () => {
     const approving = PRODUCT.filter(({ text }) => /import \{[^}]*\bapprove\b|as ApprovedPlan</.test(text))
     assert.deepEqual(

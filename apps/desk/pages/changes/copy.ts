@@ -10,7 +10,7 @@ import {
   statusOf,
 } from '../../../../core/ledger/index.ts'
 import { isChangeable, viewWithdrawn } from '../../../office/acts/index.ts'
-import { type Html, say, textOf, userText } from '../../../office/base/index.ts'
+import { type Html, say, userText } from '../../../office/base/index.ts'
 import {
   copyOf,
   keptTermsOf,
@@ -38,6 +38,7 @@ import { newId, OFFICERS } from '../elections/new.ts'
 import { actions, link, type PageContent, paragraph, stack } from '../frame/components.ts'
 import { button, checkbox, electionForm, hidden, postForm } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
+import { translate } from '../frame/message.ts'
 import { buttonLine, goToPage, linkToPage, submitRow } from '../frame/patterns.ts'
 import { showPart } from '../frame/view.ts'
 import { type DeskPage, type DeskPageRequest, linkTo } from '../page.ts'
@@ -160,7 +161,7 @@ export function correctButton(
   paper?: ElectionRecord,
 ): PageContent {
   const { snapshot, kind } = election
-  const label = textOf(say.request.acts.correct, texts.tag)
+  const label = translate(say.request.acts.correct, texts.tag)
   if (isRedrafted(election))
     return paper === undefined && editForm(election.uuid, button(label, undefined, 'plain'))
   const record = paper ?? ownRecord(election)

@@ -9,7 +9,7 @@ import {
   listDifferences,
   viewCorrection,
 } from '../../../office/acts/index.ts'
-import { say, textOf } from '../../../office/base/index.ts'
+import { say } from '../../../office/base/index.ts'
 import { allot } from '../../../office/register/index.ts'
 import { correctedBy } from '../../model/changes/copies.ts'
 import { planCorrection, signCorrection, withReachableOpening } from '../../model/changes/correction.ts'
@@ -29,6 +29,7 @@ import { rulesLink } from '../elections/rules.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { linkButton, type PageContent, paragraph } from '../frame/components.ts'
 import type { LocalTexts } from '../frame/format.ts'
+import { translate } from '../frame/message.ts'
 import { goToPage, messageScreen } from '../frame/patterns.ts'
 import { signAct } from '../frame/signing.ts'
 import { loadViewLocale } from '../frame/view.ts'
@@ -51,7 +52,7 @@ async function reviewCorrection(
   const corrects = await correctedBy(folder)
   if (corrects === undefined || edit.members.length > 0 || edit.poll) return leadOnward(request, edit)
 
-  const title = textOf(say.request.acts.correct, texts.tag)
+  const title = translate(say.request.acts.correct, texts.tag)
   const refusal = (content: PageContent): PageResponse => ({ title, body: [content, editLinks(texts, uuid)] })
   const corrected = await resolveElection(network!, new ElectionFolder(request.folder, corrects))
   const originals = recordsOf(corrected)
@@ -114,7 +115,7 @@ async function leadOnward(request: DeskPageRequest, edit: DeskElection): Promise
   const hasCodes = !hasEndedWithoutResult(slowest?.record) && (hasFile || isToDo(snapshot, 'codes'))
   const goTo = linkTo(lacksFiles(snapshot) ? 'publish-files' : hasCodes ? 'codes' : 'election', uuid)
   if (work.at(linkTo(PATH, edit.uuid))?.state !== 'failed') return { goTo }
-  return messageScreen(textOf(say.request.acts.correct, texts.tag), linkButton(goTo, texts.continue))
+  return messageScreen(translate(say.request.acts.correct, texts.tag), linkButton(goTo, texts.continue))
 }
 
 /** The opening is left out, because it can still move before the copy is published. */

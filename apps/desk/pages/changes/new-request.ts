@@ -14,7 +14,7 @@ import {
   type WithdrawableCandidate,
   zoneOfElection,
 } from '../../../office/acts/index.ts'
-import { fieldTime, isFailure, say, textOf, userText } from '../../../office/base/index.ts'
+import { fieldTime, isFailure, say, userText } from '../../../office/base/index.ts'
 import { readTime } from '../../../office/importing/index.ts'
 import {
   ACTS,
@@ -31,6 +31,7 @@ import { details, link, list, type PageContent, paragraph } from '../frame/compo
 import { drawMessage, errorText } from '../frame/errors.ts'
 import { button, choices, electionForm, field, hidden, hiddenFields } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { translate } from '../frame/message.ts'
 import { submitRow } from '../frame/patterns.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import {
@@ -72,7 +73,7 @@ async function answerChange(
   const records = Object.hasOwn(ACTS, act) ? selectSubjects(act, group, snapshot) : []
   if (records.length === 0) return { title: t.title, back, body: paragraph(t.refused) }
 
-  const frame = { title: textOf(say.request.acts[act], texts.tag), back }
+  const frame = { title: translate(say.request.acts[act], texts.tag), back }
   const links = records.map(({ draft }) => link(linkTo('change', draft.uuid, { act }), userText(draft.name)))
   const papers = group.selected.length > 1 && list(links, 'tasks')
   if (papers && (act === 'correct' || act === 'void')) return { ...frame, body: papers }

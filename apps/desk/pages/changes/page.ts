@@ -22,7 +22,7 @@ import {
   selectedRecords,
   takesVoterChanges,
 } from '../../../office/acts/index.ts'
-import { type Html, say, textOf, userText } from '../../../office/base/index.ts'
+import { type Html, say, userText } from '../../../office/base/index.ts'
 import { lineHtml } from '../../../office/documents/index.ts'
 import { registrarNames, requestsOf } from '../../../office/network/index.ts'
 import { ACTS, chooseEnding, selectSubjects } from '../../model/changes/acts.ts'
@@ -44,6 +44,7 @@ import {
   withDetailBelow,
 } from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
+import { translate } from '../frame/message.ts'
 import { linkToPage, messageScreen } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 import { copyHtml } from './copy.ts'
@@ -82,7 +83,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
       (act) =>
         ![needless, 'correct', 'reopen'].includes(act) && selectSubjects(act, group, snapshot).length > 0,
     )
-    .map((act) => link(linkTo('change', uuid, { act }), textOf(say.request.acts[act], texts.tag)))
+    .map((act) => link(linkTo('change', uuid, { act }), translate(say.request.acts[act], texts.tag)))
   if (isRegistrar(snapshot) && selected.some(takesVoterChanges))
     offers.unshift(linkToPage('spares', uuid, texts.spares.title))
   offers.unshift(...shortageChoices(texts, election, group).map(([address, name]) => link(address, name)))
@@ -101,7 +102,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
   )
     offers.push(
       withDetailBelow(
-        textOf(say.request.acts.close, texts.tag),
+        translate(say.request.acts.close, texts.tag),
         texts.meeting.tooFew({ count: leastVoters }),
       ),
     )
@@ -143,7 +144,9 @@ function historyHtml(
   const rows = madeChanges(record).map((made) => {
     const names = words.format.names(registrarNames(record, made.signers, offices, made.time))
     const line = lineHtml(madeText(made, record.draft, words))
-    return names === '' ? line : withDetailBelow(line, `${textOf(say.signing.signed, texts.tag)}: ${names}`)
+    return names === ''
+      ? line
+      : withDetailBelow(line, `${translate(say.signing.signed, texts.tag)}: ${names}`)
   })
   return list(rows, 'rows')
 }

@@ -17,7 +17,7 @@ import {
   planRetraction,
   registrarIndex,
 } from '../../../office/acts/index.ts'
-import { type Html, html, isFailure, listed, say, textOf } from '../../../office/base/index.ts'
+import { type Html, html, isFailure, listed, say } from '../../../office/base/index.ts'
 import { lineHtml } from '../../../office/documents/index.ts'
 import {
   type AnyStatus,
@@ -39,6 +39,7 @@ import { details, linkButton, list, paragraph, remark, sheet, subheading } from 
 import { errorHtml } from '../frame/errors.ts'
 import { readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { translate } from '../frame/message.ts'
 import { goToPage, messageScreen } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { changeSigningPage } from './signing.ts'
@@ -95,7 +96,7 @@ export function requestHtml(
     subheading(lineHtml(changeText(asked.change, record.draft, words))),
     asked.reason !== '' && paragraph(lineHtml(words.changes.reason({ reason: words.name(asked.reason) }))),
     paragraph(html`${t.appliesTo}: ${listed(outcomes.map((outcome) => outcome.record.draft.name))}`),
-    paragraph(html`${textOf(say.signing.signed, texts.tag)}: ${namesOf(signers)}`),
+    paragraph(html`${translate(say.signing.signed, texts.tag)}: ${namesOf(signers)}`),
     outdatedBy
       ? [paragraph(words.changes.outdated), list(describeDecisions(outdatedBy, words).map(lineHtml))]
       : remark(awaited.length < missing ? t.refused : awaits({ ...waiting, hasUntil: true })),

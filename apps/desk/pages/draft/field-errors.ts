@@ -1,8 +1,9 @@
 /** Says at which form field, and in which step, a problem of a draft is shown. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Problem, textOf } from '../../../office/base/index.ts'
+import type { Problem } from '../../../office/base/index.ts'
 import { type DraftContent, textIn } from '../../store/draft.ts'
+import { translate } from '../frame/message.ts'
 import { partsOf } from '../frame/time-fields.ts'
 import type { FieldErrors } from '../page.ts'
 import type { FormStep } from './steps.ts'
@@ -50,7 +51,7 @@ export function toFieldErrors(
 ): FieldErrors {
   const errors: Record<string, string> = {}
   for (const problem of problems) {
-    const parts = [findLabel(texts, problem), textOf(problem.message, texts.tag)]
+    const parts = [findLabel(texts, problem), translate(problem.message, texts.tag)]
     errors[findFieldName(problem, draft)] ??= parts.filter(Boolean).join(': ')
   }
   return errors

@@ -5,11 +5,12 @@
 
 import { MAX_ANSWERS } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, textOf } from '../../../office/base/index.ts'
+import type { Html } from '../../../office/base/index.ts'
 import { readDelimited } from '../../../office/importing/index.ts'
 import { type SubmittedForm, withFields } from '../forms.ts'
 import { details } from '../frame/components.ts'
 import { field, selectField } from '../frame/fields.ts'
+import { translate } from '../frame/message.ts'
 import { submitRow, toOptions } from '../frame/patterns.ts'
 import type { FieldErrors } from '../page.ts'
 import { numbersIn } from './order.ts'
@@ -64,7 +65,7 @@ export function addPastedAnswers(form: SubmittedForm, { tag, editor: { paste: t 
     if (typeof answers === 'string') errors[box] = answers
     else if (second === 'cost' && form.text(`decides-${number}`) !== 'budget') errors[box] = t.noBudget
     else if (last + answers.length > MAX_ANSWERS)
-      errors[box] = textOf(({ draft }) => draft['answers-many']({ max: MAX_ANSWERS }), tag)
+      errors[box] = translate(({ draft }) => draft['answers-many']({ max: MAX_ANSWERS }), tag)
     else {
       fields[box] = ''
       for (const [k, answer] of answers.entries())

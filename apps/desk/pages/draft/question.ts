@@ -3,7 +3,7 @@
 import { present, unicodeJson, utf8 } from '../../../../core/base/index.ts'
 import { MISTAKES } from '../../../../core/election/counting/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, textOf, typed } from '../../../office/base/index.ts'
+import { type Html, html, typed } from '../../../office/base/index.ts'
 import {
   answersOf,
   type BareQuestion,
@@ -35,6 +35,7 @@ import {
   stack,
 } from '../frame/components.ts'
 import { button, checkbox, field, foldedFields, hasMistake, hidden, rowButton } from '../frame/fields.ts'
+import { translate } from '../frame/message.ts'
 import { submitRow } from '../frame/patterns.ts'
 import type { FieldErrors } from '../page.ts'
 import { type PaperFieldsView, paperFields } from '../series/draft.ts'
@@ -108,7 +109,7 @@ function drawQuestionFields(texts: Texts, i: number, view: QuestionsView): PageC
     ruled && drawDecisionFields(ruled),
     foldedFields(t.more, [
       isYesOrNo && answers,
-      hasLists && remark(textOf((words) => words.draft['lists-need-candidate'], texts.tag)),
+      hasLists && remark(translate((words) => words.draft['lists-need-candidate'], texts.tag)),
       !hasLists && !isCounted(asked) && checkbox(`blank-${number}`, t.blank, asked.blank),
       ruled && drawRareDecisionFields(ruled),
       isCounted(asked) &&

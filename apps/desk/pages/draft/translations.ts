@@ -5,12 +5,13 @@
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { LANGUAGES, type Language } from '../../../locales/index.ts'
-import { textOf, userText } from '../../../office/base/index.ts'
+import { userText } from '../../../office/base/index.ts'
 import { outdatedTexts, translatableTexts } from '../../model/draft.ts'
 import type { DraftContent } from '../../store/draft.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, details, list, type PageContent, paragraph } from '../frame/components.ts'
 import { button, field, hidden } from '../frame/fields.ts'
+import { translate } from '../frame/message.ts'
 import { numbersIn } from './order.ts'
 
 /** The id and the value of the button that removes outdated translations. */
@@ -27,7 +28,7 @@ export function drawTranslations({ draft: t, editor, tag }: Texts, draft: DraftC
   return [
     details(t.translate, actions(buttons)),
     outdated.length > 0 && [
-      paragraph(textOf((words) => words.draft['translation-outdated'], tag)),
+      paragraph(translate((words) => words.draft['translation-outdated'], tag)),
       list(outdated.map(userText)),
       drop,
     ],

@@ -3,7 +3,7 @@
 import { changeText, courseLines, withdrawalLines } from '../../../../client/changes/index.ts'
 import { closingOf, hasCountBegun, isBeforeClosing, openingOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, type HtmlPart, html, textOf, userText } from '../../../office/base/index.ts'
+import { type Html, type HtmlPart, html, userText } from '../../../office/base/index.ts'
 import { lineHtml } from '../../../office/documents/index.ts'
 import type { SignatureRequest } from '../../../office/network/index.ts'
 import { publicText, votersTexts } from '../../languages.ts'
@@ -29,6 +29,7 @@ import {
 } from '../frame/components.ts'
 import { button, electionForm, hidden, readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { translate } from '../frame/message.ts'
 import { submitRow } from '../frame/patterns.ts'
 import { type DeskPageRequest, linkTo } from '../page.ts'
 import { shortageChoices } from './standing.ts'
@@ -165,7 +166,7 @@ export async function subjectOf(
   const { number, name, isProxy = false } = files.spareLetters?.get(request.id) ?? {}
   if (id === 'spare-letter')
     return number && name
-      ? textOf((all) => all.spares.handOut({ number, name, isProxy }), texts.tag)
+      ? translate((all) => all.spares.handOut({ number, name, isProxy }), texts.tag)
       : undefined
   if (kind === 'unstrike') return html`${texts.plans.requests}: ${texts.unstrike.agreed}`
   if (asked === undefined)

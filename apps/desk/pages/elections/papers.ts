@@ -6,7 +6,7 @@ import {
   hasEndedWithoutResult,
   isCorrectedElectionCopy,
 } from '../../../../core/ledger/index.ts'
-import { say, textOf, userText } from '../../../office/base/index.ts'
+import { say, userText } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import type { PendingCorrection } from '../../model/tasks/correction.ts'
@@ -21,6 +21,7 @@ import {
   subheading,
   withDetail,
 } from '../frame/components.ts'
+import { translate } from '../frame/message.ts'
 import type { DeskPageRequest } from '../page.ts'
 import { statusText } from './poll.ts'
 
@@ -68,7 +69,7 @@ export function correctionsHtml(
     .filter(Boolean)
   if (buttons.length === 0) return correctButton(request, election)
   return details(
-    textOf(say.request.acts.correct, request.texts.tag),
+    translate(say.request.acts.correct, request.texts.tag),
     list(buttons, 'rows', { id: 'papers' }),
     true,
   )

@@ -23,7 +23,7 @@ import {
   takesBallots,
 } from '../../../../core/ledger/index.ts'
 import { findHeldUpPapers, hasTooFewBallots } from '../../../office/acts/index.ts'
-import { type Html, html, say, textOf, userText } from '../../../office/base/index.ts'
+import { type Html, html, say, userText } from '../../../office/base/index.ts'
 import { isolated, lineHtml } from '../../../office/documents/index.ts'
 import { selectSubjects } from '../../model/changes/acts.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -41,6 +41,7 @@ import {
   strong,
 } from '../frame/components.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
+import { translate } from '../frame/message.ts'
 import { type DeskPageRequest, linkTo } from '../page.ts'
 import { formatTurnout } from '../polling/turnout.ts'
 import { statusText } from './poll.ts'
@@ -174,11 +175,11 @@ export function shortageChoices(
 
   const isMoveAsked = tasks.some(({ request }) => request?.waiting?.request.change.kind === 'move')
   if (!isMoveAsked && selectSubjects('reopen', group, snapshot).length > 0)
-    choices.push([linkTo('change', uuid, { act: 'reopen' }), textOf(say.request.acts.reopen, texts.tag)])
+    choices.push([linkTo('change', uuid, { act: 'reopen' }), translate(say.request.acts.reopen, texts.tag)])
   if (held && !tasks.some(({ id }) => id === 'count-others'))
     choices.push([
       linkTo('count-others', uuid),
-      textOf(say.release.countOthers({ names: () => namesOf(texts, held.short) }), texts.tag),
+      translate(say.release.countOthers({ names: () => namesOf(texts, held.short) }), texts.tag),
     ])
   return choices.map(([address, name]) => [address, html`<span>${lineHtml(name)}</span>`])
 }

@@ -6,7 +6,7 @@
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
 import { findExchangeLosses } from '../../../office/acts/index.ts'
-import { say, textOf } from '../../../office/base/index.ts'
+import { say } from '../../../office/base/index.ts'
 import { loadExchangeGaps, signExchanged } from '../../model/enrolment/signing.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsIn } from '../../model/members.ts'
@@ -15,6 +15,7 @@ import { findTask } from '../../model/tasks/index.ts'
 import { loadCounted } from '../../store/enrolment.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
+import { translate } from '../frame/message.ts'
 import type { DeskPage, DeskPageRequest, PageResponse } from '../page.ts'
 import { drawOutcome, showRollSigning } from '../voters/signing.ts'
 
@@ -30,7 +31,10 @@ async function show(
   const task = findTask(snapshot, 'exchanged')
   if (task?.state !== 'todo') {
     const text = task?.obstacle === undefined ? texts.compare.done : texts.elections.obstacles[task.obstacle]
-    return { title: textOf(say.roll.exchangedTitle, texts.tag), body: drawOutcome(request, election, text) }
+    return {
+      title: translate(say.roll.exchangedTitle, texts.tag),
+      body: drawOutcome(request, election, text),
+    }
   }
 
   const records = recordsIn(livingExchanges(snapshot))

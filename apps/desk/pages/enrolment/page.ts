@@ -19,7 +19,6 @@ import {
   type Reporter,
   requireUnlocked,
   say,
-  textOf,
   userText,
   VOTERS_BYTES_MAX,
 } from '../../../office/base/index.ts'
@@ -55,6 +54,7 @@ import {
 import { savedFile } from '../frame/downloads.ts'
 import { button, choices, electionFileForm, electionForm, field, readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { translate } from '../frame/message.ts'
 import { buttonLine, messageScreen, submitRow } from '../frame/patterns.ts'
 import { reasonHtml } from '../frame/reason.ts'
 import {
@@ -110,7 +110,7 @@ async function drawEnrolment(
 
   const warnings = [
     [
-      (values: { names: string }) => textOf(say.roll.problems['in-two-groups'](values), texts.tag),
+      (values: { names: string }) => translate(say.roll.problems['in-two-groups'](values), texts.tag),
       overlap?.twice,
     ],
     [t.leftOut, counted?.leftOut?.map((key) => election.snapshot.nameOf(fromHex(key)!))],
@@ -177,7 +177,7 @@ function drawTurnout(
   })
 
   return stack([
-    lead(textOf(say.roll.enrolled({ enrolled, eligible }), texts.tag)),
+    lead(translate(say.roll.enrolled({ enrolled, eligible }), texts.tag)),
     remark(html`${asOf} ${isOpen ? t.until({ time: until }) : t.over({ time: until })}`),
     hasMissing && buttonLine('missing', uuid, t.saveMissing, 'secondary'),
     hasMissing &&

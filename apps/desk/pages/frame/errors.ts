@@ -1,8 +1,15 @@
 /** Explains errors to the clerk. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, Refusal, type Remedy, textOf } from '../../../office/base/index.ts'
+import {
+  type Html,
+  html,
+  Refusal,
+  type Remedy,
+  type TranslatableMessage,
+} from '../../../office/base/index.ts'
 import { details, IN_ENGLISH, type PageContent, paragraph, stack } from './components.ts'
+import { translate } from './message.ts'
 import { linkLine } from './patterns.ts'
 
 /**
@@ -21,7 +28,7 @@ export function codeOf(error: unknown): string | undefined {
 /** Returns the text for an error. */
 export function errorText(texts: Texts, error: unknown): string {
   const { words } = (error ?? {}) as Partial<Refusal>
-  const text = words && textOf(words, texts.tag)
+  const text = words && translate(words, texts.tag)
   // Commands print the same English words after a prefix, and before a remedy.
   if (text)
     return texts.tag === 'en'
@@ -85,6 +92,6 @@ export function errorDetails(texts: Texts, error: unknown): Html {
 }
 
 /** Draws a message of the office in the desk's language. */
-export function drawMessage({ tag }: Texts, message: Parameters<typeof textOf>[0], code?: string): Html {
-  return paragraph(textOf(message, tag), { 'data-code': code })
+export function drawMessage({ tag }: Texts, message: TranslatableMessage, code?: string): Html {
+  return paragraph(translate(message, tag), { 'data-code': code })
 }

@@ -3,7 +3,7 @@
 import type { VerdictLocale } from '../../../../client/verdict/index.ts'
 import { loadTexts as loadChanges } from '../../../locales/compiled/changes.ts'
 import { loadTexts as loadCustody } from '../../../locales/compiled/custody.ts'
-import { ALL_TEXTS } from '../../../locales/compiled/office.ts'
+import { ALL_TEXTS } from '../../../locales/compiled/office-eager.ts'
 import { loadTexts as loadResultTexts } from '../../../locales/compiled/results.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
 import { type Part, type ViewLocale, type WordedPart, wordParts } from '../../../office/acts/index.ts'

@@ -1,10 +1,11 @@
 /** Shows the progress of background work, and its errors and warnings. */
 
-import { type Html, html, LockedError, textOf } from '../../../office/base/index.ts'
+import { type Html, html, LockedError } from '../../../office/base/index.ts'
 import { type DeskPageRequest, type DeskScreen, linkTo, type ScreenNotice } from '../page.ts'
 import { attributesOf, heading, IN_ENGLISH, linkButton, paragraph, section } from './components.ts'
 import { errorHtml } from './errors.ts'
 import { formatOf } from './format.ts'
+import { translate } from './message.ts'
 
 /**
  * Returns a progress screen if the page at the URL `pageUrl` has background work running; otherwise
@@ -43,7 +44,7 @@ export function workNotice({ texts, work }: DeskPageRequest, pageUrl: string): S
   // Remove duplicates, because two steps of the work can give the same warning.
   const lines = new Map<string, Html>()
   for (const warning of warnings) {
-    const line = typeof warning === 'string' ? warning : textOf(warning, texts.tag)
+    const line = typeof warning === 'string' ? warning : translate(warning, texts.tag)
     lines.set(line, paragraph(line, typeof warning === 'string' ? IN_ENGLISH : {}))
   }
   return { rank: 'know', when: state === 'done' && lines.size > 0, content: [...lines.values()] }

@@ -5,13 +5,7 @@
 
 import { join } from 'node:path'
 import { pathExists } from '../../../../node/home/index.ts'
-import {
-  type Html,
-  isFailure,
-  LETTERS_IN_FILE_MAX,
-  LockedError,
-  textOf as messageText,
-} from '../../../office/base/index.ts'
+import { type Html, isFailure, LETTERS_IN_FILE_MAX, LockedError } from '../../../office/base/index.ts'
 import { streamLetters } from '../../../office/documents/index.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { loadPeople } from '../../model/paper/people.ts'
@@ -38,6 +32,7 @@ import {
 import { printable } from '../frame/downloads.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { translate } from '../frame/message.ts'
 import { buttonLine, goToPage, linkLine, messageScreen } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, type FieldErrors, linkTo } from '../page.ts'
 import { drawOutdatedList } from '../voters/outdated-list.ts'
@@ -114,7 +109,7 @@ async function drawLetters(
   if (!isReady) return { ...common, body: [outdated, editing] }
 
   const ready = await lettersIfAny(request, election)
-  const doubts = ready?.doubts.map((doubt) => paragraph(messageText(doubt, texts.tag))) ?? []
+  const doubts = ready?.doubts.map((doubt) => paragraph(translate(doubt, texts.tag))) ?? []
   const lacksKey = withoutReturnKey(snapshot).length > 0
   const toKey = linkTo('return-key', uuid)
 

@@ -1,7 +1,7 @@
 /** The page on which the clerk edits the text of the letters, with a sample that has an invented code. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { html, LETTER_TEXT_LENGTH_MAX, textOf } from '../../../office/base/index.ts'
+import { html, LETTER_TEXT_LENGTH_MAX } from '../../../office/base/index.ts'
 import {
   drawLetter,
   dropLinesOf,
@@ -33,6 +33,7 @@ import {
 } from '../frame/components.ts'
 import { printable } from '../frame/downloads.ts'
 import { button, electionForm, field, hidden } from '../frame/fields.ts'
+import { translate } from '../frame/message.ts'
 import { goToPage } from '../frame/patterns.ts'
 import {
   type DeskPage,
@@ -173,7 +174,7 @@ function drawEditor(
       ),
       text === stored && [
         heading(t.sample, { id: 'sample' }),
-        panelOf(ready.doubts.map((doubt) => textOf(doubt, texts.tag))),
+        panelOf(ready.doubts.map((doubt) => translate(doubt, texts.tag))),
         html`<iframe class="letter" title="${t.sample}" src="${sample}"></iframe>`,
         remark(ready.content.back ? texts.digits.letters.test : t.test),
         actions(

@@ -4,7 +4,7 @@
  */
 
 import { wordParts } from '../../../office/acts/index.ts'
-import { type Html, say, textOf } from '../../../office/base/index.ts'
+import { type Html, say } from '../../../office/base/index.ts'
 import {
   loadMailText,
   type Mailing,
@@ -42,6 +42,7 @@ import {
 import { drawMessage } from '../frame/errors.ts'
 import { button, field, hidden } from '../frame/fields.ts'
 import { textLanguageForm } from '../frame/language.ts'
+import { translate } from '../frame/message.ts'
 import { submitRow } from '../frame/patterns.ts'
 import { drawParts, loadViewLocale } from '../frame/view.ts'
 import { workReport } from '../frame/working.ts'
@@ -242,7 +243,7 @@ async function submit(
             mailing === 'cast' && fault === 'unknown-field'
               ? say.mail.castUnknownField
               : say.mail.faults[fault]
-          return [name, textOf(words, request.texts.tag)] as const
+          return [name, translate(words, request.texts.tag)] as const
         },
       )
       if (errors.length > 0) return drawMailing(request, mails, mailing, Object.fromEntries(errors), form)

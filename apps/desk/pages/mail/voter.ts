@@ -3,7 +3,7 @@
  * new address. It answers only forms, so that no address names a voter.
  */
 
-import { say, textOf, userText } from '../../../office/base/index.ts'
+import { say, userText } from '../../../office/base/index.ts'
 import { extractAddress } from '../../../office/importing/index.ts'
 import type { Mailing, MailRecipient } from '../../../office/mail/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -13,6 +13,7 @@ import { electionPage, unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { facts, paragraph } from '../frame/components.ts'
 import { electionFileForm, field, hidden } from '../frame/fields.ts'
+import { translate } from '../frame/message.ts'
 import { goToPage, submitRow } from '../frame/patterns.ts'
 import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
 import { serverFirst } from './parts.ts'
@@ -78,7 +79,7 @@ function drawForm(
               hidden('voter', voter),
               field({ name: 'address', label: t.address, hint: t.addressHint, value: typed, more }, errors),
               secretPrompt(request, server, errors),
-              paragraph(textOf(say.signing.final, texts.tag), { class: 'effect' }),
+              paragraph(translate(say.signing.final, texts.tag), { class: 'effect' }),
               submitRow(t.sendTo({ name })),
             ]),
     ],

@@ -33,7 +33,7 @@ import {
   sayTurnout,
   viewWording,
 } from '../../../office/acts/index.ts'
-import { html, say, textOf, userText } from '../../../office/base/index.ts'
+import { html, say, userText } from '../../../office/base/index.ts'
 import type { RollFile } from '../../../office/register/index.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import {
@@ -49,6 +49,7 @@ import {
 } from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
+import { translate } from '../frame/message.ts'
 import { isolatedParagraphs, submitRow } from '../frame/patterns.ts'
 import { PLAN_FIELD } from '../frame/signing.ts'
 import { showPart } from '../frame/view.ts'
@@ -79,7 +80,7 @@ async function drawWait(texts: Texts, record: ElectionRecord): Promise<PageConte
   const remedy = hasTooFewBallots(record)
     ? linkButton(
         linkTo('change', election, { act: 'cancel' }),
-        textOf(say.motion.cancel, texts.tag),
+        translate(say.motion.cancel, texts.tag),
         'secondary',
       )
     : linkButton(linkTo('release', election), texts.elections.tasks.release, 'secondary')
@@ -95,7 +96,7 @@ export function drawMotionTurnout({ tag }: Texts, motion: MeetingMotion): PageCo
   if (turnout === undefined) return undefined
 
   const { roll = 0, voters } = turnoutOf(recordFigures(motion.record))
-  const voted = textOf(turnout, tag)
+  const voted = translate(turnout, tag)
   const bar = html`<progress max="${roll}" value="${Number(voters.sum)}" aria-label="${voted}"></progress>`
   return block({ id: 'turnout', 'data-live': true }, [lead(voted), paragraph(bar)])
 }
@@ -114,7 +115,7 @@ export function drawMotionButtons(floor: MotionFloor): PageContent {
   if (!isOnFloor(motion)) return undefined
 
   const t = texts.meeting
-  const cancel = textOf(say.motion.cancel, texts.tag)
+  const cancel = translate(say.motion.cancel, texts.tag)
   const cancelling = (reason: string): PageContent => [
     drawEffect(floor, 'cancel'),
     drawActForm(floor, 'cancel', submitRow(cancel, 'cancel', 'secondary'), reason),
@@ -164,7 +165,7 @@ function drawNextStep(floor: MotionFloor): PageContent {
     return drawActForm(
       floor,
       kind,
-      [drawEffect(floor, kind), submitRow(textOf(say.motion[kind], texts.tag), kind)],
+      [drawEffect(floor, kind), submitRow(translate(say.motion[kind], texts.tag), kind)],
       unsigned[0]?.reason,
     )
   }
@@ -186,7 +187,7 @@ function drawNextStep(floor: MotionFloor): PageContent {
   return [
     drawEffect(floor, 'sign'),
     actions(
-      drawActForm(floor, 'sign', button(textOf(say.motion.sign, texts.tag), 'sign', undefined, PAUSES)),
+      drawActForm(floor, 'sign', button(translate(say.motion.sign, texts.tag), 'sign', undefined, PAUSES)),
       isLast && drawActForm(floor, 'open', button(t.signAndOpen, 'open', 'secondary', PAUSES)),
     ),
   ]

@@ -20,7 +20,7 @@ import {
   type WordingPlan,
   writtenQuestion,
 } from '../../../office/acts/index.ts'
-import { say, textOf } from '../../../office/base/index.ts'
+import { say } from '../../../office/base/index.ts'
 import { nameKey, readRuled, wholeIn } from '../../../office/importing/index.ts'
 import type { SigningSession } from '../../../office/network/index.ts'
 import { loadMotionRoll, meetingKeys, seatIn } from '../../model/meeting.ts'
@@ -31,6 +31,7 @@ import type { SubmittedForm } from '../forms.ts'
 import { largePanel } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
 import { COUNT, electionForm, field, hidden } from '../frame/fields.ts'
+import { translate } from '../frame/message.ts'
 import { submitRow, withContentAbove } from '../frame/patterns.ts'
 import { showPart } from '../frame/view.ts'
 import {
@@ -114,7 +115,7 @@ async function drawWording(
         { kind: 'quorum', name: 'quorum', label: decision.quorum, written: quorum },
         errors,
       ),
-      submitRow(textOf(say.motion.word, texts.tag)),
+      submitRow(translate(say.motion.word, texts.tag)),
     ]),
   }
 }
@@ -149,7 +150,7 @@ function findMistakes(wording: MotionWording, texts: Texts, { roster }: MeetingP
   })
 
   return {
-    ...(question === '' && { question: textOf((t) => t.draft['questions-none'], texts.tag) }),
+    ...(question === '' && { question: translate((t) => t.draft['questions-none'], texts.tag) }),
     ...(isShort && { candidates: texts.meeting.fewCandidates }),
     ...toFieldErrors(texts, ruled.ok ? [] : (ruled.error.problems ?? [])),
   }

@@ -5,7 +5,7 @@
  */
 
 import { hasCountBegun } from '../../../../core/ledger/index.ts'
-import { type Html, say, textOf, userText, VOTERS_BYTES_MAX } from '../../../office/base/index.ts'
+import { type Html, say, userText, VOTERS_BYTES_MAX } from '../../../office/base/index.ts'
 import { readList } from '../../../office/importing/index.ts'
 import { attendanceWorkbook } from '../../../office/register/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -36,6 +36,7 @@ import {
 import { savedFile } from '../frame/downloads.ts'
 import { electionForm, field } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { translate } from '../frame/message.ts'
 import { messageScreen, submitRow } from '../frame/patterns.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
 import {
@@ -166,7 +167,7 @@ async function drawMadeList(
     ),
     paragraph(t.copies),
     electionForm('attendance', uuid, [
-      paragraph(textOf(say.signing.final, texts.tag), { class: 'effect' }),
+      paragraph(translate(say.signing.final, texts.tag), { class: 'effect' }),
       submitRow(places.attendance.destroy, 'destroy', isDue(until, now) ? undefined : 'secondary'),
     ]),
   ]

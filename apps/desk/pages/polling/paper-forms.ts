@@ -4,6 +4,7 @@ import { withdrawalLines } from '../../../../client/changes/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import { ALL_TEXTS } from '../../../locales/compiled/office-eager.ts'
 import { wordQuestions } from '../../../office/acts/index.ts'
 import { html, listed, userText } from '../../../office/base/index.ts'
 import { labelParts, sheetOf } from '../../../office/counting/index.ts'
@@ -60,7 +61,7 @@ function drawSheet({ paperTotals: t, tag }: Texts, record: ElectionRecord): Page
   const drawRows = (question?: number): PageContent =>
     rows
       .filter((row) => row.question === question)
-      .map((row) => paragraph(listed(labelParts(sheet, row, tag)), { class: 'count' }))
+      .map((row) => paragraph(listed(labelParts(sheet, row, ALL_TEXTS[tag])), { class: 'count' }))
   const lines = (answers: readonly string[]): readonly LabelledNumbers[] =>
     Array.from({ length: RANKING_LINES }, () => ['x', ...answers.map(() => '')])
 

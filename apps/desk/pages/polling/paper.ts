@@ -20,7 +20,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { takesUnstrikes } from '../../../office/acts/index.ts'
-import { type Html, html, listed, say, textOf, userText } from '../../../office/base/index.ts'
+import { type Html, html, listed, say, userText } from '../../../office/base/index.ts'
 import { nameKey } from '../../../office/importing/index.ts'
 import { unlessFailed } from '../../model/failures.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -62,6 +62,7 @@ import { drawMessage } from '../frame/errors.ts'
 import { button, electionForm, hidden, rowButton } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { handoverForm } from '../frame/handover.ts'
+import { translate } from '../frame/message.ts'
 import { goToPage, linkLine, linkToPage, messageScreen, submitRow } from '../frame/patterns.ts'
 import { leftText } from '../frame/time-left.ts'
 import {
@@ -245,7 +246,7 @@ function drawOtherWays(
       actions(urgent.map(([view, title]) => linkButton(addressOf(view), title, 'secondary'))),
     list([
       ...others.map(([view, title]) => link(addressOf(view), title)),
-      canTakeBack && linkToPage('retract-strike', uuid, textOf(say.strike.retraction.title, texts.tag)),
+      canTakeBack && linkToPage('retract-strike', uuid, translate(say.strike.retraction.title, texts.tag)),
       recordsOf(election).some(takesUnstrikes) && linkToPage('unstrike', uuid, texts.unstrike.agreed),
     ]),
     step && VIEW_OF_STEP[step] && details(t.mistaken, electionForm('paper', uuid, dismissal)),

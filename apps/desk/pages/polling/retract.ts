@@ -3,7 +3,7 @@
 import { canStrikeVotersOff } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { planStrikeRetraction, STRIKE_RETRACTION, type StrikePlan } from '../../../office/acts/index.ts'
-import { say, textOf } from '../../../office/base/index.ts'
+import { say } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { loadRegisterElections } from '../../model/paper/boxes.ts'
@@ -15,6 +15,7 @@ import { actPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { linkButton, type PageContent, paragraph } from '../frame/components.ts'
 import { choices, electionForm } from '../frame/fields.ts'
+import { translate } from '../frame/message.ts'
 import { linkLine, messageScreen, submitRow } from '../frame/patterns.ts'
 import { type ActSigning, signAct } from '../frame/signing.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
@@ -35,7 +36,7 @@ export function drawLapsed({ unstrike: t, tag }: Texts, uuid: string): PageConte
     paragraph(t.lapsed),
     paragraph(linkButton(linkTo('strike', uuid, { again: 'yes' }), t.again)),
     paragraph(t.byOthers),
-    linkLine(PATH, uuid, textOf(say.strike.retraction.title, tag)),
+    linkLine(PATH, uuid, translate(say.strike.retraction.title, tag)),
   ]
 }
 
@@ -49,7 +50,7 @@ async function showRetraction(
   const t = texts.unstrike
   const next = linkTo('paper', uuid)
   const frame = {
-    title: textOf(say.strike.retraction.title, texts.tag),
+    title: translate(say.strike.retraction.title, texts.tag),
     back: [next, texts.paper.title] as const,
   }
   const voters = canRetract(election) ? await fetchUnfinished(request, election) : []

@@ -1,7 +1,7 @@
 /** The search for a voter, and the ways to draw a voter's name. Searches are posted, to keep names out of the history. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, say, textOf, userText } from '../../../office/base/index.ts'
+import { type Html, html, say, userText } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { copiesAmong } from '../../model/paper/copies.ts'
@@ -10,6 +10,7 @@ import { tickedIn } from '../../model/paper/ticks.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import { list, type PageContent, paragraph, quiet, strong, withDetail } from '../frame/components.ts'
 import { button, electionForm, type FormField, field } from '../frame/fields.ts'
+import { translate } from '../frame/message.ts'
 import { submitRow } from '../frame/patterns.ts'
 import type { FieldErrors } from '../page.ts'
 
@@ -79,8 +80,8 @@ export function drawName({ name, about }: Pick<KnownVoter, 'name' | 'about'>): H
 
 /** Draws a voter's name, with a mark if this desk could not check the name. */
 export function drawCheckedName(texts: Texts, { name, about, code }: KnownVoter, isUnchecked: boolean): Html {
-  const label = code === undefined ? undefined : `${textOf(say.strike.station, texts.tag)} `
-  const mark = isUnchecked ? html` ${strong(textOf(say.strike.unchecked, texts.tag))}` : undefined
+  const label = code === undefined ? undefined : `${translate(say.strike.station, texts.tag)} `
+  const mark = isUnchecked ? html` ${strong(translate(say.strike.unchecked, texts.tag))}` : undefined
   return html`${userText(name)} ${quiet([label, userText(about)])}${mark}`
 }
 

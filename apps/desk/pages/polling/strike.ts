@@ -4,7 +4,7 @@
  */
 
 import { listVoters, STRIKE } from '../../../office/acts/index.ts'
-import { say, textOf } from '../../../office/base/index.ts'
+import { say } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import type { WaitingStrikes } from '../../model/paper/strike.ts'
 import { planWaitingStrikes, removeUnchecked, signWaitingStrikes } from '../../model/paper/strike.ts'
@@ -13,6 +13,7 @@ import { actPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { heading, paragraph } from '../frame/components.ts'
 import { hiddenFields, postForm } from '../frame/fields.ts'
+import { translate } from '../frame/message.ts'
 import { answerButtons } from '../frame/patterns.ts'
 import { signAct } from '../frame/signing.ts'
 import { showPart } from '../frame/view.ts'
@@ -48,7 +49,7 @@ async function showStrikes(
       [t.trust, 'yes'],
     ])
     const question = postForm('strike', [hiddenFields(fields), heading(t.trustQuestion), answers])
-    return { title: textOf(say.strike.title, texts.tag), back, body: [names, question] }
+    return { title: translate(say.strike.title, texts.tag), back, body: [names, question] }
   }
 
   const { unclear } = await paperFileOf(election.folder).read()

@@ -10,7 +10,7 @@ import {
   hasEndedWithoutResult,
   isBeforeCount,
 } from '../../../../core/ledger/index.ts'
-import { type Html, say, textOf } from '../../../office/base/index.ts'
+import { type Html, say } from '../../../office/base/index.ts'
 import { declaredAt } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { ownRecord, recordsOf } from '../../model/members.ts'
@@ -44,6 +44,7 @@ import {
 } from '../frame/components.ts'
 import { button, electionForm, field, foldedFields, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { translate } from '../frame/message.ts'
 import { goToPage, messageScreen, submitRow } from '../frame/patterns.ts'
 import { isPastMeeting } from '../meeting/entries.ts'
 import {
@@ -270,7 +271,7 @@ async function confirmDeletion(
       paragraph(group.loss),
       id === 'codes' && hasDigits(election.snapshot) && paragraph(texts.digits.deletion),
       id === 'codes' && paragraph(texts.safekeeping.backup.remains),
-      paragraph(textOf(say.signing.final, texts.tag), { class: 'effect' }),
+      paragraph(translate(say.signing.final, texts.tag), { class: 'effect' }),
       electionForm('destroy', uuid, [hidden('what', id), submitRow(group.destroy)]),
     ],
   }

@@ -11,7 +11,6 @@ import {
 import { isUuid } from '../../../../core/election/index.ts'
 import { closingOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { textOf } from '../../../office/base/index.ts'
 import { otherQuestionsMessage } from '../../../office/network/index.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import { presentSettings } from '../../model/desk.ts'
@@ -25,6 +24,7 @@ import { linkButton, panelOf, paragraph } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { errorHtml } from '../frame/errors.ts'
 import { formatOf } from '../frame/format.ts'
+import { translate } from '../frame/message.ts'
 import { messageScreen } from '../frame/patterns.ts'
 import { about } from '../frame/subject.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
@@ -79,7 +79,10 @@ async function drawSum(request: DeskPageRequest, poll: GroupResult): Promise<Pag
   const { texts, query } = request
   const t = texts.afterwards.result
   if (poll.otherQuestions !== undefined)
-    return { title: t.ofAll, body: panelOf([textOf(otherQuestionsMessage(poll.otherQuestions), texts.tag)]) }
+    return {
+      title: t.ofAll,
+      body: panelOf([translate(otherQuestionsMessage(poll.otherQuestions), texts.tag)]),
+    }
 
   const electorates = records.map((record) =>
     loadFigures(new ElectionFolder(request.folder, record.draft.uuid), record),

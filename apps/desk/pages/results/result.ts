@@ -20,7 +20,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { overviewPaper } from '../../../office/acts/index.ts'
-import { type Html, html, textOf, userText } from '../../../office/base/index.ts'
+import { type Html, html, userText } from '../../../office/base/index.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import { presentSettings } from '../../model/desk.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
@@ -48,6 +48,7 @@ import {
 import { electionForm, readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { textLanguageForm } from '../frame/language.ts'
+import { translate } from '../frame/message.ts'
 import { goToPage, messageScreen, submitRow } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { callsOf } from '../return-codes/calls.ts'
@@ -115,7 +116,7 @@ function drawPaperGap(texts: Texts, { uuid, snapshot }: DeskElection, record: El
   const struck = votersOnPaper(record)
   if (ballots !== undefined)
     return (
-      ballots !== struck && panel(textOf((all) => all.totals.otherNumber({ ballots, struck }), texts.tag))
+      ballots !== struck && panel(translate((all) => all.totals.otherNumber({ ballots, struck }), texts.tag))
     )
 
   const why = areTotalsDue(record, snapshot) ? t.paperMissing : t.paperNotAgreed

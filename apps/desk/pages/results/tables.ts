@@ -23,7 +23,7 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { loadTexts as loadResultTexts } from '../../../locales/compiled/results.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
 import { drawDecision } from '../../../office/acts/index.ts'
-import { encodeWorkbook, type Html, say, textOf } from '../../../office/base/index.ts'
+import { encodeWorkbook, type Html, say } from '../../../office/base/index.ts'
 import {
   drawingHtml,
   isolated,
@@ -33,6 +33,7 @@ import {
 } from '../../../office/documents/index.ts'
 import { details, paragraph, stack, strong } from '../frame/components.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
+import { translate } from '../frame/message.ts'
 import { loadDeskVerdictLocale, loadViewLocale } from '../frame/view.ts'
 
 /** Loads the words of the table of a vote. */
@@ -117,7 +118,7 @@ export async function resultTable(
     if (decided.kind === 'numbers') return headline.map((line) => [question, line, '', '', ''])
     return inChoiceOrder(decided.rows).map((row) => [
       question,
-      rowName(row, textOf(say.totals.rows.blank, texts.tag)),
+      rowName(row, translate(say.totals.rows.blank, texts.tag)),
       ...cells(row, decision.rules?.weightScale),
     ])
   })

@@ -5,7 +5,8 @@ import { votesText } from '../../../../client/format/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, listed, PAPER_ERRORS_MAX, say, textOf, userText } from '../../../office/base/index.ts'
+import { ALL_TEXTS } from '../../../locales/compiled/office-eager.ts'
+import { type Html, listed, PAPER_ERRORS_MAX, say, userText } from '../../../office/base/index.ts'
 import {
   ballotParts,
   countPiledBallots,
@@ -62,6 +63,7 @@ import {
   foldedFields,
   hiddenFields,
 } from '../frame/fields.ts'
+import { translate } from '../frame/message.ts'
 import { drawSavingStatus, submitRow } from '../frame/patterns.ts'
 import { type DeskPageRequest, type FieldErrors, hasErrors } from '../page.ts'
 import { broughtHtml, paperHeading } from './totals-parts.ts'
@@ -117,7 +119,7 @@ function sheetFields(
   const rows = rowsLeft(sheet, typed)
   const fields = typed.drafts?.[personOf(typed)] ?? {}
   const drawField = (row: TotalsRow): Html => {
-    const label = labelParts(sheet, row, texts.tag).join()
+    const label = labelParts(sheet, row, ALL_TEXTS[texts.tag]).join()
     // Turn off autocomplete, so that the browser does not suggest what the other person typed.
     const more = { class: 'short', inputmode: rowScale(sheet, row) ? 'text' : 'numeric', autocomplete: 'off' }
     return block(
@@ -157,12 +159,14 @@ function linesField(texts: Texts, { key, question }: RankedField, value: string,
     paragraph(t.linesStory({ kind })),
     list(question.answers.map(userText)),
     grades.length > 0 && paragraph(listed(grades)),
-    facts([shown(boxes, listed(ballotParts(question, example, textOf(say.totals.rows.blank, texts.tag))))]),
+    facts([
+      shown(boxes, listed(ballotParts(question, example, translate(say.totals.rows.blank, texts.tag)))),
+    ]),
     details(t.otherLines, [
       facts([
         hasSingleDigits(question) && shown(boxes.replaceAll(' ', ''), t.sameBallot),
         shown(`12 x ${boxes}`, t.twelveBallots),
-        shown('-', textOf(say.totals.rows.blank, texts.tag)),
+        shown('-', translate(say.totals.rows.blank, texts.tag)),
       ]),
       remark(t.asWritten),
     ]),
@@ -202,7 +206,7 @@ function drawDisagreement(texts: Texts, { sheet, typed }: TotalsProgress): PageC
     const differences = lineDifferences(question, compared.first?.[key] ?? '', compared.second?.[key] ?? '')
     const rows = differences.map(({ numbers, people }): LabelledNumbers => {
       const label = withDetailBelow(
-        listed(ballotParts(question, numbers, textOf(say.totals.rows.blank, texts.tag))),
+        listed(ballotParts(question, numbers, translate(say.totals.rows.blank, texts.tag))),
         userText(boxesOf(numbers, labelsOf(question))),
       )
       const cells = people.map(({ count, lines }) =>
@@ -227,7 +231,10 @@ export function typingErrors(texts: Texts, counting: TotalsProgress, fields: Tot
   for (const row of rowsLeft(sheet, typed)) {
     const scale = rowScale(sheet, row)
     if (numberIn(fields[row.key] ?? '', scale) !== undefined) continue
-    const label = [sheet.questions[row.question ?? -1]?.question, ...labelParts(sheet, row, texts.tag)]
+    const label = [
+      sheet.questions[row.question ?? -1]?.question,
+      ...labelParts(sheet, row, ALL_TEXTS[texts.tag]),
+    ]
       .join(' ')
       .trim()
     errors[row.key] = `${label}: ${scale ? t.noVotes({ step: votesText(1, scale) }) : t.noNumber}`
@@ -262,7 +269,7 @@ function findImpossible(
   const errors = refused.map(({ field: path, message }) => {
     const question = path && Number(path[1])
     if (question === undefined || !rankedOf(sheet).some(({ index }) => index === question))
-      return [keyOf(question), textOf(message, tag)]
+      return [keyOf(question), translate(message, tag)]
     const { numbers, invalid } = totals.details!
     const sums = {
       entered: countPiledBallots(numbers[question]!),

@@ -1,6 +1,7 @@
 /** Draws the differences between the totals that two people have typed. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import { ALL_TEXTS } from '../../../locales/compiled/office-eager.ts'
 import {
   type Html,
   type HtmlPart,
@@ -34,6 +35,6 @@ export function differencesTable(
 /** Returns the label of a row, preceded by the text of its question. */
 export function rowLabel(texts: Texts, sheet: CountingSheet, row: TotalsRow): Html {
   const question = sheet.questions[row.question ?? -1]
-  const label = listed(labelParts(sheet, row, texts.tag))
+  const label = listed(labelParts(sheet, row, ALL_TEXTS[texts.tag]))
   return question === undefined ? label : html`${userText(question.question)} ${label}`
 }

@@ -1,12 +1,14 @@
 /** The parts that the pages of an election get if it has several ballot papers. */
+
 import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
 import type { PaperSeries } from '../../../../core/election/rules/index.ts'
 import { companionOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, type HtmlPart, html, textOf, userText } from '../../../office/base/index.ts'
+import { type Html, type HtmlPart, html, userText } from '../../../office/base/index.ts'
 import { type Allotment, audienceOf } from '../../../office/register/index.ts'
 import { type GroupSelection, ownRecord } from '../../model/members.ts'
 import { heading, list, panelOf, rowLink, stack, table } from '../frame/components.ts'
+import { translate } from '../frame/message.ts'
 import { linkTo } from '../page.ts'
 
 /** Whether an election is one ballot paper of a series, and no copy. */
@@ -37,7 +39,7 @@ export function allotmentHtml(
   ])
   return stack([
     rows.length > 0 && table({ caption: t.title, columns: [t.name, t.audience, texts.voters.count], rows }),
-    panelOf([...faults, ...doubts].map((message) => textOf(message, texts.tag))),
+    panelOf([...faults, ...doubts].map((message) => translate(message, texts.tag))),
   ])
 }
 

@@ -6,7 +6,7 @@
 import { toHex } from '../../../../core/base/index.ts'
 import { maxVoterRemovals } from '../../../../core/ledger/index.ts'
 import { entryText, unseenProblems } from '../../../office/acts/index.ts'
-import { type Html, textOf } from '../../../office/base/index.ts'
+import type { Html } from '../../../office/base/index.ts'
 import { givesCodes, type VoterChangeRow, type VoterRegister } from '../../../office/register/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
@@ -18,6 +18,7 @@ import { formWith, type SubmittedForm } from '../forms.ts'
 import { details, lead, list, paragraph, withLink } from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
 import { checkbox, electionForm, field, hidden } from '../frame/fields.ts'
+import { translate } from '../frame/message.ts'
 import { buttonLine, goToPage, submitRow } from '../frame/patterns.ts'
 import {
   type DeskPage,
@@ -80,7 +81,7 @@ async function drawChanges(
   const due = register.changes.some(isDue) && next!.due
   const rows = register.changes.toReversed().map((row) => {
     if (isDue(row)) return undefined
-    const text = textOf(entryText(row), texts.tag)
+    const text = translate(entryText(row), texts.tag)
     const signing = linkTo('spares', uuid, { request: row.requests[0]! })
     return isJoinable(row) ? withLink(text, signing, t.review) : text
   })

@@ -6,7 +6,7 @@
 import { votesText } from '../../../../client/format/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, textOf, userText } from '../../../office/base/index.ts'
+import { type Html, html, userText } from '../../../office/base/index.ts'
 import {
   checkPostalAddresses,
   findFinerScale,
@@ -49,6 +49,7 @@ import {
 } from '../frame/components.ts'
 import { electionFileForm, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { translate } from '../frame/message.ts'
 import { buttonLine, submitRow } from '../frame/patterns.ts'
 import {
   type DeskPage,
@@ -264,7 +265,7 @@ function listDoubts(texts: Texts, { snapshot, slowest }: DeskElection, list: Vot
     ...listWarnings(list),
     ...checkPostalAddresses(list, true),
     ...(warning ? [warning] : []),
-  ].map((doubt) => textOf(doubt, texts.tag))
+  ].map((doubt) => translate(doubt, texts.tag))
 
   const exchanges = (snapshot.exchanges ?? []).flatMap(
     ({ record }) => exchangeIn(record.draft.questions) ?? [],

@@ -8,7 +8,6 @@ import {
   viewRoll,
   viewSource,
 } from '../../../office/acts/index.ts'
-import { textOf } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { ownRecord, singleMember } from '../../model/members.ts'
 import { settleEarlierPaper } from '../../model/paper/earlier-paper.ts'
@@ -17,6 +16,7 @@ import { rulesLink } from '../elections/rules.ts'
 import { drawSubject, fetchSubject } from '../elections/summary.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { type PageContent, paragraph } from '../frame/components.ts'
+import { translate } from '../frame/message.ts'
 import { buttonLine } from '../frame/patterns.ts'
 import { type ActSigning, signAct } from '../frame/signing.ts'
 import type { DeskPageRequest, PageResponse } from '../page.ts'
@@ -42,7 +42,7 @@ export async function showRollSigning(
   const { texts } = request
   const { uuid, members, snapshot, progress, lineage } = election
   const { files, exchanges = [] } = snapshot
-  const title = textOf(viewSource(source).title, texts.tag)
+  const title = translate(viewSource(source).title, texts.tag)
   const subject = await fetchSubject(request, election)
   if (!subject.isShownWhole) return { title, body: await drawSubject(request, election) }
 

@@ -100,7 +100,7 @@ export function listRivals(
 }
 
 function sayLabel(sheet: CountingSheet, row: TotalsRow): Text {
-  return ({ tag }, { name }) => labelParts(sheet, row, tag).map(name).join(', ')
+  return (texts, { name }) => labelParts(sheet, row, texts).map(name).join(', ')
 }
 
 function sayFigure(sheet: CountingSheet, row: TotalsRow, value: bigint | undefined): Text {

@@ -1,6 +1,5 @@
 /** Messages as data, which any language can word. In a terminal, they are printed in English. */
-import { ALL_TEXTS, TEXTS, type Texts } from '../../../locales/compiled/office.ts'
-import type { Language } from '../../../locales/index.ts'
+import { TEXTS, type Texts } from '../../../locales/compiled/office.ts'
 import { oneLine } from '../format/text.ts'
 import { NAMED_IN_WARNING_MAX } from '../limits.ts'
 
@@ -48,8 +47,9 @@ function mapValues(group: object, map: (value: unknown, key: string) => unknown)
   return Object.fromEntries(Object.entries(group).map(([key, value]) => [key, map(value, key)]))
 }
 
-export function textOf(message: TranslatableMessage, language: Language = 'en'): string {
-  return message(ALL_TEXTS[language])
+/** Words a message in English. Only the desk loads the other languages. */
+export function textOf(message: TranslatableMessage): string {
+  return message(TEXTS)
 }
 
 /** Passes a warning to a reporter, both as English text and as a translatable message. */

@@ -16,8 +16,7 @@ import {
   type PaperTotals,
   pilesOf,
 } from '../../../../core/ledger/index.ts'
-import { ALL_TEXTS } from '../../../locales/compiled/office.ts'
-import type { Language } from '../../../locales/index.ts'
+import type { Texts } from '../../../locales/compiled/office.ts'
 import { statedScale } from '../../importing/voters/scale.ts'
 import { type BallotKind, KINDS } from './kinds.ts'
 
@@ -125,12 +124,8 @@ function indexTotals({ ballots, counts, details }: PaperTotals): (row: TotalsRow
 }
 
 /** Returns the label of a row, without its question. A pile has one part for each answer that it marks. */
-export function labelParts(
-  { questions }: CountingSheet,
-  row: TotalsRow,
-  language: Language,
-): readonly string[] {
-  const words = ALL_TEXTS[language].totals.rows
+export function labelParts({ questions }: CountingSheet, row: TotalsRow, texts: Texts): readonly string[] {
+  const words = texts.totals.rows
   if (row.question === undefined) return [words[row.kind]]
 
   const question = questions[row.question]!

@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs'
 import { noticeText } from '../../../../apps/desk/pages/results/tables.ts'
 import { stateOf } from '../../../../apps/desk/store/afterwards.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
+import { TEXTS as OFFICE_TEXTS } from '../../../../apps/locales/compiled/office.ts'
 import { labelParts, listTotalsRows } from '../../../../apps/office/counting/ballots/paper-figures.ts'
 import { recordFigures } from '../../../../client/index.ts'
 import { ballotName } from '../../../../client/queries/ballot-name.ts'
@@ -282,7 +283,7 @@ describe('the paper totals of lists', () => {
     const sheet = { questions, hasDetails: false, isWeighted: false }
     const rows = listTotalsRows(sheet).filter(({ kind }) => kind === 'votes')
     assert.deepEqual(
-      rows.flatMap((row) => labelParts(sheet, row, 'en')),
+      rows.flatMap((row) => labelParts(sheet, row, OFFICE_TEXTS)),
       ['Ada', 'Ada (Ada)'],
     )
   })

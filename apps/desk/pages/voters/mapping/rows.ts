@@ -1,7 +1,7 @@
 /** The question which lines of a list are meant, if a column such as "Voted on paper" may say so. */
 
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { textOf, userText } from '../../../../office/base/index.ts'
+import { userText } from '../../../../office/base/index.ts'
 import {
   columnsText,
   findValueColumns,
@@ -16,6 +16,7 @@ import {
 import type { SubmittedForm } from '../../forms.ts'
 import { actions, type PageContent, paragraph } from '../../frame/components.ts'
 import { button, checkbox, fieldGroup } from '../../frame/fields.ts'
+import { translate } from '../../frame/message.ts'
 import { paragraphs } from '../../frame/patterns.ts'
 import { shortenCell } from './columns.ts'
 
@@ -71,5 +72,5 @@ export function describeRows(
     ...openColumns(layout, used)
       .filter(({ column }) => column !== selection?.column)
       .map((open) => openColumnWarning(open, layout).message),
-  ].map((message) => texts.columns.sentence({ text: textOf(message, texts.tag) }))
+  ].map((message) => texts.columns.sentence({ text: translate(message, texts.tag) }))
 }

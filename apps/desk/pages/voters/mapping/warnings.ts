@@ -1,8 +1,9 @@
 /**
  * The warnings about a list. A warning about who is a voter becomes a question without a preselected answer.
  */
+
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { textOf, userText } from '../../../../office/base/index.ts'
+import { userText } from '../../../../office/base/index.ts'
 import {
   joinName,
   type MappingWarning,
@@ -13,10 +14,11 @@ import { TABLE_ROWS_MAX } from '../../../limits.ts'
 import type { SubmittedForm } from '../../forms.ts'
 import type { PageContent } from '../../frame/components.ts'
 import { choices } from '../../frame/fields.ts'
+import { translate } from '../../frame/message.ts'
 import type { FieldErrors } from '../../page.ts'
 
 function formatWarning(texts: Texts, { message }: MappingWarning): string {
-  return texts.columns.sentence({ text: textOf(message, texts.tag) })
+  return texts.columns.sentence({ text: translate(message, texts.tag) })
 }
 
 /** Returns the warnings as sentences, except those that the questions on lines and on votes settle. */

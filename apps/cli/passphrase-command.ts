@@ -49,16 +49,19 @@ export async function loadCommand(
   }
 }
 
-/** Runs a command with `sh`, and returns the first line of its output. Root runs it as `owner`. */
+/**
+ * Runs a command with `sh`, and returns the first line of its output. Root runs it as `owner`, or else as the user
+ * for whom root is working, because `sh` would take root's rights back.
+ */
 export async function runPassphraseCommand(command: string, owner: HomeOwner | undefined): Promise<string> {
-  // A group of its own lets a whole pipeline be killed. But the command may need a terminal for a question.
-  const detached = !isatty(2)
-  const start = (user: object): ChildProcessWithoutNullStreams =>
-    spawn('sh', ['-c', command], { cwd: '/', detached, ...user })
-  const child =
-    owner === undefined || process.getuid?.() !== 0
-      ? start({})
-      : withEffectiveUser(0, () => start(asUser(owner)))
+  const user =
+    process.getuid?.() === 0 ? (owner ?? { uid: process.geteuid!(), gid: process.getegid!() }) : undefined
+  // A session of its own lets a whole pipeline be killed. The command may need a terminal for a question, but
+  // another user could type into root's.
+  const detached = !isatty(2) || (user !== undefined && user.uid !== 0)
+  const start = (rights: object): ChildProcessWithoutNullStreams =>
+    spawn('sh', ['-c', command], { cwd: '/', detached, ...rights })
+  const child = user === undefined ? start({}) : withEffectiveUser(0, () => start(asUser(user)))
 
   const output = { stdout: '', stderr: '' }
   child.stdin.end()

@@ -1,6 +1,9 @@
 import { strict as assert } from 'node:assert'
 import { chownSync, statSync } from 'node:fs'
+import { syncBuiltinESMExports } from 'node:module'
 import { join } from 'node:path'
+import tty from 'node:tty'
+import { runPassphraseCommand } from '../../../../apps/cli/passphrase-command.ts'
 import { readInput } from '../../../../apps/office/base/files/read-write.ts'
 import { runAsHomeOwner } from '../../../../node/home/owner.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
@@ -40,6 +43,26 @@ describe('a home of another user', () => {
       })
       await readInput(other, 100_000)
     }))
+
+  it("gives its passphrase command neither root's user nor root's terminal", async () => {
+    const owner = { uid: NOBODY, gid: NOBODY }
+    // The leader of a new session has no terminal.
+    const command = `echo $(id -ru) $(id -u) $(( $(cut -d ' ' -f 6 /proc/$$/stat) == $$ ))`
+    const { isatty } = tty
+    tty.isatty = () => true
+    syncBuiltinESMExports()
+    try {
+      const outputs = [
+        await runPassphraseCommand(command, owner),
+        await runAsHomeOwner(owner, [], () => runPassphraseCommand(command, undefined)),
+        await runPassphraseCommand(command, undefined),
+      ]
+      assert.deepEqual(outputs, ['65534 65534 1', '65534 65534 1', '0 0 0'])
+    } finally {
+      tty.isatty = isatty
+      syncBuiltinESMExports()
+    }
+  })
 
   it('is not said to be missing where it only may not be read', () =>
     withHome(async (home) => {

@@ -9,6 +9,7 @@ import {
   hasResult,
   isDraft,
   membershipOf,
+  type OpenMotion,
   trusteePlace,
 } from '../../../core/ledger/index.ts'
 import {
@@ -92,10 +93,11 @@ export async function withKeySets(
 export function judgeKeySet(
   set: Pick<JudgedKeySet, 'number' | 'keys' | 'madeAt'>,
   { network, read }: GovernanceState,
+  motions: readonly OpenMotion[] = read.governance.motions,
 ): JudgedKeySet {
   const validator = set.keys.validator && publicKeyOf(set.keys.validator)
   const trustee = set.keys.trusteeSeed && deriveTrusteePublicKey(set.keys.trusteeSeed)
-  const standing = validator && judgeKey(validator, network, read.height, read.governance.motions)
+  const standing = validator && judgeKey(validator, network, read.height, motions)
   return { ...set, validator, trustee, standing: standing ?? { is: 'former' } }
 }
 

@@ -8,7 +8,7 @@
  * key, and the change lapses if it does not.
  */
 import { dirname, join, relative } from 'node:path'
-import { scheduleMeasure } from '../../../client/index.ts'
+import { isSameChange, scheduleMeasure } from '../../../client/index.ts'
 import { durationText, isoTime, shell, toHex } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import {
@@ -78,8 +78,9 @@ interface Offices {
 
 export async function runKeysRotate(options: RotateOptions, context: CommandContext): Promise<void> {
   await withKeySets(options, context, async (opened) => {
-    const { home, state, sets } = opened
-    const seated = sets.find(({ standing }) => standing.is === 'seated')
+    const { home, state } = opened
+    const seated = opened.sets.find(({ standing }) => standing.is === 'seated')
+    const sets = opened.sets.map((set) => judgeByOwnMotions(set, state, opened, seated))
     const pending = sets.slice(1).findLast(({ standing }) => 'measure' in standing)
     if (pending !== undefined) {
       await requireHandOver(home, sets, options)
@@ -102,7 +103,7 @@ export async function runKeysRotate(options: RotateOptions, context: CommandCont
     const offices = findOffices(opened, seated, options.trustee === true || !signer)
     const isFresh = newest.standing.is === 'unused' && Date.now() - newest.madeAt < FRESH_KEYS_MS
     const next = isFresh ? newest : createKeySet(opened)
-    const measure = buildMeasure(offices, next, state, options.at)
+    const measure = buildMeasure(listChanges(offices, next), state, options.at)
     const folder = await findBackupFolder(options)
     const preview = await previewRotation(opened, offices, measure, folder, options, context)
     if (options.at === undefined) requireNoRival(offices, state)
@@ -118,8 +119,32 @@ export async function runKeysRotate(options: RotateOptions, context: CommandCont
     if (!signer) return askOthersToPropose(cardPath(home.directory, next.number), context)
     const wish = { measure, timing: options.at === undefined ? 'latest' : 'exact' } as const
     const outcome = await pursue(opened.connection, signer, state, wish, options)
-    reportPending(judgeKeySet(next, outcome.state), outcome.state, options, context, true)
+    reportPending(
+      judgeByOwnMotions(next, outcome.state, opened, seated),
+      outcome.state,
+      options,
+      context,
+      true,
+    )
   })
+}
+
+/**
+ * Judges a set only by motions that this command would make. A thief of the old key can propose the new one together
+ * with other changes, and the operator must not read out the fingerprint of those.
+ */
+function judgeByOwnMotions(
+  set: JudgedKeySet,
+  now: GovernanceState,
+  opened: OpenedKeySets,
+  seated: JudgedKeySet | undefined,
+): JudgedKeySet {
+  if (set.validator === undefined || set.trustee === undefined) return judgeKeySet(set, now, [])
+  const wishes = [false, true].map((isByName) => listChanges(findOffices(opened, seated, isByName), set))
+  const own = now.read.governance.motions.filter(({ measure }) =>
+    wishes.some((changes) => isSameChange(measure, { kind: 'offices', changes })),
+  )
+  return judgeKeySet(set, now, own)
 }
 
 /**
@@ -190,13 +215,7 @@ async function saveKeySet({ home, ask }: OpenedKeySets, keys: KeySet, seat: Gene
   await addKeySet(home.directory, keys, card, protection)
 }
 
-/** The same node goes on, so no operator needs the exact height. The change then applies as early as it can. */
-function buildMeasure(
-  { seat, trustee }: Offices,
-  next: JudgedKeySet,
-  { read, genesis }: GovernanceState,
-  at: number | undefined,
-): Measure {
+function listChanges({ seat, trustee }: Offices, next: JudgedKeySet): readonly OfficeChange[] {
   const changes: OfficeChange[] = [
     { office: 'validator', leaving: seat.publicKey, joining: { ...seat, publicKey: next.validator! } },
   ]
@@ -204,7 +223,15 @@ function buildMeasure(
     const joining = { name: trustee.name, publicKey: next.trustee!, addresses: [] }
     changes.push({ office: 'trustee', leaving: trustee.publicKey, joining })
   }
+  return changes
+}
 
+/** The same node goes on, so no operator needs the exact height. The change then applies as early as it can. */
+function buildMeasure(
+  changes: readonly OfficeChange[],
+  { read, genesis }: GovernanceState,
+  at: number | undefined,
+): Measure {
   requireCurrentNetwork(read)
   const intent = { kind: 'offices', changes, ...(at === undefined && { isLatest: true as const }) } as const
   return orFail(

@@ -1,8 +1,8 @@
 /** What validators decide by commands, against peers on real connections whose chain is the test's. */
 import { strict as assert } from 'node:assert'
-import { writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { toHex, utf8 } from '../../../core/base/index.ts'
+import { fromHex, toHex, utf8 } from '../../../core/base/index.ts'
 import {
   checkTransaction,
   genesisAt,
@@ -15,7 +15,8 @@ import {
   verifyTransaction,
 } from '../../../core/ledger/index.ts'
 import { derivePeerName } from '../../../network/index.ts'
-import { createHome, encodeCard } from '../../../node/index.ts'
+import { watchHandOvers } from '../../../node/home/key-sets.ts'
+import { createHome, encodeCard, loadHomeWithKeys, SILENT } from '../../../node/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { peersOfCommands } from '../../support/client/web-peers.ts'
@@ -41,6 +42,9 @@ import { aPerson, type CommandRun, runCommand } from '../../support/processes/co
 
 interface Town {
   readonly chain: TestChain
+  readonly homes: ReadonlyMap<string, string>
+  /** The options that name the peers. */
+  readonly peers: readonly string[]
   /** Lets a test answer a transaction in place of the peers, or change the chain before they judge it. */
   onSubmit(react: () => 'accepted' | undefined): void
   /** Writes a file, and tells its path. */
@@ -90,6 +94,8 @@ function inTown(use: (town: Town) => Promise<void>, protocolVersion = NEWEST_VER
     try {
       await use({
         chain,
+        homes,
+        peers: peers.options,
         onSubmit: (reaction) => {
           react = reaction
         },
@@ -132,6 +138,35 @@ function approveAll(chain: TestChain): void {
 const PROPOSE = ['propose', 'upgrade', '--protocol', '2', '--at', '500'] as const
 
 describe('psephos governance', () => {
+  it("gives no fingerprint for a motion in which a thief has added to a validator's new key", () =>
+    inTown(async ({ chain, homes, peers, onSubmit, run }) => {
+      const home = homes.get('validator 1')!
+      onSubmit(() => {
+        if (governance(chain.state).motions.length > 0) return
+        const seat = chain.genesis.validators[0]!
+        const publicKey = fromHex(JSON.parse(readFileSync(join(home, 'keys/1/card.json'), 'utf8')).publicKey)!
+        const changes = [
+          { office: 'validator', leaving: seat.publicKey, joining: { ...seat, publicKey } },
+          { office: 'trustee', joining: { name: 'thief', publicKey: keyOf('thief'), addresses: [] } },
+        ] as const
+        extend(chain, [aMotionFor(chain, 'validator 1', { kind: 'offices', from: 100, changes })])
+      })
+
+      const stop = watchHandOvers(await loadHomeWithKeys(home), async () => {}, SILENT)
+      const words = ['keys', 'rotate', '--home', home, '--backup', `${home}-backups`, '--yes', '--json']
+      const rotate = async () => JSON.parse((await runCommand([...words, ...peers])).stdout)
+      const outcomes = [await rotate(), await rotate().finally(stop)]
+      const [stolen, own] = governance(chain.state).motions.map(({ id }) => toHex(id))
+      for (const { motion, check } of outcomes) {
+        assert.match(
+          (await run('validator 2', 'approve', stolen!, '--check', check)).stderr,
+          /number-differs/,
+        )
+        assert.equal(motion, own)
+      }
+      assert.equal((await run('validator 2', 'approve', own!, '--check', outcomes[0].check)).exitCode, 0)
+    }))
+
   it('shows the addresses in a motion, and approves none that nodes cannot use', () =>
     inTown(async ({ chain, run }) => {
       const good = `/ip4/127.0.0.1/tcp/1/p2p/${derivePeerName(privateKeyOf('new'))}`

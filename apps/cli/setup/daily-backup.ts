@@ -11,7 +11,7 @@ import { asHomeOwner, canOwnerBackUp } from '../operating/owner.ts'
 import type { ServiceKind, SetupChoices, SetupOptions } from './options.ts'
 import { canPrompt, promptFor, type SetupPrompt } from './prompts.ts'
 import { findStoredFile, passphrasePath } from './stored-passphrase.ts'
-import { isHidden, startBackups, stopBackups } from './systemd.ts'
+import { areBackupsInstalled, isHidden, startBackups, stopBackups } from './systemd.ts'
 
 const NONE = 'none'
 
@@ -91,6 +91,7 @@ export async function arrangeBackup(
   plan: BackupPlan,
   isNew: boolean,
   context: CommandContext,
+  units?: string,
 ): Promise<readonly string[]> {
   const { home, choices, setsBackup } = plan
   const folder = folderOf(choices)
@@ -98,8 +99,12 @@ export async function arrangeBackup(
     // The service's user can change the stored choice, and root writes it into a unit.
     const fault = folder && (await findFolderFault(folder, home, 'systemd'))
     if (fault) throw usageError(`--backup: ${fault}`)
-    if (folder !== undefined) await startBackups(home, folder, setsBackup, context)
-    else if (setsBackup) await stopBackups(home)
+    if (folder !== undefined) {
+      // A script repeats its choice. Each further backup would push a nightly one out of the folder.
+      const isChosen =
+        setsBackup && (isNew || !(await areBackupsInstalled(home, folder, context.self, units)))
+      await startBackups(home, folder, isChosen, context, units)
+    } else if (setsBackup) await stopBackups(home, units)
   } else if (folder !== undefined && isNew) await makeFirstBackup(home, folder, context)
 
   if (!setsBackup && (choices.backup !== undefined || choices.way === 'copy')) return []

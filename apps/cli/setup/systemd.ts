@@ -265,10 +265,11 @@ export async function areBackupsInstalled(
   home: string,
   folder: string,
   self: readonly string[],
+  units: string = LOCAL_UNITS,
 ): Promise<boolean> {
   const timer = `${backupUnitOf(home)}.timer`
   return (
-    (await isInstalled(await listBackupFiles(LOCAL_UNITS, home, folder, self), timer)) &&
+    (await isInstalled(await listBackupFiles(units, home, folder, self), timer)) &&
     succeeds('is-active', timer)
   )
 }

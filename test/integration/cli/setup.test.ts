@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict'
 import { chmod, mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import type { CommandContext } from '../../../apps/cli/context.ts'
 import { BACKUP_FOLDER_BYTES_MAX } from '../../../apps/cli/limits.ts'
 import { wildcardAddresses } from '../../../apps/cli/ports.ts'
+import { arrangeBackup } from '../../../apps/cli/setup/daily-backup.ts'
 import { buildInvitation } from '../../../apps/cli/setup/invite.ts'
 import { portOf } from '../../../apps/cli/setup/settings.ts'
 import { requireVersion, startBackups, stopBackups, writeUnit } from '../../../apps/cli/setup/systemd.ts'
@@ -325,11 +327,7 @@ describe('psephos setup', () => {
 
   it('switches the timer on and off, and makes a first backup only if the timer or its folder is new', () =>
     inTemporaryDirectory(async (directory) => {
-      const [bin, calls, folder] = [
-        join(directory, 'bin'),
-        join(directory, 'calls'),
-        join(directory, 'nights'),
-      ]
+      const [bin, calls, folder] = [join(directory, 'bin'), join(directory, 'calls'), '/mnt/absent/nights']
       await mkdir(bin)
       // These stand-ins are the only programs in PATH. They note each call, and every backup fails.
       const script = `#!/bin/sh\necho "\${0##*/} $*" >> '${calls}'\n[ "$1" != start ]\n`
@@ -346,6 +344,9 @@ describe('psephos setup', () => {
             await startBackups(home, folder, isChosen, context, directory).catch(({ code }) => code),
           )
         assert.deepEqual(results, ['backup-failed', undefined, 'backup-failed'])
+        // A script names the same folder at each run.
+        const plan = { home, choices: { service: 'systemd', backup: folder }, setsBackup: true } as const
+        await arrangeBackup(plan, false, context as unknown as CommandContext, directory)
         await stopBackups(home, directory)
       } finally {
         process.env.PATH = PATH
@@ -356,6 +357,8 @@ describe('psephos setup', () => {
         ...[...enable, start],
         ...enable,
         ...[...enable, `install -d -o psephos -g psephos -m 700 ${folder}`, start],
+        ...['is-enabled', 'is-active'].map((verb) => `systemctl ${verb} psephos-backup@city.timer`),
+        ...enable,
         'systemctl disable --now psephos-backup@city.timer',
       ])
     }))

@@ -48,11 +48,10 @@ const hold: TaskRule = (snapshot) => {
 
 /** Returns the time until which an outage over the closing calls for a decision; 0 if none does. */
 export function reopeningUntil(record: ElectionRecord): number {
-  const { course, changes, ending } = record
-  if (ending === undefined) return course?.reopenUntil ?? 0
+  const { changes, ending } = record
   const closing = closingOf(record)
   const hasLostTime = changes?.standstills.some(({ from, to }) => from < closing && closing <= to)
-  if (!hasLostTime || ending.totals || ending.release) return 0
+  if (!ending || !hasLostTime || ending.totals || ending.release) return 0
   return Math.min(ending.calmAt ?? 0, provisionsOf(record).closing?.latest ?? 0)
 }
 

@@ -1,4 +1,4 @@
-/** The tasks with which registrars end an election of protocol version 5, and fill a vacant seat. */
+/** The tasks with which registrars end an election, and fill a vacant seat. */
 
 import {
   awaitsCount,

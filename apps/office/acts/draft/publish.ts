@@ -99,7 +99,7 @@ export async function signPublication(
   return final
 }
 
-/** Saves the translations that an older network cannot hold under `home`, and returns their paths. */
+/** Saves the translations that are too large for the network under `home`, and returns their paths. */
 export async function storeTranslations(
   { content, papers, json }: PublicationPlan,
   home: string,

@@ -22,7 +22,6 @@ import {
   provisionsOf,
   requestId,
   resultFigures,
-  statusOf,
   type WholeAct,
 } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
@@ -87,9 +86,7 @@ export function changePlan<A extends WholeAct = PlanChange>(
   act: ChangePlan['act'] = 'change',
 ): ChangePlan<A> {
   requireCurrent(requests.map(({ record }) => record))
-  const hasCallers = requests
-    .filter(hastensCount)
-    .some(({ record }) => provisionsOf(record).returnCodes && statusOf(record) !== 'on-hold')
+  const hasCallers = requests.filter(hastensCount).some(({ record }) => provisionsOf(record).returnCodes)
   const earlierEnd: Problem = { code: 'earlier-end', message: say.returnCodes.earlierEnd }
 
   return {

@@ -85,6 +85,6 @@ export function explainStartError(error: unknown, listen: readonly string[]): Ex
 }
 
 /** Returns why a connection has failed, in words that name no address. */
-export function explainConnectionError(error: unknown): ExplainedFault {
-  return findFault(CONNECTION_FAULTS, error) ?? ['unreachable', 'no connection']
+export function explainConnectionError(error: unknown, otherwise = 'no connection'): ExplainedFault {
+  return findFault(CONNECTION_FAULTS, error) ?? ['unreachable', otherwise]
 }

@@ -4,7 +4,7 @@
  * programs.
  */
 
-export type { VerdictChart } from './chart.ts'
+export type { ChartLimit, VerdictChart } from './chart.ts'
 export { cutAtTie, withoutWinners } from './count.ts'
 export { decide } from './decide.ts'
 export { lowerHurdles, measureQuorum, type QuorumProgress } from './eligible.ts'

@@ -85,8 +85,8 @@ describe('the command line', () => {
     [['status', '--bogus'], /unknown option '--bogus'; see psephos status --help/],
     [['start', '--home', 'a', '--genesis', 'b'], /--genesis is for --observe/],
     [['start', '--home', 'a', '--peer', 'b'], /--peer is for --observe/],
-    [['status'], /name the network: --home DIR, or --genesis FILE/],
-    [['status', '--home', 'a', '--genesis', 'b'], /not both/],
+    [['status'], /no network is named; give either --home DIR or --genesis FILE/],
+    [['status', '--home', 'a', '--genesis', 'b'], /named twice/],
   ]
   for (const [args, message] of wrong) {
     it(`says in one line what is wrong with: psephos ${args.join(' ')}`, async () => {

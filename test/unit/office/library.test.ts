@@ -68,7 +68,9 @@ describe('psephos/office', () => {
         write('draft.json', JSON.stringify(draft)),
         '--dry-run',
       )
-      assert.ok(plan.text.includes('2027') && (stdout + stderr).includes(plan.text), stdout + stderr)
+      // A dry run lacks the heading and the last line, which are about the signature.
+      const shown = plan.text.split('\n').slice(1, -1).join('\n')
+      assert.ok(shown.includes('2027') && (stdout + stderr).includes(shown), plan.text)
       await assert.rejects(plan.sign({ accept: ['weights'] }), {
         code: 'not-accepted',
         message: /\nmidnight: /,

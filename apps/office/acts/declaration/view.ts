@@ -1,6 +1,5 @@
 /** Shows the results that a declaration makes final. */
-import { type Drawing, drawQuestion, paragraphs } from '../../../../client/drawing/index.ts'
-import { draw } from '../../../../client/drawing/tree.ts'
+import { type Drawing, draw, drawQuestion, paragraphs } from '../../../../client/drawing/index.ts'
 import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
 import { answerNames } from '../../../../client/rules/index.ts'
 import {

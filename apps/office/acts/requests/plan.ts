@@ -300,7 +300,7 @@ export async function signChange(
 ): Promise<readonly AnyStatus[]> {
   const { act, requests, group } = plan
   if (group?.kind === 'papers') requireSameHolders(group, await session.client.group(group.id))
-  if (act === 'draft-withdrawal') {
+  if (act === 'draft-withdrawal' && requests.length > 0) {
     await withdrawDrafts(
       session,
       requests.map(({ record }) => record),

@@ -81,7 +81,7 @@ describe('psephos election draft', () => {
       const trustees = [{ name: 'Stranger', publicKey: toHex(keyOf('stranger')) }]
       const file = write('a.json', JSON.stringify({ ...FILE, electorates: ['A', { name: 'B', trustees }] }))
       const shown = await run('election', 'draft', file, '--key', await key('administrator 1'), '--dry-run')
-      assert.match(shown.stderr, /Council: B:.*Stranger/s)
+      assert.match(shown.stderr, /^warning: B: .*Stranger/m)
     }))
 
   it('keeps the times of a reserve that it drafted before an interruption', () => {

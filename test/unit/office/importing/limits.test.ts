@@ -12,6 +12,7 @@ import { isDated, isTotal } from '../../../../apps/office/importing/voters/propo
 import { readHolders } from '../../../../apps/office/register/codes/credentials-file.ts'
 import { normalised, utf8 } from '../../../../core/base/index.ts'
 import { splitFrames } from '../../../../network/http/frames.ts'
+import { terminalLine } from '../../../support/office/remedies.ts'
 
 function odsOf(sheets: number, rows: number, cells: string): ReturnType<typeof readWorkbook> {
   const sheet = `<table><table-row table:number-rows-repeated="${rows}">${cells}</table-row></table>`
@@ -25,7 +26,7 @@ function cellOf(times: number, text: string): string {
 describe('the limits of readers: a party that chooses a size', () => {
   it('cannot stop the search for an encoding with a long word', () => {
     const read = readTextBytes(Buffer.from(`Müller\nJörg\nWeiß\n${'a'.repeat(250_000)}\n`, 'latin1'))
-    assert.match(read.ok ? read.value.text : read.error.detail, /Müller/)
+    assert.match(read.ok ? read.value.text : terminalLine(read.error), /Müller/)
   })
 
   it('cannot stop a reader with a long run of accents, brackets or digits', () => {

@@ -74,7 +74,10 @@ describe('a registrar who makes tickets', () => {
       await runCommand(['credentials', 'tickets', show, '--voters', voters, '--out', out])
       const register = join(out, uuid, 'reserve-register.csv')
       const check = ['roll', 'check', join(out, reserve, 'roll.json'), '--voters', voters]
-      assert.match((await runCommand([...check, '--register', register])).stdout, /a different person/)
+      assert.match(
+        (await runCommand([...check, '--register', register])).stdout,
+        /The names.* match your list/,
+      )
       await runCommand(['credentials', 'forget', out, '--yes'])
       await assert.rejects(readFile(join(out, uuid, 'credentials.csv')))
       await assert.doesNotReject(readFile(register))

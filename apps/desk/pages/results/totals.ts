@@ -34,6 +34,7 @@ import { awaitedHtml } from '../elections/task-parts.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, link, type PageContent, paragraph } from '../frame/components.ts'
 import { autosaveResponse } from '../frame/downloads.ts'
+import { errorText } from '../frame/errors.ts'
 import { linkToPage } from '../frame/patterns.ts'
 import {
   type DeskPage,
@@ -219,7 +220,7 @@ async function takeFiles(
       const { spoiled, account, warnings } = read.value
       piles[ranked.key] = linesOf(read.value.piles)
       files[ranked.key] = { name: file.name, spoiled, account: [...warnings, ...account] }
-    } else refused[fileKey(ranked)] = texts.paperTotals.fileRefused({ reason: read.error.detail })
+    } else refused[fileKey(ranked)] = texts.paperTotals.fileRefused({ reason: errorText(texts, read.error) })
   }
   return { refused, piles, files }
 }

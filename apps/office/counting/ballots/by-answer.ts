@@ -2,6 +2,7 @@
 
 import { labelled, numberInName } from '../../../../client/counting/index.ts'
 import type { NumbersBallot } from '../../../../core/election/counting/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import { listText } from '../../base/terminal/figures.ts'
 import { columnsOption, optionText } from './advice.ts'
 import { isAmong, numberIn, rankIn, wordKey } from './cells.ts'
@@ -45,6 +46,7 @@ export function readByAnswer(
     rejectFile(
       `two columns are headed ${quote(answers[twice]!)}; rename one. ` +
         `To count without the second, give ${columnsOption('--leave-out', used[twice]!)}`,
+      say.rankings.twice({ name: quote(answers[twice]!) }),
     )
 
   const ballots = rows.map(({ cells, number: line }) =>
@@ -56,6 +58,7 @@ export function readByAnswer(
             (options.grades ? 'is none of the grades; ' : 'is neither a whole number nor a mark; ') +
             'correct the cell, or name the words for grades, best first, with --grades. ' +
             `To count without the column, give ${columnsOption('--leave-out', column)}`,
+          say.rankings.cell({ line, text: quote(cells[column.at]!), isGraded: Boolean(options.grades) }),
         ),
     ),
   )

@@ -1,6 +1,8 @@
 /** Prepares the ballots of a file for a count whose answers and method are known. */
+
 import { present, type Result } from '../../../../core/base/index.ts'
 import type { NumbersBallot } from '../../../../core/election/counting/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import { hasCodePage, listSpellings, readTextBytes } from '../../base/files/decode-text.ts'
 import { listText } from '../../base/terminal/figures.ts'
 import { memoizeCells, wordKey } from './cells.ts'
@@ -43,7 +45,11 @@ export function readKnownBallots(
     const { answers, withdrawn = [], isUnnamed } = read.value
     if (isUnnamed) rejectFile(`it does not name its answers; they are ${listText(options.answers)}`)
     const names = withdrawn.map((answer) => answers[answer]!)
-    if (names.length > 0) rejectFile(`it says that ${listText(names)} withdrew; delete that line`)
+    if (names.length > 0)
+      rejectFile(
+        `it says that ${listText(names)} withdrew; delete that line`,
+        say.rankings.withdrawn({ names }),
+      )
     return prepareKnownBallots(read.value, options)
   })
 }
@@ -105,6 +111,9 @@ function matchAnswers(fileAnswers: readonly string[], answers: readonly string[]
 
   const unknown = fileAnswers.find((_, at) => !sources.includes(at))
   if (unknown !== undefined)
-    rejectFile(`${quote(unknown)} is none of the answers ${listText(answers)}; correct the name`)
+    rejectFile(
+      `${quote(unknown)} is none of the answers ${listText(answers)}; correct the name`,
+      say.rankings.unknown({ name: quote(unknown), answers }),
+    )
   return sources
 }

@@ -1,6 +1,7 @@
 /** Reads ballots that name their answers, from the first place to the last. */
 
 import { sumOf } from '../../../../core/base/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import { count } from '../../base/format/text.ts'
 import { listText } from '../../base/terminal/figures.ts'
 import { isDitto } from '../../importing/tables/table.ts'
@@ -44,7 +45,10 @@ export function resolveNames(entries: readonly NamedEntry[], known?: readonly st
     for (const [place, names] of cells.map(splitNames).entries())
       for (const name of names === 'overvote' ? [] : names) {
         if (known !== undefined && !knownKeys.has(key(name)))
-          rejectFile(`line ${line}: ${quote(name)} is none of the answers ${listText(known)}`)
+          rejectFile(
+            `line ${line}: ${quote(name)} is none of the answers ${listText(known)}`,
+            say.rankings.unknown({ name: quote(name), answers: known }),
+          )
         const before = seen.get(key(name))
         const best = before !== undefined && before.place <= place ? before : { name, line, place }
         seen.set(key(name), { ...best, times: (before?.times ?? 0) + count })

@@ -27,6 +27,8 @@ import {
   pilesOf,
   withdrawalsOf,
 } from '../../../../core/ledger/index.ts'
+import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
+import { type RefusalData, refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { OfficeError } from '../../base/error.ts'
 import { readBytesAs } from '../../base/files/read-write.ts'
@@ -121,7 +123,7 @@ export function readPaperRankings(
   record: Pick<ElectionRecord, 'draft' | 'companion' | 'changes'>,
   index: number,
   mapping?: BallotMapping,
-): Result<PaperRankings, CodedError> {
+): Result<PaperRankings, RefusalData<string>> {
   const question = record.draft.questions[index] as NumbersQuestion
   // Schulze's method takes any numbers as they are, so it serves a question without a method.
   const { method = 'schulze', grades = [], settings } = statedMethod(question) ?? {}
@@ -137,33 +139,41 @@ export function readPaperRankings(
     ...(settings?.most !== undefined && { points: settings.most }),
     ...(rule?.kind === 'ranked' && { mistakes: rule.mistakes }),
   })
-  if (!read.ok) return refuse(read.error.code, addOptionsNote(read.error.detail))
+  if (!read.ok) {
+    const { code, detail, words = describeFault(detail) } = read.error
+    return { ok: false, error: { code, detail: addOptionsNote(detail), words } }
+  }
 
   const { ballots, spoiled, account, warnings } = read.value
   const piles = pilesOf(ballots.map((numbers) => ({ numbers, count: 1 })))
   const wrong = piles.flatMap(({ numbers }) => numbers).find((number) => number > PAPER_NUMBER_MAX)
   if (wrong !== undefined)
-    return refuse(
-      'totals-invalid',
-      `a ballot has the number ${wrong}, at most ${PAPER_NUMBER_MAX}; correct it`,
-    )
+    return refusal('totals-invalid', say.rankings.tooHigh({ number: String(wrong), most: PAPER_NUMBER_MAX }))
 
-  const max = maxPaperPiles(question)
-  if (piles.length > max)
-    return refuse(
+  const most = maxPaperPiles(question)
+  if (piles.length > most)
+    return refusal(
       'totals-invalid',
-      `it has ${piles.length} different ballots, but the network takes at most ${max}`,
+      say.rankings.tooMany({ count: String(piles.length), most: String(most) }),
     )
 
   return ok({ piles, spoiled: spoiled.length, account, warnings: warnings.map(addOptionsNote) })
 }
+
+/** Words a rare fault for a clerk, who has no options: it names the line, and the layout that is always understood. */
+function describeFault(detail: string): TranslatableMessage {
+  const line = /^line (\d+)/.exec(detail)?.[1] ?? 'none'
+  return (t) => (t.tag === 'en' && !OPTION.test(detail) ? detail : t.rankings.unclear({ line }))
+}
+
+const OPTION = /(?:^| )--\w/
 
 /** Adds the remedy for paper totals to a reader's message that names an option. */
 function addOptionsNote(message: string): string {
   const note =
     'Only psephos count has such options; for paper totals, change the file itself, ' +
     'or give psephos election paper a saved mapping'
-  return / --\w/.test(message) ? appendSentence(message, note) : message
+  return OPTION.test(message) ? appendSentence(message, note) : message
 }
 
 /** Totals, and lines that say how they were read from files. */

@@ -1,6 +1,6 @@
 /** Types and helpers for the rankings, grades or points that are read from a file. */
 
-import { type CodedError, ok, type Result, refuse, sumOf } from '../../../../core/base/index.ts'
+import { ok, type Result, sumOf } from '../../../../core/base/index.ts'
 import type {
   CountingMethod,
   CountSettings,
@@ -8,6 +8,8 @@ import type {
 } from '../../../../core/election/counting/index.ts'
 import type { AnyElection } from '../../../../core/election/internal.ts'
 import type { Companion } from '../../../../core/election/rules/index.ts'
+import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
+import type { RefusalData } from '../../base/diagnostics/refusal.ts'
 import { COLUMNS_MAX, ROWS_MAX } from '../../base/limits.ts'
 import type { ReadOptions } from '../../importing/tables/read.ts'
 import { type BallotKind, KINDS } from './kinds.ts'
@@ -99,13 +101,15 @@ export function neededKind({ method = 'stv', grades }: RankingOptions): BallotKi
   return grades === undefined ? KINDS[method] : 'grades'
 }
 
-export type RankingsRejection = CodedError<string>
+export type RankingsRejection = RefusalData<string>
 
-class FileFault extends Error {}
+class FileFault extends Error {
+  words?: TranslatableMessage | undefined
+}
 
-/** Stops reading a file. The surrounding {@link catchRejection} returns `detail` as a refusal. */
-export function rejectFile(detail: string): never {
-  throw new FileFault(detail)
+/** Stops reading a file, up to the surrounding {@link catchRejection}. Commands print `detail`, the desk `words`. */
+export function rejectFile(detail: string, words?: TranslatableMessage): never {
+  throw Object.assign(new FileFault(detail), { words })
 }
 
 /** Runs a reader that can call {@link rejectFile}. */
@@ -113,8 +117,8 @@ export function catchRejection<T>(read: () => T): Result<T, RankingsRejection> {
   try {
     return ok(read())
   } catch (error) {
-    if (error instanceof FileFault) return refuse('rankings-invalid', error.message)
-    throw error
+    if (!(error instanceof FileFault)) throw error
+    return { ok: false, error: { code: 'rankings-invalid', detail: error.message, words: error.words } }
   }
 }
 

@@ -1,6 +1,7 @@
 /** Reads a spreadsheet or CSV file: `proposal/` completes its mapping, and `table.ts` reads by that alone. */
 
 import { createHash } from 'node:crypto'
+import { say } from '../../base/diagnostics/message.ts'
 import type { Separator } from '../../importing/tables/delimited.ts'
 import { asciiDigits } from '../../importing/tables/numbers.ts'
 import type { TableFile } from '../../importing/tables/read.ts'
@@ -52,17 +53,19 @@ export function readBallotSheet(file: SheetFile, options: RankingOptions): FileR
     const { warnings = [], ...rest } = readMappedBallots(sheet, { ...source, ...rows, ...mapping }, options)
     return { ...rest, warnings: [...causes, ...doubts, ...warnings, ...warnOfEmptyEnd(text)] }
   })
-  return read.ok ? read.value : rejectFile([...new Set([...causes, read.error.detail])].join('. Otherwise: '))
+  return read.ok
+    ? read.value
+    : rejectFile([...new Set([...causes, read.error.detail])].join('. Otherwise: '), read.error.words)
 }
 
 function chooseSheet({ sheets }: TableFile, wanted: string | undefined): TableSheet {
-  if (sheets.length === 0) rejectFile('there is no ballot in it')
+  if (sheets.length === 0) rejectFile('there is no ballot in it', say.rankings.empty)
   const [sheet, ...others] = sheets.filter(
     ({ name }) => wanted === undefined || name === undefined || name.trim() === wanted.trim(),
   )
   if (sheet !== undefined && others.length === 0) return sheet
   const names = sheets.map(({ name = '' }) => quote(name))
-  return rejectFile(`it has the sheets ${names.join(', ')}; name one with --sheet`)
+  return rejectFile(`it has the sheets ${names.join(', ')}; name one with --sheet`, say.rankings.sheets)
 }
 
 /** Writes numbers such as "１２" or "١٢" with the digits 0 to 9, so that every check sees them as numbers. */

@@ -8,6 +8,7 @@
  * Every other sheet is refused, with the options for each way to read it.
  */
 
+import { say, type TranslatableMessage } from '../../../base/diagnostics/message.ts'
 import { listText } from '../../../base/terminal/figures.ts'
 import { columnsOption, optionText } from '../advice.ts'
 import {
@@ -170,9 +171,10 @@ function useKnownAnswers(
       !(isComplete && (classifyHeading(column.heading) || hasNames(column, table))),
   )
   const reason = `is none of the answers ${listText(known)}`
+  const words = say.rankings.unknown({ name: quote(strays[0]?.heading ?? ''), answers: known })
   if (used.length === 0)
-    rejectFile(`${columnText(strays[0]!)} ${reason}; correct the name. ${suggestPlaces(strays)}`)
-  refuseStrays(strays, reason, 'If it is one of them, correct the name.')
+    rejectFile(`${columnText(strays[0]!)} ${reason}; correct the name. ${suggestPlaces(strays)}`, words)
+  refuseStrays(strays, reason, 'If it is one of them, correct the name.', words)
   return { used, answers }
 }
 
@@ -477,7 +479,12 @@ function refusePlacesOrAnswers(columns: readonly BallotColumn[]): never {
 }
 
 /** Refuses to leave out columns unasked. `otherwise` says how to count them. */
-function refuseStrays(strays: readonly BallotColumn[], reason: string, otherwise?: string): void {
+function refuseStrays(
+  strays: readonly BallotColumn[],
+  reason: string,
+  otherwise?: string,
+  words?: TranslatableMessage,
+): void {
   if (strays.length === 0) return
   const listed = strays.slice(0, LISTED_MAX)
   const ways = listed.map(
@@ -487,7 +494,10 @@ function refuseStrays(strays: readonly BallotColumn[], reason: string, otherwise
     cells.every((cell) => isWholeNumber(cell) && Number(cell) !== 0),
   )
   const copies = counts.slice(0, 1).map(suggestCopies)
-  rejectFile([`${columnText(strays[0]!)} ${reason}.`, ...ways, otherwise ?? [], ...copies].flat().join(' '))
+  rejectFile(
+    [`${columnText(strays[0]!)} ${reason}.`, ...ways, otherwise ?? [], ...copies].flat().join(' '),
+    words,
+  )
 }
 
 /** Says how to count each row as often as a column says. */

@@ -153,7 +153,7 @@ function guessColumns(table: BallotTable, options: RankingOptions): Chosen {
     (column) => `If ${columnText(column)} has the votes, give ${columnsOption('--places', column)}`,
   )
   const choice = catchRejection(() => chooseColumns({ ...table, columns: rest }, options))
-  if (!choice.ok) rejectFile(orVotes.reduce(appendSentence, choice.error.detail))
+  if (!choice.ok) rejectFile(orVotes.reduce(appendSentence, choice.error.detail), choice.error.words)
   const { used, answers } = choice.value
 
   const isAnswer = (column: BallotColumn): boolean =>

@@ -18,6 +18,7 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: OfficeError['values']
   'omit-setting': ({ setting }) => `leave out ${flag(setting)}`,
   'name-network': 'give either --home DIR or --genesis FILE',
   'give-peer': 'give one with --peer',
+  'upgrade-network': 'Upgrade the network (psephos governance propose upgrade --help), or use psephos 0.9',
   'name-successor': 'Its seats can get a successor (psephos change successor --help)',
   'show-election': ({ election }) =>
     shell`To see how it stands: psephos election show ${String(election)} --home DIR`,
@@ -41,7 +42,7 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: OfficeError['values']
     `confirm the heading with --heading-row ${line}, or give another line or none`,
   'choose-column': ({ role }) => `choose it with --${role}-column`,
   'choose-columns': ({ readings }) => {
-    const options = (readings as string[][]).map(([role, columns]) => `--${role}-column ${columns}`)
+    const options = columnOptions(readings)
     const others = options.at(-1)?.startsWith('--name') ? ' or other columns, joined by +' : ''
     return `settle this with ${options.join(' or ')}${others}`
   },
@@ -121,11 +122,24 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: OfficeError['values']
   'despite-register': 'If you know why this one differs, add --despite-register',
   'give-register': 'Give it with --register FILE',
   'give-own-list': 'Check them with your own list: --voters FILE',
+  'name-station': 'add --station NAME',
+  'identify-voters': ({ readings }) =>
+    `Say which column identifies the voters, with ${columnOptions(readings).join(' or ')}`,
+  'confirm-column': ({ column, role, canConfirm }) =>
+    [
+      role === 'id' ? `If column ${column} only numbers the rows, add --id-column none` : [],
+      canConfirm
+        ? `Only if you have checked that column ${column} identifies the voters, add --${role}-column ${column}`
+        : [],
+    ]
+      .flat()
+      .join('. '),
   'add-rankings': 'Add "rankings" to the file: psephos election paper --help',
   'remove-voter': "To revoke a member's code, use psephos change remove",
   unstrike: 'For a strike that is made, use psephos roll unstrike',
   // Requests
   'vote-anew': 'To vote anew: psephos election copy',
+  'seat-as-administrator': 'use psephos change successor --as-administrator',
   'list-requests': 'psephos change list shows the requests with their whole ids',
   'give-group': ({ id }) => (id ? `Give the id of all, ${id}` : 'Give the id of their poll or series'),
   'sign-by-voter': ({ kind }) => shell`Sign it with psephos change ${`${kind}`}`,
@@ -187,6 +201,10 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: OfficeError['values']
 
 function flag(setting: unknown): string {
   return `--${String(setting).replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`
+}
+
+function columnOptions(readings: unknown): readonly string[] {
+  return (readings as string[][]).map(([role, columns]) => `--${role}-column ${columns}`)
 }
 
 function skipRows({ lines }: OfficeError['values']): string {

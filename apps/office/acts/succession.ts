@@ -57,8 +57,7 @@ export interface VacantSeat {
 
 export type SuccessionPlan = ChangePlan<SuccessionAct>
 
-const NO_REGISTRAR =
-  'no registrar remains, so its administrator must seat one (psephos change successor --as-administrator)'
+const NO_REGISTRAR = 'no registrar remains, so its administrator must seat one'
 
 const OFFICES: readonly ElectionOffice[] = ['registrar', 'administrator', 'trustee']
 
@@ -157,7 +156,7 @@ export function planSuccession(
   )
   const isAdministrator = orphans.length > 0
   const signed = isAdministrator ? orphans : records.filter((record) => !isOrphan(record, decisions))
-  if (signed.length === 0) throw rejectionError(records[0]!, NO_REGISTRAR)
+  if (signed.length === 0) throw rejectionError(records[0]!, NO_REGISTRAR, 'seat-as-administrator')
 
   const wishes = signed.map((record) => ({ record, change }))
   const requests = isAdministrator

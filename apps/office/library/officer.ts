@@ -123,6 +123,7 @@ const REMEDIES: Readonly<Partial<Record<Remedy, string>>> = {
     'If the law or the verdict needs these figures, plan with "acceptDisclosure" and a "reason".',
   'join-disclosure': 'To accept that, too, plan with "acceptDisclosure".',
   'give-reason': 'Give a "reason".',
+  'upgrade-network': 'Upgrade the network, or use psephos 0.9.',
   'mail-again':
     'To repeat these e-mails, plan with "again". To correct an address, give "voter" and "address".',
   // Paper

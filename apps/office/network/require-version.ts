@@ -4,6 +4,7 @@
  */
 import type { CertifiedGovernance } from '../../../client/index.ts'
 import { applies, type ElectionRecord } from '../../../core/ledger/index.ts'
+import { Refusal } from '../base/diagnostics/refusal.ts'
 import { OfficeError } from '../base/error.ts'
 import { oneLine } from '../base/format/text.ts'
 
@@ -24,10 +25,10 @@ export function isTooOld(subject: number | ElectionRecord): boolean {
 export function requireCurrentNetwork(read: CertifiedGovernance): void {
   const version = versionIn(read)
   if (!isTooOld(version)) return
-  throw new OfficeError(
+  throw new Refusal(
     'wrong-version',
-    `this network has protocol version ${version}, and this step needs version 6. ` +
-      'Upgrade the network (psephos governance propose upgrade --help), or use psephos 0.9',
+    `this network has protocol version ${version}, and this step needs version 6.`,
+    'upgrade-network',
   )
 }
 

@@ -43,7 +43,7 @@ export function readPaperCode(text: string, { uuid, station = '' }: PaperCodeSco
   if (!isPaperCode(text)) return undefined
   if (plainStation(station) === '')
     return {
-      fault: 'this is the code of a voter: also name the polling station that took it, with --station NAME',
+      fault: 'this is the code of a voter: also name the polling station that took it',
     }
 
   const parsed = parsePaperCode(text)

@@ -15,7 +15,7 @@
 
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { isPaperCode } from '../../../../core/election/index.ts'
-import { Refusal } from '../../base/diagnostics/refusal.ts'
+import { Refusal, type Remedy } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { PAPER_ERRORS_MAX } from '../../base/limits.ts'
 import { optionValue } from '../../importing/tables/mapping.ts'
@@ -203,7 +203,11 @@ export function findPaperVoters(
   }
 
   if (codeFaults.length > 0)
-    throw new OfficeError('paper-code-invalid', `${file}: ${joinErrors(codeFaults)}; nobody was struck off`)
+    throw new Refusal(
+      'paper-code-invalid',
+      `${file}: ${joinErrors(codeFaults)}; nobody was struck off`,
+      'name-station',
+    )
   if (faults.length === 0) return mergeRepeats(voters)
   if (known.registers.length === 0)
     throw new Refusal(
@@ -211,39 +215,36 @@ export function findPaperVoters(
       `${file} has names, and only a register says who has which credential.`,
       'give-register',
     )
-  throw new OfficeError(
+  const needsList = faults.some((fault) => fault.endsWith(REASONS.differs) || fault.endsWith(REASONS.absent))
+  const [remedy = needsList ? 'give-own-list' : undefined, values] = findColumnRemedy(rows, list)
+  throw new Refusal(
     'voters-unknown',
-    `${file}: no register has a credential for ${joinErrors(faults)}; nobody was struck off${numbersAdvice(rows, list)}`,
+    `${file}: no register has a credential for ${joinErrors(faults)}; nobody was struck off`,
+    remedy,
+    values,
   )
 }
 
-/** Names the options that say what the numbers or addresses in a list mean, if a doubt depends on that. */
-function numbersAdvice(rows: readonly PaperRow<unknown>[], { layout }: VotersFile): string {
+/** Asks what the numbers or addresses in a list mean, if a doubt depends on that. */
+function findColumnRemedy(rows: readonly PaperRow<unknown>[], { layout }: VotersFile): [Remedy?, object?] {
   const doubts = rows.flatMap((row) =>
     'doubt' in row && (row.owner || row.doubt === 'numbered') ? [row.doubt] : [],
   )
-  if (doubts.length === 0) return ''
+  if (doubts.length === 0) return []
 
   const { id, email } = layout.columns
   const column = id ?? email
   if (column === undefined) {
     const readings = layout.headings.flatMap((_, i) => {
       const { shape, isVaried } = profileColumn(layout.rows, i)
-      return isVaried
-        ? [`--${shape === 'words' ? 'name' : 'id'}-column ${optionValue(i, layout.headings)}`]
-        : []
+      return isVaried ? [[shape === 'words' ? 'name' : 'id', optionValue(i, layout.headings)]] : []
     })
-    return `. Say which column identifies the voters, with ${readings.join(' or ')}`
+    return ['identify-voters', { readings }]
   }
 
-  const letter = optionValue(column, layout.headings)
-  const flag = id === undefined ? '--email-column' : '--id-column'
-  return [
-    id === undefined ? '' : `. If column ${letter} only numbers the rows, add --id-column none`,
-    doubts.includes('differs')
-      ? ''
-      : `. Only if you have checked that column ${letter} identifies the voters, add ${flag} ${letter}`,
-  ].join('')
+  const role = id === undefined ? 'email' : 'id'
+  const canConfirm = !doubts.includes('differs')
+  return ['confirm-column', { column: optionValue(column, layout.headings), role, canConfirm }]
 }
 
 function citesCode({ id = '', others = [] }: ListedVoter): boolean {
@@ -273,9 +274,9 @@ const REASONS: Readonly<Record<UnmatchedReason, string>> = {
   numbered: ' (several voters have this name, and the number may only count the rows)',
   differs:
     ' (the register has this name with another number or address; if it is the same person, ' +
-    'correct the line or add --voters, and if it is a person who has not enrolled, delete it)',
+    'correct the line or give your own list of voters, and if it is a person who has not enrolled, delete it)',
   absent:
-    ' (this voter is on the list of voters; check with your own list, --voters, and only then delete the ' +
+    ' (this voter is on the list of voters; check with your own list, and only then delete the ' +
     'line if the voter has not enrolled)',
   note:
     ' looks like a title, heading or sum, but is also a voter. ' +

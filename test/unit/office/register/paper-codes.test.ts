@@ -64,5 +64,5 @@ describe('a list of voters on paper with codes of telephones', () => {
   })
 
   it('needs the name of the station', () =>
-    assert.rejects(read([codeOf(ADA)]), { code: 'paper-code-invalid', message: /--station NAME/ }))
+    assert.rejects(read([codeOf(ADA)]), { code: 'paper-code-invalid', remedy: 'name-station' }))
 })

@@ -116,10 +116,10 @@ const LISTS: Readonly<Record<string, readonly Row[]>> = {
     ['name,number\nAda,\nBen,12\n', BEN_IN_RESERVE, 'Ada,Ben'],
   ],
   'do not strike off a voter who is known only by name for a missing namesake with an address': [
-    [OTHER_ADA, { 'register.csv': ONE_ADDRESS, '../missing.csv': OTHER_ADA }, /--voters.*not enrolled/],
+    [OTHER_ADA, { 'register.csv': ONE_ADDRESS, '../missing.csv': OTHER_ADA }, /not enrolled.*--voters/],
   ],
   'do not strike off a voter for a missing namesake if the register has only names': [
-    [OTHER_ADA, { 'register.csv': ONLY_NAMES, '../missing.csv': OTHER_ADA }, /--voters.*not enrolled/],
+    [OTHER_ADA, { 'register.csv': ONLY_NAMES, '../missing.csv': OTHER_ADA }, /not enrolled.*--voters/],
   ],
   'do not strike off a voter with a number for a missing namesake with an address': [
     [OTHER_ADA, { 'register.csv': ONE_ADA, 'missing.csv': OTHER_ADA }, /has not enrolled/],
@@ -162,9 +162,11 @@ describe('lists of a polling station', () => {
   for (const [title, rows] of Object.entries(LISTS))
     it(title, async () => {
       for (const [list, files, expected, code = 'voters-unknown'] of rows) {
-        if (expected instanceof RegExp)
-          await assert.rejects(read(list, files), { code, message: expected }, list)
-        else assert.equal((await read(list, files)).map(ownerOf).join(), expected, list)
+        if (expected instanceof RegExp) {
+          const refused = read(list, files)
+          await assert.rejects(refused, { code }, list)
+          await assert.rejects(refused, offering(expected), list)
+        } else assert.equal((await read(list, files)).map(ownerOf).join(), expected, list)
       }
     })
 

@@ -37,7 +37,7 @@ export interface ConsentWait {
   readonly lostUpTo?: number | undefined
   readonly elections: readonly LiveElection[]
   /** Whether the consent leaves the trustee without a mark. */
-  readonly keepsTrustee: boolean
+  readonly keepsTrustee?: boolean | undefined
 }
 
 const NAMES = z.array(z.string())
@@ -51,8 +51,13 @@ const WAIT = z.object({
   validators: NAMES,
   lostUpTo: z.number().optional(),
   elections: z.array(ELECTION),
-  keepsTrustee: z.boolean(),
+  keepsTrustee: z.boolean().optional(),
 })
+
+/** Returns what the file of a consent holds. */
+function consentTokenOf({ run, validators }: ConsentWait): string {
+  return validators.length === 0 ? run : `${run} confirmed`
+}
 
 /** Returns the name by which operators compare a block: its height, and the start of its id. */
 export function formatShortBlockName(height: number, blockId: string): string {
@@ -94,11 +99,11 @@ export class OperatorConsent {
   }
 
   confirmLastBlock(wait: ConsentWait): Promise<void> {
-    return this.#files.replace(this.#paths.consent, utf8(`${wait.run} confirmed`))
+    return this.#files.replace(this.#paths.consent, utf8(consentTokenOf(wait)))
   }
 
   async isLastBlockConfirmed(wait: ConsentWait): Promise<boolean> {
     const bytes = await this.#files.read(this.#paths.consent, MAX_MARK_BYTES)
-    return bytes !== undefined && fromUtf8(bytes) === `${wait.run} confirmed`
+    return bytes !== undefined && fromUtf8(bytes) === consentTokenOf(wait)
   }
 }

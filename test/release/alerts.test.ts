@@ -116,7 +116,7 @@ const CASES: Readonly<Record<Exclude<OperatorTaskCode, 'keys' | 'limit' | 'retir
       await lone.start(0)
     },
   ],
-  restart: ['PsephosTask', 'lone', ({ lone }) => addSettings(lone, 'verifierThreads: 3')],
+  restart: ['PsephosTask', 'lone', ({ lone }) => addSettings(lone, 'logFormat: json')],
   protocol: ['PsephosTask', 'old', ({ oldNode }) => oldNode()],
   log: ['PsephosTask', 'old', ({ oldNode }) => oldNode().closeLog()],
   clock: ['PsephosTaskNow', 'old', ({ oldNode }) => oldNode().setClock(8 * 3_600_000)],

@@ -148,7 +148,7 @@ describe('bad input', () => {
       'unknown-administrator',
       /belongs to no administrator.*it is the key of the registrar "registrar-1"/,
     )
-    const taken = { ...DRAFT, uuid: election.uuid }
+    const taken = { ...DRAFT, name: 'Another vote', uuid: election.uuid }
     await expectFailure(drafting('taken.json', taken), 'election-exists', /./)
     await expectFailure(
       ['election', 'draft', file('text.json', 'not JSON'), '--key', town.administratorKey, '--home', home],

@@ -73,7 +73,7 @@ async function withProxy(directory: string, use: (proxy: string) => Promise<void
 
 /** Asks an identity provider once for each set of variables, and prints each outcome. */
 const ASKING = `
-import { OidcProvider } from '../../apps/enrolment/log-in/provider.ts'
+import { OidcProvider } from './apps/enrolment/log-in/provider.ts'
 const [issuer, cases] = JSON.parse(process.argv[1])
 for (const variables of cases) {
   Object.assign(process.env, { NO_PROXY: '' }, variables)
@@ -84,8 +84,8 @@ for (const variables of cases) {
 
 /** Reads a site, and one of its files as the check of pages does. Prints the file's status. */
 const READING = `
-import { readSite } from '../../apps/office/network/site.ts'
-import { fetchPageFile } from '../../apps/office/hosting/fetch.ts'
+import { readSite } from './apps/office/network/site.ts'
+import { fetchPageFile } from './apps/office/hosting/fetch.ts'
 const { signal } = new AbortController()
 await readSite(process.argv[1], signal)
 console.log((await fetchPageFile(new URL(process.argv[1]), 1000, signal)).status)`

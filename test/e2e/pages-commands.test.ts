@@ -215,7 +215,7 @@ describe('psephos pages', () => {
     const genesis = ['--genesis', join(town, 'one', 'genesis.json')]
     const refused = (more: readonly string[], message: RegExp): Promise<void> =>
       expectFailure(['pages', 'export', join(town, 'no'), ...more], 'usage', message)
-    await refused([], /--home DIR, or --genesis FILE/)
+    await refused([], /--home DIR or --genesis FILE/)
     await refused(genesis, /--host: .*need nodes to ask/)
     await refused([...genesis, '--host', 'city'], /--host city: expected a web address/)
     const secure = ['--address', 'https://vote.city.example/']

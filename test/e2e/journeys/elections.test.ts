@@ -5,6 +5,7 @@ import type { Colleague } from '../../support/journeys/colleague.ts'
 import { journey } from '../../support/journeys/journey.ts'
 import { AGREE, type Clerk, choosing, type TerminalUser } from '../../support/journeys/person.ts'
 import { DRAFTED, JourneyTown } from '../../support/journeys/town.ts'
+import { aMailServer } from '../../support/office/mail-server.ts'
 
 const RESULT = /Yes 1 .*No 2 |No 2 .*Yes 1 /
 
@@ -72,8 +73,9 @@ async function audit(auditor: TerminalUser, colleague: Colleague, town: JourneyT
 
 async function rehearse(clerk: TerminalUser, colleague: Colleague, town: JourneyTown): Promise<void> {
   clerk.uses({ './letters': './rehearsal', '--rate 100 --seconds 30': '--rate 2 --seconds 1' })
-  await clerk.runs("(echo name; seq -f 'Voter %g' 24) > voters.csv")
+  await clerk.runs("(echo name,email; seq 24 | sed 's/.*/Voter &,v&@club.example/') > voters.csv")
   await prepare(clerk, colleague)
+  await mailNotice(clerk, town)
   await town.opens()
   await clerk.follows('elections', 'load prepare')
   await clerk.follows('elections', 'load run')
@@ -81,4 +83,18 @@ async function rehearse(clerk: TerminalUser, colleague: Colleague, town: Journey
   await clerk.runs(`psephos load crowd UUID --ballots load.ballots ${crowd} --home DIR`)
   await colleague.follows('elections', 'election show')
   await colleague.sees('ballots 24')
+}
+
+async function mailNotice(clerk: TerminalUser, { page }: JourneyTown): Promise<void> {
+  const smtp = await aMailServer()
+  try {
+    clerk.computer.write('mail.yaml', JSON.stringify({ ...smtp.settings, pace: 6000 }))
+    await clerk.runs(
+      `psephos mail notice UUID ./rehearsal --server mail.yaml --page ${page} --home DIR`,
+      AGREE,
+    )
+    assert.equal(smtp.mails.length, 24)
+  } finally {
+    await smtp.stop()
+  }
 }

@@ -8,7 +8,7 @@ const list = (text: string): readonly string[] => text.split(/,\s+/)
 /** The commands that each journey must run. It may run others, too. */
 export const JOURNEYS: Readonly<Record<string, readonly string[]>> = {
   elections: list(`testnet, election draft, credentials generate, roll publish, election show, vote,
-    credentials letters, load prepare, load run, load crowd, credentials forget, election result,
+    credentials letters, mail, load prepare, load run, load crowd, credentials forget, election result,
     election declare, verify, export, audit, records`),
   voter: list(`credentials enrol, credentials collect, credentials check, receipt verify, receipt check,
     challenge check, compare, light sync, light watch, light block, count, print`),

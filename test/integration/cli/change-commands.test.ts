@@ -233,7 +233,7 @@ describe('correcting an election', () => {
       await says(administer('draft', write('b.yaml', weaker), '--dry-run'), /a copy keeps them/, 1)
       const drafted = await says(
         administer('draft', path('copy.yaml'), '--json'),
-        /corrected copy.*one spare code/s,
+        /remove voters: 1\n.*corrected copy/s,
       )
       assert.deepEqual(companionOf(recordOf(chain, JSON.parse(drafted).election)), {
         ...companion,
@@ -273,7 +273,7 @@ describe('correcting an election', () => {
         oneBallot: true,
       }
       const draft = async (file: string): Promise<string> =>
-        JSON.parse(await says(administer('draft', file, '--json'), /only one ballot/)).election
+        JSON.parse(await says(administer('draft', file, '--json'), /One ballot only/)).election
       const uuid = await draft(write('a.json', JSON.stringify({ ...FILE, ...more, questions })))
       await says(
         administer('withdraw', uuid, ...WHY),
@@ -312,10 +312,7 @@ describe('correcting an election', () => {
         leastVoters: 3,
         spares: 2000,
       }
-      await says(
-        draft(most),
-        /once 3 ballots.*extend.*7 days.*spare codes of the signed list.*signatures of 2/s,
-      )
+      await says(draft(most), /extended.*Minimum of ballots: 3.*7 days.*remove voters: Yes.*needed: 2\/3/s)
       for (const [fields, text] of [
         [{ spares: 2001 }, /"spares": must be/],
         [{ leastVoters: 2 }, /from 3 on/],

@@ -128,7 +128,7 @@ describe('psephos election release', () => {
         return as(1, 'roll', 'publish', id, path(`${id}/roll.json`))
       }
       // The voters on paper need the election even if its roll is too short for an electronic count.
-      await says(publish(copy), /is complete.*counted only if there are at least 3/s)
+      await says(publish(copy), /is complete.*Minimum of ballots: 3/s)
       const plain = write(
         'c.json',
         JSON.stringify({ ...file, corrects: undefined, uuid: undefined, paper: false }),

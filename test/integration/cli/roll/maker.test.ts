@@ -79,7 +79,7 @@ describe('commands for an election that names its maker', () => {
     withMaker(
       async ({ chain, uuid, generate, publish, sign }) => {
         const [old, fresh] = [await generate('old'), await generate('fresh')]
-        await says(publish(1, old), /not-maker: Only registrar 2 .*corrected copy/s, 1)
+        await says(publish(1, old), /not-maker: .*Only registrar 2 .*corrected copy/s, 1)
         await says(publish(2, old), /2 more registrars.*only from registrar 2/s)
         await says(sign(1, old), /1 more registrar/)
         await says(publish(2, fresh), /Their signatures lapse/)
@@ -256,7 +256,7 @@ describe('commands for an election that names its maker', () => {
             ...(act === 'sign' ? list : []),
           )
         const [old, fresh] = [await generated(scene, 'old'), await generated(scene, 'fresh')]
-        await says(roll(1, 'publish', old), /not-maker: Only registrar 2 /, 1)
+        await says(roll(1, 'publish', old), /not-maker: .*Only registrar 2 /, 1)
         for (const directory of [old, fresh]) succeeded(await roll(2, 'publish', directory))
         const first = memberUuid(id, 0)
         await says(as('registrar 2', 'roll', 'publish', first, join(old, first, 'roll.json')), /common id/, 2)

@@ -48,7 +48,10 @@ describe('the list of voters before publishing', () => {
       const { press } = await withWards(scene)
       assert.match((await press('check')).text, /href="#paper-2"/, 'empty fields do not join two papers')
       const review = await press('check', { 'paper-2': 'Library' })
-      assert.match(words(review), /Nrth.*Council Ward = North 2 Library All voters 6/)
+      assert.match(
+        words(review),
+        /Nrth.*Council .*Ward = North · Voters: 2 .*Library .*All voters · Voters: 6/,
+      )
       const codes = await scene.browser.sign(review)
       assert.match(codes.text, /Make 6 codes/)
       assert.deepEqual(

@@ -117,6 +117,7 @@ function viewEnrolment(plan: PublicationPlan, { election }: Terms): Part {
       first && t.roll({ time: time(opensAt) }),
       ...byElectorate(poll?.names, sizes, String, (line, name) => `${locale.name(name)}: ${line}`),
       first && poll && sizes.every(({ length }) => length === 1) ? t.oneVoteEach : undefined,
+      first ? undefined : t.whoSees,
     ].filter((step) => step !== undefined)
     return [first ? t.hidden : t.logIn, { folded: t.steps, parts: [{ list }] }]
   }

@@ -146,7 +146,7 @@ describe('a meeting at the desk', () => {
       await takeSeat(scene)
       await sees(/Raise the &#60;b|Raise the &lt;b/)
       await press('open')
-      await sees(/For opening the vote: .?registrar 2.*You have signed/s)
+      await sees(/For opening the vote: (?:<[^>]*>)*registrar 2.*You have signed/s)
       await act(1, 'open', 1)
       assert.doesNotMatch(await sees(/0 of 4 have voted/), /value="close"/)
       for (const member of [0, 1, 2]) vote(1, member)
@@ -275,7 +275,10 @@ describe('a meeting at the desk', () => {
       await sees(/0 of 4 have voted/)
       for (const member of [0, 1, 2]) vote(1, member)
       ask('close')
-      assert.match((await act(2, 'close', 1, '--timeout', '1')).stderr, /Its reason: No debate/)
+      assert.match(
+        (await act(2, 'close', 1, '--timeout', '1')).stderr,
+        /closing the vote: registrar 1 .*No debate/,
+      )
       assert.deepEqual(
         record(1).changes?.made.map(({ request }) => request.reason),
         ['No debate', 'No debate'],

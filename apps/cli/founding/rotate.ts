@@ -91,7 +91,8 @@ export async function runKeysRotate(options: RotateOptions, context: CommandCont
     const isConvicted = state.convictions.some(({ validator }) => isSameKey(validator, seated?.validator))
     const signer = seated?.keys.validator &&
       !isConvicted && { publicKey: seated.validator!, privateKey: seated.keys.validator }
-    if (signer && newest === seated && Date.now() - newest.madeAt < SAME_ROTATION_MS && !options.again) {
+    const isJustDone = newest.number === seated?.number && Date.now() - newest.madeAt < SAME_ROTATION_MS
+    if (signer && isJustDone && !options.again) {
       sayAdvice(
         context,
         `The keys that were made at ${isoTime(newest.madeAt)} are in use. To replace these too, add --again.`,

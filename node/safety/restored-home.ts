@@ -138,11 +138,10 @@ export class HomeGuards implements Guards {
     this.#isLocked = true
   }
 
-  /** Makes the lock last beyond this run. */
+  /** Makes the lock last beyond this run. It keeps the mark of a twin, which the node may have found meanwhile. */
   markRestored(): Promise<void> {
-    return this.#writes.runExclusive(() =>
-      markHomeRestored(this.#paths, 'Older than its own signature.', this.#files),
-    )
+    const text = utf8('Older than its own signature.\n')
+    return this.#writes.runExclusive(() => this.#files.replace(this.#paths.restored, text))
   }
 
   /** Loads the record of a shutdown at this height, unless the home is restored. */

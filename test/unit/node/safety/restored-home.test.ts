@@ -38,6 +38,13 @@ describe('the guards of a restored home', () => {
       await lastSigned.close()
     }))
 
+  it('T31 keep the mark of a twin that the node has found while it began to recover', () =>
+    withMarked(async (paths) => {
+      const guards = await HomeGuards.open(dirname(paths.data), 0)
+      await Promise.all([guards.markKeyUsedElsewhere(), guards.markRestored()])
+      await assert.rejects(HomeGuards.open(dirname(paths.data), 0), { code: 'key-in-use' })
+    }))
+
   it('T31 begin above a round', () =>
     withMarked(async (paths) => {
       const guards = await HomeGuards.open(dirname(paths.data), 0)

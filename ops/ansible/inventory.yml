@@ -13,6 +13,7 @@ validators:
     # The network id, as another founder reads it to you by telephone.
     # psephos_id: "1f3a 77c0 ..."
     # A clerk's reply beside this file, and the fingerprint that the clerk reads to you by telephone.
+    # Delete this line when the clerk leaves, because the playbook refuses to admit a removed key again.
     # psephos_clerk: { file: reply.json, check: "9b12 e4d5 ..." }
     # Shell commands, if the machine lacks apt or systemd. The first ends with 0 if there are updates, else with 1.
     # psephos_has_updates, psephos_patch, psephos_stop

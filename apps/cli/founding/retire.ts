@@ -80,7 +80,7 @@ export async function runKeysRetire(options: RetireOptions, context: CommandCont
     )
     sayAdvice(
       context,
-      '\nThe home no longer has these keys, but its backups do. Make a new backup, and then delete all older ones:',
+      '\nThe home no longer has these keys, but its backups do, also those of psephos trustee backup. Make a new backup, and then delete all older ones:',
       shell`  psephos backup --home ${home.directory} --into FOLDER`,
     )
     end(unneeded.length)

@@ -185,16 +185,27 @@ async function awaitEnd(): Promise<void> {
   }
 }
 
+/** The HTTP status with which a later run of the desk refuses this window. */
+const REFUSED = 403
+
 /**
  * Loads a page as a parsed document. `fetch` would return a string, and the desk's content security policy
- * forbids parsing a string as HTML.
+ * forbids parsing a string as HTML. If the desk is gone, the window says so, and asks rarely or no more.
  */
 function fetchPage(page: string): Promise<XMLHttpRequest> {
   return new Promise((resolve) => {
     const request = new XMLHttpRequest()
     request.open('GET', page)
     request.responseType = 'document'
-    request.onloadend = () => resolve(request)
+    const showGone = (isGone: boolean): boolean => {
+      const notice = document.getElementById('gone')!
+      if (isGone && notice.hidden) scrollTo(0, 0)
+      notice.hidden = !isGone
+      return isGone
+    }
+    request.onload = () => showGone(request.status === REFUSED) || resolve(request)
+    request.onerror = () => showGone(true) && setTimeout(resolve, NETWORK_LOOK_MS, request)
+    request.onabort = () => resolve(request)
     request.send()
   })
 }

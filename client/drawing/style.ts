@@ -103,26 +103,26 @@ const OVERVIEW = `
 .overview tr { break-inside: avoid }
 .overview tr > :is(th, td) { padding-block: .8em; padding-inline: 0 1em; overflow-wrap: anywhere }
 .overview tr > :last-child { padding-inline-end: 0 }
-.overview thead tr > th { padding-block: .3em; border-block-end: 2px solid var(--ink); font-size: .75em;
-  color: var(--quiet); vertical-align: bottom }
+.overview thead tr > th { padding-block: .3em; border-block-end: 2px solid var(--ink);
+  font-size: max(.75em, .75rem); color: var(--quiet); vertical-align: bottom }
 .overview thead th:first-child { inline-size: 27% }
 .overview:not(.has-checks) thead th:last-child { inline-size: 44% }
 .overview .title { font-weight: 700 }
-.overview .minor { font-size: .74em; font-weight: 400; color: var(--quiet) }
+.overview .minor { font-size: max(.74em, .75rem); font-weight: 400; color: var(--quiet) }
 .overview :is(.asked, .caveat) { inline-size: 100%; font-size: .8em }
 .overview .caveat { margin-block-start: .2em }
 .call strong { margin-inline-end: .2em; font-size: 1.15em; line-height: 1.2 }
 .call strong + strong { display: block }
 .is-open .call strong { font-size: 1em; font-weight: 400 }
 .call .badge { display: inline-block; padding: .1em .45em; border: 1px dashed; border-radius: .2em;
-  font-size: .7em; font-weight: 600; vertical-align: .2em }
+  font-size: max(.7em, .75rem); font-weight: 600; vertical-align: .2em }
 .is-final .badge { border: 1px solid var(--accent); color: var(--paper); background: var(--accent);
   print-color-adjust: exact }
 .chart { display: grid; grid-template-columns: 38% minmax(15%, 1fr) auto auto; gap: .15em .5em;
   align-items: center; font-size: .85em; font-variant-numeric: tabular-nums }
 .chart > div { display: contents }
 .chart b { font-weight: inherit; text-align: end }
-.overview .chart .minor { min-inline-size: 3.3em; font-size: .9em; text-align: end }
+.overview .chart .minor { min-inline-size: 3.3em; font-size: max(.9em, .75rem); text-align: end }
 .chart svg { inline-size: 100%; block-size: 1.3em; overflow: visible; direction: ltr }
 .chart line { stroke: var(--ink); stroke-width: 1.5 }
 .chart .halo { stroke: var(--paper); stroke-width: 3.5 }

@@ -25,6 +25,7 @@ export interface WorkState {
 
 export class BackgroundWork {
   readonly #standings = new Map<string, WorkState>()
+  readonly #shown = new WeakSet<WorkState>()
   readonly #running = new Set<Promise<void>>()
   readonly #stop = new AbortController()
 
@@ -60,6 +61,20 @@ export class BackgroundWork {
    */
   at(pageUrl: string): WorkState | undefined {
     return this.#standings.get(pageUrl)
+  }
+
+  /** Returns the failure of a page's most recent work, and notes that the clerk has seen it. */
+  showFailure(pageUrl: string): WorkState | undefined {
+    const last = this.at(pageUrl)
+    if (last?.state !== 'failed') return undefined
+    this.#shown.add(last)
+    return last
+  }
+
+  /** Forgets the failures that the clerk has seen in an election, because a change may have removed their cause. */
+  forgetShownFailures(uuid: string): void {
+    for (const [pageUrl, last] of this.#standings)
+      if (pageUrl.includes(uuid) && this.#shown.has(last)) this.#standings.delete(pageUrl)
   }
 
   isRunningAt(pageUrl: string): boolean {

@@ -2,6 +2,7 @@
 import { type ElectionGroup, pollsAmong, seriesAmong } from '../../../client/index.ts'
 import { groupBy, memoize } from '../../../core/base/index.ts'
 import {
+  type ElectionRecord,
   type ElectionStatus,
   type ElectionSummary,
   isUpcoming,
@@ -107,7 +108,14 @@ function meetingRow(
 ): ElectionListRow | undefined {
   const roster = listed.find(({ uuid }) => uuid === members[0]?.uuid)
   if (roster === undefined) return undefined
-  if (isUpcoming(roster) && !listed.every(isUpcoming)) return rowOf({ ...roster, phase: 'open', course: {} })
   const wasHeld = statusOf(roster) === 'abandoned' && roster.roll !== undefined
-  return rowOf(wasHeld ? { ...roster, phase: 'tallied' } : roster)
+  return rowOf(wasHeld ? { ...roster, phase: 'tallied' } : meetingStanding(roster, listed))
+}
+
+/** Returns a meeting's roster as if it were open once a motion has been. */
+export function meetingStanding<T extends ElectionSummary | ElectionRecord>(
+  roster: T,
+  motions: readonly T[],
+): T {
+  return isUpcoming(roster) && !motions.every(isUpcoming) ? { ...roster, phase: 'open', course: {} } : roster
 }

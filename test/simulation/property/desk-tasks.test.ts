@@ -73,7 +73,7 @@ const ACTS = ['replace', 'extend', 'withdraw', 'strike', 'unstrike', 'retract'] 
 /** For each kind of outstanding work: its tasks, and how a page words them. */
 const SHOWN = {
   roll: [/^(?:signatures|compare)$/, /sign the list of voters|Compare the list/g],
-  change: [/^requests$/, /href="(?:request|changes)\?/g],
+  change: [/^requests$/, /href="(?:request\?|changes\?|spares\?[^"]*request=)/g],
   strike: [/^paper$/, /can still be counted twice/g],
   totals: [/^totals$/, /href="totals\?/g],
   release: [/^release$/, /href="release\?/g],
@@ -177,8 +177,8 @@ function* play(
     closeElection(chain, uuid)
     // No new code is given out after the closing.
     asked.delete('replace')
-    // Voters no longer need to hear of a later end.
-    made.extend = 0
+    // No letter and no message helps a voter any more.
+    Object.assign(made, { replace: 0, extend: 0, withdraw: 0 })
     yield* ending(chain, uuid, book(), strikers.size === 2)
     return
   }

@@ -166,6 +166,8 @@ export interface DeskScene {
 export interface DeskSceneOptions {
   /** Whose key the desk has. Default: the first registrar's. */
   readonly registrar?: string
+  /** A desk whose chain this one shares. */
+  readonly beside?: Pick<DeskScene, 'chain'>
   /** Starts the desk. Default: in this process. */
   readonly start?: (options: DeskOptions) => Promise<Pick<RunningDesk, 'url' | 'stop'> & Partial<WatchedDesk>>
   /** The protocol version of the network. Default: the newest. */
@@ -190,6 +192,7 @@ export function atADesk(
   use: (scene: DeskScene) => Promise<void>,
   {
     registrar = 'registrar 1',
+    beside,
     start = startDesk,
     protocolVersion,
     administrators = 1,
@@ -204,9 +207,11 @@ export function atADesk(
   return inTemporaryDirectory(async (directory) => {
     const version = protocolVersion === undefined ? {} : { protocolVersion }
     const parties = Array.from({ length: trustees }, (_, i) => aTrustee(`trustee ${i + 1}`))
-    const chain = aChain(
-      aGenesis({ noticeBlocks: 2, trustees: parties, validators, registrars, administrators, ...version }),
-    )
+    const chain =
+      beside?.chain ??
+      aChain(
+        aGenesis({ noticeBlocks: 2, trustees: parties, validators, registrars, administrators, ...version }),
+      )
     extend(chain, [])
     const submit: PeerLies['submit'] = (batch) => {
       sent?.(batch, chain)

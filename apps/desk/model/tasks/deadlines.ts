@@ -18,9 +18,9 @@ import type { ClerkTask, ElectionSnapshot } from './task.ts'
 export interface TaskDeadline {
   /**
    * `vital` and `key`: the election is abandoned without its roll, or without the key of its return codes.
-   * `post`: letters must arrive. `day`: a whole day.
+   * `post`: letters must arrive. `spare`: a spare letter still votes. `day`: a whole day.
    */
-  readonly kind: 'vital' | 'key' | 'plain' | 'post' | 'day'
+  readonly kind: 'vital' | 'key' | 'plain' | 'post' | 'spare' | 'day'
   /** In milliseconds since 1970. */
   readonly at: number
 }
@@ -76,9 +76,10 @@ export function deadlineOf(
     case 'unreached':
     case 'meeting':
     case 'finish-change':
-    case 'spare-letter':
     case 'tell-voters':
       return next('plain', ...records.map(closingOf))
+    case 'spare-letter':
+      return next('spare', ...records.map(closingOf))
     case 'hold':
       return next('plain', ...records.map(reopeningUntil))
     case 'too-few':

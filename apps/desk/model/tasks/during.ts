@@ -79,7 +79,9 @@ const paper: TaskRule = (snapshot) => {
     // After the closing, the next step is the count, unless the clerk has further voters to tick off.
     if (!files.allowsPaper || statusOf(slowest!.record) === 'closed')
       return { ...todo('paper'), isOptional: true }
-    return records.some(isOpenOrAwaitingCount) ? todo('paper') : { id: 'paper', state: 'awaited' }
+    // Paper voters can come until the end, so the task stays in sight, but it is not the next step.
+    const awaited = records.some(isOpenOrAwaitingCount) && { awaited: { names: [], needed: 0, until: 0 } }
+    return { id: 'paper', state: 'awaited', ...awaited }
   }
 
   const [request] = requestsIn(snapshot, 'strikes')

@@ -137,16 +137,25 @@ export interface ListDifferences {
   readonly changed: readonly string[]
 }
 
-/**
- * Compares two lists. Two entries are the same person if their names match and their voter numbers match. For
- * an entry without a voter number, the e-mail address is used instead.
- */
+/** Identifies a person by name and voter number, or else by name and e-mail address. */
+function keyOf({ name, id, email }: ListedVoter): string {
+  return `${nameKey(name)}\n${nameKey(id ?? email ?? '')}`
+}
+
+/** Returns the two entries of each person who is on both lists. */
+export function pairVoters(
+  before: readonly ListedVoter[],
+  after: readonly ListedVoter[],
+): readonly (readonly [ListedVoter, ListedVoter])[] {
+  const old = new Map(before.map((voter) => [keyOf(voter), voter]))
+  return after.flatMap((voter) => (old.has(keyOf(voter)) ? [[old.get(keyOf(voter))!, voter] as const] : []))
+}
+
+/** Compares the people of two lists, and their weights. */
 export function differencesOf(
   before: readonly ListedVoter[],
   after: readonly ListedVoter[],
 ): ListDifferences {
-  const keyOf = ({ name, id, email }: ListedVoter): string =>
-    `${nameKey(name)}\n${nameKey(id ?? email ?? '')}`
   const [old, now] = [before, after].map((list) => new Map(list.map((voter) => [keyOf(voter), voter])))
   const names = (list: readonly ListedVoter[]): readonly string[] => list.map(({ name }) => name)
   return {

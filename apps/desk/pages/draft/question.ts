@@ -8,6 +8,7 @@ import {
   answersOf,
   type BareQuestion,
   bareOf,
+  beginsPaper,
   type DraftAnswer,
   type DraftQuestion,
   drawsLot,
@@ -76,7 +77,10 @@ export function drawQuestions(texts: Texts, view: QuestionsView): PageContent {
   const folds = parts.map((fields, i) => {
     const number = i + 1
     const title = parts.length === 1 ? texts.draft.question : texts.draft.questionOf({ number })
-    const text = html`<span class="excerpt" dir="auto">${typed(draft.questions[i]!.question)}</span>`
+    const { name = '', values = [] } =
+      draft.paperHeads?.findLast((head, k) => k <= i && beginsPaper(head, k)) ?? {}
+    const words = [name, values.join(', '), draft.questions[i]!.question].filter(Boolean)
+    const text = html`<span class="excerpt" dir="auto">${typed([...new Set(words)].join(' · '))}</span>`
     // A browser opens only one of the folds that share a name.
     const state = isWrong
       ? { open: hasMistake(fields) }

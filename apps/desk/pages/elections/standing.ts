@@ -26,10 +26,11 @@ import { findHeldUpPapers, hasTooFewBallots } from '../../../office/acts/index.t
 import { type Html, html, say, userText } from '../../../office/base/index.ts'
 import { isolated, lineHtml } from '../../../office/documents/index.ts'
 import { selectSubjects } from '../../model/changes/acts.ts'
+import { meetingStanding } from '../../model/listing.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { lacksBallotsLate } from '../../model/tasks/mail.ts'
-import { type ClerkTask, isRegistrar } from '../../model/tasks/task.ts'
+import { type ClerkTask, isRegistrar, jointRecords } from '../../model/tasks/task.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import {
   block,
@@ -57,7 +58,8 @@ export async function standingHtml(
 ): Promise<PageContent> {
   const { texts } = request
   const state = stateText(record, await loadChangeLocale(texts, record))
-  const date = !awaitsCount(record) && statusText(texts, record)
+  const motions = isRoster(record) ? jointRecords(election).slice(1) : []
+  const date = !awaitsCount(record) && statusText(texts, meetingStanding(record, motions))
   return [
     paragraph(html`${strong(state)} ${date || undefined}`, { id: 'state' }),
     turnoutHtml(texts, election),

@@ -1,6 +1,7 @@
 /** Links tasks to their pages, and draws their deadlines there and in the list of tasks. */
 
 import { joinSentences } from '../../../../client/format/index.ts'
+import { isVoterChange } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -43,7 +44,10 @@ export function addressOf(
 ): string | undefined {
   if (correction?.edit && state === 'todo') return linkTo('correction', correction.edit)
   if (request && (id === 'requests' || id === 'correction') && state === 'todo')
-    return linkTo('request', uuid, { request: request.id, does: 'sign' })
+    // Only the page for spare codes can show which person a request is about.
+    return request.asked && isVoterChange(request.asked.change) && request.asked.change.kind !== 'remove'
+      ? linkTo('spares', uuid, { request: request.id })
+      : linkTo('request', uuid, { request: request.id, does: 'sign' })
   if (id === 'finish-change') return linkTo('spares', uuid, { request: snapshot.files.lagging![0]! })
   if (request && id === 'signatures') return snapshot.files.roll && linkTo('codes', uuid)
 

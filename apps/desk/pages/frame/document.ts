@@ -6,7 +6,7 @@ import { type Html, html, userText } from '../../../office/base/index.ts'
 import { drawBarePage } from '../../bare-page.ts'
 import type { HeldOffice } from '../../store/keys.ts'
 import { type DeskScreen, hasErrors, linkTo, type ScreenNotice } from '../page.ts'
-import { attributesOf, block, link, list, panel, paragraph, stack, withLink } from './components.ts'
+import { attributesOf, block, link, list, panel, paragraph, stack, strong, withLink } from './components.ts'
 import { button, errorSummary, postForm } from './fields.ts'
 import { formatOf } from './format.ts'
 import { languageForm } from './language.ts'
@@ -57,6 +57,7 @@ export function drawDocument(screen: DeskScreen, layout: PageLayout): string {
   const main = stack([
     layout.isPractice && practiceNotice(texts),
     back && paragraph(link(...back), { class: 'back' }),
+    panel(html`${strong(texts.locked)}<br>${texts.lockedStory}`, { id: 'gone', role: 'alert', hidden: true }),
     hasNetwork && drawSilence(layout, subject?.timeZone),
     !isNamed && paragraph(userText(name), { class: 'subject' }),
     html`<h1>${title}</h1>`,

@@ -36,8 +36,9 @@ export const restorePage: DeskPage = electionPage({
   readsAnew: true,
 })
 
-/** Says that this desk lacks the register, and leads here. */
-export function noRegisterHtml({ texts }: DeskPageRequest, { uuid }: DeskElection): Html {
+/** Says that this desk lacks the register, and leads here unless the clerk has deleted it. */
+export function noRegisterHtml({ texts }: DeskPageRequest, { uuid, snapshot }: DeskElection): Html {
+  if (snapshot.files.safekeeping?.register === 'deleted') return paragraph(texts.voters.deleted)
   return paragraph(html`${texts.noRegister} ${taskLink(texts, 'restore', uuid)}`)
 }
 

@@ -6,9 +6,15 @@
 import { provisionsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/base/index.ts'
-import { haveSameVotes, type ListedVoter, nameKey, type VoterList } from '../../../office/importing/index.ts'
+import {
+  haveSameVotes,
+  type ListedVoter,
+  nameKey,
+  type VoterList,
+  valueKey,
+} from '../../../office/importing/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { loadAcceptedList } from '../../model/voters/list.ts'
+import { loadAcceptedList, pairVoters } from '../../model/voters/list.ts'
 import { keepsOldAddresses, matchByName } from '../../model/voters/newer-addresses.ts'
 import { block, facts, type LabelledValue, largePanel, paragraph } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'
@@ -37,18 +43,20 @@ export function drawOutdatedList({ elections }: Texts, { uuid, progress }: DeskE
 export async function drawOutdatedPeople(
   texts: Texts,
   { uuid, folder, progress, snapshot }: DeskElection,
-  { voters: accepted, address }: VoterList,
+  earlier: VoterList,
 ): Promise<Html | undefined> {
   const list = await loadAcceptedList(folder, { ...progress, voters: progress.newerVoters })
   if (list === undefined) return undefined
 
   const t = texts.elections
+  const { voters: accepted, address } = earlier
   const newest = list.voters
   const { changed, shared } = compareSharedNames(accepted, newest)
   const people = drawNameCounts(texts, NAMES_SHOWN, [
     [t.onlyNewest, findExtraNames(newest, accepted)],
     [t.onlyAccepted, findExtraNames(accepted, newest)],
     [texts.voters.changed, changed],
+    ...compareColumns(texts, earlier, list),
     [t.sharedNames, shared],
   ])
 
@@ -60,6 +68,22 @@ export async function drawOutdatedPeople(
     paragraphs(hasSpares ? [t.outdatedHelp[1]!, texts.spares.outdated] : t.outdatedHelp),
     hasSpares && linkLine('spares', uuid, texts.spares.title),
   ])
+}
+
+/** Names the people who have another value in the newer list, for each column that has any, such as a ward. */
+export function compareColumns(
+  { voters: t }: Texts,
+  before: VoterList,
+  after: VoterList,
+): readonly (readonly [string, readonly string[]])[] {
+  const people = pairVoters(before.voters, after.voters)
+  return after.otherColumns.flatMap((column, i) => {
+    const k = before.otherColumns.findIndex((heading) => valueKey(heading) === valueKey(column))
+    const names = people.flatMap(([old, { name, others = [] }]) =>
+      k < 0 || valueKey(old.others?.[k] ?? '') === valueKey(others[i] ?? '') ? [] : name,
+    )
+    return names.length > 0 ? [[t.changedIn({ column }), names] as const] : []
+  })
 }
 
 /** Says for each label how many names it has, followed by the first `max` of them. */

@@ -73,7 +73,7 @@ import {
   submitMapping,
 } from './mapping/steps.ts'
 import { formatWarnings } from './mapping/warnings.ts'
-import { drawNameCounts, drawOutdatedPeople } from './outdated-list.ts'
+import { compareColumns, drawNameCounts, drawOutdatedPeople } from './outdated-list.ts'
 import { drawColumns, drawTableLinks } from './table.ts'
 
 export const votersPage: DeskPage = electionPage({
@@ -112,8 +112,7 @@ async function showVoters(
     submitRow(texts.continue, 'bring'),
   ])
   if (voters === undefined) return { title: t.title, errors, body: upload }
-  if (!(await hasList(folder, voters)))
-    return { title: t.title, errors, body: paragraph(texts.elections.obstacles['no-voters']) }
+  if (!(await hasList(folder, voters))) return { title: t.title, errors, body: paragraph(t.deleted) }
 
   // A registrar that has made no codes may change its list of voters even after a roll is accepted. Until
   // voting opens, it can compare the new list with that roll's register.
@@ -170,17 +169,14 @@ function refuseFineVotes(current: ListImport, scale: bigint): DeskScreen {
   }
 }
 
-/** Returns the columns that decide the ballot papers. Until a draft names one, a sole candidate counts. */
+/** Returns the columns that decide the ballot papers. Until a draft names one, each candidate counts. */
 async function findWardHeadings(
   { papers, folder }: DeskElection,
   list: VoterList,
 ): Promise<readonly string[]> {
   if (papers) return audienceColumns(papers.series)
   const named = (await folder.draft.read()).paperHeads?.flatMap(({ column }) => column || [])
-  if (named?.length !== 0) return named ?? []
-
-  const candidates = wardColumns(list).map((column) => column.heading)
-  return candidates.length === 1 ? candidates : []
+  return named?.length === 0 ? wardColumns(list).map(({ heading }) => heading) : (named ?? [])
 }
 
 /** Maximum number of rows and of names that the page shows. */
@@ -215,7 +211,10 @@ async function drawPreview(
   const earlier = await loadAcceptedList(folder, progress)
   const differences = earlier && differencesOf(earlier.voters, voters)
   const changes = differences
-    ? (['added', 'removed', 'changed'] as const).map((kind) => [t[kind], differences[kind]] as const)
+    ? [
+        ...(['added', 'removed', 'changed'] as const).map((kind) => [t[kind], differences[kind]] as const),
+        ...compareColumns(texts, earlier, list),
+      ]
     : []
   const warnings = [
     ...describeRows(texts, layout, wards),

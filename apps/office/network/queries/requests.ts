@@ -17,7 +17,6 @@ import {
   findRegistrarActError,
   hasEnded,
   isBeforeClosing,
-  isBeforeCount,
   isDraft,
   isMeetingMotion,
   lacksCodeMakerRollSignature,
@@ -265,10 +264,9 @@ function isCurrent(made: SignatureRequest, now: number): boolean {
   const { record, asked } = made
   const change = asked?.change
   if (change?.kind === 'cancel') return record.course?.successor === undefined && now < closingOf(record)
-  if (!isBeforeCount(record)) return false
+  if (!isBeforeClosing(record)) return false
   if (change?.kind !== 'move') return !isRevoked(made)
-  const last = madeChanges(record).findLast(({ request }) => request.change.kind === 'move')
-  return isBeforeClosing(record) && asked === last?.request
+  return asked === madeChanges(record).findLast(({ request }) => request.change.kind === 'move')?.request
 }
 
 function isRevoked({ record, asked }: SignatureRequest): boolean {

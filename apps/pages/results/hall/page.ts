@@ -6,6 +6,7 @@ import { failureLines, waitLines } from '../../../../client/changes/index.ts'
 import {
   canChange,
   currentMotion,
+  type ElectionFigures,
   type ElectionWatch,
   followMeeting,
   type MeetingMotion,
@@ -24,12 +25,14 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { type ElementChild, element, userText } from '../../parts/element.ts'
 import type { PageFrame, PageScreen } from '../../parts/frame.ts'
+import type { DomNodes } from '../../parts/nodes.ts'
 import { setTranslations } from '../../parts/original.ts'
 import { prose } from '../../parts/prose.ts'
 import { withLoneWarning } from '../lone.ts'
 import { createElectionLetterhead, type ObserverNetwork } from '../network.ts'
 import type { ObserverLocale } from '../parts.ts'
 import { drawQuorum } from '../turnout.ts'
+import type { VerdictDrawer } from '../verdict/drawer.ts'
 import { drawLater } from '../verdict/lazy-drawer.ts'
 
 /** How long the screen waits at least before it asks the network again. */
@@ -161,14 +164,21 @@ function drawHall(locale: ObserverLocale, meeting: MeetingProceedings, isStale: 
   return { title: record.draft.name, body: [hall] }
 }
 
+/** Names the quorum once. Its rule was shown during the vote, and the verdict may have its figures. */
+function drawVerdict(drawer: VerdictDrawer, figures: ElectionFigures): DomNodes {
+  const result = drawer.result(figures)
+  const textOf = (part: Node | string): string => (part instanceof Node ? part.textContent! : part)
+  const said = [...result, ...(figures.rules ? drawer.quorum(figures.rules) : [])].map(textOf).join()
+  return [...result, ...drawer.turnout(figures).filter((line) => !said.includes(textOf(line)))]
+}
+
 function drawMotion(locale: ObserverLocale, { record, stage }: MeetingMotion): readonly ElementChild[] {
   const { texts, format } = locale
   const figures = recordFigures(record)
   const question = record.draft.questions[0]!
   const wording = element('h1', {}, userText(question.question))
 
-  if (stage === 'decided')
-    return [wording, drawLater(locale, (drawer) => [...drawer.result(figures), ...drawer.turnout(figures)])]
+  if (stage === 'decided') return [wording, drawLater(locale, (drawer) => drawVerdict(drawer, figures))]
 
   const staged = texts.hall.stages[stage === 'unsigned' || stage === 'keying' ? 'ready' : stage]
   const stageText = statusOf(record) === 'closed' ? locale.plans.changes.states.closed : staged

@@ -33,7 +33,6 @@ import type { Chain, CommittedBlock } from '../chain/chain.ts'
 import type { Clock, Timer } from '../system/time/clock.ts'
 import {
   BATCH_LEAD_MS,
-  BLOCK_ALLOWANCE_MS,
   BLOCK_INTERVAL_BALLOT_MS,
   BLOCK_INTERVAL_MAX_MS,
   BLOCK_INTERVAL_TRANSACTION_MS,
@@ -132,7 +131,7 @@ export class BlockPacer {
     this.#longestIntervalMs = computeBlockIntervalMs(transactions.length, parameters, recentBallots)
     this.#shortestIntervalMs = Math.min(...this.#recentBlocks.map((recent) => recent.intervalMs))
 
-    const affordableMs = Math.ceil((computeMeanBusyMs(this.#recentBlocks) - BLOCK_ALLOWANCE_MS) / BUSY_SHARE)
+    const affordableMs = Math.ceil(computeMeanBusyMs(this.#recentBlocks) / BUSY_SHARE)
     this.#ownIntervalMs = Math.min(
       this.#longestIntervalMs,
       Math.max(parameters.blockIntervalMs, affordableMs),

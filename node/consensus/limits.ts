@@ -29,14 +29,10 @@ export const LAST_BALLOTS_LEAD_MS = 100
 export const CLOCK_LOOK_MS = 500
 /**
  * The share of its machine that a node may use before it proposes less often. It is small, so that a sudden
- * crowd finds room, and several nodes can share a machine.
+ * crowd finds room, and several nodes can share a machine. Blocks get the part of it that other work leaves, so
+ * they become rarer gradually.
  */
-export const BUSY_SHARE = 0.08
-/**
- * How long each block may keep the machine busy beyond that share: about the fixed cost of a block.
- * So a node with little other work proposes at once, and then uses up to a fifth of its machine.
- */
-export const BLOCK_ALLOWANCE_MS = 14
+export const BUSY_SHARE = 0.15
 /**
  * Milliseconds added to the longest interval between blocks, for each transaction in the last block.
  * Processing one transaction takes about this long when four nodes share two CPU cores.

@@ -13,6 +13,8 @@ import {
 /** Without `busyShare`, a node keeps the longest interval, as release 0.8 does. */
 interface Machine {
   readonly busyShare?: number
+  /** How long each block keeps the machine busy, apart from `busyShare`. */
+  readonly blockMs?: number
   readonly writeMs?: number
 }
 
@@ -36,9 +38,10 @@ describe('a network in which ballots keep coming', () => {
   async function castSteadily(machines: readonly Machine[]): Promise<{ intervalMs: number; lag: number }> {
     network = aNodeNetwork(machines.length, SILENT, () => 5)
     let isVoting = false
-    for (const [index, { busyShare, writeMs }] of machines.entries()) {
+    for (const [index, { busyShare, blockMs = 0, writeMs }] of machines.entries()) {
       const clock: Clock = { ...network.clock }
-      if (busyShare !== undefined) clock.busy = () => busyShare * clock.monotonic()
+      const countBlocks = (): number => (network.running.has(index) ? network.height(index) : 0)
+      if (busyShare !== undefined) clock.busy = () => busyShare * clock.monotonic() + blockMs * countBlocks()
       const { database } = network.disks[index]!
       const write: typeof database.write = async (batch) => {
         if (isVoting && writeMs !== undefined) await sleep(clock, writeMs)
@@ -73,6 +76,12 @@ describe('a network in which ballots keep coming', () => {
   it('makes blocks rare when the processors are overloaded', async () => {
     const { intervalMs } = await castSteadily([OVERLOADED, OVERLOADED, OVERLOADED, OVERLOADED])
     assert.ok(intervalMs >= 0.9 * BLOCK_INTERVAL_MAX_MS, `${intervalMs} ms`)
+  })
+
+  it('gives blocks the time that other work leaves on a slow machine', async () => {
+    const slow = { busyShare: 0.09, blockMs: 14 }
+    const { intervalMs } = await castSteadily([slow, slow, slow, slow])
+    assert.ok(intervalMs > 200 && intervalMs < 300, `${intervalMs} ms`)
   })
 
   it('agrees in one round among idle, overloaded and older validators, each at its own pace', async () => {

@@ -25,6 +25,7 @@ else void run()
 
 async function run(): Promise<void> {
   ignoreUserSignals()
+  if (first === 'start') (await import('./memory.ts')).restartWithMemorySettings()
   const { enableCompileCache } = await import('./compile-cache.ts')
   enableCompileCache()
   const { runProcess } = await import('./process.ts')

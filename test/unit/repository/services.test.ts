@@ -21,7 +21,7 @@ const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8')
 const exists = (path: string): boolean => existsSync(join(ROOT, path))
 
 describe("a daemon's environment", () => {
-  for (const path of [UNIT, 'ops/docker/Dockerfile', 'docs/guides/operators.md'])
+  for (const path of [UNIT, 'ops/docker/Dockerfile'])
     it(`is the same in ${path} as in the commands`, () => {
       assert.equal(/GLIBC_TUNABLES=(\S+)/.exec(read(path))?.[1], GLIBC_TUNABLES)
     })

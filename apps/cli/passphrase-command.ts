@@ -87,7 +87,7 @@ export async function runPassphraseCommand(command: string, owner: HomeOwner | u
   const said = output.stderr.trim().split('\n').at(-1)
   throw new OfficeError(
     'passphrase-missing',
-    `the passphrase command ${ending ?? 'printed nothing'}${said ? ` (${said})` : ''}; check the program and its store`,
+    `the passphrase command ${ending ?? 'printed nothing'}${said ? ` (${said})` : ''}; check the program and its store, and name it by its whole path`,
   )
 }
 

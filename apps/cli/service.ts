@@ -1,7 +1,7 @@
 /** Fits commands to the service that runs a node: its user, its unit, and systemd's wait for the start. */
 import { execFile } from 'node:child_process'
 import { reasonOf } from '../../core/base/index.ts'
-import { detectStartStopCommands, isSystemdUnitEnabled } from '../../node/home/index.ts'
+import { detectStartStopCommands, isSystemdUnitEnabled, KEYS_LOCKED } from '../../node/home/index.ts'
 import { hasSystemd, NodeError } from '../../node/system/index.ts'
 import type { Invocation } from './command.ts'
 import type { CommandContext } from './context.ts'
@@ -48,7 +48,8 @@ async function runAsOwner(
     await asHomeOwner({ ...options, home }, command.args, () => run(context))
   } catch (error) {
     const { stop } = detectStartStopCommands(home)
-    if (error instanceof NodeError && error.code === 'home-in-use' && stop !== undefined)
+    const isInUse = error instanceof NodeError && error.code === 'home-in-use'
+    if (isInUse && stop !== undefined && !error.message.startsWith(KEYS_LOCKED))
       error.message += `. To stop the node: ${stop}`
     throw error
   }

@@ -47,7 +47,7 @@ export {
   requireNotBackup,
   settingsPath,
 } from './home.ts'
-export { deleteTemporaryKeyFiles, withKeyFilesLock } from './key-lock.ts'
+export { deleteTemporaryKeyFiles, KEYS_LOCKED, withKeyFilesLock } from './key-lock.ts'
 export { addKeySet, destroyKeySets, handOverKeySets, judgeKey, type KeyStanding } from './key-sets.ts'
 export {
   decodeOrDecryptKeyFile,

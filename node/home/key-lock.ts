@@ -6,6 +6,9 @@ import { NodeError } from '../system/error.ts'
 import { syncDirectory, TEMPORARY_NAME } from '../system/files/durable-writes.ts'
 import { dataPaths } from './home.ts'
 
+/** Begins the refusal of a second command. Stopping the node does not help against it. */
+export const KEYS_LOCKED = 'another command changes the keys'
+
 /** The locks that this process holds. If LevelDB itself refused a second lock here, it would release the first. */
 const held = new Set<string>()
 
@@ -20,7 +23,7 @@ export async function withKeyFilesLock<T>(directory: string, change: () => Promi
   const { data, keyLock } = dataPaths(directory)
   await mkdir(data, { recursive: true, mode: 0o700 })
   const inUseError = (cause?: unknown): NodeError =>
-    new NodeError('home-in-use', `another command changes the keys in ${directory}: wait for it`, cause)
+    new NodeError('home-in-use', `${KEYS_LOCKED} in ${directory}: wait for it`, cause)
   const realPath = await realpath(data)
   if (held.has(realPath)) throw inUseError()
 

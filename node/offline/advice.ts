@@ -174,7 +174,7 @@ function buildCatchUpAdvice(context: RepairContext): RepairAdvice {
   const isWhole = rival === undefined && peer.validators.length > 1
   const lines = [
     ...describeOtherNodeChains(context),
-    `By then, the network has ${describeNodeValidators(peer)}.${isWhole ? ' Nothing is lost.' : ''}`,
+    `By then, the network has ${describeNodeValidators(peer)}.${isWhole ? ' No block is lost.' : ''}`,
   ]
   const way = buildCommandAdvice(
     shell`Fetch the blocks, stop the node when psephos status shows height ${peer.height}, and look again:`,

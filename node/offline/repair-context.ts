@@ -25,8 +25,8 @@ export interface RepairContextOptions {
   readonly choices?: RepairChoices
   /** A backup to name in place of the one in the home's note. */
   readonly backup?: KnownBackup | undefined
-  /** Whether `psephos setup` must be given the passphrase of the keys. */
-  readonly lacksPassphrase?: boolean
+  /** The option by which `psephos setup` must be given the passphrase of the keys, if it lacks that. */
+  readonly passphraseOption?: readonly string[] | undefined
   /** Whether to ask all known nodes in any case, and also whether another process runs at the own address. */
   readonly asksEveryNode: boolean
   readonly onAsk?: (() => void) | undefined
@@ -56,8 +56,8 @@ export async function gatherRepairContext(
     hasRun: await hasHadBlocks(directory),
     backup: options.backup ?? (isNotedThere ? noted : undefined),
     home,
-    start: options.lacksPassphrase
-      ? shell`psephos setup --home ${home} --passphrase-file FILE`
+    start: options.passphraseOption
+      ? shell`psephos setup --home ${home} ${options.passphraseOption}`
       : detectStartStopCommands(home, directory).start,
     backupFolder: folder ?? 'FOLDER',
     fileBackup: good && (await hasAllMissingKeysInBackup(good.place, checked)) ? good.place : 'BACKUP',

@@ -47,7 +47,7 @@ import { gatherRepairContext, type RepairContextOptions } from './repair-context
 import { loadReplacementFiles, type ReplacementFiles } from './replacement-files.ts'
 
 export interface RepairOptions
-  extends Pick<RepairContextOptions, 'home' | 'peers' | 'now' | 'onAsk' | 'lacksPassphrase'> {
+  extends Pick<RepairContextOptions, 'home' | 'peers' | 'now' | 'onAsk' | 'passphraseOption'> {
   readonly choices: RepairChoices
   /** The name of the block that the operator confirms. */
   readonly confirmBlock?: string | undefined

@@ -40,7 +40,7 @@ interface UnpackOptions {
 }
 
 type RestoreOptions = UnpackOptions &
-  Pick<RepairContextOptions, 'home' | 'peers' | 'now' | 'onAsk' | 'lacksPassphrase'>
+  Pick<RepairContextOptions, 'home' | 'peers' | 'now' | 'onAsk' | 'passphraseOption'>
 
 export interface RestoredHome {
   /** The backup's manifest. Its height and block id are those of the new home. */
@@ -58,6 +58,8 @@ export interface RestoredHome {
   readonly advice: RepairAdvice | undefined
   /** Sentences about keys that the card names and the backup never had. */
   readonly missingKeys: readonly string[]
+  /** A later backup of the same home, in the same folder. */
+  readonly newer?: string | undefined
 }
 
 /**
@@ -185,5 +187,5 @@ async function markRestoredAndPlanRecovery(
 
   const canAsk = (findNodeAhead(context)?.validators.length ?? members.count) > 1
   const vote = files.hasValidatorKey ? (canAsk ? 'waits' : 'alone') : 'observes'
-  return { ...restored, vote, advice: buildRepairAdvice(planRepair(context), context) }
+  return { ...restored, vote, advice: buildRepairAdvice(planRepair(context), context), newer: backup?.place }
 }

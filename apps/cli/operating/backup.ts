@@ -19,7 +19,7 @@ import { count, throttleProgress, usageError } from '../../office/base/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { BACKUP_RETRY_MS } from '../limits.ts'
 import { sayAdvice } from '../say-advice.ts'
-import { isPassphraseLacking, OLD_PASSPHRASE, withHomePassphrase } from '../setup/stored-passphrase.ts'
+import { findPassphraseOption, OLD_PASSPHRASE, withHomePassphrase } from '../setup/stored-passphrase.ts'
 import { wordingOf } from '../wording.ts'
 import { createHeightReporter } from './db.ts'
 import { asHomeOwner, canOwnerBackUp, handOver } from './owner.ts'
@@ -105,12 +105,12 @@ export async function runRestore(
   context: CommandContext,
 ): Promise<void> {
   const { home, withoutChain } = options
-  const lacksPassphrase = await isPassphraseLacking(home, backup)
-  const { manifest, settings, vote, advice, missingKeys } = await restoreHome({
+  const passphraseOption = await findPassphraseOption(home, backup)
+  const { manifest, settings, vote, advice, missingKeys, newer } = await restoreHome({
     backup,
     home,
     withoutChain,
-    lacksPassphrase,
+    passphraseOption,
     ...peerCheckOptions(options, context),
     onProgress: createByteReporter(context, 'checked'),
   })
@@ -128,7 +128,9 @@ export async function runRestore(
   )
   for (const what of missingKeys) context.warn(`${what}: the card names it, but the backup never had it`)
   for (const warning of await listMissingFiles(home, settings)) context.warn(warning)
-  if (lacksPassphrase) context.warn(OLD_PASSPHRASE)
+  if (newer)
+    context.warn(`${newer} is newer. Restore that one if you can: it may have keys that this one lacks`)
+  if (passphraseOption) context.warn(OLD_PASSPHRASE)
   context.end({ ok: true, home, name, height, blockId, madeAt, vote, ...(advice && adviceFields(advice)) })
 }
 

@@ -28,7 +28,7 @@ import { count, indent, OfficeError, usageError } from '../../office/base/index.
 import { yesAdvice } from '../confirm.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { sayAdvice } from '../say-advice.ts'
-import { isPassphraseLacking, OLD_PASSPHRASE, withHomePassphrase } from '../setup/stored-passphrase.ts'
+import { findPassphraseOption, OLD_PASSPHRASE, withHomePassphrase } from '../setup/stored-passphrase.ts'
 import { createHeightReporter } from './db.ts'
 
 interface Options extends RepairChoices, PromptOptions {
@@ -52,7 +52,7 @@ export async function runRepair(options: Options, context: CommandContext): Prom
     return giveConsent(home, wait, context)
   }
 
-  const lacksPassphrase = await isPassphraseLacking(home)
+  const passphraseOption = await findPassphraseOption(home)
   const repair = await withHomePassphrase(options, context, async (ask, isKept) => {
     const canAsk = isKept || context.terminal !== undefined
     const opensKeys = passphraseFile !== undefined || (backup !== undefined && canAsk)
@@ -62,7 +62,7 @@ export async function runRepair(options: Options, context: CommandContext): Prom
       confirmBlock,
       ask: memoizePassphraseProvider(ask),
       opensKeys,
-      lacksPassphrase,
+      passphraseOption,
       ...asking,
     }
     const first = await prepareRepair(look)
@@ -72,7 +72,7 @@ export async function runRepair(options: Options, context: CommandContext): Prom
     return prepareRepair(look)
   })
   await offerRepair(repair, home, context).finally(repair.close)
-  if (lacksPassphrase) context.warn(OLD_PASSPHRASE)
+  if (passphraseOption) context.warn(OLD_PASSPHRASE)
 }
 
 /** Takes damaged blocks from a backup. Fails if a person says no, so that no worse way is offered next. */

@@ -174,8 +174,9 @@ function changeLines({ office, joining, leaving }: OfficeChange, decided: Genesi
   const before = leaving && holders.find(({ publicKey }) => toHex(publicKey) === toHex(leaving))
   const line = `"${joining!.name}" becomes ${office}${before && !isVacancy(before) ? `, in place of "${before.name}"` : ''}.`
   const n = holders.length + (before ? 0 : 1)
+  const risk = quorum(n) === n && !before ? ' So do not sign this during an election.' : ''
   if (office === 'validator')
-    return [line, `The network then stands still unless ${quorum(n)} of its ${n} nodes run.`]
+    return [line, `The network then stands still unless ${quorum(n)} of its ${n} nodes run.${risk}`]
   if (office === 'registrar' && n > 1)
     return [line, `More than half of the ${n} registrars then sign a roll, unless a draft says otherwise.`]
   return [line]

@@ -147,20 +147,25 @@ export async function updatePassphrase(
 
 export const OLD_PASSPHRASE = 'psephos setup needs the old passphrase of the keys, which is in no backup.'
 
-/** Whether setup runs this home, but has not stored its passphrase here. `source` has the home's files. */
-export async function isPassphraseLacking(home: string, source: string = home): Promise<boolean> {
+/** Returns the option that setup needs if it runs this home, but lacks its passphrase. `source` has the home's files. */
+export async function findPassphraseOption(
+  home: string,
+  source: string = home,
+): Promise<readonly string[] | undefined> {
   try {
     const choices = await loadChoices(source)
-    if (choices === undefined || !isKeystore(await readFile(homeKeyFiles(source).network.path))) return false
+    if (choices === undefined || !isKeystore(await readFile(homeKeyFiles(source).network.path)))
+      return undefined
     const lacks = passphraseFiles(home, choices.service).map((path) =>
       access(path).then(
         () => false,
         ({ code }: NodeJS.ErrnoException) => code === 'ENOENT',
       ),
     )
-    return (await Promise.all(lacks)).every(Boolean)
+    if (!(await Promise.all(lacks)).every(Boolean)) return undefined
+    return choices.hasPassphraseCommand ? ['--passphrase-command', 'COMMAND'] : ['--passphrase-file', 'FILE']
   } catch {
-    return false
+    return undefined
   }
 }
 

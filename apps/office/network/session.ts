@@ -47,7 +47,18 @@ export async function openSession(
   const genesis = await connection.client.genesis()
   refuseOtherOffice({ office, privateKey, path }, genesis)
 
-  const { name, publicKey } = requireHolder(privateKey, path, genesis.everyone(office), office)
+  const decided = holdersOf(genesis.at(Number.POSITIVE_INFINITY), office)
+  const { name, publicKey } = requireHolder(
+    privateKey,
+    path,
+    [...genesis.everyone(office), ...decided],
+    office,
+  )
+  if (genesis.nameOf(office, publicKey) === undefined)
+    throw new OfficeError(
+      `unknown-${office}`,
+      `"${name}" is admitted, but not in office yet: try again later`,
+    )
   if (!holdersOf(genesis.next, office).some((holder) => equalBytes(holder.publicKey, publicKey)))
     throw new Refusal(
       `unknown-${office}`,

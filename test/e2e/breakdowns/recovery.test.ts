@@ -136,7 +136,7 @@ describe('an operator who has lost a machine', () => {
           'not-alone',
         )
         const { next, advice } = await run(`repair --home ${founder} ${peer}`)
-        assert.match(advice, /2 validators: node-1 and Bar\. Nothing is lost/)
+        assert.match(advice, /2 validators: node-1 and Bar\. No block is lost/)
         const { height } = await statusOf(at('bar'))
         await during(next[0]!, () => untilHeight(founder, height))
         const [start = ''] = (await run(next[1]!)).next

@@ -83,9 +83,7 @@ export function warnOfProblems(
   { problems, warnings = [] }: Pick<ActPlan, 'problems' | 'warnings'>,
 ): void {
   for (const problem of [...problems, ...warnings])
-    prompter.warn(
-      withRemedy(problemLine(problem).replace('.; ', '; '), problem.remedy, problem.message.values),
-    )
+    prompter.warn(problemLine(problem).replace('.; ', '; '), problem.message, problem.remedy)
 }
 
 /**
@@ -113,9 +111,4 @@ async function confirmPlan<P extends ActPlan>(
     ? prompter.agrees(text, question)
     : prompter.confirms([prompter.preview(text)], question))
   return isWanted ? approve(plan, shownHash) : undefined
-}
-
-/** Approves a plan that was made again after the question. Fails if it differs from the approved one. */
-export function requireUnchanged<P extends ActPlan>(approved: ApprovedPlan<P>, again: P): ApprovedPlan<P> {
-  return approve(again, hashOfPlan(approved))
 }

@@ -11,6 +11,7 @@
  * - The terminal itself breaks a word or command that is wider than a line, and does not indent the rest.
  * - Many short lines can push other text out of sight.
  */
+
 import { assert } from '../../core/base/index.ts'
 import { oneLine, type Reporter, toJson } from '../office/base/index.ts'
 import {
@@ -23,6 +24,7 @@ import {
   selectPassages,
 } from './layout/layout.ts'
 import { cutTo } from './layout/wrap.ts'
+import { withRemedy } from './remedies.ts'
 
 const ERASE_LINE = '\r\x1b[K'
 
@@ -99,7 +101,8 @@ export function createOutput(
     progress,
     endProgress,
     show: (...lines) => print(stderr, lines),
-    warn: (line) => print(stderr, [[{ state: 'warn', text: 'warning:' }, ` ${line}`]]),
+    warn: (line, message, remedy) =>
+      print(stderr, [[{ state: 'warn', text: 'warning:' }, ` ${withRemedy(line, remedy, message?.values)}`]]),
     say: (...lines) => {
       if (!isJson) print(stdout, lines)
     },

@@ -137,6 +137,7 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: OfficeError['values']
   'add-rankings': 'Add "rankings" to the file: psephos election paper --help',
   'remove-voter': "To revoke a member's code, use psephos change remove",
   unstrike: 'For a strike that is made, use psephos roll unstrike',
+  'strike-by-name': 'If the copy has this voter under another name, use psephos roll strike.',
   // Requests
   'vote-anew': 'To vote anew: psephos election copy',
   'seat-as-administrator': 'use psephos change successor --as-administrator',
@@ -178,6 +179,12 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: OfficeError['values']
     return `To leave a tie open, add --leave-tie. Otherwise draw a lot, and give all its names in the order in which they win, such as ${lots.join(' or ')}`
   },
   // Drafts and rolls
+  'compare-exchanges':
+    'When their rolls are accepted, run psephos roll sign for this roll with the registers of all exchanges after --register.',
+  'compare-groups': ({ exchanges }) =>
+    `To compare, run psephos roll sign ${(exchanges as string[])[0]} ROLL --voters FILE --register FILE... with the roll of that exchange and the registers of all of them.`,
+  'strike-with-list': 'Give --voters to psephos roll strike, too, because the register does not have them.',
+  'test-page': 'For that, use psephos roll return-key --page.',
   'add-voters': 'Add --voters FILE',
   'add-lists': 'Add --voters FILE --register FILE',
   'compare-original': 'To find out, add --voters FILE --register FILE --old-register FILE',

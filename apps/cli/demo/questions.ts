@@ -1,8 +1,10 @@
 /** Provides the questions of a demo: either the defaults, or those in the `--election` file. */
+
 import * as z from 'zod'
 import { type CodedError, ok, type Result, refuse } from '../../../core/base/index.ts'
 import { type AnyQuestion, isNumbers } from '../../../core/election/index.ts'
 import type { ElectionRules } from '../../../core/election/rules/index.ts'
+import { describeIssue } from '../../office/base/index.ts'
 import { readRuled } from '../../office/importing/index.ts'
 
 export interface DemoElection {
@@ -76,12 +78,7 @@ const FILE = z.strictObject({
 /** Parses the content of the `--election` file: a list of questions, or an object with such a list. */
 export function readDemoElection(json: unknown): Result<DemoElection, CodedError<'election-invalid'>> {
   const parsed = FILE.safeParse(Array.isArray(json) ? { questions: json } : json)
-  if (!parsed.success) {
-    const issue = parsed.error.issues[0]
-    const fieldPath = issue?.path.join('.') ?? ''
-    const prefix = fieldPath === '' ? '' : `"${fieldPath}": `
-    return refuse('election-invalid', `${prefix}${issue?.message ?? 'malformed'}`)
-  }
+  if (!parsed.success) return refuse('election-invalid', describeIssue(parsed.error))
 
   const { name, description, weights } = parsed.data
   const ruled = readRuled(parsed.data)

@@ -8,16 +8,15 @@ export function defineMail(program: Command): void {
     .network()
     .description('e-mail the voters a notice, their voting codes or a reminder')
     .addArgument(
-      new Argument('<mailing>', 'absent is a reminder only to voters who have not voted').choices([
-        'notice',
-        'codes',
-        'reminder',
-        'absent',
-      ]),
+      new Argument(
+        '<mailing>',
+        'absent is a reminder only to voters who have not voted; cast tells voters that a ballot counts in their name',
+      ).choices(['notice', 'codes', 'reminder', 'absent', 'cast']),
     )
     .argument('<uuid>', 'the election, or the id of several ballot papers')
     .argument('<dir>', 'the directory that `credentials generate` wrote')
     .requiredOption('--server <file>', 'the settings of your mail server, in YAML')
+    .option('--addresses <file>', 'for cast: your own list of voters, with their e-mail addresses')
     .option('--page <address>', "the address of your voters' page")
     .option('--contact <text>', 'the office that helps voters')
     .option('--language <tag>', 'the language of the text and the dates (default: en)')

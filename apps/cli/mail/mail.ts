@@ -2,10 +2,16 @@
 
 import { dirname, resolve } from 'node:path'
 import { parseDocument } from 'yaml'
-import { prettifyError } from 'zod'
 import { present } from '../../../core/base/index.ts'
 import { viewLines } from '../../office/acts/index.ts'
-import { DRAFT_BYTES_MAX, OfficeError, oneLine, readText, usageError } from '../../office/base/index.ts'
+import {
+  DRAFT_BYTES_MAX,
+  describeIssue,
+  OfficeError,
+  oneLine,
+  readText,
+  usageError,
+} from '../../office/base/index.ts'
 import {
   loadSecretFile,
   MAILING_SERVER,
@@ -33,7 +39,7 @@ export async function runMail(
 ): Promise<void> {
   const document = parseDocument(await readText(options.server, DRAFT_BYTES_MAX))
   const { data: server, error } = MAILING_SERVER.safeParse(document.errors.length === 0 && document.toJS())
-  if (server === undefined) throw usageError(`correct ${options.server}: ${oneLine(prettifyError(error))}`)
+  if (server === undefined) throw usageError(`correct ${options.server}: ${oneLine(describeIssue(error))}`)
   const text = options.text && (await readText(options.text, DRAFT_BYTES_MAX))
   const stored = await loadSecretFile(
     server.passwordFile && resolve(dirname(options.server), server.passwordFile),

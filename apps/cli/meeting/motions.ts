@@ -16,34 +16,24 @@ import { shell } from '../../../core/base/index.ts'
 import { hasEndedWithoutResult, hasResult } from '../../../core/ledger/index.ts'
 import {
   acceptDisclosure,
+  approve,
+  completeWording,
   type DisclosureOptions,
   englishLines,
+  hashOfPlan,
   MOTION,
   type MotionAct,
-  type MotionPlan,
   type MotionWording,
-  motionOnFloor,
-  planMotion,
+  planNamedMotion,
   planWording,
-  requestsFor,
-  requireMotionAllowed,
   sayTurnout,
   viewMotionRequests,
   WORDING,
   withConsequences,
 } from '../../office/acts/index.ts'
-import {
-  MOTIONS_BYTES_MAX,
-  oneLine,
-  readText,
-  resultFields,
-  resultText,
-  table,
-  usageError,
-} from '../../office/base/index.ts'
+import { oneLine, resultFields, resultText, table } from '../../office/base/index.ts'
 import type { ConnectionOptions, SigningSession } from '../../office/network/index.ts'
-import { motionRoll, motionRollsIn } from '../../office/register/index.ts'
-import { requireUnchanged, runAct } from '../confirm.ts'
+import { runAct } from '../confirm.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal } from '../layout/layout.ts'
@@ -68,18 +58,10 @@ export async function runMotion(
   options: OfficeKeyOptions & Partial<MotionWording>,
   context: CommandContext,
 ): Promise<void> {
-  const { description, quorum, seats, cannotWin, majority, answers = ['Yes', 'No', 'Abstain'] } = options
-  if (seats === undefined && majority === undefined)
-    throw usageError('say what the motion needs, such as --majority "more than 1/2 of valid votes"')
-  if (seats !== undefined && options.answers === undefined)
-    throw usageError('name the candidates with --answers')
-
+  const { description, quorum, seats, cannotWin, majority, answers } = options
+  const wording = completeWording({ question, description, answers, seats, cannotWin, majority, quorum })
   await withMeeting('administrator', id, options, context, async (session, meeting) => {
-    const plan = planWording(
-      meeting,
-      { question, description, answers, seats, cannotWin, majority, quorum },
-      'Reworded',
-    )
+    const plan = planWording(meeting, wording, 'Reworded')
     await runAct(WORDING, plan, session, context, { isRoutine: true })
   })
 }
@@ -92,13 +74,6 @@ export async function runShow(
   await withNetwork(options, context, async ({ client }) =>
     printMeeting(await followMeeting(client, id), await client.genesis(), context),
   )
-}
-
-/** Returns the reason of a request that the registrar was shown, or else the usual one. */
-function reasonIn({ record, time }: MeetingMotion, kind: MotionAct, { key }: SigningSession): string {
-  if (kind === 'sign') return ''
-  const { signed, unsigned } = requestsFor(record, kind, key.publicKey, time)
-  return [...unsigned, ...signed][0]?.reason ?? 'In the meeting'
 }
 
 export const runSign = createRunner('sign')
@@ -114,24 +89,20 @@ function createRunner(
   return (id, number, options, context) =>
     withMeeting('registrar', id, options, context, async (session, meeting) => {
       const { client, timeoutS } = session
-      const motion = motionOnFloor(meeting, Number(number))
-      const { motions: path, reason = reasonIn(motion, act, session) } = options
-      const rolls =
-        path === undefined
-          ? undefined
-          : motionRollsIn(await readText(path, MOTIONS_BYTES_MAX), meeting.roster.record, path)
-      const planIn = (read: MeetingProceedings): MotionPlan => {
-        const roll = rolls && motionRoll(rolls, read.roster.record, motion.number)
-        return planMotion(read, motionOnFloor(read, motion.number), act, reason, roll)
-      }
+      const named = { ...options, act, number: Number(number) }
+      const shown = await planNamedMotion(session, meeting, named)
       // The question may have stayed on the screen for a long time.
       const sign: typeof MOTION.sign = async (approved) => {
-        const again = await withConsequences(client, planIn(await followMeeting(client, id, meeting)))
-        return MOTION.sign(requireUnchanged(approved, acceptDisclosure(again, options, session.key)), session)
+        const now = await followMeeting(client, id, meeting)
+        const again = await withConsequences(
+          client,
+          await planNamedMotion(session, now, { ...named, reason: shown.content.reason }),
+        )
+        return MOTION.sign(
+          approve(acceptDisclosure(again, options, session.key), hashOfPlan(approved)),
+          session,
+        )
       }
-
-      const shown = planIn(meeting)
-      requireMotionAllowed(shown)
       const { outcome: status } = await runAct({ ...MOTION, sign }, shown, session, context, {
         isRoutine: true,
         accepting: options,
@@ -139,7 +110,7 @@ function createRunner(
       if (act !== 'close' || status?.state !== 'made') return
 
       context.progress('the closing is signed; waiting for the verdict')
-      const counted = await asResult(client.waitFor(motion.record.draft.uuid, hasResult, timeoutS * 1000))
+      const counted = await asResult(client.waitFor(shown.elections[0]!, hasResult, timeoutS * 1000))
       if (!counted.ok) context.warn(counted.error.detail)
     })
 }

@@ -1,13 +1,11 @@
 /** Implements `psephos meeting draft` and `psephos meeting prepare`. */
 
-import { join } from 'node:path'
 import { followMeeting } from '../../../client/index.ts'
 import { ok, shell } from '../../../core/base/index.ts'
 import { type ElectionRecord, isRoster, seriesIdIn } from '../../../core/ledger/index.ts'
-import { planMeeting } from '../../office/acts/index.ts'
-import { replaceFile } from '../../office/base/index.ts'
+import { planMeeting, writeMotions } from '../../office/acts/index.ts'
 import type { ConnectionOptions } from '../../office/network/index.ts'
-import { acceptedRoll, codesFolder, MOTIONS_FILE, motionsText } from '../../office/register/index.ts'
+import { codesFolder } from '../../office/register/index.ts'
 import { type OfficeKeyOptions, withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { sparesArgs } from '../credentials/spares-option.ts'
@@ -62,11 +60,7 @@ export async function runPrepare(
   context: CommandContext,
 ): Promise<void> {
   const meeting = await withNetwork(options, context, ({ client }) => followMeeting(client, id))
-  const { record } = meeting.roster
-  acceptedRoll(record)
-
-  const file = join(directory, MOTIONS_FILE)
-  await replaceFile(file, await motionsText(record, directory), 0o600)
+  const file = await writeMotions(meeting, directory)
   context.say(
     `${file} is ready for ${wordingOf(context).count(meeting.uuids.length, 'motion')}. Give it to the other registrars.`,
     atTerminal(

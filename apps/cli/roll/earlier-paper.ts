@@ -9,24 +9,22 @@ import {
   type ApprovedPlan,
   type CheckedRoll,
   coveredBy,
-  ENGLISH_VIEWS,
   earlierPaperVoters,
+  englishLines,
   fetchCarriedStrikes,
+  listAbsent,
   listVoters,
   noteCarried,
-  partLines,
   planStrikes,
   type RollInput,
   STRIKE,
   viewerOf,
-  wordParts,
 } from '../../office/acts/index.ts'
 import { count, say, usageError } from '../../office/base/index.ts'
 import type { SigningSession } from '../../office/network/index.ts'
 import { registerIn } from '../../office/register/index.ts'
-import { printReport } from '../confirm.ts'
+import { printReport, warnOfProblems } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
-import { warnOfAbsent } from './carry.ts'
 
 export interface EarlierPaperOptions extends Pick<RollInput, 'register' | 'oldRegister'> {
   readonly earlierPaper?: string
@@ -64,19 +62,14 @@ export async function settleEarlierPaper(
     throw usageError('nothing was signed. To find these voters, add --old-register FILE and --voters FILE')
   const register = options.register?.[0] ?? (await registerIn(dirname(file)))
   const carried = await fetchCarriedStrikes(client, copy, { register, oldRegister })
-  warnOfAbsent(carried, context)
+  warnOfProblems(context, { problems: listAbsent(carried) })
   if (carried.voters.length === 0) {
     context.warn(`${oldRegister} has none of them; give an earlier register to psephos roll carry`)
     return undefined
   }
 
   context.show(
-    ...partLines(
-      wordParts(
-        [say.strike.action({ count: carried.voters.length }), listVoters(carried.voters)],
-        ENGLISH_VIEWS,
-      ),
-    ),
+    ...englishLines([say.strike.action({ count: carried.voters.length }), listVoters(carried.voters)]),
   )
   return async (roll) => {
     await noteCarried(session, uuid, carried.voters)

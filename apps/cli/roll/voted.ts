@@ -1,7 +1,6 @@
 /** `psephos roll voted`: writes a list of who has voted, and whether they voted on paper. */
 
 import { checkRegisters } from '../../office/acts/index.ts'
-import { warn } from '../../office/base/index.ts'
 import { writeCastList } from '../../office/mail/index.ts'
 import type { ConnectionOptions } from '../../office/network/index.ts'
 import { type AttendanceOptions, writeAttendance } from '../../office/register/index.ts'
@@ -12,7 +11,10 @@ type VotedOptions = AttendanceOptions &
   ConnectionOptions & { readonly key?: string; readonly addresses?: string }
 
 export async function runVoted(uuid: string, options: VotedOptions, context: CommandContext): Promise<void> {
-  if (!(await isRegisterChecked(uuid, options, context))) warn(context, (t) => t.registerUnchecked)
+  if (!(await isRegisterChecked(uuid, options, context)))
+    context.warn(
+      'Not checked: whether this is the register from the time when the roll was signed. With a newer one, its maker chooses who is listed. If you signed with --register, add --key.',
+    )
   const { addresses } = options
   if (addresses !== undefined) return writeMailingList(uuid, { ...options, addresses }, context)
 

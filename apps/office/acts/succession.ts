@@ -191,14 +191,13 @@ export function viewSuccession({ genesis }: Viewer, { office, requests, leftOut 
     const change = parts[0]!.request.change as SuccessionAct
     // A trustee with new keys keeps its name.
     const sayHolder = (key: Uint8Array): Text =>
-      joinTexts([nameOf(genesis, change.office, key), `(${toHex(key).slice(0, 16)})`])
+      joinTexts([nameOf(genesis, change.office, key), say.successor.key({ key: toHex(key).slice(0, 16) })])
     const names = parts.map(({ record }) => record.draft.name)
     return [
-      (_, { changes }) => changes.kinds.succeed[change.office],
       {
         facts: [
+          [(_, { changes }) => changes.kinds.succeed[change.office], sayHolder(change.joining)],
           [say.successor.leaving, sayHolder(change.leaving)],
-          [say.successor.joining, sayHolder(change.joining)],
           seats.size > 1 && [say.request.appliesTo, joinTexts(names, ', ')],
         ],
       },

@@ -3,7 +3,6 @@
 import { ENGLISH_CUSTODY } from '../../../client/custody/index.ts'
 import { TEXTS } from '../../locales/compiled/office.ts'
 import { ENGLISH_CHANGES, ENGLISH_VERDICTS } from '../base/format/english.ts'
-import { briefTime, machineTimeZone } from '../base/format/local-time.ts'
 import { indent, oneLine } from '../base/format/text.ts'
 import type { SigningSession } from '../network/session.ts'
 import { sheetLines } from './sheet-lines.ts'
@@ -16,24 +15,15 @@ export const ENGLISH_VIEWS: ViewLocale = {
   office: TEXTS,
   custody: ENGLISH_CUSTODY,
   name: oneLine,
-  deadline: (ms) => briefTime(ms, machineTimeZone()),
 }
 
 export function viewerOf({ genesis, key }: SigningSession): Viewer {
   return { genesis, publicKey: key.publicKey, now: Date.now() }
 }
 
-export function viewLines({
-  action,
-  subject,
-  parts,
-  details,
-  signing,
-  finality,
-}: WordedView): readonly string[] {
+export function viewLines({ headline, parts, details, signing, finality }: WordedView): readonly string[] {
   const effect = [...signing.map(([label, value]) => `${label}: ${value}.`), finality ?? ''].join(' ').trim()
-  const heading = subject.length === 0 ? action : `${action}: "${subject.join('", "')}"`
-  return partLines([heading, ...parts, ...details, ...(effect ? [effect] : [])])
+  return partLines([headline, ...parts, ...details, ...(effect ? [effect] : [])])
 }
 
 /** Words a part of a view outside an act. */
@@ -54,7 +44,10 @@ export function partLines(parts: readonly WordedPart[]): readonly string[] {
         ),
       )
     if ('heading' in part) return [oneLine(part.heading)]
-    if ('folded' in part) return [oneLine(part.folded), ...partLines(part.parts).map(indent)]
+    if ('folded' in part) {
+      const inner = partLines(part.parts)
+      return inner.length === 0 ? [] : [oneLine(part.folded), ...inner.map(indent)]
+    }
     if ('facts' in part) return part.facts.map((fact) => oneLine(fact.join(': ')))
     if ('list' in part)
       return below(part.list.map((item) => (typeof item === 'string' ? item : `${item.text} ${item.mark}`)))
@@ -62,9 +55,8 @@ export function partLines(parts: readonly WordedPart[]): readonly string[] {
     const [[caption = '', ...columns] = [], ...rows] = part.table
     const named = (figure: string, i: number): string =>
       columns.length > 1 ? `${figure} (${columns[i]})` : figure
-    return [
-      oneLine(caption),
-      ...below(rows.map(([label, ...figures]) => `${label}: ${figures.map(named).join(', ')}`)),
-    ]
+    const lines = rows.map(([label, ...figures]) => `${label}: ${figures.map(named).join(', ')}`)
+    const inline = oneLine(`${caption}  ${lines.join('; ')}`)
+    return inline.length < 80 ? [inline] : [oneLine(caption), ...below(lines)]
   })
 }

@@ -3,20 +3,27 @@
  * came of it. {@link wordView} words the view in one language. The terminal and the desk each have one renderer
  * for the result, and the library returns it.
  */
+
 import type { ChangeLocale } from '../../../client/changes/index.ts'
+import { changeTime } from '../../../client/changes/texts.ts'
 import type { CustodyLocale } from '../../../client/custody/index.ts'
 import type { Drawing } from '../../../client/drawing/index.ts'
 import type { CertifiedGenesis } from '../../../client/index.ts'
 import type { ChartLimit, VerdictLocale } from '../../../client/verdict/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
+import type { ElectionRecord, WithCompanion } from '../../../core/ledger/index.ts'
+import { companionOf } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/office.ts'
+import { say } from '../base/diagnostics/message.ts'
 import type { Remedy } from '../base/diagnostics/refusal.ts'
+import { canShowTimesIn, machineTimeZone } from '../base/format/local-time.ts'
 import { oneLine } from '../base/format/text.ts'
 import { namesOf } from '../network/party-names.ts'
 import type { SignatureProgress } from '../network/queries/signatures.ts'
 import type { SigningSession } from '../network/session.ts'
 import type { WordedBallot } from './draft/worded-ballot.ts'
 import type { ActPlan, ApprovedPlan } from './plan.ts'
+import { electionName } from './requests/requests.ts'
 
 export interface Act<P extends ActPlan, Outcome, Json = Readonly<Record<string, unknown>>> {
   /**
@@ -47,12 +54,12 @@ export interface Viewer {
 export interface View {
   /** The heading at the desk. */
   readonly title: Text
-  /** Names the act, such as "Strike off 6 voters". It is the terminal's heading and question, and the desk's button. */
-  readonly action: Text
+  /** Names the act, such as "Strike off 6 voters": the terminal's heading and question, and the desk's button. Default: the title. */
+  readonly action?: Text
   /** A shorter text for the button. */
   readonly button?: Text
-  /** The names of the elections. The desk has them in its frame. */
-  readonly subject: readonly string[]
+  /** The elections, or the name of their group. The desk has them in its frame. */
+  readonly subject?: readonly (ElectionRecord | string)[]
   readonly parts: Part
   /** The desk puts these parts below its button. */
   readonly details?: Part
@@ -60,6 +67,8 @@ export interface View {
   readonly signatures?: SignatureProgress | undefined
   /** Whether the act can be taken back or corrected after its last signature. */
   readonly canBeUndone?: boolean
+  /** What becomes impossible with the last signature. */
+  readonly forGood?: Text
   /** The other ways on. */
   readonly ways?: readonly Remedy[]
 }
@@ -70,8 +79,6 @@ export interface ViewLocale extends ChangeLocale, VerdictLocale {
   readonly custody: CustodyLocale
   /** The words for the ballots that a chart's bars leave out. A terminal draws no chart. */
   readonly chart?: ChartLimit['texts']
-  /** Writes the time until which an act can be signed. */
-  deadline(ms: number): string
 }
 
 /** A text that a person has written, such as a name, or else a message. */
@@ -114,6 +121,8 @@ export type WordedPart =
   | { readonly drawing: Drawing; readonly lines: readonly string[] }
 
 export interface WordedView extends Readonly<Record<'title' | 'action' | 'button', string>> {
+  /** The action, with the ids and names of the elections. */
+  readonly headline: string
   readonly subject: readonly string[]
   readonly parts: readonly WordedPart[]
   readonly details: readonly WordedPart[]
@@ -130,15 +139,18 @@ export function joinTexts(texts: readonly (Text | false | undefined)[], separato
 }
 
 export function wordView(view: View, viewer: Viewer, locale: ViewLocale): WordedView {
-  const { title, action, button = action, subject, ways = [] } = view
+  const { title, action = title, button = action, subject = [], ways = [] } = view
+  const [first] = subject
+  const named = subject.map((one) => (typeof one === 'string' ? `"${one}"` : electionName(one))).join(', ')
   return {
     title: wordText(title, locale),
     action: wordText(action, locale),
     button: wordText(button, locale),
-    subject,
+    headline: wordText(joinTexts([action, named], ': '), locale),
+    subject: subject.map((one) => (typeof one === 'string' ? one : one.draft.name)),
     parts: wordParts(view.parts, locale),
     details: wordParts(view.details, locale),
-    ...wordSigning(view, viewer, locale),
+    ...wordSigning(view, viewer, typeof first === 'object' ? inZoneOf(first, locale) : locale),
     ways,
   }
 }
@@ -155,12 +167,24 @@ export function wordParts(part: Part, locale: ViewLocale): readonly WordedPart[]
     const facts = part.facts.filter((fact) => fact !== false)
     return facts.length === 0 ? [] : [{ facts: facts.map(([label, value]) => [word(label), word(value)]) }]
   }
-  if (!('list' in part)) return part.flatMap((inner) => wordParts(inner, locale))
+  if (!('list' in part)) return mergeFacts(part.flatMap((inner) => wordParts(inner, locale)))
 
   const list = part.list.map((item) =>
     typeof item === 'object' ? { text: word(item.text), mark: word(item.mark) } : word(item),
   )
   return [{ ...part, list }]
+}
+
+/** Joins neighbouring blocks of facts, so that they are drawn as one. */
+function mergeFacts(parts: readonly WordedPart[]): readonly WordedPart[] {
+  const merged: WordedPart[] = []
+  for (const part of parts) {
+    const last = merged.at(-1)
+    if (typeof last === 'object' && 'facts' in last && typeof part === 'object' && 'facts' in part)
+      merged[merged.length - 1] = { facts: [...last.facts, ...part.facts] }
+    else merged.push(part)
+  }
+  return merged
 }
 
 export function wordText(text: Text, locale: ViewLocale): string {
@@ -176,7 +200,7 @@ export function sayRegistrars(
 }
 
 function wordSigning(
-  { signatures, canBeUndone }: Pick<View, 'signatures' | 'canBeUndone'>,
+  { signatures, canBeUndone, forGood }: View,
   viewer: Viewer,
   locale: ViewLocale,
 ): Pick<WordedView, 'signing' | 'finality'> {
@@ -191,6 +215,17 @@ function wordSigning(
   const signing: [string, string][] = []
   if (signed.length > 0) signing.push([t.signed, named(signed)])
   if (count > 0) signing.push([t.awaited({ count, isSome: count < others.length }), named(others)])
-  if (deadline !== undefined) signing.push([t.deadline, locale.deadline(deadline)])
-  return { signing, finality: canBeUndone ? undefined : count > 0 ? t.finalLater : t.finalNow }
+  if (deadline !== undefined) signing.push([t.deadline, changeTime(deadline, locale)])
+  const finality = joinTexts([say.signing[count > 0 ? 'finalLater' : 'finalNow'], forGood])
+  return { signing, finality: canBeUndone ? undefined : wordText(finality, locale) }
+}
+
+/** Returns the zone in which officers see and type an election's times. */
+export function zoneOfElection(election: WithCompanion): string {
+  const { timeZone } = companionOf(election)
+  return timeZone !== undefined && canShowTimesIn(timeZone) ? timeZone : machineTimeZone()
+}
+
+export function inZoneOf<L extends ChangeLocale>(election: WithCompanion, locale: L): L {
+  return { ...locale, timeZone: zoneOfElection(election) }
 }

@@ -1,4 +1,5 @@
 /** The files of this room that other apps may use. */
+export * from './diagnostics/issue.ts'
 export * from './diagnostics/key-gap.ts'
 export * from './diagnostics/message.ts'
 export * from './diagnostics/problem.ts'

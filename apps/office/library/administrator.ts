@@ -1,10 +1,17 @@
 /** Implements `Administrator` of `psephos/office`. */
+
 import * as z from 'zod'
-import { utf8 } from '../../../core/base/index.ts'
+import { followMeeting } from '../../../client/index.ts'
+import { ok, utf8 } from '../../../core/base/index.ts'
 import { fetchPublishedRecords, planDraftOnce } from '../acts/draft/earlier-run.ts'
 import type { PlanContext, PublicationPlan } from '../acts/draft/plan.ts'
 import { fetchPlanContext, requireUnusedUuid, storeTranslations } from '../acts/draft/publish.ts'
 import { PUBLICATION } from '../acts/draft/view.ts'
+import { planWording } from '../acts/meeting/acts.ts'
+import { planMeeting } from '../acts/meeting/drafts.ts'
+import { completeWording } from '../acts/meeting/named.ts'
+import { WORDING } from '../acts/meeting/view.ts'
+import type { ApprovedPlan } from '../acts/plan.ts'
 import { planDraftWithdrawal } from '../acts/requests/plan.ts'
 import { selectedRecords } from '../acts/requests/subjects.ts'
 import { ofFile } from '../base/error.ts'
@@ -14,19 +21,32 @@ import { readStructured } from '../importing/tables/yaml-or-json.ts'
 import type { SigningSession } from '../network/session.ts'
 import { requireAllotment } from '../register/rolls/series/allot.ts'
 import type { OfficeOptions } from './api.ts'
-import { checkArgument, TIME } from './arguments.ts'
+import { checkArgument, checkId, TIME } from './arguments.ts'
 import type { Administrator } from './drafts.ts'
 import { offerAct, openOfficer } from './officer.ts'
-import { createSuccessorPlanner, offerRequest } from './registrar.ts'
+import { createSuccessorPlanner } from './registrar.ts'
+import { offerRequest } from './request.ts'
 import { buildVoterList } from './voters.ts'
 
 const TIMES = ['opensAt', 'closesAt', 'earliestClosing', 'latestClosing']
+const TEXT = z.string().optional()
+const NAMES = z.array(z.string()).optional()
+const WRITTEN = z.strictObject({
+  question: z.string(),
+  description: TEXT,
+  answers: NAMES,
+  seats: z.int().positive().optional(),
+  cannotWin: NAMES,
+  majority: TEXT,
+  quorum: TEXT,
+})
 const DRAFTING = z.strictObject({ voters: z.unknown().optional(), directory: z.string().default('.') })
 
 export async function openAdministrator(options: OfficeOptions): Promise<Administrator> {
   const officer = await openOfficer('administrator', options)
-  return {
-    planDraft: async (draft, drafting = {}) => {
+  const offerDraft =
+    (planFile: typeof planDraftOnce): Administrator['planDraft'] =>
+    async (draft, drafting = {}) => {
       const { voters, directory } = checkArgument('options', DRAFTING, drafting)
       const json = normaliseDraft(draft)
       const list = voters === undefined ? undefined : buildVoterList(voters)
@@ -41,7 +61,7 @@ export async function openAdministrator(options: OfficeOptions): Promise<Adminis
           reporter.warn(`copy ${path} to translations/ on each node and server that serves pages`)
       }
 
-      const sign: typeof PUBLICATION.sign = async (plan, session) => {
+      const sign = async (plan: ApprovedPlan<PublicationPlan>, session: SigningSession) => {
         await requireUnusedUuid(plan, session)
         await PUBLICATION.sign(plan, session)
         await keepTranslations(plan, session)
@@ -51,15 +71,19 @@ export async function openAdministrator(options: OfficeOptions): Promise<Adminis
       let planned: PublicationPlan | undefined
       return offerAct(
         officer,
-        { ...PUBLICATION, sign, report: () => ({ lines: [], json: undefined }) },
+        { ...PUBLICATION, sign },
         {
-          plan: async (session) => (planned ??= await planDraft(json, await fetchContext(session), session)),
+          plan: async (session) => {
+            planned ??= ofFile('the draft', await planFile(json, await fetchContext(session), session))
+            if (list && planned.papers) requireAllotment(planned.papers.series, list)
+            return planned
+          },
           show: (plan) => ({ id: plan.poll?.id ?? plan.papers?.id ?? plan.elections[0]! }),
           earlier: async (plan, session) => {
             const context = await fetchContext(session)
             if (!(await context.findRecord(plan.elections[0]!))) return undefined
             // Under the same id, another run has counted `+2m` from its own start.
-            const again = await planDraftOnce(json, context, session)
+            const again = await planFile(json, context, session)
             const shown = again.ok && again.value.elections[0] === plan.elections[0] ? again.value : plan
             const records = await fetchPublishedRecords(shown, context, session)
             if (records) await keepTranslations(plan, session)
@@ -67,10 +91,27 @@ export async function openAdministrator(options: OfficeOptions): Promise<Adminis
           },
         },
       )
+    }
+
+  return {
+    planDraft: offerDraft(planDraftOnce),
+    planMeeting: offerDraft(async (json, context) => ok(planMeeting(json, context))),
+    planWording: async (id, written) => {
+      const wording = completeWording(checkArgument('wording', WRITTEN, written))
+      const sign = async (...signing: Parameters<typeof WORDING.sign>) =>
+        (await WORDING.sign(...signing)).number
+      return offerAct(
+        officer,
+        { ...WORDING, sign },
+        {
+          plan: async ({ client }) =>
+            planWording(await followMeeting(client, checkId(id)), wording, 'Reworded'),
+        },
+      )
     },
     planWithdrawal: async (id, more) => {
       const { reason } = checkArgument('options', z.strictObject({ reason: z.string() }), more)
-      checkArgument('id', z.string(), id)
+      checkId(id)
       return offerRequest(officer, async ({ client, key }) =>
         planDraftWithdrawal(selectedRecords(await client.wholeGroup(id)), reason, key),
       )
@@ -97,15 +138,4 @@ function withTimeTexts(path: string, fields: object): object {
     return [name, hasTimes ? withTimeTexts(`${path}.${name}`, value) : value]
   })
   return Object.fromEntries(entries)
-}
-
-/** Plans a publication. Fails if the list of voters does not fit its ballot papers. */
-async function planDraft(
-  json: unknown,
-  context: PlanContext,
-  session: SigningSession,
-): Promise<PublicationPlan> {
-  const plan = ofFile('the draft', await planDraftOnce(json, context, session))
-  if (context.list && plan.papers) requireAllotment(plan.papers.series, context.list)
-  return plan
 }

@@ -83,7 +83,7 @@ export interface Plan<Outcome = void> {
   /** The act in English, as the command shows it before it asks. The wording may change. */
   readonly text: string
   /** The same as data. */
-  readonly view?: View
+  readonly view: View
   /** The warnings about this act. A `code` is stable, and stands for a kind of warning, such as `weights`. */
   readonly problems: readonly {
     readonly code: string
@@ -207,10 +207,12 @@ export interface PaperCount {
 
 /** A mailing. The options of `psephos mail` have the same meanings. */
 export interface MailingOptions {
-  /** `absent` is a reminder only to the voters who have not voted. */
-  readonly mailing: 'notice' | 'codes' | 'reminder' | 'absent'
-  /** The `out` of `makeCodes`. */
+  /** `absent` is a reminder only to the voters who have not voted. `cast` says that a ballot counts in the voter's name. */
+  readonly mailing: 'notice' | 'codes' | 'reminder' | 'absent' | 'cast'
+  /** The `out` of `makeCodes`. For `cast`, the directory with the roll and the register that you have signed. */
   readonly directory: string
+  /** For `cast`, the path of your own list of voters. */
+  readonly addresses?: string
   /** The fields of the command's file `--server`. */
   readonly server: {
     readonly host: string
@@ -380,6 +382,37 @@ export interface Registrar {
     voters: readonly VoterRecord[],
     options: StrikeFiles & { readonly reason?: string },
   ): Promise<RequestPlan>
+  /** Plans to strike the paper voters of an original off its corrected copy, like `psephos roll carry`. */
+  planCarry(
+    uuid: string,
+    files: { readonly register: string; readonly oldRegister: string },
+  ): Promise<Plan<Report>>
+  /**
+   * Plans to send the return keys of a directory of codes, like `psephos roll return-key`. `pages` are the addresses
+   * of the voters' page. If a state begins with `awaits`, plan again before the opening.
+   */
+  planReturnKey(
+    directory: string,
+    pages?: readonly string[],
+  ): Promise<
+    Plan<
+      readonly {
+        readonly election: string
+        readonly state: 'sent' | 'awaits-roll' | 'awaits-ceremony' | 'unneeded'
+      }[]
+    >
+  >
+  /** Writes the rolls of a meeting's motions, like `psephos meeting prepare`, and returns the file's path. */
+  prepareMeeting(id: string, directory: string): Promise<string>
+  /**
+   * Plans an act on a motion, like `psephos meeting sign`, `open`, `close` and `cancel`. The first two need the file
+   * `motions`. Fails with `motion-moved-on` once the motion is over.
+   */
+  planMotion(
+    id: string,
+    motion: { readonly act: 'sign' | 'open' | 'close' | 'cancel'; readonly number: number },
+    options?: RequestOptions & { readonly motions?: string },
+  ): Promise<Plan>
   /** Plans to state the totals of one election's paper ballots, like `psephos election paper`. */
   planTotals(uuid: string, count: PaperCount, options?: RequestOptions): Promise<Plan<Report>>
   /**

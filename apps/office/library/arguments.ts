@@ -29,3 +29,8 @@ export function checkArgument<T>(name: string, schema: z.ZodType<T>, value: unkn
   const known = isOption ? `; known are ${Object.keys(schema.shape).join(', ')}` : ''
   throw usageError(`correct ${toDotPath([...name.split('.'), ...path])}: ${message}${known}`)
 }
+
+/** Fails with `usage` unless the id of an election, a poll or a series is a text. */
+export function checkId(id: unknown): string {
+  return checkArgument('id', z.string(), id)
+}

@@ -32,6 +32,27 @@ export interface Administrator {
     draft: DraftFields | object,
     options?: { readonly voters?: readonly VoterRecord[]; readonly directory?: string },
   ): Promise<Plan & { readonly id: string }>
+  /** Plans to publish a meeting, like `psephos meeting draft`. `id` is that of its roster, which needs codes and a roll. */
+  planMeeting(
+    meeting: object,
+    options?: { readonly directory?: string },
+  ): Promise<Plan & { readonly id: string }>
+  /**
+   * Plans the next motion, like `psephos meeting word` with its options. `sign` returns the motion's number. Each
+   * plan words a further motion, which replaces those that no registrar has signed.
+   */
+  planWording(
+    id: string,
+    wording: {
+      readonly question: string
+      readonly description?: string
+      readonly answers?: readonly string[]
+      readonly majority?: string
+      readonly quorum?: string
+      readonly seats?: number
+      readonly cannotWin?: readonly string[]
+    },
+  ): Promise<Plan<number>>
   /** Plans to withdraw a draft whose roll is not accepted yet, like `psephos election withdraw`. */
   planWithdrawal(id: string, options: { readonly reason: string }): Promise<RequestPlan>
   /** Like that of a registrar, but as the election's administrator. */

@@ -6,17 +6,19 @@ import { problemLine } from '../base/diagnostics/problem.ts'
 import { usageError } from '../base/error.ts'
 import { planMailing } from '../mail/mailing.ts'
 import { loadSecretFile, MAILING_SERVER } from '../mail/settings.ts'
+import { MAILINGS } from '../mail/text.ts'
 import type { Registrar } from './api.ts'
-import { checkArgument } from './arguments.ts'
+import { checkArgument, checkId } from './arguments.ts'
 import { type Officer, requireAccepted, SIGNING } from './officer.ts'
 
 const TEXT = z.string().exactOptional()
 const MAILING = z.strictObject({
-  mailing: z.enum(['notice', 'codes', 'reminder', 'absent']),
+  mailing: z.enum(MAILINGS),
   directory: z.string(),
   otherRegisters: z.array(z.string()).exactOptional(),
   server: MAILING_SERVER,
   password: z.string().optional(),
+  addresses: TEXT,
   page: TEXT,
   contact: TEXT,
   language: TEXT,
@@ -35,7 +37,7 @@ export function createMailPlanner(officer: Officer): Registrar['planMailing'] {
       const password = input.password ?? (await loadSecretFile(input.server.passwordFile))
       if (input.server.user && !password) throw usageError('give "password", or "passwordFile" in "server"')
 
-      const plan = await planMailing(session, checkArgument('id', z.string(), id), input, session.reporter)
+      const plan = await planMailing(session, checkId(id), input, session.reporter)
       const { count, skipped, view } = plan
       return {
         count,

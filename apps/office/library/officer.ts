@@ -5,9 +5,9 @@ import { present } from '../../../core/base/index.ts'
 import { isWebSocket } from '../../../network/multiaddrs.ts'
 import { loadKey } from '../../../node/home/index.ts'
 import { withConsequences } from '../acts/consequences/consequences.ts'
-import { type ActPlan, type ApprovedPlan, approve, hashOfPlan, requireSecrecy } from '../acts/plan.ts'
+import { type ActPlan, approve, hashOfPlan, requireSecrecy } from '../acts/plan.ts'
 import { acceptDisclosure, type DisclosureOptions } from '../acts/requests/disclosure.ts'
-import type { Act } from '../acts/view.ts'
+import type { Act, UnreportedAct } from '../acts/view.ts'
 import { wordView } from '../acts/view.ts'
 import { ENGLISH_VIEWS, viewerOf, viewLines } from '../acts/view-lines.ts'
 import { type Problem, problemLine } from '../base/diagnostics/problem.ts'
@@ -135,6 +135,7 @@ const REMEDIES: Readonly<Partial<Record<Remedy, string>>> = {
   'give-lot': 'Give all names of a tie as "lot", in the order in which they win, or else "leaveTie".',
   // Drafts and rolls
   'new-uuid': 'For a new election, give another "uuid", or none.',
+  'strike-by-name': 'If the copy has this voter under another name, use planStrike.',
   'new-nonce': 'To draft all papers anew, add a field such as "nonce: 2".',
 }
 
@@ -142,6 +143,8 @@ const REMEDIES: Readonly<Partial<Record<Remedy, string>>> = {
 function rethrowAsOfficeError(error: unknown): never {
   const remedy = error instanceof Refusal && error.remedy && REMEDIES[error.remedy]
   if (remedy) error.message += ` ${remedy}`
+  if (error instanceof Refusal && error.remedy === 'correct-setting')
+    error.message = `${error.values.setting}: ${error.message}`
   if (error instanceof OfficeError || !hasStableCode(error)) throw error
   throw new OfficeError(error.code, error.message, error)
 }
@@ -160,35 +163,19 @@ const TOO_LATE = [
 interface Steps<P extends ActPlan, Shown, Outcome> {
   /** Runs again before the signature, because a program can keep a plan for long. */
   plan(session: SigningSession): Promise<P>
-  show(plan: P, session: SigningSession): Shown
-  sign(plan: ApprovedPlan<P>, session: SigningSession): Promise<Outcome>
+  /** Returns the fields that only this act's plan has. */
+  show?(plan: P, session: SigningSession): Shown
   /** Returns the outcome if the chain already has the whole act that was shown. Sends nothing. */
-  earlier(plan: P, session: SigningSession): Promise<{ readonly outcome: Outcome } | undefined>
+  earlier?(plan: P, session: SigningSession): Promise<{ readonly outcome: Outcome } | undefined>
 }
 
-/** Offers an act to a program. `plan` runs again before the signature, and `sign` returns the act's JSON. */
-export function offerAct<P extends ActPlan, Outcome, Json, Shown extends object = object>(
+/** Offers an act to a program. `sign` can be repeated. It returns the act's JSON, or else its outcome. */
+export function offerAct<P extends ActPlan, Outcome, Json = Outcome, Shown extends object = object>(
   officer: Officer,
-  act: Act<P, Outcome, Json>,
-  steps: Pick<Steps<P, Shown, Json>, 'plan'> & Partial<Pick<Steps<P, Shown, Json>, 'show' | 'earlier'>>,
-  accepting?: DisclosureOptions,
-): Promise<api.Plan<Json> & Shown> {
-  const show = (plan: P, session: SigningSession) => {
-    const viewer = viewerOf(session)
-    const view = wordView(act.view(plan, viewer), viewer, ENGLISH_VIEWS)
-    return { ...(steps.show?.(plan, session) as Shown), view, text: viewLines(view).join('\n') }
-  }
-  const sign = async (plan: ApprovedPlan<P>, session: SigningSession): Promise<Json> =>
-    act.report(await act.sign(plan, session), plan, viewerOf(session)).json
-  return toPublicPlan(officer, { earlier: async () => undefined, ...steps, show, sign }, accepting)
-}
-
-/** Makes a plan, and returns it in the form that programs see. Its `sign` can be repeated. */
-function toPublicPlan<P extends ActPlan, Shown extends { readonly text: string }, Outcome>(
-  officer: Officer,
-  steps: Steps<P, Shown, Outcome>,
+  act: UnreportedAct<P, Outcome> & Partial<Pick<Act<P, Outcome, Json>, 'report'>>,
+  steps: Steps<P, Shown, NoInfer<Json>>,
   accepting: DisclosureOptions = {},
-): Promise<api.Plan<Outcome> & Shown> {
+): Promise<api.Plan<Json> & Shown> {
   const makePlan = async (session: SigningSession): Promise<P> => {
     const plan = await withConsequences(session.client, await steps.plan(session), session.reporter)
     return acceptDisclosure(plan, accepting, session.key)
@@ -201,6 +188,8 @@ function toPublicPlan<P extends ActPlan, Shown extends { readonly text: string }
     const advisory = plan.problems.filter((problem) => !binding.includes(problem))
     for (const warning of [...advisory, ...(plan.warnings ?? [])]) session.reporter.warn(problemLine(warning))
 
+    const viewer = viewerOf(session)
+    const view = wordView(act.view(plan, viewer), viewer, ENGLISH_VIEWS)
     const hash = hashOfPlan(plan)
     const problems = binding.map((problem) => ({
       code: problem.code,
@@ -208,17 +197,19 @@ function toPublicPlan<P extends ActPlan, Shown extends { readonly text: string }
       ...present({ field: problem.field }),
     }))
 
-    const sign: api.Plan<Outcome>['sign'] = async (options = {}) => {
+    const sign: api.Plan<Json>['sign'] = async (options = {}) => {
       const { accept } = checkArgument('options', SIGNING, options)
       return officer.run(async (now) => {
-        const earlier = () => steps.earlier(plan, now)
+        const earlier = async () => steps.earlier?.(plan, now)
         const before = await earlier()
         if (before) return before.outcome
 
         requireSecrecy(plan)
         requireAccepted(binding, accept)
         try {
-          return await steps.sign(approve(await makePlan(now), hash), now)
+          const approved = approve(await makePlan(now), hash)
+          const outcome = await act.sign(approved, now)
+          return (act.report ? act.report(outcome, approved, viewer).json : outcome) as Json
         } catch (error) {
           // A transaction that an interrupted run has sent can become final at any moment.
           const since = isFailure(error, ...TOO_LATE) ? pollUntil(earlier, Boolean) : earlier()
@@ -230,7 +221,13 @@ function toPublicPlan<P extends ActPlan, Shown extends { readonly text: string }
     }
 
     return {
-      ...structuredClone({ ...steps.show(plan, session), elections: plan.elections, problems }),
+      ...structuredClone({
+        ...(steps.show?.(plan, session) as Shown),
+        elections: plan.elections,
+        problems,
+        view,
+      }),
+      text: viewLines(view).join('\n'),
       hash,
       sign,
     }

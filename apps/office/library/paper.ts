@@ -1,19 +1,20 @@
 /** Implements the methods of `Registrar` for votes on paper. */
 
 import * as z from 'zod'
-import { present, utf8 } from '../../../core/base/index.ts'
+import { utf8 } from '../../../core/base/index.ts'
 import { requireNameless } from '../acts/code-change/named-voter.ts'
-import type { CosigningPlan } from '../acts/cosign.ts'
 import { planCountedTotals, TOTALS } from '../acts/paper/paper-count.ts'
+import { CARRY, planCarry } from '../acts/strike/carried-strikes.ts'
 import type { ListedVoters, PaperFile } from '../acts/strike/list-strikes.ts'
 import { findListedVoters, planListStrikes, withDoubts } from '../acts/strike/list-strikes.ts'
 import { planStrikeRetraction, STRIKE, STRIKE_RETRACTION } from '../acts/strike/strike.ts'
 import { planUnstrike } from '../acts/strike/unstrike.ts'
 import type { SigningSession } from '../network/session.ts'
 import { findPaperVoters, loadKnownVoters } from '../register/turnout/paper-voters.ts'
-import type { Registrar, RequestPlan } from './api.ts'
-import { checkArgument } from './arguments.ts'
+import type { Registrar } from './api.ts'
+import { checkArgument, checkId } from './arguments.ts'
 import { type Officer, offerAct } from './officer.ts'
+import { offerRequest } from './request.ts'
 import { buildVoterList } from './voters.ts'
 
 const ID = z.string()
@@ -22,10 +23,9 @@ const ACCEPTING = z.strictObject({ reason: z.string().optional(), acceptDisclosu
 
 export function createPaperPlanners(
   officer: Officer,
-  offerRequest: (plan: (session: SigningSession) => Promise<CosigningPlan>) => Promise<RequestPlan>,
-): Pick<Registrar, 'planStrike' | 'planUnstrike' | 'planStrikeRetraction' | 'planTotals'> {
+): Pick<Registrar, 'planStrike' | 'planUnstrike' | 'planStrikeRetraction' | 'planCarry' | 'planTotals'> {
   const prepareSearch = (...[id, voters, files]: Parameters<Registrar['planStrike']>) => {
-    checkArgument('id', ID, id)
+    checkId(id)
     const list = buildVoterList(voters)
     const { registers, ...own } = checkArgument('files', FILES, files)
 
@@ -64,19 +64,21 @@ export function createPaperPlanners(
     },
     planUnstrike: async (id, listed, { reason, ...files }) => {
       const find = prepareSearch(id, listed, files)
-      const options = checkArgument(
-        'options',
-        z.strictObject({ reason: ID.exactOptional() }),
-        present({ reason }),
-      )
-      return offerRequest(async (session) => {
+      const options = checkArgument('options', ACCEPTING, { reason })
+      return offerRequest(officer, async (session) => {
         const { elections, voters, doubts } = await find(session)
         for (const voter of voters) requireNameless(reason, voter)
         return withDoubts(await planUnstrike(session, elections, voters, session.key, options), doubts)
       })
     },
+    planCarry: async (uuid, files) => {
+      const registers = checkArgument('files', z.strictObject({ register: ID, oldRegister: ID }), files)
+      return offerAct(officer, CARRY, {
+        plan: (session) => planCarry(session, checkId(uuid), { ...registers, key: officer.keyFile }),
+      })
+    },
     planTotals: async (uuid, count, options = {}) => {
-      checkArgument('uuid', ID, uuid)
+      checkId(uuid)
       const bytes = utf8(
         JSON.stringify(checkArgument('count', z.record(z.string(), z.json().optional()), count)),
       )

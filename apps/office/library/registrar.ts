@@ -1,9 +1,7 @@
 /** Implements `Registrar` of `psephos/office`. */
 
 import * as z from 'zod'
-import { reconciliationOf } from '../../../client/index.ts'
-import { decisionJson } from '../../../client/verdict/index.ts'
-import { present } from '../../../core/base/index.ts'
+import { followMeeting } from '../../../client/index.ts'
 import {
   planNamedChange,
   planNamedDeclaration,
@@ -19,29 +17,34 @@ import {
   withRegistersOf,
 } from '../acts/code-change/named-voter.ts'
 import { voterChangeJson } from '../acts/code-change/view.ts'
-import type { CosigningPlan } from '../acts/cosign.ts'
-import { fetchEarlierOutcomes, fetchRequestHistory } from '../acts/earlier-run.ts'
-import { REQUEST_ACT } from '../acts/requests/act.ts'
-import type { DisclosureOptions } from '../acts/requests/disclosure.ts'
+import { fetchRequestHistory } from '../acts/earlier-run.ts'
+import { planNamedMotion, writeMotions } from '../acts/meeting/named.ts'
+import { MOTION } from '../acts/meeting/view.ts'
 import { outcomeJson } from '../acts/requests/outcome.ts'
-import { changePlan, isMade } from '../acts/requests/plan.ts'
+import { changePlan } from '../acts/requests/plan.ts'
 import { selectedRecords } from '../acts/requests/subjects.ts'
-import type { Act, Viewer } from '../acts/view.ts'
+import { planReturnKeys, returnKeyAct } from '../acts/roll/return-key.ts'
 import { isFailure } from '../base/error.ts'
-import { type AnyStatus, outcomeOf, waitingActs } from '../network/queries/request-status.ts'
+import { waitingActs } from '../network/queries/request-status.ts'
 import type { SigningSession } from '../network/session.ts'
 import { loadVoterRegister, type VoterRegister } from '../register/codes/voter-register.ts'
-import type { OfficeOptions, Registrar, RequestPlan } from './api.ts'
-import { checkArgument, TIME } from './arguments.ts'
+import type { OfficeOptions, Registrar } from './api.ts'
+import { checkArgument, checkId, TIME } from './arguments.ts'
 import { createMailPlanner } from './mail.ts'
 import { type Officer, offerAct, openOfficer } from './officer.ts'
 import { createPaperPlanners } from './paper.ts'
+import { type EndedPlan, offerRequest } from './request.ts'
 import { createCodeMaker, createRollPlanner } from './rolls.ts'
 
 const ID = z.string()
 const REASON = z.strictObject({ reason: z.string().optional() })
 const DISCLOSING = REASON.extend({ acceptDisclosure: z.boolean().optional() })
 const CHANGING = DISCLOSING.extend({ mayRelease: z.boolean().optional() })
+const MOTION_ACT = z.strictObject({
+  act: z.enum(['sign', 'open', 'close', 'cancel']),
+  number: z.int().positive(),
+})
+const MOVING = DISCLOSING.extend({ motions: ID.optional() })
 const DECLARING = REASON.extend({
   lot: z.array(z.string()).optional(),
   leaveTie: z.boolean().optional(),
@@ -76,10 +79,10 @@ const VOTER_FILES = z.strictObject({
 export function createSuccessorPlanner(officer: Officer): Registrar['planSuccessor'] {
   return async (id, more = {}) => {
     const named = checkArgument('options', SUCCESSION, more)
-    const plan = async (session: SigningSession) =>
-      (await planNamedSuccession(session, id, named)) ?? changePlan([])
-    checkArgument('id', ID, id)
-    return offerRequest(officer, plan)
+    return offerRequest(
+      officer,
+      async (session) => (await planNamedSuccession(session, checkId(id), named)) ?? changePlan([]),
+    )
   }
 }
 
@@ -93,18 +96,8 @@ async function fetchVoterChanges(
 
 export async function openRegistrar(options: OfficeOptions): Promise<Registrar> {
   const officer = await openOfficer('registrar', options)
-  const ask = <T>(
-    plan: (session: SigningSession, id: string, input: T) => Promise<CosigningPlan>,
-    id: string,
-    input: T,
-    accepting?: DisclosureOptions,
-  ) => {
-    checkArgument('id', ID, id)
-    return offerRequest(officer, (session) => plan(session, id, input), accepting)
-  }
-
   return {
-    ...createPaperPlanners(officer, (plan) => offerRequest(officer, plan)),
+    ...createPaperPlanners(officer),
     makeCodes: createCodeMaker(officer),
     planMailing: createMailPlanner(officer),
     planRoll: createRollPlanner(officer, true),
@@ -113,17 +106,16 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
       const { mayRelease, ...accepting } = checkArgument('options', CHANGING, more)
       // A time such as +1h must stay the same when the plan is made again.
       const named = { ...checkArgument('change', CHANGE, change), now: Date.now() }
-      return ask(
-        (session) => planNamedChange(session, id, named, accepting.reason, mayRelease),
-        id,
-        named,
+      return offerRequest(
+        officer,
+        (session) => planNamedChange(session, checkId(id), named, accepting.reason, mayRelease),
         accepting,
       )
     },
     planVoterChange: async (id, change, more) => {
       const { letter, ...named } = checkArgument('change', VOTER_CHANGE, change)
       const { registers: register, ...options } = checkArgument('options', VOTER_FILES, more)
-      checkArgument('id', ID, id)
+      checkId(id)
       return offerRequest(officer, async (session) => {
         // A program that starts again must not replace the code that its first run has given out.
         const voters = await fetchVoterChanges(session, id, register)
@@ -144,29 +136,50 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
     voterChanges: (id, more) =>
       officer.run(async (session) => {
         const { registers } = checkArgument('options', VOTER_FILES, more)
-        return (await fetchVoterChanges(session, checkArgument('id', ID, id), registers)).changes.map(
-          voterChangeJson,
-        )
+        return (await fetchVoterChanges(session, checkId(id), registers)).changes.map(voterChangeJson)
       }),
     planSuccessor: createSuccessorPlanner(officer),
     planRelease: async (id, more = {}) => {
       const accepting = checkArgument('options', DISCLOSING, more)
-      return ask(planNamedRelease, id, accepting.reason, accepting)
+      return offerRequest(
+        officer,
+        (session) => planNamedRelease(session, checkId(id), accepting.reason),
+        accepting,
+      )
     },
-    planDeclaration: async (id, more = {}) =>
-      ask(planNamedDeclaration, id, checkArgument('options', DECLARING, more)),
+    planDeclaration: async (id, more = {}) => {
+      const named = checkArgument('options', DECLARING, more)
+      return offerRequest(officer, (session) => planNamedDeclaration(session, checkId(id), named))
+    },
     planSignature: async (id, request, more = {}) =>
-      ask(
-        orEnded(planNamedSignature, 'isMade'),
-        id,
-        checkArgument('request', ID, request),
+      offerRequest(
+        officer,
+        orEnded(planNamedSignature, id, request, 'isMade'),
         checkArgument('options', DISCLOSING, more),
       ),
     planRetraction: async (id, request) =>
-      ask(orEnded(planNamedRetraction, 'isRetracted'), id, checkArgument('request', ID, request)),
+      offerRequest(officer, orEnded(planNamedRetraction, id, request, 'isRetracted')),
+    planReturnKey: async (directory, pages = []) =>
+      offerAct(officer, returnKeyAct(checkArgument('pages', z.array(ID), pages)), {
+        plan: ({ client }) => planReturnKeys(client, checkArgument('directory', ID, directory)),
+      }),
+    prepareMeeting: (id, directory) =>
+      officer.run(async ({ client }) =>
+        writeMotions(await followMeeting(client, checkId(id)), checkArgument('directory', ID, directory)),
+      ),
+    planMotion: async (id, motion, more = {}) => {
+      const named = {
+        ...checkArgument('motion', MOTION_ACT, motion),
+        ...checkArgument('options', MOVING, more),
+      }
+      const sign = async (...signing: Parameters<typeof MOTION.sign>) => void (await MOTION.sign(...signing))
+      const plan = async (session: SigningSession) =>
+        planNamedMotion(session, await followMeeting(session.client, checkId(id)), named)
+      return offerAct(officer, { ...MOTION, sign }, { plan }, named)
+    },
     requests: (id) =>
       officer.run(async ({ client, genesis }) =>
-        waitingActs(selectedRecords(await client.group(checkArgument('id', ID, id)))).map((status) =>
+        waitingActs(selectedRecords(await client.group(checkId(id)))).map((status) =>
           outcomeJson(status, genesis),
         ),
       ),
@@ -175,14 +188,12 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
   }
 }
 
-/** A plan without requests says here whether its act is made. By default, it is. */
-type EndedPlan = CosigningPlan & { readonly isMade?: boolean }
 type Planner = (session: SigningSession, id: string, request: string) => Promise<EndedPlan>
 
 /** Lets a planner return an empty plan, if its request is gone because it has reached `goal`. */
-function orEnded(plan: Planner, goal: 'isMade' | 'isRetracted'): Planner {
-  return (session, id, request) =>
-    plan(session, id, request).catch(async (error: unknown) => {
+function orEnded(plan: Planner, id: string, request: string, goal: 'isMade' | 'isRetracted') {
+  return (session: SigningSession) =>
+    plan(session, checkId(id), checkArgument('request', ID, request)).catch(async (error: unknown) => {
       if (!isFailure(error, 'unknown-request', 'change-invalid')) throw error
       const history = await fetchRequestHistory(
         session,
@@ -192,47 +203,4 @@ function orEnded(plan: Planner, goal: 'isMade' | 'isRetracted'): Planner {
       if (!history[goal]) throw error
       return { ...changePlan([]), isMade: history.isMade }
     })
-}
-
-export function offerRequest(
-  officer: Officer,
-  makePlan: (session: SigningSession) => Promise<EndedPlan>,
-  accepting?: DisclosureOptions,
-): Promise<RequestPlan> {
-  const toResult = (
-    outcomes: readonly AnyStatus[],
-    plan: EndedPlan,
-    { genesis }: Pick<Viewer, 'genesis'>,
-  ) => ({
-    // A program must not take a removal for the release that it asked for.
-    isMade: plan.isMade ?? (!plan.revocation && isMade(plan, outcomes)),
-    requests: outcomes.map((status) => outcomeJson(status, genesis)),
-  })
-
-  const act: Act<EndedPlan, readonly AnyStatus[], ReturnType<typeof toResult>> = {
-    ...REQUEST_ACT,
-    report: (...done) => ({ lines: [], json: toResult(...done) }),
-  }
-  return offerAct(
-    officer,
-    act,
-    {
-      plan: makePlan,
-      show: (plan, session) => ({
-        requests: plan.requests.map((request) => outcomeJson(outcomeOf(request), session.genesis)),
-        reconciliations: plan.requests.flatMap(({ record, request }) => {
-          const { counting, struckOff, paperBallots } = reconciliationOf(record)
-          return request.change.kind === 'release'
-            ? [{ election: record.draft.uuid, counting, struckOff, ...present({ paperBallots }) }]
-            : []
-        }),
-        decisions: (plan.contests ?? []).map(({ decision }) => decisionJson(decision)),
-      }),
-      earlier: async (plan, session) => {
-        const outcomes = await fetchEarlierOutcomes(plan, session)
-        return outcomes && { outcome: toResult(outcomes, plan, session) }
-      },
-    },
-    accepting,
-  )
 }

@@ -26,7 +26,7 @@ import { audienceColumns } from '../register/rolls/series/allot.ts'
 import { generatePapers } from '../register/rolls/series/codes.ts'
 import { REGISTERS_FILE } from '../register/rolls/series/registers.ts'
 import type { Registrar } from './api.ts'
-import { checkArgument } from './arguments.ts'
+import { checkArgument, checkId } from './arguments.ts'
 import { fillAtomically, finishFilling, loadEarlierCodes, requireUnrevoked } from './codes.ts'
 import { type Officer, offerAct } from './officer.ts'
 import { buildVoterList } from './voters.ts'
@@ -42,7 +42,7 @@ export function createCodeMaker(officer: Officer): Registrar['makeCodes'] {
     const list = buildVoterList(making.voters)
     const voters = [...making.voters]
     const options = {
-      election: checkArgument('id', z.string(), id),
+      election: checkId(id),
       voters: list.path,
       out,
       listOnly: true,
@@ -117,7 +117,7 @@ async function fetchObstacleToCodes(
 /** Returns `planRoll` or `planRollSignature` of a registrar. */
 export function createRollPlanner(officer: Officer, publishes: boolean): Registrar['planRoll'] {
   return async (id, files, voters) => {
-    const { roll, register } = mayNamePapers(checkArgument('id', z.string(), id))
+    const { roll, register } = mayNamePapers(checkId(id))
       ? checkArgument('files', REGISTERS, files)
       : checkArgument('files', FILES, files)
     const list = buildVoterList(voters)

@@ -8,6 +8,7 @@ import { type Client, currentRecords, type ElectionGroup } from '../../../client
 import { present, toHex } from '../../../core/base/index.ts'
 import { type ElectionRecord, isUpcoming, takesBallots } from '../../../core/ledger/index.ts'
 import { fetchVoterGroup, findVoter, withRegistersOf } from '../acts/code-change/named-voter.ts'
+import { wrongSetting } from '../base/diagnostics/refusal.ts'
 import type { Reporter } from '../base/diagnostics/reporter.ts'
 import { OfficeError, usageError } from '../base/error.ts'
 import { oneLine } from '../base/format/text.ts'
@@ -19,16 +20,18 @@ import type { RegisterEntry } from '../register/codes/register.ts'
 import { findOwnSpare, loadVoterRegister, type VoterRegister } from '../register/codes/voter-register.ts'
 import { REGISTERS_FILE } from '../register/rolls/series/registers.ts'
 import { type Participant, readParticipation } from '../register/turnout/participation.ts'
-import { areBallotsFinal } from './cast.ts'
+import { readPeople } from '../register/turnout/registered-list.ts'
+import { areBallotsFinal, readdress, selectCounted } from './cast.ts'
 import { type MailRecipient, readRecipients } from './recipients.ts'
 import type { MailRecord, MailState } from './record.ts'
-import type { Mailing } from './text.ts'
-import { isInvitation } from './text.ts'
+import { isInvitation, type Mailing } from './text.ts'
 
 export interface AudienceOptions {
-  readonly mailing: Exclude<Mailing, 'cast'>
+  readonly mailing: Mailing
   /** The directory of the voting codes. */
   readonly directory: string
+  /** For `cast`, the path of this registrar's own list of voters. */
+  readonly addresses?: string
   /** The registers of corrected ballot papers. */
   readonly otherRegisters?: readonly string[]
   /** The name, number or address of the only recipient, and that voter's new address. */
@@ -92,21 +95,29 @@ export function toMissed(
 export async function fetchAudience(
   client: Client,
   id: string,
-  { mailing, directory, otherRegisters = [], voter, address }: AudienceOptions,
+  { mailing, directory, otherRegisters = [], voter, address, addresses }: AudienceOptions,
   logged: MailRecord,
   reporter: Reporter,
 ): Promise<Audience> {
   if (address !== undefined && (voter === undefined || extractAddress(address) !== address))
     throw usageError('a new address must be one e-mail address, and needs the name of its voter')
 
+  if ((mailing === 'cast') !== (addresses !== undefined))
+    throw wrongSetting(
+      'addresses',
+      'the mailing cast needs your own list of voters, and no other mailing takes it',
+    )
+
   const group = await fetchVoterGroup(client, id)
   const records = currentRecords(group)
   const record = records.find(isUpcoming) ?? records.find(takesBallots) ?? records[0]!
   const file = isPaperGroup(group) ? join(directory, REGISTERS_FILE) : await registerIn(directory)
   const register = await withRegistersOf(group, [file, ...otherRegisters], loadVoterRegister)
-  const changed = indexChanged(register)
+  // A voter with a new code is told of a ballot like any other.
+  const changed = indexChanged(addresses ? undefined : register)
 
-  const everybody = await readRecipients(directory, logged.addresses, register.added)
+  const registered = await readRecipients(directory, logged.addresses, register.added)
+  const everybody = addresses ? readdress(registered, await readPeople(addresses, [file])) : registered
   const reachable: MailRecipient[] = []
   const skipped: MissedVoter[] = []
   for (const listed of voter === undefined ? everybody : [findVoter(everybody, voter)]) {
@@ -116,7 +127,10 @@ export async function fetchAudience(
 
     const spare = person && findOwnSpare(register, person)
     const holder = spare ? { ...listed, first: listed.voter, voter: toHex(spare.credentialOf()) } : listed
-    const recipient = { ...holder, ...present({ address: address ?? logged.addresses.get(holder.voter) }) }
+    const recipient = {
+      ...holder,
+      ...present({ address: address ?? (addresses ? undefined : logged.addresses.get(holder.voter)) }),
+    }
     const mayWrite = !revoked || (spare && (voter !== undefined || logged.triesOf('codes', holder.voter) > 0))
     if (mayWrite && recipient.address !== undefined) reachable.push(recipient)
     else skipped.push(toMissed(recipient, mayWrite ? 'no-address' : 'spare-code'))
@@ -130,11 +144,13 @@ export async function fetchAudience(
         ? `no voter in ${directory} has an e-mail address`
         : `"${oneLine(voter)}" has no e-mail address, has a proxy, or was removed`,
     )
-  const people = mailing === 'absent' && (await readParticipation(client, id, file, reporter, otherRegisters))
+  const people =
+    (mailing === 'absent' || mailing === 'cast') &&
+    (await readParticipation(client, id, file, reporter, otherRegisters))
   return {
     group,
     record,
-    recipients: people ? selectAbsent(reachable, people) : reachable,
+    recipients: people ? (addresses ? selectCounted : selectAbsent)(reachable, people, reporter) : reachable,
     skipped,
     specimen,
   }

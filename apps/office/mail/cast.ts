@@ -3,7 +3,9 @@
  * codes can vote for people who abstain, and only they can notice it. So another registrar tells them, at the
  * addresses of its own list: an address from the maker's register could lead to the maker.
  */
+
 import { type Client, currentRecords } from '../../../client/index.ts'
+import { present } from '../../../core/base/index.ts'
 import {
   currentOrFormerRegistrarSeatOf,
   type ElectionRecord,
@@ -19,6 +21,7 @@ import { writeTable } from '../base/files/spreadsheet.ts'
 import { tableFormatOf } from '../base/files/table-format.ts'
 import { headingsOf } from '../importing/voters/addresses/address.ts'
 import { extractAddress } from '../importing/voters/addresses/mail-addresses.ts'
+import type { VoterList } from '../importing/voters/voter-list.ts'
 import { fetchCodeGroup } from '../network/queries/papers.ts'
 import { finderOf, labelOf } from '../register/codes/compare.ts'
 import type { AttendanceOptions } from '../register/turnout/attendance.ts'
@@ -64,6 +67,18 @@ export function selectCounted(
   return voted
 }
 
+/** Replaces the register's names and addresses with those of a registrar's own list. */
+export function readdress(
+  recipients: readonly MailRecipient[],
+  { voters }: VoterList,
+): readonly MailRecipient[] {
+  const find = finderOf(voters)
+  return recipients.map((recipient) => {
+    const { name, id = '', email = '' } = find(recipient) ?? { ...recipient, email: '' }
+    return { name, id, voter: recipient.voter, ...present({ address: extractAddress(email) }) }
+  })
+}
+
 /** The first columns of the file. The columns of the postal address follow, as the list has them. */
 const CAST_HEADING = ['name', 'number', 'email', 'ballot papers']
 
@@ -94,11 +109,10 @@ export async function writeCastList(
   const list = await readPeople(addresses, [register].flat(), addressesMapping)
   const find = finderOf(list.voters)
   const people = await readParticipation(client, uuid, register, reporter, otherRegisters)
-  const recipients = people.map((person): MailRecipient => {
-    const { name, id = '', email = '' } = find(person) ?? { ...person, email: '' }
-    const address = extractAddress(email)
-    return { name, id, voter: person.credential, ...(address !== undefined && { address }) }
-  })
+  const recipients = readdress(
+    people.map((person) => ({ ...person, voter: person.credential })),
+    list,
+  )
   const voted = selectCounted(recipients, people, reporter)
 
   const listed = new Map(people.map((person) => [person.credential, find(person)]))

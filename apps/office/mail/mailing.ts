@@ -9,7 +9,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { currentRecords, type ElectionGroup, splitTelephone } from '../../../client/index.ts'
 import { groupBy, present } from '../../../core/base/index.ts'
-import { companionOf, type ElectionRecord, isUpcoming, statusOf } from '../../../core/ledger/index.ts'
+import { companionOf, isUpcoming, statusOf } from '../../../core/ledger/index.ts'
 import { electionName } from '../acts/requests/requests.ts'
 import { type WordedView, wordView } from '../acts/view.ts'
 import { ENGLISH_VIEWS } from '../acts/view-lines.ts'
@@ -96,6 +96,8 @@ interface Work {
   readonly isPast: boolean
   /** Whether a code goes to a second address. */
   readonly isCodeShared: boolean
+  /** Whether a spare code goes to the mailbox that can have leaked the first code. */
+  readonly isSpareToOld: boolean
 }
 
 /** Checks a mailing, and says who gets it. Sends and writes nothing. */
@@ -114,7 +116,7 @@ export async function planMailing(
   const work = selectWork(audience.recipients, input, await log.read())
   const count = work.due.size
   if (work.isPast) reporter.warn('a later round of this reminder has begun, so this one is over')
-  if (count > 0) requireInTime(mailing, audience.record)
+  if (count > 0 || mailing === 'cast') requireInTime(mailing, audience)
 
   const hasSpare = audience.recipients.some(({ first }) => first !== undefined)
   const codes =
@@ -133,7 +135,7 @@ export async function planMailing(
     const mailTo = await createMailWriter(content, codes)
     const loadJob = async (): Promise<MailingJob> => {
       audience = await fetchNow()
-      requireInTime(mailing, audience.record)
+      requireInTime(mailing, audience)
       const recipients = audience.recipients.filter(({ voter }) => work.due.has(voter))
       return { ...job, mailTo, recipients, validMs: RECIPIENTS_VALID_MS }
     }
@@ -191,8 +193,11 @@ function selectWork(recipients: readonly MailRecipient[], input: MailingInput, r
     round > current
       ? recipients.filter((one) => !record.failures.has(one.voter))
       : waitingAmong(recipients, mailing, record)
+  const due = round < current ? [] : [...fresh, ...repeated]
+  const coded = mailing === 'codes' ? due : []
+  const isMoved = (one: MailRecipient): boolean => moved.includes(one) || record.addresses.has(one.voter)
   return {
-    due: new Set(round < current ? [] : [...fresh, ...repeated].map((one) => one.voter)),
+    due: new Set(due.map((one) => one.voter)),
     entries: [
       ...(round > current ? [{ what: 'anew', mailing, round: current } as const] : []),
       ...moved.map((one) => ({ what: 'address', voter: one.voter, address: one.address! }) as const),
@@ -202,8 +207,8 @@ function selectWork(recipients: readonly MailRecipient[], input: MailingInput, r
     ],
     stamps,
     isPast: round < current,
-    isCodeShared:
-      mailing === 'codes' && moved.some((one) => /^(handed|sending)/.test(stamps.get(one.voter)!)),
+    isCodeShared: coded.some((one) => record.hasCodeElsewhere(one.voter, moved.includes(one))),
+    isSpareToOld: coded.some((one) => one.first && !isMoved(one)),
   }
 }
 
@@ -211,13 +216,19 @@ function listProblems(mailing: Mailing, work: Work, skipped: readonly MissedVote
   const problems: Problem[] = []
   if (work.due.size > 0 && mailing === 'codes')
     problems.push({ code: 'codes-by-mail', message: say.mail.warnings.codes })
-  if (work.due.size > 0 && mailing === 'absent')
-    problems.push({ code: 'who-voted', message: say.mail.warnings.absent })
+  if (work.due.size > 0 && (mailing === 'absent' || mailing === 'cast'))
+    problems.push({ code: 'who-voted', message: say.mail.warnings[mailing] })
   if (work.isCodeShared)
     problems.push({
       code: 'code-elsewhere',
       message: () =>
         "The earlier address has got this code. If that mailbox is not the voter's, replace the code first.",
+    })
+  if (work.isSpareToOld)
+    problems.push({
+      code: 'spare-to-old-address',
+      message: () =>
+        'The spare code goes to the address of the revoked one. If somebody else reads that mailbox, give another address.',
     })
   for (const [code, people] of groupBy(skipped, ({ state }) => state))
     problems.push({
@@ -264,8 +275,8 @@ function findMiss(record: MailRecord, mailing: Mailing, recipient: MailRecipient
   return [toMissed(recipient, what as MissedVoter['state'], reason)]
 }
 
-function requireInTime(mailing: Mailing, record: ElectionRecord): void {
-  if (isMailingInTime(mailing, record, [])) return
+function requireInTime(mailing: Mailing, { record, group }: Audience): void {
+  if (isMailingInTime(mailing, record, currentRecords(group))) return
   throw new OfficeError(
     'wrong-phase',
     `${electionName(record)} is ${statusOf(record)}, so this e-mail is not sent now`,
@@ -294,8 +305,8 @@ async function requireAcceptedCodes(id: string, directory: string, group: Electi
 
 /** Fails if the e-mails would lack the code or the place to vote, or be in another language than was asked. */
 function readContent({ group, record }: Audience, input: MailingInput): Omit<MailContent, 'isPractice'> {
-  const { mailing, directory, subject, text, page, language = 'en' } = input
-  if (text === undefined && page === undefined)
+  const { mailing, directory, server, subject, text, page, language = 'en' } = input
+  if (text === undefined && page === undefined && mailing !== 'cast')
     throw usageError("give the address of the voters' page, or your own text that says where to vote")
   if (readLanguage(language).text === undefined && (text === undefined || subject === undefined))
     throw usageError(`psephos has no e-mails in "${language}"; give your own subject and text`)
@@ -324,7 +335,12 @@ function readContent({ group, record }: Audience, input: MailingInput): Omit<Mai
     timeZone: companionOf(record).timeZone ?? machineTimeZone(),
     language,
     page: page === undefined ? '' : readPages([page]).link,
-    contact: input.contact ?? splitTelephone(record.draft.description).telephone ?? '',
+    // Complaints about a ballot must not go to the maker of the codes.
+    contact:
+      input.contact ??
+      (mailing === 'cast'
+        ? server.replyTo || server.from
+        : (splitTelephone(record.draft.description).telephone ?? '')),
     own: present({ subject, text }),
   }
 }

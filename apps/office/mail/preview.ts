@@ -29,7 +29,7 @@ export async function viewMailing({
   const { mailing } = content
   const { subject, text } = await (await createMailWriter(content))(specimen)
   const t = say.mail
-  const action = isCountExact ? t.send({ count, mailing }) : mailing === 'cast' ? t.sendCast : t.sendAbsent
+  const title = isCountExact ? t.send({ count, mailing }) : mailing === 'cast' ? t.sendCast : t.sendAbsent
   const lines = [
     '',
     ...text
@@ -39,8 +39,7 @@ export async function viewMailing({
     '',
   ]
   return {
-    title: action,
-    action,
+    title,
     subject: [content.name],
     parts: [
       { heading: (mailing === 'cast' ? t.castSpecimen : t.specimen)({ name: specimen.name }) },

@@ -64,6 +64,8 @@ export class MailRecord {
   readonly #failures = new Map<string, DeliveryFailure>()
   readonly #addresses = new Map<string, string>()
   readonly #handedAt = new Map<Mailing, number>()
+  /** The voters whose code was sent to an earlier address. */
+  readonly #moved = new Set<string>()
   readonly #tries = new Map<string, number>()
 
   /** Returns the state of a mailing for a voter. */
@@ -79,6 +81,14 @@ export class MailRecord {
   /** Returns a text that changes with each attempt to send an e-mail, and with its outcome. */
   stampOf(mailing: Mailing, voter: string): string {
     return `${this.stateOf(mailing, voter).what} ${this.triesOf(mailing, voter)}`
+  }
+
+  /** Whether an earlier address of a voter may have the code. `isMoving` adds the present address to those. */
+  hasCodeElsewhere(voter: string, isMoving: boolean): boolean {
+    return (
+      this.#moved.has(voter) ||
+      (isMoving && ['handed', 'sending'].includes(this.stateOf('codes', voter).what))
+    )
   }
 
   /** Returns when the mail server took the mailing's latest e-mail; 0 if it has taken none. */
@@ -136,6 +146,7 @@ export class MailRecord {
         this.#states.delete(entry.mailing)
         return
       case 'address':
+        if (this.hasCodeElsewhere(entry.voter, true)) this.#moved.add(entry.voter)
         this.#addresses.set(entry.voter, entry.address)
         return
       case 'reached': {

@@ -149,7 +149,7 @@ describe('psephos election declare', () => {
       const id = idIn(
         await says(as(1, ...declare, '--lot', 'Ben', 'Ada'), /lot decides for .?Ben.*Not made/s),
       )
-      await says(as(2, 'change', 'sign', uuid, id), /by lot: Ben, Ada.*lot decides for .?Ben.*is made/s)
+      await says(as(2, 'change', 'sign', uuid, id), /lot decides for .?Ben.*by lot: Ben, Ada.*is made/s)
       await says(
         run('election', 'result', uuid, '--wait'),
         /lot decides for .?Ben.*It is final|It is final.*lot decides for .?Ben/s,

@@ -4,6 +4,7 @@ import { strict as assert } from 'node:assert'
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { unzipSync } from 'fflate'
 import { saveOfficeKey } from '../../../apps/office/founding/officer-keys.ts'
+import { Registrar } from '../../../apps/office/library/office.ts'
 import { RecipientCodes } from '../../../apps/office/mail/recipients.ts'
 import { loadReturnSecrets, secretOf } from '../../../apps/office/register/codes/return-secret.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'
@@ -183,7 +184,7 @@ describe('return codes by commands', () => {
     }))
 
   it('need a roll whose secret the printer has, and keep that secret until its key is on the chain', () =>
-    withSilentTrustees(async ({ chain, draft, generate, show, as, run, path, finishCeremony }) => {
+    withSilentTrustees(async ({ peer, chain, draft, generate, show, as, run, path, finishCeremony }) => {
       const uuid = await draft()
       await generate(uuid, 'plain')
       assertRefused(
@@ -206,7 +207,12 @@ describe('return codes by commands', () => {
       assertRefused(await as(2, 'roll', 'return-key', codes), /only the first registrar/)
       assertRefused(await runCommand(['credentials', 'forget', codes, '--yes']), /name the network/)
       assertRefused(await run('credentials', 'forget', codes, '--yes'), /nothing was deleted/)
+      const network = { genesisFile: path('genesis.json'), peers: [peer], onWarning: () => {} }
+      await using printer = await Registrar.open({ ...network, keyFile: path('registrar 1.key') })
+      const plan = await printer.planReturnKey(codes)
+      assert.deepEqual(await plan.sign(), [{ election: uuid, name: 'Bridge', state: 'sent' }])
       const sent = await as(1, 'roll', 'return-key', codes)
+      assert.ok(sent.stderr.includes(plan.text), sent.stderr)
       succeeded(sent)
       assert.match(sent.stderr.replace(/\s+/g, ' '), /did not pass the test.*trustee 1, trustee 2, trustee 3/)
       await withPage([], async (page) => {

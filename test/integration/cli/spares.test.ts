@@ -1,4 +1,5 @@
 /** Spare codes, by the commands of two registrars who each have their own files. */
+
 import { strict as assert } from 'node:assert'
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -10,6 +11,7 @@ import { eligibleOf, memberUuid } from '../../../core/ledger/index.ts'
 import { generated, openPapers, succeeded, voteOn, withPapers } from '../../support/desk/ballot-papers.ts'
 import { sharedScene } from '../../support/desk/shared-scene.ts'
 import { codesIn, LIST, type SparesScene, withSpares } from '../../support/desk/spares.ts'
+import { withFrontEnds } from '../../support/doors/scene.ts'
 import { agreeOn, declaring, decryptBy } from '../../support/ledger/endings.ts'
 import {
   aPreparation,
@@ -424,11 +426,17 @@ describe('spare codes by commands', () => {
       await agree(scene, 'replace', 'Cy')
       await strikeOff(scene, 'Cy')
       const copy = await corrected(scene, scene.uuid, 'codes', 'copy')
-      for (const registrar of [1, 2] as const)
-        assert.match(
-          succeeded(await carry(scene, registrar, copy, 'codes', 'copy')),
-          /They voted on paper.*\n {2}Cy/,
-        )
+      const shown = succeeded(await carry(scene, 1, copy, 'codes', 'copy'))
+      assert.match(shown, /They voted on paper.*\n {2}Cy/)
+      await withFrontEnds(scene, async ({ registrar }) => {
+        const files = {
+          register: scene.path('copy/register.csv'),
+          oldRegister: scene.path('codes/register.csv'),
+        }
+        const plan = await registrar.planCarry(copy, files)
+        assert.deepEqual(plan.view.parts[1], { list: ['Cy'], isNumbered: true })
+        await plan.sign({ accept: plan.problems.map(({ code }) => code) })
+      })
       assert.equal(recordOf(scene.chain, copy).paper?.struck, 1)
     }))
 

@@ -2,6 +2,7 @@
  * Takes each act through the desk, the command and the library, as the same officer. All three must show every
  * fact of the library's view, and the same problems. Then the library signs.
  */
+
 import { strict as assert } from 'node:assert'
 import type { Plan, Registrar } from '../../../apps/office/library/office.ts'
 import { idOf, waitingActs } from '../../../apps/office/network/queries/request-status.ts'
@@ -15,7 +16,7 @@ import { sharedScene } from '../../support/desk/shared-scene.ts'
 import { codesIn, type SparesScene, withSpares } from '../../support/desk/spares.ts'
 import { commandPreview, deskPreview } from '../../support/doors/doors.ts'
 import { withFrontEnds } from '../../support/doors/scene.ts'
-import { plainText } from '../../support/doors/words.ts'
+import { assertSameFacts } from '../../support/doors/views.ts'
 import { agreeOn, decryptBy, noOnPaper, RELEASE } from '../../support/ledger/endings.ts'
 import { extend } from '../../support/ledger/ledger-builders.ts'
 
@@ -166,7 +167,7 @@ const REQUESTS: readonly Row[] = [
     desk: ({ browser, uuid: election }) => browser.send('change', { election, act: 'cancel', ...WHY }),
     command: ({ uuid }) => ['change', 'cancel', uuid, '--reason', WHY.reason],
     library: (registrar, { uuid }) => registrar.planChange(uuid, { kind: 'cancel' }, WHY),
-    facts: ['A storm', 'so far: 3', 'registrar 2'],
+    facts: ['A storm', 'so far: 3 of 6', 'registrar 2'],
     isSigned: waitsFor('cancel'),
   },
   {
@@ -261,18 +262,7 @@ async function checkRow(row: Row, scene: SparesScene): Promise<void> {
     async ({ registrar, decline, warnings }) => {
       const command = commandPreview(await decline(...(await row.command(scene))))
       const plan = await row.library(registrar, scene)
-      const problems = [...plan.problems.map(({ message }) => message), ...warnings]
-      for (const fact of row.facts)
-        assert.ok([plan.text, ...problems].join('\n').includes(fact), `${fact}: ${plan.text}`)
-
-      const { parts, details, signing, finality = '' } = plan.view!
-      // A deadline's time has the zone and the form of its front end.
-      const signers = signing.flatMap(([label, value]) => (label === 'Deadline' ? label : [label, value]))
-      for (const { text, problems: shown } of [desk, command]) {
-        assert.equal(shown.length, problems.length, plainText(text))
-        for (const fact of [...textsIn([...parts, ...details]), ...signers, finality, ...problems])
-          assert.ok(plainText(text).includes(plainText(fact)), `${fact}: ${plainText(text)}`)
-      }
+      assertSameFacts(plan, warnings, [desk, command], row.facts)
 
       assert.ok(!row.isSigned(scene))
       await plan.sign({ accept: plan.problems.map(({ code }) => code) })
@@ -280,13 +270,4 @@ async function checkRow(row: Row, scene: SparesScene): Promise<void> {
     },
     'registrar 1',
   )
-}
-
-/** Returns the texts of a view. Each front end draws a result in its own way, which `table.test.ts` compares. */
-function textsIn(part: unknown): readonly string[] {
-  if (typeof part === 'string') return [part]
-  if (typeof part !== 'object' || part === null || 'lines' in part) return []
-  // A terminal does not name a table's only column of figures.
-  if ('table' in part && Array.isArray(part.table)) return textsIn(part.table.flat().toSpliced(1, 1))
-  return Object.values(part).flatMap(textsIn)
 }

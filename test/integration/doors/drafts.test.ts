@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { Administrator } from '../../../apps/office/library/office.ts'
+import { Administrator, Registrar } from '../../../apps/office/library/office.ts'
 import { elections } from '../../../core/ledger/index.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { atADesk, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
@@ -34,7 +34,7 @@ describe('desk, command and library show the same facts before', () => {
       })
       const plan = await administrator.planDraft(JSON.parse(readFileSync(file, 'utf8')))
       assertSameFacts(
-        { ...plan, view: { ...plan.view!, finality: undefined } },
+        { ...plan, view: { ...plan.view, finality: undefined } },
         warnings,
         [desk, command],
         ['Shall it be rebuilt?', '2/2', 'registrar 2'],
@@ -120,16 +120,27 @@ describe('desk, command and library show the same facts before', () => {
 
   it('the signature of a motion', () =>
     atADesk(({ browser, chain }) =>
-      inAMeeting(chain, async ({ roster: election, motions, word, act }) => {
-        await word('Raise the dues?')
+      inAMeeting(chain, async ({ id, roster: election, motions, act, path, peer, record }) => {
+        const network = { genesisFile: path('genesis.json'), peers: [peer], onWarning: () => {} }
+        await using chair = await Administrator.open({ ...network, keyFile: path('administrator 1.key') })
+        await using registrar = await Registrar.open({ ...network, keyFile: path('registrar 1.key') })
+        const next = await chair.planMeeting({ name: 'Spring', opensAt: '+2h', closesAt: '+5h', motions: 1 })
+        await next.sign({ accept: next.problems.map(({ code }) => code) })
+        assert.ok(elections(chain.state).some(({ draft }) => draft.uuid === next.id))
+        assert.equal(await registrar.prepareMeeting(id, path('letters')), motions)
+        const wording = { question: 'Raise the dues?', majority: 'at least 2/3 of valid votes' }
+        assert.equal(await (await chair.planWording(id, wording)).sign(), 1)
+        const plan = await registrar.planMotion(id, { act: 'sign', number: 1 }, { motions })
         await browser.send('meeting', { election, does: 'unlock', passphrase })
         await browser.send('meeting', { election, does: 'bring', motions: readFileSync(motions) })
         const page = await browser.open(`meeting?election=${election}`)
-        for (const text of [page.text, (await act(2, 'sign', 1)).stderr])
+        for (const text of [page.text, plan.text, (await act(2, 'sign', 1)).stderr])
           assert.match(
             plainText(text),
             /Raise the dues\?.*Choose 1\..*Abstain.*The motion needs.*\(members: 4\)/,
           )
+        await plan.sign()
+        assert.ok(record(1).roll)
       }),
     ))
 })

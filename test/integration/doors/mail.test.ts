@@ -118,29 +118,46 @@ describe('a mailing by command and by program', () => {
     }))
 
   it('sends each code and each round of reminders once, also if both doors run at once', () =>
-    inClub({}, async ({ mail, plan, open, codesOf, smtp, path, chain, id }) => {
-      const [first, second] = await Promise.all([
-        mail('codes'),
-        plan('codes').then((one) => one.send({ accept })),
-      ])
-      assert.deepEqual([first.ok, first.sent + second.sent, (await mail('codes')).sent], [true, 3, 0])
-      assert.equal((await mail('reminder')).error.code, 'wrong-phase')
+    inClub(
+      { draft: { questions, leastBallots: 1 } },
+      async ({ mail, plan, open, codesOf, smtp, path, write, chain, id }) => {
+        const [first, second] = await Promise.all([
+          mail('codes'),
+          plan('codes').then((one) => one.send({ accept })),
+        ])
+        assert.deepEqual([first.ok, first.sent + second.sent, (await mail('codes')).sent], [true, 3, 0])
+        assert.equal((await mail('reminder')).error.code, 'wrong-phase')
 
-      open(...codesOf('Ben'))
-      const sent = []
-      for (const round of ['1', '1', '2', '2', '1']) sent.push((await mail('absent', '--round', round)).sent)
-      assert.deepEqual(sent, [2, 0, 2, 0, 0])
-      assert.match(receivers(smtp), /,Ada,Cy,Ada,Cy$/)
-      assert.doesNotMatch(
-        readFileSync(path('codes/mail.jsonl'), 'utf8'),
-        /Ada|athens|\w{5}-\w{6}-\w{5}-\w{6}/,
-      )
+        open(...codesOf('Ben'))
+        const sent = []
+        for (const round of ['1', '1', '2', '2', '1'])
+          sent.push((await mail('absent', '--round', round)).sent)
+        assert.deepEqual(sent, [2, 0, 2, 0, 0])
+        assert.match(receivers(smtp), /,Ada,Cy,Ada,Cy$/)
+        assert.doesNotMatch(
+          readFileSync(path('codes/mail.jsonl'), 'utf8'),
+          /Ada|athens|\w{5}-\w{6}-\w{5}-\w{6}/,
+        )
 
-      const late = await plan('reminder')
-      b.closeElection(chain, id)
-      await assert.rejects(late.send({ accept }), { code: 'wrong-phase' })
-      assert.equal((await mail('codes')).ok, true)
-    }))
+        const addresses = write(
+          'own.csv',
+          'name,number,email\nAda,1,ada@own.example\nBen,2,benedict@own.example\n',
+        )
+        await assert.rejects(plan('cast', { addresses }), { code: 'wrong-phase' })
+        const late = await plan('reminder')
+        b.closeElection(chain, id)
+        await assert.rejects(late.send({ accept }), { code: 'wrong-phase' })
+        assert.equal((await mail('codes')).ok, true)
+
+        // Only Ben has voted, and the address is that of the registrar's own list.
+        assert.equal((await mail('cast')).error.code, 'usage')
+        assert.equal((await mail('cast', '--addresses', addresses)).sent, 1)
+        assert.deepEqual(
+          [(await plan('cast', { addresses })).count, smtp.mails.at(-1)!.to],
+          [0, 'benedict@own.example'],
+        )
+      },
+    ))
 
   it('fails until the e-mails that were refused or possibly sent are repeated, with the same code', () => {
     let isBroken = true
@@ -164,12 +181,16 @@ describe('a mailing by command and by program', () => {
         const shared = await plan('codes', { voter: 'Ben', address: 'ben@home.example' })
         await assert.rejects(shared.send({ accept }), { code: 'not-accepted', message: /code-elsewhere/ })
 
+        await mail('notice', '--voter', 'Ben', '--address', 'ben@home.example')
+        const moved = await plan('codes', { voter: 'Ben', again: true })
+        await assert.rejects(moved.send({ accept }), { code: 'not-accepted', message: /code-elsewhere/ })
+
         for (const sent of [1, 0])
           assert.equal((await mail('codes', '--voter', 'Cy', '--address', 'Cy@home.example')).sent, sent)
         // The second plan is stale when it is sent.
         for (const one of [await plan('codes', { again: true }), await plan('codes', { again: true })])
           await one.send({ accept })
-        assert.deepEqual([receivers(smtp), new Set(codesOf('Ada')).size], ['Ada,Ben,Cy,Ada', 1])
+        assert.deepEqual([receivers(smtp), new Set(codesOf('Ada')).size], ['Ada,Ben,ben,Cy,Ada', 1])
       },
     )
   })
@@ -199,6 +220,16 @@ describe('a mailing by command and by program', () => {
       assert.deepEqual([sent, namesIn(skipped)], [1, ['Ada spare-code', 'Ben spare-code', 'Dora no-address']])
 
       assert.equal((await mail('codes', '--voter', 'Ben')).error.code, 'voters-unknown')
+      for (const [more, codes] of [
+        [{}, ['spare-to-old-address']],
+        [{ address: 'ada@home.example' }, []],
+      ] as const) {
+        const { problems } = await plan('codes', { voter: 'Ada', ...more })
+        assert.deepEqual(
+          problems.map(({ code }) => code),
+          ['codes-by-mail', ...codes],
+        )
+      }
       for (const sent of [1, 0]) assert.equal((await mail('codes', '--voter', 'Ada')).sent, sent)
       open(...codesOf('Ada'))
       await mail('absent')

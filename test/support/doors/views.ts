@@ -15,8 +15,8 @@ export function assertSameFacts(
   for (const fact of facts)
     assert.ok([plan.text, ...problems].join('\n').includes(fact), `${fact}: ${plan.text}`)
 
-  const { parts, details, signing, finality = '' } = plan.view!
-  // A deadline's time has the zone and the form of its front end.
+  const { parts, details, signing, finality = '' } = plan.view
+  // A deadline's time has the form of its front end.
   const signers = signing.flatMap(([label, value]) => (label === 'Deadline' ? label : [label, value]))
   for (const { text, problems: shown } of previews) {
     assert.equal(shown.length, problems.length, shown.join('\n'))
@@ -28,5 +28,9 @@ export function assertSameFacts(
 /** Returns the texts of a view. Each front end draws a result in its own way, which `table.test.ts` compares. */
 function textsIn(part: unknown): readonly string[] {
   if (typeof part === 'string') return [part]
-  return typeof part === 'object' && !('lines' in part!) ? Object.values(part!).flatMap(textsIn) : []
+  if (typeof part !== 'object' || part === null || 'lines' in part) return []
+  // A terminal does not name a table's only column of figures, nor a fold that only has drawings.
+  if ('table' in part && Array.isArray(part.table)) return textsIn(part.table.flat().toSpliced(1, 1))
+  if ('parts' in part && textsIn(part.parts).length === 0) return []
+  return Object.values(part).flatMap(textsIn)
 }

@@ -391,6 +391,14 @@ describe('psephos/office', () => {
       assert.equal(chain.blocks.length, length)
     }))
 
+  it('does not publish a draft without a uuid again while its corrected copy runs', () =>
+    inOffice(async ({ administrator, publish }) => {
+      const corrects = await publish(DRAFT)
+      await (await administrator.planWithdrawal(corrects, { reason: 'A slip' })).sign()
+      await publish({ ...DRAFT, description: 'Corrected', corrects })
+      await assert.rejects(publish(DRAFT), { code: 'election-exists' })
+    }))
+
   it('makes one election of a draft without a uuid that two runs have planned at once', () =>
     inOffice(async ({ administrator, chain }) => {
       const first = await administrator.planDraft(DRAFT)

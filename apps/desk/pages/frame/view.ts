@@ -45,7 +45,6 @@ export async function loadViewLocale(texts: LocalTexts): Promise<ViewLocale> {
     custody: custodyLocale(tag, await loadCustody(tag)),
     format: previewFormatOf(texts),
     timeZone,
-    deadline: formatOf(texts).time,
   }
 }
 

@@ -10,7 +10,7 @@ import {
   type DisclosureOptions,
   hashOfPlan,
   type UnreportedAct,
-  wordText,
+  wordView,
 } from '../../../office/acts/index.ts'
 import { isFailure } from '../../../office/base/index.ts'
 import { openSession } from '../../../office/network/index.ts'
@@ -160,7 +160,7 @@ async function previewConsequences<P extends ActPlan>(
   const kept = form.names.filter((name) => name !== DISCLOSURE_FIELD)
   const fields = Object.fromEntries(kept.map((name) => [name, form.exact(name)]))
   const viewer = { genesis: await request.network!.knownOffices(), publicKey: undefined, now: request.now }
-  const title = wordText(act.view(plan, viewer).action, await loadViewLocale(request.texts))
+  const title = wordView(act.view(plan, viewer), viewer, await loadViewLocale(request.texts)).action
   const screen: PageResponse = {
     title,
     errors: taken.errors,

@@ -22,11 +22,13 @@ export function entryText({ kind, person, spare, state }: VoterChangeRow): Trans
 
 /** `summary` says which person changes, and how. */
 export function viewVoterChange(plan: AnyPlan, summary: readonly TranslatableMessage[]): Partial<View> {
-  const { kind } = plan.requests[0]!.request.change
+  const kind = plan.requests[0]!.request.change.kind as VoterChangeRow['kind']
   const provisions = plan.requests.map(({ record }) => provisionsOf(record))
   // A cheating page may have seen the check numbers of the old letter.
   const hasReturnCodes = ['replace', 'proxy'].includes(kind) && provisions.some((one) => one.returnCodes)
   return {
+    action: say.request.ask[kind],
+    button: say.request.sign,
     parts: [
       summary,
       listSubjects(plan),

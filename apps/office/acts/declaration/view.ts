@@ -1,4 +1,5 @@
 /** Shows the results that a declaration makes final. */
+
 import { type Drawing, draw, drawQuestion, paragraphs } from '../../../../client/drawing/index.ts'
 import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
 import { answerNames } from '../../../../client/rules/index.ts'
@@ -11,10 +12,10 @@ import {
 } from '../../../../client/verdict/index.ts'
 import { isRoster } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
+import { indent, oneLine } from '../../base/format/text.ts'
 import { resultText } from '../../base/terminal/result-text.ts'
-import { inZoneOf } from '../requests/act.ts'
 import { drawPapers, overviewPaper } from '../requests/overview.ts'
-import type { Part, View, ViewLocale } from '../view.ts'
+import { inZoneOf, type Part, type View, type ViewLocale } from '../view.ts'
 import type { DeclaredContest } from './contests.ts'
 
 export function viewDeclaration(group: ElectionGroup, contests: readonly DeclaredContest[]): Partial<View> {
@@ -32,10 +33,9 @@ export function listContests(group: ElectionGroup, contests: readonly DeclaredCo
     const paperOf = (contest: DeclaredContest): OverviewPaper => ({
       decision: contest.decision,
       notes: uncertainLines(contest.decision, locale),
-      questionNotes: contest.decision.questions.map((decided, i) => [
-        ...tieCaveats(decided, locale),
-        ...wordLots(contest, i, locale),
-      ]),
+      questionNotes: contest.decision.questions.map((decided, i) =>
+        [tieCaveats(decided, locale).join(' '), ...wordLots(contest, i, locale)].filter(Boolean),
+      ),
     })
     const papers =
       group.kind === 'poll' || all.length === 1
@@ -49,12 +49,14 @@ export function listContests(group: ElectionGroup, contests: readonly DeclaredCo
                 : { ...overviewPaper(record, inZoneOf(record, locale)), notes: [t.request.leftOut] }
             })
 
-    // The terminal has the outcomes among the figures.
-    const lines = contests.flatMap((contest) =>
-      contest.decision.questions.flatMap(({ question }, i) =>
+    // A terminal has no overview, so it shows all figures here.
+    const lines = contests.flatMap((contest) => [
+      ...(contests.length > 1 ? [oneLine(contest.records[0]!.draft.name)] : []),
+      indent(resultText(contest.decision)),
+      ...contest.decision.questions.flatMap(({ question }, i) =>
         wordLots(contest, i, locale).map((lot) => `${locale.name(question.question)}: ${lot}`),
       ),
-    )
+    ])
     return { drawing: drawPapers(papers, locale), lines }
   }
 }
@@ -72,13 +74,15 @@ function wordLots(
 
 /** Folds all figures of these contests away. */
 export function listFigures(contests: readonly DeclaredContest[], hasNames: boolean): Part {
-  const parts = contests.map(
-    ({ records, decision }): Part => [
-      hasNames && { heading: records[0]!.draft.name },
-      (_, locale) => ({ drawing: drawDecision(decision, locale), lines: [resultText(decision)] }),
-    ],
-  )
-  return { folded: say.declaration.figures, parts }
+  const drawAll = (locale: ViewLocale): Drawing =>
+    contests.map(({ records, decision }) => [
+      hasNames ? draw('h2', {}, { foreign: records[0]!.draft.name }) : [],
+      drawDecision(decision, locale),
+    ])
+  return {
+    folded: say.declaration.figures,
+    parts: [(_, locale) => ({ drawing: drawAll(locale), lines: [] })],
+  }
 }
 
 /** Draws each question's verdict and figures, and then the turnout. */

@@ -58,7 +58,6 @@ export function viewCorrection(
   return {
     title: t.title,
     action: t.action,
-    subject: [],
     parts: [
       viewDifferences(originals, copies),
       viewWithdrawn(original, copy),

@@ -1,6 +1,6 @@
 /** Recognises a draft that an earlier run has published, however long ago. */
 
-import { asResult } from '../../../../client/index.ts'
+import { asResult, readOriginals } from '../../../../client/index.ts'
 import { equalBytes, ok, toHex } from '../../../../core/base/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import {
@@ -46,19 +46,26 @@ export async function planDraftOnce(
   const stated = typeof json.uuid === 'string' && isUuid(json.uuid) ? json.uuid : undefined
   const namesakes = context.liveElections?.filter((one) => one.name === name && !hasEndedWithoutResult(one))
   for (const uuid of stated ? [stated] : (namesakes ?? []).map((one) => one.uuid)) {
-    const record = await context.findRecord(uuid)
-    if (!record || !equalBytes(record.administrator, context.administrator)) continue
-    const now = findPlanningTime(json, record)
-    // Once the count has begun, a file without dates and id stands for the next election.
-    if (!stated && now > 0 && !isBeforeCount(record)) continue
+    const latest = await context.findRecord(uuid)
+    if (!latest || !equalBytes(latest.administrator, context.administrator)) continue
 
-    const plan = await planWith({
-      now,
-      genesis: await fetchDraftGenesis(record, session),
-      newUuid: () => uuid,
-    })
-    if (plan.ok && isRecordOf(record, plan.value.content.drafts[0]!, context))
-      return ok({ ...plan.value, warnings: [] })
+    // While a corrected copy runs, the file of its original does not stand for a new election.
+    for (const { record } of [
+      { record: latest },
+      ...(stated ? [] : await readOriginals(session.client, latest)),
+    ]) {
+      const now = findPlanningTime(json, record)
+      // Once the count has begun, a file without dates and id stands for the next election.
+      if (!stated && now > 0 && !isBeforeCount(latest)) continue
+
+      const plan = await planWith({
+        now,
+        genesis: await fetchDraftGenesis(record, session),
+        newUuid: () => record.draft.uuid,
+      })
+      if (plan.ok && isRecordOf(record, plan.value.content.drafts[0]!, context))
+        return ok({ ...plan.value, warnings: [] })
+    }
   }
   return timeless.ok && (await context.findRecord(timeless.value.elections[0]!)) ? timeless : usual
 }

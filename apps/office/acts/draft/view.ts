@@ -19,8 +19,6 @@ export const PUBLICATION: UnreportedAct<PublicationPlan> = { view: viewPublicati
 export const RESUMPTION: typeof PUBLICATION = {
   view: () => ({
     title: say.publication.resume,
-    action: say.publication.resume,
-    subject: [],
     parts: say.publication.filesMissing,
   }),
   sign: signPublication,
@@ -34,7 +32,6 @@ function viewPublication(plan: PublicationPlan): View {
   return {
     title: t.title,
     action: poll ? t.publishPoll({ count: poll.names.length }) : isMeeting ? t.publishMeeting : t.publish,
-    subject: [],
     parts: [viewDrafts(plan), original && viewDifferences([original], [first])],
     details: viewDraftsBackground(plan),
   }

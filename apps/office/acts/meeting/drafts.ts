@@ -23,6 +23,7 @@ import {
   provisionsOf,
   seriesId,
 } from '../../../../core/ledger/index.ts'
+import { describeIssue } from '../../base/diagnostics/issue.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, orFail } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
@@ -43,10 +44,7 @@ const FILE = z.strictObject({
 /** Plans the roster for the JSON value of a meeting's file. `newUuid` gives the series' nonce. */
 export function planMeeting(json: unknown, around: PlanContext): PublicationPlan {
   const parsed = FILE.safeParse(json)
-  if (!parsed.success) {
-    const { path, message } = parsed.error.issues[0]!
-    throw new Refusal('draft-invalid', `${path.join('.') || 'the meeting'}: ${message}`, 'meeting-fields')
-  }
+  if (!parsed.success) throw new Refusal('draft-invalid', describeIssue(parsed.error), 'meeting-fields')
 
   const { motions, leastVoters, ...fields } = parsed.data
   const { name } = fields

@@ -24,11 +24,8 @@ import { buildMotionDraft } from './drafts.ts'
 export const WORDING: UnreportedAct<WordingPlan, MeetingMotion> = {
   view({ meeting, content }) {
     const draft = buildMotionDraft(meeting, content.wording)
-    const action = say.motion.word
     return {
-      title: action,
-      action,
-      subject: [],
+      title: say.motion.word,
       parts: [viewWording({ ...draft, draft }), viewReplaced(meeting)],
       canBeUndone: true,
     }
@@ -39,8 +36,7 @@ export const WORDING: UnreportedAct<WordingPlan, MeetingMotion> = {
 export const MOTION: UnreportedAct<MotionPlan, ChangeStatus | undefined> = {
   view: ({ act, motion, roll }, viewer) => ({
     title: say.motion[act],
-    action: say.motion[act],
-    subject: [motion.record.draft.name],
+    subject: [motion.record],
     parts: [
       viewWording(motion.record),
       sayTurnout(motion),

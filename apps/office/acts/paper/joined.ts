@@ -25,8 +25,7 @@ export function viewPaperActs(
     strikes && [say.strike.story({ isFinal: true }), listVoters(strikes.voters)],
     view.parts,
   ]
-  if (release === undefined)
-    return { ...view, parts, action: strikes ? say.totals.strikeAndSign : view.action }
+  if (release === undefined) return { ...view, parts, ...(strikes && { action: say.totals.strikeAndSign }) }
 
   return {
     ...view,
@@ -39,5 +38,6 @@ export function viewPaperActs(
     ],
     signatures: { ...signaturesUnder(release.requests, viewer.now), deadline: undefined },
     canBeUndone: false,
+    forGood: say.release.forGood,
   }
 }

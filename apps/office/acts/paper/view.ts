@@ -33,7 +33,7 @@ export function viewTotals({ parts }: JointTotalsPlan, viewer: Viewer, hasPapers
   return {
     title: say.totals.title,
     action: parts.length > 1 ? say.totals.signAll : say.totals.sign({ ballots }),
-    subject: parts.map(({ record }) => record.draft.name),
+    subject: parts.map(({ record }) => record),
     parts: [
       parts.map((plan) =>
         headed(plan, [

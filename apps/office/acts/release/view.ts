@@ -11,10 +11,9 @@ import {
 import { say } from '../../base/diagnostics/message.ts'
 import { indent, oneLine, pairs } from '../../base/format/text.ts'
 import { signaturesUnder } from '../../network/queries/signatures.ts'
-import { inZoneOf } from '../requests/act.ts'
 import { drawPapers, overviewPaper } from '../requests/overview.ts'
 import type { AnyPlan } from '../requests/plan.ts'
-import type { Part, View, Viewer } from '../view.ts'
+import { inZoneOf, type Part, type View, type Viewer } from '../view.ts'
 
 /** `group` has all elections of the vote. */
 export function viewRelease(
@@ -32,6 +31,7 @@ export function viewRelease(
       hasPaper && !problems.some(({ code }) => code === 'paper-differs') && say.totals.compare,
       hasDeadline && say.release.deadline,
     ],
+    forGood: say.release.forGood,
     // A signature lapses one day, but the registrars can then sign again.
     signatures: { ...signaturesUnder(requests, now), ...(!hasDeadline && { deadline: undefined }) },
   }

@@ -3,10 +3,10 @@
  * reason and the signatures. A planner adds the parts of its own kind as `ChangePlan.view`.
  */
 
-import { type ChangeLocale, changeText } from '../../../../client/changes/index.ts'
+import { changeText } from '../../../../client/changes/index.ts'
+import { recordFigures, turnoutOf } from '../../../../client/index.ts'
 import {
   awaitsCount,
-  companionOf,
   type ElectionRecord,
   hasResult,
   isCorrectedElectionCopy,
@@ -14,10 +14,8 @@ import {
   isRoster,
   isSameRegistrarAct,
   membershipOf,
-  type WithCompanion,
 } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
-import { canShowTimesIn, machineTimeZone } from '../../base/format/local-time.ts'
 import {
   type AnyRequested,
   type AnyStatus,
@@ -26,7 +24,7 @@ import {
   waitingActs,
 } from '../../network/queries/request-status.ts'
 import { signaturesUnder } from '../../network/queries/signatures.ts'
-import { type Act, joinTexts, type Part, type Text, type View, type Viewer } from '../view.ts'
+import { type Act, inZoneOf, joinTexts, type Part, type Text, type View, type Viewer } from '../view.ts'
 import { beginsCorrection } from './announcement.ts'
 import { outcomeJson, reportLines } from './outcome.ts'
 import { type AnyPlan, isMade, settledOutcomes, signChange } from './plan.ts'
@@ -56,15 +54,14 @@ export const REQUEST_ACT: Act<AnyPlan, readonly AnyStatus[], RequestReport> = {
 
 function viewRequest(plan: AnyPlan, viewer: Viewer): View {
   const { act, office, requests } = plan
-  const subject = [...new Set(requests.map(({ record }) => record))].map(({ draft }) => draft.name)
-  const nothing: Text = () => 'Nothing is left to sign'
-  if (settledOutcomes(plan)) return { title: nothing, action: nothing, subject, parts: [], canBeUndone: true }
+  const subject = [...new Set(requests.map(({ record }) => record))]
+  if (settledOutcomes(plan))
+    return { title: () => 'Nothing is left to sign', subject, parts: [], canBeUndone: true }
 
   const { title = say.request.sign, parts, ...own } = plan.view?.(viewer, plan) ?? viewChange(plan)
   const reasons = [...new Set(requests.map(({ request }) => request.reason))].filter(Boolean)
   return {
     title,
-    action: title,
     subject,
     parts: [
       parts,
@@ -97,13 +94,16 @@ function viewChange(plan: AnyPlan): Partial<View> {
 
   const isOfVoting = acts.some((one) => one !== 'draft' && one !== 'void')
   // A sum would count a voter once for each ballot paper.
-  const turnouts = requests.map(({ record: { draft, voted } }) =>
-    joinTexts([requests.length > 1 && draft.name, (_, { format }) => format.number(voted)], ': '),
-  )
+  const turnouts = requests.map(({ record }) => {
+    const { roll } = turnoutOf(recordFigures(record))
+    const voted: Text = ({ request }, { format: { number } }) =>
+      roll ? request.share({ voted: number(record.voted), all: number(roll) }) : number(record.voted)
+    return joinTexts([requests.length > 1 && record.draft.name, voted], ': ')
+  })
   return {
     title: say.request.acts[act],
     button: say.request.sign,
-    ...(act === 'withdraw' && { action: say.request.sign }),
+    ...(act === 'withdraw' && { action: say.request.ask.withdraw }),
     // Only the reason announces a correction, and another registrar may have written it.
     ...(act === 'correct' && { action: say.request.acts.cancel }),
     parts: [
@@ -157,14 +157,4 @@ export function actOf({ record, request, whole }: AnyRequested): ChangeAct | und
   if (change.kind === 'move' && isOnHold) return 'reopen'
   if (change.kind === 'move') return change.to < change.from ? 'shorten' : 'move'
   return change.kind === 'cancel' || change.kind === 'withdraw' ? change.kind : undefined
-}
-
-/** Returns the zone in which officers see and type an election's times. */
-export function zoneOfElection(election: WithCompanion): string {
-  const { timeZone } = companionOf(election)
-  return timeZone !== undefined && canShowTimesIn(timeZone) ? timeZone : machineTimeZone()
-}
-
-export function inZoneOf<L extends ChangeLocale>(election: WithCompanion, locale: L): L {
-  return { ...locale, timeZone: zoneOfElection(election) }
 }

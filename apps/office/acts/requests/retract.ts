@@ -56,8 +56,7 @@ export function planRollRetraction(
 export const ROLL_RETRACTION: Act<RollRetractionPlan, void> = {
   view: ({ records }) => ({
     title: say.request.retract,
-    action: say.request.retract,
-    subject: records.map(({ draft }) => draft.name),
+    subject: records,
     parts: (_, { changes }) => changes.kinds.roll,
     canBeUndone: true,
   }),

@@ -62,7 +62,7 @@ export function returnKeyAct(
     view: ({ secrets }) => ({
       title,
       action,
-      subject: secrets.map(({ read }) => read.record.draft.name),
+      subject: secrets.map(({ read }) => read.record),
       parts: story,
     }),
     sign: (plan, session) => signReturnKeys(plan, session, pages),

@@ -290,8 +290,10 @@ function noteGaps({ withoutTicket, omitted, aliased }: ComparedPeople, collector
   // Name every omitted voter. If the warning were cut short, the roll's author could hide an omission in the
   // part that is not shown.
   if (omitted.length > 0)
-    collector.add('omitted', (t) =>
-      t.omitted({ count: omitted.length, names: omitted.map((name) => `"${name}"`).join(', ') }),
+    collector.add(
+      'omitted',
+      (t) => t.omitted({ count: omitted.length, names: omitted.map((name) => `"${name}"`).join(', ') }),
+      'strike-with-list',
     )
   if (aliased.length > 0)
     collector.add('aliased', (t) => t.aliased({ count: aliased.length, names: quotedNames(aliased) }))

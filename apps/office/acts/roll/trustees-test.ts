@@ -3,10 +3,11 @@
  * voters' page asks only the nodes that its server names, so the test asks the same nodes if it has the
  * page's address. It only warns, because one trustee or page must stop nothing.
  */
+
 import { setTimeout as wait } from 'node:timers/promises'
 import type { CertifiedElection, Client, TrustRoot } from '../../../../client/index.ts'
 import { allTrustees } from '../../../../core/ledger/index.ts'
-import { warn } from '../../base/diagnostics/message.ts'
+import { say, warn } from '../../base/diagnostics/message.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { interrupted, isFailure } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
@@ -32,7 +33,7 @@ export async function testTrustees(
     const silences = await fetchSilent(client, elections).catch(unlessInterrupted)
     if (silences === undefined) warn(reporter, (t) => t.returnCodes.untested)
     for (const silent of silences ?? []) warn(reporter, (t) => t.returnCodes.silent(silent))
-    warn(reporter, (t) => t.returnCodes.noPage)
+    warn(reporter, say.returnCodes.noPage, 'test-page')
   }
 
   for (const address of pages) {

@@ -143,16 +143,13 @@ export function viewRoll(plan: SourcePlan, viewer: Viewer): View {
   const seats = signers.map((key) => registrarSeatOf(election, key))
   return {
     ...own,
-    subject: [],
     parts: [isCarried !== undefined && say.roll.carries({ isCarried }), own.parts, shown.parts],
     details: shown.details,
     signatures: signaturesOf(election, seats, requestDeadline('roll', waiting)),
   }
 }
 
-export function viewSource(
-  source: RollSource,
-): Omit<View, 'subject'> & { readonly title: TranslatableMessage } {
+export function viewSource(source: RollSource): View & { readonly title: TranslatableMessage } {
   const t = say.roll
   const letters = 'needsLetters' in source && source.needsLetters && t.letters({ areKept: false })
   switch (source.kind) {

@@ -9,9 +9,12 @@ import {
   firstCredential,
   isCorrectedElectionCopy,
 } from '../../../../core/ledger/index.ts'
+import type { Problem } from '../../base/diagnostics/problem.ts'
 import { OfficeError } from '../../base/error.ts'
+import { oneLine } from '../../base/format/text.ts'
 import type { ListedPerson } from '../../importing/voters/directory.ts'
 import { fetchPapersAround } from '../../network/queries/papers.ts'
+import type { SigningSession } from '../../network/session.ts'
 import { singleRegister } from '../../register/codes/changes/added.ts'
 import { loadEndedRegister, type OldFiles } from '../../register/codes/changes/copy.ts'
 import { labelOf } from '../../register/codes/compare.ts'
@@ -21,7 +24,11 @@ import { struckKeys, takenBackKeys } from '../../register/turnout/double-votes.t
 import type { PaperVoter } from '../../register/turnout/paper-voters.ts'
 import { noteCarried } from '../release/carried-notes.ts'
 import { electionName } from '../requests/requests.ts'
-import { listVoters, STRIKE, signStrikes } from './strike.ts'
+import type { Act } from '../view.ts'
+import { withDoubts } from './list-strikes.ts'
+import { checkRegisters } from './registers.ts'
+import type { StrikeOutcome } from './send.ts'
+import { listVoters, planStrikes, STRIKE, type StrikePlan, signStrikes } from './strike.ts'
 
 export interface CarriedVoter extends PaperVoter {
   readonly person: ListedPerson
@@ -132,15 +139,47 @@ export async function fetchCarriedStrikes(
   return { original: await client.election(uuid), voters, absent, restored }
 }
 
-/** Strikes the original's paper voters off a copy. The desk and a roll's signature ask for this beforehand. */
-export function carryAct({ original, voters }: CarriedStrikes): typeof STRIKE {
-  const story = `They voted on paper in ${electionName(original.record)}. Sign only if those ballots stay valid. They can then not vote again.`
-  return {
-    ...STRIKE,
-    view: (plan, viewer) => ({ ...STRIKE.view(plan, viewer), parts: [story, listVoters(voters)] }),
-    sign: async (plan, session) => {
-      await noteCarried(session, plan.elections[0]!, voters)
-      return signStrikes(plan, session)
-    },
-  }
+export type CarryPlan = StrikePlan & { readonly carried: CarriedStrikes }
+
+/** Plans to strike the original's paper voters off a copy. `key` is the path of the registrar's key. */
+export async function planCarry(
+  session: SigningSession,
+  uuid: string,
+  files: OldFiles & Readonly<Record<'register' | 'key', string>>,
+): Promise<CarryPlan> {
+  const { client, reporter } = session
+  const read = await client.election(uuid)
+  const carried = await fetchCarriedStrikes(client, read.record, files)
+  const check = (election: CertifiedElection, register: string) =>
+    checkRegisters(session, election, session.key, { key: files.key, register: [register] })
+  const doubts = [
+    ...(await check(carried.original, files.oldRegister)),
+    ...(await check(read, files.register)),
+  ]
+  const plan = withDoubts(await planStrikes(client, [{ read }], carried.voters, reporter), doubts)
+  return { ...plan, carried, warnings: [...(plan.warnings ?? []), ...listAbsent(carried)] }
+}
+
+export function listAbsent({ absent }: CarriedStrikes): readonly Problem[] {
+  return absent.map((name) => ({
+    code: 'not-on-copy',
+    message: () => `"${oneLine(name)}" voted on paper, but is not on the roll of the copy.`,
+    remedy: 'strike-by-name',
+  }))
+}
+
+/** The desk and a roll's signature ask for this beforehand. */
+export const CARRY: Act<CarryPlan, readonly StrikeOutcome[]> = {
+  ...STRIKE,
+  view: (plan, viewer) => ({
+    ...STRIKE.view(plan, viewer),
+    parts: [
+      `They voted on paper in ${electionName(plan.carried.original.record)}. Sign only if those ballots stay valid. They can then not vote again.`,
+      listVoters(plan.voters),
+    ],
+  }),
+  sign: async (plan, session) => {
+    await noteCarried(session, plan.elections[0]!, plan.carried.voters)
+    return signStrikes(plan, session)
+  },
 }

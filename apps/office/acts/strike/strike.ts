@@ -17,6 +17,7 @@
  * - Strikes that a registrar sends in many small lists slow down reports.
  */
 
+import { changeTime } from '../../../../client/changes/texts.ts'
 import { type Client, reconciliationOf } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
@@ -47,7 +48,7 @@ import { credentialIn, type RegisterElection } from '../../register/codes/voter-
 import { takesPaperCodes } from '../../register/turnout/paper-codes.ts'
 import type { CopyDecisions, PaperVoter } from '../../register/turnout/paper-voters.ts'
 import type { ActPlan, ApprovedPlan, PlannedAct } from '../plan.ts'
-import { type Act, joinTexts, type Part, sayRegistrars, type View, type Viewer } from '../view.ts'
+import { type Act, inZoneOf, joinTexts, type Part, sayRegistrars, type View, type Viewer } from '../view.ts'
 import { type StrikeOutcome, type Strikes, type StruckVoter, sendStrikes } from './send.ts'
 
 /** `content` and `records` are in the order of `elections`. */
@@ -238,7 +239,7 @@ function viewStrikes(plan: StrikePlan, viewer: Viewer): View {
   return {
     title: say.strike.title,
     action: say.strike.action({ count: voters.length }),
-    subject: records.map(({ draft }) => draft.name),
+    subject: records,
     parts: [
       say.strike.story({ isFinal: tickets > 0 }),
       listVoters(voters),
@@ -252,7 +253,10 @@ function viewStrikes(plan: StrikePlan, viewer: Viewer): View {
             say.strike.signers({ count: first.draft.registrarThreshold }),
             sayRegistrars(viewer, registrarsOf(first)),
           ],
-          deadline !== undefined && [say.signing.deadline, (_, locale) => locale.deadline(deadline)],
+          deadline !== undefined && [
+            say.signing.deadline,
+            (_, locale) => changeTime(deadline, inZoneOf(first, locale)),
+          ],
         ],
       },
     ],
@@ -351,7 +355,7 @@ export const STRIKE_RETRACTION: Act<StrikePlan, readonly StrikeOutcome[]> = {
   view: ({ records, voters }) => ({
     title: say.strike.retraction.title,
     action: say.strike.retraction.action,
-    subject: records.map(({ draft }) => draft.name),
+    subject: records,
     parts: [listVoters(voters), say.strike.retraction.story],
     canBeUndone: true,
   }),

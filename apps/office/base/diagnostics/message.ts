@@ -1,7 +1,9 @@
 /** Messages as data, which any language can word. In a terminal, they are printed in English. */
+
 import { TEXTS, type Texts } from '../../../locales/compiled/office.ts'
 import { oneLine } from '../format/text.ts'
 import { NAMED_IN_WARNING_MAX } from '../limits.ts'
+import type { Remedy } from './refusal.ts'
 
 /** A message from `apps/locales/LANGUAGE/office/`, as a function that words it in a language. {@link say} makes one. */
 export interface TranslatableMessage {
@@ -54,10 +56,11 @@ export function textOf(message: TranslatableMessage): string {
 
 /** Passes a warning to a reporter, both as English text and as a translatable message. */
 export function warn(
-  reporter: { warn(line: string, message: TranslatableMessage): void },
+  reporter: { warn(line: string, message: TranslatableMessage, remedy?: Remedy): void },
   message: TranslatableMessage,
+  remedy?: Remedy,
 ): void {
-  reporter.warn(textOf(message), message)
+  reporter.warn(textOf(message), message, remedy)
 }
 
 /** Lists the first items for a warning, and says how many others there are. */

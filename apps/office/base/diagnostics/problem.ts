@@ -1,5 +1,5 @@
 /** An error in a clerk's input, or a warning about it, as data. Commands and desk show the same problems. */
-import { groupBy, present } from '../../../../core/base/index.ts'
+import { groupBy } from '../../../../core/base/index.ts'
 import { quotedList, type TranslatableMessage, textOf } from './message.ts'
 import type { Remedy } from './refusal.ts'
 
@@ -9,7 +9,7 @@ export interface Problem {
   /** The path of the value in its file, such as `['questions', 0, 'answers', 2]`. */
   readonly field?: readonly (string | number)[]
   readonly message: TranslatableMessage
-  readonly remedy?: Remedy
+  readonly remedy?: Remedy | undefined
   /** The values that the remedy needs besides the message's. */
   readonly values?: object
   /** What a command adds to the message, such as the option that settles the problem. */
@@ -34,7 +34,7 @@ export function mergeProblems(problems: readonly Problem[]): readonly Problem[] 
       const names = group.map(({ shared }) => shared!.name)
       return {
         code: first.code,
-        ...present({ remedy: first.remedy }),
+        remedy: first.remedy,
         message: (t) => first.shared!.message(quotedList(t, names))(t),
       }
     },

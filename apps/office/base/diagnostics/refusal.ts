@@ -91,6 +91,7 @@ export type Remedy =
   | 'add-rankings'
   | 'remove-voter'
   | 'unstrike'
+  | 'strike-by-name'
   // Requests
   | 'vote-anew'
   | 'seat-as-administrator'
@@ -109,6 +110,10 @@ export type Remedy =
   | 'give-lot'
   // Drafts and rolls
   | 'compare-people'
+  | 'compare-exchanges'
+  | 'compare-groups'
+  | 'strike-with-list'
+  | 'test-page'
   | 'add-voters'
   | 'add-lists'
   | 'compare-original'

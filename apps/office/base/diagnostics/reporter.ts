@@ -2,6 +2,7 @@
 
 import { PROGRESS_INTERVAL_MS } from '../../../../node/index.ts'
 import type { TranslatableMessage } from './message.ts'
+import type { Remedy } from './refusal.ts'
 
 export interface Reporter {
   /** Reports progress. `share` is the fraction of the work that is done, from 0 to 1, if it is known. */
@@ -11,7 +12,7 @@ export interface Reporter {
   /**
    * Shows a warning. `line` is in English, and the optional `message` gives the same warning in any language.
    */
-  warn(line: string, message?: TranslatableMessage): void
+  warn(line: string, message?: TranslatableMessage, remedy?: Remedy): void
   /** Returns a signal that is aborted when the user cancels the work. */
   signal(): AbortSignal
 }

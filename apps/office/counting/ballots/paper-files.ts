@@ -27,6 +27,7 @@ import {
   pilesOf,
   withdrawalsOf,
 } from '../../../../core/ledger/index.ts'
+import { describeIssue } from '../../base/diagnostics/issue.ts'
 import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { type RefusalData, refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
@@ -95,10 +96,7 @@ export function readPaperCount(
   if (!json.ok) return invalid(json.error.detail)
 
   const parsed = (scale === undefined ? FILE : createScaledSchema(scale)).safeParse(json.value)
-  if (!parsed.success) {
-    const [issue] = parsed.error.issues
-    return invalid(`${issue?.path.join('.') || 'the file'}: ${issue?.message ?? 'wrong'}`)
-  }
+  if (!parsed.success) return invalid(describeIssue(parsed.error))
 
   const { result, ...rest } = parsed.data
   return ok({ ...rest, counts: result.map((row) => row.map(BigInt)) })

@@ -3,6 +3,7 @@
 import * as z from 'zod'
 import { isUuid } from '../../../../core/election/index.ts'
 import { type AnyQuestion, exchangeIn } from '../../../../core/election/internal.ts'
+import { describeIssue } from '../../base/diagnostics/issue.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { OfficeError } from '../../base/error.ts'
 import * as limits from '../../base/limits.ts'
@@ -68,10 +69,7 @@ export async function loadElection(
     new Refusal('election-invalid', `${path}: ${what}`, 'save-election-json')
 
   const parsed = ELECTION.safeParse(await loadShown(path, warn))
-  if (!parsed.success) {
-    const issue = parsed.error.issues[0]
-    throw wrong(`"${issue?.path.join('.')}": ${issue?.message}`)
-  }
+  if (!parsed.success) throw wrong(describeIssue(parsed.error))
 
   // A draft file can leave out the default terms, but `election show` states all terms.
   const isShown = parsed.data.election !== undefined

@@ -16,6 +16,7 @@ import {
   type Party,
   pollIdIn,
 } from '../../../../core/ledger/index.ts'
+import { describeIssue } from '../../base/diagnostics/issue.ts'
 import { textOf } from '../../base/diagnostics/message.ts'
 import { canShowTimesIn } from '../../base/format/local-time.ts'
 import { readTime } from '../tables/times.ts'
@@ -72,7 +73,7 @@ export function readDraft(
   }: DraftFileContext,
 ): Result<AccompaniedDraft, DraftRejection> {
   const parsed = FILE.safeParse(json)
-  if (!parsed.success) return refuse('draft-invalid', describeIssue(parsed.error))
+  if (!parsed.success) return refuse('draft-invalid', describeIssue(parsed.error, FILE.shape))
   const file = { ...parsed.data, weightScale: parsed.data.weightScale ?? Number(listedScale) }
 
   const split = splitAppearance(file, loaded)
@@ -153,23 +154,6 @@ export function checkContent(file: WrittenContent, now: number, draft: DraftFiel
     draft,
   )
   return ruled && { ...ruled, opensAt, closesAt, provisions }
-}
-
-/** Describes the first error and the field in which it occurs. Lists unknown fields by name. */
-function describeIssue(error: z.ZodError): string {
-  const issue = error.issues[0]
-  const fieldPath = issue?.path.join('.') ?? ''
-  if (issue?.code === 'unrecognized_keys') {
-    const unknown = `unknown field ${issue.keys.map((key) => `"${key}"`).join(', ')}`
-    return fieldPath === ''
-      ? `${unknown}; known are ${Object.keys(FILE.shape).join(', ')}`
-      : `"${fieldPath}": ${unknown}`
-  }
-  const message = issue?.message.replace(/^Invalid input: /, '') ?? 'malformed'
-  if (fieldPath === '') return `the draft: ${message}`
-  return /received (?:undefined|null)$/.test(message)
-    ? `"${fieldPath}" is missing`
-    : `"${fieldPath}": ${message}`
 }
 
 /** Returns the registrars' keys. The maker or printer comes first, which is its place in the ledger. */

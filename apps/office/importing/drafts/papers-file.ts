@@ -17,6 +17,7 @@ import { sha256 } from '../../../../core/crypto/index.ts'
 import { base58Digits } from '../../../../core/election/index.ts'
 import type { PaperSeries } from '../../../../core/election/rules/index.ts'
 import { type AccompaniedDraft, companionOf, memberUuid, seriesId } from '../../../../core/ledger/index.ts'
+import { describeIssue } from '../../base/diagnostics/issue.ts'
 import { bookletIn } from './appearance/text.ts'
 import { type DraftFileContext, readDraft } from './draft-file.ts'
 import { PAPERS } from './schema.ts'
@@ -71,10 +72,7 @@ export function planPapers(
   written: unknown = json,
 ): Planned<PlannedPapers> {
   const parsed = FILE.safeParse(json)
-  if (!parsed.success) {
-    const [issue] = parsed.error.issues
-    return refuse('draft-invalid', `"${issue?.path.join('.') || 'papers'}": ${issue?.message}`)
-  }
+  if (!parsed.success) return refuse('draft-invalid', describeIssue(parsed.error))
 
   const { name, papers, translations } = parsed.data
   const untranslated = splitPapers(parsed.data)

@@ -3,6 +3,7 @@
  * Each item in the list is either a name, or an object with a name and the electorate's own registrars,
  * maker, printer, trustees and thresholds. Questions, rules, texts and times are the same for all of them.
  */
+
 import * as z from 'zod'
 import { type CodedError, isObject, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import {
@@ -14,6 +15,7 @@ import {
   pollFault,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
+import { describeIssue } from '../../base/diagnostics/issue.ts'
 import { type DraftFileContext, readDraft } from './draft-file.ts'
 import { OFFICES } from './schema.ts'
 
@@ -57,10 +59,7 @@ export function readPollDraft(
   context: DraftFileContext,
 ): Result<PollDraft, CodedError<'draft-invalid'>> {
   const parsed = POLL.safeParse(json)
-  if (!parsed.success) {
-    const [issue] = parsed.error.issues
-    return refuse('draft-invalid', `"${issue?.path.join('.') || 'electorates'}": ${issue?.message}`)
-  }
+  if (!parsed.success) return refuse('draft-invalid', describeIssue(parsed.error))
 
   const { electorates, uuid: _, ...common } = parsed.data
   const stated = electorates.map((electorate) =>

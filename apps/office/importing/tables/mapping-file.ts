@@ -1,6 +1,8 @@
 /** Saves and loads a mapping (`mapping.ts`) as JSON. */
+
 import type { z } from 'zod'
 import { jsonOf } from '../../../../core/base/index.ts'
+import { describeIssue } from '../../base/diagnostics/issue.ts'
 import { OfficeError } from '../../base/error.ts'
 import { readText, writeNewFile } from '../../base/files/read-write.ts'
 import { MAPPING_BYTES_MAX } from '../../base/limits.ts'
@@ -25,6 +27,5 @@ export async function loadMapping<T>(path: string, schema: z.ZodType<T>): Promis
 
   const parsed = schema.safeParse(json)
   if (parsed.success) return parsed.data
-  const { path: field, message } = parsed.error.issues[0]!
-  throw invalid(`${field.join('.') || 'the mapping'}: ${message}`)
+  throw invalid(describeIssue(parsed.error))
 }

@@ -27,7 +27,7 @@ import {
 } from '../../../../../core/election/internal.ts'
 import { type ElectionRecord, hasEndedWithoutResult, hasResult } from '../../../../../core/ledger/index.ts'
 import { pathExists } from '../../../../../node/home/index.ts'
-import { warn } from '../../../base/diagnostics/message.ts'
+import { say, warn } from '../../../base/diagnostics/message.ts'
 import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../base/diagnostics/reporter.ts'
 import { changeFile } from '../../../base/files/change-file.ts'
@@ -285,7 +285,11 @@ export async function requireOneGroupEach(
     .filter((exchange) => !isAmong(exchange, compared))
     .map(({ read }) => read.record.draft.uuid)
   if (unknown.length > 0)
-    warn(reporter, (t) => t.otherExchanges({ count: unknown.length, exchanges: quotedNames(unknown) }))
+    warn(
+      reporter,
+      (t) => t.otherExchanges({ count: unknown.length, exchanges: quotedNames(unknown) }),
+      'compare-exchanges',
+    )
   return twice === undefined ? compared : []
 }
 
@@ -306,7 +310,7 @@ export async function warnOfUncomparedGroups(
   const lines = await loadLines(comparedPath(key))
   if (lines.some((line) => held.every((exchange) => isAmong(exchange, line.split(' '))))) return
   const uuids = held.map(({ read }) => read.record.draft.uuid)
-  warn(reporter, (t) => t.uncomparedGroups({ exchanges: quotedNames(uuids), first: uuids[0] ?? '' }))
+  warn(reporter, say.uncomparedGroups({ exchanges: uuids }), 'compare-groups')
 }
 
 /** Returns a message that names the people who have tickets in two groups; undefined if there are none. */

@@ -224,7 +224,7 @@ describe('a poll of which one electorate has closed early', () => {
       decrypt(chain, uuids[1])
       await says(run('election', 'result', id, '--json'), /"status":"elected"/)
       await as(1, 'election', 'declare', id)
-      await says(as(2, 'election', 'declare', uuids[1]), /District: Town", "District: Village.*is made/s)
+      await says(as(2, 'election', 'declare', uuids[1]), /District: Town", \w+ "District: Village.*is made/s)
       assert.deepEqual(
         uuids.map((uuid) => statusOf(b.recordOf(chain, uuid))),
         ['declared', 'declared'],

@@ -43,7 +43,7 @@ describe('psephos change successor', () => {
       )
       await says(
         change(1, 'successor', uuid),
-        /Removed: registrar 3 .*Successor: registrar 4 .*waits for: registrar 2\./s,
+        /registrar: registrar 4 \(key \w+\).*Removed: registrar 3 .*waits for: registrar 2\./s,
       )
       await says(change(2, 'successor', uuid, '--json'), /"made":true/)
       await says(change(4, 'cancel', uuid, '--reason', 'Typo'), /is signed by registrar 4/)
@@ -87,7 +87,7 @@ describe('after a change of officers', () => {
         const key = path(`registrar ${registrar}.key`)
         await says(
           run('change', 'successor', id, '--leaving', 'trustee 1', '--yes', '--key', key),
-          /Successor: /,
+          /A successor for /,
         )
       }
       const wording = ['Paint the hall?', '--majority', 'more than 1/2 of valid votes']

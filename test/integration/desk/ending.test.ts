@@ -485,7 +485,7 @@ describe('a seat whose key the validators have replaced', () => {
       const election = vacated(scene)
       assert.deepEqual(await duePages(browser, election), ['successor', 'release'])
       const preview = await browser.open(`successor?election=${election}`)
-      assert.match(preview.text, /Removed.*registrar 2.*Successor.*registrar 3.*last signature/s)
+      assert.match(preview.text, /successor for a.*registrar 3.*Removed.*registrar 2.*last signature/s)
       await browser.sign(preview)
       assert.deepEqual(registrarsOf(recordOf(chain, election)), ['registrar 1', 'registrar 3'].map(keyOf))
     }))
@@ -501,7 +501,7 @@ describe('a seat whose key the validators have replaced', () => {
       ])
       assert.equal((await duePages(browser, roster))[0], 'successor')
       const preview = await browser.open(`successor?election=${roster}`)
-      assert.match(preview.text, /Removed.*trustee 1.*Successor.*trustee 2.*last signature/s)
+      assert.match(preview.text, /successor for a.*trustee 2.*Removed.*trustee 1.*last signature/s)
       await browser.sign(preview)
       assert.deepEqual(buildDraftWithCurrentOfficers(recordOf(chain, roster)).trustees, [
         aTrustee('trustee 2'),

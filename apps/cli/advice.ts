@@ -20,6 +20,8 @@ export interface RepeatedOptions extends ConnectionOptions {
  */
 export interface GivenArgs {
   readonly network: readonly string[]
+  /** The network, with a placeholder for any registrar's key. */
+  readonly registrar: readonly string[]
   /** The network for a command that works offline. */
   readonly genesis: readonly string[]
   /** The key. Use it only in a registrar's command, and for the same registrar. */
@@ -42,8 +44,10 @@ export function repeatOptions({
   const homeArgs = usesHomeVariable ? [] : optionArgs('--home', home ?? 'DIR')
   const source = genesis === undefined ? homeArgs : optionArgs('--genesis', file)
   const changes = optionArgs('--checkpoint', checkpoint)
+  const network = [...source, ...changes, ...optionArgs('--peer', peer)]
   return {
-    network: [...source, ...changes, ...optionArgs('--peer', peer)],
+    network,
+    registrar: ['--key', 'REGISTRAR.key', ...network],
     genesis: [...optionArgs('--genesis', file), ...changes],
     key: [
       ...optionArgs('--key', key ?? 'REGISTRAR.key'),

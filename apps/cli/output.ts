@@ -25,10 +25,12 @@ import {
 } from './layout/layout.ts'
 import { cutTo } from './layout/wrap.ts'
 import { withRemedy } from './remedies.ts'
+import type { Wording } from './wording.ts'
+import { FOR_PERSON, FOR_SCRIPTS } from './wording.ts'
 
 const ERASE_LINE = '\r\x1b[K'
 
-export interface CommandOutput extends Pick<Reporter, 'progress' | 'warn'> {
+export interface CommandOutput extends Pick<Reporter, 'progress' | 'warn'>, Wording {
   /** Prints facts on stderr. Unlike progress, they stay on the screen. */
   show(...lines: readonly OutputPassage[]): void
   readonly isJson: boolean
@@ -41,8 +43,8 @@ export interface CommandOutput extends Pick<Reporter, 'progress' | 'warn'> {
   /** Adds fields to the JSON object that the command ends with, even if it fails. */
   include(fields: object): void
   /**
-   * Reports the command's result, which is printed as JSON if `--json` is set. A command may call this only
-   * once.
+   * Reports the command's result, which is printed as JSON if `--json` is set. `ok` is true unless it says
+   * otherwise. A command may call this only once.
    */
   end(value: object): void
   /**
@@ -92,10 +94,11 @@ export function createOutput(
     assert(!hasEnded, 'a command prints one JSON object')
     hasEnded = true
     endProgress()
-    if (isJson) stdout.write(`${toJson({ ...value, ...included })}\n`)
+    if (isJson) stdout.write(`${toJson({ ok: true, ...value, ...included })}\n`)
   }
 
   return {
+    ...(columnsOf(stdout) === undefined ? FOR_SCRIPTS : FOR_PERSON),
     isJson,
     columns: (stream) => columnsOf({ stdout, stderr }[stream]),
     progress,

@@ -1,6 +1,7 @@
 /** Says how a user of commands takes each remedy of the office. */
+
 import { lastArgument, optionArgs, shell } from '../../core/base/index.ts'
-import type { OfficeError, Remedy, Spelling } from '../office/base/index.ts'
+import { type OfficeError, type Remedy, type Spelling, unique } from '../office/base/index.ts'
 
 const SIGNER = ['--key', 'REGISTRAR.key', '--home', 'DIR']
 
@@ -155,7 +156,7 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: OfficeError['values']
     const given = (choices as readonly { id: string; question: number; name: string }[]).map(
       (one) => shell`${one.id} --question ${one.question} "${lastArgument(one.name)}"`,
     )
-    if (given.length > 0) return `Give one of these: ${[...new Set(given)].join(' or ')}`
+    if (given.length > 0) return `Give one of these: ${unique(given).join(' or ')}`
     return shell`For the names, run psephos election show ${`${id}`} --home DIR`
   },
   'choose-holder': ({ role, choices }) => {

@@ -41,7 +41,7 @@ async function runAsOwner(
   ) {
     await startUnit(home, false)
     context.say(`The node runs as a service. To stop it: ${detectStartStopCommands(home).stop}`)
-    return context.end({ ok: true, ready: true, service: true })
+    return context.end({ ready: true, service: true })
   }
 
   try {

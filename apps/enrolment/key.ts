@@ -17,7 +17,7 @@ import {
 import { provisionsOf, registrarSeatOf } from '../../core/ledger/index.ts'
 import { readKeyFile } from '../../node/home/index.ts'
 import { systemRandom } from '../../node/system/index.ts'
-import { OfficeError, textOf, usageError, writeNewFile } from '../office/base/index.ts'
+import { OfficeError, say, textOf, usageError, writeNewFile } from '../office/base/index.ts'
 import { nameOf, type SigningSession } from '../office/network/index.ts'
 import type { EnrolmentSigner } from './serving/enrolment-server.ts'
 
@@ -44,10 +44,7 @@ export async function createEnrolmentKey(
 ): Promise<{ readonly registrar: string; readonly until: number; readonly electionName: string }> {
   const { record } = await client.election(election)
   if (provisionsOf(record).returnCodes)
-    throw new OfficeError(
-      'only-letters',
-      textOf((t) => t.returnCodes.onlyLetters),
-    )
+    throw new OfficeError('only-letters', textOf(say.returnCodes.onlyLetters))
   if (provisionsOf(record).maker)
     throw new OfficeError(
       'only-letters',

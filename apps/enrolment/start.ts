@@ -1,5 +1,7 @@
 /** Starts an enrolment server from its settings and its database. */
+
 import type { Entry } from '../../client/index.ts'
+import { present } from '../../core/base/index.ts'
 import type { Logger } from '../../node/system/index.ts'
 import { parseListenAddress } from '../../node/web/index.ts'
 import type { Database } from '../../storage/index.ts'
@@ -126,7 +128,7 @@ export async function startEnrolmentServer(
       ),
       registrar,
       provider: idp.name,
-      ...(contact !== undefined && { contact }),
+      ...present({ contact }),
     },
     clientId: idp.clientId,
     key,

@@ -6,7 +6,7 @@
 import type { DeskNotice } from '../../client/index.ts'
 import { listText, reasonOf } from '../../core/base/index.ts'
 import { readAndCheckTlsCertificate } from '../../node/web/index.ts'
-import { describeEncoding, keyGapWarnings, type Reporter, textOf } from '../office/base/index.ts'
+import { compact, describeEncoding, keyGapWarnings, type Reporter, textOf } from '../office/base/index.ts'
 import { cellWarnings, extractAddress, listSummary, type VoterList } from '../office/importing/index.ts'
 import { MailConnection } from '../office/mail/index.ts'
 import { fetchThroughProxy } from '../office/network/index.ts'
@@ -75,31 +75,25 @@ function checkVoters(
   const dates = findUnusualDates(voters, person)
   const cells = voters.layout.rows.flatMap((row) => row.cells)
 
-  return [
+  return compact([
     fine(`${file}: ${listSummary(voters).join('; ')}`),
-    ...(voters.encoding === undefined
-      ? []
-      : [fine(describeEncoding(voters.encoding, cells, 'the setting voters.encoding'))]),
+    voters.encoding !== undefined &&
+      fine(describeEncoding(voters.encoding, cells, 'the setting voters.encoding')),
     ...voters.layout.doubts.map(({ message }) =>
       warning(`${textOf(message)}; settle this with the setting voters.mapping`),
     ),
     ...cellWarnings(voters).map((doubt) => warning(textOf(doubt))),
-    ...(dates.length === 0
-      ? []
-      : [
-          warning(
-            `birth dates that are not written like 1990-05-31 or 31.05.1990: ${dates.length}, ` +
-              `the first in line ${dates[0]}; rewrite them, or no log-in fits`,
-          ),
-        ]),
+    dates.length > 0 &&
+      warning(
+        `birth dates that are not written like 1990-05-31 or 31.05.1990: ${dates.length}, ` +
+          `the first in line ${dates[0]}; rewrite them, or no log-in fits`,
+      ),
     ...(confirmation === 'post' ? [] : checkAddresses(voters)),
     ...groups
       .slice(0, UNFINDABLE_MAX)
       .map((group) => warning(describeUnfindable(group, Object.values(person)))),
-    ...(groups.length > UNFINDABLE_MAX
-      ? [warning(`${groups.length - UNFINDABLE_MAX} more such groups`)]
-      : []),
-  ]
+    groups.length > UNFINDABLE_MAX && warning(`${groups.length - UNFINDABLE_MAX} more such groups`),
+  ])
 }
 
 /** Warns if voters have no valid e-mail address, because they then get no confirmation. */
@@ -189,37 +183,31 @@ async function tryProvider(
     (claim) => description.claims !== undefined && !description.claims.includes(claim),
   )
 
-  return [
+  return compact([
     fine(
       `${issuer} answers (keys: ${description.keys}). ` +
         `It must know this server as "${clientId}", with the address ${redirect}`,
     ),
     ...refusals,
-    ...(imposture === undefined ? [] : [warning(imposture)]),
-    ...(provider.acceptsSessions === true ? [warning(`acceptsSessions is set, so ${SESSIONS_RISK}`)] : []),
-    ...(claims.includes('sub') && (description.isPairwise || provider.kind === 'digital-authentication-app')
-      ? [warning('the provider can give each server another sub for a person; try --log-in at every server')]
-      : []),
-    ...(unknown.length === 0
-      ? []
-      : [
-          warning(
-            `the provider does not list the claim ${listText(unknown)}; ` +
-              'see with --log-in whether a person is found',
-          ),
-        ]),
-    ...(needsVerified && description.claims?.includes('email_verified') === false
-      ? [
-          warning(
-            'the provider does not list the claim email_verified, without which no e-mail address ' +
-              'counts; if people cannot choose their addresses there, set provider.assignsAddresses: true',
-          ),
-        ]
-      : []),
-    ...(description.signs
-      ? []
-      : [problem('the provider signs only with a shared secret, which other registrars cannot check')]),
-  ]
+    imposture !== undefined && warning(imposture),
+    provider.acceptsSessions === true && warning(`acceptsSessions is set, so ${SESSIONS_RISK}`),
+    claims.includes('sub') &&
+      (description.isPairwise || provider.kind === 'digital-authentication-app') &&
+      warning('the provider can give each server another sub for a person; try --log-in at every server'),
+    unknown.length > 0 &&
+      warning(
+        `the provider does not list the claim ${listText(unknown)}; ` +
+          'see with --log-in whether a person is found',
+      ),
+    needsVerified &&
+      description.claims?.includes('email_verified') === false &&
+      warning(
+        'the provider does not list the claim email_verified, without which no e-mail address ' +
+          'counts; if people cannot choose their addresses there, set provider.assignsAddresses: true',
+      ),
+    !description.signs &&
+      problem('the provider signs only with a shared secret, which other registrars cannot check'),
+  ])
 }
 
 async function tryCertificate({
@@ -248,19 +236,15 @@ async function tryMail(
   const { host, user } = messages.server
   const signIn =
     user === '' ? 'The enrolment server does not sign in' : `The enrolment server signs in as ${user}`
-  return [
+  return compact([
     fine(`${host} answers. ${signIn}. No e-mail was sent, so see whether the first confirmation arrives`),
-    ...(user === '' && password !== undefined
-      ? [warning('the password is not used without confirmation.user; set that')]
-      : []),
-    ...(confirmation.text !== undefined && confirmation.replacedText === undefined
-      ? [
-          warning(
-            'the warning about a replaced entry is in English; translate it in confirmation.replacedText',
-          ),
-        ]
-      : []),
-  ]
+    user === '' &&
+      password !== undefined &&
+      warning('the password is not used without confirmation.user; set that'),
+    confirmation.text !== undefined &&
+      confirmation.replacedText === undefined &&
+      warning('the warning about a replaced entry is in English; translate it in confirmation.replacedText'),
+  ])
 }
 
 async function tryOtherServers(

@@ -43,7 +43,6 @@ import {
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
-import { wordingOf } from '../wording.ts'
 
 const LACKS_CHANGES = 'An archive shows neither spare codes nor withdrawn candidates.'
 const LACKS_PAPER =
@@ -75,7 +74,7 @@ export async function runExport(
       const audit = shell`psephos audit ${archive} ${optionArgs('--hints', hints[i])}`
 
       context.say(
-        `${archive}: ${bytes} bytes, ${wordingOf(context).count(ballots, 'ballot')}, phase ${statusText(record)}; ` +
+        `${archive}: ${bytes} bytes, ${context.count(ballots, 'ballot')}, phase ${statusText(record)}; ` +
           'its last event is certified by a quorum.',
         ...(isUpdate ? ['It extends the earlier archive in this file: nothing is missing or changed.'] : []),
         ...(proofs === undefined
@@ -173,7 +172,7 @@ async function printRecords(
   )
   context.say(
     ...pollVerdictLines(group.id, sum),
-    allActs.map((records) => recordsText(records, trust.genesis.network, wordingOf(context))).join('\n\n\n'),
+    allActs.map((records) => recordsText(records, trust.genesis.network, context)).join('\n\n\n'),
   )
 
   const views = allActs.map((records) => recordsJson(records))
@@ -214,8 +213,7 @@ async function writeElectionReport(
   const { chain, summary, problem } = await reportElection(uuid, file, network, context, language)
 
   const { read, acts } = chain.records
-  const outcome =
-    problem === undefined ? 'every check passed' : `a check that ${wordingOf(context).stress('failed')}`
+  const outcome = problem === undefined ? 'every check passed' : `a check that ${context.stress('failed')}`
   const audited = summary === undefined ? '' : ` and ${outcome}`
   context.say(
     `${file}: the report of ${oneLine(read.record.draft.name)}, with ${acts.length} acts${audited}. ` +
@@ -235,7 +233,7 @@ async function writeGroupReport(
   const { page, sum, problem } = await groupReport(group, network, context, language)
   await writeNewFile(file, page, 0o644)
 
-  const failures = problem === undefined ? [] : [`a check that ${wordingOf(context).stress('failed')}`]
+  const failures = problem === undefined ? [] : [`a check that ${context.stress('failed')}`]
   const [contents, part] =
     group.kind === 'poll'
       ? [[`the sum of ${group.members.length} electorates`, ...failures], 'them']

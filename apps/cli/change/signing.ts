@@ -46,7 +46,7 @@ function printSignCommand(outcomes: readonly AnyStatus[], context: CommandContex
 
   const { uuid } = waiting.record.draft
   const accepting = isDisclosureReason(waiting.request.reason) ? ' --accept-disclosure' : ''
-  const sign = shell`psephos change sign ${uuid} ${idOf(waiting)} --key REGISTRAR.key ${context.given.network}`
+  const sign = shell`psephos change sign ${uuid} ${idOf(waiting)} ${context.given.registrar}`
   context.say(
     atTerminal('Another registrar can repeat your command, or sign the request:', `  ${sign}${accepting}`),
   )

@@ -68,7 +68,7 @@ export function runVoters(
     for (const missed of endedPaperWarnings(await client.wholeGroup(id))) warn(context, missed)
     context.say(`Unused spare codes: ${unused}`)
 
-    context.end({ ok: true, election: id, unused, changes: entries.map(voterChangeJson) })
+    context.end({ election: id, unused, changes: entries.map(voterChangeJson) })
   })
 }
 

@@ -23,5 +23,5 @@ export function runCompletion(
 ): void {
   const script = completionScript(program, shell)
   context.say({ verbatim: script.trimEnd() })
-  context.end({ ok: true, shell, script })
+  context.end({ shell, script })
 }

@@ -1,6 +1,8 @@
 /** Implements `psephos count FILE... --method NAME`. */
+
 import { extname } from 'node:path'
 import {
+  compact,
   count,
   OfficeError,
   oneLine,
@@ -60,7 +62,7 @@ export async function runCount(
     const counted = await countBudgetFile(files[0]!, options, context)
     if (out !== undefined) await writeNewFile(out, formatCountedBudget(counted), 0o644)
     context.say(budgetText(counted), ...(out === undefined ? [] : ['', `Wrote ${out}.`]))
-    context.end({ ok: true, ...budgetView(counted), ...written })
+    context.end({ ...budgetView(counted), ...written })
     return
   }
 
@@ -71,7 +73,7 @@ export async function runCount(
 
   const note = out === undefined ? [] : ['', await writeBallots(out, counted)]
   context.say(countText(counted), ...note)
-  context.end({ ok: true, ...fileCountView(counted), ...written })
+  context.end({ ...fileCountView(counted), ...written })
 }
 
 async function checkOptions(files: readonly string[], isBudget: boolean, options: Options): Promise<void> {
@@ -102,12 +104,12 @@ async function writeBallots(out: string, counted: FileCount): Promise<string> {
   const { valid, blank, invalid } = counted.outcome
   const written = isBlt ? valid + blank : counted.ballots.length
   const lacking = valid + blank + invalid.length - written
-  return [
+  return compact([
     `Wrote ${count(written, 'ballot')} to ${out}.`,
-    ...(lacking === 0 ? [] : [`It leaves out ${count(lacking, 'invalid ballot')}.`]),
-    ...(counted.grades.length === 0 ? [] : [`In it, 1 stands for the best grade, "${counted.grades[0]}".`]),
+    lacking > 0 && `It leaves out ${count(lacking, 'invalid ballot')}.`,
+    counted.grades.length > 0 && `In it, 1 stands for the best grade, "${counted.grades[0]}".`,
     'Another program needs the rules of this count, which the file has only as a note.',
-  ].join(' ')
+  ]).join(' ')
 }
 
 function requireOneMapping({ files }: FileCount): BallotMapping {
@@ -141,7 +143,7 @@ async function confirmFiles(files: readonly CountedFile[], prompter: Prompter): 
   )
   const warnings = collectLines((counted) => counted.warnings)
   const tables = files.flatMap(({ file, table }) =>
-    table === undefined ? [] : [...(isSingle ? [] : [oneLine(`${file}:`)]), ...mappingLines(table), ''],
+    table === undefined ? [] : compact([!isSingle && oneLine(`${file}:`), ...mappingLines(table), '']),
   )
 
   if (tables.length > 0) prompter.show(tables.join('\n'))

@@ -14,5 +14,5 @@ export async function runPrint(file: string, options: PrintOptions, context: Com
     `${where}: ${count(ballots.length, 'ballot')} for "${oneLine(question)}", each on a page of its own. ` +
       'Open the files in a browser and print them; the first page says how to count.',
   )
-  context.end({ ok: true, election: uuid, question, ballots: ballots.length, files })
+  context.end({ election: uuid, question, ballots: ballots.length, files })
 }

@@ -51,7 +51,7 @@ export async function runCheck(
       `This credential is on the roll of election ${uuid}${weighted}. ` +
         `Certified at height ${height}, ${localTime(time)}.`,
     )
-    context.end({ ok: true, election: uuid, weight, height })
+    context.end({ election: uuid, weight, height })
   })
 }
 

@@ -6,7 +6,6 @@ import { publishCommand } from '../advice.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { confirmVoters } from '../voters.ts'
-import { wordingOf } from '../wording.ts'
 import { describeSecret, type KeyOption, loadEncryptingKey } from './printers-key.ts'
 
 export async function runCopy(
@@ -28,15 +27,14 @@ export async function runCopy(
       `${copied.voters - copied.newLetters.length} of ${copied.voters} voters keep their codes.`,
       ...copied.newLetters.map((name) => `  ${name} needs a new letter`),
     ]
-    const wording = wordingOf(context)
-    const allNew = `With return codes, no old letter stays valid. ${wording.stress(`All ${copied.voters} voters need new letters`)}.`
+    const allNew = `With return codes, no old letter stays valid. ${context.stress(`All ${copied.voters} voters need new letters`)}.`
     context.say(
       ...(copied.areAllNew ? [allNew] : keptLines),
-      `${options.out} is ${wording.stress('private')}. Publish its roll:`,
+      `${options.out} is ${context.stress('private')}. Publish its roll:`,
       `  ${publishCommand(election, copied.roll, context.given)}`,
       'If the original had an accepted roll, the other registrars sign with --old-register.',
-      ...(await describeSecret(options.out, wording)),
+      ...(await describeSecret(options.out, context)),
     )
-    context.end({ ok: true, election, ...copied })
+    context.end({ election, ...copied })
   })
 }

@@ -20,7 +20,6 @@ import { readCredential } from '../credential.ts'
 import { requireOneStdin } from '../passphrase.ts'
 import { createBallotFiles } from '../voting/ballot-files.ts'
 import { optionToReplace, type ReplacesOption, replacesIn } from '../voting/replaces.ts'
-import { wordingOf } from '../wording.ts'
 
 export interface ExchangeCommandOptions extends ConnectionOptions, PromptOptions, ReplacesOption {
   /** A file with the letter's code, or `-` for standard input. */
@@ -70,13 +69,13 @@ export async function runExchange(
       context.say(
         `Your letter is exchanged (final at height ${height}). You no longer need it.`,
         '',
-        `${out}  ${wordingOf(context).stress('private')}: your credential for ${oneLine(draft.name)}. You need it to vote. Keep it secret.`,
+        `${out}  ${context.stress('private')}: your credential for ${oneLine(draft.name)}. You need it to vote. Keep it secret.`,
         '',
         `If you lose it, exchange the letter again until ${localTime(closesAt)}: the last exchange counts.`,
         `Then, before the vote opens on ${localTime(draft.opensAt)}, check that you are on the roll:`,
         shell`  psephos credentials check ${election} --credential ${out} ${context.given.network}`,
       )
-      context.end({ ok: true, election, exchange: uuid, out, height, wasExchanged, closesAt })
+      context.end({ election, exchange: uuid, out, height, wasExchanged, closesAt })
     },
     { shelf },
   )

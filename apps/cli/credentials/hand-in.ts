@@ -88,7 +88,6 @@ export function printHandedIn(out: string, file: EnrolmentFile, context: Command
 
   const servers = receipts.map(({ desk: server }) => server)
   context.end({
-    ok: true,
     election,
     out,
     receipts: enrolmentPath(out),

@@ -16,7 +16,7 @@ import {
   readDesk,
   registrarsIn,
 } from '../../../client/index.ts'
-import { reasonOf, shell, toHex } from '../../../core/base/index.ts'
+import { present, reasonOf, shell, toHex } from '../../../core/base/index.ts'
 import { printCustody } from '../../office/acts/index.ts'
 import {
   count,
@@ -36,7 +36,6 @@ import { requireUuid } from '../../office/register/index.ts'
 import { desktopOpener, openBrowser } from '../browser.ts'
 import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
-import { wordingOf } from '../wording.ts'
 import {
   type EnrolmentFile,
   enrolmentPath,
@@ -108,7 +107,6 @@ export async function enrolWithLogIn(options: LogInCommandOptions, context: Comm
     printEnrolledAs(handedIn, context)
     await printNextSteps(client, { ...file, receipts }, isSure, options, context)
     context.end({
-      ok: true,
       election: uuid,
       out,
       receipts: enrolmentPath(out),
@@ -174,7 +172,7 @@ async function prepareEntry(
     nonce,
     entry: JSON.parse(prepared.entry) as EnrolmentFile['entry'],
     registrar,
-    ...(contact !== undefined && { contact }),
+    ...present({ contact }),
     closesAt,
     begunAt: address,
     receipts: [],
@@ -302,7 +300,7 @@ async function printNextSteps(
   context.say(
     `${state} for ${oneLine(draft.name)}. ${serversHave} stored your entry.`,
     '',
-    `${out}  ${wordingOf(context).stress('private')}: your credential. You need it to vote. ` +
+    `${out}  ${context.stress('private')}: your credential. You need it to vote. ` +
       `Keep it secret. It cannot be replaced after ${localTime(closesAt)}.`,
     `${enrolmentPath(out)}  the receipts, in case you are missing on the roll`,
     '',

@@ -5,7 +5,7 @@
 
 import { join } from 'node:path'
 import { votesText } from '../../../client/format/index.ts'
-import { shell } from '../../../core/base/index.ts'
+import { shell, sumOf } from '../../../core/base/index.ts'
 import { requireKeysSent, testTrustees } from '../../office/acts/index.ts'
 import {
   count,
@@ -57,7 +57,6 @@ import { atTerminal, inPipe, type OutputPassage } from '../layout/layout.ts'
 import { withRemedy } from '../remedies.ts'
 import { runGeneratePapers } from '../series/registrar.ts'
 import { confirmLetterVoters, confirmListInUse, confirmNewVoters } from '../voters.ts'
-import { wordingOf } from '../wording.ts'
 import { describeSecret, type KeyOption, loadEncryptingKey, loadPrintersKey } from './printers-key.ts'
 
 type GenerateOptions = CredentialsOptions & KeyOption & { readonly draft?: string }
@@ -78,14 +77,13 @@ export async function runGenerate(typed: GenerateOptions, context: CommandContex
   const { files, isWeighted, spares, ...made } = await generateCredentials(voters, options, context)
 
   const weighted = isWeighted ? `, total weight ${votesText(made.totalWeight, scaleOf(voters.voters))}` : ''
-  const wording = wordingOf(context)
-  const notes = [...(await describeSecret(options.out, wording))]
+  const notes = [...(await describeSecret(options.out, context))]
   if (spares > 0)
     notes.unshift(`Print the ${count(spares, 'spare code')} with psephos credentials letters --spares.`)
   if (reserve !== undefined && made.reserveRoll !== undefined)
     notes.push(
       `  ${made.reserveRoll}  public: the same letters for the exchange in reserve;`,
-      ...(wording.isForPerson
+      ...(context.isForPerson
         ? [`    publish it for ${reserve} only if the first exchange is abandoned`]
         : [
             '    publish it only if the first exchange is abandoned, with',
@@ -94,10 +92,10 @@ export async function runGenerate(typed: GenerateOptions, context: CommandContex
     )
 
   context.say(
-    `${wording.count(made.voters, 'credential')} for election ${election}${weighted}:`,
+    `${context.count(made.voters, 'credential')} for election ${election}${weighted}:`,
     ...filesText(election, made.roll, context, files, notes),
   )
-  context.end({ ok: true, election, ...made, ...files })
+  context.end({ election, ...made, ...files })
 }
 
 /** Adds the spares and the return codes of the file of `--draft`. Without one, assumes the default terms. */
@@ -123,18 +121,18 @@ export async function runTickets(
   warnOfUnchecked(file, context)
 
   const folder = join(out, 'EXCHANGE')
-  const voters = exchanges.reduce((sum, exchange) => sum + exchange.voters, 0)
+  const voters = sumOf(exchanges, (exchange) => exchange.voters)
   context.say(
-    `${wordingOf(context).count(voters, 'letter')} for the exchanges of election ${election}, in a directory for each exchange:`,
+    `${context.count(voters, 'letter')} for the exchanges of election ${election}, in a directory for each exchange:`,
     table([['exchange', 'letters'], ...exchanges.map((exchange) => [exchange.election, exchange.voters])]),
     '',
-    `Each directory is ${wordingOf(context).stress('private')}. ` +
+    `Each directory is ${context.stress('private')}. ` +
       'Print its letters, and publish the roll before the exchange opens; ' +
       'if people also log in, make the roll with both (psephos enrolment roll --letters):',
     shell`  psephos credentials letters ${folder} --draft ${join(folder, 'exchange.json')} --out FILE.html`,
     inPipe(`  ${publishCommand('EXCHANGE', join(folder, 'roll.json'), context.given)}`),
   )
-  context.end({ ok: true, election, voters, exchanges })
+  context.end({ election, voters, exchanges })
 }
 
 /** Makes the roll from the voters' entries, or says what is wrong with each entry. */
@@ -148,7 +146,7 @@ export async function runCollect(
   if ('faults' in collected) {
     const { length } = collected.faults
     const faults = collected.faults.slice(0, ENROLMENT_ERRORS_MAX)
-    context.say(...faults, ...(faults.length < length ? [`... and ${length - faults.length} more`] : []))
+    context.say(...faults, faults.length < length && `... and ${length - faults.length} more`)
     context.end({ ok: false, faults, count: length })
     const faultsText = length === 1 ? 'one fault' : `${length} faults`
     throw new OfficeError(
@@ -165,10 +163,10 @@ export async function runCollect(
     ...(isShort ? ['', table(matchRows(made.matches)), ''] : []),
     'An entry does not prove who made it, and a file can show another name than it enrols.',
     'Before you publish or sign the roll, check in the table that each file enrols only its sender.',
-    `  ${made.matchesFile}  ${wordingOf(context).stress('confidential')}: the table of the voters that each file enrols`,
+    `  ${made.matchesFile}  ${context.stress('confidential')}: the table of the voters that each file enrols`,
     ...filesText(election, made.roll, context, files),
   )
-  context.end({ ok: true, election, ...made, ...files })
+  context.end({ election, ...made, ...files })
 }
 
 function filesText(
@@ -179,7 +177,7 @@ function filesText(
   notes: readonly string[] = [],
 ): readonly OutputPassage[] {
   const { credentials, letters, register, reserveRegister } = files ?? {}
-  const { stress, isForPerson } = wordingOf(context)
+  const { stress, isForPerson } = context
   const mayBePoll = isForPerson && mayNamePoll(election)
   const rows = [
     [
@@ -235,13 +233,13 @@ export async function runLetters(
   warnOfUnchecked(options.draft, context)
 
   const { letters, files, uuid, language, opens, closes, pages, back } = written
-  const { stress } = wordingOf(context)
+  const { stress } = context
   const layout = back ? `with check numbers, ${stress('to print on both sides')}` : 'one page each'
   const isOne = files.length === 1
   const paths = isOne ? out : `${files[0]} to ${files.at(-1)}`
   const split = isOne ? '' : `, in ${files.length} files of up to ${LETTERS_IN_FILE_MAX}`
   context.say(
-    `${paths}: ${wordingOf(context).count(letters, 'letter')} for ${written.election}, ${layout}${split}.`,
+    `${paths}: ${context.count(letters, 'letter')} for ${written.election}, ${layout}${split}.`,
     `The voting begins: ${opens}`,
     `It ends: ${closes}`,
     ...codesText(written),
@@ -254,7 +252,6 @@ export async function runLetters(
   )
 
   context.end({
-    ok: true,
     election: uuid,
     letters,
     out,
@@ -313,7 +310,7 @@ export function runTemplate(
   const language = readLanguage(tag, rules)
   const template = requireDefaultTemplate(language, exchange ? 'exchange' : page ? 'page' : 'plain')
   context.say(template.trimEnd())
-  context.end({ ok: true, language: language.tag, template })
+  context.end({ language: language.tag, template })
 }
 
 /** Deletes the private files in a directory. */
@@ -348,9 +345,9 @@ export async function runForget(
   if (done) await forgetCredentials(plan)
   context.say(
     done
-      ? `\n${wordingOf(context).count(files, 'file was', 'files were')} deleted.`
+      ? `\n${context.count(files, 'file was', 'files were')} deleted.`
       : `\nNothing was deleted.${yesAdvice(context, 'To delete the files')}`,
     ...(plan.remedy ? [withRemedy('', plan.remedy, { directory })] : []),
   )
-  context.end({ ok: true, done, files })
+  context.end({ done, files })
 }

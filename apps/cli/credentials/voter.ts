@@ -8,7 +8,6 @@ import { requireFree, usageError, writeNewFile } from '../../office/base/index.t
 import { voterNameError } from '../../office/importing/index.ts'
 import { enrolmentLine, requireUuid } from '../../office/register/index.ts'
 import type { CommandContext } from '../context.ts'
-import { wordingOf } from '../wording.ts'
 import type { LogInCommandOptions } from './log-in.ts'
 
 export interface EnrolOptions extends Omit<LogInCommandOptions, 'logIn'> {
@@ -50,7 +49,7 @@ export async function runEnrol(options: EnrolOptions, context: CommandContext): 
   if (entry !== undefined) await writeNewFile(entry, `${line}\n`, 0o644)
 
   context.say(
-    `${out}  ${wordingOf(context).stress('private')}: your credential for election ${uuid}. Keep it secret until the election is over.`,
+    `${out}  ${context.stress('private')}: your credential for election ${uuid}. Keep it secret until the election is over.`,
     '',
     entry === undefined
       ? 'Hand in this line, which is public:'
@@ -58,5 +57,5 @@ export async function runEnrol(options: EnrolOptions, context: CommandContext): 
     '',
     { verbatim: line },
   )
-  context.end({ ok: true, election: uuid, ...enrolmentTexts(enrolment), out })
+  context.end({ election: uuid, ...enrolmentTexts(enrolment), out })
 }

@@ -22,6 +22,7 @@ import { type ElectionRecord, resultOf } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/system/index.ts'
 import { checksTable, runTimedAudit, writeCompanion, writeProofs } from '../../office/audit/index.ts'
 import {
+  compact,
   DRAFT_BYTES_MAX,
   isFailure,
   makePrivateDirectory,
@@ -38,7 +39,6 @@ import type { CommandContext } from '../context.ts'
 import { startDaemons } from '../daemons.ts'
 import { createTestnet } from '../founding/testnet.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
-import { wordingOf } from '../wording.ts'
 import { holdOpenElection } from './open.ts'
 import { holdInTime, prepareElection } from './prepare.ts'
 import {
@@ -153,12 +153,12 @@ async function runElection(stage: DemoStage): Promise<DemoOutcome> {
   const isComplete = record.ballots === voting.cast
   const isExtended = lost.ok && lost.value.length === 0
   const isProved = verifyReceipt(voting.receipt, connection.trust).ok
-  const faults = [
-    ...(isSameResult(result, expected) ? [] : ['the result differs from what the voters chose']),
-    ...(isComplete ? [] : [`${record.ballots} of ${voting.cast} ballots were final at closing`]),
-    ...(isExtended ? [] : ['the final archive does not extend the one taken half-way']),
-    ...(isProved ? [] : ['the receipt that a voter asked for is not valid']),
-  ]
+  const faults = compact([
+    !isSameResult(result, expected) && 'the result differs from what the voters chose',
+    !isComplete && `${record.ballots} of ${voting.cast} ballots were final at closing`,
+    !isExtended && 'the final archive does not extend the one taken half-way',
+    !isProved && 'the receipt that a voter asked for is not valid',
+  ])
 
   const { ballots } = record
   const trustees = `${thresholdText(read)} can decrypt; ${decryptersOf(read).join(', ')} did`
@@ -176,14 +176,14 @@ async function auditAndReport(outcome: DemoOutcome, context: CommandContext): Pr
   const beside = { proofs: proofsFileOf(record), companion: companionFileOf(record), record }
   const audit = await runTimedAudit(outcome.archive, context, undefined, undefined, beside)
   const hasSameResult = isSameResult(auditedResult(audit.report.outcomes), result)
-  const faults = [
+  const faults = compact([
     ...outcome.faults,
-    ...(audit.report.ok ? [] : ['the archive fails the audit']),
-    ...(hasSameResult ? [] : ['the result in the archive differs from the one on the ledger']),
-  ]
+    !audit.report.ok && 'the archive fails the audit',
+    !hasSameResult && 'the result in the archive differs from the one on the ledger',
+  ])
 
   const archive = join(directory, ARCHIVE_NAME)
-  const count = isSameResult(result, expected) ? 'is the same' : wordingOf(context).stress('differs')
+  const count = isSameResult(result, expected) ? 'is the same' : context.stress('differs')
   context.say(
     `\n${election.name}\n\n${resultText(decide(recordFigures(record)))}`,
     `\nThe audit of the archive:\n\n${checksTable(audit.report.checks)}`,

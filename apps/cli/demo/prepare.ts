@@ -2,10 +2,12 @@
  * Prepares a demo's election: the draft, the key that the trustees make, and the roll that the registrar
  * publishes.
  */
+
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { thresholdText } from '../../../client/index.ts'
 import { quorum } from '../../../consensus/index.ts'
+import { sumOf } from '../../../core/base/index.ts'
 import { type AnyElection, createUuid, publicCredentialsJson } from '../../../core/election/index.ts'
 import {
   type Ceremony,
@@ -51,7 +53,7 @@ export async function holdInTime<T>(
 ): Promise<T> {
   const { context, connection, testnet, election, voters } = stage
   const cost = measureBallot(election.questions, voters[0]?.choices[0] ?? [], systemRandom)
-  const ballots = voters.reduce((sum, { choices }) => sum + choices.length, 0)
+  const ballots = sumOf(voters, ({ choices }) => choices.length)
   const cores = availableParallelism()
   const planned = planTimes({ validators: testnet.nodes.length, voters: voters.length, ballots, cores }, cost)
   const slowness = Math.max(allowance.slowness, cost.slowness)

@@ -3,8 +3,9 @@
  * election: signed transactions, certified reads, and exports that are checked against the certified bulletin
  * board.
  */
+
 import { type CertifiedElection, trusteeViews } from '../../../client/index.ts'
-import { fromBase64 } from '../../../core/base/index.ts'
+import { fromBase64, sumOf } from '../../../core/base/index.ts'
 import {
   type AnyElection,
   ballotId,
@@ -55,7 +56,7 @@ export async function castBallots(
   const { context, connection, voters } = stage
   const { client } = connection
   const { uuid } = draft
-  const total = voters.reduce((sum, { choices }) => sum + choices.length, 0)
+  const total = sumOf(voters, ({ choices }) => choices.length)
 
   // The last voter votes as a real voter does, and gets a receipt. The other voters' ballots are prepared
   // beforehand and submitted in batches.

@@ -56,7 +56,7 @@ async function announceDesk(
     '',
     `Your work is in ${folder}. ${ending}`,
   )
-  context.end({ ok: true, ready: true, url, folder, isOther })
+  context.end({ ready: true, url, folder, isOther })
 }
 
 /** Opens the desk in a separate process, which outlives this one. */

@@ -4,14 +4,13 @@ import { fromHex, toHex } from '../../../core/base/index.ts'
 import { requirePeerIdInAddress, selectDialableAddressesOfOnePeer } from '../../../network/multiaddrs.ts'
 import { loadHomeNote, type PublicHome, readHome } from '../../../node/home/index.ts'
 import { listRuntimeWarnings } from '../../../node/system/index.ts'
-import { OfficeError, usageError } from '../../office/base/index.ts'
+import { OfficeError, unique, usageError } from '../../office/base/index.ts'
 import { serverAddress } from '../../office/hosting/index.ts'
 import { loadNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import type { StatusReport } from '../operating/report.ts'
 import { loadTasks } from '../operating/status.ts'
 import { sayAdvice } from '../say-advice.ts'
-import { wordingOf } from '../wording.ts'
 import { checkChain } from './chain.ts'
 import { completeResults, type DoctorResult, resultMakers, resultsView } from './check-results.ts'
 import { checkBackup, checkHomeFiles } from './files.ts'
@@ -71,10 +70,10 @@ export async function runDoctor(
 
   const failures = findings.filter(({ state }) => state === 'fail' || (options.strict && state === 'warn'))
   const isSeen = findings.some(({ check, state }) => check === 'ports' && state === 'ok')
-  sayAdvice(context, ...resultsView(findings, wordingOf(context)))
+  sayAdvice(context, ...resultsView(findings, context))
   context.end({ ok: failures.length === 0 && isSeen, address: target.address, findings })
 
-  const checks = [...new Set(failures.map(({ check }) => check))].join(', ')
+  const checks = unique(failures.map(({ check }) => check)).join(', ')
   if (failures.length > 0) throw new OfficeError('checks-failed', `follow the advice for: ${checks}`)
   if (!isSeen) throw new OfficeError('no-peer', 'this machine cannot reach the node: try from another one')
 }

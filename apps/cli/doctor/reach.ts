@@ -1,4 +1,5 @@
 /** Checks the way of a browser to a node's pages: the name, the ports and the certificate. */
+
 import { lookup } from 'node:dns/promises'
 import { once } from 'node:events'
 import { connect, isIP, type Socket } from 'node:net'
@@ -8,6 +9,7 @@ import { durationText } from '../../../core/base/index.ts'
 import { loadFailureExplainer } from '../../../network/index.ts'
 import { rateTlsRenewalUrgency } from '../../../node/monitoring/index.ts'
 import { hostnameOfUrl } from '../../../node/web/index.ts'
+import { unique } from '../../office/base/index.ts'
 import { fetchThroughProxy, loadSecureContext, proxyFor } from '../../office/network/index.ts'
 import { type DoctorResult, resultMakers } from './check-results.ts'
 import { ADDRESSES_MAX, CONNECT_MS } from './limits.ts'
@@ -30,7 +32,7 @@ const CERTIFICATE = resultMakers('certificate')
 export async function checkReach(address: string): Promise<Reachability> {
   const name = hostnameOfUrl(address)
   const records = await lookup(name, { all: true }).catch(() => [])
-  const allIps = [...new Set(records.map((record) => record.address))]
+  const allIps = unique(records.map((record) => record.address))
   const ips = allIps.slice(0, ADDRESSES_MAX)
 
   const named = judgeName(name, allIps)

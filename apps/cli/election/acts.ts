@@ -15,7 +15,7 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
   const drafted = await publishFile(file, options, context)
   if (drafted === undefined) {
     context.say('Nothing was drafted, because of --dry-run.')
-    return context.end({ ok: true, done: false })
+    return context.end({ done: false })
   }
 
   const { plan, election, weights } = drafted
@@ -57,7 +57,7 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
       'To see how far they are:',
       shell`  psephos election show ${id} ${context.given.network}`,
     )
-    return context.end({ ok: true, poll: id, ...times, electorates, ...(weights && { weights }) })
+    return context.end({ poll: id, ...times, electorates, weights })
   }
 
   const trustees = allTrustees(draft).map(({ name }) => name)
@@ -79,12 +79,11 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
       ),
     )
     return context.end({
-      ok: true,
       election: draft.uuid,
       height,
       ...times,
       exchanges: views,
-      ...(weights && { weights }),
+      weights,
     })
   }
 
@@ -99,7 +98,7 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
       ? [shell`  psephos election show ${uuid} --json ${context.given.network} > show.json`]
       : []
   const generate = shell`  psephos credentials generate ${flags} ${sparesArgs(record)}`
-  const publish = shell`  psephos roll publish ${uuid} ${roll} --key REGISTRAR.key ${context.given.network}`
+  const publish = shell`  psephos roll publish ${uuid} ${roll} ${context.given.registrar}`
   const canKeepCodes = companionOf(record).corrects !== undefined && !provisionsOf(record).returnCodes
   const copy = shell`  psephos credentials copy OLD-FOLDER ${flags} ${context.given.network}`
   const making = canKeepCodes
@@ -135,5 +134,5 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
   )
 
   context.say(brief, full, ...advice)
-  context.end({ ok: true, election: draft.uuid, height, ...times, ...(weights && { weights }) })
+  context.end({ election: draft.uuid, height, ...times, weights })
 }

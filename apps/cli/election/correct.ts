@@ -20,7 +20,14 @@ import {
   REQUEST_ACT,
   selectedRecords,
 } from '../../office/acts/index.ts'
-import { OfficeError, oneLine, requireFree, usageError, writeNewFile } from '../../office/base/index.ts'
+import {
+  compact,
+  OfficeError,
+  oneLine,
+  requireFree,
+  usageError,
+  writeNewFile,
+} from '../../office/base/index.ts'
 import {
   copyOf,
   copyWithFiles,
@@ -28,7 +35,7 @@ import {
   pollCopyOf,
   whyUncorrectable,
 } from '../../office/importing/index.ts'
-import { type ConnectionOptions, requireCurrent } from '../../office/network/index.ts'
+import { type ConnectionOptions, recordsIn, requireCurrent, uuidsOf } from '../../office/network/index.ts'
 import { runAct } from '../confirm.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
@@ -43,16 +50,16 @@ export function runWithdraw(
   return withOffice('administrator', options, context, async (session) => {
     const group = await session.client.wholeGroup(id)
     const plan = planDraftWithdrawal(selectedRecords(group), reason, session.key)
-    const records = plan.requests.map(({ record }) => record)
+    const records = recordsIn(plan.requests)
     if (records.length === 0) {
       context.say(`${id} has ended already, so nothing is left to withdraw.`)
-      return context.end({ ok: true, withdrawn: [] })
+      return context.end({ withdrawn: [] })
     }
 
     await runAct(REQUEST_ACT, plan, session, context)
     const advice = adviseAfterWithdrawal(group, id, records[0]!, context)
     context.say(...records.map((record) => `Election ${electionName(record)} is withdrawn.`), ...advice)
-    context.end({ ok: true, withdrawn: records.map(({ draft }) => draft.uuid) })
+    context.end({ withdrawn: uuidsOf(records) })
   })
 }
 
@@ -120,7 +127,7 @@ export async function runCopy(
 
     const poll = group.kind === 'poll' ? group : undefined
     const reads = group.selected
-    requireCurrent(reads.map(({ record }) => record))
+    requireCurrent(recordsIn(reads))
     const isElectorate = poll === undefined && (await client.wholeGroup(id)).kind === 'poll'
     for (const { record } of reads) requireCorrectable(record)
 
@@ -171,15 +178,12 @@ export async function runCopy(
             ]
           : ['3. The registrars make and sign new rolls. The old codes and log-ins are not valid there.']),
         `4. ${votersNote}`,
-        ...(poll === undefined && votersOnPaper(record) > 0
-          ? [
-              '5. If the paper ballots stay valid, the registrars strike their voters off again: psephos roll carry',
-            ]
-          : []),
+        poll === undefined &&
+          votersOnPaper(record) > 0 &&
+          '5. If the paper ballots stay valid, the registrars strike their voters off again: psephos roll carry',
       ),
     )
     context.end({
-      ok: true,
       file: out,
       ...(poll === undefined ? { corrects: originalOf(record) } : { poll: id }),
     })
@@ -215,13 +219,13 @@ function listCopyWarnings(
 ): readonly string[] {
   const { draft } = record
   const hasFile = readDescription(draft.description).file !== undefined
-  return [
-    ...(draft.opensAt <= Date.now() ? ['opensAt has passed; write a new time into the file'] : []),
-    ...(hasFile ? ['the translations are not on the chain; copy them from your first draft file'] : []),
-    ...(hasExchange ? ['"exchange" lacks its times and sizes; copy them from your first draft file'] : []),
+  return compact([
+    draft.opensAt <= Date.now() && 'opensAt has passed; write a new time into the file',
+    hasFile && 'the translations are not on the chain; copy them from your first draft file',
+    hasExchange && '"exchange" lacks its times and sizes; copy them from your first draft file',
     ...(isElectorate ? [] : withdrawalsOf(record)).map(
       (withdrawal) =>
         `"${oneLine(withdrawnName(withdrawal, draft))}" has withdrawn; remove this name from the file`,
     ),
-  ]
+  ])
 }

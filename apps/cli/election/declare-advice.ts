@@ -1,6 +1,8 @@
 /** Says what the registrars must do to make provisional results final. */
+
 import { type DecidedElection, openTies } from '../../../client/verdict/index.ts'
 import { shell } from '../../../core/base/index.ts'
+import { compact } from '../../office/base/index.ts'
 import type { GivenArgs } from '../advice.ts'
 
 /** Returns the next step for these decisions; no line if none of them can be declared with a verdict. */
@@ -36,9 +38,9 @@ export function declareAdvice(
   if (provisional.length === 0 || gaps.length > 0) return []
 
   const hasTie = provisional.some((decision) => openTies(decision).length > 0)
-  return [
-    ...(hasTie ? ['A tie is open, so the declaration needs --lot or --leave-tie.'] : []),
+  return compact([
+    hasTie && 'A tie is open, so the declaration needs --lot or --leave-tie.',
     'To make the result final, the registrars declare it:',
     shell`  psephos election declare ${id} --key REGISTRAR.key ${network}`,
-  ]
+  ])
 }

@@ -11,7 +11,7 @@ import {
   planNamedRelease,
 } from '../../office/acts/index.ts'
 import { isFailure, OfficeError, resultFields } from '../../office/base/index.ts'
-import type { SigningSession } from '../../office/network/index.ts'
+import { type SigningSession, uuidsOf } from '../../office/network/index.ts'
 import { confirmAndSign, leftOutJson } from '../change/signing.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
@@ -82,7 +82,7 @@ export function runDeclare(id: string, options: EndingOptions, context: CommandC
           shell`psephos records ${id} --declaration declaration.html ${context.given.network}`,
       )
     const results = plan.contests.map(({ records, decision }) => ({
-      elections: records.map(({ draft }) => draft.uuid),
+      elections: uuidsOf(records),
       ...resultFields(decision),
     }))
     context.end({ ...reported, leftOut: leftOutJson(plan), results })

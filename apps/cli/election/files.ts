@@ -30,6 +30,6 @@ export async function runFiles(
         ? 'This election has no files.'
         : `${out} has the certified files: ${files.join(', ')}`,
     )
-    context.end({ ok: true, election: uuid, files })
+    context.end({ election: uuid, files })
   })
 }

@@ -24,6 +24,6 @@ export async function runPaper(
             input: plan.account,
           })
         ).json
-    context.end({ ok: true, ...json })
+    context.end({ ...json })
   })
 }

@@ -11,7 +11,7 @@ import { localTime, OfficeError, requireFree, usageError } from '../../office/ba
 import { readTime } from '../../office/importing/index.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
-import { type Wording, wordingOf } from '../wording.ts'
+import type { Wording } from '../wording.ts'
 
 export async function runKey(
   uuid: string,
@@ -31,7 +31,7 @@ export async function runKey(
     'Copy it to that server, and name it under "key" in enrolment.yaml. ' +
       'Only the enrolment server should read it.',
   )
-  context.end({ ok: true, election: uuid, registrar, until, out })
+  context.end({ election: uuid, registrar, until, out })
 }
 
 /** The checks that must pass before a log-in can be tried. */
@@ -43,7 +43,7 @@ export async function runCheck(
 ): Promise<void> {
   const settings = await readSettings(config, (line) => context.warn(line))
   const findings = [...(await trySettings(settings, context))]
-  context.say(...findings.map((finding) => findingText(finding, wordingOf(context))))
+  context.say(...findings.map((finding) => findingText(finding, context)))
 
   const isBlocked = findings.some(({ about, result }) => result === 'problem' && NEEDED.includes(about))
   let trial: TrialLogIn | undefined
@@ -56,7 +56,7 @@ export async function runCheck(
     context.say(
       ...claimLines('The ID token has:', trial.claims),
       ...claimLines('The userinfo answer has:', trial.userinfo),
-      findingText(trial.verdict, wordingOf(context)),
+      findingText(trial.verdict, context),
     )
   }
 

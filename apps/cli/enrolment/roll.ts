@@ -5,24 +5,24 @@ import { exportEvidence, forgetEntries } from '../../enrolment/entries/records.t
 import type { MergeWarning } from '../../enrolment/evidence/merge.ts'
 import { type MadeRolls, type MakeRollOptions, makeRolls } from '../../enrolment/rolls/roll.ts'
 import { readSettings } from '../../enrolment/settings.ts'
+import { compact } from '../../office/base/index.ts'
 import { publishCommand } from '../advice.ts'
 import { yesAdvice } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe, type OutputPassage } from '../layout/layout.ts'
 import { confirmListInUse, type VoterListOption } from '../voters.ts'
-import { wordingOf } from '../wording.ts'
 
 export async function runExport(
   { config, out }: { readonly config: string; readonly out: string },
   context: CommandContext,
 ): Promise<void> {
   const entries = await exportEvidence(await readSettings(config), out)
-  const { count, stress } = wordingOf(context)
+  const { count, stress } = context
   context.say(
     `${out} has ${count(entries, 'entry', 'entries')}. ${stress('Confidential')}: it says who has enrolled. ` +
       'Send it to the other registrars, encrypted.',
   )
-  context.end({ ok: true, entries, out })
+  context.end({ entries, out })
 }
 
 export async function runRoll(
@@ -38,15 +38,13 @@ export async function runRoll(
   context.say(
     `${enrolled} of ${eligible} voters have enrolled for "${electionName}". ` +
       `Enrolment servers: ${listText(registrars)}.`,
-    ...(byLetter === 0
-      ? []
-      : [`${wordingOf(context).count(byLetter, 'other has', 'others have')} a letter.`]),
+    byLetter !== 0 && `${context.count(byLetter, 'other has', 'others have')} a letter.`,
     ...faults.map((fault) => `! ${faultText(fault)}`),
     ...rollsText(made, context),
     ...(missing === undefined ? [] : missingText(missing, made, context)),
     atTerminal(...publishingText(made, context)),
   )
-  context.end({ ok: true, ...made })
+  context.end({ ...made })
 }
 
 function missingText(
@@ -57,7 +55,7 @@ function missingText(
   const letters = isExchange
     ? shell`psephos credentials tickets show.json --voters ${missing} --out LETTERS`
     : shell`psephos credentials generate --voters ${missing} --election ${election} --spares 0 --out LETTERS`
-  const file = `  ${missing}  ${wordingOf(context).stress('confidential')}: who is on no roll. `
+  const file = `  ${missing}  ${context.stress('confidential')}: who is on no roll. `
   return [
     inPipe(
       `${file}To send them letters, do this before you publish, and repeat the command with --letters LETTERS:`,
@@ -80,9 +78,9 @@ function rollsText(
   { rolls, empty, isExchange }: MadeRolls,
   context: CommandContext,
 ): readonly OutputPassage[] {
-  const { count, stress } = wordingOf(context)
-  return [
-    ...(isExchange ? [] : ['There is no exchange, so whoever has the register can see who voted.']),
+  const { count, stress } = context
+  return compact([
+    !isExchange && 'There is no exchange, so whoever has the register can see who voted.',
     ...rolls.flatMap(({ election, voters, roll, register, isReserve }) => {
       const condition = isReserve ? 'only if the first exchange is abandoned, ' : ''
       const file = `  ${roll}  public: ${count(voters, 'voter')}; publish it ${condition}`
@@ -93,7 +91,7 @@ function rollsText(
       ]
     }),
     ...empty.map((uuid) => `  Nobody has a ticket for exchange ${uuid}, so it is not held.`),
-  ]
+  ])
 }
 
 function publishingText({ rolls }: MadeRolls, { given }: CommandContext): readonly string[] {
@@ -116,5 +114,5 @@ export async function runForget(
       ? `\nThe entries in ${settings.data} were deleted.`
       : `\nNothing was deleted.${yesAdvice(context, 'To delete the entries')}`,
   )
-  context.end({ ok: true, done })
+  context.end({ done })
 }

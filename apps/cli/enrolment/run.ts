@@ -7,7 +7,6 @@ import { openEnrolmentServer } from '../../enrolment/open.ts'
 import { readSettings } from '../../enrolment/settings.ts'
 import type { CommandContext } from '../context.ts'
 import { createDaemonLog } from '../daemon-log.ts'
-import { wordingOf } from '../wording.ts'
 
 interface Configured {
   readonly config: string
@@ -29,7 +28,7 @@ export async function runEnrolmentServer(
   const { address, eligible, book } = server
   const { enrolled } = book
   context.say(`The enrolment server is open at ${address}: ${enrolled} of ${eligible} voters have enrolled.`)
-  context.end({ ok: true, ready: true, address, eligible, enrolled, pid: process.pid })
+  context.end({ ready: true, address, eligible, enrolled, pid: process.pid })
 
   if (!signal.aborted) await once(signal, 'abort')
   await server.stop()
@@ -45,34 +44,23 @@ export async function runStatus(
 
   context.say(
     `${enrolled} of ${eligible} voters have enrolled at this server.`,
-    ...(cancelled === 0
-      ? []
-      : [`${cancelled} have two entries from one log-in, so neither counts. They must log in again.`]),
-    ...(untold === 0
-      ? []
-      : [`${untold} could not be told by e-mail. Write them a letter; --unconfirmed FILE lists them.`]),
-    ...(waiting === 0
-      ? []
-      : [
-          `${waiting} still wait for their e-mail. ` +
-            'Keep the server running and see its log, or write letters.',
-        ]),
+    cancelled !== 0 &&
+      `${cancelled} have two entries from one log-in, so neither counts. They must log in again.`,
+    untold !== 0 &&
+      `${untold} could not be told by e-mail. Write them a letter; --unconfirmed FILE lists them.`,
+    waiting !== 0 &&
+      `${waiting} still wait for their e-mail. ` +
+        'Keep the server running and see its log, or write letters.',
     ...Object.entries(exchanges).map(([uuid, { ballots, onBoard, notOnRoll }]) => {
       const strangers = notOnRoll === 0 ? '' : `; ${notOnRoll} are of people who are not on its roll`
       return `Exchange ${uuid}: ${onBoard} of ${ballots} ballots are on the board${strangers}.`
     }),
-    ...(missing === undefined
-      ? []
-      : [`  ${missing}  ${wordingOf(context).stress('confidential')}: who has not enrolled`]),
-    ...(letters === undefined
-      ? []
-      : [`  ${letters}  ${wordingOf(context).stress('confidential')}: who has enrolled`]),
-    ...(unconfirmed === undefined
-      ? []
-      : [`  ${unconfirmed}  ${wordingOf(context).stress('confidential')}: whose e-mail failed or waits`]),
+    missing !== undefined && `  ${missing}  ${context.stress('confidential')}: who has not enrolled`,
+    letters !== undefined && `  ${letters}  ${context.stress('confidential')}: who has enrolled`,
+    unconfirmed !== undefined &&
+      `  ${unconfirmed}  ${context.stress('confidential')}: whose e-mail failed or waits`,
   )
   context.end({
-    ok: true,
     ...status,
     ...(missing && { missing }),
     ...(letters && { letters }),

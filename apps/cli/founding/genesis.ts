@@ -30,7 +30,6 @@ import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
 import { chooseProtection, type ProtectionOptions } from '../passphrase.ts'
 import { sayAdvice } from '../say-advice.ts'
-import { wordingOf } from '../wording.ts'
 import { genesisJson, genesisText } from './genesis-text.ts'
 
 export interface NodeInitOptions extends ProtectionOptions {
@@ -81,7 +80,7 @@ export async function runInit(options: NodeInitOptions, context: CommandContext)
   )
 
   context.say(forPerson, forScripts)
-  context.end({ ok: true, home, card, cardFile, encrypted: protection !== undefined })
+  context.end({ home, card, cardFile, encrypted: protection !== undefined })
 }
 
 /**
@@ -127,11 +126,11 @@ export async function runGenesisCreate(
   await writeNewFile(options.out, file, 0o644)
   const networkId = networkIdOf(file)
 
-  const { isForPerson } = wordingOf(context)
+  const { isForPerson } = context
   context.say(
     `${options.out} begins the network:`,
     '',
-    genesisText(genesis, networkId, wordingOf(context)),
+    genesisText(genesis, networkId, context),
     '',
     'Send it to the other founders. ' +
       `Each of them looks at it${isForPerson ? ' with psephos genesis show' : ''}, ` +
@@ -139,7 +138,7 @@ export async function runGenesisCreate(
     inPipe(shell`  psephos genesis show ${options.out}`),
     shell`  psephos genesis join --home DIR ${options.out}`,
   )
-  context.end({ ok: true, genesis: options.out, ...genesisJson(genesis, networkId) })
+  context.end({ genesis: options.out, ...genesisJson(genesis, networkId) })
 }
 
 export async function readCard(path: string): Promise<Card> {
@@ -166,9 +165,9 @@ export async function runGenesisShow(path: string, _options: object, context: Co
   const { genesis, networkId } = trust
   const present = presentIdLines(trust)
   if (present.length > 0) context.say('The network as it was founded, not as it is today:', '')
-  context.say(genesisText(genesis, networkId, wordingOf(context)), ...present)
+  context.say(genesisText(genesis, networkId, context), ...present)
   if (trust.hasOtherLineEnds) context.warn(OTHER_LINE_ENDS)
-  context.end({ ok: true, ...genesisJson(genesis, networkId) })
+  context.end({ ...genesisJson(genesis, networkId) })
 }
 
 /**
@@ -217,5 +216,5 @@ export async function runGenesisJoin(
       : []),
   )
   for (const line of presentIdLines(trust)) context.say(line)
-  context.end({ ok: true, home, ...genesisJson(genesis, networkId) })
+  context.end({ home, ...genesisJson(genesis, networkId) })
 }

@@ -56,7 +56,6 @@ export async function runKeysCreate(options: KeysCreateOptions, context: Command
     `  ${check}`,
   )
   context.end({
-    ok: true,
     key: out,
     card,
     cardFile,
@@ -102,7 +101,7 @@ export async function runKeysProtect(
           'Earlier copies of these keys, for example in backups, did not change.',
   )
   if (home !== undefined) await updatePassphrase(home, protection.passphrase, context)
-  context.end({ ok: true, encrypted: true, changed, unchanged })
+  context.end({ encrypted: true, changed, unchanged })
 }
 
 export async function runKeysUnprotect(options: KeysOptions, context: CommandContext): Promise<void> {
@@ -114,7 +113,7 @@ export async function runKeysUnprotect(options: KeysOptions, context: CommandCon
       ? 'Nothing to do: no key is encrypted.'
       : `Decrypted. Anybody who can read these files has the keys:\n${indent(changed.join('\n'))}`,
   )
-  context.end({ ok: true, encrypted: false, changed, unchanged })
+  context.end({ encrypted: false, changed, unchanged })
 }
 
 function changePassphrase(

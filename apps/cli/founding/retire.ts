@@ -46,7 +46,6 @@ export async function runKeysRetire(options: RetireOptions, context: CommandCont
 
     const end = (destroyed: number): void =>
       context.end({
-        ok: true,
         changed: destroyed > 0,
         unneeded: unneeded.length,
         kept: sets.length - destroyed,

@@ -7,6 +7,7 @@
  * No motion exists before the node and a checked backup have the keys. The node then accepts its seat with the new
  * key, and the change lapses if it does not.
  */
+
 import { dirname, join, relative } from 'node:path'
 import { isSameChange, scheduleMeasure } from '../../../client/index.ts'
 import { durationText, isoTime, shell, toHex } from '../../../core/base/index.ts'
@@ -38,7 +39,7 @@ import {
 } from '../../../node/home/index.ts'
 import { backupHome, formatDatedBackupName, isInLastBackup } from '../../../node/offline/index.ts'
 import { systemRandom } from '../../../node/system/index.ts'
-import { OfficeError, oneLine, orFail, usageError } from '../../office/base/index.ts'
+import { compact, OfficeError, oneLine, orFail, usageError } from '../../office/base/index.ts'
 import { fingerprintOfCards } from '../../office/founding/index.ts'
 import { requireCurrentNetwork } from '../../office/network/index.ts'
 import { yesAdvice } from '../confirm.ts'
@@ -98,7 +99,7 @@ export async function runKeysRotate(options: RotateOptions, context: CommandCont
         `The keys that were made at ${isoTime(newest.madeAt)} are in use. To replace these too, add --again.`,
         shell`This shows when the old ones can be destroyed: psephos keys retire --home ${home.directory}`,
       )
-      return context.end({ ok: true, step: 'done', changed: false })
+      return context.end({ step: 'done', changed: false })
     }
 
     const offices = findOffices(opened, seated, options.trustee === true || !signer)
@@ -110,7 +111,7 @@ export async function runKeysRotate(options: RotateOptions, context: CommandCont
     if (options.at === undefined) requireNoRival(offices, state)
     if (!(await context.agrees(preview.join('\n'), 'Change the keys?'))) {
       context.say(`\nNothing was changed.${yesAdvice(context, 'To do it')}`)
-      return context.end({ ok: true, step: 'preview', changed: false })
+      return context.end({ step: 'preview', changed: false })
     }
 
     if (!isFresh) await saveKeySet(opened, next.keys, offices.seat)
@@ -282,21 +283,19 @@ async function previewRotation(
   const fate = holds('trustee', trustee)
     ? 'The node keeps the old key for it'
     : 'This home lacks the key for it'
-  return [
+  return compact([
     ...(holds('validator', seat)
       ? []
       : ['This home lacks its present keys. If a backup has them, restore that instead.']),
     `"${oneLine(seat.name)}" gets a new key as validator${trustee ? ' and as trustee' : ''}, at the same address.`,
-    ...(trustee
-      ? []
-      : ["This home lacks the trustee's key, so that one stays. If it is lost, add --trustee."]),
+    !trustee && "This home lacks the trustee's key, so that one stays. If it is lost, add --trustee.",
     `The home is backed up into ${folder} first. The node changes keys by itself, about ${when}.`,
     'After a theft, first change the passphrase with psephos keys protect, and choose another --backup.',
     ...needs.map(
       ({ text, isCeremony }) => `The election ${text}. ${isCeremony ? 'It may lose this trustee' : fate}.`,
     ),
     ...(measure.kind === 'offices' ? overtakenLines(measure, state) : []),
-  ]
+  ])
 }
 
 async function requireHandOver(
@@ -344,7 +343,7 @@ async function askOthersToPropose(cardFile: string, context: CommandContext): Pr
     shell`  psephos admit card.json --in-place-of ${card.name} --home DIR`,
     `They call you for this fingerprint: ${check}`,
   )
-  context.end({ ok: true, step: 'unproposed', changed: true, cardFile, check })
+  context.end({ step: 'unproposed', changed: true, cardFile, check })
 }
 
 function reportPending(
@@ -368,7 +367,6 @@ function reportPending(
     )
   const step = standing.is === 'proposed' ? 'proposed' : 'decided'
   context.end({
-    ok: true,
     step,
     changed,
     check,

@@ -1,4 +1,5 @@
 /** Implements `psephos testnet DIR`, which creates a network on this machine, and with `--start` runs it. */
+
 import { join, relative, resolve } from 'node:path'
 import { shell, toHex } from '../../../core/base/index.ts'
 import { type ElectionRecord, takesBallots } from '../../../core/ledger/index.ts'
@@ -10,7 +11,7 @@ import {
   pathExists,
   settingsPath,
 } from '../../../node/home/index.ts'
-import { count, isFailure, OfficeError, table, usageError } from '../../office/base/index.ts'
+import { compact, count, isFailure, OfficeError, table, usageError } from '../../office/base/index.ts'
 import { withClient } from '../../office/network/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { logOf, startDaemons } from '../daemons.ts'
@@ -157,7 +158,7 @@ async function runNodes(
       '',
       atTerminal(...keepersLines(nodes[0]?.pages)),
       `Logs: ${shortPath(logOf({ name: '', home: join(directory, 'node-*') }))}`,
-      ...(passphrase === undefined ? ['The keys are unencrypted, so use this network only for tests.'] : []),
+      passphrase === undefined && 'The keys are unencrypted, so use this network only for tests.',
       '',
       ...advice,
       '',
@@ -237,12 +238,14 @@ async function describeNetwork(
     '',
     table([
       ['node', 'address'],
-      ...nodes.flatMap(({ home, address, http, websocket, pages }) => [
-        [home, address],
-        ['', `${http}/status`],
-        ...(websocket === undefined ? [] : [['', websocket]]),
-        ...(pages === undefined ? [] : [['', `${pages} (voters' page)`]]),
-      ]),
+      ...nodes.flatMap(({ home, address, http, websocket, pages }) =>
+        compact([
+          [home, address],
+          ['', `${http}/status`],
+          websocket !== undefined && ['', websocket],
+          pages !== undefined && ['', `${pages} (voters' page)`],
+        ]),
+      ),
     ]),
     '',
     'Start all nodes:',

@@ -2,6 +2,7 @@
  * Creates and opens a test network on this machine: a genesis file, a home for each node, and keys for an
  * administrator and for registrars.
  */
+
 import { basename, join, resolve } from 'node:path'
 import { TESTNET_NOTICE_BLOCKS } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
@@ -23,6 +24,7 @@ import {
 import type { LogLevel } from '../../../node/system/index.ts'
 import type { PagesSettings } from '../../../node/web/index.ts'
 import {
+  compact,
   makePrivateDirectory,
   OfficeError,
   orFail,
@@ -174,10 +176,10 @@ async function createNode(
   const name = basename(home)
   const [port, webPort] = ports.slice(0, -1)
   const httpListen = `127.0.0.1:${ports.at(-1)}`
-  const listen = [
+  const listen = compact([
     `/ip4/127.0.0.1/tcp/${port}`,
-    ...(webPort === undefined ? [] : [`/ip4/127.0.0.1/tcp/${webPort}/ws`]),
-  ]
+    webPort !== undefined && `/ip4/127.0.0.1/tcp/${webPort}/ws`,
+  ])
   const settings = { name, listen, peers: [], verifierThreads: 1, httpListen, ...more }
   const card = await createFounderHome(home, { settings, addresses: listen, now: Date.now() }, protection)
   return { node: nodeOf(home, settings, card.addresses), card }

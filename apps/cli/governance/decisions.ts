@@ -45,7 +45,7 @@ import {
   SETTLED_AHEAD,
 } from '../../../core/ledger/index.ts'
 import type { Card } from '../../../node/home/index.ts'
-import { indent, localTime } from '../../office/base/index.ts'
+import { compact, includesBytes, indent, joinLines, localTime } from '../../office/base/index.ts'
 import { type NetworkConnection, nameOf } from '../../office/network/index.ts'
 import { addressLines } from './addresses.ts'
 
@@ -100,8 +100,7 @@ function listComing({ read }: GovernanceState): readonly Amendment[] {
 
 /** Returns the validators that signed conflicting messages, and so can no longer take part in decisions. */
 function listConvicted(state: GovernanceState): readonly ReturnType<typeof convictedView>[] {
-  const isSeated = ({ validator }: Conviction): boolean =>
-    state.read.keys.some((key) => equalBytes(key, validator))
+  const isSeated = ({ validator }: Conviction): boolean => includesBytes(state.read.keys, validator)
   return state.convictions.filter(isSeated).map((conviction) => convictedView(conviction, state))
 }
 
@@ -271,11 +270,11 @@ function waitingText(motion: OpenMotion, state: GovernanceState): string {
   const { measure, from, until, approved } = motionView(motion, state)
   const missing = quorum(state.read.keys.length) - approved.length
   const validatorsHave = missing === 1 ? 'One more validator has' : `${missing} more validators have`
-  return [
+  return joinLines(
     `Proposed: ${measure}, ${heightText(motion.measure)}, ${inTime(from, state)}.`,
-    ...(motion.measure.kind === 'upgrade' ? [switchText(from, state)] : []),
+    motion.measure.kind === 'upgrade' && switchText(from, state),
     `${validatorsHave} to approve it, up to height ${until}, ${inTime(until, state)}:`,
-  ].join('\n')
+  )
 }
 
 function awaitsText({ name, until }: NonNullable<Decided['awaits']>, state: GovernanceState): string {
@@ -299,14 +298,14 @@ export function governanceText(state: GovernanceState, home = 'DIR'): string {
     lines.push(`This release only knows versions up to ${knownTo}: install a newer one before that height.`)
 
   const coming = listComing(state)
-  return [
+  return compact([
     lines.join('\n'),
-    ...(coming.length === 0 ? [] : ['Decided, and not in force yet:']),
+    coming.length > 0 && 'Decided, and not in force yet:',
     ...coming.map((amendment) => indent(comingText(amendment, state))),
     ...listConvicted(state).map((conviction) => convictedText(conviction, home)),
     ...(motions.length === 0 ? ['Nothing waits for approvals.'] : ['Proposed, and waiting for approvals:']),
     ...motions.map((openMotion) => indent(motionText(openMotion, state, home))),
-  ].join('\n\n')
+  ]).join('\n\n')
 }
 
 function comingText(amendment: Amendment, state: GovernanceState): string {

@@ -4,11 +4,11 @@
  */
 
 import { defaultHeight } from '../../../client/index.ts'
-import { durationText, equalBytes, toHex } from '../../../core/base/index.ts'
+import { durationText, toHex } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import type { Measure, OpenMotion } from '../../../core/ledger/index.ts'
 import { type Home, listKeySets, loadHomeWithKeys } from '../../../node/home/index.ts'
-import { OfficeError, usageError } from '../../office/base/index.ts'
+import { includesBytes, OfficeError, usageError } from '../../office/base/index.ts'
 import {
   type ConnectionOptions,
   type NetworkConnection,
@@ -21,7 +21,6 @@ import { genesisJson, membersText } from '../founding/genesis-text.ts'
 import { MOTION_DIGITS_MIN, SAFE_ID_DIGITS } from '../limits.ts'
 import { sayAdvice } from '../say-advice.ts'
 import { withHomePassphrase } from '../setup/stored-passphrase.ts'
-import { wordingOf } from '../wording.ts'
 import { addressLines, requireUsableAddresses } from './addresses.ts'
 import {
   type GovernanceState,
@@ -46,15 +45,15 @@ export async function runGovernanceList(options: ConnectionOptions, context: Com
   await withNetwork(options, context, async (connection) => {
     const state = await readGovernanceState(connection)
     sayAdvice(context, governanceText(state, options.home))
-    context.end({ ok: true, ...governanceJson(state) })
+    context.end({ ...governanceJson(state) })
   })
 }
 
 export async function runGovernanceShow(options: ConnectionOptions, context: CommandContext): Promise<void> {
   await withNetwork(options, context, async ({ client, trust }) => {
     const { next, height } = await client.genesis()
-    context.say(`${membersText(next, wordingOf(context))}\n\nCertified at height ${height}.`)
-    context.end({ ok: true, height, ...genesisJson(next, trust.networkId) })
+    context.say(`${membersText(next, context)}\n\nCertified at height ${height}.`)
+    context.end({ height, ...genesisJson(next, trust.networkId) })
   })
 }
 
@@ -148,7 +147,7 @@ export async function withValidator(
 
   await withNetwork(options, context, async (connection) => {
     const state = await readGovernanceState(connection)
-    const seated = ownKeys.find(({ publicKey }) => state.read.keys.some((key) => equalBytes(key, publicKey)))
+    const seated = ownKeys.find(({ publicKey }) => includesBytes(state.read.keys, publicKey))
     if (seated === undefined) throw stranger
     await use(connection, seated, state, opened)
   })
@@ -167,5 +166,5 @@ export async function sendMotion(
   context.progress('sending, and waiting until it is final')
   const { measure, decided, motion, state } = await pursue(connection, validator, seen, wish, options)
   sayAdvice(context, outcomeText(measure, state, options.approval, options.home))
-  context.end({ ok: true, motion: motion ? toHex(motion) : null, decided, ...governanceJson(state) })
+  context.end({ motion: motion ? toHex(motion) : null, decided, ...governanceJson(state) })
 }

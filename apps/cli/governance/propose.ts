@@ -126,7 +126,7 @@ async function propose(
     const isInTime = at === undefined ? holds(state, usual) : holds(state, at) && !holds(state, at - 1)
     if (isInTime && holds(state, Number.POSITIVE_INFINITY)) {
       sayAdvice(context, 'Nothing to do: this is decided already.', '', governanceText(state, options.home))
-      return context.end({ ok: true, motion: null, decided: true, ...governanceJson(state) })
+      return context.end({ motion: null, decided: true, ...governanceJson(state) })
     }
 
     const measure = buildMeasure(buildIntent, at, state)

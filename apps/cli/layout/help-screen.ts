@@ -2,7 +2,9 @@
  * Makes the help that a terminal shows: one screen, with an example first. It selects from the same
  * definitions as the whole help, so no command has a second text.
  */
+
 import { Help, type Option } from 'commander'
+import { unique } from '../../office/base/index.ts'
 import { type Command, fullName } from '../command.ts'
 import { readsHomeVariable } from '../home-variable.ts'
 import { COLUMNS_USUAL } from './layout.ts'
@@ -157,7 +159,7 @@ function rankOptions(command: Command): readonly Option[] {
     ...others.flat(),
     ...plain.filter((option) => !isRare(option)).map(({ long }) => long),
   ]
-  return [...new Set(flags)].flatMap((flag) => optional.filter(({ long }) => long === flag))
+  return unique(flags).flatMap((flag) => optional.filter(({ long }) => long === flag))
 }
 
 function optionRow(command: Command, option: Option): Row {

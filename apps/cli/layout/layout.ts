@@ -2,7 +2,7 @@
  * Lays out text for a terminal or a pipe. Every string loses its control characters here. Colour comes only
  * from a {@link MarkedText}, so no string of another party can cause it.
  */
-import { oneLine, printable, table } from '../../office/base/index.ts'
+import { compact, type Optional, oneLine, printable, table } from '../../office/base/index.ts'
 import { drawTable, findTable } from './tables.ts'
 import { blanksBefore, wrapLine } from './wrap.ts'
 
@@ -29,22 +29,23 @@ type Passage =
   /** Data that people copy, which is never wrapped. */
   | { readonly verbatim: string }
 
+/** `false` and undefined print nothing. */
 export type OutputPassage =
-  | Passage
+  | Optional<Passage>
   /** Text that differs by its reader: a person gets what matters now, and scripts get the released lines. */
   | {
-      readonly atTerminal?: readonly Passage[]
-      readonly inPipe?: readonly Passage[]
+      readonly atTerminal?: readonly Optional<Passage>[]
+      readonly inPipe?: readonly Optional<Passage>[]
       readonly isChoice: true
     }
 
 /** Marks lines that only a terminal shows. */
-export function atTerminal(...passages: readonly Passage[]): OutputPassage {
+export function atTerminal(...passages: readonly Optional<Passage>[]): OutputPassage {
   return { atTerminal: passages, isChoice: true }
 }
 
 /** Marks lines that only go into pipes and files. */
-export function inPipe(...passages: readonly Passage[]): OutputPassage {
+export function inPipe(...passages: readonly Optional<Passage>[]): OutputPassage {
   return { inPipe: passages, isChoice: true }
 }
 
@@ -53,8 +54,10 @@ export function selectPassages(
   reader: 'atTerminal' | 'inPipe',
   passages: readonly OutputPassage[],
 ): readonly Passage[] {
-  return passages.flatMap((passage) =>
-    typeof passage === 'object' && 'isChoice' in passage ? (passage[reader] ?? []) : [passage],
+  return compact(
+    passages.flatMap((passage) =>
+      typeof passage === 'object' && 'isChoice' in passage ? (passage[reader] ?? []) : [passage],
+    ),
   )
 }
 

@@ -1,7 +1,7 @@
 /** `psephos load run UUID`: casts prepared ballots at a fixed rate and reports what happened to them. */
 
 import { setFlagsFromString } from 'node:v8'
-import { equalBytes, toHex } from '../../../core/base/index.ts'
+import { equalBytes, sumOf, toHex } from '../../../core/base/index.ts'
 import { closingOf, type ElectionRecord, statusOf, takesBallots } from '../../../core/ledger/index.ts'
 import { type Clock, systemClock, tryEnableNativeHasher } from '../../../node/system/index.ts'
 import { localTime, OfficeError, ofFile, pairs, readInput, table } from '../../office/base/index.ts'
@@ -107,8 +107,8 @@ function printOutcome(
 ): void {
   const { fates, window, shares } = outcome
   const refusals = Object.entries(fates.refused).map(([code, count]) => `${count} ${code}`)
-  const busy = shares.reduce((sum, share) => sum + share.busy, 0)
-  const unanswered = shares.reduce((sum, share) => sum + share.unanswered, 0)
+  const busy = sumOf(shares, (share) => share.busy)
+  const unanswered = sumOf(shares, (share) => share.unanswered)
   context.say(
     pairs([
       ['offered', `${fates.offered} ballots, ${options.rate} a second`],

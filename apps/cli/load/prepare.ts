@@ -48,7 +48,7 @@ export async function runLoadPrepare(
       'this file can cast them:\n',
     shell`  psephos load run ${uuid} --ballots ${out} --rate N --seconds S ${context.given.network}`,
   )
-  context.end({ ok: true, election: uuid, ballots: total, out, seconds: Math.round(1000 * seconds) / 1000 })
+  context.end({ election: uuid, ballots: total, out, seconds: Math.round(1000 * seconds) / 1000 })
 }
 
 /**

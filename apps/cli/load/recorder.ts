@@ -7,7 +7,7 @@
  */
 
 import type { FinalisedBlock } from '../../../client/index.ts'
-import { assert, sha256Hex } from '../../../core/base/index.ts'
+import { assert, sha256Hex, sumOf } from '../../../core/base/index.ts'
 import type { SubmitOutcome } from '../../../network/index.ts'
 import type { BallotList } from './ballot-file.ts'
 
@@ -141,7 +141,7 @@ export function createLoadRecorder(ballots: BallotList, schedule: LoadSchedule):
     },
     window: (from, to) => {
       const inside = blocks.filter(({ noticedAt }) => noticedAt >= from && noticedAt < to)
-      const ballotsInside = inside.reduce((sum, block) => sum + block.ballots, 0)
+      const ballotsInside = sumOf(inside, (block) => block.ballots)
       const [fromDue, fromHandingIn]: [number[], number[]] = [[], []]
       let [offered, behind] = [0, 0]
       for (let i = 0; i < total; i++) {

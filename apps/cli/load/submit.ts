@@ -3,6 +3,7 @@
  * and the next batch goes to the next peer. Several requests run at once. If a peer is busy or does not
  * answer, its ballots go to another peer.
  */
+
 import {
   decodeOutcomes,
   encodeTransactionBatch,
@@ -11,7 +12,7 @@ import {
   type Transport,
 } from '../../../network/index.ts'
 import { type Clock, sleep } from '../../../node/system/index.ts'
-import { OfficeError, orFail } from '../../office/base/index.ts'
+import { OfficeError, orFail, unique } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
 import {
   LOAD_BATCH_BALLOTS,
@@ -191,7 +192,7 @@ export async function reachTargets(
 ): Promise<readonly SubmitTarget[]> {
   const names = new Set<string>()
   await Promise.all(
-    [...new Set(addresses)].map(async (address) => {
+    unique(addresses).map(async (address) => {
       try {
         names.add(await transport.dial(address))
       } catch (error) {

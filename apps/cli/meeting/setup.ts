@@ -11,7 +11,6 @@ import type { CommandContext } from '../context.ts'
 import { sparesArgs } from '../credentials/spares-option.ts'
 import { publishFile } from '../election/publish.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
-import { wordingOf } from '../wording.ts'
 
 export async function runDraft(
   file: string,
@@ -35,13 +34,13 @@ export async function runDraft(
     inPipe(
       `Meeting ${id} is drafted. Before it begins:`,
       generate,
-      shell`  psephos roll publish ${uuid} ${roll} --key REGISTRAR.key ${context.given.network}`,
+      shell`  psephos roll publish ${uuid} ${roll} ${context.given.registrar}`,
       shell`  psephos meeting prepare ${id} ${folder} ${context.given.network}`,
       hall,
     ),
     atTerminal(`Meeting ${id} is drafted.`, hall, "First make the members' codes:", generate),
   )
-  context.end({ ok: true, meeting: id, roster: uuid })
+  context.end({ meeting: id, roster: uuid })
 }
 
 /** Tells a person what follows the accepted roll of a meeting's members. Says nothing about other rolls. */
@@ -62,11 +61,11 @@ export async function runPrepare(
   const meeting = await withNetwork(options, context, ({ client }) => followMeeting(client, id))
   const file = await writeMotions(meeting, directory)
   context.say(
-    `${file} is ready for ${wordingOf(context).count(meeting.uuids.length, 'motion')}. Give it to the other registrars.`,
+    `${file} is ready for ${context.count(meeting.uuids.length, 'motion')}. Give it to the other registrars.`,
     atTerminal(
       'The chair then words the first motion:',
       shell`  psephos meeting word ${id} QUESTION --majority RULE --key CHAIR.key ${context.given.network}`,
     ),
   )
-  context.end({ ok: true, meeting: id, file })
+  context.end({ meeting: id, file })
 }

@@ -4,7 +4,7 @@
  */
 
 import { join, resolve } from 'node:path'
-import { megabytes, shell } from '../../../core/base/index.ts'
+import { megabytes, shell, sumOf } from '../../../core/base/index.ts'
 import { type NodeSettings, type PassphraseProvider, pathExists } from '../../../node/home/index.ts'
 import {
   type Backup,
@@ -20,7 +20,6 @@ import type { CommandContext, PromptOptions } from '../context.ts'
 import { BACKUP_RETRY_MS } from '../limits.ts'
 import { sayAdvice } from '../say-advice.ts'
 import { findPassphraseOption, OLD_PASSPHRASE, withHomePassphrase } from '../setup/stored-passphrase.ts'
-import { wordingOf } from '../wording.ts'
 import { createHeightReporter } from './db.ts'
 import { asHomeOwner, canOwnerBackUp, handOver } from './owner.ts'
 import { adviceFields, LOCKED_KEYS, peerCheckOptions } from './repair.ts'
@@ -73,7 +72,7 @@ async function makeBackup(options: BackupOptions, context: CommandContext): Prom
   for (const what of missingKeys) context.warn(`${what}, although the card names it: keep the older backups`)
 
   const { files, ...about } = manifest
-  const bytes = files.reduce((sum, backupFile) => sum + backupFile.bytes, 0)
+  const bytes = sumOf(files, (backupFile) => backupFile.bytes)
   const what =
     about.height === 0 ? 'without a chain, which it does not have yet' : `up to height ${about.height}`
   sayAdvice(
@@ -89,7 +88,7 @@ async function makeBackup(options: BackupOptions, context: CommandContext): Prom
     ...(deleted.length > 0 ? [`Deleted ${count(deleted.length, 'older backup')}.`] : []),
     'Keep it as secret as the home itself. psephos restore makes a home from it.',
   )
-  context.end({ ok: true, ...about, files: files.length, bytes, out, skipped, deleted })
+  context.end({ ...about, files: files.length, bytes, out, skipped, deleted })
 }
 
 interface RestoreOptions {
@@ -118,7 +117,7 @@ export async function runRestore(
 
   const { name, height, blockId, madeAt } = manifest
   const noChain = withoutChain ? 'without its chain' : 'before it had a chain'
-  const { isForPerson, time } = wordingOf(context)
+  const { isForPerson, time } = context
   const when = isForPerson ? time(Date.parse(madeAt)) : madeAt
   const lines = advice === undefined ? [JOINS] : [...advice.lines, '', ...advice.way]
   sayAdvice(
@@ -131,7 +130,7 @@ export async function runRestore(
   if (newer)
     context.warn(`${newer} is newer. Restore that one if you can: it may have keys that this one lacks`)
   if (passphraseOption) context.warn(OLD_PASSPHRASE)
-  context.end({ ok: true, home, name, height, blockId, madeAt, vote, ...(advice && adviceFields(advice)) })
+  context.end({ home, name, height, blockId, madeAt, vote, ...(advice && adviceFields(advice)) })
 }
 
 const JOINS = 'It belongs to no network yet: psephos genesis join gives it the genesis file.'

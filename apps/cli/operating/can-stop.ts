@@ -29,5 +29,5 @@ function answerCanStop({ name, tolerance }: StatusReport, context: CommandContex
   }
 
   context.say(`${oneLine(name)} can be stopped now.`)
-  context.end({ ok: true, name, tolerance })
+  context.end({ name, tolerance })
 }

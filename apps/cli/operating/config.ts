@@ -103,7 +103,7 @@ export async function runConfigShow(
     context.say(`${entryText(name, value)}${defaultMark}\n${indent(description)}`)
   }
   const byName = Object.fromEntries(shown.map(({ name, ...setting }) => [name, setting]))
-  context.end({ ok: true, file, settings: byName })
+  context.end({ file, settings: byName })
 }
 
 function valueText(value: unknown): string {

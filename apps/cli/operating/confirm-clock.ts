@@ -24,5 +24,5 @@ export async function runConfirmClock(
       ? '\nIf the node runs, it believes this clock in a moment. It checks the clock again at its next start.'
       : `\nNothing was changed.${yesAdvice(context, 'To confirm the clock')}`,
   )
-  context.end({ ok: true, now, done })
+  context.end({ now, done })
 }

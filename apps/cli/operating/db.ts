@@ -47,7 +47,7 @@ export async function runDbCheck({ home }: DbOptions, context: CommandContext): 
     `The database is sound up to height ${height}: each block follows the one before ` +
       'and is signed by a quorum, the indexes are complete, and the state matches its root.',
   )
-  context.end({ ok: true, height })
+  context.end({ height })
 }
 
 function listGuardFaults({ findings, members }: CheckedHome): readonly string[] {
@@ -91,7 +91,7 @@ export async function runDbStat(options: DbOptions, context: CommandContext): Pr
     rows.push(['growth', `${megabytes(growth.bytesPerDay)} a day in the last ${growth.days.toFixed(1)} days`])
 
   context.say(pairs(rows))
-  context.end({ ok: true, ...figures })
+  context.end({ ...figures })
 }
 
 export async function runDbCompact(options: DbOptions, context: CommandContext): Promise<void> {
@@ -100,5 +100,5 @@ export async function runDbCompact(options: DbOptions, context: CommandContext):
   const { before, after } = await compactDatabase(home)
   const freed = Math.max(0, before - after)
   context.say(`${megabytes(freed)} are free again: ${megabytes(before)} before, ${megabytes(after)} now.`)
-  context.end({ ok: true, before, after, freed })
+  context.end({ before, after, freed })
 }

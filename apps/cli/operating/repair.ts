@@ -111,7 +111,6 @@ async function giveConsent(home: string, wait: ConsentWait, context: CommandCont
   const advice = adviceFields({ lines: [text], way: [], next: [] })
   const steps = [`go on after block ${wait.height}`]
   context.end({
-    ok: true,
     found: { database: 'unchecked' },
     details: [],
     ...advice,

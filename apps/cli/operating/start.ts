@@ -80,7 +80,6 @@ export async function runStart(options: StartCommandOptions, context: CommandCon
 
   const closedPorts = daemon.diagnostics().faults?.closedPorts
   context.end({
-    ok: true,
     ready: true,
     name,
     network: toHex(networkId),

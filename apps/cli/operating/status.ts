@@ -56,7 +56,7 @@ export async function runStatus(
   if (isTerminal) sayAdvice(context, ...reportView(report, tasks, (peer) => peerName(validators, peer)))
   else context.say(reportText(report, tasks))
   const story = tellStory(report, tasks)
-  context.end({ ok: true, ...report, tasks, story })
+  context.end({ ...report, tasks, story })
 }
 
 /**

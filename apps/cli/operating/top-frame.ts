@@ -1,5 +1,7 @@
 /** Formats one update of `psephos top`, for a terminal or for a pipe. */
+
 import widthOf from 'fast-string-width'
+import { sumOf } from '../../../core/base/index.ts'
 import { type OperatorTask, tellStory } from '../../../node/monitoring/index.ts'
 import { count, printable, table } from '../../office/base/index.ts'
 import { type DisplayOptions, layOut, type OutputPassage } from '../layout/layout.ts'
@@ -54,7 +56,7 @@ export function drawFrame(
 ): readonly string[] {
   const { columns, rows } = display
   const rowsOf = (lines: readonly string[]): number =>
-    lines.reduce((sum, line) => sum + Math.max(1, Math.ceil(widthOf(line) / columns)), 0)
+    sumOf(lines, (line) => Math.max(1, Math.ceil(widthOf(line) / columns)))
   const sections = buildSections(report, trouble).map((section) => layOut(section, display))
 
   let lines = sections.flatMap((section) => ['', ...section]).slice(1)

@@ -58,7 +58,7 @@ export async function runTop(options: TopOptions, context: CommandContext): Prom
     return report
   })
 
-  context.end({ ok: true, ...last })
+  context.end({ ...last })
 }
 
 function showAsText(context: CommandContext): Show {

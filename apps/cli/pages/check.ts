@@ -1,7 +1,15 @@
 /** `psephos pages check URL...`: compares the pages that web servers send to this command with this release. */
 
 import { fromHex } from '../../../core/base/index.ts'
-import { count, idText, indent, OfficeError, throttleProgress } from '../../office/base/index.ts'
+import {
+  compact,
+  count,
+  idText,
+  indent,
+  OfficeError,
+  throttleProgress,
+  unique,
+} from '../../office/base/index.ts'
 import {
   checkServer,
   compareCheckpoints,
@@ -25,7 +33,7 @@ export async function runPagesCheck(
   _options: object,
   context: CommandContext,
 ): Promise<void> {
-  const addresses = [...new Set(typed.map(serverAddress))]
+  const addresses = unique(typed.map(serverAddress))
   const release = await loadOwnRelease()
   const signal = context.signal()
   const progress = throttleProgress(context)
@@ -40,7 +48,7 @@ export async function runPagesCheck(
   const bad = servers.filter((server) => server.unreachable !== undefined || server.differences.length > 0)
   const ok = bad.length === 0 && differences.length === 0
 
-  context.say(servers.map((server) => serverText(server, release, wordingOf(context))).join('\n\n'))
+  context.say(servers.map((server) => serverText(server, release, context)).join('\n\n'))
   if (differences.length > 0) context.say('', ...differences)
   for (const { address } of servers.filter((server) => server.isUnlikeBrowser))
     context.warn(
@@ -68,21 +76,23 @@ function serverText(server: ServerReport, release: string, { stress }: Wording):
   // If the server runs a different release, nearly all files differ, so do not list them.
   const isOther = differences.some(({ what }) => what === 'release')
   const shown = differences.filter(({ what }) => !isOther || !['content', 'missing', 'header'].includes(what))
-  const lines = shown.flatMap(({ text, header }) => [
-    `- ${text}`,
-    ...(header?.expected === undefined ? [] : [`    expected: ${shorten(header.expected)}`]),
-    ...(header?.found === undefined ? [] : [`    found:    ${shorten(header.found)}`]),
-  ])
+  const lines = shown.flatMap(({ text, header }) =>
+    compact([
+      `- ${text}`,
+      header?.expected !== undefined && `    expected: ${shorten(header.expected)}`,
+      header?.found !== undefined && `    found:    ${shorten(header.found)}`,
+    ]),
+  )
 
   const office = site?.office && Object.values(site.office).join(', ')
-  const settings = [
+  const settings = compact([
     ...(site === undefined ? [] : [`network: ${site.network}`, `asks:    ${site.hosts.join(', ')}`]),
-    ...(site?.enrolment === undefined ? [] : [`log-in:  ${site.enrolment.join(', ')}`]),
-    ...(office === undefined ? [] : [`office:  ${office}`]),
+    site?.enrolment !== undefined && `log-in:  ${site.enrolment.join(', ')}`,
+    office !== undefined && `office:  ${office}`,
     ...(floor === undefined
       ? []
       : [`present id (validators since height ${floor.height + 1}):`, indent(idText(fromHex(floor.id)!))]),
-  ]
+  ])
 
   const outcome =
     differences.length === 0 ? `sent this command the same pages as release ${release}` : stress('differs')

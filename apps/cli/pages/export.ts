@@ -17,8 +17,7 @@ export async function runPagesExport(
   const question = `Replace ${count(replaced.length, 'file')}?`
   const done =
     replaced.length === 0 || (await context.agrees(previewText(path, replaced, plan.hasPages), question))
-  const end = (): void =>
-    context.end({ ok: true, directory: path, site, created, replaced, unchanged, others, done })
+  const end = (): void => context.end({ directory: path, site, created, replaced, unchanged, others, done })
   if (!done) {
     context.say(`\nNothing was changed.${yesAdvice(context, 'To replace the files')}`)
     return end()
@@ -35,7 +34,7 @@ export async function runPagesExport(
     '',
     `Network: ${site.network}`,
     `The pages ask: ${site.hosts.join(', ')}`,
-    ...(site.enrolment === undefined ? [] : [`Voters log in at: ${site.enrolment.join(', ')}`]),
+    site.enrolment !== undefined && `Voters log in at: ${site.enrolment.join(', ')}`,
     '',
     'Apache, Netlify and Cloudflare Pages read the headers by themselves. ' +
       'For nginx, add this to the block of the pages:',

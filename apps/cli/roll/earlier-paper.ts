@@ -21,7 +21,7 @@ import {
   viewerOf,
 } from '../../office/acts/index.ts'
 import { count, say, usageError } from '../../office/base/index.ts'
-import type { SigningSession } from '../../office/network/index.ts'
+import { recordsIn, type SigningSession } from '../../office/network/index.ts'
 import { registerIn } from '../../office/register/index.ts'
 import { printReport, warnOfProblems } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
@@ -40,7 +40,7 @@ export async function settleEarlierPaper(
 ): Promise<((roll: ApprovedPlan<ActPlan>) => Promise<void>) | undefined> {
   const { client } = session
   const { uuid } = copy.draft
-  const originals = (await readOriginals(client, copy)).map(({ record }) => record)
+  const originals = recordsIn(await readOriginals(client, copy))
   const voters = earlierPaperVoters(copy, originals)
   if (voters === 0) return undefined
 

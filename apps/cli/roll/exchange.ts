@@ -42,13 +42,11 @@ export async function runExchange(
     ]),
     '',
     `${sizesText(roll, eligible)}: nobody was added on the way.`,
-    ...(eligible === undefined
-      ? ['The tickets were not compared with the list of voters: add --voters FILE.']
-      : []),
+    eligible === undefined && 'The tickets were not compared with the list of voters: add --voters FILE.',
     `${file} is the roll of election ${uuid}, hash ${hash}. ` +
       'Every registrar and auditor gets the same one. Publish it, then let the other registrars sign it:',
-    shell`  psephos roll publish ${uuid} ${file} --key REGISTRAR.key ${context.given.network}`,
-    inPipe(shell`  psephos roll sign ${uuid} ${file} --key REGISTRAR.key ${context.given.network}`),
+    shell`  psephos roll publish ${uuid} ${file} ${context.given.registrar}`,
+    inPipe(shell`  psephos roll sign ${uuid} ${file} ${context.given.registrar}`),
   )
-  context.end({ ok: true, election: uuid, file, hash, ...sizesView(roll, eligible) })
+  context.end({ election: uuid, file, hash, ...sizesView(roll, eligible) })
 }

@@ -8,14 +8,13 @@ import { runAct } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { inPipe, type OutputPassage } from '../layout/layout.ts'
-import { wordingOf } from '../wording.ts'
 
 /** Says how the first registrar sends the return key. */
 export function returnKeyAdvice(context: CommandContext): readonly string[] {
   return [
-    `${wordingOf(context).stress('Without its return key, the election does not open')}. ` +
+    `${context.stress('Without its return key, the election does not open')}. ` +
       'When the roll is accepted and the trustees have made their key, the first registrar sends it from the directory of the codes:',
-    shell`  psephos roll return-key DIR --key REGISTRAR.key ${context.given.network}`,
+    shell`  psephos roll return-key DIR ${context.given.registrar}`,
   ]
 }
 

@@ -172,7 +172,7 @@ function reportRoll(checked: CheckedRoll, context: CommandContext): void {
       ]
     : [
         `The roll of election ${election} is complete; ${more} must sign it: ` +
-          shell`psephos roll sign ${election} FILE ${lists} --key REGISTRAR.key ${context.given.network}`,
+          shell`psephos roll sign ${election} FILE ${lists} ${context.given.registrar}`,
       ]
 
   context.say(
@@ -182,7 +182,7 @@ function reportRoll(checked: CheckedRoll, context: CommandContext): void {
     ...(signed.awaitsReturnKey ? returnKeyAdvice(context) : []),
   )
   if (accepted) sayMeetingStep(record, context)
-  context.end({ ok: true, election, voters, hash, ...signed, weights, compared, isExchanged })
+  context.end({ election, voters, hash, ...signed, weights, compared, isExchanged })
 }
 
 type RollOptions = RollInput & VoterListOption

@@ -51,12 +51,12 @@ export async function runStrike(
       : await planListStrikes(session, listed)
     try {
       const { json } = await runAct(options.retract ? STRIKE_RETRACTION : STRIKE, plan, session, context)
-      context.end({ ok: true, done: true, election: id, ...json })
+      context.end({ done: true, election: id, ...json })
     } catch (error) {
       // Scripts check a list by a run without --yes.
       if (options.retract || !isFailure(error, 'not-confirmed')) throw error
       context.say(`\nNobody was struck off.${yesAdvice(context, 'To strike them off')}`)
-      context.end({ ok: true, done: false, voters: voters.length })
+      context.end({ done: false, voters: voters.length })
     }
   })
 }

@@ -25,7 +25,7 @@ export async function runVoted(uuid: string, options: VotedOptions, context: Com
     `${electronic + paper} of ${voters} voters have voted, ${paper} of them on paper. ` +
       `${options.out} lists their names. Delete this file when you no longer need it.`,
   )
-  context.end({ ok: true, election: uuid, file: options.out, voters, electronic, paper })
+  context.end({ election: uuid, file: options.out, voters, electronic, paper })
 }
 
 async function writeMailingList(
@@ -41,7 +41,7 @@ async function writeMailingList(
       'Tell them so before the result is declared, with your own contact and a day for complaints. ' +
       'Then delete this file.',
   )
-  context.end({ ok: true, election: uuid, file: options.out, ...written })
+  context.end({ election: uuid, file: options.out, ...written })
 }
 
 /** Fails if the holder of `--key` signed the roll with another register. Returns false if that is unknown. */

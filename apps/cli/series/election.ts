@@ -30,5 +30,5 @@ export async function reportDraftedPapers(
     ...printerAdvice(drafts[0]!, context),
   )
   const papers = drafts.map(({ uuid, name }) => ({ election: uuid, name }))
-  context.end({ ok: true, election: id, opensAt: isoTime(opensAt), closesAt: isoTime(closesAt), papers })
+  context.end({ election: id, opensAt: isoTime(opensAt), closesAt: isoTime(closesAt), papers })
 }

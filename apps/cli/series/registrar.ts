@@ -17,7 +17,6 @@ import { describeSecret } from '../credentials/printers-key.ts'
 import { withRemedy } from '../remedies.ts'
 import { returnKeyAdvice } from '../roll/return-key.ts'
 import { confirmAllotment, confirmLetterVoters } from '../voters.ts'
-import { wordingOf } from '../wording.ts'
 
 export async function runGeneratePapers(
   options: CredentialsOptions & { readonly draft?: string },
@@ -37,16 +36,15 @@ export async function runGeneratePapers(
   await confirmAllotment(plan.series, voters, context)
 
   const { key, network } = context.given
-  const wording = wordingOf(context)
   const made = await generatePapers(plan, voters, options, context)
   context.say(
     `${made.voters} credentials for the ${made.papers.length} ballot papers ${id}:`,
-    `  ${options.out}  ${wording.stress('private')}: psephos credentials letters prints them, credentials forget removes them`,
-    `  ${made.roll}  ${wording.stress('confidential')}: all rolls and registers, for the other registrars`,
+    `  ${options.out}  ${context.stress('private')}: psephos credentials letters prints them, credentials forget removes them`,
+    `  ${made.roll}  ${context.stress('confidential')}: all rolls and registers, for the other registrars`,
     shell`    psephos roll publish ${id} ${made.roll} --voters ${options.voters} ${key} ${network}`,
-    ...(await describeSecret(options.out, wording)),
+    ...(await describeSecret(options.out, context)),
   )
-  context.end({ ok: true, election: id, ...made })
+  context.end({ election: id, ...made })
 }
 
 export function reportPapers(id: string, { all, rolls: papers }: RollPlan, context: CommandContext): void {
@@ -74,13 +72,12 @@ export function reportPapers(id: string, { all, rolls: papers }: RollPlan, conte
     accepted
       ? 'These rolls are accepted.'
       : `${registrarThreshold} registrars must sign: ` +
-          shell`psephos roll sign ${id} FILE --voters LIST --key REGISTRAR.key ${context.given.network}`,
+          shell`psephos roll sign ${id} FILE --voters LIST ${context.given.registrar}`,
     ...(context.ask ? [] : comparisonLines(all, papers)),
     ...(papers.some(({ record }) => awaitsReturnKey(record)) ? returnKeyAdvice(context) : []),
   )
 
   context.end({
-    ok: true,
     election: id,
     hash: toHex(all.roll.hash),
     voters: rollOfPeople(all.roll).voters,

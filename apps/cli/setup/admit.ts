@@ -49,7 +49,7 @@ export async function runAdmit(
     const missing = cards.filter((card) => !hasJoined(card, options.inPlaceOf, state))
     if (missing.length === 0) {
       context.say(`"${cards[0]!.name}" is admitted already. psephos governance list shows what is to come.`)
-      return context.end({ ok: true, decided: true, changed: false })
+      return context.end({ decided: true, changed: false })
     }
 
     for (const card of missing) refuseRemoved(card, state)

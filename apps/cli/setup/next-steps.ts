@@ -1,4 +1,5 @@
 /** The texts with which `psephos setup` ends. Each says what the operator does next. */
+
 import { type CertifiedGovernance, hasVacancy, heightText, type TrustRoot } from '../../../client/index.ts'
 import { maxFaulty } from '../../../consensus/index.ts'
 import { shell, toHex } from '../../../core/base/index.ts'
@@ -11,6 +12,7 @@ import {
   systemdUnitNameOf,
 } from '../../../node/home/index.ts'
 import { hostnameOfUrl } from '../../../node/web/index.ts'
+import { compact } from '../../office/base/index.ts'
 import { fingerprintOfCards } from '../../office/founding/index.ts'
 import { keepersLines } from '../watching.ts'
 import { invitationLines } from './invite.ts'
@@ -90,11 +92,11 @@ export function startStep(plan: SetupPlan): NextStep {
 
 export function restartStep(plan: SetupPlan): NextStep {
   const { stop } = detectStartStopCommands(plan.home)
-  const lines = [
+  const lines = compact([
     'Next: the node still has its old settings. Stop it, and go on:',
-    ...(stop === undefined ? [] : [`  ${stop}`]),
+    stop !== undefined && `  ${stop}`,
     command('setup', plan),
-  ]
+  ])
   return { waitsFor: 'start', lines }
 }
 

@@ -1,7 +1,8 @@
 /** Makes a node's settings and public addresses from the operator's answers. */
+
 import { isIP } from 'node:net'
 import { resolve } from 'node:path'
-import { shell } from '../../../core/base/index.ts'
+import { present, shell } from '../../../core/base/index.ts'
 import {
   checkSettings,
   formatSettingsYaml,
@@ -15,7 +16,7 @@ import {
   LETS_ENCRYPT,
   type PagesSettings,
 } from '../../../node/web/index.ts'
-import { OfficeError, usageError } from '../../office/base/index.ts'
+import { OfficeError, unique, usageError } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
 import { wildcardAddresses } from '../ports.ts'
 import type { SetupChoices, SetupOptions, TlsMode } from './options.ts'
@@ -97,7 +98,7 @@ export async function promptSettings(
         before && hasSentry === hadSentry
           ? before.listen
           : listenAddresses(hasSentry || isLocal(address!), port),
-      ...(httpListen !== undefined && { httpListen }),
+      ...present({ httpListen }),
       ...(options.httpTokenFile !== undefined && { httpTokenFile: TOKEN_FILE }),
       ...(liveCopy !== undefined && {
         peers: liveCopy === 'none' ? [] : addCopy(otherSettings.peers, liveCopy),
@@ -105,7 +106,7 @@ export async function promptSettings(
       ...(pages && {
         pages: {
           ...pages,
-          ...(pagesListen !== undefined && { listen: pagesListen }),
+          ...present({ listen: pagesListen }),
           ...(telephone !== undefined && { office: { name, ...pages.office, telephone } }),
         },
       }),
@@ -125,7 +126,7 @@ function addCopy(peers: readonly string[], copy: string): readonly string[] {
   }
   const idOf = (address: string): string | undefined => address.split('/p2p/').at(-1)
   const others = peers.filter((peer) => endpointOf(peer) !== endpointOf(copy) || idOf(peer) === idOf(copy))
-  return [...new Set([...others, copy])]
+  return unique([...others, copy])
 }
 
 /** Refuses options that contradict the card, because other institutions may have the card already. */
@@ -230,7 +231,7 @@ async function askAcme(
     ...(before?.directory === directory && before),
     directory,
     agreeToTerms: true,
-    ...(email !== undefined && { email }),
+    ...present({ email }),
     ...(acmeTrust !== undefined && { trust: resolve(acmeTrust) }),
   }
 }

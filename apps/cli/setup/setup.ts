@@ -5,7 +5,7 @@
 
 import { join } from 'node:path'
 import { asResult, type CertifiedGovernance, certifiedGenesis } from '../../../client/index.ts'
-import { toHex } from '../../../core/base/index.ts'
+import { present, toHex } from '../../../core/base/index.ts'
 import { PRIVATE_KEY_BYTES } from '../../../core/crypto/index.ts'
 import { DEFAULT_PARAMETERS, genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
 import {
@@ -20,7 +20,7 @@ import {
   type ValidatorCard,
 } from '../../../node/home/index.ts'
 import { createDirectoryAtomically, systemRandom } from '../../../node/system/index.ts'
-import { OfficeError, orFail, replaceFile, usageError } from '../../office/base/index.ts'
+import { OfficeError, orFail, replaceFile, unique, usageError } from '../../office/base/index.ts'
 import {
   createFounderHome,
   fingerprintOfCards,
@@ -41,7 +41,6 @@ import { asHomeOwner } from '../operating/owner.ts'
 import { taskLines } from '../operating/report-text.ts'
 import { loadTasks } from '../operating/status.ts'
 import { loadNewPassphrase } from '../passphrase.ts'
-import { wordingOf } from '../wording.ts'
 import { loadLastPid, startInBackground } from './background.ts'
 import { type Drift, findDrift, hasNewSettings, isAnswering } from './changes.ts'
 import { arrangeBackup } from './daily-backup.ts'
@@ -72,7 +71,7 @@ export async function runSetup(
   const outcome = await (options.dryRun ? describe : converge)(plan, drift, options, context)
   const { changes } = outcome
   const text = plainText(selectPassages('atTerminal', said)).trim()
-  context.end({ ok: true, home: plan.home, changed: changes.length > 0, ...outcome, text })
+  context.end({ home: plan.home, changed: changes.length > 0, ...outcome, text })
 }
 
 /** The fields of the JSON object that differ between a dry run and a real one. */
@@ -129,7 +128,7 @@ async function converge(
   // Only this run has found out whether the TPM still decrypts its file.
   const renewed = stored.isChanged ? (['passphrase'] as const) : []
   return {
-    changes: [...new Set([...drift.changes, ...renewed])],
+    changes: unique([...drift.changes, ...renewed]),
     needsRestart: drift.needsRestart && choices.service !== 'systemd',
     passphraseFile: stored.path,
     passphraseStore: stored.store,
@@ -213,7 +212,7 @@ async function enterNetwork(
 
   const otherCards = await Promise.all((options.card ?? []).map(readCard))
   const cards = [ownCard, ...otherCards.filter(({ publicKey }) => publicKey !== ownCard.publicKey)]
-  const parameters = { ...DEFAULT_PARAMETERS, ...(notice !== undefined && { noticeBlocks: notice }) }
+  const parameters = { ...DEFAULT_PARAMETERS, ...present({ noticeBlocks: notice }) }
   const genesis = orFail(foundNetwork(network!, cards, Date.now(), { parameters, allowsVacancies: true }))
   const file = genesisFile(genesis)
   if (way === 'found') {
@@ -221,7 +220,7 @@ async function enterNetwork(
     const id = networkIdOf(file)
     context.say(
       '',
-      genesisText(genesis, id, wordingOf(context)),
+      genesisText(genesis, id, context),
       '',
       ...earlyKeyLines(genesis.validators.length),
       ...next.COMPARING,

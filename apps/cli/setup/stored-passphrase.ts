@@ -1,4 +1,5 @@
 /** Keeps the passphrase of a node's keys outside its home, so that the node can start unattended. */
+
 import { existsSync } from 'node:fs'
 import { access, constants, readFile } from 'node:fs/promises'
 import { basename, resolve } from 'node:path'
@@ -13,7 +14,7 @@ import {
   runAsRootIfPathNamed,
 } from '../../../node/home/index.ts'
 import { NodeError } from '../../../node/system/index.ts'
-import { OfficeError, replaceFile } from '../../office/base/index.ts'
+import { compact, OfficeError, replaceFile } from '../../office/base/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { PASSPHRASE_PAUSE_MS_MAX } from '../limits.ts'
 import { loadPresentPassphrase } from '../passphrase.ts'
@@ -30,7 +31,7 @@ export function passphrasePath(home: string, service: ServiceKind): string {
 /** Returns the files that may store the passphrase. If several exist, commands read the first. */
 export function passphraseFiles(home: string, service: ServiceKind): readonly string[] {
   const plain = passphrasePath(home, service)
-  return [plain, ...(service === 'systemd' ? [plain + TPM_SUFFIX] : []), plain + COMMAND_SUFFIX]
+  return compact([plain, service === 'systemd' && plain + TPM_SUFFIX, plain + COMMAND_SUFFIX])
 }
 
 /** Returns the file that stores the passphrase, if there is one. */

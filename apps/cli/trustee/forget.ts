@@ -38,7 +38,6 @@ import { inPipe } from '../layout/layout.ts'
 import { loadNewPassphrase, requireOneStdin } from '../passphrase.ts'
 import { sayAdvice } from '../say-advice.ts'
 import { homePassphrase } from '../setup/stored-passphrase.ts'
-import { wordingOf } from '../wording.ts'
 import { latestLines, planLines, recordLines } from './forget-text.ts'
 
 interface HomeOptions extends PromptOptions {
@@ -67,7 +66,7 @@ export async function runMonthKeys(
     )
     const network = toHex(stopped.home.networkId)
     const firstMonth = formatMonth(months.month)
-    context.end({ ok: true, backup: out, network, card, firstMonth })
+    context.end({ backup: out, network, card, firstMonth })
   })
 }
 
@@ -208,6 +207,6 @@ function reportForgetting(
       `Nothing to do: this home has no month key from before ${firstMonth}.`,
       'Its seed may still open elections of those months. To see them, leave out --before.',
     )
-  else context.say(...recordLines(record, path!, wordingOf(context)))
-  context.end({ ok: true, forgotten: true, firstMonth, record, recordFile: path })
+  else context.say(...recordLines(record, path!, context))
+  context.end({ forgotten: true, firstMonth, record, recordFile: path })
 }

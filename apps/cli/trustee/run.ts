@@ -14,13 +14,12 @@ import {
   WEIGHTS_WARNING,
 } from '../../../node/safety/index.ts'
 import { systemClock } from '../../../node/system/index.ts'
-import { OfficeError, oneLine } from '../../office/base/index.ts'
+import { joinLines, OfficeError, oneLine } from '../../office/base/index.ts'
 import { knownPeers, trustOf } from '../../office/network/index.ts'
 import { startTrustee } from '../../office/trustee/index.ts'
 import { yesAdvice } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
 import { type DaemonOptions, prepareDaemon } from '../operating/start.ts'
-import { wordingOf } from '../wording.ts'
 
 /**
  * Runs the trustee, prints one line when it is ready, and resolves when it has stopped gracefully. The
@@ -39,7 +38,7 @@ export async function runTrustee(
 
   const publicKey = toHex(trustee.publicKey)
   context.say(`The trustee ${settings.name} is running: ${publicKey}`)
-  context.end({ ok: true, ready: true, name: settings.name, trustee: publicKey })
+  context.end({ ready: true, name: settings.name, trustee: publicKey })
   await trustee.done
 }
 
@@ -56,7 +55,7 @@ export async function runAllow(
   await readHomeWithOptionalGenesis(home)
   const decryptions = openDecryptionRecords(home)
   const awaiting = await decryptions.loadAwaitingPermission()
-  const { isForPerson, time } = wordingOf(context)
+  const { isForPerson, time } = context
   const textOf = (decryption: WaitingDecryption): string =>
     waitingText(
       isForPerson && decryption.closedAt !== ''
@@ -66,7 +65,7 @@ export async function runAllow(
 
   if (election === undefined) {
     context.say(awaiting.map(textOf).join('\n\n') || 'No election waits for your permission.')
-    return context.end({ ok: true, waiting: awaiting, allowed: false })
+    return context.end({ waiting: awaiting, allowed: false })
   }
 
   const waiting = awaiting.filter((decryption) => decryption.election === election)
@@ -85,7 +84,7 @@ export async function runAllow(
       ? `\nAllowed. The trustee does its part ${when}.`
       : `\nNothing was allowed.${yesAdvice(context, 'To allow it')}`,
   )
-  context.end({ ok: true, waiting, allowed })
+  context.end({ waiting, allowed })
 }
 
 const NO_COPY =
@@ -127,13 +126,13 @@ function waitingText(waiting: WaitingDecryption): string {
     reasons[reason] ??
     'Fewer voters have voted than trusteeMinVoters in node.yaml or the draft asks for. ' +
       'The fewer voters there are, the more the result reveals about each of them.'
-  return [
+  return joinLines(
     `${oneLine(name)} (${election}), closed at ${closedAt}`,
     `  voters whose votes are in the sum: ${voters}`,
     `  encrypted tally: ${hash}`,
-    ...(reason === 'weights' ? [] : [`  ${why}`]),
-    ...(waiting.isRevealing ? [`  ${WEIGHTS_WARNING}`] : []),
-  ].join('\n')
+    reason !== 'weights' && `  ${why}`,
+    waiting.isRevealing && `  ${WEIGHTS_WARNING}`,
+  )
 }
 
 function ticketsText(waiting: WaitingDecryption): string {

@@ -76,7 +76,7 @@ export async function runInit(options: TrusteeInitOptions, context: CommandConte
       shell`  psephos trustee run --home ${directory}`,
     ),
   )
-  context.end({ ok: true, home: directory, network, card, encrypted: protection !== undefined })
+  context.end({ home: directory, network, card, encrypted: protection !== undefined })
 }
 
 function cardLines(card: TrusteeCard): readonly OutputPassage[] {
@@ -118,7 +118,7 @@ export async function runBackup(options: BackupOptions, context: CommandContext)
     'To bring it to another machine, once this one has stopped for good:',
     shell`  psephos trustee restore ${out} --home DIR --genesis FILE --old-is-stopped`,
   )
-  context.end({ ok: true, backup: out, network, card, firstMonth })
+  context.end({ backup: out, network, card, firstMonth })
 }
 
 export interface RestoreOptions extends ProtectionOptions {
@@ -167,7 +167,7 @@ export async function runRestore(
     '',
     ...cardLines(card),
   )
-  context.end({ ok: true, home, network, card, encrypted: protection !== undefined, firstMonth })
+  context.end({ home, network, card, encrypted: protection !== undefined, firstMonth })
 }
 
 /** Asks a person to confirm that the old trustee is stopped, because no program can check it. */

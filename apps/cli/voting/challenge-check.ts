@@ -6,12 +6,14 @@
  * If the network is available, the command uses the certified election and key. It then also checks that the
  * ballot is not on the bulletin board.
  */
+
 import {
   type ChallengeContent,
   checkpointHeadOrGenesis,
   type TrustRoot,
   verifyChallenge,
 } from '../../../client/index.ts'
+import { present } from '../../../core/base/index.ts'
 import { type AnyElection, shareRandomness } from '../../../core/election/index.ts'
 import { electionOf } from '../../../core/ledger/index.ts'
 import { indent, OfficeError, oneLine, readText, usageError } from '../../office/base/index.ts'
@@ -57,7 +59,6 @@ export async function runChallengeCheck(
   if (!isOnline && opened.some(({ isOld }) => isOld))
     context.say('These validators have changed since, and could have forged the proof. Ask the network, too.')
   context.end({
-    ok: true,
     challenges: opened.map(({ file, uuid, commitment, choices }) => {
       return { file, election: uuid, commitment, choices }
     }),
@@ -134,7 +135,7 @@ function openChallenge(
   const { trust, commitment, election } = checks
   const verified = verifyChallenge(text, {
     ...(trust && { trust }),
-    ...(commitment !== undefined && { commitment }),
+    ...present({ commitment }),
     ...(election && { election }),
   })
   if (!verified.ok) throw new OfficeError(verified.error.code, `${file}: ${verified.error.detail}`)

@@ -1,4 +1,5 @@
 /** Shows a voter the election's name, its special terms, and the parties that the voter must trust. */
+
 import { courseLines, originLines, withdrawalLines } from '../../../client/changes/index.ts'
 import {
   asResult,
@@ -16,7 +17,7 @@ import {
   withdrawalsOf,
 } from '../../../core/ledger/index.ts'
 import { custodyText, unusualFacts } from '../../office/acts/index.ts'
-import { briefTime, ENGLISH_CHANGES, machineTimeZone, oneLine } from '../../office/base/index.ts'
+import { briefTime, compact, ENGLISH_CHANGES, machineTimeZone, oneLine } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe, type TextSpan } from '../layout/layout.ts'
 
@@ -80,14 +81,12 @@ function listNotices(record: ElectionRecord): readonly string[] {
 /** Says who could read a ballot, and who decides which ballots count. Most elections need only two lines. */
 export function trustLines(custody: Custody): readonly (readonly TextSpan[])[] {
   const { loneValidator: lone } = custody
-  return [
+  return compact([
     secrecyLine(custody),
-    ...(lone === undefined
-      ? []
-      : [warning(`one institution alone could leave out ballots: ${oneLine(lone)}.`)]),
+    lone !== undefined && warning(`one institution alone could leave out ballots: ${oneLine(lone)}.`),
     rollLine(custody),
     ...unusualFacts(custody).map((fact) => [fact]),
-  ]
+  ])
 }
 
 function secrecyLine({ alone, outsideSuffice, mandatory, members, threshold }: Custody): readonly TextSpan[] {

@@ -25,6 +25,7 @@ import {
   statusOf,
 } from '../../../core/ledger/index.ts'
 import {
+  compact,
   ENGLISH_CHANGES,
   isFailure,
   localTime,
@@ -224,12 +225,12 @@ function sayStanding(
   const name = oneLine(record.draft.name)
   const where = isOnBoard ? 'is on the board' : 'is not on the board'
   const counting = counts ? ' and is the one that counts for its credential' : ''
-  const facts = [
-    ...(isStruckOff ? ['It does not count, because its voter was struck off after voting on paper.'] : []),
+  const facts = compact([
+    isStruckOff && 'It does not count, because its voter was struck off after voting on paper.',
     statusText(standing, record),
     ...courseLines(record, ENGLISH_CHANGES).map((line) => oneLine(line)),
     ...notes,
-  ]
+  ])
 
   const certified = `At height ${height} (${localTime(time)}), certified by a quorum, this ballot ${where}${counting}.`
   const outcome = counts ? 'This ballot counts.' : 'This ballot does not count.'

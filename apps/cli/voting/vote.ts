@@ -119,7 +119,7 @@ export async function runVote(uuid: string, options: VoteOptions, context: Comma
     // Reading the group first would cost each voter a round trip, and load the papers of all other wards.
     const outcome = await (isSeriesId(uuid) ? voteOnPapers : voteOnce)(connection, order, options, context)
     adviseCheck(outcome, context)
-    context.end({ ok: true, ...outcome })
+    context.end({ ...outcome })
   }
   const inLineMs = options.timeout && options.timeout * 1000
   await withVoterNetwork(options, context, vote, { shelf: createBallotFiles(options.keep), inLineMs }).catch(

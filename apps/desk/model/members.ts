@@ -25,7 +25,7 @@ import {
   votersOnPaper,
 } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/base/index.ts'
-import { isPaperGroup, isTooOld, type PaperGroup } from '../../office/network/index.ts'
+import { isPaperGroup, isTooOld, type PaperGroup, recordsIn } from '../../office/network/index.ts'
 import type { ElectionFolder } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'
 import { fileSchema, JsonFile, STRINGS_BY_NAME } from '../store/json-file.ts'
@@ -172,21 +172,15 @@ export function ownRecord({ kind, slowest }: GroupSelection): ElectionRecord | u
   return kind === 'papers' ? undefined : slowest?.record
 }
 
+export { recordsIn, uuidsOf } from '../../office/network/index.ts'
+
 export function recordsOf({ members }: GroupSelection): readonly ElectionRecord[] {
   return recordsIn(members)
-}
-
-export function recordsIn(holders: readonly { readonly record: ElectionRecord }[] = []): ElectionRecord[] {
-  return holders.map(({ record }) => record)
 }
 
 /** Leaves out the elections that have ended without a result. */
 export function liveAmong(records: readonly ElectionRecord[]): ElectionRecord[] {
   return records.filter((record) => !hasEndedWithoutResult(record))
-}
-
-export function uuidsOf(records: readonly ElectionRecord[]): string[] {
-  return records.map(({ draft }) => draft.uuid)
 }
 
 /** For the hash of each roll of all voters, the hashes of the papers' rolls by uuid. */

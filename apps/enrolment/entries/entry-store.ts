@@ -17,11 +17,13 @@
  *
  * `enter` resolves once the entry is on disk. Entries that arrive together are written in one batch.
  */
+
 import type { JWK } from 'jose'
 import type { Entry, HandedTicket } from '../../../client/index.ts'
-import { concat, fromHex, fromJson, toHex, utf8 } from '../../../core/base/index.ts'
+import { concat, fromHex, fromJson, present, toHex, utf8 } from '../../../core/base/index.ts'
 import { sha256Hex } from '../../../core/crypto/index.ts'
 import type { BatchOperation, Database } from '../../../storage/index.ts'
+import { compact } from '../../office/base/index.ts'
 import { REPLACED_NONCES_MAX } from '../limits.ts'
 import { keyId } from '../log-in/token.ts'
 
@@ -296,7 +298,7 @@ export class EntryStore {
     const stored: StoredEntry = {
       entry,
       at,
-      ...(arrivedAt !== undefined && { arrivedAt }),
+      ...present({ arrivedAt }),
       ...(hasReplaced && { hasReplaced }),
       ...(replaced.length > 0 && { replaced }),
     }
@@ -313,11 +315,11 @@ export class EntryStore {
 
     return {
       result: isSecond ? 'log-in-used' : 'new',
-      changes: [
+      changes: compact([
         ...removed,
         encodePut(ENTRIES, id, stored),
-        ...(isTold && !isSecond ? [encodePut(NOTICES, id, 'waiting' satisfies NoticeState)] : []),
-      ],
+        isTold && !isSecond && encodePut(NOTICES, id, 'waiting' satisfies NoticeState),
+      ]),
     }
   }
 

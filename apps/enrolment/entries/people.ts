@@ -6,6 +6,7 @@
  *
  * `assignsAddresses` also applies to stored entries, once the server has restarted and exported them again.
  */
+import { compact } from '../../office/base/index.ts'
 import { cleanName, headingKey, type ListedVoter, type VoterList } from '../../office/importing/index.ts'
 import { CLAIM_LENGTH_MAX } from '../limits.ts'
 
@@ -115,10 +116,10 @@ export class VoterIndex {
       reason,
     })
 
-    return [
+    return compact([
       ...[...this.#found.values()].filter(({ length }) => length > 1).map((group) => describe(group, 'same')),
-      ...(this.#empty.length > 0 ? [describe(this.#empty, 'empty')] : []),
-    ]
+      this.#empty.length > 0 && describe(this.#empty, 'empty'),
+    ])
   }
 
   /**

@@ -1,7 +1,8 @@
 /** Finds the enrolment terms and the identity provider's keys on which most evidence files agree. */
+
 import type { JWK } from 'jose'
 import { groupBy, isoTime } from '../../../core/base/index.ts'
-import { OfficeError } from '../../office/base/index.ts'
+import { compact, OfficeError } from '../../office/base/index.ts'
 import { encodeTerms } from '../entries/terms.ts'
 import { FILE_KEYS_MAX, FILE_NOTES_MAX } from '../limits.ts'
 import { keyId, ProviderKeys } from '../log-in/token.ts'
@@ -98,9 +99,9 @@ function isWellFormed(key: JWK): boolean {
  */
 function stripKey(copies: readonly JWK[]): JWK {
   const key = copies[0]!
-  const fields: readonly string[] = [
+  const fields: readonly string[] = compact([
     ...KEY_FIELDS,
-    ...(copies.every(({ kid }) => kid === key.kid) ? ['kid'] : []),
-  ]
+    copies.every(({ kid }) => kid === key.kid) && 'kid',
+  ])
   return Object.fromEntries(Object.entries(key).filter(([name]) => fields.includes(name)))
 }

@@ -6,7 +6,9 @@
  * are left out. A cheating server gains nothing from being left out, because it could just as well export an
  * empty file.
  */
+
 import { createHash } from 'node:crypto'
+import { unique } from '../../office/base/index.ts'
 import { readEntry } from '../entries/entry.ts'
 import { encodeTerms } from '../entries/terms.ts'
 import { finalFrom } from './completeness.ts'
@@ -33,7 +35,7 @@ export function isFinal({ exportedAt, terms }: EvidenceHead): boolean {
 export async function chooseFiles<T extends EvidenceFile>(files: readonly T[]): Promise<ChosenEvidence<T>> {
   const counting: T[] = []
   const leftOut: T[] = []
-  for (const key of [...new Set(files.map(({ head }) => head.key.registrar))].sort()) {
+  for (const key of unique(files.map(({ head }) => head.key.registrar)).sort()) {
     const versions = files.filter(({ head }) => head.key.registrar === key)
     if (versions.length === 1) counting.push(versions[0]!)
     else if (await areContradictory(versions)) leftOut.push(await chooseNewest(versions))

@@ -1,7 +1,9 @@
 /** Authenticates an enrolment server to the identity provider (OpenID Connect Core 1.0, section 9). */
+
 import { createPrivateKey } from 'node:crypto'
 import { importPKCS8 } from 'jose'
 import * as oidc from 'openid-client'
+import { present } from '../../../core/base/index.ts'
 import { OfficeError } from '../../office/base/index.ts'
 
 export const AUTHENTICATIONS = ['client_secret_basic', 'client_secret_post', 'private_key_jwt'] as const
@@ -22,7 +24,7 @@ export function createAuthentication(
   if (authentication === 'private_key_jwt')
     return async (...request) => {
       const key = await importClientKey(secret)
-      return oidc.PrivateKeyJwt({ key, ...(keyId !== undefined && { kid: keyId }) })(...request)
+      return oidc.PrivateKeyJwt({ key, ...present({ kid: keyId }) })(...request)
     }
 
   return (server, client, body, headers) => {

@@ -2,9 +2,12 @@
  * Talks to the identity provider: runs OpenID Connect's authorisation code flow with PKCE, and fetches the
  * provider's public keys.
  */
+
 import { randomUUID } from 'node:crypto'
 import type { JWK } from 'jose'
 import * as oidc from 'openid-client'
+import { present } from '../../../core/base/index.ts'
+import { unique } from '../../office/base/index.ts'
 import { isThisMachine } from '../../office/mail/index.ts'
 import { fetchThroughProxy } from '../../office/network/index.ts'
 import {
@@ -84,7 +87,7 @@ export class OidcProvider {
 
     const url = oidc.buildAuthorizationUrl(configuration, {
       redirect_uri: redirect,
-      scope: [...new Set(['openid', ...scopes])].join(' '),
+      scope: unique(['openid', ...scopes]).join(' '),
       nonce,
       state,
       ...(this.#usesPkce && {
@@ -94,7 +97,7 @@ export class OidcProvider {
       // Force a new log-in, even if the browser still has a session at the provider.
       ...(!omit.includes('max_age') && { max_age: '0' }),
       ...(prompt !== undefined && !omit.includes('prompt') && { prompt }),
-      ...(acrValues !== undefined && { acr_values: acrValues }),
+      ...present({ acr_values: acrValues }),
       ...(takesClaims === true && !omit.includes('claims') && { claims: JSON.stringify(wanted) }),
     })
     return url.href
@@ -200,7 +203,7 @@ export class OidcProvider {
     const metadata = (await this.#discover()).serverMetadata()
     const { claims_supported: claims, id_token_signing_alg_values_supported: signs } = metadata
     return {
-      ...(claims !== undefined && { claims }),
+      ...present({ claims }),
       signs: signs?.some((name) => !/^HS|^none$/.test(name)) !== false,
       isPairwise: metadata.subject_types_supported?.includes('public') === false,
       keys: (await this.keys()).length,

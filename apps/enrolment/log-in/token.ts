@@ -21,9 +21,18 @@
  * - Without PKCE, a thief of an unfinished log-in can read the voter's details.
  * - The provider learns who enrols. False log-ins can make it throttle a server.
  */
+
 import { createHash } from 'node:crypto'
 import { compactVerify, decodeJwt, decodeProtectedHeader, importJWK, type JWK } from 'jose'
-import { type CodedError, fromUtf8, isObject, ok, type Result, refuse } from '../../../core/base/index.ts'
+import {
+  type CodedError,
+  fromUtf8,
+  isObject,
+  ok,
+  present,
+  type Result,
+  refuse,
+} from '../../../core/base/index.ts'
 import type { IdentityClaims } from '../entries/people.ts'
 import { BACKDATED_S, CLOCK_SKEW_S, ENTRY_AGE_S, FRESH_S, TOKEN_LENGTH_MAX } from '../limits.ts'
 
@@ -176,7 +185,7 @@ function readHeader(token: string): { readonly alg: string; readonly kid?: strin
   if (token.length > TOKEN_LENGTH_MAX) return undefined
   try {
     const { alg, kid } = decodeProtectedHeader(token)
-    return alg === undefined ? undefined : { alg, ...(kid !== undefined && { kid }) }
+    return alg === undefined ? undefined : { alg, ...present({ kid }) }
   } catch {
     return undefined
   }

@@ -3,12 +3,13 @@
  * instead. `psephos credentials generate` creates these from the list of people who are not on a roll. The
  * other registrars need only the resulting register and roll, which contain no voting codes.
  */
+
 import { join } from 'node:path'
 import { listText, shell, toHex } from '../../../core/base/index.ts'
 import { isUuid, type RollEntry, rollEntries } from '../../../core/election/index.ts'
 import { type ExchangeTerms, isReserveOf } from '../../../core/election/internal.ts'
 import { pathExists } from '../../../node/home/index.ts'
-import { OfficeError, type Reporter, usageError, warn } from '../../office/base/index.ts'
+import { OfficeError, type Reporter, say, usageError, warn } from '../../office/base/index.ts'
 import { PersonDirectory } from '../../office/importing/index.ts'
 import { finderOf, labelOf, readRegisterFile, readRoll, registerIn } from '../../office/register/index.ts'
 import type { IndexedVoter, VoterIndex } from '../entries/people.ts'
@@ -52,7 +53,7 @@ export async function readLetters(
   const readHolders = async (election: string, register: string): Promise<readonly Enrollee[]> => {
     const registerFile = await readRegisterFile(election, register)
     const sealed = registerFile.proven()
-    if (sealed === undefined && reporter !== undefined) warn(reporter, (t) => t.unsealed({ file: register }))
+    if (sealed === undefined && reporter !== undefined) warn(reporter, say.unsealed({ file: register }))
     if (sealed !== undefined && sealed.uuid !== election)
       throw new OfficeError(
         'letters-invalid',

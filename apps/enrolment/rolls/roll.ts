@@ -2,17 +2,20 @@
  * Makes the rolls from the evidence of all enrolment servers. Also writes the registers, which say who owns
  * each credential or ticket on a roll.
  */
+
 import { join } from 'node:path'
 import { votesText } from '../../../client/format/index.ts'
 import { sumOf, toHex } from '../../../core/base/index.ts'
 import { publicCredentialsJson, type RollEntry } from '../../../core/election/index.ts'
 import {
+  compact,
   makePrivateDirectory,
   OfficeError,
   type Reporter,
   requireFree,
   type TableFormat,
   throttleProgress,
+  unique,
   writeTable,
 } from '../../office/base/index.ts'
 import {
@@ -205,7 +208,7 @@ async function withLoneBallots(
   const lone = choices.lone(accepted)
   if (lone.length === 0) return { faults }
 
-  const people = [...new Set(lone.map(({ person }) => person))].map(({ name }) => name)
+  const people = unique(lone.map(({ person }) => person)).map(({ name }) => name)
   const detail =
     'too few servers have their ballots for the exchange, so they may get no credential. ' +
     'Before you sign, copy ballots.json, which psephos enrolment roll writes, ' +
@@ -251,14 +254,10 @@ async function writeMissing(
   absent: readonly IndexedVoter[],
   { otherColumns, isWeighted, address, paperColumns }: VoterList,
 ): Promise<void> {
-  const rows = absent.map(({ name, weight, weightScale, id = '', email = '', others = [] }) => [
-    name,
-    ...(isWeighted ? [votesText(weight, weightScale)] : []),
-    id,
-    email,
-    ...others,
-  ])
-  const heading = ['name', ...(isWeighted ? ['weight'] : []), 'number', 'email', ...otherColumns]
+  const rows = absent.map(({ name, weight, weightScale, id = '', email = '', others = [] }) =>
+    compact([name, isWeighted && votesText(weight, weightScale), id, email, ...others]),
+  )
+  const heading = compact(['name', isWeighted && 'weight', 'number', 'email', ...otherColumns])
   await writeTable(path, heading, rows, 0o600)
 
   const columnsOf = (name: string): readonly number[] => [heading.indexOf(name)]

@@ -10,6 +10,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { say } from '../base/diagnostics/message.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
+import { recordsIn } from '../network/queries/records.ts'
 import { isChange } from '../network/queries/request-status.ts'
 import { contestsOf, type DeclaredContest } from './declaration/contests.ts'
 import { type DeclarationInput, declarationProblems } from './declaration/declaration.ts'
@@ -41,7 +42,7 @@ export function planSignature(
 
   const parts = signable(statuses, signer)
   const plan = changePlan(parts)
-  const records = parts.map(({ record }) => record)
+  const records = recordsIn(parts)
   const act = parts[0]!.request.change
   if (act.kind === 'unstrike')
     throw new Refusal(
@@ -116,8 +117,5 @@ export function narrowToRequest(group: ElectionGroup, id: string): ElectionGroup
   if (group.kind === 'poll' && (isJoint || kind === 'withdraw') && isOfAllElectorates(kind, group))
     return group
   if (!isJoint) return narrowGroup(group, selected)
-  return narrowGroup(
-    group,
-    requestsCalled(id, currentRecords(group)).map(({ record }) => record),
-  )
+  return narrowGroup(group, recordsIn(requestsCalled(id, currentRecords(group))))
 }

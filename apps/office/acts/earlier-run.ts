@@ -1,4 +1,5 @@
 /** Recognises the requests that an earlier run of a program has signed or retracted. */
+
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import {
   type ChangeRequest,
@@ -9,6 +10,7 @@ import {
   registrarSeatOf,
   resultFigures,
 } from '../../../core/ledger/index.ts'
+import { recordsIn } from '../network/queries/records.ts'
 import {
   type AnyRequested,
   type AnyStatus,
@@ -47,11 +49,7 @@ export async function fetchEarlierOutcomes(
   if (act !== 'retraction') return outcomes.every(isDone) ? outcomes : undefined
 
   if (outcomes.some(isSigned)) return undefined
-  const { isRetracted } = await fetchRequestHistory(
-    session,
-    outcomes.map(({ record }) => record),
-    idOf(requests[0]!),
-  )
+  const { isRetracted } = await fetchRequestHistory(session, recordsIn(outcomes), idOf(requests[0]!))
   return isRetracted ? outcomes : undefined
 }
 

@@ -9,11 +9,12 @@
  * associated data, so no other sender can claim the parts. Thormarker (2021) shows that one key can serve both
  * Ed25519 and such a key encapsulation. A thief of a registrar's key can open all files that were sent to it.
  */
+
 import { gunzipSync, gzipSync } from 'node:zlib'
 import { gcm } from '@noble/ciphers/aes.js'
 import { ed25519, x25519 } from '@noble/curves/ed25519.js'
 import * as z from 'zod'
-import { concat, equalBytes, fromHex, toHex, utf8 } from '../../../core/base/index.ts'
+import { concat, equalBytes, fromHex, sumOf, toHex, utf8 } from '../../../core/base/index.ts'
 import {
   deriveBytes,
   type Random,
@@ -85,7 +86,7 @@ export function encryptHandover(
   random: Random = systemRandom,
 ): Uint8Array {
   const { networkId, election, step, registrars } = handover
-  if (Object.values(parts).reduce((sum, part) => sum + part.length, 0) > HANDOVER_BYTES_MAX)
+  if (sumOf(Object.values(parts), (part) => part.length) > HANDOVER_BYTES_MAX)
     throw new OfficeError(
       'file-too-large',
       `the files have over ${HANDOVER_BYTES_MAX} bytes; copy the desk's folder`,

@@ -25,8 +25,10 @@ import {
 import { say } from '../base/diagnostics/message.ts'
 import type { Problem } from '../base/diagnostics/problem.ts'
 import { PROMPT_REQUEST_MS } from '../base/limits.ts'
+import { includesBytes } from '../base/lists.ts'
 import type { NetworkConnection } from '../network/connection.ts'
 import { nameOf } from '../network/party-names.ts'
+import { recordsIn } from '../network/queries/records.ts'
 import { type AnyPlan, type ChangePlan, changePlan } from './requests/plan.ts'
 import {
   checkedReason,
@@ -88,7 +90,7 @@ export function vacanciesOf(
 
   return [...groupBy(seats, ({ office, leaving }) => office + toHex(leaving)).values()].map((alike) => {
     const { office, leaving } = alike[0]!
-    const records = alike.map(({ record }) => record)
+    const records = recordsIn(alike)
     const successors = holdersOf(computeGenesisAfterAllDecisions(decisions), office).filter(
       ({ publicKey: joining }) =>
         records.every(
@@ -140,9 +142,7 @@ export function planSuccession(
   { reason, now = Date.now() }: { readonly reason?: string | undefined; readonly now?: number } = {},
 ): SuccessionPlan {
   const change = { kind: 'succeed', office, leaving, joining } as const
-  const seated = elections.filter((record) =>
-    listOfficeSeatHolders(record, office).some((key) => equalBytes(key, leaving)),
-  )
+  const seated = elections.filter((record) => includesBytes(listOfficeSeatHolders(record, office), leaving))
   const records = seated.filter(needsOfficers)
   if (records.length === 0)
     throw rejectionError(elections[0]!, `the leaving ${office} has no seat that needs a successor`)

@@ -4,7 +4,7 @@
  */
 
 import { CHECKPOINT_BYTES_MAX, parsePageAddress } from '../../../client/index.ts'
-import { equalBytes, fromJson, toHex } from '../../../core/base/index.ts'
+import { equalBytes, fromJson, present, toHex } from '../../../core/base/index.ts'
 import { networkIdOf } from '../../../core/ledger/index.ts'
 import {
   CHECKPOINT_FILE,
@@ -128,7 +128,7 @@ async function compare(
   const isOther = manifest !== undefined && release !== ownName
   return {
     ...(faults.some((fault) => fault.isUnlikeBrowser) && { isUnlikeBrowser: true }),
-    ...(release !== undefined && { release }),
+    ...present({ release }),
     site,
     ...(changes && { changes }),
     differences: isOther ? [otherRelease(release, ownName), ...differences] : differences,

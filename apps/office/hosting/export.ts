@@ -22,6 +22,7 @@ import type { Reporter } from '../base/diagnostics/reporter.ts'
 import { OfficeError, usageError } from '../base/error.ts'
 import { readInput, replaceFile, unwritable } from '../base/files/read-write.ts'
 import { GENESIS_BYTES_MAX } from '../base/limits.ts'
+import { compact } from '../base/lists.ts'
 import { trustOf } from '../network/connection.ts'
 import { loadReleasedFiles, MANIFEST_FILE } from './release.ts'
 import { buildServerFiles, MARK } from './server-files.ts'
@@ -134,12 +135,12 @@ async function loadSite(
   const trust = await trustOf(options)
   const { networkId } = trust
 
-  const ownHosts = [
-    ...(nodePages?.address === undefined ? [] : [nodePages.address]),
+  const ownHosts = compact([
+    nodePages?.address !== undefined && nodePages.address,
     ...(nodePages
       ? chooseOtherNodeWebAddresses(nodePages, { validators: checkpointOrGenesisValidators(trust) })
       : []),
-  ]
+  ])
   const settings = {
     listen: '127.0.0.1:0',
     address,

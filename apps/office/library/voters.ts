@@ -2,9 +2,11 @@
  * Turns a program's records into a list of voters. They go through the reader of lists, so they get the
  * checks of a file. The mapping is complete, so the reader guesses nothing and leaves no row out.
  */
+
 import * as z from 'zod'
 import { assert, utf8 } from '../../../core/base/index.ts'
 import { ofFile, usageError } from '../base/error.ts'
+import { unique } from '../base/lists.ts'
 import type { VoterMapping } from '../importing/voters/mapping.ts'
 import { readVoterList } from '../importing/voters/voter-list.ts'
 import type { VotersFile } from '../importing/voters/voters-file.ts'
@@ -43,7 +45,7 @@ export function buildVoterList(voters: unknown): VotersFile {
   if (fields.includes('weight') && unweighted >= 0)
     throw usageError(`voters[${unweighted}] has no weight; give one for all voters or for none`)
 
-  const headings = [...new Set(records.flatMap(({ columns = {} }) => Object.keys(columns)))]
+  const headings = unique(records.flatMap(({ columns = {} }) => Object.keys(columns)))
   const length = records.reduce((most, { address }) => Math.max(most, address.length), 0)
   const lines = Array.from({ length }, (_, i) => `address ${i + 1}`)
   const taken = [...FIELDS, ...lines].find((field) => headings.includes(field))

@@ -19,6 +19,7 @@ import { Refusal } from '../base/diagnostics/refusal.ts'
 import { type Reporter, throttleProgress } from '../base/diagnostics/reporter.ts'
 import { OfficeError, usageError } from '../base/error.ts'
 import { machineTimeZone } from '../base/format/local-time.ts'
+import { compact } from '../base/lists.ts'
 import { readLanguage } from '../documents/letters/language.ts'
 import type { NetworkConnection } from '../network/connection.ts'
 import { isPaperGroup } from '../network/queries/papers.ts'
@@ -198,13 +199,13 @@ function selectWork(recipients: readonly MailRecipient[], input: MailingInput, r
   const isMoved = (one: MailRecipient): boolean => moved.includes(one) || record.addresses.has(one.voter)
   return {
     due: new Set(due.map((one) => one.voter)),
-    entries: [
-      ...(round > current ? [{ what: 'anew', mailing, round: current } as const] : []),
+    entries: compact([
+      round > current && ({ what: 'anew', mailing, round: current } as const),
       ...moved.map((one) => ({ what: 'address', voter: one.voter, address: one.address! }) as const),
       ...repeated.map(
         (one) => ({ what: 'waiting', mailing, voter: one.voter, seen: stamps.get(one.voter) }) as const,
       ),
-    ],
+    ]),
     stamps,
     isPast: round < current,
     isCodeShared: coded.some((one) => record.hasCodeElsewhere(one.voter, moved.includes(one))),

@@ -8,7 +8,7 @@ import { setImmediate as turn } from 'node:timers/promises'
 import { present, toHex } from '../../../core/base/index.ts'
 import { credentialSecret, publicCredential } from '../../../core/election/index.ts'
 import { pathExists } from '../../../node/home/index.ts'
-import { textOf } from '../base/diagnostics/message.ts'
+import { say, textOf } from '../base/diagnostics/message.ts'
 import { OfficeError } from '../base/error.ts'
 import { createReadCache } from '../base/files/read-cache.ts'
 import { readBytesAs } from '../base/files/read-write.ts'
@@ -101,10 +101,7 @@ export class RecipientCodes {
 
   static async open(uuid: string, directory: string, hasSpare = false): Promise<RecipientCodes> {
     if ((await loadReturnSecrets(directory)).length > 0)
-      throw new OfficeError(
-        'only-letters',
-        textOf((t) => t.returnCodes.onlyLetters),
-      )
+      throw new OfficeError('only-letters', textOf(say.returnCodes.onlyLetters))
     const list = await credentialsIn(directory)
     // The spare codes outlast the voters' codes.
     const isForgotten = hasSpare && !(await pathExists(list))

@@ -2,6 +2,7 @@
  * Reads the description of a network from a web address where a node serves its pages, such as
  * `https://vote.athens.example/`.
  */
+
 import { parsePageAddress } from '../../../client/index.ts'
 import { jsonOf } from '../../../core/base/index.ts'
 import { isWebAddress, loadFailureExplainer } from '../../../network/index.ts'
@@ -9,6 +10,7 @@ import { GENESIS_FILE, parseSite, SITE_FILE, type SiteSettings } from '../../../
 import { isFailure, OfficeError, orFail } from '../base/error.ts'
 import { readAtMost } from '../base/files/read-write.ts'
 import { GENESIS_BYTES_MAX, SITE_BYTES_MAX, SITE_TIMEOUT_MS } from '../base/limits.ts'
+import { unique } from '../base/lists.ts'
 import { fetchThroughProxy } from './proxy-fetch.ts'
 
 /** A site's description of its network. It must not be trusted until a person has checked the network id. */
@@ -41,7 +43,7 @@ export async function readSite(typed: string, signal: AbortSignal): Promise<Foun
   return {
     address,
     genesis: await fetchNamed(GENESIS_FILE, GENESIS_BYTES_MAX),
-    peers: [...new Set([address, ...hosts])],
+    peers: unique([address, ...hosts]),
     hosts,
     office: site.office,
   }

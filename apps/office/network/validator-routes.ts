@@ -2,6 +2,7 @@
  * Reaches a validator at whichever of its addresses answers first, over libp2p or over HTTP. The client gets
  * one address for each validator, so that a validator cannot confirm its own answer.
  */
+
 import { setMaxListeners } from 'node:events'
 import { listValidatorPageUrls } from '../../../client/index.ts'
 import { reasonOf } from '../../../core/base/index.ts'
@@ -16,6 +17,7 @@ import {
   type Transport,
 } from '../../../network/index.ts'
 import { ADDRESS_HEAD_START_MS } from '../base/limits.ts'
+import { unique } from '../base/lists.ts'
 
 export type AddressedValidators = readonly Pick<GenesisValidator, 'addresses'>[]
 
@@ -85,7 +87,7 @@ export class ValidatorRoutes {
       if (!addresses.includes(address)) addresses.push(address)
       return addresses[0]!
     })
-    return [...new Set(first)]
+    return unique(first)
   }
 
   /** Returns a transport that dials all addresses of a validator if it is given one of them. */

@@ -6,6 +6,7 @@
  * the first kept month or later is recent enough for this: a later draft cannot close before that block, and
  * an election that has ended stays so.
  */
+
 import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { shell } from '../../../core/base/index.ts'
 import { fewestToBlock } from '../../../core/election/index.ts'
@@ -30,6 +31,7 @@ import {
   hasTrusteePublishedInCeremony,
   type SecretHolder,
 } from '../../../node/trustee/index.ts'
+import { unique } from '../base/lists.ts'
 import type { ChainView } from './chain-view.ts'
 
 /**
@@ -146,7 +148,7 @@ export async function planForgetting(
       keyNeeded(uuid, `the trustee has answered its key ceremony, but the network lacks it. ${giveUp(uuid)}`),
     ),
   ]
-  const givenUp = [...new Set([...missing, ...served].filter(isGivenUp))]
+  const givenUp = unique([...missing, ...served].filter(isGivenUp))
   return { from, before, latest, height: view.height, elections, givenUp, obstacles }
 }
 

@@ -27,8 +27,10 @@ import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { oneLine } from '../../base/format/text.ts'
+import { unique } from '../../base/lists.ts'
 import { type ListedPerson, personKey } from '../../importing/voters/directory.ts'
 import { fetchPapersAround, memberOf, type PaperGroup } from '../../network/queries/papers.ts'
+import { recordsIn } from '../../network/queries/records.ts'
 import { waitingRequests } from '../../network/queries/request-status.ts'
 import { requireCurrent } from '../../network/require-version.ts'
 import { lookalikesIn } from '../../register/codes/changes/added.ts'
@@ -76,7 +78,7 @@ export async function planVoterChange(
   decision: VoterDecision,
   signer: RequestSigner,
 ): Promise<VoterPlan> {
-  requireCurrent(register.elections.map(({ record }) => record))
+  requireCurrent(recordsIn(register.elections))
   const { kind, person, weight = 1n, newReason } = decision
   const motions = await fetchAffectedMotions(client, register.elections[0]!.record, kind)
   const { elections, spare, problems, removed } = await chooseCodes(client, register, decision, signer)
@@ -166,8 +168,7 @@ async function chooseCodes(
   }
 
   for (const message of missed) problems.push({ code: 'missed-paper', message })
-  if (held !== undefined)
-    problems.push({ code: 'has-spare', message: (t) => t.spares.held({ number: held }) })
+  if (held !== undefined) problems.push({ code: 'has-spare', message: say.spares.held({ number: held }) })
   if (kind === 'remove') return { elections, problems, removed: weight }
 
   const seatIn = (record: ElectionRecord): number => registrarIndex(record, signer)
@@ -181,7 +182,7 @@ async function chooseCodes(
   for (const { record } of elections.filter(({ hasOwnLetters }) => hasOwnLetters))
     problems.push({
       code: 'own-letters',
-      message: (t) => t.spares.ownLetters({ paper: oneLine(record.draft.name) }),
+      message: say.spares.ownLetters({ paper: record.draft.name }),
     })
   return { elections, spare, problems }
 }
@@ -197,7 +198,7 @@ export function takesVoterChanges(record: ElectionRecord): boolean {
 }
 
 export function unseenProblems({ unseenAdditions: count }: VoterRegister): readonly Problem[] {
-  return count > 0 ? [{ code: 'unseen-additions', message: (t) => t.spares.unseen({ count }) }] : []
+  return count > 0 ? [{ code: 'unseen-additions', message: say.spares.unseen({ count }) }] : []
 }
 
 /**
@@ -206,11 +207,7 @@ export function unseenProblems({ unseenAdditions: count }: VoterRegister): reado
  */
 export function endedPaperWarnings(group: ElectionGroup): readonly TranslatableMessage[] {
   const ended = group.kind === 'papers' ? currentRecords(group).filter(canElectionBeCopied) : []
-  return ended.map(
-    ({ draft }) =>
-      (t) =>
-        t.spares.missed({ paper: oneLine(draft.name) }),
-  )
+  return ended.map(({ draft }) => say.spares.missed({ paper: draft.name }))
 }
 
 /** Fails for one ballot paper alone, also for its copy. It cannot see which spares the others gave out. */
@@ -261,7 +258,7 @@ function requireSamePapers(
         .map(({ signers }) => ({ codes, isOwn: signers.includes(registrarIndex(codes.record, signer)) })),
     )
 
-  const asked = [...new Set(requests.map(({ codes }) => codes))]
+  const asked = unique(requests.map(({ codes }) => codes))
   const coversAll = asked.every((codes) => chosen.includes(codes))
   if (coversAll && (asked.length === chosen.length || requests.every(({ isOwn }) => isOwn))) return
   const papers = asked.map(({ record }) => oneLine(record.draft.name)).join(', ')

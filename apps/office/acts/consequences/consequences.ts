@@ -16,7 +16,7 @@ import {
   leastToDecrypt,
   revealsVotes,
 } from '../../../../client/index.ts'
-import { groupBy } from '../../../../core/base/index.ts'
+import { groupBy, sumOf } from '../../../../core/base/index.ts'
 import { weightsEndangerVotes } from '../../../../core/election/index.ts'
 import {
   agreedTotals,
@@ -41,6 +41,8 @@ import type { Texts } from '../../../locales/compiled/office.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'
+import { unique } from '../../base/lists.ts'
+import { recordsIn } from '../../network/queries/records.ts'
 import { waitingActs } from '../../network/queries/request-status.ts'
 import { type LookUpReporter, lookUpVoters } from '../../register/turnout/double-votes.ts'
 import type { ActPlan, Disclosure, PlannedAct } from '../plan.ts'
@@ -122,14 +124,14 @@ function findAcceptingReason({ record, act, reason }: PlannedAct): string | unde
 
 /** Words one kind of harm for all the elections that have it. */
 function toProblem(code: Consequence['code'], consequences: readonly Consequence[]): Problem {
-  const records = consequences.map(({ record }) => record)
-  const names = [...new Set(records.map(({ draft }) => draft.name))]
-  const voters = [...new Set(consequences.flatMap((consequence) => consequence.voters ?? []).map(oneLine))]
+  const records = recordsIn(consequences)
+  const names = unique(records.map(({ draft }) => draft.name))
+  const voters = unique(consequences.flatMap((consequence) => consequence.voters ?? []).map(oneLine))
 
   const message = say.consequences[code]({
     names,
     voters,
-    count: consequences.reduce((sum, { ballots = 0 }) => sum + ballots, 0),
+    count: sumOf(consequences, ({ ballots = 0 }) => ballots),
     least: records.reduce((most, record) => Math.max(most, leastToDecrypt(record)), 0),
     isByWeight: consequences.some(({ isByWeight }) => isByWeight),
     hasSurplus: consequences.some(({ hasSurplus }) => hasSurplus),

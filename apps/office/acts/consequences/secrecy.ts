@@ -8,6 +8,7 @@
  * - A miscount that late ballots cover up is not noticed. An observer who knows of it can learn more.
  * - The observer knows no vote in advance. Voters who pool their own votes learn more.
  */
+import { sumOf } from '../../../../core/base/index.ts'
 import { weightGroups, weightsEndangerVotes } from '../../../../core/election/index.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import { MAX_FEW_BALLOTS, MAX_SUBSET_SUM_BITS, MAX_UNANIMOUS_BALLOTS } from './limits.ts'
@@ -101,7 +102,7 @@ function computeFigures({ totals: { ballots, counts, details }, struck }: PaperS
     return { marks, invalid: Number(details?.invalid[question] ?? 0) }
   })
 
-  const implied = struck === undefined ? ballots : struck.length === ballots ? sum(struck) : undefined
+  const implied = struck === undefined ? ballots : struck.length === ballots ? sumOf(struck) : undefined
   return { ballots, weight: details ? Number(details.weight) : implied, questions, weights: struck }
 }
 
@@ -122,7 +123,7 @@ function figuresRevealVotes({ ballots, weight, questions: allQuestions, weights 
   if (weights === undefined) return false
 
   // If the strikes do not fit the totals, a later list can still tell whose ballots these are.
-  if (weights.length !== ballots || sum(weights) !== weight) return true
+  if (weights.length !== ballots || sumOf(weights) !== weight) return true
 
   const groups = weightGroups(weights)
   if (groups.length === 1) return false
@@ -151,7 +152,7 @@ function forcesChoice(
   groups: WeightGroups,
   canEnumerate: boolean,
 ): boolean {
-  const whole = sum(groups.map(({ weight, voters }) => weight * voters))
+  const whole = sumOf(groups.map(({ weight, voters }) => weight * voters))
   return groups.some((group) => {
     const sums = canEnumerate ? computeSumsWithoutVoter(groups, group) : undefined
     const canOthersGive = (votes: number): boolean =>
@@ -161,7 +162,7 @@ function forcesChoice(
 
     return questions.map(pileSizes).some((piles) => {
       const fitting = piles.filter((votes) => canOthersGive(votes - group.weight))
-      return !piles.every(canOthersGive) || (fitting.length === 1 && sum(piles) >= whole)
+      return !piles.every(canOthersGive) || (fitting.length === 1 && sumOf(piles) >= whole)
     })
   })
 }
@@ -180,8 +181,4 @@ function computeSumsWithoutVoter(groups: WeightGroups, group: WeightGroups[numbe
 
 function pileSizes({ marks, invalid }: QuestionFigures): readonly number[] {
   return [...marks.values(), invalid].filter((votes) => votes > 0)
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, number) => total + number, 0)
 }

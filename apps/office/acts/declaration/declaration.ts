@@ -14,11 +14,12 @@ import {
   resultFigures,
   statusOf,
 } from '../../../../core/ledger/index.ts'
-import { quotedList } from '../../base/diagnostics/message.ts'
+import { quotedList, say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { ENGLISH_VERDICTS } from '../../base/format/english.ts'
 import { oneLine } from '../../base/format/text.ts'
+import { compact } from '../../base/lists.ts'
 import { obstacleTo, waitingActs } from '../../network/queries/request-status.ts'
 import { type ChangePlan, changePlan, withLeftOut } from '../requests/plan.ts'
 import { electionName, planRequests, type RequestSigner, rejectionError } from '../requests/requests.ts'
@@ -129,12 +130,12 @@ function differenceError(contest: DeclaredContest, group: ElectionGroup): Refusa
   const isPoll = group.kind === 'poll'
   const id = isPoll ? group.id : election
   const lacking = lackingBallots(contest)[0]?.draft.uuid
-  const sentences = [
+  const sentences = compact([
     `${isPoll ? `poll ${id}` : electionName(records[0]!)}: uncertain ballots could change the verdict.`,
     ...uncertainLines(decision, ENGLISH_VERDICTS),
-    ...(records.some(agreedTotals) ? ['Correct any wrong paper totals.'] : []),
+    records.some(agreedTotals) && 'Correct any wrong paper totals.',
     ...(lacking ? ['First count the missing paper ballots, such as a late letter.'] : []),
-  ]
+  ])
   const values = { lacking, voidable: isVoidable(contest) && id }
   return new Refusal('difference-open', sentences.join(' '), 'accept-difference', values)
 }
@@ -165,7 +166,7 @@ export function declarationProblems(
           code: `declares-${fact}`,
           field: [election],
           message: (t) => t.ending[fact]({ names: quotedList(t, [name]) }),
-          shared: { name, message: (names) => (t) => t.ending[fact]({ names }) },
+          shared: { name, message: (names) => say.ending[fact]({ names }) },
         }),
       )
   })

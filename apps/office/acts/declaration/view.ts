@@ -13,6 +13,7 @@ import {
 import { isRoster } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { indent, oneLine } from '../../base/format/text.ts'
+import { compact } from '../../base/lists.ts'
 import { resultText } from '../../base/terminal/result-text.ts'
 import { drawPapers, overviewPaper } from '../requests/overview.ts'
 import { inZoneOf, type Part, type View, type ViewLocale } from '../view.ts'
@@ -50,13 +51,15 @@ export function listContests(group: ElectionGroup, contests: readonly DeclaredCo
             })
 
     // A terminal has no overview, so it shows all figures here.
-    const lines = contests.flatMap((contest) => [
-      ...(contests.length > 1 ? [oneLine(contest.records[0]!.draft.name)] : []),
-      indent(resultText(contest.decision)),
-      ...contest.decision.questions.flatMap(({ question }, i) =>
-        wordLots(contest, i, locale).map((lot) => `${locale.name(question.question)}: ${lot}`),
-      ),
-    ])
+    const lines = contests.flatMap((contest) =>
+      compact([
+        contests.length > 1 && oneLine(contest.records[0]!.draft.name),
+        indent(resultText(contest.decision)),
+        ...contest.decision.questions.flatMap(({ question }, i) =>
+          wordLots(contest, i, locale).map((lot) => `${locale.name(question.question)}: ${lot}`),
+        ),
+      ]),
+    )
     return { drawing: drawPapers(papers, locale), lines }
   }
 }

@@ -1,4 +1,5 @@
 /** Words ballot papers as voters will read them. Each front end draws the result on one sheet. */
+
 import { isDeepStrictEqual } from 'node:util'
 import { methodText, tieRules } from '../../../../client/counting/index.ts'
 import { joinSentences } from '../../../../client/format/index.ts'
@@ -18,6 +19,7 @@ import { exchangeIn, statedMethod } from '../../../../core/election/internal.ts'
 import type { Appearance, PaperSeries } from '../../../../core/election/rules/index.ts'
 import { companionOf, isRoster, type WithCompanion } from '../../../../core/ledger/index.ts'
 import { rangeValues } from '../../../locales/index.ts'
+import { compact } from '../../base/lists.ts'
 import { audienceOf, audienceText } from '../../register/rolls/series/allot.ts'
 import type { Part, ViewLocale } from '../view.ts'
 import type { WordedBallot, WordedQuestion } from './worded-ballot.ts'
@@ -151,11 +153,9 @@ export function describeDecision(
   const counting = countLocaleOf(locale)
   const isCounted = isNumbers(question) && !exchangeIn([question])
   const method = isCounted && methodText(question, counting)
-  return [
-    ...(isCounted
-      ? [method ? locale.office.weights.sentence({ text: method }) : counting.texts.noMethod]
-      : []),
+  return compact([
+    isCounted && (method ? locale.office.weights.sentence({ text: method }) : counting.texts.noMethod),
     ...ruleLines(question, rules?.questions[index], localeForRules(rules, locale)),
     ...tieRules(question, counting),
-  ]
+  ])
 }

@@ -23,10 +23,10 @@ export function custodyProblems({ alone, outsideSuffice, loneValidator }: Custod
       .join(', ')
   const problems: readonly (Problem | false)[] = [
     alone.length > 0 && { code: 'lone-trustee', message: say.custody.alone({ names }) },
-    outsideSuffice && { code: 'outside-trustees', message: (t) => t.custody.outside },
+    outsideSuffice && { code: 'outside-trustees', message: say.custody.outside },
     loneValidator !== undefined && {
       code: 'lone-validator',
-      message: (t) => t.custody.lone({ name: oneLine(loneValidator) }),
+      message: say.custody.lone({ name: loneValidator }),
     },
   ]
   return problems.filter((problem) => problem !== false)

@@ -1,4 +1,5 @@
 /** Words the differences between a corrected copy and its original. Each certified difference is in a row. */
+
 import { provisionLines } from '../../../../client/changes/index.ts'
 import { quorumLines } from '../../../../client/rules/index.ts'
 import {
@@ -8,6 +9,7 @@ import {
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
 import { briefTime, machineTimeZone } from '../../base/format/local-time.ts'
+import { compact } from '../../base/lists.ts'
 import { compareWithOriginal, type DraftDifference, TIME_PATH } from '../../importing/drafts/differences.ts'
 import type { Part, ViewLocale } from '../view.ts'
 import { ENGLISH_VIEWS } from '../view-lines.ts'
@@ -70,7 +72,7 @@ export function viewDifferences(
         ? { label, after: t.changed }
         : { label, before: before || '–', after: after || '–' },
     )
-    return [{ heading: t.title({ count: changes.length }) }, ...(changes.length > 0 ? [{ changes }] : [])]
+    return compact([{ heading: t.title({ count: changes.length }) }, changes.length > 0 && { changes }])
   }
 }
 

@@ -26,6 +26,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { ENGLISH_CHANGES } from '../../base/format/english.ts'
 import { oneLine } from '../../base/format/text.ts'
+import { compact } from '../../base/lists.ts'
 
 /** Returns the rules in a draft's companion, if it has any. */
 export function rulesIn(draft: AccompaniedDraft): ElectionRules | undefined {
@@ -47,10 +48,10 @@ export function mayBeElectorate(uuid: string): boolean {
 /** Returns the lines about the rules of the whole election. */
 export function quorumPreview(uuid: string, rules: ElectionRules | undefined): readonly string[] {
   const isOfPoll = rules !== undefined && mayBeElectorate(uuid)
-  return [
+  return compact([
     ...quorumLines(rules, ENGLISH_RULES),
-    ...(isOfPoll ? ['The rules apply to the sum of all electorates.'] : []),
-  ]
+    isOfPoll && 'The rules apply to the sum of all electorates.',
+  ])
 }
 
 /** Returns a question's rule as indented lines. */

@@ -23,6 +23,7 @@ import {
 import { say } from '../../base/diagnostics/message.ts'
 import { canShowTimesIn } from '../../base/format/local-time.ts'
 import { VOTING_FAIR_MS } from '../../base/limits.ts'
+import { compact } from '../../base/lists.ts'
 import { fetchPublished } from '../../importing/drafts/appearance/published.ts'
 import { type Part, type Text, type ViewLocale, wordText } from '../view.ts'
 import type { ShownBallot } from './ballot.ts'
@@ -88,7 +89,7 @@ export function viewPowers(
     const own = first.flatMap((fact) =>
       fact ? [[wordText(fact[0], locale), wordText(fact[1], locale)] as const] : [],
     )
-    return [{ facts: [...own, ...facts] }, ...(list.length > 0 ? [{ list }] : [])]
+    return compact([{ facts: [...own, ...facts] }, list.length > 0 && { list }])
   }
 }
 

@@ -22,6 +22,7 @@ import {
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { isFailure, OfficeError } from '../../base/error.ts'
+import { recordsIn } from '../../network/queries/records.ts'
 import {
   awaitedBy,
   type ChangeStatus,
@@ -99,7 +100,7 @@ export async function signWording(
       'only the administrator who drafted a meeting words its motions',
     )
 
-  const unsigned = meeting.motions.filter(({ stage }) => stage === 'unsigned').map(({ record }) => record)
+  const unsigned = recordsIn(meeting.motions.filter(({ stage }) => stage === 'unsigned'))
   if (unsigned.length > 0) await withdrawDrafts(session, unsigned, reason)
   const [read] = await sendDrafts(session, [draft]).catch(rethrowWithSeatAdvice)
   return { ...read!, number, stage: 'unsigned' }

@@ -6,6 +6,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod'
 import { type MeetingMotion, type MeetingProceedings, readDescription } from '../../../../client/index.ts'
+import { present } from '../../../../core/base/index.ts'
 import { isNumbers, type Question } from '../../../../core/election/index.ts'
 import {
   type Appearance,
@@ -97,8 +98,7 @@ export function writtenQuestion({
     max: seats ?? 1,
     blank: seats !== undefined,
     ...rule,
-    ...(cannotWin !== undefined && { cannotWin }),
-    ...(majority !== undefined && { majority }),
+    ...present({ cannotWin, majority }),
   }
 }
 

@@ -1,6 +1,7 @@
 /** Shows the paper totals with the strikes before them and the release after them, for one signature. */
 
 import { say } from '../../base/diagnostics/message.ts'
+import { recordsIn } from '../../network/queries/records.ts'
 import { signaturesUnder } from '../../network/queries/signatures.ts'
 import { listChecks } from '../release/view.ts'
 import type { AnyPlan } from '../requests/plan.ts'
@@ -33,7 +34,7 @@ export function viewPaperActs(
     parts: [
       parts,
       { heading: say.totals.release },
-      listChecks(release.requests.map(({ record }) => record)),
+      listChecks(recordsIn(release.requests)),
       say.totals.compare,
     ],
     signatures: { ...signaturesUnder(release.requests, viewer.now), deadline: undefined },

@@ -1,7 +1,10 @@
 /** Finds typing errors in paper totals. A lost digit becomes invalid ballots, and a shifted list blank ones. */
+
 import { votesText } from '../../../../client/format/index.ts'
+import { sumBigInts } from '../../../../core/base/index.ts'
 import { isLists, isNumbers } from '../../../../core/election/index.ts'
 import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { statedScale } from '../../importing/voters/scale.ts'
@@ -21,7 +24,7 @@ export function findUnusualShares(record: ElectionRecord, totals: PaperTotals): 
     const hasBlank = !isNumbers(asked) && !isLists(asked) && asked.blank
     const votes = { invalid: details?.invalid[question] ?? 0n, blank: hasBlank ? (row[0] ?? 0n) : 0n }
     // Totals without details do not state their weight.
-    const sum = row.reduce((total, count) => total + count, 0n)
+    const sum = sumBigInts(row)
     const whole = details?.weight ?? (record.roll?.isWeighted ? sum : BigInt(ballots))
 
     return (['invalid', 'blank'] as const).flatMap((kind): readonly Problem[] => {
@@ -33,7 +36,7 @@ export function findUnusualShares(record: ElectionRecord, totals: PaperTotals): 
         votes: votesText(votes[kind], scale),
         whole: votesText(whole, scale),
       }
-      const message: Problem['message'] = (t) => t.totals.unusual(values)
+      const message: Problem['message'] = say.totals.unusual(values)
       return [{ code: `many-${kind}`, field: ['counts', question], message, isAdvisory: true }]
     })
   })

@@ -21,6 +21,7 @@ import {
   type TotalsRow,
 } from '../../counting/ballots/paper-figures.ts'
 import { nameOf } from '../../network/party-names.ts'
+import { recordsIn } from '../../network/queries/records.ts'
 import { joinTexts, type Part, type Text, type View, type Viewer } from '../view.ts'
 import type { JointTotalsPlan, TotalsPlan } from './totals-plan.ts'
 
@@ -33,7 +34,7 @@ export function viewTotals({ parts }: JointTotalsPlan, viewer: Viewer, hasPapers
   return {
     title: say.totals.title,
     action: parts.length > 1 ? say.totals.signAll : say.totals.sign({ ballots }),
-    subject: parts.map(({ record }) => record),
+    subject: recordsIn(parts),
     parts: [
       parts.map((plan) =>
         headed(plan, [

@@ -16,6 +16,7 @@ import { pathExists } from '../../../../node/home/index.ts'
 import { changeFile } from '../../base/files/change-file.ts'
 import { readText } from '../../base/files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../base/limits.ts'
+import { recordsIn } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { canNote } from '../../register/codes/fixed-registers.ts'
 import { struckKeys, takenBackKeys } from '../../register/turnout/double-votes.ts'
@@ -105,7 +106,7 @@ export async function checkCarried<V>(
   if (compared === 'void') return []
   if (compared === undefined || compared.uncarried.length > 0) return compared?.uncarried
 
-  const originals = (await readOriginals(client, copy)).map(({ record }) => record)
+  const originals = recordsIn(await readOriginals(client, copy))
   const original = originals.at(-1)!
   if (compared.found < reconciliationOf(original).struckOff + undecidedStrikes(original)) return undefined
   if (earlierPaperVoters(original, originals) === 0) return []

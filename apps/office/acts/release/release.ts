@@ -29,6 +29,7 @@ import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'
+import { recordsIn } from '../../network/queries/records.ts'
 import { obstacleTo, outcomeOf, waitingActs } from '../../network/queries/request-status.ts'
 import {
   fetchMissedRevocations,
@@ -93,7 +94,7 @@ export async function loadReleaseFacts<Voter>(
   const originals: ElectionRecord[] = []
   const uncarried = new Map<string, readonly Voter[]>()
   for (const copy of copies) {
-    originals.push(...(await readOriginals(client, copy)).map(({ record }) => record))
+    originals.push(...recordsIn(await readOriginals(client, copy)))
     const voters = await registers.findUncarried(copy)
     if (voters !== undefined) uncarried.set(copy.draft.uuid, voters)
   }
@@ -182,7 +183,7 @@ export function planRevocation(
   const problem: Problem = {
     code: 'revoked-ballot',
     field: [next.record.draft.uuid],
-    message: (t) => t.ending.revoked({ name: oneLine(labelOf(next.person)) }),
+    message: say.ending.revoked({ name: labelOf(next.person) }),
   }
   const plan = changePlan(requests)
   return {
@@ -219,7 +220,7 @@ export function checkRelease(plan: AnyPlan, options: ReleaseOptions): ReleasePla
     unremovable = [],
     registerWarnings = [],
   } = options
-  const records = plan.requests.map(({ record }) => record)
+  const records = recordsIn(plan.requests)
   if (records.length === 0) return plan
 
   const problems = [
@@ -232,12 +233,12 @@ export function checkRelease(plan: AnyPlan, options: ReleaseOptions): ReleasePla
     .filter((record) => !uncarried?.has(record.draft.uuid) && earlierPaperVoters(record, originals) > 0)
     .map(({ draft }) => ({
       code: 'copy-unchecked',
-      message: (t) => t.ending.uncompared({ name: oneLine(draft.name) }),
+      message: say.ending.uncompared({ name: draft.name }),
     }))
   if (mayHaveMissed)
     warnings.push({
       code: 'revocations-unchecked',
-      message: (t) => t.ending.mayBeRevoked,
+      message: say.ending.mayBeRevoked,
       remedy: 'give-register',
     })
   return {
@@ -263,7 +264,7 @@ function missingTotalsProblem({ draft }: ElectionRecord): Problem {
   return {
     code: 'totals-missing',
     field: [draft.uuid],
-    message: (t) => t.ending.uncounted({ name: oneLine(draft.name) }),
+    message: say.ending.uncounted({ name: draft.name }),
     isAdvisory: true,
   }
 }
@@ -273,7 +274,7 @@ function countingBallotProblem({ record, person, why }: ReleaseFacts['unremovabl
   return {
     code: 'revoked-ballot-counts',
     field: [record.draft.uuid],
-    message: (t) => t.ending.unremovable({ name: oneLine(labelOf(person)) }),
+    message: say.ending.unremovable({ name: labelOf(person) }),
     advice: why,
   }
 }
@@ -286,7 +287,7 @@ function findUncorrected(group: readonly ElectionRecord[]): readonly Problem[] {
     .map(({ draft }) => ({
       code: 'paper-cancelled',
       field: [draft.uuid],
-      message: (t) => t.ending.uncorrected({ name: oneLine(draft.name) }),
+      message: say.ending.uncorrected({ name: draft.name }),
     }))
 }
 
@@ -312,16 +313,15 @@ function findUnfinishedWork(
     problems.push({
       code: 'strikes-unfinished',
       field: [uuid, count],
-      message: (t) => t.ending.strikes({ name, count }),
+      message: say.ending.strikes({ name, count }),
     })
   if (missing)
     problems.push({
       code: 'strikes-uncarried',
       field: [uuid, missing],
-      message: (t) => t.ending.uncarried({ name, count: missing }),
+      message: say.ending.uncarried({ name, count: missing }),
     })
-  if (isCutOff)
-    problems.push({ code: 'request-waits', field: [uuid], message: (t) => t.ending.request({ name }) })
+  if (isCutOff) problems.push({ code: 'request-waits', field: [uuid], message: say.ending.request({ name }) })
   return problems
 }
 
@@ -336,5 +336,5 @@ function findDifference(record: ElectionRecord): readonly Problem[] {
   const isAdvisory = !provisionsOf(record).reconcile
   const problem = { code: 'paper-differs', field: [record.draft.uuid, ballots, voters], message, isAdvisory }
   if (ballots === voters) return [problem]
-  return [{ ...problem, shared: { name, message: (names) => (t) => t.ending.severalDiffer({ names }) } }]
+  return [{ ...problem, shared: { name, message: (names) => say.ending.severalDiffer({ names }) } }]
 }

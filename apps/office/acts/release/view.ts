@@ -1,4 +1,5 @@
 /** Shows the figures that registrars compare before they release a count. */
+
 import { type ChangeLocale, reconciliationView } from '../../../../client/changes/index.ts'
 import { reconciliationOf } from '../../../../client/index.ts'
 import type { OverviewPaper } from '../../../../client/verdict/index.ts'
@@ -10,6 +11,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { indent, oneLine, pairs } from '../../base/format/text.ts'
+import { recordsIn } from '../../network/queries/records.ts'
 import { signaturesUnder } from '../../network/queries/signatures.ts'
 import { drawPapers, overviewPaper } from '../requests/overview.ts'
 import type { AnyPlan } from '../requests/plan.ts'
@@ -21,7 +23,7 @@ export function viewRelease(
   group: readonly ElectionRecord[],
   { now }: Viewer,
 ): Partial<View> {
-  const records = requests.map(({ record }) => record)
+  const records = recordsIn(requests)
   const hasDeadline = records.some(latestCountStartOf)
   const hasPaper = records.some((record) => provisionsOf(record).paper !== false)
   return {

@@ -4,6 +4,7 @@ import { votesText } from '../../../../client/format/index.ts'
 import { type Client, currentRecords } from '../../../../client/index.ts'
 import { dependsOnEligible } from '../../../../client/rules/index.ts'
 import { lowerHurdles } from '../../../../client/verdict/index.ts'
+import { sumBigInts, sumOf } from '../../../../core/base/index.ts'
 import {
   companionOf,
   type ElectionRecord,
@@ -11,6 +12,7 @@ import {
   hasEndedWithoutResult,
 } from '../../../../core/ledger/index.ts'
 import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { readGroupForActs } from './subjects.ts'
 
@@ -31,8 +33,8 @@ export async function fetchLoweredHurdles(
   const rolls = contest.map(eligibleOf)
   const roll = {
     ...eligibleOf(record)!,
-    voters: rolls.reduce((sum, eligible) => sum + (eligible?.voters ?? 0), 0),
-    totalWeight: rolls.reduce((sum, eligible) => sum + (eligible?.totalWeight ?? 0n), 0n),
+    voters: sumOf(rolls, (eligible) => eligible?.voters ?? 0),
+    totalWeight: sumBigInts(rolls, (eligible) => eligible?.totalWeight ?? 0n),
   }
 
   return lowerHurdles({ rules, roll }, { voters: 1, weight }).map(({ question, counts, before, after }) => {
@@ -41,6 +43,6 @@ export async function fetchLoweredHurdles(
       rolls.includes(undefined) ? '?' : votesText(needed, counts === 'weights' ? rules.weightScale : 1)
     const name = question === undefined ? record.draft.name : record.draft.questions[question]!.question
     const values = { name: oneLine(name), before: text(before), after: text(after) }
-    return (t) => t.spares[question === undefined ? 'quorum' : 'majority'](values)
+    return say.spares[question === undefined ? 'quorum' : 'majority'](values)
   })
 }

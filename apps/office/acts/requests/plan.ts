@@ -31,6 +31,7 @@ import { OfficeError, usageError } from '../../base/error.ts'
 import { ENGLISH_CHANGES } from '../../base/format/english.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { describeDecisions } from '../../network/queries/later-decisions.ts'
+import { recordsIn, uuidsOf } from '../../network/queries/records.ts'
 import {
   type AnyRequested,
   type AnyStatus,
@@ -85,7 +86,7 @@ export function changePlan<A extends WholeAct = PlanChange>(
   requests: readonly RequestedChange<A>[],
   act: ChangePlan['act'] = 'change',
 ): ChangePlan<A> {
-  requireCurrent(requests.map(({ record }) => record))
+  requireCurrent(recordsIn(requests))
   const hasCallers = requests.filter(hastensCount).some(({ record }) => provisionsOf(record).returnCodes)
   const earlierEnd: Problem = { code: 'earlier-end', message: say.returnCodes.earlierEnd }
 
@@ -243,11 +244,7 @@ export function planCosigning(group: ElectionGroup, id: string, signer: RequestS
     )
 
   const signed = signable(parts, signer)
-  if (change.kind === 'cancel')
-    requireVoidable(
-      signed.map(({ record }) => record),
-      records,
-    )
+  if (change.kind === 'cancel') requireVoidable(recordsIn(signed), records)
 
   const leftOut = records
     .filter((record) => !hasEndedWithoutResult(record) && !signed.some((part) => part.record === record))
@@ -301,11 +298,7 @@ export async function signChange(
   const { act, requests, group } = plan
   if (group?.kind === 'papers') requireSameHolders(group, await session.client.group(group.id))
   if (act === 'draft-withdrawal' && requests.length > 0) {
-    await withdrawDrafts(
-      session,
-      requests.map(({ record }) => record),
-      requests[0]!.request.reason,
-    )
+    await withdrawDrafts(session, recordsIn(requests), requests[0]!.request.reason)
     return []
   }
 
@@ -316,7 +309,7 @@ export async function signChange(
 
 /** Fails if the roll of a copy was accepted while the plan was shown. A revoked code would stay valid there. */
 function requireSameHolders(planned: ElectionGroup, now: ElectionGroup): void {
-  const known = currentRecords(planned).map(({ draft }) => draft.uuid)
+  const known = uuidsOf(currentRecords(planned))
   const copy = currentRecords(now).find(({ draft }) => !known.includes(draft.uuid))
   if (copy === undefined) return
 

@@ -21,6 +21,7 @@ import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, usageError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { chooseExpiry } from '../../network/queries/later-decisions.ts'
+import { recordsIn } from '../../network/queries/records.ts'
 import {
   type AnyStatus,
   awaitedBy,
@@ -53,7 +54,7 @@ export function planRequests<A extends WholeAct>(
   now: number = Date.now(),
 ): readonly RequestedChange<A>[] {
   const stated = reason === undefined ? undefined : checkedReason(reason)
-  const records = wishes.map(({ record }) => record)
+  const records = recordsIn(wishes)
   requireCurrent(records)
   if (wishes.length === 0) return []
 

@@ -1,6 +1,5 @@
 /** Plans and signs the retraction of a registrar's signature under a roll that is not accepted yet. */
 
-import { equalBytes } from '../../../../core/base/index.ts'
 import {
   type ElectionRecord,
   isDraft,
@@ -9,6 +8,8 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
+import { includesBytes } from '../../base/lists.ts'
+import { uuidsOf } from '../../network/queries/records.ts'
 import { requireCurrent } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { sendAndWait } from '../../network/transactions.ts'
@@ -25,7 +26,7 @@ export interface RollRetractionPlan extends ActPlan<readonly Uint8Array[]> {
 /** Returns the hash of the waiting roll that has this registrar's signature; undefined if none has. */
 export function signedRollOf(record: ElectionRecord, { publicKey }: RequestSigner): Uint8Array | undefined {
   if (!isDraft(record) || record.roll !== undefined) return undefined
-  return record.rolls.find(({ signers }) => signers.some((key) => equalBytes(key, publicKey)))?.hash
+  return record.rolls.find(({ signers }) => includesBytes(signers, publicKey))?.hash
 }
 
 /** Plans the retraction in each election whose roll waits with this registrar's signature. */
@@ -46,7 +47,7 @@ export function planRollRetraction(
   return {
     act: 'roll-retraction',
     office: 'registrar',
-    elections: records.map(({ draft }) => draft.uuid),
+    elections: uuidsOf(records),
     content: records.map((record) => signedRollOf(record, signer)!),
     problems: records.some(dropsOthers) ? [{ code: 'signatures-lapse', message: say.maker.retracts }] : [],
     records,

@@ -17,6 +17,7 @@ import {
   type Withdrawal,
 } from '../../../../core/ledger/index.ts'
 import { namesOn } from '../../importing/drafts/labels.ts'
+import { recordsIn } from '../../network/queries/records.ts'
 import type { ProposedChange } from './requests.ts'
 
 /** Returns a group as acts see it. A selected election without a place, such as a copy without a roll, is alone. */
@@ -42,7 +43,7 @@ export async function readGroupForActs(
 
 /** Returns the election that a group's id names, or the members of its poll or series as last corrected. */
 export function selectedRecords(group: ElectionGroup): readonly ElectionRecord[] {
-  return groupForActs(group).selected.map(({ record }) => record)
+  return recordsIn(groupForActs(group).selected)
 }
 
 /** Returns a group with only the members that have one of these records. */

@@ -8,6 +8,7 @@ import type { Problem } from '../../base/diagnostics/problem.ts'
 import { listProblems } from '../../base/diagnostics/problem.ts'
 import { briefTime, machineTimeZone } from '../../base/format/local-time.ts'
 import { EXCHANGE_VOTERS_MIN } from '../../base/limits.ts'
+import { unique } from '../../base/lists.ts'
 import { statedScale } from '../../importing/voters/scale.ts'
 import type { VoterList } from '../../importing/voters/voter-list.ts'
 import { isShortExchange } from '../../register/rolls/exchange/compare.ts'
@@ -42,7 +43,7 @@ export function findExchangeGaps(
   const small = exchanges.flatMap(({ voters = EXCHANGE_VOTERS_MIN }) =>
     voters < EXCHANGE_VOTERS_MIN ? [voters] : [],
   )
-  const sizes = [...new Set(small)].sort((a, b) => a - b)
+  const sizes = unique(small).sort((a, b) => a - b)
 
   const t = say.roll.problems
   return listProblems({

@@ -147,8 +147,8 @@ export function replacementProblems(
 
   const problems: Problem[] = []
   if (replaced.some(({ record }) => record.rolls.some(({ signers }) => signers.length > 1)))
-    problems.push({ code: 'signatures-lapse', message: (t) => t.maker.lapses })
+    problems.push({ code: 'signatures-lapse', message: say.maker.lapses })
   if (open.some(({ record, roll }) => rollsLeft(record) === 1 && (!roll || isNewRoll(record, roll))))
-    problems.push({ code: 'last-roll', message: (t) => t.maker.lastRoll })
+    problems.push({ code: 'last-roll', message: say.maker.lastRoll })
   return problems
 }

@@ -5,6 +5,7 @@ import { toHex } from '../../../../core/base/index.ts'
 import { rollDigest, rollEntries } from '../../../../core/election/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { OfficeError } from '../../base/error.ts'
@@ -163,8 +164,8 @@ export async function compareWithList(
   const unproven = options.unproven === 'trust' ? [] : files.filter((_, i) => proofs[i] === undefined)
   if (unproven.length > 0 && options.unproven === 'refuse')
     throw new OfficeError('register-unproven', 'the register has no valid seal')
-  for (const unsealed of unproven) collector.add('unsealed', (t) => t.unsealed({ file: unsealed }))
-  if (isOpen && isPartlySealed(ownProofs)) collector.add('partly-sealed', (t) => t.partlySealed)
+  for (const unsealed of unproven) collector.add('unsealed', say.unsealed({ file: unsealed }))
+  if (isOpen && isPartlySealed(ownProofs)) collector.add('partly-sealed', say.partlySealed)
 
   const whole = loaded.filter((register) => registers.includes(register.people)).map(linesIn)
   return {
@@ -284,19 +285,20 @@ async function requireNoExchanges({ client, record: { draft } }: RollTarget, vot
  */
 function noteGaps({ withoutTicket, omitted, aliased }: ComparedPeople, collector: ProblemCollector): void {
   if (withoutTicket.length > 0)
-    collector.add('without-ticket', (t) =>
-      t.withoutTicket({ count: withoutTicket.length, names: quotedNames(withoutTicket) }),
+    collector.add(
+      'without-ticket',
+      say.withoutTicket({ count: withoutTicket.length, names: quotedNames(withoutTicket) }),
     )
   // Name every omitted voter. If the warning were cut short, the roll's author could hide an omission in the
   // part that is not shown.
   if (omitted.length > 0)
     collector.add(
       'omitted',
-      (t) => t.omitted({ count: omitted.length, names: omitted.map((name) => `"${name}"`).join(', ') }),
+      say.omitted({ count: omitted.length, names: omitted.map((name) => `"${name}"`).join(', ') }),
       'strike-with-list',
     )
   if (aliased.length > 0)
-    collector.add('aliased', (t) => t.aliased({ count: aliased.length, names: quotedNames(aliased) }))
+    collector.add('aliased', say.aliased({ count: aliased.length, names: quotedNames(aliased) }))
 }
 
 /** Whether a sealed register covers only a part of a roll, and the rest does not come from voters' own entries. */

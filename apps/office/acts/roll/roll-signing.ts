@@ -11,7 +11,7 @@ import {
   currentRecords,
   type ElectionGroup,
 } from '../../../../client/index.ts'
-import { equalBytes, toHex } from '../../../../core/base/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import {
   type ElectionRecord,
@@ -26,6 +26,7 @@ import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { type Reporter, reportFact } from '../../base/diagnostics/reporter.ts'
 import { OfficeError } from '../../base/error.ts'
+import { includesBytes } from '../../base/lists.ts'
 import { requiredScale, requireScale, rescale, scaleOf } from '../../importing/voters/scale.ts'
 import type { VotersFile } from '../../importing/voters/voters-file.ts'
 import { listWarnings } from '../../importing/voters/warnings.ts'
@@ -228,7 +229,7 @@ async function checkRevocations(
   }
   const revived = await findRevivedVoters(client, copy, { ...files, register })
   const names = quotedNames(revived.map(labelOf))
-  return revived.length === 0 ? [] : [{ code: 'code-revived', message: (t) => t.spares.revived({ names }) }]
+  return revived.length === 0 ? [] : [{ code: 'code-revived', message: say.spares.revived({ names }) }]
 }
 
 function signedPart({ hash, spares = [], fingerprint }: RollFile): RollPlan['content']['rolls'][number] {
@@ -423,7 +424,7 @@ export async function fetchSignedRolls(
     const { record } = await client.election(checked.record.draft.uuid)
     const { accepted, signers = [] } = rollStatusOf(record, checked.roll) ?? {}
     const isKeyDue = accepted && awaitsReturnKey(record) && isPrinter(record, key.publicKey)
-    const isSigned = signers.some((signer) => equalBytes(signer, key.publicKey))
+    const isSigned = includesBytes(signers, key.publicKey)
     if (!isSigned || isKeyDue || hasEndedWithoutResult(record)) return undefined
     rolls.push({ ...checked, record })
   }

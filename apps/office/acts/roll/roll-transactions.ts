@@ -1,7 +1,7 @@
 /** Sends the transactions that publish and sign a roll, and waits until they are final. */
 
 import type { Client } from '../../../../client/index.ts'
-import { equalBytes } from '../../../../core/base/index.ts'
+import { equalBytes, sumOf } from '../../../../core/base/index.ts'
 import { createSigner } from '../../../../core/crypto/index.ts'
 import {
   chunkCount,
@@ -46,7 +46,7 @@ export async function despiteCopies<T>(
     const { roll, safeguards } = record
     if (roll !== undefined) return 0
     const steps = (safeguards?.rollSteps ?? []).filter((_, i) => i !== registrarSeatOf(record, publicKey))
-    return steps.reduce((sum, step) => sum + step, 0)
+    return sumOf(steps)
   }
 
   for (let before = await countOthersSteps(); ; ) {

@@ -31,8 +31,8 @@ export async function testTrustees(
   if (elections.length === 0) return
   if (pages.length === 0) {
     const silences = await fetchSilent(client, elections).catch(unlessInterrupted)
-    if (silences === undefined) warn(reporter, (t) => t.returnCodes.untested)
-    for (const silent of silences ?? []) warn(reporter, (t) => t.returnCodes.silent(silent))
+    if (silences === undefined) warn(reporter, say.returnCodes.untested)
+    for (const silent of silences ?? []) warn(reporter, say.returnCodes.silent(silent))
     warn(reporter, say.returnCodes.noPage, 'test-page')
   }
 
@@ -41,8 +41,8 @@ export async function testTrustees(
     const silences = await fetchSilentAtPage(address, trust, elections, reporter.signal()).catch(
       unlessInterrupted,
     )
-    if (silences === undefined) warn(reporter, (t) => t.returnCodes.pageUntested({ page }))
-    for (const silent of silences ?? []) warn(reporter, (t) => t.returnCodes.pageSilent({ page, ...silent }))
+    if (silences === undefined) warn(reporter, say.returnCodes.pageUntested({ page }))
+    for (const silent of silences ?? []) warn(reporter, say.returnCodes.pageSilent({ page, ...silent }))
   }
 }
 

@@ -10,6 +10,7 @@ import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { nameOf } from '../../network/party-names.ts'
 import { isPaperGroup } from '../../network/queries/papers.ts'
+import { uuidsOf } from '../../network/queries/records.ts'
 import { requestDeadline } from '../../network/queries/requests.ts'
 import { signaturesOf } from '../../network/queries/signatures.ts'
 import { letterCounts, rollOfPeople } from '../../register/codes/roll.ts'
@@ -90,7 +91,7 @@ export function planSource(
     ...subject,
     act: 'roll',
     office: 'registrar',
-    elections: records.map(({ draft }) => draft.uuid),
+    elections: uuidsOf(records),
     content: { source, changes: records.map(({ changes }) => changes) },
     problems: [
       ...problems,

@@ -14,6 +14,7 @@ import { OfficeError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import type { ListedPerson } from '../../importing/voters/directory.ts'
 import { fetchPapersAround } from '../../network/queries/papers.ts'
+import { recordsIn } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { singleRegister } from '../../register/codes/changes/added.ts'
 import { loadEndedRegister, type OldFiles } from '../../register/codes/changes/copy.ts'
@@ -50,7 +51,7 @@ async function loadAnyOriginalRegister(
   copy: ElectionRecord,
   files: OldFiles,
 ): Promise<VoterRegister> {
-  const originals = (await readOriginals(client, copy)).map(({ record }) => record)
+  const originals = recordsIn(await readOriginals(client, copy))
   for (const earlier of originals.filter(isCorrectedElectionCopy).reverse()) {
     const register = await loadEndedRegister(client, earlier, files).catch((error: unknown) => {
       if (error instanceof OfficeError && error.code === 'register-unfit') return undefined
@@ -71,7 +72,7 @@ async function fetchRestoredPeople(
   const ended = former.elections[0]!.record
   const since = ended.course?.cancelledAt ?? draftedAt(ended)
   const papers = await fetchPapersAround(client, ended)
-  const others = papers ? allRecords(papers) : (await readOriginals(client, copy)).map(({ record }) => record)
+  const others = papers ? allRecords(papers) : recordsIn(await readOriginals(client, copy))
 
   const people = new Set<ListedPerson | undefined>()
   for (const [uuid, record] of new Map([...others, copy].map((one) => [one.draft.uuid, one]))) {

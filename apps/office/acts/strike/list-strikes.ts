@@ -1,11 +1,13 @@
 /** Finds the voters of a polling station's file in a registrar's registers, and plans their strikes. */
+
 import { votesText } from '../../../../client/format/index.ts'
 import type { CertifiedElection, Client } from '../../../../client/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { firstCredential } from '../../../../core/ledger/index.ts'
-import { warn } from '../../base/diagnostics/message.ts'
+import { say, warn } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'
+import { unique } from '../../base/lists.ts'
 import { statedScale } from '../../importing/voters/scale.ts'
 import { fetchCodeGroup, isPaperGroup } from '../../network/queries/papers.ts'
 import type { SigningSession } from '../../network/session.ts'
@@ -81,7 +83,7 @@ export async function findListedVoters(
 
   const findInRegisters = (registers: readonly string[], added: readonly AddedVoter[]) => {
     const count = added.filter(({ isSeen }) => !isSeen).length
-    if (count > 0) warn(reporter, (t) => t.spares.unseen({ count }))
+    if (count > 0) warn(reporter, say.spares.unseen({ count }))
     return file.findVoters(registers, { ...options, added, readRegister })
   }
 
@@ -100,7 +102,7 @@ export async function findListedVoters(
 
       const matched = await findInRegisters([files.all], register.added)
       const voters = await markEarlier(session, matched.voters, originals)
-      return { ...matched, file, elections, voters, doubts: [...new Set(doubts.flat())] }
+      return { ...matched, file, elections, voters, doubts: unique(doubts.flat()) }
     })
 
   // The register of a single election can be in parts, one for each exchange.
@@ -143,7 +145,7 @@ export async function planListStrikes(session: SigningSession, listed: ListedVot
 
 /** Adds the doubts about registers to a plan's problems. */
 export function withDoubts<P extends ActPlan>(plan: P, doubts: readonly string[]): P {
-  const unchecked = [...new Set(doubts)].map((doubt) => toProblem('register-unchecked', doubt))
+  const unchecked = unique(doubts).map((doubt) => toProblem('register-unchecked', doubt))
   return { ...plan, problems: [...plan.problems, ...unchecked] }
 }
 

@@ -19,7 +19,7 @@
 
 import { changeTime } from '../../../../client/changes/texts.ts'
 import { type Client, reconciliationOf } from '../../../../client/index.ts'
-import { toHex } from '../../../../core/base/index.ts'
+import { sumOf, toHex } from '../../../../core/base/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import {
   canStrikeVotersOff,
@@ -38,6 +38,8 @@ import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { type Reporter, throttleProgress } from '../../base/diagnostics/reporter.ts'
 import { table } from '../../base/format/text.ts'
+import { unique } from '../../base/lists.ts'
+import { uuidsOf } from '../../network/queries/records.ts'
 import { requestDeadline } from '../../network/queries/requests.ts'
 import { signaturesOf } from '../../network/queries/signatures.ts'
 import { withdrawnOnPaper } from '../../network/queries/totals-status.ts'
@@ -123,7 +125,7 @@ export async function planStrikeRetraction(
   return {
     act: 'strike-retraction',
     office: 'registrar',
-    elections: records.map(({ draft }) => draft.uuid),
+    elections: uuidsOf(records),
     content: await Promise.all(open.map((election) => lookUpKeys(client, election, voters, reporter))),
     problems,
     records,
@@ -286,7 +288,7 @@ export async function signStrikes(
 
   const leftOut = outcomes.flatMap((outcome) => outcome.leftOut)
   if (leftOut.length === 0) return outcomes
-  const names = [...new Set(leftOut.map(({ voter }) => voter.name))]
+  const names = unique(leftOut.map(({ voter }) => voter.name))
   const { code } = leftOut[0]!
   throw new Refusal(code, say.strike.leftOut({ names, isExchanged: code === 'unknown-ticket' }))
 }
@@ -369,7 +371,7 @@ export const STRIKE_RETRACTION: Act<StrikePlan, readonly StrikeOutcome[]> = {
   },
 
   report(outcomes, { voters }) {
-    const lists = outcomes.reduce((sum, outcome) => sum + outcome.lists, 0)
+    const lists = sumOf(outcomes, (outcome) => outcome.lists)
     if (lists === 0)
       throw new Refusal(
         'nothing-to-retract',
@@ -377,7 +379,7 @@ export const STRIKE_RETRACTION: Act<StrikePlan, readonly StrikeOutcome[]> = {
         'unstrike',
       )
 
-    const undecided = outcomes.reduce((sum, { record }) => sum + undecidedStrikes(record), 0)
+    const undecided = sumOf(outcomes, ({ record }) => undecidedStrikes(record))
     const { named = 0, struck = 0, withdrawn = 0 } = outcomes[0]!.record.paper ?? {}
     return {
       lines: [`Your signatures no longer count. Strikes that still lack signatures: ${undecided}.`],

@@ -15,6 +15,7 @@ import {
 } from '../../../../core/base/index.ts'
 import { say, type TranslatableMessage } from '../diagnostics/message.ts'
 import { refusal } from '../diagnostics/refusal.ts'
+import { unique } from '../lists.ts'
 import { ambiguousListError } from './ambiguous-list.ts'
 
 export interface DecodedText {
@@ -154,7 +155,7 @@ function refuseUnclear(bytes: Uint8Array): Result<never, TextRejection> {
 
 /** Names an encoding for a preview, with the first cells that would look wrong if it were the wrong one. */
 export function describeEncoding(encoding: string, cells: readonly string[], option = '--encoding'): string {
-  const affected = [...new Set(cells.filter(isAffected))].slice(0, EXAMPLES_MAX)
+  const affected = unique(cells.filter(isAffected)).slice(0, EXAMPLES_MAX)
   return affected.length === 0 || encoding.startsWith('utf')
     ? `encoding ${encoding}`
     : `encoding ${encoding}, which reads ${quoteCells(affected)} (if that is misspelt, give ${option})`

@@ -128,13 +128,9 @@ function fillWith(chunks: FileChunks): (draft: PendingFile) => Promise<void> {
  * Lets `write` fill a temporary file in chunks. The temporary file replaces `path` only if `write`
  * succeeds. It cannot encrypt, so in a desk's folder it takes only plain files.
  */
-export async function replaceFileBy<T>(
-  path: string,
-  write: (draft: PendingFile) => Promise<T>,
-  mode = 0o644,
-): Promise<T> {
+export async function replaceFileBy<T>(path: string, write: (draft: PendingFile) => Promise<T>): Promise<T> {
   assertPlain(path)
-  return writeAtomically(path, { mode, failed: unwritable(path) }, write)
+  return writeAtomically(path, { mode: 0o644, failed: unwritable(path) }, write)
 }
 
 /** Fails if the file exists. Commands run this check before they do anything that cannot be undone. */

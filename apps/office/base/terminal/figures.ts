@@ -1,5 +1,7 @@
 /** Formats tables of figures and lists of names as text. */
+
 import { PLAIN_ENGLISH } from '../../../../client/counting/index.ts'
+import { sumOf } from '../../../../core/base/index.ts'
 import { indent, measureWidths, table } from '../format/text.ts'
 
 /** Formats a table. The first `textColumns` columns are aligned left, and the remaining columns right. */
@@ -19,7 +21,7 @@ export function divideTable(
   textColumns: number,
 ): readonly (readonly (readonly string[])[])[] {
   const widths = measureWidths(rows).map((width) => width + 2)
-  const sum = (parts: readonly number[]): number => parts.reduce((total, width) => total + width, 0)
+  const sum = (parts: readonly number[]): number => sumOf(parts)
   const texts = sum(widths.slice(0, textColumns))
 
   const tables: (readonly (readonly string[])[])[] = []

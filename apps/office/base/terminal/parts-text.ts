@@ -1,6 +1,7 @@
 /** Writes the explanation of a result as plain text. */
 
 import type { CountPart, PicturePart } from '../../../../client/counting/index.ts'
+import { sumOf } from '../../../../core/base/index.ts'
 import { oneLine } from '../format/text.ts'
 import { divideTable, figuresTable } from './figures.ts'
 import { shortenNames } from './short-names.ts'
@@ -42,7 +43,7 @@ function pictureText({ labels, rows }: PicturePart): string {
   const sign = (grade: number): string => (labels[grade] ?? '-').padStart(width)
 
   const pictures = rows.map(({ counts, middle }, line) => {
-    const ballots = counts.reduce((sum, count) => sum + count, 0)
+    const ballots = sumOf(counts)
     const gradeAt = (ballot: number): number => {
       let before = ballot
       return counts.findIndex((count) => {

@@ -1,3 +1,5 @@
+import { unique } from '../lists.ts'
+
 /** Shortens the names in a column of a table, so that the table fits in a terminal. */
 
 /** Maximum length of a shortened name. Answers can be whole sentences. */
@@ -11,7 +13,7 @@ const START_WIDTH = 12
  * like another one, its middle. It stays whole if neither tells it apart.
  */
 export function shortenNames(names: readonly string[]): readonly string[] {
-  const different = [...new Set(names)]
+  const different = unique(names)
   const forms = different.map((name) => [shorten(name, NAME_WIDTH - 1), shorten(name, START_WIDTH)])
   const uses = new Map<string, number>()
   for (const nameForms of forms)

@@ -3,7 +3,7 @@
  * them; `psephos audit` does.
  */
 
-import { fromUtf8, jsonOf, ok, type Result, refuse, toHex } from '../../../../core/base/index.ts'
+import { fromUtf8, jsonOf, ok, present, type Result, refuse, toHex } from '../../../../core/base/index.ts'
 import {
   archiveDirectory,
   isNamedByItsHash,
@@ -75,7 +75,7 @@ export function readArchivedRankings(
     answers,
     ballots,
     ...(stated?.settings.seats !== undefined && { seats: stated.settings.seats }),
-    ...(grades !== undefined && { grades }),
+    ...present({ grades }),
     ...(stated !== undefined && {
       method: stated.method,
       settings: stated.settings,

@@ -11,7 +11,9 @@
  *     "Ann"            the names of the answers, then the title
  */
 
+import { present } from '../../../../core/base/index.ts'
 import { count } from '../../base/format/text.ts'
+import { compact } from '../../base/lists.ts'
 import { listText } from '../../base/terminal/figures.ts'
 import {
   checkSize,
@@ -61,7 +63,7 @@ export function readBlt(text: string): FileRankings {
 
   return {
     ...expandBallots(entries, answers),
-    ...(title !== undefined && { title }),
+    ...present({ title }),
     kind: 'places',
     isUnnamed: names.length === 0,
     seats,
@@ -69,12 +71,10 @@ export function readBlt(text: string): FileRankings {
     lastComment: /^# ([^,;\t]*)/.exec(text.trimEnd().split('\n').at(-1) ?? '')?.[1] ?? '',
     account: [`a BLT file with the answers ${listText(answers)}`],
     leftOut: names.slice(size + 1).map(lineText),
-    warnings: [
-      ...(joined.length === 0
-        ? []
-        : [`no 0 ends line ${listSome(joined)}, so its ballot goes on in the next line`]),
-      ...(names.length === size ? [`it has no title, so ${quote(answers.at(-1)!)} counts as an answer`] : []),
-    ],
+    warnings: compact([
+      joined.length > 0 && `no 0 ends line ${listSome(joined)}, so its ballot goes on in the next line`,
+      names.length === size && `it has no title, so ${quote(answers.at(-1)!)} counts as an answer`,
+    ]),
   }
 }
 

@@ -1,7 +1,8 @@
 /** Counts the rankings, grades or points in one or more files. */
+
 import { type CountedNumbers, mistakesOf } from '../../../../client/counting/index.ts'
 import { cutAtTie, withoutWinners } from '../../../../client/verdict/index.ts'
-import { appendTo } from '../../../../core/base/index.ts'
+import { appendTo, present } from '../../../../core/base/index.ts'
 import {
   countBallots,
   findDecisiveTie,
@@ -47,8 +48,7 @@ export async function countFiles(paths: readonly string[], options: CountOptions
     answers,
     grades,
     withdrawn,
-    ...(mistakes !== undefined && { mistakes }),
-    ...(max !== undefined && { points: max }),
+    ...present({ mistakes, points: max }),
   }
   const general = checkUnusedOptions(loaded, plan, options)
   const files = loaded.map((loadedFile, i) => {
@@ -87,7 +87,7 @@ export async function countFiles(paths: readonly string[], options: CountOptions
     elections: loaded.flatMap(({ elections = [] }) => elections),
     ...(hasLot && { hasLot }),
     ...(quorum && { quorum }),
-    ...(title !== undefined && { title }),
+    ...present({ title }),
     files,
     ballots,
     outcome: { ...outcome, invalid: [...outcome.invalid, ...spoiled] },

@@ -1,12 +1,14 @@
 /** Explains how the ballots of files were counted, in plain text and for programs. */
 
 import { countView, explainCount, mistakesOf, PLAIN_ENGLISH } from '../../../../client/counting/index.ts'
+import { present } from '../../../../core/base/index.ts'
 import type {
   CountingMethod,
   CountSettings,
   NumbersBallot,
 } from '../../../../core/election/counting/index.ts'
 import { count, oneLine } from '../../base/format/text.ts'
+import { compact } from '../../base/lists.ts'
 import { partsText } from '../../base/terminal/parts-text.ts'
 import { memoizeCells } from './cells.ts'
 import { countFileBallots, type FileCount } from './count-file.ts'
@@ -33,12 +35,12 @@ const NO_WINNER = {
  * invalid.
  */
 export function countText(counted: FileCount): string {
-  return [
-    ...(counted.title === undefined ? [] : [oneLine(counted.title)]),
+  return compact([
+    counted.title !== undefined && oneLine(counted.title),
     outcomeText(counted),
     ...(counted.openTie ? [GIVE_ORDER] : []),
     ...invalidText(counted),
-  ].join('\n\n')
+  ]).join('\n\n')
 }
 
 function outcomeText(counted: FileCount): string {
@@ -74,7 +76,7 @@ export function fileCountView(counted: FileCount): object {
   })
 
   return {
-    ...(title !== undefined && { title }),
+    ...present({ title }),
     ...countView(counted),
     ...(withheld && { withheld }),
     ...(openTie && { tied: openTie.answers.map((answer) => answers[answer]) }),

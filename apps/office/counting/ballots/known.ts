@@ -4,6 +4,7 @@ import { present, type Result } from '../../../../core/base/index.ts'
 import type { NumbersBallot } from '../../../../core/election/counting/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { hasCodePage, listSpellings, readTextBytes } from '../../base/files/decode-text.ts'
+import { compact } from '../../base/lists.ts'
 import { listText } from '../../base/terminal/figures.ts'
 import { memoizeCells, wordKey } from './cells.ts'
 import { type FitOptions, fitToMethod } from './fit.ts'
@@ -94,7 +95,7 @@ export function prepareKnownBallots(read: FileRankings, options: KnownOptions): 
 function leftOutText(parts: readonly string[]): string {
   const lines = parts.filter((part) => part.startsWith('line'))
   const columns = parts.filter((part) => !part.startsWith('line'))
-  return [...(lines.length === 0 ? [] : [listSome(lines)]), ...columns].join(', ')
+  return compact([lines.length > 0 && listSome(lines), ...columns]).join(', ')
 }
 
 /** Returns the index in `fileAnswers` of each answer, or -1 if the file does not have it. */

@@ -1,5 +1,6 @@
 /** Divides a sheet of ballots into its heading, its rows and its columns, as a mapping says. */
 
+import { unique } from '../../base/lists.ts'
 import {
   findMappedColumns,
   findTypedColumn,
@@ -91,7 +92,7 @@ function columnAt({ headings, rows }: Pick<BallotTable, 'headings' | 'rows'>, at
     heading,
     name: isUnique ? heading : `column ${at + 1}`,
     cells,
-    texts: dropEmpty([...new Set(cells)]),
+    texts: dropEmpty(unique(cells)),
   }
 }
 

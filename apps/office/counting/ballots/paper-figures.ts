@@ -1,5 +1,6 @@
 /** Lists the single figures of paper totals, so that commands and desk show and compare the same ones. */
 
+import { sumOf } from '../../../../core/base/index.ts'
 import {
   type AnyQuestion,
   choiceCount,
@@ -170,7 +171,7 @@ export function ballotParts(
 
 /** Returns the number of ballots in these piles. */
 export function countPiledBallots(piles: readonly PaperPile[]): number {
-  return piles.reduce((sum, { count }) => sum + count, 0)
+  return sumOf(piles, ({ count }) => count)
 }
 
 /** Puts rows into the order of a ballot. In a result, the blank votes of a question come before its answers. */

@@ -8,7 +8,7 @@
 import { dirname, resolve } from 'node:path'
 import * as z from 'zod'
 import { votesText } from '../../../../client/format/index.ts'
-import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, ok, type Result, refuse, sumBigInts } from '../../../../core/base/index.ts'
 import {
   type AnyQuestion,
   choiceCount,
@@ -299,7 +299,7 @@ function deriveInvalid(
   } else {
     if (question.min !== question.max || question.max === 0) return undefined
     const blank = question.blank ? (rest.shift() ?? 0n) : 0n
-    valid = blank + rest.reduce((sum, votes) => sum + votes, 0n) / BigInt(question.max)
+    valid = blank + sumBigInts(rest) / BigInt(question.max)
   }
 
   return valid > weight ? 0n : weight - valid

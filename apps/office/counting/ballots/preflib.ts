@@ -9,7 +9,8 @@
  * a line with three sums, and then rankings such as `12,1,{2,3}`.
  */
 
-import { sumOf } from '../../../../core/base/index.ts'
+import { present, sumOf } from '../../../../core/base/index.ts'
+import { compact } from '../../base/lists.ts'
 import {
   expandBallots,
   type FileRankings,
@@ -71,13 +72,13 @@ export function readPrefLib(text: string): FileRankings {
       entries,
       names.map(([, name]) => name),
     ),
-    ...(title !== undefined && { title }),
+    ...present({ title }),
     ...(grades.length > 0 && { grades }),
     kind: isGraded ? 'grades' : 'places',
-    account: [
+    account: compact([
       'a file of PrefLib',
-      ...(completed.length > 0 ? ['answers that share the last place count as not ranked'] : []),
-    ],
+      completed.length > 0 && 'answers that share the last place count as not ranked',
+    ]),
   }
 }
 

@@ -8,6 +8,7 @@
 import { mistakesOf } from '../../../../client/counting/index.ts'
 import type { CountingMethod, MistakeRule, NumbersBallot } from '../../../../core/election/counting/index.ts'
 import { count } from '../../base/format/text.ts'
+import { unique } from '../../base/lists.ts'
 import { type FileRankings, placesToBallot, type RankGroup } from './rankings.ts'
 
 export interface IrregularMarkOptions {
@@ -105,7 +106,7 @@ function firstAfterGap(
   withdrawn: readonly number[] = [],
 ): number | undefined {
   const sorted = marked.filter((_, at) => !withdrawn.includes(at)).sort((a, b) => a - b)
-  const vacated = [...new Set(withdrawn.map((answer) => marked[answer] ?? 0))]
+  const vacated = unique(withdrawn.map((answer) => marked[answer] ?? 0))
   return sorted.find((place, i) => {
     const before = sorted[i - 1] ?? 0
     return place - before - 1 - vacated.filter((empty) => empty > before && empty < place).length > max

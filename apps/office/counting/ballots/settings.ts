@@ -6,8 +6,10 @@
  */
 
 import { type CountedNumbers, mistakesOf } from '../../../../client/counting/index.ts'
+import { present } from '../../../../core/base/index.ts'
 import type { CountingMethod, MistakeRule } from '../../../../core/election/counting/index.ts'
 import { usageError } from '../../base/error.ts'
+import { unique } from '../../base/lists.ts'
 import { wordKey } from './cells.ts'
 import { KINDS } from './kinds.ts'
 import type { BallotLoadOptions, LoadedFile } from './load-files.ts'
@@ -66,9 +68,10 @@ export function planCount(files: readonly LoadedFile[], options: CountOptions): 
   refuseUnused(method, mistakes, options)
 
   const named = findAnswers('--withdraw', options.withdraw ?? [], answers)
-  const withdrawn = [
-    ...new Set([...files.flatMap((file) => translateIndexes(file, file.withdrawn ?? [], answers)), ...named]),
-  ]
+  const withdrawn = unique([
+    ...files.flatMap((file) => translateIndexes(file, file.withdrawn ?? [], answers)),
+    ...named,
+  ])
   const tieOrder =
     options.tieOrder === undefined
       ? findStatedOrder(files, answers)
@@ -79,10 +82,9 @@ export function planCount(files: readonly LoadedFile[], options: CountOptions): 
     answers: answers.length,
     seats,
     looksBack: options.ties === undefined ? stated?.looksBack === true : options.ties === 'earlier-rounds',
-    ...(tieOrder !== undefined && { tieOrder }),
+    ...present({ tieOrder }),
     grades: grades.length,
-    ...(options.points !== undefined && { most: options.points }),
-    ...(mistakes !== undefined && { mistakes }),
+    ...present({ most: options.points, mistakes }),
     ...(withdrawn.length > 0 && { withdrawn }),
   }
   return { method, answers, grades, settings }
@@ -106,9 +108,7 @@ function findStatedOrder(
 ): readonly number[] | undefined {
   const [first, ...others] = files.flatMap((file) => {
     const order = file.settings?.tieOrder
-    return order === undefined
-      ? []
-      : [[...new Set([...translateIndexes(file, order, answers), ...answers.keys()])]]
+    return order === undefined ? [] : [unique([...translateIndexes(file, order, answers), ...answers.keys()])]
   })
   if (others.some((order) => order.join() !== first?.join()))
     throw usageError('the files state different orders for ties; choose with --tie-order')
@@ -121,7 +121,7 @@ function requireAgreement<T>(
   option: string,
   stated: (file: LoadedFile) => T | undefined,
 ): T | undefined {
-  const values = [...new Set(files.map(stated))].filter((value) => value !== undefined)
+  const values = unique(files.map(stated)).filter((value) => value !== undefined)
   if (values.length > 1) throw usageError(`the files state ${values.join(' and ')}; choose with ${option}`)
   return values[0]
 }

@@ -2,6 +2,7 @@
 
 import { createHash } from 'node:crypto'
 import { say } from '../../base/diagnostics/message.ts'
+import { unique } from '../../base/lists.ts'
 import type { Separator } from '../../importing/tables/delimited.ts'
 import { asciiDigits } from '../../importing/tables/numbers.ts'
 import type { TableFile } from '../../importing/tables/read.ts'
@@ -55,7 +56,7 @@ export function readBallotSheet(file: SheetFile, options: RankingOptions): FileR
   })
   return read.ok
     ? read.value
-    : rejectFile([...new Set([...causes, read.error.detail])].join('. Otherwise: '), read.error.words)
+    : rejectFile(unique([...causes, read.error.detail]).join('. Otherwise: '), read.error.words)
 }
 
 function chooseSheet({ sheets }: TableFile, wanted: string | undefined): TableSheet {

@@ -8,6 +8,7 @@
 
 import { sumOf } from '../../../../core/base/index.ts'
 import { count } from '../../base/format/text.ts'
+import { compact } from '../../base/lists.ts'
 import { kindOf } from '../../importing/tables/headings.ts'
 import { takeEndRows } from '../../importing/tables/mapping.ts'
 import {
@@ -61,18 +62,18 @@ export function readMappedBallots(
 
   const cast = rows.filter((row) => countCopies(row, parts, table) > 0)
   const hidden = rows.filter(({ isHidden }) => isHidden).length
-  const remarks = [
-    ...(hidden === 0 ? [] : [`also counted: ${count(hidden, 'hidden row')}`]),
-    ...(copies === undefined ? [] : [`each row counts as often as "${copies.name}" says`]),
-  ]
-  const start = [
-    ...(sheet.name === undefined ? [] : [`only the sheet ${quote(sheet.name)} is counted`]),
-    ...(headingRow ? [] : [`it has no heading, so ${rowText(rows[0]!)} counts as a ballot`]),
+  const remarks = compact([
+    hidden > 0 && `also counted: ${count(hidden, 'hidden row')}`,
+    copies !== undefined && `each row counts as often as "${copies.name}" says`,
+  ])
+  const start = compact([
+    sheet.name !== undefined && `only the sheet ${quote(sheet.name)} is counted`,
+    !headingRow && `it has no heading, so ${rowText(rows[0]!)} counts as a ballot`,
     ...(headingRow && role === 'place' && !rankIn(used[0]!.heading)
       ? [`${rowText(headingRow)} is the heading, and no ballot`]
       : []),
-    ...(others.length === 0 ? [] : ['every row counts, whatever a column that is left out says']),
-  ]
+    others.length > 0 && 'every row counts, whatever a column that is left out says',
+  ])
 
   const answers = role === 'place' ? read.answers : read.isUnnamed && options.answers
   return {

@@ -3,6 +3,7 @@
 import { mistakesOf } from '../../../../client/counting/index.ts'
 import { addTo, csvLine } from '../../../../core/base/index.ts'
 import { listPreferences, type NumbersBallot } from '../../../../core/election/counting/index.ts'
+import { joinLines, unique } from '../../base/lists.ts'
 import { type CountNote, formatNote, OWN_HEADING } from './count-note.ts'
 import { KINDS } from './kinds.ts'
 
@@ -43,15 +44,15 @@ export function formatBallotsBlt(content: BallotsToWrite): string | undefined {
     addTo(counts, line)
   }
 
-  return [
+  return joinLines(
     `${answers.length} ${settings.seats ?? 1}`,
-    ...(withdrawn.length === 0 ? [] : [withdrawn.map((answer) => -answer - 1).join(' ')]),
+    withdrawn.length > 0 && withdrawn.map((answer) => -answer - 1).join(' '),
     ...[...counts.keys()].sort().map((line) => `${counts.get(line)} ${line}`),
     '0',
     ...[...answers, title || 'Ballots'].map(quoteName),
     `# ${formatNote({ ...content, settings: rules })}`,
     '',
-  ].join('\n')
+  )
 }
 
 /** Returns the answers in each place that counts, best first; undefined for an invalid ballot. */
@@ -63,7 +64,7 @@ function listCountingPlaces(
   const rule = mistakesOf(method, mistakes)
   if (rule !== undefined && ranked.length > 0)
     return listPreferences(ballot, rule, withdrawn)?.map((answer) => [answer])
-  const places = [...new Set(ranked.map((answer) => ballot[answer]!))].sort((a, b) => a - b)
+  const places = unique(ranked.map((answer) => ballot[answer]!)).sort((a, b) => a - b)
   return places.map((place) => ranked.filter((answer) => ballot[answer] === place))
 }
 

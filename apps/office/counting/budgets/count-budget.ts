@@ -13,6 +13,7 @@ import { OfficeError, ofFile, usageError } from '../../base/error.ts'
 import { readTextBytes } from '../../base/files/decode-text.ts'
 import { readBytesAs } from '../../base/files/read-write.ts'
 import { oneLine } from '../../base/format/text.ts'
+import { unique } from '../../base/lists.ts'
 import { hasPoints } from './ballots.ts'
 import { FUNDINGS, type FundingRule, GREEDY_WITH_MINIMUM } from './fundings.ts'
 import { BUDGET_BYTES_MAX, SHARES_STEPS_MAX } from './limits.ts'
@@ -75,7 +76,7 @@ export function countBudget(budget: PabulibBudget, options: BudgetOptions = {}):
     .join('')
     .trim()
 
-  const withdrawn = [...new Set([...findProjects(budget, withdrawal?.ids ?? [], 'comment'), ...named])]
+  const withdrawn = unique([...findProjects(budget, withdrawal?.ids ?? [], 'comment'), ...named])
   const tieOrder = options.tieOrder ?? order?.ids
   const rule: BudgetCount['rule'] = {
     kind: 'budget',
@@ -217,7 +218,7 @@ function parseTieOrder(
   named: readonly string[],
   withdrawn: readonly number[],
 ): readonly number[] {
-  const order = [...new Set([...findProjects(budget, named, '--tie-order'), ...withdrawn])]
+  const order = unique([...findProjects(budget, named, '--tie-order'), ...withdrawn])
   const missing = budget.ids.filter((_, project) => !order.includes(project))
   if (missing.length > 0) throw usageError(shell`--tie-order: name every project, also ${missing.join(', ')}`)
   return order

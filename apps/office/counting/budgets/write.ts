@@ -3,8 +3,10 @@
  *
  * The file of an election has no ballots, place or dates, which Pabulib's checker reports as errors.
  */
+
 import type { BudgetRule } from '../../../../core/election/rules/index.ts'
 import { type BudgetVerdict, compareVotes } from '../../../../core/election/verdict/index.ts'
+import { compact } from '../../base/lists.ts'
 import type { BudgetCount } from './count-budget.ts'
 import { type FundingRule, GREEDY_WITH_MINIMUM } from './fundings.ts'
 import { COMMENTS, MINIMUM_KEY } from './read.ts'
@@ -48,12 +50,15 @@ export function formatElectionBudget(budget: ElectionBudget): string {
   ])
   setRule(meta, rule.tooCostly === 'skip' ? 'greedy' : 'greedy-no-skip', rule)
   meta.set('currency', rule.currency)
-  addComments(meta, [
-    'The section VOTES is empty, because only the totals were decrypted, never a single ballot.',
-    ...withdrawn.map((project) => `Project ${ids[project]} was withdrawn, and is left out.`),
-    ...(budget.isWeighted ? ["The votes are sums of the voters' weights."] : []),
-    ...commentOnVerdict(rule, verdict, ids),
-  ])
+  addComments(
+    meta,
+    compact([
+      'The section VOTES is empty, because only the totals were decrypted, never a single ballot.',
+      ...withdrawn.map((project) => `Project ${ids[project]} was withdrawn, and is left out.`),
+      budget.isWeighted && "The votes are sums of the voters' weights.",
+      ...commentOnVerdict(rule, verdict, ids),
+    ]),
+  )
 
   const rows = order.map((project) => [
     ids[project]!,
@@ -74,11 +79,14 @@ export function formatCountedBudget({ budget, funding, rule, withdrawn, verdict 
   const meta = new Map([...budget.meta].map(([key, { text }]) => [key, text]))
   const withdrawnIds = withdrawn.map((project) => ids[project]).join(', ')
   setRule(meta, funding, rule)
-  addComments(meta, [
-    'The rule and the column selected are those of a count by psephos.',
-    ...(withdrawn.length === 0 ? [] : [`${COMMENTS.withdrawn}${withdrawnIds}.`]),
-    ...commentOnVerdict(rule, verdict, ids),
-  ])
+  addComments(
+    meta,
+    compact([
+      'The rule and the column selected are those of a count by psephos.',
+      withdrawn.length > 0 && `${COMMENTS.withdrawn}${withdrawnIds}.`,
+      ...commentOnVerdict(rule, verdict, ids),
+    ]),
+  )
 
   return sectionsText({
     META: [['key', 'value'], ...meta],

@@ -3,12 +3,15 @@
  * the camera that scans the front. Each page is a box that cannot grow, and each letter has an even number of
  * pages. So if the file is printed on both sides, no sheet of paper has parts of two letters.
  */
+
+import { sumOf } from '../../../../core/base/index.ts'
 import type { Question } from '../../../../core/election/index.ts'
 import { linesOf, type ReturnCodeLine } from '../../../../core/election/return-codes/index.ts'
 import type { Translations } from '../../../../core/election/rules/index.ts'
 import { MAX_TEXT_BYTES } from '../../../../core/ledger/index.ts'
 import { type Html, html, userText } from '../../base/format/html.ts'
 import { printable } from '../../base/format/text.ts'
+import { compact } from '../../base/lists.ts'
 import { widthOf } from './letterhead.ts'
 import { PAGE_MM, paginate, type UnbreakableBlock } from './pagination.ts'
 import { backTextsIn } from './texts.ts'
@@ -94,18 +97,16 @@ function drawRules({ back, language, contact = '', isSpare }: BackContent): read
     html: html`<p><strong>${text}</strong></p>`,
   })
 
-  return [
+  return compact([
     { html: html`<h2>${t.title}</h2>`, mm: 10 },
-    ...(back.isCopy ? [stressed(t.copy)] : []),
-    ...(isSpare ? [stressed(t.spare)] : []),
-    sentence(
-      [t.compare, ...(isSeries ? [t.papers] : []), ...(isSeries && isSpare ? [t.ticked] : [])].join(' '),
-    ),
+    back.isCopy && stressed(t.copy),
+    isSpare && stressed(t.spare),
+    sentence(compact([t.compare, isSeries && t.papers, isSeries && isSpare && t.ticked]).join(' ')),
     stressed(t.wrong),
     { html: html`<p><strong>${userText(contact)}</strong></p>`, mm: estimateHeight([contact]) },
     sentence(t.early),
     sentence(t.secret),
-  ]
+  ])
 }
 
 function drawPaper(
@@ -156,7 +157,7 @@ function drawQuestion(
     mm: estimateHeight(label(question)) + estimateHeight(notes, SENTENCE_WIDTH_MAX),
     aheadMm: Math.min(
       OPENING_MM,
-      rows.reduce((total, { mm }) => total + mm, 0),
+      sumOf(rows, ({ mm }) => mm),
     ),
   }
   return [heading, ...rows]

@@ -1,6 +1,7 @@
 /** Reads the facts for letters from a draft file, or from the output of `election show --json`. */
 
 import * as z from 'zod'
+import { present } from '../../../../core/base/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import { type AnyQuestion, exchangeIn } from '../../../../core/election/internal.ts'
 import { describeIssue } from '../../base/diagnostics/issue.ts'
@@ -106,7 +107,7 @@ export async function loadElection(
     sheets: file.sheets,
     spares: wholeIn(file.provisions?.spares ?? file.spares ?? 0) ?? 0,
     isExchange: exchangeIn((file.questions ?? []) as unknown as readonly AnyQuestion[]) !== undefined,
-    ...(file.timeZone !== undefined && { timeZone: file.timeZone }),
+    ...present({ timeZone: file.timeZone }),
     ...(String(file.practice) === 'true' && { isPractice: true }),
     ...(file.roll && { acceptedRoll: file.roll.hash }),
   }

@@ -4,6 +4,7 @@
  * of pages, so the estimate also decides where their pages end.
  */
 
+import { sumOf } from '../../../../core/base/index.ts'
 import type { Html } from '../../base/format/html.ts'
 import type { LetterField } from './fields.ts'
 import { widthOf } from './letterhead.ts'
@@ -42,7 +43,7 @@ export interface UnbreakableBlock {
 
 export function mayOverflow(content: Front): boolean {
   const { top, blocks } = estimateHeights(content)
-  return top + sum(blocks) > PAGE_MM
+  return top + sumOf(blocks) > PAGE_MM
 }
 
 /** Whether a page of a letter with check numbers would cut off a paragraph. */
@@ -96,16 +97,12 @@ export function estimateHeights({
   const lineHeight = (parts: readonly TemplatePart[]): number => {
     // Text flows beside a QR code that stands alone.
     if (parts.some((part) => 'field' in part && part.field === 'code')) return parts.length > 1 ? codeMm : 0
-    return lineMm * Math.ceil(sum(parts.map(partWidth)) / perLine)
+    return lineMm * Math.ceil(sumOf(parts.map(partWidth)) / perLine)
   }
 
   const blocks = template.map(({ kind, lines }) =>
-    kind === 'heading' ? HEADING_MM : GAP_MM + sum(lines.map(lineHeight)),
+    kind === 'heading' ? HEADING_MM : GAP_MM + sumOf(lines.map(lineHeight)),
   )
   const window = /^ja\b/.test(language.tag) ? 42 : 67
   return { top: address ? window : head ? 26 : 0, blocks }
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, number) => total + number, 0)
 }

@@ -18,6 +18,7 @@ import {
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { DESCRIBED } from '../../importing/drafts/translations.ts'
+import { recordsIn } from '../../network/queries/records.ts'
 import type { SigningKey } from '../../network/session.ts'
 import {
   belongsTo,
@@ -85,7 +86,7 @@ export async function verifySheets(
   for (const uuid of new Set([...sheets.papers, ...secrets].map(({ election }) => election)))
     reads.push(await client.election(uuid))
 
-  const records = reads.map(({ record }) => record)
+  const records = recordsIn(reads)
   if (!isDeepStrictEqual(SHEETS.safeParse(sheetsField(networkId, records).sheets).data, sheets))
     throw unfit('the network has other questions or answers than the draft, or the election has ended')
 

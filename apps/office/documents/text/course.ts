@@ -1,4 +1,5 @@
 /** Describes for `psephos election list`, `show` and `result` how an election differs from its draft. */
+
 import { courseLines, outageLines, withdrawalLines } from '../../../../client/changes/index.ts'
 import { isoTime, present } from '../../../../core/base/index.ts'
 import {
@@ -12,6 +13,7 @@ import {
 import { ENGLISH_CHANGES } from '../../base/format/english.ts'
 import { localTime } from '../../base/format/local-time.ts'
 import { oneLine } from '../../base/format/text.ts'
+import { compact } from '../../base/lists.ts'
 
 export function openingText(record: ElectionRecord): string {
   return record.course?.awaitsOpening ? 'when the registrars open it' : localTime(openingOf(record))
@@ -22,13 +24,13 @@ export function changedLines(record: ElectionRecord, time: number): readonly str
   const made = madeChanges(record).length
   const waiting = openRequests(record, time).length
   const successor = record.course?.successor
-  return [
+  return compact([
     ...courseLines(record, ENGLISH_CHANGES),
-    ...(successor === undefined ? [] : [`Its corrected copy is election ${successor}.`]),
+    successor !== undefined && `Its corrected copy is election ${successor}.`,
     ...withdrawalLines(record, ENGLISH_CHANGES),
     ...outageLines(record, ENGLISH_CHANGES),
-    ...(made + waiting === 0 ? [] : [`Changes: ${made} made, ${waiting} waiting (psephos change list).`]),
-  ].map(oneLine)
+    made + waiting > 0 && `Changes: ${made} made, ${waiting} waiting (psephos change list).`,
+  ]).map(oneLine)
 }
 
 /** Returns the JSON fields that qualify an election's status. */

@@ -64,6 +64,7 @@ import { ENGLISH_CHANGES, ENGLISH_VERDICTS } from '../../base/format/english.ts'
 import { briefTime, localTime, machineTimeZone } from '../../base/format/local-time.ts'
 import { count, indent, oneLine, pairs, table, toIntegers } from '../../base/format/text.ts'
 import { FOR_SCRIPTS, type Wording } from '../../base/format/wording.ts'
+import { compact } from '../../base/lists.ts'
 import { resultFields, verdictLines } from '../../base/terminal/result-text.ts'
 import { statedScale } from '../../importing/voters/scale.ts'
 import { namesOf } from '../../network/party-names.ts'
@@ -138,11 +139,11 @@ export function electionJson(
     election: draft.uuid,
     name: draft.name,
     description: splitDescription(draft.description).text,
-    ...(exchange && { exchange: { election: exchange.election, ...exchangeView(exchange) } }),
+    exchange: exchange && { election: exchange.election, ...exchangeView(exchange) },
     phase: record.phase,
     status: statusOf(record),
-    ...(record.reason !== undefined && { reason: record.reason }),
-    ...(waiting !== undefined && { waiting }),
+    reason: record.reason,
+    waiting,
     missing: missingNames(read),
     requests: requestsJson(read, genesis),
     height,
@@ -151,8 +152,8 @@ export function electionJson(
     closesAt: isoTime(closingOf(record)),
     ...changedFields(record),
     questions: draft.questions,
-    ...(rules && { rules }),
-    ...(timeZone !== undefined && { timeZone }),
+    rules,
+    ...present({ timeZone }),
     ...(appearance && { appearance, missingPieces: missingPieces(record) }),
     ceremony: ceremonyView(read),
     trustees: trusteeViews(read),
@@ -163,7 +164,7 @@ export function electionJson(
     rolls: record.rolls.map(({ hash, chunks, received, signers }) => {
       return { hash: toHex(hash), chunks, received, signers: registrars(signers) }
     }),
-    ...present({ paper: paperView(record, genesis, time) }),
+    paper: paperView(record, genesis, time),
     ...(roll && {
       roll: {
         hash: toHex(roll.hash),
@@ -172,13 +173,13 @@ export function electionJson(
         signers: registrars(roll.signers),
       },
     }),
-    ...(record.electionHash && { electionHash: toHex(record.electionHash) }),
-    ...(board && { board: { height: board.height, hash: toHex(board.hash) } }),
+    electionHash: record.electionHash && toHex(record.electionHash),
+    board: board && { height: board.height, hash: toHex(board.hash) },
     ballots: record.ballots,
     voted: record.voted,
     votedWeight: record.votedWeight,
-    ...present({ weightScale: statedScale(record) }),
-    ...(record.result && { result: toIntegers(record.result) }),
+    weightScale: statedScale(record),
+    result: record.result && toIntegers(record.result),
     ...resultFields(decide(recordFigures(record))),
     ...(exchanges.length > 0 && { exchanges: exchanges.map(exchangeStatusView) }),
   }
@@ -251,13 +252,13 @@ export function electionText(
   const before =
     exchanges.length === 0
       ? []
-      : [
+      : compact([
           '',
           'These exchanges make the roll, ' +
             'so that registrars do not learn who votes unless the trustees help them (psephos roll exchange).',
           indent(exchangesTable(exchanges)),
-          ...(statusOf(record) === 'abandoned' && roll === undefined ? [LATE_EXCHANGE] : []),
-        ]
+          statusOf(record) === 'abandoned' && roll === undefined && LATE_EXCHANGE,
+        ])
   const changed = [...requestsText(read, genesis), ...changedLines(record, time)]
 
   if (wording.isForPerson) {
@@ -379,5 +380,5 @@ function waitText(record: ElectionRecord): string {
     release === undefined && findFatalBallotShortage(record) === undefined && awaits !== 'others'
   const needsTotals = provisionsOf(record).reconcile && lacksRequiredPaperTotals(record)
   const first = needsTotals ? 'state the paper totals (psephos election paper), and then ' : ''
-  return [...lines, ...(canRelease ? [`Registrars ${first}release it with: ${command}`] : [])].join(' ')
+  return compact([...lines, canRelease && `Registrars ${first}release it with: ${command}`]).join(' ')
 }

@@ -22,6 +22,7 @@ import { ENGLISH_CHANGES, ENGLISH_VERDICTS } from '../../base/format/english.ts'
 import { clockTime, localTime, machineTimeZone } from '../../base/format/local-time.ts'
 import { oneLine, pairs } from '../../base/format/text.ts'
 import { FOR_SCRIPTS, type Wording } from '../../base/format/wording.ts'
+import { joinLines } from '../../base/lists.ts'
 import { verdictLines } from '../../base/terminal/result-text.ts'
 import { statusText } from '../../network/queries/request-status.ts'
 import { changedFields, changedLines } from './course.ts'
@@ -93,11 +94,11 @@ export function recordsText(
   const paper = record.paper && paperText(record, wording, time)
   const people = new Map(acts.flatMap(({ by }) => (by ? [[by.publicKey, `${by.name} (${by.office})`]] : [])))
 
-  return [
+  return joinLines(
     `${oneLine(record.draft.name)} (${record.draft.uuid}): ${isRoster(record) ? 'roster' : statusText(record)}`,
     ...[...originLines(record, ENGLISH_CHANGES), ...provisionLines(record, ENGLISH_CHANGES)].map(oneLine),
     ...changedLines(record, time),
-    ...(paper === undefined ? [] : [paper]),
+    paper,
     ...decidedLines(recordFigures(record)),
     '',
     `Times are those of ${machineTimeZone()}.`,
@@ -118,7 +119,7 @@ export function recordsText(
     pairs(blocks.map(({ height: of, blockId, signers }) => [`${of}  ${blockId}`, signers.join(', ')])),
     '',
     `The list has every act that the certified record of height ${height} (${localTime(time)}) mentions. Ballots are only counted here; psephos export writes them to a file.`,
-  ].join('\n')
+  )
 }
 
 /** Formats a period, for example `2027-03-01 to 2027-03-02 08:00`. The time is omitted if it is midnight. */

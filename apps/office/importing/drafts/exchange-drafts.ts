@@ -7,9 +7,11 @@ import { anyQuestionsJson, base58Digits } from '../../../../core/election/index.
 import { type ExchangeTerms, exchangeQuestion, exchangeUuid } from '../../../../core/election/internal.ts'
 import type { AccompaniedDraft, ElectionDraft } from '../../../../core/ledger/index.ts'
 import { isKeyGapLong } from '../../base/diagnostics/key-gap.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { fieldTime } from '../../base/format/local-time.ts'
 import { EXCHANGE_VOTERS_MIN } from '../../base/limits.ts'
+import { compact } from '../../base/lists.ts'
 import { ownVotes, scaleOf } from '../voters/scale.ts'
 import type { ExchangeFields } from './exchange-field.ts'
 import type { ExchangePlan, PlannedExchangeSize } from './exchange-plan.ts'
@@ -91,11 +93,11 @@ function exchangeName(
   const characters = [...election]
   const isLong = characters.length > NAME_CHARACTERS_MAX
   const name = isLong ? `${characters.slice(0, NAME_CHARACTERS_MAX).join('')}…` : election
-  const parts = [
+  const parts = compact([
     'exchange of credentials',
-    ...(sizes.length > 1 ? [`weight ${votesText(weight, scaleOf(sizes))}`] : []),
-    ...(isReserve ? ['in reserve'] : []),
-  ]
+    sizes.length > 1 && `weight ${votesText(weight, scaleOf(sizes))}`,
+    isReserve && 'in reserve',
+  ])
   return `${name} (${parts.join(', ')})`
 }
 
@@ -110,7 +112,7 @@ export function exchangeProblems(
   if (few.length > 0)
     problems.push({
       code: 'few-alike',
-      message: (t) => t.publish.fewAlike({ sizes: few.map(({ voters }) => voters).join(', ') }),
+      message: say.publish.fewAlike({ sizes: few.map(({ voters }) => voters).join(', ') }),
       ...(sizes.length > 1 && {
         advice: `round the weights (${few.map(ownVotes).join(', ')})`,
       }),
@@ -118,21 +120,20 @@ export function exchangeProblems(
   if (safeOpensAt !== undefined)
     problems.push({
       code: 'tight-exchange',
-      message: (t) => t.publish.tightExchange({ time: fieldTime(safeOpensAt, timeZone) }),
+      message: say.publish.tightExchange({ time: fieldTime(safeOpensAt, timeZone) }),
       advice: tightText(safeOpensAt, safeExchangeAt),
     })
-  if (signingMs !== undefined)
-    problems.push({ code: 'short-signing', message: (t) => t.publish.shortSigning })
+  if (signingMs !== undefined) problems.push({ code: 'short-signing', message: say.publish.shortSigning })
 
   // Released programs accept both of these under one code.
   if (sizes.some(({ voters }) => voters === undefined))
     problems.push({
       code: 'exchanges',
-      message: (t) => t.publish.unsized,
+      message: say.publish.unsized,
       advice: 'say how many with "exchange": {"voters": 240}',
     })
   if (isKeyGapLong(first.opensAt, opensAt))
-    problems.push({ code: 'exchanges', message: (t) => t.publish.times['key-gap'] })
+    problems.push({ code: 'exchanges', message: say.publish.times['key-gap'] })
   return problems
 }
 

@@ -2,11 +2,14 @@
  * Finds labels that voters could confuse, in each list of a draft and in each of its languages. They get a
  * warning, not a refusal, because two candidates can really have one name.
  */
+
 import type { Translations } from '../../../../client/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine, printable } from '../../base/format/text.ts'
+import { unique } from '../../base/lists.ts'
 import { nameKey } from '../voters/names.ts'
 
 /** Texts that a voter must tell apart. */
@@ -52,9 +55,9 @@ function problemsAt(
   language = '',
 ): readonly Problem[] {
   const where = { kind, number: question + 1, language, isTranslated: language !== '' }
-  return [...new Set(places.map((i) => oneLine(texts[i]!)))].map((text) => ({
+  return unique(places.map((i) => oneLine(texts[i]!))).map((text) => ({
     code: 'label-twice',
-    message: (t) => t.publish.labelTwice({ ...where, text }),
+    message: say.publish.labelTwice({ ...where, text }),
   }))
 }
 

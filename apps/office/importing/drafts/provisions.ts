@@ -12,6 +12,7 @@ import {
   type Provisions,
 } from '../../../../core/election/rules/index.ts'
 import { type AccompaniedDraft, type ElectionDraft, provisionsOf } from '../../../../core/ledger/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import { readTime } from '../tables/times.ts'
 import { collectProblems, type DraftField } from './draft-field.ts'
 import { type PROVISIONS, SWITCH_NAMES } from './schema.ts'
@@ -95,7 +96,7 @@ function parseReturnCodes(
   if (file.oneBallot !== undefined && !isSet(file, 'oneBallot'))
     throwJsonError('"returnCodes"', 'allow one ballot only; leave out "oneBallot" or "returnCodes"')
   if (spares === 0 && !hasPaper)
-    draft.at('votingOnPaper').add({ code: 'no-remedy', message: (t) => t.returnCodes.noRemedy })
+    draft.at('votingOnPaper').add({ code: 'no-remedy', message: say.returnCodes.noRemedy })
   return { oneBallot: true, returnCodes: true }
 }
 
@@ -114,8 +115,7 @@ export function checkWithoutLetters(
   { spares, returnCodes, maker }: Provisions,
   draft: DraftField,
 ): undefined {
-  if (returnCodes)
-    draft.at('exchange').add({ code: 'only-letters', message: (t) => t.returnCodes.onlyLetters })
+  if (returnCodes) draft.at('exchange').add({ code: 'only-letters', message: say.returnCodes.onlyLetters })
   const advice = 'need codes that a registrar makes; leave out "spares" if voters log in or exchange tickets'
   if (spares) draft.at('spares').refuse('spares-need-letters', advice)
   if (maker)

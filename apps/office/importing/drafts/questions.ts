@@ -8,8 +8,9 @@
  *   Each ballot proves that it has one list and at least one candidate (`core/election/lists/`). So
  *   there is no blank vote, and no vote for a list alone.
  */
+
 import type * as z from 'zod'
-import { isObject } from '../../../../core/base/index.ts'
+import { isObject, present } from '../../../../core/base/index.ts'
 import { throwJsonError } from '../../../../core/base/json/index.ts'
 import { type AnyQuestion, isLists, isNumbers, parseAnyQuestions } from '../../../../core/election/index.ts'
 import { methodExtra, type NumbersQuestion, statedMethod } from '../../../../core/election/internal.ts'
@@ -91,7 +92,7 @@ function toCountedForm(written: z.infer<typeof RANKED>, field: DraftField): obje
   const order = tieOrder && checkTieOrder(tieOrder, field, answers)
   const settings = {
     answers: answers.length,
-    ...(seats !== undefined && { seats }),
+    ...present({ seats }),
     ...(method === 'score' && { most: points ?? SCORE_POINTS }),
     ...(ties && { looksBack: true }),
     ...(order && { tieOrder: order }),

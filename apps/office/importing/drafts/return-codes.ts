@@ -9,6 +9,7 @@ import { MAX_RETURN_LINES, returnLinesError } from '../../../../core/election/re
 import type { ElectionDraft, Party } from '../../../../core/ledger/index.ts'
 import { MAX_HOSTS } from '../../../../node/web/index.ts'
 import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import { oneLine, printable } from '../../base/format/text.ts'
 import { findLookalike, visibleKey } from './labels.ts'
 
@@ -22,7 +23,7 @@ export function returnCodesError(
   draft: Trustees & Pick<ElectionDraft, 'name' | 'questions'>,
   ofNetwork: readonly Party[],
 ): TranslatableMessage | undefined {
-  if (visibleKey(printable(draft.name)) === '') return (t) => t.returnCodes.nameless
+  if (visibleKey(printable(draft.name)) === '') return say.returnCodes.nameless
   return questionsError(draft.questions)?.words ?? trusteesError(draft, ofNetwork)
 }
 
@@ -33,9 +34,9 @@ export function questionsError(
   for (const [question, { answers }] of questions.entries()) {
     const soFar = questions.slice(0, question + 1)
     if (returnLinesError(soFar) !== undefined)
-      return { question, words: (t) => t.returnCodes.questions({ most: MAX_RETURN_LINES }) }
+      return { question, words: say.returnCodes.questions({ most: MAX_RETURN_LINES }) }
     const twin = findLookalike(soFar.map((earlier) => earlier.question)) ?? findLookalike(answers.flat())
-    if (twin !== undefined) return { question, words: (t) => t.returnCodes.equal({ text: oneLine(twin) }) }
+    if (twin !== undefined) return { question, words: say.returnCodes.equal({ text: twin }) }
   }
   return undefined
 }
@@ -45,14 +46,14 @@ export function trusteesError(
   { trustees, trusteeThreshold }: Trustees,
   ofNetwork: readonly Party[],
 ): TranslatableMessage | undefined {
-  if (trusteeThreshold < 2) return (t) => t.returnCodes.threshold
-  if (trustees.length > MAX_HOSTS) return (t) => t.returnCodes.many({ most: MAX_HOSTS })
+  if (trusteeThreshold < 2) return say.returnCodes.threshold
+  if (trustees.length > MAX_HOSTS) return say.returnCodes.many({ most: MAX_HOSTS })
   // The network has one current key for each institution, so this also bars a second key of one institution.
   const outside = trustees.filter(
     (trustee) => !ofNetwork.some((known) => equalBytes(known.publicKey, trustee.publicKey)),
   )
   const names = oneLine(outside.map(({ name }) => name).join(', '))
-  return outside.length === 0 ? undefined : (t) => t.returnCodes.outside({ names })
+  return outside.length === 0 ? undefined : say.returnCodes.outside({ names })
 }
 
 /** Whether one late trustee could leave the printer too little time to send the key before the opening. */

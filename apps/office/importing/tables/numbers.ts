@@ -1,5 +1,7 @@
 /** Converts the numeric cells of a workbook to text, and reads whole numbers as people write them. */
+
 import { normalised } from '../../../../core/base/index.ts'
+import { compact } from '../../base/lists.ts'
 import type { TableCell } from './table.ts'
 
 const DAY_MS = 86_400_000
@@ -47,7 +49,7 @@ export function formatIsoTime(days: number, { hasDate, hasTime, hasSeconds, is19
   const time = new Date(Math.round((days * DAY_MS + (is1904 ? DAY_ZERO_1904 : DAY_ZERO_1900)) / 1000) * 1000)
   if (Number.isNaN(time.getTime())) return String(days)
   const [date = '', clock = ''] = time.toISOString().split('T')
-  return [...(hasDate ? [date] : []), ...(hasTime ? [clock.slice(0, hasSeconds ? 8 : 5)] : [])].join(' ')
+  return compact([hasDate && date, hasTime && clock.slice(0, hasSeconds ? 8 : 5)]).join(' ')
 }
 
 /** Returns the days for {@link formatIsoTime} of a date or a time of day in the form of ISO 8601, or else NaN. */

@@ -7,6 +7,7 @@ import { type CodedError, ok, present, type Result } from '../../../../core/base
 import { say } from '../../base/diagnostics/message.ts'
 import { refusal } from '../../base/diagnostics/refusal.ts'
 import { ambiguousListError } from '../../base/files/ambiguous-list.ts'
+import { unique } from '../../base/lists.ts'
 import {
   findMappedColumns,
   findTypedColumns,
@@ -290,7 +291,7 @@ function findStatedRoles(
         columns.error.words!,
         headings.length === 1 ? 'choose-separator' : undefined,
       )
-    if (columns !== undefined) roles[role] = [...new Set(columns.value)]
+    if (columns !== undefined) roles[role] = unique(columns.value)
   }
 
   const crowded = SINGLE_ROLES.find((role) => (roles[role]?.length ?? 0) > 1)
@@ -373,7 +374,7 @@ function warnOfOtherFile(
   return [
     {
       code: 'rows-of-another-file',
-      message: (t) => t.mapping.otherFile({ count }),
+      message: say.mapping.otherFile({ count }),
       option: 'skipRows',
       remedy: 'skip-rows-again',
       isBlocking: true,

@@ -7,6 +7,7 @@ import { sumBigInts } from '../../../../core/base/index.ts'
 import { textOf } from '../../base/diagnostics/message.ts'
 import { describeEncoding } from '../../base/files/decode-text.ts'
 import { count } from '../../base/format/text.ts'
+import { compact } from '../../base/lists.ts'
 import { drawMappingTable } from '../tables/mapping-table.ts'
 import type { VoterListLayout } from './layout.ts'
 import { ownVotes } from './scale.ts'
@@ -25,18 +26,15 @@ export function describeLayout({
   rows,
   mapping,
 }: VoterListLayout): readonly string[] {
-  const source = [
-    ...(sheet.name === undefined ? [] : [`sheet "${sheet.name}"`]),
-    ...(mapping.encoding === undefined
-      ? []
-      : [
-          describeEncoding(
-            mapping.encoding,
-            rows.flatMap(({ cells }) => cells),
-          ),
-        ]),
+  const source = compact([
+    sheet.name !== undefined && `sheet "${sheet.name}"`,
+    mapping.encoding !== undefined &&
+      describeEncoding(
+        mapping.encoding,
+        rows.flatMap(({ cells }) => cells),
+      ),
     heading === undefined ? 'no heading' : `heading in line ${heading.number}`,
-  ]
+  ])
   return [source.join(', '), ...drawMappingTable(headings, roles, rows)]
 }
 
@@ -45,23 +43,20 @@ export function listSummary(list: VoterList): readonly string[] {
   const { voters, leftOut, weightScale } = list
   const { selection, headings } = list.layout
   const total = sumBigInts(voters, ({ weight }) => weight)
-  return [
+  return compact([
     `${count(voters.length, 'voter')}, ${weightScale === 1n ? count(Number(total), 'vote') : `${votesText(total, weightScale)} votes`}; ` +
       `the first is "${voters[0]?.name}", the last "${voters.at(-1)?.name}"`,
-    ...(weightScale === 1n
-      ? []
-      : [
-          `all votes are multiplied by ${weightScale}: ${voters[0]!.typedWeight ?? ownVotes(voters[0]!)} counts as ${voters[0]!.weight}; ` +
-            `state weightScale: ${weightScale} in the draft`,
-        ]),
+    weightScale !== 1n &&
+      `all votes are multiplied by ${weightScale}: ${voters[0]!.typedWeight ?? ownVotes(voters[0]!)} counts as ${voters[0]!.weight}; ` +
+        `state weightScale: ${weightScale} in the draft`,
     ...(selection ? [textOf(selectionMessage(selection, headings))] : []),
-    ...(leftOut.length === 0 ? [] : [`left out: ${leftOutText(list)}`]),
-  ]
+    leftOut.length > 0 && `left out: ${leftOutText(list)}`,
+  ])
 }
 
 function leftOutText({ leftOut }: VoterList): string {
   const lines = leftOut.slice(0, LEFT_OUT_MAX).map(({ line, text }) => `line ${line} "${text.slice(0, 60)}"`)
-  return [...lines, ...(leftOut.length > LEFT_OUT_MAX ? [`${leftOut.length - LEFT_OUT_MAX} more`] : [])].join(
+  return compact([...lines, leftOut.length > LEFT_OUT_MAX && `${leftOut.length - LEFT_OUT_MAX} more`]).join(
     ', ',
   )
 }

@@ -15,6 +15,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
+import { unique } from '../../base/lists.ts'
 import type { ListedVoter, VoterList } from './voter-list.ts'
 import { commonMultiple } from './weights.ts'
 
@@ -28,7 +29,7 @@ export function statedScale(election: WithCompanion): bigint | undefined {
 
 /** Returns the smallest scale that is a multiple of all these lines' scales. */
 export function scaleOf(lines: readonly Weighted[]): bigint {
-  return [...new Set(lines.map(({ weightScale = 1n }) => weightScale))].reduce(commonMultiple, 1n)
+  return unique(lines.map(({ weightScale = 1n }) => weightScale)).reduce(commonMultiple, 1n)
 }
 
 /** Writes a voter's number of votes, in the same way for every notation of the list. */

@@ -4,7 +4,7 @@
  */
 
 import { createHash } from 'node:crypto'
-import { ok, present, type Result, refuse } from '../../../../core/base/index.ts'
+import { ok, present, type Result, refuse, sumBigInts } from '../../../../core/base/index.ts'
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
 import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { type RefusalData, type RefusalWords, refusal } from '../../base/diagnostics/refusal.ts'
@@ -326,7 +326,7 @@ function findCellFault(text: string): TranslatableMessage | undefined {
  * from a list that is too large.
  */
 function checkLimits(voters: readonly ListedVoter[], scale: bigint): TranslatableMessage | undefined {
-  const total = voters.reduce((sum, { weight }) => sum + weight, 0n)
+  const total = sumBigInts(voters, ({ weight }) => weight)
   if (voters.length > MAX_VOTERS) return say.lists.tooManyVoters({ count: voters.length, most: MAX_VOTERS })
   if (total <= MAX_TOTAL_WEIGHT) return undefined
   return say.lists.tooManyVotes({

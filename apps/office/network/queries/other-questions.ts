@@ -1,13 +1,14 @@
 /** Refuses a poll whose electorates got different questions, because its votes cannot be added up. */
+
 import { type GroupResult, withOtherQuestions } from '../../../../client/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { oneLine } from '../../base/format/text.ts'
 
 /** Says that the poll has no sum because of these electorates. */
 export function otherQuestionsMessage(names: readonly string[]): TranslatableMessage {
-  return (t) => t.otherQuestions({ names: oneLine(names.join(', ')) })
+  return say.otherQuestions({ names: names.join(', ') })
 }
 
 /** Fails with `questions-differ` if the votes of a poll cannot be added up. */

@@ -1,9 +1,9 @@
 /** Warns of a poll whose electorates differ. */
+
 import { asResult, type Client, type ElectionGroup, pollDifferences } from '../../../../client/index.ts'
 import { pollIdIn } from '../../../../core/ledger/index.ts'
-import { type TranslatableMessage, warn } from '../../base/diagnostics/message.ts'
+import { say, type TranslatableMessage, warn } from '../../base/diagnostics/message.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
-import { oneLine } from '../../base/format/text.ts'
 import { otherQuestionsMessage } from './other-questions.ts'
 
 /**
@@ -14,7 +14,7 @@ export function descriptionMessages(group: ElectionGroup): readonly Translatable
   const { otherDescriptions, otherQuestions } = pollDifferences(group)
   if (otherQuestions !== undefined) return [otherQuestionsMessage(otherQuestions)]
   if (otherDescriptions === undefined) return []
-  return [(t) => t.otherDescriptions({ names: oneLine(otherDescriptions.join(', ')) })]
+  return [say.otherDescriptions({ names: otherDescriptions.join(', ') })]
 }
 
 /** Warns a registrar if this election is part of a poll whose electorates have different descriptions. */

@@ -3,7 +3,6 @@
  * records alone, so all desks and commands agree on them.
  */
 
-import { equalBytes } from '../../../../core/base/index.ts'
 import {
   buildDraftWithCurrentOfficers,
   type ChangeRequest,
@@ -34,6 +33,7 @@ import {
   undecidedStrikes,
   type WholeAct,
 } from '../../../../core/ledger/index.ts'
+import { includesBytes } from '../../base/lists.ts'
 import { isTooOld } from '../require-version.ts'
 import {
   type AnyStatus,
@@ -122,7 +122,7 @@ function earliest(times: readonly (number | undefined)[]): number | undefined {
 
 /** Whether a request lacks a signature that this registrar can give. */
 export function awaits({ missing, awaited }: SignatureProgress, registrar: Uint8Array | undefined): boolean {
-  return missing > 0 && registrar !== undefined && awaited.some((key) => equalBytes(key, registrar))
+  return missing > 0 && registrar !== undefined && includesBytes(awaited, registrar)
 }
 
 /** Of rival rolls, the one with the most signatures counts here. */

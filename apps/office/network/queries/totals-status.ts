@@ -1,5 +1,6 @@
 /** Tracks the registrars' agreement on the totals of the paper ballots, and checks totals for mistakes. */
 
+import { sumBigInts } from '../../../../core/base/index.ts'
 import {
   type AnyQuestion,
   choiceCount,
@@ -122,7 +123,7 @@ export function totalsWarnings(record: ElectionRecord, totals: PaperTotals): rea
   const { draft, roll } = record
   const { ballots, counts } = totals
   const fault = (code: TotalsFault, question?: number): readonly Problem[] => {
-    if (question === undefined) return [{ code, message: (t) => t.totals[code] }]
+    if (question === undefined) return [{ code, message: say.totals[code] }]
     const asked = oneLine(draft.questions[question]!.question)
     return [{ code, field: ['counts', question], message: (t) => `${asked} ${t.totals[code]}` }]
   }
@@ -148,7 +149,7 @@ export function totalsWarnings(record: ElectionRecord, totals: PaperTotals): rea
   const doubts = draft.questions.flatMap((asked, question): readonly Problem[] => {
     const { blank, min, max } = boundsOf(asked)
     const row = counts[question] ?? []
-    const sum = row.reduce((total, count) => total + count, 0n)
+    const sum = sumBigInts(row)
     if (row.some((count) => count > ballots) || sum > BigInt(ballots) * BigInt(Math.max(1, max)))
       return fault('impossible', question)
     const blanks = blank ? (row[0] ?? 0n) : 0n

@@ -14,6 +14,7 @@ import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { PAPER_ERRORS_MAX } from '../../base/limits.ts'
+import { compact } from '../../base/lists.ts'
 import { type ListedPerson, PersonDirectory, personKey } from '../../importing/voters/directory.ts'
 import { nameKey } from '../../importing/voters/names.ts'
 import type { ListedVoter } from '../../importing/voters/voter-list.ts'
@@ -54,7 +55,7 @@ function describeNames(what: string, names: readonly string[]): string {
 /** Quotes the first few names of a list, for an error message. */
 export function quotedNames(names: readonly string[]): string {
   const shown = names.slice(0, PAPER_ERRORS_MAX).map((name) => `"${name}"`)
-  return [...shown, ...(names.length > shown.length ? ['...'] : [])].join(', ')
+  return compact([...shown, names.length > shown.length && '...']).join(', ')
 }
 
 /** A voter of the registrar's own list, with the public credential in hexadecimal. */

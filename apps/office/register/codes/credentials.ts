@@ -15,7 +15,7 @@
 
 import { join } from 'node:path'
 import { letterLink } from '../../../../client/index.ts'
-import { present, toHex } from '../../../../core/base/index.ts'
+import { present, sumBigInts, toHex } from '../../../../core/base/index.ts'
 import {
   compareCredentials,
   isUuid,
@@ -33,6 +33,7 @@ import { fileName, makePrivateDirectory, writeNewFile } from '../../base/files/r
 import { writeTable } from '../../base/files/spreadsheet.ts'
 import type { TableFormat } from '../../base/files/table-format.ts'
 import { LETTERS_MAX } from '../../base/limits.ts'
+import { compact } from '../../base/lists.ts'
 import { kindOf } from '../../importing/tables/headings.ts'
 import { saveMapping } from '../../importing/tables/mapping-file.ts'
 import { MAPPING_FILE, type VoterMapping } from '../../importing/voters/mapping.ts'
@@ -142,7 +143,7 @@ export async function generateCredentials(
     inReserve &&
     (await writeRoll(join(out, 'reserve'), entriesOf(voters, inReserve), isWeighted, scaleOf(voters)))
 
-  const totalWeight = voters.reduce((sum, { weight }) => sum + weight, 0n)
+  const totalWeight = sumBigInts(voters, ({ weight }) => weight)
   return {
     voters: voters.length,
     spares: lines.length - voters.length,
@@ -150,7 +151,7 @@ export async function generateCredentials(
     isWeighted,
     roll,
     files,
-    ...(reserveRoll !== undefined && { reserveRoll }),
+    ...present({ reserveRoll }),
     weights: warnOfWeights(voters, reporter),
   }
 }
@@ -168,7 +169,7 @@ export function sparesFor(
 
   const weights = new Set(spares.map(({ weight }) => weight))
   const count = spares.length === 0 ? 0 : voters.filter(({ weight }) => !weights.has(weight)).length
-  if (count > 0) warn(reporter, (t) => t.spares.uncovered({ count }))
+  if (count > 0) warn(reporter, say.spares.uncovered({ count }))
   return spares
 }
 
@@ -358,14 +359,15 @@ export async function writeIssued(
             fixedHeadings.includes(heading.toLowerCase()) ? `${heading} 2` : heading,
           ),
         ],
-        (voter, i) => [
-          voter.name,
-          credentials[i]!,
-          ...(isWeighted ? [voter.typedWeight ?? ownVotes(voter)] : []),
-          ...(linkOf ? [linkOf(credentials[i]!)] : []),
-          ...personal(voter),
-          ...(voter.others ?? []),
-        ],
+        (voter, i) =>
+          compact([
+            voter.name,
+            credentials[i]!,
+            isWeighted && (voter.typedWeight ?? ownVotes(voter)),
+            ...(linkOf ? [linkOf(credentials[i]!)] : []),
+            ...personal(voter),
+            ...(voter.others ?? []),
+          ]),
       )
 
   const writeRegister = (name: string, keys: Uint8Array, uuid?: string): Promise<string> => {

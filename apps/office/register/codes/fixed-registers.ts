@@ -11,7 +11,7 @@
 import { createHmac } from 'node:crypto'
 import { access, constants, stat } from 'node:fs/promises'
 import { dirname } from 'node:path'
-import { toHex } from '../../../../core/base/index.ts'
+import { sumOf, toHex } from '../../../../core/base/index.ts'
 import { type ExchangeTerms, isReserveOf } from '../../../../core/election/internal.ts'
 import {
   type ElectionRecord,
@@ -99,7 +99,7 @@ export async function fixRegisters(
   const file = `${key}.registers`
   const isLate = !mayFixRegister(record)
   if (!isLate && (await canNote(key))) await changeFile(file, withAdded)
-  else if ((await withAdded()) !== undefined) warn(reporter, (t) => t.registerNotNoted({ isLate, file }))
+  else if ((await withAdded()) !== undefined) warn(reporter, say.registerNotNoted({ isLate, file }))
 }
 
 /**
@@ -132,6 +132,6 @@ export async function loadFixedRegisters(
  * even if the registrars have signed it.
  */
 export function canBeExchanged(held: readonly ElectionRecord[], voters: number): boolean {
-  const ballots = held.reduce((sum, exchange) => sum + (hasResult(exchange) ? exchange.voted : 0), 0)
+  const ballots = sumOf(held, (exchange) => (hasResult(exchange) ? exchange.voted : 0))
   return held.length > 0 && voters <= ballots
 }

@@ -11,6 +11,7 @@ import { pathExists } from '../../../../node/home/index.ts'
 import { Refusal, type Remedy } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { unreadable } from '../../base/files/read-write.ts'
+import { compact } from '../../base/lists.ts'
 import { MAPPING_FILE } from '../../importing/voters/mapping.ts'
 import { ADDED_FILE } from './changes/added.ts'
 import { RETURN_SECRET_FILE } from './credentials-file.ts'
@@ -103,12 +104,12 @@ export async function planForgetting(directory: string, keepRegister: boolean): 
       directory,
     })
 
-  const names = folderFiles.flatMap(({ lists, single }, i) => [
-    ...lists.map((path) => `  ${path}`),
-    ...(single.length > 0
-      ? [`  ${join(folders[i]!, 'voters')}/  ${single.length} files, one per voter`]
-      : []),
-  ])
+  const names = folderFiles.flatMap(({ lists, single }, i) =>
+    compact([
+      ...lists.map((path) => `  ${path}`),
+      single.length > 0 && `  ${join(folders[i]!, 'voters')}/  ${single.length} files, one per voter`,
+    ]),
+  )
 
   const lost = keepRegister ? [LOST_CODES] : [LOST_CODES, LOST_REGISTER]
   const loss = ['What is lost for good:', ...lost.map((line) => `  ${line}`), KEPT]

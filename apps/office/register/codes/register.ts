@@ -6,7 +6,7 @@
  */
 
 import { join } from 'node:path'
-import { fromHex } from '../../../../core/base/index.ts'
+import { fromHex, present } from '../../../../core/base/index.ts'
 import {
   credentialSecret,
   isCredential,
@@ -131,8 +131,7 @@ function toRegisterEntry(
   return {
     name,
     credentialOf,
-    ...(id !== undefined && { id }),
-    ...(email !== undefined && { email }),
+    ...present({ id, email }),
     ...(isSecret && { isSecret }),
   }
 }

@@ -1,7 +1,7 @@
 /** Reads and checks a roll file: the public credentials of an election. */
 
 import { join } from 'node:path'
-import { type CodedError, equalBytes, ok, present, type Result } from '../../../../core/base/index.ts'
+import { type CodedError, equalBytes, ok, present, type Result, sumOf } from '../../../../core/base/index.ts'
 import { POINT_BYTES } from '../../../../core/crypto/index.ts'
 import {
   type FlatRoll,
@@ -104,7 +104,7 @@ export function rollOfPeople(roll: RollFile): ScaledRoll {
       credentials.set(roll.credentials.subarray(at, at + POINT_BYTES), POINT_BYTES * kept++)
   }
 
-  const totalWeight = BigInt(weights.reduce((sum, weight) => sum + weight, 0))
+  const totalWeight = BigInt(sumOf(weights))
   const scale = present({ weightScale: roll.weightScale })
   return { ...scale, voters: weights.length, isWeighted: roll.isWeighted, totalWeight, credentials, weights }
 }

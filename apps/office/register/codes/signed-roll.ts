@@ -61,7 +61,7 @@ export function requireSpares(roll: RollFile, record: ElectionRecord, reporter: 
 
   if (record.roll !== undefined && acceptedSpares(roll, record).join() !== spares.join())
     throw new Refusal('roll-differs', say.register.otherSpares)
-  if (spares.length === 0) warn(reporter, (t) => t.spares.none)
+  if (spares.length === 0) warn(reporter, say.spares.none)
 }
 
 /** Returns the places of the accepted roll's spares: the unused ones, and those that are given out. */

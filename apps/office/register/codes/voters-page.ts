@@ -7,6 +7,7 @@ import { domainToUnicode } from 'node:url'
 import { parsePageAddress } from '../../../../client/index.ts'
 import { wrongSetting } from '../../base/diagnostics/refusal.ts'
 import { PAGE_LENGTH_MAX, PAGES_MAX } from '../../base/limits.ts'
+import { unique } from '../../base/lists.ts'
 
 export interface VotersPages {
   /** The first address, from which {@link letterLink} builds links and QR codes. */
@@ -31,7 +32,7 @@ export function readPages(addresses: readonly string[]): VotersPages {
   const [link] = pages
   if (link === undefined || pages.length > PAGES_MAX)
     throw wrongSetting('page', `name one address, or ${PAGES_MAX} of two institutions, not ${pages.length}`)
-  return { link, printed: [...new Set(pages.map(printedAddress))] }
+  return { link, printed: unique(pages.map(printedAddress)) }
 }
 
 /**

@@ -13,7 +13,7 @@
 import { join } from 'node:path'
 import * as z from 'zod'
 import { votesText } from '../../../../client/format/index.ts'
-import { bigEndian, fromJson, listText, utf8 } from '../../../../core/base/index.ts'
+import { bigEndian, fromJson, listText, present, utf8 } from '../../../../core/base/index.ts'
 import { isUuid, type RollEntry } from '../../../../core/election/index.ts'
 import { exchangeQuestion, isReserveOf } from '../../../../core/election/internal.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
@@ -186,7 +186,7 @@ function issueTickets(
   reporter: Reporter,
 ): Promise<NewCredentials> {
   const reportProgress = throttleProgress(reporter)
-  const among = { group, groups, ...(reserve !== undefined && { reserve }) }
+  const among = { group, groups, ...present({ reserve }) }
   return issueOnThreads(
     { uuid, count, ...(groups > 1 && { among }) },
     (done) => reportProgress(() => `tickets: ${done} of ${count}`),

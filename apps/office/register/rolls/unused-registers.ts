@@ -1,8 +1,8 @@
 /** Skips the registers of exchanges that did not take place, such as an unused reserve exchange. */
 
 import type { Client } from '../../../../client/index.ts'
-import { equalBytes } from '../../../../core/base/index.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
+import { includesBytes } from '../../base/lists.ts'
 import { heldExchanges } from '../codes/fixed-registers.ts'
 import { readRegister } from '../codes/register.ts'
 import { hashesOf, rollOfRegister } from './exchange/groups.ts'
@@ -26,7 +26,7 @@ export async function withoutUnusedRegisters(
   const used: string[] = []
   for (const file of files) {
     const { entries, hash } = rollOfRegister(await readRegister(uuid, file))
-    let isUsed = !unused.some((unusedHash) => equalBytes(unusedHash, hash))
+    let isUsed = !includesBytes(unused, hash)
     // Keep the register if its first ticket is on the roll of an exchange that took place. Do so even if
     // the register also matches the roll hash of an unused exchange, because a single registrar can publish
     // the same tickets as the roll of a reserve exchange.

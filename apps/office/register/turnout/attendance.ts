@@ -9,6 +9,7 @@ import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { requireFree } from '../../base/files/read-write.ts'
 import { encodeWorkbook, writeTable } from '../../base/files/spreadsheet.ts'
 import { tableFormatOf } from '../../base/files/table-format.ts'
+import { compact } from '../../base/lists.ts'
 import { type Participant, readParticipation } from './participation.ts'
 
 export interface AttendanceOptions {
@@ -82,7 +83,7 @@ function attendanceTable(
 ): { readonly heading: readonly string[]; readonly rows: readonly (readonly string[])[] } {
   const hasNumber = voters.some(({ id = '' }) => id !== '')
   const hasEmail = !hasNumber && voters.some((voter) => (voter.email ?? '') !== '')
-  const heading = [name, ...(hasNumber ? [number] : []), ...(hasEmail ? [email] : []), way]
+  const heading = compact([name, hasNumber && number, hasEmail && email, way])
   const rows = voters.flatMap((voter) =>
     voter.way === 'none'
       ? []

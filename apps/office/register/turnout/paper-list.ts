@@ -6,7 +6,9 @@
  * might refer to a voter is either matched to exactly one voter or reported as doubtful. Many lists number
  * their rows, so a number never overrules a name unless the clerk has named its column.
  */
+
 import { fromHex, memoize } from '../../../../core/base/index.ts'
+import { unique } from '../../base/lists.ts'
 import { mayNumberRows } from '../../importing/tables/headings.ts'
 import type { TableRow } from '../../importing/tables/table.ts'
 import { joinName } from '../../importing/voters/columns.ts'
@@ -342,7 +344,7 @@ function buildIndex<T extends RegisteredPerson>({ people, absent }: PaperElector
 /** Joins two lookups. Joins each pair of groups only once, because thousands of voters can share a name. */
 function either<T>(first: Lookup<T>, second: Lookup<T>): Lookup<T> {
   type Group = ReturnType<Lookup<T>>
-  const joined = memoize((a: Group) => memoize((b: Group) => [...new Set([...a, ...b])]))
+  const joined = memoize((a: Group) => memoize((b: Group) => unique([...a, ...b])))
   return (text) => {
     const a = first(text)
     const b = second(text)

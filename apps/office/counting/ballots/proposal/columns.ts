@@ -9,6 +9,7 @@
  */
 
 import { say, type TranslatableMessage } from '../../../base/diagnostics/message.ts'
+import { unique } from '../../../base/lists.ts'
 import { listText } from '../../../base/terminal/figures.ts'
 import { columnsOption, optionText } from '../advice.ts'
 import {
@@ -310,7 +311,7 @@ function findQuestionColumns(columns: readonly BallotColumn[]): readonly BallotC
 }
 
 function refuseQuestions(columns: readonly BallotColumn[], readQuestion = questionOf, otherwise = ''): void {
-  const choices = [...new Set(columns.map(readQuestion))].map((question) => {
+  const choices = unique(columns.map(readQuestion)).map((question) => {
     const others = columns.filter((column) => readQuestion(column) !== question)
     return `For ${quote(question ?? '')}, give ${columnsOption('--leave-out', ...others)}`
   })
@@ -449,7 +450,7 @@ function refuseGrades(columns: readonly BallotColumn[], { rows }: BallotTable): 
   const words = rows.map(({ cells }) => columns.map(({ at }) => cells[at] ?? '').filter(isWord))
   if (words.filter((row) => new Set(row).size < row.length).length <= rows.length / 4) return
 
-  const grades = [...new Set(words.flat())].slice(0, LISTED_MAX)
+  const grades = unique(words.flat()).slice(0, LISTED_MAX)
   rejectFile(
     `its cells seem to have grades; name them, best first: ${optionText('--grades', grades)}. ` +
       suggestPlaces(columns),

@@ -3,6 +3,7 @@
  * do not settle needs a mapping, not one more rule, because the next sheet has other headings.
  */
 
+import { compact, unique } from '../../../base/lists.ts'
 import { listText } from '../../../base/terminal/figures.ts'
 import { nameColumns } from '../../../importing/tables/mapping.ts'
 import { appendSentence, columnsOption, optionText } from '../advice.ts'
@@ -188,11 +189,11 @@ function guessColumns(table: BallotTable, options: RankingOptions): Chosen {
 
   const uncounted = copies === undefined ? new Set([...piles, ...others.filter(hasAmounts)]) : []
   const canBeTotals = answers !== undefined && neededKind(options) === 'points' && named === undefined
-  const doubts = [
-    ...(copies !== undefined && canBeTotals ? [multipliedText(copies)] : []),
+  const doubts = compact([
+    copies !== undefined && canBeTotals && multipliedText(copies),
     ...[...uncounted].map((column) => `each row counts once. ${suggestCopies(column)}`),
     ...(isSettled(options) ? warnOfUncounted(others, table) : []),
-  ]
+  ])
   const parts = { role: answers ? 'answer' : 'place', used, copies } as const
   if (answers === undefined) return { ...parts, ...guessNames(table, parts, options), doubts }
 
@@ -254,7 +255,7 @@ function guessSeparator(column: BallotColumn, { answers }: RankingOptions): stri
 
   // A comma can also be a part of a name, as in "Weiß, Jörg".
   const cells = column.texts.filter((text) => !isEmptyRank(text))
-  const parts = [...new Set(cells.flatMap((text) => text.split(/ *, */)))]
+  const parts = unique(cells.flatMap((text) => text.split(/ *, */)))
   return rejectFile(
     `${quote(column.texts.find((text) => text.includes(','))!)} can be one name or several. ` +
       `If each cell is one name, give ${optionText('--answers', cells)}. ` +

@@ -1,5 +1,5 @@
 /** Names the columns that letters leave out, and the voters whose letters may not arrive. */
-import { someOf, type TranslatableMessage } from '../../../base/diagnostics/message.ts'
+import { say, someOf, type TranslatableMessage } from '../../../base/diagnostics/message.ts'
 import { HOUSE_NUMBER_MARK, kindOf } from '../../tables/headings.ts'
 import { isDitto } from '../../tables/table.ts'
 import {
@@ -51,9 +51,9 @@ export function checkAddresses(
   const leftOut = [...unprinted].filter(mayBeNeeded)
 
   const doubts: TranslatableMessage[] = []
-  if (!hasAddress && placed.length === 0) doubts.push((t) => t.address.none)
+  if (!hasAddress && placed.length === 0) doubts.push(say.address.none)
   if (leftOut.length > 0)
-    doubts.push((t) => t.address.leftOut({ columns: leftOut.map((heading) => `"${heading}"`).join(', ') }))
+    doubts.push(say.address.leftOut({ columns: leftOut.map((heading) => `"${heading}"`).join(', ') }))
   for (const gap of GAPS)
     if (gaps[gap].length > 0) doubts.push((t) => t.address[gap]({ names: someOf(t, gaps[gap], String) }))
   return doubts

@@ -58,7 +58,7 @@ export function checkColumns(
 
     doubts.push({
       code,
-      message: (t) => t.mapping[key]({ columns: columnsText(columns, headings) }),
+      message: say.mapping[key]({ columns: columnsText(columns, headings) }),
       option: `${field}Column`,
       remedy: 'choose-columns',
       values: { readings: options },

@@ -5,6 +5,7 @@
  */
 
 import type { TranslatableMessage } from '../../../base/diagnostics/message.ts'
+import { say } from '../../../base/diagnostics/message.ts'
 import type { Problem } from '../../../base/diagnostics/problem.ts'
 import type { Remedy } from '../../../base/diagnostics/refusal.ts'
 import type { ReadingOption } from '../../../base/files/ambiguous-list.ts'
@@ -38,5 +39,5 @@ export function rowMessage(
   row: TableRow,
 ): TranslatableMessage {
   const values = { line: row.number, text: rowText(row).slice(0, QUOTE_LENGTH_MAX) }
-  return (t) => t.mapping[key](values)
+  return say.mapping[key](values)
 }

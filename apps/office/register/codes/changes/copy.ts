@@ -19,6 +19,7 @@ import { say, warn } from '../../../base/diagnostics/message.ts'
 import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../base/diagnostics/reporter.ts'
 import { OfficeError } from '../../../base/error.ts'
+import { unique } from '../../../base/lists.ts'
 import { type ListedPerson, personKey } from '../../../importing/voters/directory.ts'
 import { requiredScale, rescale, scaleOf } from '../../../importing/voters/scale.ts'
 import type { ListedVoter } from '../../../importing/voters/voter-list.ts'
@@ -99,7 +100,7 @@ export async function findRevivedVoters(
     const isMissed = kind === 'remove' || (kind !== 'add' && unused.includes(spare))
     return isMissed && state !== 'waiting' && person !== undefined && find(person) ? [person] : []
   })
-  return [...new Set(revived)]
+  return unique(revived)
 }
 
 /** Finds who each voter of a list was before. Among namesakes, an equal line wins, and then a valid code. */
@@ -143,9 +144,9 @@ export function correctList(
     .slice(0, former.people.length - former.added.length)
     .filter((person) => former.currentCode(person) && !listed.has(person))
   if (lost.length > 0)
-    warn(reporter, (t) => t.spares.leftOut({ count: lost.length, names: lost.map(labelOf).join(', ') }))
+    warn(reporter, say.spares.leftOut({ count: lost.length, names: lost.map(labelOf).join(', ') }))
   const count = added.filter(({ isSeen }) => !isSeen).length
-  if (count > 0) warn(reporter, (t) => t.spares.unseen({ count }))
+  if (count > 0) warn(reporter, say.spares.unseen({ count }))
 
   return [
     ...remaining,

@@ -137,8 +137,9 @@ function showExchanges({ exchanges }: ExchangedRoll, reporter: Reporter): void {
       `exchange ${uuid}, weight ${weight}: ${count(tickets, 'ticket')}, ${count(ballots, 'ballot')}`,
     )
     if (ballots < tickets)
-      warn(reporter, (t) =>
-        t.notExchanged({ missing: tickets - ballots, tickets, weight: String(weight), exchange: uuid }),
+      warn(
+        reporter,
+        say.notExchanged({ missing: tickets - ballots, tickets, weight: String(weight), exchange: uuid }),
       )
   }
 }
@@ -171,7 +172,7 @@ async function requireSoundExchange(
 
   requireOwnTickets(record, roll)
   if (stated.groups > 1 && roll.voters < EXCHANGE_VOTERS_MIN)
-    warn(reporter, (t) => t.smallGroup({ exchange: uuid, tickets: roll.voters, groups: stated.groups }))
+    warn(reporter, say.smallGroup({ exchange: uuid, tickets: roll.voters, groups: stated.groups }))
 }
 
 /** Fails if the roll is for an exchange and contains a ticket that belongs to another group. */

@@ -5,7 +5,7 @@
  */
 
 import type { CertifiedExchange, Client } from '../../../../../client/index.ts'
-import { equalBytes } from '../../../../../core/base/index.ts'
+import { equalBytes, present, sumBigInts, sumOf } from '../../../../../core/base/index.ts'
 import {
   compareCredentials,
   payloadHash,
@@ -20,6 +20,7 @@ import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../base/diagnostics/reporter.ts'
 import { localTime } from '../../../base/format/local-time.ts'
 import { count, toInteger } from '../../../base/format/text.ts'
+import { compact } from '../../../base/lists.ts'
 import { abandonedMessages, type ListedPeople, uncountedMessages } from './lost.ts'
 import { type ExchangeView, exchangeView } from './view.ts'
 
@@ -134,8 +135,7 @@ function requireBallots(
     .filter(({ tickets, ballots }) => tickets > 0 && ballots === 0)
     .map(
       ({ uuid, weight, tickets }): TranslatableMessage =>
-        (t) =>
-          t.noBallot({ exchange: uuid, weight: String(weight), tickets }),
+        say.noBallot({ exchange: uuid, weight: String(weight), tickets }),
     )
   if (messages.length > 0 && options.withoutAbandoned !== true)
     throw new Refusal(
@@ -203,14 +203,13 @@ function chooseHeld(
 
 /** Formats the numbers of eligible people, tickets, ballots and credentials, joined by ">=". */
 export function sizesText({ exchanges, entries }: ExchangedRoll, eligible?: number): string {
-  const sum = (of: 'tickets' | 'ballots'): number =>
-    exchanges.reduce((total, exchange) => total + exchange[of], 0)
-  const steps = [
-    ...(eligible === undefined ? [] : [`${eligible} eligible`]),
+  const sum = (of: 'tickets' | 'ballots'): number => sumOf(exchanges, (exchange) => exchange[of])
+  const steps = compact([
+    eligible !== undefined && `${eligible} eligible`,
     count(sum('tickets'), 'ticket'),
     count(sum('ballots'), 'ballot'),
     count(entries.length, 'credential'),
-  ]
+  ])
   return steps.join(' >= ')
 }
 
@@ -219,6 +218,6 @@ export function sizesView(
   { exchanges, entries }: ExchangedRoll,
   eligible?: number,
 ): Readonly<Record<string, unknown>> {
-  const totalWeight = toInteger(entries.reduce((sum, { weight }) => sum + weight, 0n))
-  return { ...(eligible !== undefined && { eligible }), exchanges, credentials: entries.length, totalWeight }
+  const totalWeight = toInteger(sumBigInts(entries, ({ weight }) => weight))
+  return { ...present({ eligible }), exchanges, credentials: entries.length, totalWeight }
 }

@@ -33,6 +33,7 @@ import type { Reporter } from '../../../base/diagnostics/reporter.ts'
 import { changeFile } from '../../../base/files/change-file.ts'
 import { makePrivateDirectory, readText, replaceFile } from '../../../base/files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../../base/limits.ts'
+import { includesBytes, unique } from '../../../base/lists.ts'
 import { type ListedPerson, personKey } from '../../../importing/voters/directory.ts'
 import type { ListedVoter } from '../../../importing/voters/voter-list.ts'
 import type { SigningKey } from '../../../network/session.ts'
@@ -127,9 +128,7 @@ export function splitRegisters(
   for (const register of registers) {
     const { entries, hash } = rollOfRegister(register)
     const tickets = entries.map(({ credential }) => credential)
-    const owners = others.filter(({ read }) =>
-      hashesOf(read.record).some((rollHash) => equalBytes(rollHash, hash)),
-    )
+    const owners = others.filter(({ read }) => includesBytes(hashesOf(read.record), hash))
     if (owners.length === 0 || equalBytes(hash, ownHash)) own.push(register)
 
     const hasWeight = ({ weight }: ExchangeTerms): boolean =>
@@ -199,9 +198,7 @@ export async function noteHolders(
 
   if (compared.length < 2) return
   const path = comparedPath(signer.key)
-  await changeFile(path, async () =>
-    [...new Set([...(await loadLines(path)), compared.join(' ')])].join('\n'),
-  )
+  await changeFile(path, async () => unique([...(await loadLines(path)), compared.join(' ')]).join('\n'))
 }
 
 /**
@@ -287,7 +284,7 @@ export async function requireOneGroupEach(
   if (unknown.length > 0)
     warn(
       reporter,
-      (t) => t.otherExchanges({ count: unknown.length, exchanges: quotedNames(unknown) }),
+      say.otherExchanges({ count: unknown.length, exchanges: quotedNames(unknown) }),
       'compare-exchanges',
     )
   return twice === undefined ? compared : []

@@ -1,6 +1,7 @@
 /** Writes the roll that an election's exchanges produce. */
 
 import type { Client } from '../../../../../client/index.ts'
+import { present, sumOf } from '../../../../../core/base/index.ts'
 import { say } from '../../../base/diagnostics/message.ts'
 import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../base/diagnostics/reporter.ts'
@@ -56,7 +57,7 @@ export async function writeExchangedRoll(
   if (roll.entries.length === 0) throw new Refusal('roll-empty', say.exchanges.empty)
 
   const file = await writeRoll(options.out, roll.entries, roll.isWeighted, scale)
-  return { ...roll, file, hash: rollHash(roll), ...(eligible !== undefined && { eligible }) }
+  return { ...roll, file, hash: rollHash(roll), ...present({ eligible }) }
 }
 
 /**
@@ -67,8 +68,7 @@ function findExcess(
   voters: readonly { readonly weight: bigint }[],
   { exchanges }: ExchangedRoll,
 ): { readonly tickets: string; readonly people: string } | undefined {
-  const ticketsIn = (some: typeof exchanges): number =>
-    some.reduce((sum, exchange) => sum + exchange.tickets, 0)
+  const ticketsIn = (some: typeof exchanges): number => sumOf(some, (exchange) => exchange.tickets)
   if (ticketsIn(exchanges) > voters.length)
     return { tickets: `${ticketsIn(exchanges)} tickets`, people: `${voters.length} people` }
   for (const weight of new Set(exchanges.map((exchange) => exchange.weight))) {

@@ -11,6 +11,7 @@ import {
 } from '../../../../../core/ledger/index.ts'
 import { clockTime } from '../../../base/format/local-time.ts'
 import { table, toInteger } from '../../../base/format/text.ts'
+import { compact } from '../../../base/lists.ts'
 
 /** An exchange in the output of `--json`. */
 export interface ExchangeView {
@@ -32,12 +33,12 @@ export function exchangeText({ questions }: Pick<ElectionDraft, 'questions'>): s
   const exchange = exchangeIn(questions)
   if (exchange === undefined) return undefined
   const { election, weight, group, groups, isReserve } = exchange
-  const parts = [
+  const parts = compact([
     `makes the roll of election ${election}`,
     `weight ${weight}`,
-    ...(groups > 1 ? [`group ${group + 1} of ${groups}`] : []),
-    ...(isReserve ? ['in reserve'] : []),
-  ]
+    groups > 1 && `group ${group + 1} of ${groups}`,
+    isReserve && 'in reserve',
+  ])
   return `${parts.join(', ')}. Nobody votes here`
 }
 

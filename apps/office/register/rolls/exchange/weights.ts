@@ -2,6 +2,7 @@
 
 import { votesText } from '../../../../../client/format/index.ts'
 import type { ExchangeTerms } from '../../../../../core/election/internal.ts'
+import { unique } from '../../../base/lists.ts'
 import { rescale, scaleOf } from '../../../importing/voters/scale.ts'
 import type { ListedVoter } from '../../../importing/voters/voter-list.ts'
 
@@ -15,7 +16,7 @@ export function weightsWithoutExchange(
 ): readonly bigint[] {
   if (exchanges.length === 0) return []
   const known = new Set(exchanges.map(({ weight }) => weight))
-  return [...new Set(voters.map(({ weight }) => weight))]
+  return unique(voters.map(({ weight }) => weight))
     .filter((weight) => !known.has(weight))
     .sort((a, b) => (a < b ? -1 : 1))
 }

@@ -5,9 +5,10 @@
  */
 
 import type { PaperAudience, PaperSeries } from '../../../../../core/election/rules/index.ts'
-import { someOf, type TranslatableMessage } from '../../../base/diagnostics/message.ts'
+import { say, someOf, type TranslatableMessage } from '../../../base/diagnostics/message.ts'
 import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import { oneLine } from '../../../base/format/text.ts'
+import { unique } from '../../../base/lists.ts'
 import { nameKey } from '../../../importing/voters/names.ts'
 import { groupValues, valueKey, valuesMessage } from '../../../importing/voters/values.ts'
 import type { ListedVoter, VoterList } from '../../../importing/voters/voter-list.ts'
@@ -77,14 +78,14 @@ export function allot(series: PaperSeries, { voters, otherColumns, paperColumns 
     otherColumns.map(nameKey).indexOf(keyOf(nameKey(column)))
   const lacking = limited.find((audience) => columnOf(audience) < 0)
   if (lacking !== undefined)
-    return { places: [], faults: [(t) => t.papers.noColumn({ column: lacking.column })], doubts: [] }
+    return { places: [], faults: [say.papers.noColumn({ column: lacking.column })], doubts: [] }
 
-  const groups = new Map([...new Set(limited.map(columnOf))].map((at) => [at, groupsIn(voters, at)]))
+  const groups = new Map(unique(limited.map(columnOf)).map((at) => [at, groupsIn(voters, at)]))
   const placesOf = (audience: PaperAudience, value: string): readonly number[] =>
     groups.get(columnOf(audience))!.get(valueKey(value))?.places ?? []
   const indexes = audiences.map((audience) => {
     const voterIndexes = audience?.values.flatMap((value) => placesOf(audience, value)) ?? voters.keys()
-    return [...new Set(voterIndexes)].sort((a, b) => a - b)
+    return unique(voterIndexes).sort((a, b) => a - b)
   })
 
   const served = new Set(indexes.flat())
@@ -117,7 +118,7 @@ function findDoubts(
   const unused = [...valueGroups.values()]
     .filter(({ value }) => !keys.has(valueKey(value)))
     .sort((a, b) => a.places.length - b.places.length)
-  const unmet = [...new Set(named)].filter((value) => !valueGroups.has(valueKey(value)))
+  const unmet = unique(named).filter((value) => !valueGroups.has(valueKey(value)))
 
   const doubts: TranslatableMessage[] = []
   if (unused.length > 0) doubts.push((t) => t.papers.unused({ column, values: valuesMessage(unused)(t) }))

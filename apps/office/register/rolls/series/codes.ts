@@ -3,7 +3,9 @@
  * whose uuid is the series' id, so letters and e-mails need nothing else. Its own roll is never published. It
  * also has `registers.zip`, and an ordinary directory for each paper, named by the paper's uuid.
  */
+
 import { join } from 'node:path'
+import { sumBigInts } from '../../../../../core/base/index.ts'
 import { memberUuids } from '../../../../../core/ledger/index.ts'
 import type { Reporter } from '../../../base/diagnostics/reporter.ts'
 import { OfficeError } from '../../../base/error.ts'
@@ -82,7 +84,7 @@ export async function generatePapers(
     name: series.papers[i]!,
     voters: indexes[i]!.length,
   }))
-  const totalWeight = table.voters.reduce((sum, { weight }) => sum + weight, 0n)
+  const totalWeight = sumBigInts(table.voters, ({ weight }) => weight)
   return { ...issued, voters: table.voters.length, totalWeight, roll: registers, papers }
 }
 

@@ -34,9 +34,11 @@ export function listContests(group: ElectionGroup, contests: readonly DeclaredCo
     const paperOf = (contest: DeclaredContest): OverviewPaper => ({
       decision: contest.decision,
       notes: uncertainLines(contest.decision, locale),
-      questionNotes: contest.decision.questions.map((decided, i) =>
-        [tieCaveats(decided, locale).join(' '), ...wordLots(contest, i, locale)].filter(Boolean),
-      ),
+      // The order of a lot names the tied answers, too.
+      questionNotes: contest.decision.questions.map((decided, i) => {
+        const lots = wordLots(contest, i, locale)
+        return lots.length > 0 ? lots : tieCaveats(decided, locale)
+      }),
     })
     const papers =
       group.kind === 'poll' || all.length === 1

@@ -136,6 +136,7 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: OfficeError['values']
       .flat()
       .join('. '),
   'add-rankings': 'Add "rankings" to the file: psephos election paper --help',
+  'change-rankings': 'Change the file itself, or name a saved mapping under "mappings"',
   'remove-voter': "To revoke a member's code, use psephos change remove",
   unstrike: 'For a strike that is made, use psephos roll unstrike',
   'strike-by-name': 'If the copy has this voter under another name, use psephos roll strike.',

@@ -1,5 +1,5 @@
 /** Small functions on lists. */
-import { equalBytes } from '../../../core/base/index.ts'
+import { equalBytes, toHex } from '../../../core/base/index.ts'
 
 /** An item of a list, or nothing. */
 export type Optional<T> = T | false | undefined
@@ -21,4 +21,8 @@ export function includesBytes(list: readonly Uint8Array[], bytes: Uint8Array): b
 /** Joins lines, without those that are `false` or undefined. */
 export function joinLines(...lines: readonly Optional<string>[]): string {
   return compact(lines).join('\n')
+}
+
+export function uniqueBytes(list: readonly Uint8Array[]): Uint8Array[] {
+  return [...new Map(list.map((bytes) => [toHex(bytes), bytes])).values()]
 }

@@ -74,7 +74,7 @@ export function createPaperPlanners(
     planCarry: async (uuid, files) => {
       const registers = checkArgument('files', z.strictObject({ register: ID, oldRegister: ID }), files)
       return offerAct(officer, CARRY, {
-        plan: (session) => planCarry(session, checkId(uuid), { ...registers, key: officer.keyFile }),
+        plan: (session) => planCarry(session, checkId(uuid), registers),
       })
     },
     planTotals: async (uuid, count, options = {}) => {

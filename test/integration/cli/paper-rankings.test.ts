@@ -134,10 +134,10 @@ describe('paper rankings', () => {
     assert.deepEqual([read(0), read(1)], [[[1, 0, 0]], [[3, 1, 0]]])
   })
 
-  it('have warnings that say which command has the options that they name', () => {
+  it('have warnings that name no option, because no door has one', () => {
     const file = utf8('Pile,1st,2nd\n12x,Ada,Ben\n7x,Ben,Ada\n')
     const read = readPaperRankings(file, { draft: b.aDraft({ questions: [MAYOR] }) }, 0)
-    assert.match(read.ok ? read.value.warnings.join() : '', /--copies "Pile"\. Only psephos count has/)
+    assert.match(read.ok ? read.value.warnings.join() : '', /If column "Pile" .*, change the file$/)
   })
 
   it('are read in the code page that spells the candidates right', () => {
@@ -151,9 +151,10 @@ describe('paper rankings', () => {
     }
   })
 
-  it('have refusals with one full stop before that note', () => {
+  it('have refusals with a remedy in place of options', () => {
     const file = utf8('Ada,Ben,Di\n1,2,\n2,,1\n')
     const read = readPaperRankings(file, { draft: b.aDraft({ questions: [MAYOR] }) }, 0)
-    assert.match(read.ok ? '' : read.error.detail, /[^.]\. Only psephos count has/)
+    assert.ok(!read.ok && read.error.remedy === 'change-rankings')
+    assert.match(read.error.detail, /^column "Di" is none of the answers(?!.*--)/)
   })
 })

@@ -213,7 +213,7 @@ export function endedPaperWarnings(group: ElectionGroup): readonly TranslatableM
 /** Fails for one ballot paper alone, also for its copy. It cannot see which spares the others gave out. */
 function requireAllPapers({ id, name }: PaperGroup, { registers }: VoterRegister): void {
   if (registers.papers.some(({ register }) => register === registers.all))
-    throw new Refusal('change-invalid', say.spares.ofSeries({ name: oneLine(name), id }))
+    throw new Refusal('change-invalid', say.spares.ofSeries({ name, id }))
 }
 
 /** Fails if a new voter's papers, held or chosen, exclude each other, like those of two wards. */
@@ -236,7 +236,7 @@ function requireCompatible(
   const numbers = [...held, ...chosen].flatMap(({ record }) => memberOf(group, record)?.number ?? [])
   const names = exclusivePapers(group.series, numbers)
   if (names.length > 0)
-    throw new Refusal('change-invalid', say.spares.exclusive({ papers: oneLine(names.join(', ')) }))
+    throw new Refusal('change-invalid', say.spares.exclusive({ papers: names.join(', ') }))
 }
 
 /**

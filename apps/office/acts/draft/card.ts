@@ -2,9 +2,10 @@
 
 import { custodyLines, ENGLISH_CUSTODY, holderText } from '../../../../client/custody/index.ts'
 import type { Custody } from '../../../../client/index.ts'
+import { durationText } from '../../../../core/base/index.ts'
 import type { AccompaniedDraft } from '../../../../core/ledger/index.ts'
 import { briefTime } from '../../base/format/local-time.ts'
-import { durationText, pairs } from '../../base/format/text.ts'
+import { pairs } from '../../base/format/text.ts'
 import { englishLines } from '../view-lines.ts'
 import { viewBallots } from './ballot.ts'
 import { provisionsPreview } from './preview.ts'

@@ -12,9 +12,8 @@ import {
   firstCredential,
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
-import { pathExists } from '../../../../node/home/index.ts'
 import { changeFile } from '../../base/files/change-file.ts'
-import { readText } from '../../base/files/read-write.ts'
+import { readLinesIfAny } from '../../base/files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../base/limits.ts'
 import { recordsIn } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'
@@ -33,9 +32,8 @@ async function loadNotes(
   { keyFile }: SigningSession,
   file: NotesFile,
 ): Promise<readonly (readonly string[])[]> {
-  const path = `${keyFile}.${file}`
-  const text = keyFile !== undefined && (await pathExists(path)) ? await readText(path, ROLL_BYTES_MAX) : ''
-  return text.split('\n').flatMap((line) => (line === '' ? [] : [line.split(' ')]))
+  const lines = keyFile === undefined ? [] : await readLinesIfAny(`${keyFile}.${file}`, ROLL_BYTES_MAX)
+  return lines.map((line) => line.split(' '))
 }
 
 /** Loads the words that are noted for an election; undefined if it has no line. */

@@ -24,10 +24,9 @@ import { loadVoterRegister, type VoterRegister } from '../../register/codes/vote
 import { struckKeys, takenBackKeys } from '../../register/turnout/double-votes.ts'
 import type { PaperVoter } from '../../register/turnout/paper-voters.ts'
 import { noteCarried } from '../release/carried-notes.ts'
+import { checkOwnRegisters } from '../release/noted-registers.ts'
 import { electionName } from '../requests/requests.ts'
 import type { Act } from '../view.ts'
-import { withDoubts } from './list-strikes.ts'
-import { checkRegisters } from './registers.ts'
 import type { StrikeOutcome } from './send.ts'
 import { listVoters, planStrikes, STRIKE, type StrikePlan, signStrikes } from './strike.ts'
 
@@ -142,23 +141,21 @@ export async function fetchCarriedStrikes(
 
 export type CarryPlan = StrikePlan & { readonly carried: CarriedStrikes }
 
-/** Plans to strike the original's paper voters off a copy. `key` is the path of the registrar's key. */
+/** Plans to strike the original's paper voters off a copy. */
 export async function planCarry(
   session: SigningSession,
   uuid: string,
-  files: OldFiles & Readonly<Record<'register' | 'key', string>>,
+  files: OldFiles & { readonly register: string },
 ): Promise<CarryPlan> {
   const { client, reporter } = session
   const read = await client.election(uuid)
   const carried = await fetchCarriedStrikes(client, read.record, files)
-  const check = (election: CertifiedElection, register: string) =>
-    checkRegisters(session, election, session.key, { key: files.key, register: [register] })
-  const doubts = [
-    ...(await check(carried.original, files.oldRegister)),
-    ...(await check(read, files.register)),
-  ]
-  const plan = withDoubts(await planStrikes(client, [{ read }], carried.voters, reporter), doubts)
-  return { ...plan, carried, warnings: [...(plan.warnings ?? []), ...listAbsent(carried)] }
+  const doubts = await checkOwnRegisters(session, [
+    { read: carried.original, register: files.oldRegister },
+    { read, register: files.register },
+  ])
+  const plan = await planStrikes(client, [{ read }], carried.voters, reporter)
+  return { ...plan, carried, problems: [...plan.problems, ...doubts], warnings: listAbsent(carried) }
 }
 
 export function listAbsent({ absent }: CarriedStrikes): readonly Problem[] {

@@ -14,6 +14,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { isFailure, OfficeError, orFail } from '../../base/error.ts'
 import { PROPAGATION_MS } from '../../base/limits.ts'
+import { uniqueBytes } from '../../base/lists.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { send, UnconfirmedRejectionError } from '../../network/transactions.ts'
@@ -72,9 +73,8 @@ async function strikeOff(
 
   const countLists = ({ paper, tickets }: ElectionRecord): number =>
     (paper?.lists[seat] ?? 0) + (tickets?.lists[seat] ?? 0)
-  const listDistinctKeys = (strikes: readonly StruckVoter[]): readonly Uint8Array[] => [
-    ...new Map(strikes.map(({ key }) => [toHex(key), key])).values(),
-  ]
+  const listDistinctKeys = (strikes: readonly StruckVoter[]): readonly Uint8Array[] =>
+    uniqueBytes(strikes.map(({ key }) => key))
   const removed = credentials.filter(({ key }) => currentCredential(before, key) === undefined)
   const valid = credentials.filter((strike) => !removed.includes(strike))
   const lists = [

@@ -12,6 +12,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
+import { uniqueBytes } from '../../base/lists.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
 import type { RequestedChange } from '../../network/queries/request-status.ts'
 import type { RegisterElection } from '../../register/codes/voter-register.ts'
@@ -52,7 +53,7 @@ export async function planUnstrike(
         key: kind === 'tickets' ? key : firstCredential(record, key),
       })).filter(({ key }) => struck[kind].has(toHex(key)))
       for (const { voter } of strikes) struckVoters.add(voter)
-      return [...new Map(strikes.map(({ key }) => [toHex(key), key])).values()]
+      return uniqueBytes(strikes.map(({ key }) => key))
     }
     const change = findOrCreateUnstrikeAct(record, listStruckKeys('credentials'), listStruckKeys('tickets'))
     if (change.voters.length + change.tickets.length > 0) wishes.push({ record, change })

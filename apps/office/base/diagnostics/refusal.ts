@@ -89,6 +89,7 @@ export type Remedy =
   | 'identify-voters'
   | 'confirm-column'
   | 'add-rankings'
+  | 'change-rankings'
   | 'remove-voter'
   | 'unstrike'
   | 'strike-by-name'

@@ -3,10 +3,11 @@
  * Only the `replaceFile` functions overwrite an existing file. If the new content depends on the old, use
  * `change-file.ts`. In a desk's folder, codes and registers are encrypted (`encryption.ts`).
  */
+
 import { type FileHandle, mkdir, open, stat, unlink } from 'node:fs/promises'
 import { join, parse } from 'node:path'
 import { type CodedError, concatAll, type Result, utf8 } from '../../../../core/base/index.ts'
-import { runAsRootIfPathNamed } from '../../../../node/home/index.ts'
+import { pathExists, runAsRootIfPathNamed } from '../../../../node/home/index.ts'
 import { type PendingFile, writeAtomically, writeNewFileInPlace } from '../../../../node/system/index.ts'
 import { isFailure, OfficeError, ofFile } from '../error.ts'
 import { readTextBytes } from './decode-text.ts'
@@ -212,4 +213,9 @@ function fileExists(path: string): OfficeError {
 
 function codeOf(error: unknown): string {
   return error instanceof Error && 'code' in error ? String(error.code) : 'unknown reason'
+}
+
+/** Reads the lines of a text file that are not empty. A missing file has none. */
+export async function readLinesIfAny(path: string, bytesMax: number): Promise<readonly string[]> {
+  return (await pathExists(path)) ? (await readText(path, bytesMax)).split('\n').filter(Boolean) : []
 }

@@ -109,14 +109,3 @@ export function idText(networkId: Uint8Array): string {
   const groups = toHex(networkId).match(/.{4}/g) ?? []
   return [groups.slice(0, 8), groups.slice(8)].map((line) => line.join(' ')).join('\n')
 }
-
-export function durationText(ms: number): string {
-  const minutes = Math.round(ms / 60_000)
-  const parts = [
-    [Math.floor(minutes / 1440), 'day'],
-    [Math.floor(minutes / 60) % 24, 'hour'],
-    [minutes % 60, 'minute'],
-  ] as const
-  const shown = parts.filter(([amount]) => amount > 0).map(([amount, unit]) => count(amount, unit))
-  return shown.length === 0 ? 'less than a minute' : shown.join(' ')
-}

@@ -38,7 +38,6 @@ import { ARCHIVE_BYTES_MAX } from '../../base/limits.ts'
 import { loadMapping } from '../../importing/tables/mapping-file.ts'
 import { readStructured } from '../../importing/tables/yaml-or-json.ts'
 import { totalIn } from '../../importing/voters/weights.ts'
-import { appendSentence } from './advice.ts'
 import { readKnownBallots } from './known.ts'
 import { BALLOT_MAPPING, type BallotMapping } from './mapping.ts'
 import { choiceLabels, countPiledBallots, sheetOf } from './paper-figures.ts'
@@ -139,7 +138,7 @@ export function readPaperRankings(
   })
   if (!read.ok) {
     const { code, detail, words = describeFault(detail) } = read.error
-    return { ok: false, error: { code, detail: addOptionsNote(detail), words } }
+    return { ok: false, error: { code, detail: withoutOptions(detail), words, remedy: 'change-rankings' } }
   }
 
   const { ballots, spoiled, account, warnings } = read.value
@@ -155,7 +154,7 @@ export function readPaperRankings(
       say.rankings.tooMany({ count: String(piles.length), most: String(most) }),
     )
 
-  return ok({ piles, spoiled: spoiled.length, account, warnings: warnings.map(addOptionsNote) })
+  return ok({ piles, spoiled: spoiled.length, account, warnings: warnings.map(withoutOptions) })
 }
 
 /** Words a rare fault for a clerk, who has no options: it names the line, and the layout that is always understood. */
@@ -166,12 +165,11 @@ function describeFault(detail: string): TranslatableMessage {
 
 const OPTION = /(?:^| )--\w/
 
-/** Adds the remedy for paper totals to a reader's message that names an option. */
-function addOptionsNote(message: string): string {
-  const note =
-    'Only psephos count has such options; for paper totals, change the file itself, ' +
-    'or give psephos election paper a saved mapping'
-  return OPTION.test(message) ? appendSentence(message, note) : message
+/** Rewords a reader's advice about options, because paper totals have none. A condition of the advice stays. */
+function withoutOptions(message: string): string {
+  const [finding, ...advice] = message.split(/(?=[.;] )/)
+  const kept = advice.map((part) => part.replace(/^(\W+if .*), [^,]* --\w.*/i, '$1, change the file'))
+  return finding + kept.filter((part) => !OPTION.test(part)).join('')
 }
 
 /** Totals, and lines that say how they were read from files. */

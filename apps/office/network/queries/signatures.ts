@@ -1,6 +1,8 @@
 /** Says who has signed an act of several registrars, and who must still sign it. */
+
 import { toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, registrarsOf } from '../../../../core/ledger/index.ts'
+import { uniqueBytes } from '../../base/lists.ts'
 import { type AnyRequested, lapsesAt, outcomeOf, retractorsOf } from './request-status.ts'
 
 export interface SignatureProgress {
@@ -42,12 +44,9 @@ export function signaturesUnder(parts: readonly AnyRequested[], now: number = Da
     }
   })
 
-  const dropRepeats = (keys: readonly Uint8Array[]): readonly Uint8Array[] => [
-    ...new Map(keys.map((key) => [toHex(key), key])).values(),
-  ]
   return {
-    signed: dropRepeats(progresses.flatMap(({ signed }) => signed)),
-    awaited: dropRepeats(progresses.flatMap(({ awaited, missing }) => (missing > 0 ? awaited : []))),
+    signed: uniqueBytes(progresses.flatMap(({ signed }) => signed)),
+    awaited: uniqueBytes(progresses.flatMap(({ awaited, missing }) => (missing > 0 ? awaited : []))),
     missing: Math.max(0, ...progresses.map(({ missing }) => missing)),
     deadline: Math.min(...parts.map(lapsesAt)),
   }

@@ -20,12 +20,11 @@ import {
   isUpcoming,
   type WithStatus,
 } from '../../../../core/ledger/index.ts'
-import { pathExists } from '../../../../node/home/index.ts'
 import { say, warn } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { changeFile } from '../../base/files/change-file.ts'
-import { readText } from '../../base/files/read-write.ts'
+import { readLinesIfAny } from '../../base/files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../base/limits.ts'
 import { personKey } from '../../importing/voters/directory.ts'
 import type { SigningKey } from '../../network/session.ts'
@@ -71,8 +70,7 @@ export function fingerprintOf(register: readonly RegisterEntry[], { privateKey }
 }
 
 async function loadNotes(key: string): Promise<readonly string[]> {
-  const path = `${key}.registers`
-  return (await pathExists(path)) ? (await readText(path, ROLL_BYTES_MAX)).split('\n').filter(Boolean) : []
+  return readLinesIfAny(`${key}.registers`, ROLL_BYTES_MAX)
 }
 
 /**

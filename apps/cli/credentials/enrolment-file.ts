@@ -2,11 +2,12 @@
  * Reads and writes the enrolment file, which is stored beside a voter's credential. It holds the entry that
  * was sent after a log-in, and the receipts of the enrolment servers. It contains no secret.
  */
+
 import { readdir } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import * as z from 'zod'
 import { type CodedError, jsonOf, ok, type Result, refuse } from '../../../core/base/index.ts'
-import { isFailure, ofFile, readText, replaceFile } from '../../office/base/index.ts'
+import { ignoring, ofFile, readText, replaceFile } from '../../office/base/index.ts'
 
 const FILE_BYTES_MAX = 1024 * 1024
 const ENDING = '.enrolment.json'
@@ -72,10 +73,7 @@ export function enrolmentPath(credential: string): string {
 /** Reads the enrolment file beside a credential's file; undefined if there is none. */
 export async function readEnrolmentFile(credential: string): Promise<EnrolmentFile | undefined> {
   const path = enrolmentPath(credential)
-  const text = await readText(path, FILE_BYTES_MAX).catch((error: unknown) => {
-    if (isFailure(error, 'file-not-found')) return undefined
-    throw error
-  })
+  const text = await readText(path, FILE_BYTES_MAX).catch(ignoring('file-not-found'))
   return text === undefined ? undefined : ofFile(path, parseEnrolmentFile(text))
 }
 

@@ -102,6 +102,13 @@ export function isFailure(error: unknown, ...codes: readonly string[]): error is
   return isOurs && (codes.length === 0 || codes.includes((error as OfficeError).code))
 }
 
+/** Returns an error handler that swallows the failures with these codes. */
+export function ignoring(...codes: readonly string[]): (error: unknown) => undefined {
+  return (error) => {
+    if (!isFailure(error, ...codes)) throw error
+  }
+}
+
 /** The names of the error classes that carry a stable code and a message meant for users. */
 const KNOWN: ReadonlySet<string> = new Set([
   'OfficeError',

@@ -11,7 +11,7 @@ import {
   pieceNumbers,
   signTransaction,
 } from '../../../../core/ledger/index.ts'
-import { isFailure, OfficeError, orFail } from '../../base/error.ts'
+import { ignoring, OfficeError, orFail } from '../../base/error.ts'
 import { PIECES_AT_ONCE } from '../../importing/drafts/appearance/limits.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { send } from '../../network/transactions.ts'
@@ -45,17 +45,15 @@ export async function sendFiles(
       if (content === undefined)
         throw new OfficeError('files-missing', `election ${uuid} was drafted with other files; withdraw it`)
       const body = { kind: 'filePiece', uuid, administrator: key.publicKey, index, content } as const
-      await send(session, [signTransaction(trust.networkId, body, key.privateKey)]).catch(ignoreExistingPiece)
+      // An interrupted run can have sent the piece. The record shows whether that is true.
+      await send(session, [signTransaction(trust.networkId, body, key.privateKey)]).catch(
+        ignoring('piece-exists'),
+      )
     }
 
     read = await waitFor((record) => !lackedBy(record).some((piece) => batch.includes(piece)))
   }
   return read
-}
-
-/** Ignores the refusal of a piece that an interrupted run has sent. The record shows whether that is true. */
-function ignoreExistingPiece(error: unknown): void {
-  if (!isFailure(error, 'piece-exists')) throw error
 }
 
 function withAdvice<T>(read: Result<T, CodedError>): Result<T, CodedError> {

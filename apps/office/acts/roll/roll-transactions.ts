@@ -14,7 +14,7 @@ import {
   type Transaction,
   withStep,
 } from '../../../../core/ledger/index.ts'
-import { isFailure } from '../../base/error.ts'
+import { ignoring, isFailure } from '../../base/error.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { send } from '../../network/transactions.ts'
 import type { RollFile } from '../../register/codes/roll.ts'
@@ -97,9 +97,7 @@ export async function publishRoll(
 
 /** Sends chunks. Ignores the error for a chunk that an earlier, interrupted run has already sent. */
 async function sendChunks(client: Client, chunks: readonly Transaction[]): Promise<void> {
-  const ignoreExisting = (error: unknown): void => {
-    if (!isFailure(error, 'roll-exists')) throw error
-  }
+  const ignoreExisting = ignoring('roll-exists')
   try {
     await send({ client }, chunks)
   } catch (error) {
@@ -134,9 +132,7 @@ export async function signRoll(
   }
   if (hasSigned(before)) return before
 
-  await send({ client }, [transaction]).catch((error: unknown) => {
-    if (!isFailure(error, 'already-signed')) throw error
-  })
+  await send({ client }, [transaction]).catch(ignoring('already-signed'))
   return (await client.waitFor(uuid, hasSigned, timeoutS * 1000)).record
 }
 

@@ -138,7 +138,7 @@ async function sendKnownVoters(
   try {
     return { taken: await sendList(session, sign(list)), unknown: [] }
   } catch (error) {
-    if (!(isFailure(error) && UNKNOWN_VOTER_CODES.includes(error.code))) throw error
+    if (!isFailure(error, ...UNKNOWN_VOTER_CODES)) throw error
   }
 
   const { client } = session
@@ -169,7 +169,7 @@ async function sendList(session: SigningSession, list: Transaction): Promise<rea
     await send(session, [list])
     return [list]
   } catch (error) {
-    if (isFailure(error, 'already-struck') && !(error instanceof UnconfirmedRejectionError)) return []
+    if (isAlreadyStruck(error)) return []
     throw error
   }
 }
@@ -220,9 +220,11 @@ async function areNeedless(
   connection: Pick<NetworkConnection, 'client'>,
   lists: readonly Transaction[],
 ): Promise<boolean> {
-  const isAlreadyStruck = (error: unknown): boolean =>
-    isFailure(error, 'already-struck') && !(error instanceof UnconfirmedRejectionError)
   for (const list of lists)
     if (!(await send(connection, [list]).then(() => false, isAlreadyStruck))) return false
   return true
+}
+
+function isAlreadyStruck(error: unknown): boolean {
+  return isFailure(error, 'already-struck') && !(error instanceof UnconfirmedRejectionError)
 }

@@ -108,7 +108,7 @@ describe('the default terms of a draft', () => {
     const needs = async (more: object): Promise<readonly boolean[]> => {
       const { problems } = unwrap(await planPublication({ ...FILE, ...more }, context))
       const text = textOf(problems.find(({ code }) => code === 'weights')!.message)
-      return [/only if the registrars accept/.test(text), /psephos trustee allow/.test(text)]
+      return [/only if the registrars accept/.test(text), /operators must then allow/.test(text)]
     }
     assert.deepEqual(await needs({}), [true, false])
     assert.deepEqual(await needs({ release: false }), [false, true])

@@ -112,3 +112,8 @@ async function confirmPlan<P extends ActPlan>(
     : prompter.confirms([prompter.preview(text)], question))
   return isWanted ? approve(plan, shownHash) : undefined
 }
+
+/** Approves a plan that was made again after the question. Fails if it differs from the approved one. */
+export function requireUnchanged<P extends ActPlan>(approved: ApprovedPlan<P>, again: P): ApprovedPlan<P> {
+  return approve(again, hashOfPlan(approved))
+}

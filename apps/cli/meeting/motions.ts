@@ -16,11 +16,9 @@ import { shell } from '../../../core/base/index.ts'
 import { hasEndedWithoutResult, hasResult } from '../../../core/ledger/index.ts'
 import {
   acceptDisclosure,
-  approve,
   completeWording,
   type DisclosureOptions,
   englishLines,
-  hashOfPlan,
   MOTION,
   type MotionAct,
   type MotionWording,
@@ -33,7 +31,7 @@ import {
 } from '../../office/acts/index.ts'
 import { oneLine, resultFields, resultText, table } from '../../office/base/index.ts'
 import type { ConnectionOptions, SigningSession } from '../../office/network/index.ts'
-import { runAct } from '../confirm.ts'
+import { requireUnchanged, runAct } from '../confirm.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal } from '../layout/layout.ts'
@@ -98,10 +96,7 @@ function createRunner(
           client,
           await planNamedMotion(session, now, { ...named, reason: shown.content.reason }),
         )
-        return MOTION.sign(
-          approve(acceptDisclosure(again, options, session.key), hashOfPlan(approved)),
-          session,
-        )
+        return MOTION.sign(requireUnchanged(approved, acceptDisclosure(again, options, session.key)), session)
       }
       const { outcome: status } = await runAct({ ...MOTION, sign }, shown, session, context, {
         isRoutine: true,

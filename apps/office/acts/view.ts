@@ -5,7 +5,6 @@
  */
 
 import type { ChangeLocale } from '../../../client/changes/index.ts'
-import { changeTime } from '../../../client/changes/texts.ts'
 import type { CustodyLocale } from '../../../client/custody/index.ts'
 import type { Drawing } from '../../../client/drawing/index.ts'
 import type { CertifiedGenesis } from '../../../client/index.ts'
@@ -215,7 +214,8 @@ function wordSigning(
   const signing: [string, string][] = []
   if (signed.length > 0) signing.push([t.signed, named(signed)])
   if (count > 0) signing.push([t.awaited({ count, isSome: count < others.length }), named(others)])
-  if (deadline !== undefined) signing.push([t.deadline, changeTime(deadline, locale)])
+  if (deadline !== undefined)
+    signing.push([t.deadline, locale.format.timeWithZone(deadline, locale.timeZone)])
   const finality = joinTexts([say.signing[count > 0 ? 'finalLater' : 'finalNow'], forGood])
   return { signing, finality: canBeUndone ? undefined : wordText(finality, locale) }
 }

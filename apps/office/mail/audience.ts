@@ -91,23 +91,21 @@ export function toMissed(
   return { name, ...present({ id, email: address ?? email, reason }), state }
 }
 
+/** The mailings whose recipients depend on who has voted. */
+const SELECTIONS: Partial<Record<Mailing, typeof selectCounted>> = {
+  absent: selectAbsent,
+  cast: selectCounted,
+}
+
 /** Reads an election, and the voters of its register with the codes that are valid now. */
 export async function fetchAudience(
   client: Client,
   id: string,
-  { mailing, directory, otherRegisters = [], voter, address, addresses }: AudienceOptions,
+  options: AudienceOptions,
   logged: MailRecord,
   reporter: Reporter,
 ): Promise<Audience> {
-  if (address !== undefined && (voter === undefined || extractAddress(address) !== address))
-    throw usageError('a new address must be one e-mail address, and needs the name of its voter')
-
-  if ((mailing === 'cast') !== (addresses !== undefined))
-    throw wrongSetting(
-      'addresses',
-      'the mailing cast needs your own list of voters, and no other mailing takes it',
-    )
-
+  const { mailing, directory, otherRegisters = [], voter, address, addresses } = checkOptions(options)
   const group = await fetchVoterGroup(client, id)
   const records = currentRecords(group)
   const record = records.find(isUpcoming) ?? records.find(takesBallots) ?? records[0]!
@@ -144,14 +142,26 @@ export async function fetchAudience(
         ? `no voter in ${directory} has an e-mail address`
         : `"${oneLine(voter)}" has no e-mail address, has a proxy, or was removed`,
     )
-  const people =
-    (mailing === 'absent' || mailing === 'cast') &&
-    (await readParticipation(client, id, file, reporter, otherRegisters))
+  const select = SELECTIONS[mailing]
+  const people = select && (await readParticipation(client, id, file, reporter, otherRegisters))
   return {
     group,
     record,
-    recipients: people ? (addresses ? selectCounted : selectAbsent)(reachable, people, reporter) : reachable,
+    recipients: people ? select(reachable, people, reporter) : reachable,
     skipped,
     specimen,
   }
+}
+
+function checkOptions(options: AudienceOptions): AudienceOptions {
+  const { mailing, voter, address, addresses } = options
+  if (address !== undefined && (voter === undefined || extractAddress(address) !== address))
+    throw usageError('a new address must be one e-mail address, and needs the name of its voter')
+
+  if ((mailing === 'cast') !== (addresses !== undefined))
+    throw wrongSetting(
+      'addresses',
+      'the mailing cast needs your own list of voters, and no other mailing takes it',
+    )
+  return options
 }

@@ -17,7 +17,6 @@
  * - Strikes that a registrar sends in many small lists slow down reports.
  */
 
-import { changeTime } from '../../../../client/changes/texts.ts'
 import { type Client, reconciliationOf } from '../../../../client/index.ts'
 import { sumOf, toHex } from '../../../../core/base/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
@@ -50,7 +49,15 @@ import { credentialIn, type RegisterElection } from '../../register/codes/voter-
 import { takesPaperCodes } from '../../register/turnout/paper-codes.ts'
 import type { CopyDecisions, PaperVoter } from '../../register/turnout/paper-voters.ts'
 import type { ActPlan, ApprovedPlan, PlannedAct } from '../plan.ts'
-import { type Act, inZoneOf, joinTexts, type Part, sayRegistrars, type View, type Viewer } from '../view.ts'
+import {
+  type Act,
+  joinTexts,
+  type Part,
+  sayRegistrars,
+  type View,
+  type Viewer,
+  zoneOfElection,
+} from '../view.ts'
 import { type StrikeOutcome, type Strikes, type StruckVoter, sendStrikes } from './send.ts'
 
 /** `content` and `records` are in the order of `elections`. */
@@ -257,7 +264,7 @@ function viewStrikes(plan: StrikePlan, viewer: Viewer): View {
           ],
           deadline !== undefined && [
             say.signing.deadline,
-            (_, locale) => changeTime(deadline, inZoneOf(first, locale)),
+            (_, { format }) => format.timeWithZone(deadline, zoneOfElection(first)),
           ],
         ],
       },

@@ -184,7 +184,7 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: OfficeError['values']
   'compare-exchanges':
     'When their rolls are accepted, run psephos roll sign for this roll with the registers of all exchanges after --register.',
   'compare-groups': ({ exchanges }) =>
-    `To compare, run psephos roll sign ${(exchanges as string[])[0]} ROLL --voters FILE --register FILE... with the roll of that exchange and the registers of all of them.`,
+    shell`To compare, run psephos roll sign ${(exchanges as string[])[0]!} ROLL --voters FILE --register FILE... with the roll of that exchange and the registers of all of them.`,
   'strike-with-list': 'Give --voters to psephos roll strike, too, because the register does not have them.',
   'test-page': 'For that, use psephos roll return-key --page.',
   'add-voters': 'Add --voters FILE',

@@ -3,6 +3,7 @@
 import * as z from 'zod'
 import { followMeeting } from '../../../client/index.ts'
 import { ok, utf8 } from '../../../core/base/index.ts'
+import { seriesIdIn } from '../../../core/ledger/index.ts'
 import { fetchPublishedRecords, planDraftOnce } from '../acts/draft/earlier-run.ts'
 import type { PlanContext, PublicationPlan } from '../acts/draft/plan.ts'
 import { fetchPlanContext, requireUnusedUuid, storeTranslations } from '../acts/draft/publish.ts'
@@ -95,7 +96,10 @@ export async function openAdministrator(options: OfficeOptions): Promise<Adminis
 
   return {
     planDraft: offerDraft(planDraftOnce),
-    planMeeting: offerDraft(async (json, context) => ok(planMeeting(json, context))),
+    planMeeting: async (...input) => {
+      const plan = await offerDraft(async (json, context) => ok(planMeeting(json, context)))(...input)
+      return { ...plan, id: seriesIdIn(plan.id)! }
+    },
     planWording: async (id, written) => {
       const wording = completeWording(checkArgument('wording', WRITTEN, written))
       const sign = async (...signing: Parameters<typeof WORDING.sign>) =>

@@ -32,7 +32,10 @@ export interface Administrator {
     draft: DraftFields | object,
     options?: { readonly voters?: readonly VoterRecord[]; readonly directory?: string },
   ): Promise<Plan & { readonly id: string }>
-  /** Plans to publish a meeting, like `psephos meeting draft`. `id` is that of its roster, which needs codes and a roll. */
+  /**
+   * Plans to publish a meeting, like `psephos meeting draft`. Each call plans a further meeting. `elections` has
+   * the uuid of its roster, for `makeCodes` and the roll. The other methods take `id`.
+   */
   planMeeting(
     meeting: object,
     options?: { readonly directory?: string },

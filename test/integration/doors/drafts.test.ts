@@ -1,9 +1,10 @@
 /** Takes publications, rolls and motions through their doors. Each must show every fact of the office's view. */
+
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Administrator, Registrar } from '../../../apps/office/library/office.ts'
-import { elections } from '../../../core/ledger/index.ts'
+import { elections, memberUuid } from '../../../core/ledger/index.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { atADesk, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk } from '../../support/desk/desk-drafts.ts'
@@ -126,7 +127,7 @@ describe('desk, command and library show the same facts before', () => {
         await using registrar = await Registrar.open({ ...network, keyFile: path('registrar 1.key') })
         const next = await chair.planMeeting({ name: 'Spring', opensAt: '+2h', closesAt: '+5h', motions: 1 })
         await next.sign({ accept: next.problems.map(({ code }) => code) })
-        assert.ok(elections(chain.state).some(({ draft }) => draft.uuid === next.id))
+        assert.ok(elections(chain.state).some(({ draft }) => draft.uuid === memberUuid(next.id, 0)))
         assert.equal(await registrar.prepareMeeting(id, path('letters')), motions)
         const wording = { question: 'Raise the dues?', majority: 'at least 2/3 of valid votes' }
         assert.equal(await (await chair.planWording(id, wording)).sign(), 1)

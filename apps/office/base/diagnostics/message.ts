@@ -3,7 +3,7 @@
 import { TEXTS, type Texts } from '../../../locales/compiled/office.ts'
 import { oneLine } from '../format/text.ts'
 import { NAMED_IN_WARNING_MAX } from '../limits.ts'
-import type { Remedy } from './refusal.ts'
+import type { Remedy } from './remedy.ts'
 
 /** A message from `apps/locales/LANGUAGE/office/`, as a function that words it in a language. {@link say} makes one. */
 export interface TranslatableMessage {

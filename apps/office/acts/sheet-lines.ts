@@ -11,8 +11,8 @@ const REORDERED =
   "this terminal. Read the texts on the observers' page or at the desk."
 
 export function sheetLines(ballots: readonly WordedBallot[]): readonly string[] {
-  const lines = ballots.flatMap(
-    ({ name, organiser, description, audience, questions = [], quorum, translations = [] }) => [
+  const lines = ballots
+    .flatMap(({ name, organiser, description, audience, questions = [], quorum, translations = [] }) => [
       ...[name, ...organiserLines(organiser), description, audience].flatMap((text) =>
         text ? oneLine(text) : [],
       ),
@@ -26,8 +26,8 @@ export function sheetLines(ballots: readonly WordedBallot[]): readonly string[] 
         ]),
       ]),
       '',
-    ],
-  )
+    ])
+    .slice(0, -1)
   return lines.some((line) => RIGHT_TO_LEFT.test(line)) ? [...lines, REORDERED] : lines
 }
 

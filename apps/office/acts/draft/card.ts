@@ -32,6 +32,7 @@ export function electionCard(
   ])
   return [
     ...englishLines(viewBallots([{ election: { ...draft, draft } }])),
+    '',
     ...pairs([...named]).split('\n'),
     ...provisionsPreview({ ...draft, draft }, timeZone),
     ...unusualFacts(custody),

@@ -1,4 +1,4 @@
-/** Shows the paper totals with the strikes before them and the release after them, for one signature. */
+/** Shows the paper totals with the strikes and the release that go with them, for one signature. */
 
 import { say } from '../../base/diagnostics/message.ts'
 import { recordsIn } from '../../network/queries/records.ts'
@@ -23,8 +23,8 @@ export function viewPaperActs(
 ): View {
   const view = viewTotals(totals, viewer, hasPapers)
   const parts: Part = [
-    strikes && [say.strike.story({ isFinal: true }), listVoters(strikes.voters)],
     view.parts,
+    strikes && [say.strike.story({ isFinal: true }), listVoters(strikes.voters)],
   ]
   if (release === undefined) return { ...view, parts, ...(strikes && { action: say.totals.strikeAndSign }) }
 

@@ -1,15 +1,12 @@
 /** Keeps track of what clerks must do after an act: hand out a spare letter, or tell the voters. */
 
-import { memoize } from '../../../core/base/index.ts'
-import { type ElectionRecord, isBeforeCount, takesBallots } from '../../../core/ledger/index.ts'
-import { lastSpareLetters, requestsOf, type SignatureRequest } from '../../office/network/index.ts'
+import { type ElectionRecord, isBeforeCount } from '../../../core/ledger/index.ts'
+import { lastSpareLetters, requestsOf } from '../../office/network/index.ts'
 import { keepsCodes } from '../../office/register/index.ts'
-import { REQUESTS_READ_MAX } from '../limits.ts'
 import { ElectionFolder } from '../store/election.ts'
 import { followUpsFile } from '../store/follow-ups.ts'
 import type { Desk } from './desk.ts'
 import { originalsIn, ownRecord, type PublishedElection, recordsOf, resolveElection } from './members.ts'
-import type { NetworkCache } from './network-cache.ts'
 import { loadSpareLetters, type SpareLetter } from './spares.ts'
 import { groupOf } from './tasks/requests.ts'
 import { type DeskFiles, type ElectionSnapshot, requestsIn } from './tasks/task.ts'
@@ -37,25 +34,7 @@ export async function readFollowUps(
     // A damaged register must not hide the task. The page of the spare codes reports the fault.
     for (const [id, letter] of await loadSpareLetters(home).catch(() => [])) spareLetters.set(id, letter)
   }
-
-  const used = (await fetchUsedLetters(network!, due)).flatMap((id) => spareLetters.get(id)?.requests ?? id)
-  for (const [uuid, done] of Object.entries(followedUp)) followedUp[uuid] = [...done, ...used]
   return { followedUp, spareLetters, inherited }
-}
-
-const usedLettersIn = memoize((_: NetworkCache) => new Set<string>())
-
-/** Returns the ids of the requests whose spare code has cast a ballot. Its letter has then been handed out. */
-async function fetchUsedLetters(network: NetworkCache, due: readonly SignatureRequest[]): Promise<string[]> {
-  const used = usedLettersIn(network)
-  const open = due.filter(({ id, record }) => record.voted > 0 && takesBallots(record) && !used.has(id))
-  const read = async ({ id, record, asked }: SignatureRequest): Promise<void> => {
-    const { change } = asked!
-    if ('spare' in change && (await network.voter(record.draft.uuid, change.spare)).value?.tracker)
-      used.add(id)
-  }
-  await Promise.all(open.slice(-REQUESTS_READ_MAX).map(read))
-  return due.map(({ id }) => id).filter((id) => used.has(id))
 }
 
 /** Returns the corrected elections whose letters can still vote in a copy. */

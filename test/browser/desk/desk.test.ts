@@ -21,7 +21,8 @@ describe('a clerk at the desk', () => {
     inTemporaryDirectory(async (directory) => {
       const town = await aTownWithPages(join(directory, 'town'), 1)
       const browser = await startChromium()
-      const desk = await startDesk({ folder: join(directory, 'clerk') })
+      const folder = join(directory, 'clerk')
+      let desk = await startDesk({ folder })
       try {
         const clerk = await aClerk(browser, desk.url)
         const keys = { administrator: town.administratorKey, registrar: town.registrarKeys[0] }
@@ -29,6 +30,20 @@ describe('a clerk at the desk', () => {
         for (const name of ['Elections', 'New election']) await clerk.click(name)
         await clerk.sees('What do you want to ask?')
         assert.deepEqual(clerk.complaints, [])
+
+        // After a restart, the old window says that it is of no use, and stops asking.
+        const { page } = clerk
+        await page.clock.install()
+        await page.reload()
+        await desk.stop()
+        desk = await startDesk({ folder, port: Number(new URL(desk.url).port) })
+        let asked = 0
+        page.on('request', () => asked++)
+        await page.clock.runFor(20_000)
+        await page.getByRole('alert').getByText('You cannot use the desk in this window').waitFor()
+        await page.clock.runFor(60_000)
+        assert.equal(await page.evaluate(() => fetch('network').then(({ status }) => status)), 403)
+        assert.equal(asked, 2)
       } finally {
         await browser.close()
         await desk.stop()

@@ -9,7 +9,7 @@ import { companionOf, elections, provisionsOf } from '../../../core/ledger/index
 import { atADesk, type DeskReply, type DeskScene } from '../../support/desk/desk.ts'
 import { dayIn, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { allFields, anEditor, type DraftEditor, saveStep } from '../../support/desk/draft-editor.ts'
-import { agreeToColumns, pressButton } from '../../support/desk/lists.ts'
+import { agreeToColumns, pressButton, previewList } from '../../support/desk/lists.ts'
 import { bringList } from '../../support/desk/registrar.ts'
 import { signingForm } from '../../support/desk/signing-form.ts'
 import { extend } from '../../support/ledger/ledger-builders.ts'
@@ -36,7 +36,9 @@ async function take({ browser }: DeskScene, screen: DeskReply): Promise<DeskRepl
 async function withWards(scene: DeskScene): Promise<DraftEditor> {
   const editor = await anEditor(scene)
   const upload = await saveStep(scene, editor.election, 'voters', { lists: 'papers', list: utf8(LIST) })
-  assert.match(words(await take(scene, upload)), /Ward North 2 voters Nrth 1 voter South 3 voters/)
+  assert.doesNotMatch(words(await agreeToColumns(scene.browser, upload)), /not used/)
+  const preview = await scene.browser.open(`voters?election=${editor.election}`)
+  assert.match(words(await take(scene, preview)), /Ward North 2 voters Nrth 1 voter South 3 voters/)
   await editor.press('add-question', { 'paper-1': 'Council', 'ward-1-0-0': 'North', template: 'yes-no' })
   await editor.press('save', { 'question-2': 'A library?' })
   return editor
@@ -69,7 +71,10 @@ describe('the list of voters before publishing', () => {
       const { press, election } = await withWards(scene)
       const mixed = await press('check', { 'paper-2': 'Library', 'ward-1-1-0': 'blue' })
       assert.match(mixed.text, /choose one column/)
-      await press('save', { 'ward-1-1-0': '' })
+      const saved = await press('save', { 'ward-1-1-0': '' })
+      assert.match(saved.text, /class="excerpt"[^>]*>Council · North · /)
+      const newer = await previewList(scene.browser, { election, pasted: LIST.replace(/north/gi, 'East') })
+      assert.match(words(newer), /votes 0 With a different entry under “Ward” 2: Ada, Ben List/)
       const ballot = await bringList(scene.browser, election, LIST.replace(/north/gi, 'East'))
       assert.match(ballot, /value="North" checked>.{0,80}>0 voters/s)
       const review = await press('check')

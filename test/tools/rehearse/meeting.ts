@@ -257,6 +257,7 @@ async function count(scene: Scene, uuid: string, { verdict }: Item): Promise<num
       `in the hall after ${seconds(took)}`,
   )
   for (const page of [hall, chair.page]) assert.match(await page.locator('.headline').innerText(), verdict)
+  assert.equal((await hall.locator('main').innerText()).match(/quorum/gi)?.length, 1)
   await scene.telephone.locator('.verdict').getByText(verdict).first().waitFor()
   await look(scene, `hall-verdict-${uuid.slice(-2)}`, hall)
   await look(scene, 'chair-verdict', chair.page)

@@ -79,7 +79,7 @@ export function drawQuestions(texts: Texts, view: QuestionsView): PageContent {
     const title = parts.length === 1 ? texts.draft.question : texts.draft.questionOf({ number })
     const { name = '', values = [] } =
       draft.paperHeads?.findLast((head, k) => k <= i && beginsPaper(head, k)) ?? {}
-    const words = [name, values.join(', '), draft.questions[i]!.question].filter(Boolean)
+    const words = [name, ...values, draft.questions[i]!.question].filter(Boolean)
     const text = html`<span class="excerpt" dir="auto">${typed([...new Set(words)].join(' · '))}</span>`
     // A browser opens only one of the folds that share a name.
     const state = isWrong

@@ -13,12 +13,18 @@ export function followForm(form: HTMLFormElement): void {
   document
     .getElementById('zone')
     ?.addEventListener('change', () => document.getElementById('clocks')?.remove())
-  for (const [i, fold] of form.querySelectorAll<HTMLDetailsElement>('.question').entries())
+  const folds = [...form.querySelectorAll<HTMLDetailsElement>('.question')]
+  for (const [i, fold] of folds.entries())
     fold.addEventListener('toggle', () => {
-      // A button then returns to this question, and a closed question shows its newest text.
+      // A button then returns to this question, and a closed question shows its newest paper and text.
       if (fold.open) (form.elements.namedItem('open') as HTMLInputElement).value = `${i + 1}`
-      const { value } = form.elements.namedItem(`question-${i + 1}`) as HTMLTextAreaElement
-      fold.querySelector('.excerpt')!.textContent = value
+      const first = folds.findLast((one, k) => k <= i && !one.querySelector('[name^=joins-]:checked'))!
+      const head = first.querySelectorAll<HTMLInputElement>(
+        '.paper-head :is([name^=paper-], :checked, textarea)',
+      )
+      const fields = [...head, form.elements.namedItem(`question-${i + 1}`) as HTMLTextAreaElement]
+      const words = fields.map(({ value }) => value).filter(Boolean)
+      fold.querySelector('.excerpt')!.textContent = [...new Set(words)].join(' · ')
     })
 
   const frame = document.querySelector<HTMLIFrameElement>('iframe[data-previews]')

@@ -62,6 +62,7 @@ export {
   type TrustedHead,
 } from './light/light-block.ts'
 export type { ClientOptions } from './light/options.ts'
+export * from './light/present-id.ts'
 export { ReachedHeights } from './light/reached-heights.ts'
 export type { LightSyncResult } from './light/sync.ts'
 export {
@@ -78,13 +79,15 @@ export { type BallotName, ballotName, isBallotName, parseBallotName } from './qu
 export { ballotIdOf } from './queries/ballots.ts'
 export { describeTransaction } from './queries/block-transactions.ts'
 export { readOldBlocks, type VerifiedBlock } from './queries/blocks.ts'
+export { type ChainReader, electionWithoutVotes, withVotes } from './queries/certified-reads.ts'
 export { chosenIn } from './queries/chosen-answers.ts'
 export { methodOf, type QuestionMethod } from './queries/counting-method.ts'
 export { type CertifiedExchange, noVoteText } from './queries/exchanges.ts'
 export * from './queries/group.ts'
+export { groupSource } from './queries/group-source.ts'
 export * from './queries/listed-groups.ts'
 export * from './queries/motions.ts'
-export { certifiedGenesis } from './queries/offices.ts'
+export { certifiedGenesis, readGenesis } from './queries/offices.ts'
 export * from './queries/record-figures.ts'
 export {
   type CountedMember,
@@ -93,6 +96,7 @@ export {
   gapOf,
   pollDifferences,
   requireResult,
+  sumGroup,
 } from './queries/results.ts'
 export * from './queries/same-questions.ts'
 export * from './queries/schedule.ts'

@@ -17,7 +17,7 @@ export interface ChangeLocale {
 /** The English words. */
 export const ENGLISH_CHANGES: ChangeLocale = {
   changes: TEXTS,
-  format: createFormat('en'),
+  format: /* @__PURE__ */ createFormat('en'),
   name: (name) => name,
 }
 

@@ -104,7 +104,11 @@ export async function countGroup(
     resultOf(read)
     recomputed.add(read.record.draft.uuid)
   }
+  return sumGroup(group)
+}
 
+/** Like {@link countGroup}, but takes each result as the validators have certified it. */
+export function sumGroup(group: ElectionGroup): GroupResult {
   // Voided figures stay public, but they are never added to those of a repeated vote.
   const isRepeated = group.kind === 'poll' && currentRecords(group).some(hasResult)
   const members = group.members.map((member): CountedMember => {

@@ -30,4 +30,8 @@ export function weightText(weight: number | bigint, { weightScale, format }: Rul
 }
 
 /** The English words. */
-export const ENGLISH_RULES: RuleLocale = { rules: TEXTS, format: createFormat('en'), name: (name) => name }
+export const ENGLISH_RULES: RuleLocale = {
+  rules: TEXTS,
+  format: /* @__PURE__ */ createFormat('en'),
+  name: (name) => name,
+}

@@ -14,7 +14,7 @@ export interface VerdictLocale extends RuleLocale {
 }
 
 /** English for terminals and spreadsheets: numbers are not grouped, and names get no direction marks. */
-export const ENGLISH_VERDICTS: VerdictLocale = {
+export const ENGLISH_VERDICTS: VerdictLocale = /* @__PURE__ */ ((): VerdictLocale => ({
   ...ENGLISH_RULES,
   format: {
     ...ENGLISH_RULES.format,
@@ -23,7 +23,7 @@ export const ENGLISH_VERDICTS: VerdictLocale = {
   },
   verdict: TEXTS,
   counting: PLAIN_ENGLISH.texts,
-}
+}))()
 
 /** Returns the words that explain a count of rankings or grades. */
 export function countLocaleOf({ counting, format, name }: VerdictLocale): CountLocale {

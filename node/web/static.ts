@@ -4,12 +4,11 @@
  */
 
 import { gzipSync } from 'node:zlib'
-import { CHECKPOINT_FILE } from '../../client/site.ts'
 import type { HttpCall } from './connections/call.ts'
-import { GENESIS_FILE, type SiteFile } from './files.ts'
+import type { SiteFile } from './files.ts'
 
-/** The files that a client on another site needs before it can ask this node. */
-const OPEN_FILES: readonly string[] = [GENESIS_FILE, CHECKPOINT_FILE]
+/** The files that another site needs before it can ask this node: the widget's scripts, and what it trusts. */
+const OPEN_FILES = /^(?:widget.*\.js|genesis\.json|checkpoint\.json)$/
 
 /** A file with its `gzip` content, which is sent if the file or the client lacks Brotli. */
 export interface ReadyFile extends SiteFile {
@@ -24,7 +23,7 @@ export function addLazyGzipAndCorsToFiles(
 }
 
 function addLazyGzipAndCors(file: SiteFile): ReadyFile {
-  const isOpenToOtherSites = OPEN_FILES.includes(file.name)
+  const isOpenToOtherSites = OPEN_FILES.test(file.name)
   const headers = isOpenToOtherSites ? { ...file.headers, 'access-control-allow-origin': '*' } : file.headers
 
   let compressed: Uint8Array | undefined

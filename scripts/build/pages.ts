@@ -9,13 +9,14 @@ import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { promisify } from 'node:util'
 import { brotliCompress } from 'node:zlib'
-import { build, type Metafile, type Plugin } from 'esbuild'
+import { type BuildOptions, build, type Metafile, type Plugin } from 'esbuild'
 import { LANGUAGES } from '../../apps/locales/languages.ts'
 import { WITH_DRAWING_STYLES } from './drawing-styles.ts'
 import { fewFiles, NEXT_STAGE, type PageStages, withoutFacades } from './few-files.ts'
 import { LEAN_SSZ } from './lean-ssz.ts'
 import { OPTIONAL_WEBASSEMBLY } from './optional-webassembly.ts'
 import { BROWSER_ALIASES, bundledIn, ROOT } from './settings.ts'
+import { WITHOUT_DEAD_PARTS, widgetModules } from './widget.ts'
 
 const TARGET = join(ROOT, 'dist/pages')
 
@@ -38,6 +39,13 @@ const VOTE: PageStages = {
   ),
 }
 
+/** Only series, copies and large counts need more than the first script of `<psephos-result>`. */
+const WIDGET: PageStages = {
+  first: 'apps/pages/widget/main.ts',
+  next: ['client/queries/revoked-codes.ts'],
+  texts: {},
+}
+
 /**
  * A site names only web addresses. libp2p would never load, but add its curves and hashes to shared modules.
  */
@@ -57,7 +65,7 @@ const STYLE = 'apps/pages/style.css'
  */
 export async function buildPages(): Promise<readonly string[]> {
   await mkdir(TARGET, { recursive: true })
-  const built = await Promise.all([buildVotersPage(), buildObserversPage()])
+  const built = await Promise.all([buildVotersPage(), buildObserversPage(), buildWidget()])
   await writeManifest()
   return [...new Set(built.flatMap(bundledIn))]
 }
@@ -94,6 +102,23 @@ async function buildObserversPage(): Promise<Metafile> {
   return metafile
 }
 
+/** Builds `widget.js`, whose name never changes, and the scripts that it loads. */
+async function buildWidget(): Promise<Metafile> {
+  const names = { chunkNames: 'widget-[hash]' }
+  const entryPoints = { 'widget-main': WIDGET.first, 'widget-next': NEXT_STAGE }
+  const { files, metafile } = await bundle(
+    entryPoints,
+    [WITHOUT_DEAD_PARTS, WITHOUT_LIBP2P, fewFiles(WIDGET), LEAN_SSZ],
+    names,
+  )
+  const code = withoutFacades(files, metafile, [WIDGET.first, NEXT_STAGE])
+
+  const modules = widgetModules(outputOf(metafile, 'widget-main'), [...code.values()].join())
+  const loader = await bundle({ widget: 'widget:loader' }, [modules], { ...names, entryNames: '[name]' })
+  await Promise.all([...code, ...loader.files].map(([name, text]) => writeFile(join(TARGET, name), text)))
+  return metafile
+}
+
 /**
  * Builds the operator's dashboard as one file, and returns the paths of the bundled source files. It is outside
  * `dist/pages/`, because a node serves that folder to everybody.
@@ -118,12 +143,12 @@ export async function buildDashboard(): Promise<readonly string[]> {
 async function bundle(
   entryPoints: Record<string, string>,
   plugins: readonly Plugin[] = [],
+  options: BuildOptions = {},
 ): Promise<{ readonly files: ReadonlyMap<string, string>; readonly metafile: Metafile }> {
   const { outputFiles, metafile } = await build({
     absWorkingDir: ROOT,
     entryPoints,
     outdir: TARGET,
-    write: false,
     entryNames: '[name]-[hash]',
     chunkNames: 'part-[hash]',
     bundle: true,
@@ -140,8 +165,10 @@ async function bundle(
     preserveSymlinks: true,
     alias: BROWSER_ALIASES,
     plugins: [...plugins, WITH_DRAWING_STYLES, OPTIONAL_WEBASSEMBLY],
-    metafile: true,
     logLevel: 'warning',
+    ...options,
+    write: false,
+    metafile: true,
   })
   // esbuild can write an empty chunk, and WebKit fails to import an empty module over HTTP/2.
   return { files: new Map(outputFiles.map(({ path, text }) => [basename(path), text || ';\n'])), metafile }

@@ -9,7 +9,9 @@ import type { TypeCompiler } from './compiler.ts'
 import { code, fenced, linkTo, page, paragraph } from './markdown.ts'
 
 export function libraryPage(compiler: TypeCompiler): string {
-  const entries = Object.entries(manifest.exports).map(([entry, { types }]) => ({
+  // The widget is a script without exports.
+  const { './widget': _, ...typed } = manifest.exports
+  const entries = Object.entries(typed).map(([entry, { types }]) => ({
     title: entry.replace('.', manifest.name),
     names: compiler
       .exportsOf(types.replace(/^.*?\/types\/(.*)\.d\.ts$/, '$1.ts'))

@@ -33,6 +33,7 @@ import {
 } from '../support/processes/town.ts'
 import { aroundTests } from './suite.ts'
 import { aBrowser } from './vote/stage.ts'
+import { OWN_SCRIPT, serveNewspaper, untilShown } from './widget.ts'
 
 interface Scene {
   readonly directory: string
@@ -239,6 +240,24 @@ describe('a network that has grown from one validator to four', () => {
       await page.reload()
       await page.getByText('The bridge').first().waitFor()
       await page.context().close()
+    })
+
+    it('gives lines for other sites that pin the present validators', async () => {
+      const show = ['election', 'show', scene.open.uuid, '--home', scene.homes[1]!]
+      const { widget } = await psephosJson<{ widget: string }>(show)
+      const newspaper = await serveNewspaper(scene.pages)
+      const { page } = await aBrowser(scene)
+      try {
+        await silence(page, [1, 2, 3])
+        // The second script would come from the founder.
+        await page.goto(newspaper.publish(widget.replace(/^.*/, OWN_SCRIPT)))
+        await untilShown(page, /^No server gives an answer that can be verified/)
+        await page.unrouteAll()
+        await untilShown(page, /The bridge\s+Voting now/)
+      } finally {
+        await page.context().close()
+        await newspaper.close()
+      }
     })
 
     it('does not fall back to the genesis file if the checkpoint is missing', async () => {

@@ -1,96 +1,161 @@
 /**
  * A whole election in the pages, on four real nodes of which one lies and one dies: from the letter's address
- * to the recounted result. What the page stores and sends is watched all the time.
+ * to the recounted result. What the page stores and sends is watched all the time. A newspaper shows
+ * the vote with `<psephos-result>`, in Chromium and in Firefox.
  */
 
 import assert from 'node:assert/strict'
+import { randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { letterLink } from '../../client/index.ts'
+import { toHex } from '../../core/base/index.ts'
+import { createUuid } from '../../core/election/index.ts'
 import { requireChromium, startChromium } from '../support/browser/chromium.ts'
 import { skippingPages } from '../support/browser/clock.ts'
 import { anHourAgo, openAtPresent } from '../support/browser/past.ts'
 import { aTownWithLiar } from '../support/browser/town.ts'
-import { HERE, MAIN, requireBuild } from '../support/processes/processes.ts'
+import { HERE, MAIN, psephos, psephosJson, requireBuild } from '../support/processes/processes.ts'
 import { DRAFT, skipToClosing } from '../support/processes/town.ts'
+import { program, skipWithout } from '../support/programs/needs.ts'
+import { firefox } from './engines.ts'
 import { makePageOlder } from './older-browser.ts'
 import { postedText } from './posted.ts'
+import { aBrowser } from './vote/stage.ts'
+import { OWN_SCRIPT, packWidget, serveNewspaper, untilShown, weighVisit } from './widget.ts'
 
 /** Words that are nowhere else, so that a choice can be found in what the page sends and stores. */
-const ANSWERS = ['Quince', 'Medlar']
+const ANSWERS = ['<b>x</b>', 'Medlar']
 const QUESTION = { question: 'Which tree?', answers: ANSWERS, blank: false, min: 1, max: 1 }
 /** How pages and ballots write a choice. */
 const CHOICE = /\[[01],[01]\]|"answers":|"choices":/
 
 const DYING = 2
 
+/** Maximum size of the widget's scripts, and of all that it reads to show this result. */
+const WIDGET_BYTES_MAX = 150_000
+
 describe('a whole election in a Chromium as old as Safari 16.4', () => {
   before(function () {
     requireChromium(this)
     requireBuild()
+    skipWithout(this, program('setpriv'), program('firefox-esr'))
   })
 
   it('gets every vote counted although one node lies and one dies, and gives nothing away', () =>
-    anHourAgo(async (directory, skipTo) => {
-      // Only the node that dies needs a process of its own.
-      const programs = [HERE, HERE, HERE, HERE].with(DYING, MAIN)
-      const town = await aTownWithLiar(join(directory, 'town'), undefined, programs)
-      const browser = await startChromium()
-      try {
-        const { uuid, credentials } = await openAtPresent(town, skipTo, 3, {
-          ...DRAFT,
-          questions: [QUESTION],
-        })
-        const [code = ''] = credentials
-        const page = await browser.newPage({
-          viewport: { width: 390, height: 844 },
-          locale: 'en-GB',
-          reducedMotion: 'reduce',
-        })
-        await makePageOlder(page)
-        const sent = watch(page)
+    firefox((fox) =>
+      anHourAgo(async (directory, skipTo) => {
+        // Only the node that dies needs a process of its own.
+        const programs = [HERE, HERE, HERE, HERE].with(DYING, MAIN)
+        const town = await aTownWithLiar(join(directory, 'town'), undefined, programs)
+        const browser = await startChromium()
+        const uuid = createUuid(randomBytes)
+        const nodes = [town.pages[DYING]!, town.liar.address, town.pages[0]!, town.pages[3]!]
+        const tag = `<psephos-result network="${toHex(town.trust.networkId)} ${nodes.join(' ')}" election="${uuid}"></psephos-result>`
+        const newspaper = await serveNewspaper(nodes, await packWidget(directory))
+        try {
+          const reader = await aBrowser({ browser })
+          const allSee = (text: RegExp) => Promise.all([untilShown(reader.page, text), untilShown(fox, text)])
+          const article = newspaper.publish(OWN_SCRIPT + tag)
+          await Promise.all([reader.page.goto(article), fox.open(article)])
+          await allSee(/has not been published yet/)
 
-        await page.goto(letterLink(town.pages[0]!, uuid, code))
-        await page.getByRole('button', { name: 'Start' }).click()
-        await choose(page, 'Quince')
-        await town.kill(DYING)
-        await cast(page)
-        const receipt = await saveReceipt(page)
-        await checkReceipt(page, receipt)
+          const skipLater = (time: number) =>
+            allSee(/The bridge.*Voting begins on.*3 voters/s).then(() => skipTo(time))
+          const { credentials } = await openAtPresent(town, skipLater, 3, {
+            ...DRAFT,
+            uuid,
+            questions: [QUESTION],
+          })
+          await allSee(/The bridge\s+Voting now.*0 of 3 have voted/s)
+          const [code = ''] = credentials
+          const page = await browser.newPage({
+            viewport: { width: 390, height: 844 },
+            locale: 'en-GB',
+            reducedMotion: 'reduce',
+          })
+          await makePageOlder(page)
+          const sent = watch(page)
 
-        await page.goto(letterLink(town.pages[0]!, uuid, code))
-        await page.getByRole('button', { name: 'Change my vote' }).click()
-        await choose(page, 'Medlar')
-        await cast(page)
-        assert.equal(await page.evaluate(() => 'withResolvers' in Promise), false)
-        const kept = await storedBy(page)
-        assert.ok(kept.includes(uuid), 'the watch sees what is stored')
+          await page.goto(letterLink(town.pages[0]!, uuid, code))
+          await page.getByRole('button', { name: 'Start' }).click()
+          await choose(page, '<b>x</b>')
+          await town.kill(DYING)
+          await cast(page)
+          const receipt = await saveReceipt(page)
+          await checkReceipt(page, receipt)
+          await allSee(/1 of 3 have voted/)
 
-        await skipToClosing(town, uuid, skippingPages(browser, skipTo))
-        await page.goto(`${town.pages[0]}results.html#${uuid}`)
-        assert.match(await page.locator('.overview').innerText(), /Medlar\W+1\s+100\.0%\W+Quince\W+0\s+0\.0%/)
-        await page.getByRole('link', { name: 'Recount here' }).click()
-        await page.getByRole('button', { name: 'Recount here' }).click()
-        await page.getByRole('heading', { name: 'The recount gives the certified result.' }).waitFor()
+          await page.goto(letterLink(town.pages[0]!, uuid, code))
+          await page.getByRole('button', { name: 'Change my vote' }).click()
+          await choose(page, 'Medlar')
+          await cast(page)
+          assert.equal(await page.evaluate(() => 'withResolvers' in Promise), false)
+          const kept = await storedBy(page)
+          assert.ok(kept.includes(uuid), 'the watch sees what is stored')
 
-        assert.ok(town.liar.lies() > 0, 'the liar was asked')
-        const hosts = new Set([...town.pages, town.liar.address].map((address) => new URL(address).origin))
-        assert.deepEqual(
-          [...sent.origins].filter((origin) => !hosts.has(origin)),
-          [],
-          'no third party',
-        )
-        for (const [name, text] of Object.entries({ sent: sent.text(), kept, later: await storedBy(page) })) {
-          for (const secret of [code, code.replaceAll('-', ''), ...ANSWERS])
-            assert.ok(!text.includes(secret), `${secret} is in what was ${name}`)
-          assert.doesNotMatch(text, CHOICE, name)
+          await skipToClosing(town, uuid, skippingPages(browser, skipTo))
+          await page.goto(`${town.pages[0]}results.html#${uuid}`)
+          assert.match(
+            await page.locator('.overview').innerText(),
+            /Medlar\W+1\s+100\.0%\W+<b>x<\/b>\W+0\s+0\.0%/,
+          )
+          await page.getByRole('link', { name: 'Recount here' }).click()
+          await page.getByRole('button', { name: 'Recount here' }).click()
+          await page.getByRole('heading', { name: 'The recount gives the certified result.' }).waitFor()
+
+          await allSee(/Provisional result.*Medlar\W+1\s+100\.0%\s+<b>x<\/b>\s+0/s)
+          for (const key of town.registrarKeys)
+            await psephosJson(['election', 'declare', uuid, '--key', key, '--yes', '--home', town.homes[0]!])
+          await allSee(/Result declared\s+Final since/)
+
+          // These lines ask the dead node first, also for the script.
+          const show = ['election', 'show', uuid, '--home', town.homes[DYING]!]
+          const { widget } = await psephosJson<{ widget: string }>(show)
+          assert.ok((await psephos(show)).stdout.includes(`\n${widget}\n`))
+          assert.match(widget, new RegExp(`^<script [^>]*src="${nodes[0]}widget.js".*\n<psephos-result .*$`))
+          await fox.open(newspaper.publish(widget))
+          await untilShown(fox, /Result declared.*<b>x<\/b>/s)
+          // Russian has the longest texts.
+          const bytes = await weighVisit(
+            reader.page,
+            newspaper.publish(`<div lang="ru">${widget}</div>`),
+            /Medlar/,
+          )
+          assert.ok(bytes <= WIDGET_BYTES_MAX, `the widget loads ${bytes} bytes`)
+          assert.deepEqual(
+            reader.complaints.filter((line) => !line.includes('Failed to load resource')),
+            [],
+          )
+          assert.deepEqual(await reader.page.context().storageState({ indexedDB: true }), {
+            cookies: [],
+            origins: [],
+          })
+
+          assert.ok(town.liar.lies() > 0, 'the liar was asked')
+          const hosts = new Set([...town.pages, town.liar.address].map((address) => new URL(address).origin))
+          assert.deepEqual(
+            [...sent.origins].filter((origin) => !hosts.has(origin)),
+            [],
+            'no third party',
+          )
+          for (const [name, text] of Object.entries({
+            sent: sent.text(),
+            kept,
+            later: await storedBy(page),
+          })) {
+            for (const secret of [code, code.replaceAll('-', ''), ...ANSWERS])
+              assert.ok(!text.includes(secret), `${secret} is in what was ${name}`)
+            assert.doesNotMatch(text, CHOICE, name)
+          }
+        } finally {
+          await browser.close()
+          await newspaper.close()
+          await town.close()
         }
-      } finally {
-        await browser.close()
-        await town.close()
-      }
-    }))
+      }),
+    ))
 })
 
 /** Goes on from the start with the code of the link, and answers the question. */

@@ -93,6 +93,9 @@ describe('psephos pages', () => {
     try {
       const { ok, exitCode, release, servers } = await check(site, other)
       assert.deepEqual([ok, exitCode], [true, 0], JSON.stringify(servers))
+      const isOpen = async (name: string) =>
+        (await fetch(other.url + name)).headers.has('access-control-allow-origin')
+      assert.deepEqual([await isOpen('widget.js'), await isOpen('index.html')], [true, false])
       assert.deepEqual(
         servers.map((server) => [server.release, server.site?.hosts]),
         [

@@ -28,6 +28,7 @@ import {
   isRoster,
   statusOf,
 } from '../../../core/ledger/index.ts'
+import { readHome } from '../../../node/home/index.ts'
 import { paperText, paperView, selectedRecords } from '../../office/acts/index.ts'
 import {
   OfficeError,
@@ -56,6 +57,7 @@ import {
   talliedFigures,
   whyNoResult,
 } from '../../office/documents/index.ts'
+import { widgetLines } from '../../office/hosting/index.ts'
 import { type ConnectionOptions, statusText } from '../../office/network/index.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
@@ -141,10 +143,21 @@ export async function runShow(
   await withNetwork(options, context, async ({ client, trust }) => {
     const group = await client.group(id)
     const genesis = await client.genesis()
+    const widget = widgetLines(trust, genesis, group, await readSitesOf(options))
+    const end = (fields: object): void => {
+      if (widget)
+        context.say(
+          '',
+          'To show this on a web site, paste these two lines. The servers of the scripts can then run code on that site, ' +
+            'unless it has its own copy of them (see the guide for programmers).',
+          { verbatim: widget },
+        )
+      context.end({ ...fields, ...(widget && { widget }) })
+    }
     if (group.kind === 'poll') {
       const poll = await countGroup(group)
       context.say(pollText(poll, genesis, wordingOf(context)))
-      return context.end({ ok: true, ...pollJson(poll, genesis) })
+      return end(pollJson(poll, genesis))
     }
 
     const { read } = group.members[0]!
@@ -168,8 +181,14 @@ export async function runShow(
       const { sheetsField } = await import('../../office/documents/index.ts')
       fields = { ...fields, ...sheetsField(trust.networkId, currentRecords(group)) }
     }
-    context.end({ ok: true, ...fields, ...(await fetchOrganiserField(client, read.record, context)) })
+    end({ ...fields, ...(await fetchOrganiserField(client, read.record, context)) })
   })
+}
+
+/** Returns the web addresses that a node's settings name. The cards of a test network have none. */
+async function readSitesOf({ home }: ConnectionOptions): Promise<readonly string[]> {
+  const pages = home === undefined ? undefined : (await readHome(home)).settings.pages
+  return pages ? [pages.address ?? `http://${pages.listen}/`, ...(pages.hosts ?? [])] : []
 }
 
 export type ResultOptions = ConnectionOptions & SaveOptions & { readonly wait?: boolean }

@@ -1,6 +1,6 @@
 /** Implements `psephos invite`. */
 
-import { lastCheckpointChangeOf, type TrustRoot } from '../../../client/index.ts'
+import { lastCheckpointChangeOf, presentId, type TrustRoot } from '../../../client/index.ts'
 import { shell, toHex } from '../../../core/base/index.ts'
 import type { Genesis } from '../../../core/ledger/index.ts'
 import { genesisPath, readSettings } from '../../../node/home/index.ts'
@@ -13,7 +13,7 @@ import {
   readInput,
   writeNewFile,
 } from '../../office/base/index.ts'
-import { encodeInvitation, presentId } from '../../office/founding/index.ts'
+import { encodeInvitation } from '../../office/founding/index.ts'
 import { genesisPeers } from '../../office/network/index.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'

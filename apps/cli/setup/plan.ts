@@ -1,7 +1,9 @@
 /** Collects and checks the operator's answers before setup changes anything, and describes them. */
+
 import { readdir } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
-import type { TrustRoot } from '../../../client/index.ts'
+
+import { presentIds, type TrustRoot } from '../../../client/index.ts'
 import { shell, toHex } from '../../../core/base/index.ts'
 import { DEFAULT_PARAMETERS, networkIdOf, noticeBlocks, parametersFault } from '../../../core/ledger/index.ts'
 import { selectDialableAddressesOfOnePeer } from '../../../network/multiaddrs.ts'
@@ -41,7 +43,6 @@ import {
   fetchDictatedTrust,
   type Invitation,
   invitationPeers,
-  presentIds,
 } from '../../office/founding/index.ts'
 import { trustOf } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'

@@ -1,10 +1,9 @@
 /**
  * Compares the checkpoints of several sites. Only block ids count, because signatures differ between nodes.
  */
-import { classifyCheckpointRelation, parseAndVerifyCheckpoint } from '../../../client/index.ts'
+import { classifyCheckpointRelation, parseAndVerifyCheckpoint, presentIds } from '../../../client/index.ts'
 import { networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
 import { CHECKPOINT_FILE, type SiteSettings } from '../../../node/web/index.ts'
-import { presentIds } from '../founding/checkpoint.ts'
 import type { ReleaseDifference } from './differences.ts'
 
 /** A block after which the validators changed. */

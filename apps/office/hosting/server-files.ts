@@ -14,6 +14,9 @@ export const MARK = '# Written by psephos pages export.'
 const OF_FILES: readonly string[] = ['content-type', 'cache-control']
 /** Matches file names that contain a hash of the content. Such files never change. */
 const HASHED = '-[A-Z0-9]{8}\\.\\w+$'
+/** Matches the scripts of `<psephos-result>`, which pages of other sites load. */
+const WIDGET = 'widget[^/]*\\.js$'
+const OPEN = ['access-control-allow-origin', '*'] as const
 const COMPRESSED = 'text/css text/javascript application/javascript application/json image/svg+xml'
 
 /**
@@ -48,6 +51,9 @@ Header set cache-control "${short}"
 <FilesMatch "${HASHED}">
   Header set cache-control "${long}"
 </FilesMatch>
+<FilesMatch "${WIDGET}">
+  Header set ${OPEN[0]} "${OPEN[1]}"
+</FilesMatch>
 AddCharset utf-8 .html .js .css .json .svg
 <IfModule mod_deflate.c>
   AddOutputFilterByType DEFLATE text/html ${COMPRESSED}
@@ -62,6 +68,7 @@ AddCharset utf-8 .html .js .css .json .svg
 function configureHeadersFile(siteFiles: readonly SiteFile[], common: HeaderList, path: string): string {
   const places = siteFiles.flatMap(({ name, headers }) => {
     const caching = `  cache-control: ${headers['cache-control']}`
+    if (new RegExp(WIDGET).test(name)) return [`${path}${name}`, caching, `  ${OPEN.join(': ')}`]
     return name === 'index.html' ? [path, caching, `${path}${name}`, caching] : [`${path}${name}`, caching]
   })
   return `${MARK}
@@ -77,13 +84,19 @@ ${places.join('\n')}
  * are repeated there.
  */
 function configureNginx(common: HeaderList, long: string, short: string): string {
-  const lines = (caching: string, indent = ''): string =>
-    [...common, ['cache-control', caching] as const]
+  const lines = (caching: string, indent = '', ...more: HeaderList): string =>
+    [...common, ['cache-control', caching] as const, ...more]
       .map(([name, value]) => `${indent}add_header ${name} "${value}" always;`)
       .join('\n')
   return `${MARK}
 # nginx: include this file in the "server" or "location" block of the pages.
 ${lines(short)}
+location ~ "/widget\\.js$" {
+${lines(short, '  ', OPEN)}
+}
+location ~ "${WIDGET}" {
+${lines(long, '  ', OPEN)}
+}
 location ~ "${HASHED}" {
 ${lines(long, '  ')}
 }

@@ -4,21 +4,30 @@ import { element } from '../parts/element.ts'
 import type { GroupScreen } from './group.ts'
 import { fold, type ObserverLocale } from './parts.ts'
 
-/** Adds the warning to a screen about these elections, or about the whole network if there are none. */
+/** Returns the warning about these elections, or about the whole network if there are none. */
+export function loneWarning(
+  { custody: { texts, name } }: ObserverLocale,
+  offices: CertifiedGenesis,
+  elections: readonly CustodySubject[],
+): string | undefined {
+  const { lone } = offices
+  if (lone === undefined) return undefined
+  const isOver = lone.endHeight !== undefined
+  if (isOver && !elections.some((election) => custodyOf(election, offices).loneValidator)) return undefined
+  return (isOver ? texts.loneValidator : texts.loneNetwork)({ name: name(lone.name) })
+}
+
+/** Adds that warning to a screen. */
 export function withLoneWarning(
   screen: GroupScreen,
-  { custody: { texts, name }, texts: { folds } }: ObserverLocale,
+  locale: ObserverLocale,
   offices: CertifiedGenesis,
   elections: readonly CustodySubject[] = [],
 ): GroupScreen {
-  const { lone } = offices
-  if (lone === undefined) return screen
-  const isOver = lone.endHeight !== undefined
-  if (isOver && !elections.some((election) => custodyOf(election, offices).loneValidator)) return screen
-
-  const text = (isOver ? texts.loneValidator : texts.loneNetwork)({ name: name(lone.name) })
+  const text = loneWarning(locale, offices, elections)
+  if (text === undefined) return screen
   const warning = screen.overview
-    ? fold('lone', folds.lone, element('p', {}, text))
+    ? fold('lone', locale.texts.folds.lone, element('p', {}, text))
     : element('p', { class: 'panel' }, text)
   return { ...screen, above: [...(screen.above ?? []), warning] }
 }

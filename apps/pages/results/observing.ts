@@ -8,9 +8,7 @@ import {
   type CertifiedElection,
   type Client,
   countGroup,
-  currentRecords,
   followCopies,
-  type GroupResult,
   readOriginals,
   unlessUnknown,
 } from '../../../client/index.ts'
@@ -19,13 +17,11 @@ import type { ElectionSeries } from '../../../core/election/rules/index.ts'
 import {
   type ElectionRecord,
   type ElectionSummary,
-  hasResult,
   isDraft,
   membershipOf,
   memberUuid,
   NEWEST_MAX,
   seriesIdIn,
-  statusOf,
 } from '../../../core/ledger/index.ts'
 import type { DrawScreen } from '../parts/frame.ts'
 import { setTranslations } from '../parts/original.ts'
@@ -34,6 +30,7 @@ import { findLatest, withLatest } from './latest.ts'
 import { drawList, listEntries } from './list.ts'
 import { withLoneWarning } from './lone.ts'
 import { createElectionLetterhead, type ObserverNetwork, openNetwork } from './network.ts'
+import { canChange } from './overview.ts'
 import type { ObserverLocale } from './parts.ts'
 import { drawRecords } from './records.ts'
 
@@ -127,20 +124,6 @@ export async function fetchShownId({ client }: ObserverNetwork, id: string): Pro
 
   const member = membershipOf((originals[0] ?? named).record)
   return member?.series.kind === 'papers' ? member.id : read.record.draft.uuid
-}
-
-function canChange(group: GroupResult): boolean {
-  const records = currentRecords(group)
-  if (group.kind === 'poll')
-    return !group.isComplete || records.some((record) => record.ending && !isFinal(record))
-  // An abandoned election can still get a corrected copy.
-  return group.kind !== 'election' || records.some((record) => !record.course?.successor && !isFinal(record))
-}
-
-/** Whether a result is declared. Before protocol version 5, one without paper is taken to be final. */
-function isFinal(record: ElectionRecord): boolean {
-  if (record.ending !== undefined) return statusOf(record) === 'declared'
-  return hasResult(record) && record.paper === undefined
 }
 
 /** The uuids of the elections whose result this page has recomputed. */

@@ -116,11 +116,11 @@ export function describeShortages({ plans }: ObserverLocale, group: ElectionGrou
   )
 }
 
-/** Says what has changed, what the members wait for, and why they have no result. */
+/** Says what has changed, what the members wait for, and why they have no result. `listSteps` adds to that. */
 export function listNotes(
   locale: ObserverLocale,
   group: ElectionGroup,
-  genesis: CertifiedGenesis,
+  listSteps?: (read: CertifiedElection) => readonly string[],
 ): readonly string[] {
   const { texts, plans } = locale
   return mergeLines(locale, votesIn(group), ({ read, corrected }) => {
@@ -137,7 +137,7 @@ export function listNotes(
       joinSentences(explainWait(locale, group, record)),
       mustVoteAgain && texts.corrected,
       ...describeOutcome(locale, record),
-      ...listAwaitedSteps(locale, read, genesis),
+      ...(listSteps?.(read) ?? []),
       !isRoutine && joinSentences(course),
       ...withdrawalLines(record, plans),
     ]
@@ -208,7 +208,7 @@ function mergeLines(
 }
 
 /** Lists the steps that the election is waiting for, and who must take each one. */
-function listAwaitedSteps(
+export function listAwaitedSteps(
   { texts, format, custody }: ObserverLocale,
   read: CertifiedElection,
   genesis: CertifiedGenesis,

@@ -1,11 +1,10 @@
 /** Commands in a network whose validators have changed. */
 import { strict as assert } from 'node:assert'
 import { existsSync, mkdirSync, renameSync } from 'node:fs'
-import { presentId } from '../../../apps/office/founding/checkpoint.ts'
 import { encodeInvitation } from '../../../apps/office/founding/invitation.ts'
 import { compareCheckpoints, verifyChanges } from '../../../apps/office/hosting/checkpoints.ts'
 import { trustOf } from '../../../apps/office/network/connection.ts'
-import { encodeCheckpointFile, lastCheckpointChangeOf } from '../../../client/index.ts'
+import { encodeCheckpointFile, lastCheckpointChangeOf, presentId } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { genesisFile } from '../../../core/ledger/index.ts'
 import { aCopy, viewOf } from '../../support/client/certified-peers.ts'

@@ -1,9 +1,14 @@
 /** How a home gets and keeps its checkpoint, and what its present id stands for. */
 import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
-import { giveCheckpoint, presentId } from '../../../apps/office/founding/checkpoint.ts'
+import { giveCheckpoint } from '../../../apps/office/founding/checkpoint.ts'
 import { trustOf } from '../../../apps/office/network/connection.ts'
-import { type Checkpoint, encodeCheckpointFile, parseAndVerifyCheckpoint } from '../../../client/index.ts'
+import {
+  type Checkpoint,
+  encodeCheckpointFile,
+  parseAndVerifyCheckpoint,
+  presentId,
+} from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { checkpointPath, saveCheckpoint } from '../../../node/home/checkpoint.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'

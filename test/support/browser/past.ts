@@ -26,7 +26,7 @@ export function anHourAgo<T>(use: (directory: string, skipTo: SkipTo) => Promise
 /** Within {@link anHourAgo}: prepares an election and skips to the real time, when it is open for an hour. */
 export async function openAtPresent(
   town: TownOffices,
-  skipTo: SkipTo,
+  skipTo: (time: number) => unknown,
   voters: number,
   file: object = DRAFT,
 ): Promise<OpenTownElection> {
@@ -37,7 +37,7 @@ export async function openAtPresent(
 /** Like {@link openAtPresent}, for several elections with the same times. */
 export async function openAllAtPresent(
   town: TownOffices,
-  skipTo: SkipTo,
+  skipTo: (time: number) => unknown,
   voters: number,
   files: readonly object[],
 ): Promise<readonly OpenTownElection[]> {
@@ -49,7 +49,7 @@ export async function openAllAtPresent(
     elections.push({ ...(await aRoll(town, uuid, voters)), closesAt })
     await untilFrozen(town, uuid)
   }
-  skipTo(realNow())
+  await skipTo(realNow())
   for (const { uuid } of elections)
     await town.client.waitFor(uuid, ({ phase }) => phase === 'open', MAX_WAIT_MS)
   return elections

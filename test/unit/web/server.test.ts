@@ -54,7 +54,7 @@ async function serve(
   start: typeof startThread = startThread,
 ): Promise<Started> {
   await writeFile(join(directory, 'index.html'), PAGE)
-  await writeFile(join(directory, 'vote-ABCD2345.js'), SCRIPT)
+  for (const name of ['vote-ABCD2345.js', 'widget.js']) await writeFile(join(directory, name), SCRIPT)
   await writeFile(join(directory, 'vote-ABCD2345.js.br'), brotliCompressSync(SCRIPT))
   const workers: Worker[] = []
   const log: string[] = []
@@ -263,8 +263,13 @@ describe('the server of the pages', () => {
     )
   })
 
-  it('lets other sites read the genesis file and the checkpoint, but no page', async () => {
-    for (const [name, allowed] of [['genesis.json', '*'], ['checkpoint.json', '*'], ['index.html']])
+  it('lets other sites read the genesis file, the checkpoint and the widget, but no page', async () => {
+    for (const [name, allowed] of [
+      ['genesis.json', '*'],
+      ['checkpoint.json', '*'],
+      ['widget.js', '*'],
+      ['index.html'],
+    ])
       assert.equal((await ask(url + name)).headers['access-control-allow-origin'], allowed)
   })
 

@@ -22,6 +22,7 @@ import { formatOf } from '../frame/format.ts'
 import { buttonLine } from '../frame/patterns.ts'
 import { about, fetchZone } from '../frame/subject.ts'
 import { type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
+import { drawWidgetLines } from './widget.ts'
 
 /**
  * Maximum number of groups for which a poll's page shows the next task. A larger poll shows only each group's
@@ -75,6 +76,7 @@ export async function drawPoll(request: DeskPageRequest, poll: ElectionGroup): P
           buttonLine('changes', firstId, texts.plans.title, 'secondary'),
         members.some(({ read }) => hasResult(read.record)) &&
           paragraph(linkButton(linkTo('poll-result', { poll: id }), texts.afterwards.result.ofAll)),
+        await drawWidgetLines(local, id),
         paragraph(drawCopyLink(texts, id)),
       ],
     }

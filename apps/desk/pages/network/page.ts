@@ -3,10 +3,10 @@
  * genesis file instead. The desk then checks that the network's id matches the id that the clerk was given.
  */
 
-import { lastCheckpointChangeOf, parsePageAddress } from '../../../../client/index.ts'
+import { lastCheckpointChangeOf, parsePageAddress, presentId } from '../../../../client/index.ts'
 import { networkIdOf, parseGenesis } from '../../../../core/ledger/index.ts'
 import { type Html, html, idText } from '../../../office/base/index.ts'
-import { fetchDictatedTrust, hasOtherValidators, presentId } from '../../../office/founding/index.ts'
+import { fetchDictatedTrust, hasOtherValidators } from '../../../office/founding/index.ts'
 import { knownPeers, readSite } from '../../../office/network/index.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {

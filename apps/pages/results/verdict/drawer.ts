@@ -110,7 +110,7 @@ export async function loadDrawer({
 }
 
 /** Draws the table of a vote. The page states the finality, so rows have it only if they differ in it. */
-function drawPapers(
+export function drawPapers(
   papers: readonly ObservedPaper[],
   decideOnce: (figures: ElectionFigures) => DecidedElection,
   locale: VerdictLocale,
@@ -180,7 +180,7 @@ function drawComparison(
  * Formats a name for display. A name that has a translation appears as "translation (name)". Unicode isolates
  * preserve the writing direction of each part.
  */
-function translateName(name: string, among?: Translations): string {
+export function translateName(name: string, among?: Translations): string {
   const translation = translationOf(name, among)?.text
   if (translation !== undefined) return `${isolated(translation)} (${isolated(name)})`
   return /^\d+$/.test(name) ? name : isolated(name)

@@ -1,0 +1,168 @@
+/** Draws the top of a group's page, which `<psephos-result>` also shows on other sites. */
+import { hasTurnout, stateText } from '../../../client/changes/index.ts'
+import {
+  currentRecords,
+  type ElectionFigures,
+  type GroupMember,
+  type GroupResult,
+  gapOf,
+  pollFigures,
+  recordFigures,
+} from '../../../client/index.ts'
+import { exchangeIn } from '../../../core/election/internal.ts'
+import {
+  companionOf,
+  type ElectionRecord,
+  hasResult,
+  statusOf,
+  takesBallots,
+} from '../../../core/ledger/index.ts'
+import { type ElementChild, element, userText } from '../parts/element.ts'
+import { blockLink } from './keepers/link.ts'
+import { linkTo, type ObserverLocale } from './parts.ts'
+import { describeDates, describeShortages, listStates, votesIn } from './standing.ts'
+import { drawTurnoutBar } from './turnout.ts'
+import type { ObservedPaper } from './verdict/drawer.ts'
+
+/** The members whose votes give one verdict: an election, a ballot paper, a motion, or all electorates. */
+interface Contest {
+  /** The only member, or the first electorate. */
+  readonly member: GroupMember
+  /** Those of a poll have a result only if its electorates have a sum. */
+  readonly figures: ElectionFigures
+}
+
+export interface GroupView {
+  readonly locale: ObserverLocale
+  readonly group: GroupResult
+  readonly contests: readonly Contest[]
+  readonly states: readonly string[]
+  /** The record of a group of one. */
+  readonly only: ElectionRecord | undefined
+  readonly isExchange: boolean
+  readonly isOpen: boolean
+  readonly isCounted: boolean
+}
+
+/** Prepares a group for drawing. */
+export function createView(locale: ObserverLocale, group: GroupResult): GroupView {
+  const members = group.kind === 'poll' ? group.members.slice(0, 1) : votesIn(group)
+  const contests = members.map((member): Contest => {
+    const figures = recordFigures(member.read.record)
+    if (group.kind !== 'poll') return { member, figures }
+    const { result: _, ...uncounted } = figures
+    return { member, figures: pollFigures(group) ?? uncounted }
+  })
+
+  const only = group.kind === 'election' ? currentRecords(group)[0] : undefined
+  const isExchange = only !== undefined && exchangeIn(only.draft.questions) !== undefined
+  return {
+    locale,
+    group,
+    contests,
+    states: listStates(locale, group),
+    only,
+    isExchange,
+    isOpen: currentRecords(group).some(takesBallots) && !isExchange,
+    isCounted: contests.some(({ figures }) => figures.result !== undefined),
+  }
+}
+
+export function drawParagraphs(lines: readonly string[]): readonly HTMLElement[] {
+  return lines.map((line) => element('p', {}, line))
+}
+
+/** Draws the state, the date that matters, and any shortage of ballots. */
+export function drawStanding({ locale, group, states, isOpen }: GroupView): readonly ElementChild[] {
+  const shortages = describeShortages(locale, group)
+  return [
+    element('p', { class: 'strap' }, states.join(' · ')),
+    ...describeDates(locale, group).map((line) => element('p', { class: 'when' }, line)),
+    // Every vote begins with too few ballots, so they are a warning only after the closing.
+    shortages.length > 0 &&
+      element('div', { class: isOpen ? 'shortage' : 'panel shortage' }, ...drawParagraphs(shortages)),
+  ]
+}
+
+/** Draws the turnout. Ballot papers share their voters, and have no sum. */
+export function drawProgress(view: GroupView): ElementChild {
+  const { locale, group, contests } = view
+  if (group.series !== undefined) return contests.length > 0 && drawMembers(view)
+  const bar = drawTurnoutBar(locale, currentRecords(group))
+  return bar.length > 0 && element('p', { class: 'turnout' }, ...bar)
+}
+
+/** Returns the rows of the table of results. A ballot paper that is not published has a row, too. */
+export function listPapers({
+  locale: { texts, format, plans },
+  group,
+  contests,
+}: GroupView): readonly ObservedPaper[] {
+  if (group.series === undefined) {
+    const names = group.kind === 'poll' ? group.members.filter(gapOf).map(({ name }) => name) : []
+    const notes = names.length > 0 ? [texts.withoutSome({ names: format.all(names) })] : []
+    return contests.map(({ figures }) => ({ figures, notes }))
+  }
+
+  const papers = contests.map(({ member: { name, read }, figures }) => ({
+    name,
+    href: `#${read.record.draft.uuid}/details`,
+    state: stateText(read.record, plans),
+    figures: hasTurnout(read.record) ? figures : undefined,
+    // Registrars approve the translations with the roll.
+    translations: (read.record.roll && companionOf(read.record).translations) ?? {},
+  }))
+  return [...papers, ...group.missing.map((name) => ({ name, state: texts.series.missing }))]
+}
+
+/** Lists the members with their turnouts. A member has a state only if the group's does not say it. */
+export function drawMembers({ locale, group, states }: GroupView): HTMLElement {
+  const note = (text: string): HTMLElement => element('span', { class: 'quiet' }, text)
+  const items = votesIn(group).map(({ name, read: { record } }) => {
+    const state = stateText(record, locale.plans)
+    const translations = (record.roll && companionOf(record).translations) ?? {}
+    return element(
+      'li',
+      {},
+      linkTo(`${record.draft.uuid}/details`, userText(name, { translations })),
+      states.join() !== state && note(state),
+      ...drawTurnoutBar(locale, [record]),
+    )
+  })
+  const missing = group.missing.map((name) =>
+    element('li', {}, userText(name), note(locale.texts.series.missing)),
+  )
+  return element('ul', { class: 'turnouts' }, ...items, ...missing)
+}
+
+/** Says why the electorates of a poll have no sum, or why their sum may mislead. */
+export function explainPollSum({ locale: { texts, format }, group }: GroupView): readonly string[] {
+  const { otherQuestions, otherDescriptions } = group
+  if (otherQuestions !== undefined) return [texts.otherQuestions({ names: format.all(otherQuestions) })]
+  return otherDescriptions === undefined
+    ? []
+    : [texts.otherDescriptions({ names: format.all(otherDescriptions) })]
+}
+
+/** Names the oldest of the blocks at which the members were read. */
+export function drawCertificate({ locale: { texts, format }, group }: GroupView): HTMLElement {
+  const reads = group.members.map(({ read }) => read)
+  const { height, time } = reads.reduce((oldest, read) => (read.height < oldest.height ? read : oldest))
+  const [before, after] = texts.certified({ height: '\0', time: format.timeWithZone(time) }).split('\0')
+  return element('p', { class: 'notes quiet' }, before, blockLink(height, format.number(height)), after)
+}
+
+/** Whether a later block can change what a page shows of this group. */
+export function canChange(group: GroupResult): boolean {
+  const records = currentRecords(group)
+  if (group.kind === 'poll')
+    return !group.isComplete || records.some((record) => record.ending && !isFinal(record))
+  // An abandoned election can still get a corrected copy.
+  return group.kind !== 'election' || records.some((record) => !record.course?.successor && !isFinal(record))
+}
+
+/** Whether a result is declared. Before protocol version 5, one without paper is taken to be final. */
+function isFinal(record: ElectionRecord): boolean {
+  if (record.ending !== undefined) return statusOf(record) === 'declared'
+  return hasResult(record) && record.paper === undefined
+}

@@ -1,0 +1,103 @@
+/** Follows what an id names. It only reads, so it wakes no resting network. */
+import {
+  allRecords,
+  type CertifiedGenesis,
+  type ChainReader,
+  ElectionWatch,
+  electionWithoutVotes,
+  followCopies,
+  type GroupResult,
+  groupOfOne,
+  groupSource,
+  PsephosError,
+  readGenesis,
+  readGroup,
+  sumGroup,
+  unlessUnknown,
+  withVotes,
+} from '../../../client/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { isUuid } from '../../../core/election/index.ts'
+import { READ_ANYWAY_MS, REFRESH_MS } from '../results/limits.ts'
+import { canChange } from '../results/overview.ts'
+import { openNetwork } from './network.ts'
+
+/** Maximum number of rankings or grades that a visitor of another site downloads and counts. */
+const BALLOTS_MAX = 10_000
+
+export interface WidgetAttributes {
+  readonly network: string
+  readonly election: string
+  /** The administrator's public key. Any administrator can take an id that does not exist yet. */
+  readonly organiser: string | null
+}
+
+/** The last certified state. `group` is missing while the id names nothing. */
+export interface WidgetReading {
+  readonly site: string
+  readonly genesis: CertifiedGenesis
+  readonly group: GroupResult | undefined
+}
+
+/** An outage keeps the last reading. Any other problem removes it. */
+export interface WidgetState {
+  readonly reading?: WidgetReading | undefined
+  readonly problem?: 'outage' | 'setup' | 'refused'
+}
+
+/** Reports each state, until no block can change it or the signal is aborted. */
+export async function follow(
+  { network, election: id, organiser }: WidgetAttributes,
+  signal: AbortSignal,
+  show: (state: WidgetState) => void,
+): Promise<void> {
+  let reading: WidgetReading | undefined
+  let watch: ElectionWatch | undefined
+  signal.addEventListener('abort', () => watch?.release())
+  while (!signal.aborted) {
+    try {
+      if (!isUuid(id)) throw new PsephosError('unknown-election', `"${id}" is not the id of an election`)
+      const { reader, site } = await openNetwork(network)
+      // Reads never go back, so the group is at least as new as this height.
+      const genesis = await readGenesis(reader)
+      const group = await unlessUnknown(readCurrentGroup(reader, id))
+      if (group && organiser !== null && organiser !== toHex(allRecords(group)[0]!.administrator))
+        throw new PsephosError('unknown-election', `another organiser has drafted ${id}`)
+      if (signal.aborted) break
+      reading = { site, genesis, group }
+      show({ reading })
+      if (group !== undefined && !canChange(group)) break
+
+      watch ??= new ElectionWatch(reader, 'record', genesis.height)
+      const subjects = [id, ...(group?.members ?? []).map(({ read }) => read.record.draft.uuid)]
+      const isDue = (): boolean => signal.aborted || watch!.changedAt() > genesis.height
+      await watch.next({ subjects, pauseMs: REFRESH_MS, maxMs: READ_ANYWAY_MS, isDue })
+    } catch (error) {
+      if (signal.aborted) break
+      const problem = classifyProblem(error)
+      if (problem !== 'outage') reading = undefined
+      show({ reading, problem })
+      watch?.release()
+      await new Promise((resolve) => setTimeout(resolve, REFRESH_MS))
+    }
+  }
+  watch?.release()
+}
+
+async function readCurrentGroup(reader: ChainReader, id: string): Promise<GroupResult> {
+  const source = groupSource(reader, async (_, uuid) => {
+    const read = await electionWithoutVotes(reader, uuid)
+    const { result: _result, ...record } = read.record
+    return record.mixing && record.voted > BALLOTS_MAX ? { ...read, record } : withVotes(reader, read)
+  })
+  const group = await readGroup(source, id)
+  return sumGroup(
+    group.kind === 'election' ? groupOfOne(await followCopies(source, group.selected[0]!)) : group,
+  )
+}
+
+function classifyProblem(error: unknown): NonNullable<WidgetState['problem']> {
+  const code = error instanceof PsephosError ? error.code : undefined
+  if (code === 'no-peer' || code === 'untrusted-answer') return 'outage'
+  return code === 'wrong-network' || code === 'unknown-election' ? 'setup' : 'refused'
+}

@@ -1,0 +1,61 @@
+/**
+ * Defines `<psephos-result network="…" election="…">`, which shows a vote on any web page. It verifies the validators'
+ * signatures, and computes the verdict. It leaves the trustees' decryptions to the observers' page, because a large count
+ * would need the arithmetic kernel, or freeze the page.
+ */
+import { bestLanguage, LANGUAGES, type Language } from '../../locales/index.ts'
+import { element } from '../parts/element.ts'
+import { createLocale, drawState, type WidgetTexts } from './drawing.ts'
+import { follow, type WidgetState } from './follow.ts'
+import { STYLE } from './style.ts'
+
+type TextLoaders = Readonly<Record<Language, () => Promise<{ readonly TEXTS: WidgetTexts }>>>
+
+/** Defines the element. The loader that `scripts/build/widget.ts` generates calls this once. */
+export function defineElement(loaders: TextLoaders): void {
+  // Unlike a `<style>` element, a constructed sheet needs no permission from a content security policy.
+  const sheet = new CSSStyleSheet()
+  sheet.replaceSync(STYLE)
+
+  class ResultElement extends HTMLElement {
+    static readonly observedAttributes = ['network', 'election', 'organiser', 'lang']
+    readonly #root = this.attachShadow({ mode: 'open' })
+    #following: AbortController | undefined
+
+    connectedCallback(): void {
+      this.#root.adoptedStyleSheets = [sheet]
+      // The element's own content stays until the texts have arrived.
+      this.#root.replaceChildren(element('slot'))
+      this.#following = new AbortController()
+      const { signal } = this.#following
+      const language = bestLanguage([
+        this.closest('[lang]')?.getAttribute('lang') ?? '',
+        ...navigator.languages,
+      ])
+      const loading = loaders[language]().then(({ TEXTS }) => createLocale(language, TEXTS))
+
+      const show = async (state: WidgetState): Promise<void> => {
+        const locale = await loading
+        const attributes = { lang: language, dir: LANGUAGES[language].direction }
+        if (!signal.aborted)
+          this.#root.replaceChildren(element('div', attributes, ...drawState(locale, state)))
+      }
+      void show({})
+      const network = this.getAttribute('network') ?? ''
+      const election = this.getAttribute('election') ?? ''
+      void follow({ network, election, organiser: this.getAttribute('organiser') }, signal, show)
+    }
+
+    disconnectedCallback(): void {
+      this.#following?.abort()
+      this.#following = undefined
+    }
+
+    attributeChangedCallback(): void {
+      if (this.#following === undefined) return
+      this.disconnectedCallback()
+      this.connectedCallback()
+    }
+  }
+  customElements.define('psephos-result', ResultElement)
+}

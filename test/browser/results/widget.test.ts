@@ -1,0 +1,145 @@
+/** What `<psephos-result>` says about each kind of vote. `election.test.ts` follows one on real nodes. */
+import assert from 'node:assert/strict'
+import type { Browser, Page } from 'playwright-core'
+import { encodeCheckpointFile, NO_CHANGES } from '../../../client/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { genesisFile, memberUuid } from '../../../core/ledger/index.ts'
+import { requireChromium, startChromium } from '../../support/browser/chromium.ts'
+import { axeViolations } from '../../support/browser/screen.ts'
+import { viewOf } from '../../support/client/certified-peers.ts'
+import { aCountedTown, declareTown } from '../../support/client/town-night.ts'
+import { aLateList } from '../../support/client/uncertain-scenes.ts'
+import {
+  ADA,
+  aMeetingWithCodes,
+  CY,
+  change,
+  correct,
+  openWithCodes,
+} from '../../support/client/voters-with-codes.ts'
+import { aWebPeer } from '../../support/client/web-peers.ts'
+import { aChain, keyOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
+import { aTalliedPoll } from '../../support/ledger/polls.ts'
+import { aClosedCount, workInTurn } from '../../support/ledger/review-builders.ts'
+import { requireBuild } from '../../support/processes/processes.ts'
+import { aBrowser } from '../vote/stage.ts'
+import { OWN_SCRIPT, serveNewspaper, untilShown } from '../widget.ts'
+
+const NOT_FOUND = /^This page names a vote or a network that cannot be found\.[^\n]*$/
+
+describe('<psephos-result>', () => {
+  let browser: Browser
+  before(async function () {
+    requireChromium(this)
+    requireBuild()
+    browser = await startChromium()
+  })
+  after(() => browser?.close())
+
+  /** Opens a page with an element for each id. The genesis file comes from the page's own site. */
+  async function showing(
+    chain: TestChain,
+    ids: readonly string[],
+    visit: (page: Page, stopPeers: () => Promise<unknown>) => Promise<unknown>,
+  ): Promise<void> {
+    const peers = await Promise.all([1, 2].map(() => aWebPeer(chain.networkId, () => viewOf(chain))))
+    let stopping: Promise<unknown> | undefined
+    const stopPeers = () => (stopping ??= Promise.all(peers.map((peer) => peer.stop())))
+    const nodes = peers.map(({ address }) => address)
+    const site = await serveNewspaper(nodes)
+    site.files['/genesis.json'] = { type: 'application/json', content: genesisFile(chain.genesis) }
+    site.files['/checkpoint.json'] = {
+      type: 'application/json',
+      content: encodeCheckpointFile(chain.networkId, NO_CHANGES),
+    }
+    const network = [toHex(chain.networkId), ...nodes, site.origin].join(' ')
+    const tags = ids.map((id) => `<psephos-result network="${network}" election="${id}"></psephos-result>`)
+    const { page } = await aBrowser({ browser }, { viewport: { width: 320, height: 700 } })
+    try {
+      await page.goto(site.publish(OWN_SCRIPT + tags.join('')))
+      await visit(page, stopPeers)
+    } finally {
+      await page.context().close()
+      await Promise.all([site.close(), stopPeers()])
+    }
+  }
+
+  const setAttribute = (page: Page, name: string, value: string): Promise<void> =>
+    page
+      .locator('psephos-result')
+      .first()
+      .evaluate((one, pair) => one.setAttribute(...pair), [name, value] as const)
+
+  async function assertFits(page: Page): Promise<void> {
+    assert.deepEqual(await axeViolations(page), [])
+    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth))
+  }
+
+  it('shows a cancellation, follows the corrected copy, and marks its figures during an outage', () => {
+    const chain = aChain()
+    const uuid = openWithCodes(chain, {}, { name: 'Pool' })
+    change(chain, uuid, { kind: 'cancel' })
+    return showing(chain, [uuid], async (page, stopPeers) => {
+      assert.doesNotMatch(await untilShown(page, /Pool\s+Cancelled.*The registrars cancelled/s), /have voted/)
+      correct(chain, uuid, [ADA, CY])
+      await untilShown(page, /^Corrected\s+Voting now.*0 of 2 have voted/s)
+      await assertFits(page)
+      await stopPeers()
+      await untilShown(page, /may be out of date.*0 of 2 have voted/s)
+    })
+  })
+
+  it('withholds a verdict that a late list of paper voters could change', () => {
+    const chain = aChain()
+    return showing(chain, [aLateList(chain)], async (page) => {
+      const text = await untilShown(page, /without a struck-off voter: 2.*People counted the paper ballots/s)
+      assert.match(text, /Yes\s+4.*No\s+3/s)
+      assert.doesNotMatch(text, /motion is carried\./)
+    })
+  })
+
+  it('shows ballot papers, and one of them, with one client and in the language of each element', () => {
+    const chain = aChain()
+    const town = aCountedTown(chain)
+    declareTown(chain, town)
+    return showing(chain, [town.id, town.uuids[0]!], async (page) => {
+      await untilShown(page, /Eastmere.*Result declared.*Voss Elected.*Eva Frost Elected.*Voss Elected/s)
+      await setAttribute(page, 'lang', 'ar')
+      await untilShown(page, /تحقق متصفحك.*Your browser has verified/s)
+      await assertFits(page)
+      const loaded = await page.evaluate(() => performance.getEntries().map(({ name }) => name))
+      assert.equal(loaded.filter((name) => name === new URL('/genesis.json', page.url()).href).length, 1)
+    })
+  })
+
+  it('adds up a poll, and shows nothing of it for another organiser or network', () => {
+    const chain = aChain()
+    return showing(chain, [aTalliedPoll(chain).id], async (page) => {
+      await untilShown(page, /Yes\s+6\s.*No\s+3\s/s)
+      await setAttribute(page, 'organiser', toHex(keyOf('administrator 2')))
+      await untilShown(page, NOT_FOUND)
+      await setAttribute(page, 'organiser', toHex(keyOf('administrator 1')))
+      await untilShown(page, /Published by administrator 1/)
+      const network = await page.locator('psephos-result').getAttribute('network')
+      await setAttribute(page, 'network', network!.replace(/^\w+/, '0'.repeat(64)))
+      await untilShown(page, NOT_FOUND)
+    })
+  })
+
+  it('fetches the rankings of a count that validators have reviewed', async () => {
+    const { chain, uuid } = await workInTurn(aClosedCount(), [1, 2, 3, 1])
+    await showing(chain, [uuid], (page) => untilShown(page, /Provisional result.*The vote at a glance/s))
+  })
+
+  it('shows each new motion of a meeting, and its end', () => {
+    const chain = aChain()
+    const meeting = aMeetingWithCodes(chain)
+    return showing(chain, [meeting.id], async (page) => {
+      await untilShown(page, /General meeting.*The first motion will appear here/s)
+      change(chain, meeting.word(1), { kind: 'open' })
+      await untilShown(page, /Voting now.*Motion 1\s+0 of 3 have voted/s)
+      change(chain, memberUuid(meeting.id, 0), { kind: 'cancel' })
+      await untilShown(page, /The meeting is over/)
+    })
+  })
+})

@@ -96,7 +96,7 @@ describe('psephos count with a mapping', () => {
         [{ columns: { answer: ['Ann', 'Dan'] } }, /heading lacks "Dan"/],
         [{ columns: { answer: [2, 3] } }, /--heading-row N or none/],
         [{ columns: { answer: ['Ann', 3] }, headings: ['Ann'] }, /column 3 of a file with other columns/],
-        [{ columns: { name: ['Who'] } }, /own.json: columns/],
+        [{ columns: { name: ['Who'] } }, /own.json: "columns": unknown field "name"/],
         [{ answers: ['A'] }, /needs 2 "answers"/],
         [{ answers: ['A', 'a'] }, /every answer once/],
         [{ headingRow: 9 }, /line 9 is empty/],

@@ -434,7 +434,7 @@ describe('spare codes by commands', () => {
           oldRegister: scene.path('codes/register.csv'),
         }
         const plan = await registrar.planCarry(copy, files)
-        assert.deepEqual(plan.view.parts[1], { list: ['Cy'], isNumbered: true })
+        assert.deepEqual(plan.view.parts[1], { list: ['Cy (13)'], isNumbered: true })
         await plan.sign({ accept: plan.problems.map(({ code }) => code) })
       })
       assert.equal(recordOf(scene.chain, copy).paper?.struck, 1)

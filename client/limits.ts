@@ -164,6 +164,10 @@ export const WATCHED_PROOFS_MS = 500
 export const WATCH_RETRY_MS = 30_000
 /** How long a watch waits by default before the client reads anyway, in case both peers hide a change. */
 export const READ_ANYWAY_MS = 600_000
+/** How long a listener to events waits at most, because peers announce only the changes of elections. */
+export const EVENTS_READ_MS = 30_000
+/** Maximum number of counts whose ends a listener asks for at once. */
+export const COUNT_ENDS_AT_ONCE = 2
 /**
  * How long to wait before resubmitting a ballot that is not yet final. The peers may have restarted and lost
  * the ballot.

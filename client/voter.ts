@@ -116,6 +116,9 @@ export function lightClientOf({ network, reader, close }: Session): LightClient 
       ))
         yield headOf(head)
     },
+    events: async function* (options = {}) {
+      yield* (await awaitModule(import('./records/follow-events.ts'))).followEvents(reader, options)
+    },
     transactions: async (height) =>
       (await awaitModule(import('./queries/block-transactions.ts'))).readBlockTransactions(reader(), height),
     close,

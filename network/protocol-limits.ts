@@ -146,6 +146,12 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
     streams: 16,
     streamsPerPeer: 4,
   }),
+  // These two serve the listeners to events. A response reads many records, or blocks from disk.
+  records: createAtomicResponseLimits(queries.RECORDS_REQUEST.maxBytes, queries.CERTIFIED_RESPONSE.maxBytes, {
+    streams: 16,
+    streamsPerPeer: 4,
+  }),
+  'count-end': createAtomicResponseLimits(queries.UUID.maxBytes, MIB, { streams: 16, streamsPerPeer: 4 }),
   // An archive's size has no limit here: voters can make an archive grow, so a fixed limit would let them
   // prevent a recount. The client derives its own limits on size and time from the election's certified
   // record (client/archive/download-limits.ts).

@@ -34,6 +34,8 @@ export type Protocol =
   | 'archive'
   | 'left-out'
   | 'acts'
+  | 'records'
+  | 'count-end'
   | 'light'
   | 'diagnostics'
   | 'links'

@@ -13,7 +13,7 @@
  */
 
 import { assert } from '../../core/base/index.ts'
-import { oneLine, type Reporter, toJson } from '../office/base/index.ts'
+import { jsonEscape, oneLine, type Reporter, toJson } from '../office/base/index.ts'
 import {
   COLUMNS_USUAL,
   columnsOf,
@@ -38,6 +38,8 @@ export interface CommandOutput extends Pick<Reporter, 'progress' | 'warn'>, Word
   columns(stream: 'stdout' | 'stderr'): number | undefined
   /** Prints lines for people; prints nothing with `--json`. */
   say(...lines: readonly OutputPassage[]): void
+  /** Prints one line of JSON on stdout, for a command whose output is a stream. False if the reader has left. */
+  emit(value: object): boolean
   /** Erases the progress line from a terminal, so that other text can follow. */
   endProgress(): void
   /** Adds fields to the JSON object that the command ends with, even if it fails. */
@@ -108,6 +110,10 @@ export function createOutput(
       print(stderr, [[{ state: 'warn', text: 'warning:' }, ` ${withRemedy(line, remedy, message?.values)}`]]),
     say: (...lines) => {
       if (!isJson) print(stdout, lines)
+    },
+    emit: (value) => {
+      stdout.write(`${toJson(value).replace(/\p{C}/gu, (text) => text.split('').map(jsonEscape).join(''))}\n`)
+      return !stdout.errored
     },
     include: (fields) => void Object.assign(included, fields),
     end,

@@ -1,4 +1,5 @@
 /** The types of `psephos/client` for opening a client and following the chain. */
+import type { EventOptions, NetworkEvent } from './events.ts'
 
 /** The option of every call that waits. */
 export interface Abortable {
@@ -150,6 +151,12 @@ export interface LightClient {
    * on trying.
    */
   blocks(options?: { readonly from?: number | undefined } & Abortable): AsyncIterable<Head>
+  /**
+   * Yields what happens to elections, offices and the protocol, each event once and in order. The client derives
+   * the events from certified state, and downloads no ballots. The loop ends and fails like that of `blocks`. A
+   * cursor of another network fails with `wrong-network`.
+   */
+  events(options?: EventOptions & Abortable): AsyncIterable<NetworkEvent>
   /**
    * Reads the transactions of the block at a height, in their order, and verifies them against the block's
    * header. Returns undefined if the peers report no such block yet.

@@ -47,6 +47,8 @@ export {
   fetchWithExchanges as election,
   fetchWithoutVotes as electionWithoutVotes,
 } from '../records/awaited-trustees.ts'
+export { createEventFeed as eventFeed } from '../records/event-feed.ts'
+export { streamEvents as events } from '../records/follow-events.ts'
 export { fetchGroup as group, fetchWholeGroup as wholeGroup } from '../records/groups.ts'
 export { readMotionsLike as motionsLike } from '../records/motions.ts'
 export { readActs as acts, readRecords as records } from '../records/read.ts'

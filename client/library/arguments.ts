@@ -87,6 +87,7 @@ export const LIGHT: Methods<LightClient> = {
   head: [],
   sync: [SIGNAL],
   blocks: [{ ...SIGNAL, from: ['a number'] }],
+  events: [{ ...SIGNAL, after: [TEXT], election: [TEXT], organiser: [TEXT] }],
   transactions: ['a number', SIGNAL],
   close: [],
 }

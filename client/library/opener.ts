@@ -29,7 +29,7 @@ interface Call {
 }
 
 /** The methods that return a loop, which obeys the signal by itself. */
-const LOOPS = ['blocks', 'follow', 'followDecision']
+const LOOPS = ['blocks', 'events', 'follow', 'followDecision']
 
 /** Returns `LightClient` for a platform. */
 export function createLightOpener(platform: ClientPlatform): Opener<LightClient> {

@@ -1,6 +1,6 @@
 /** Finds the certified blocks that prove an act, or prove that a time was reached. */
 import { equalBytes } from '../../core/base/index.ts'
-import { validatorsRoot } from '../../core/ledger/index.ts'
+import { type BlockHeader, validatorsRoot } from '../../core/ledger/index.ts'
 import { encodeSignedHead } from '../light/light-block.ts'
 import { readHeader } from '../queries/blocks.ts'
 import type { ChainReader } from '../queries/certified-reads.ts'
@@ -28,15 +28,29 @@ export function provingBlock(head: SignedHead, genesis: CertifiedGenesis): Provi
 export async function firstBlockAt(
   reader: ChainReader,
   time: number,
-  { above, upTo }: { readonly above: number; readonly upTo: number },
+  range: HeightRange,
   genesis: CertifiedGenesis,
 ): Promise<ProvingBlock> {
+  return provingBlock(await findFirstBlock(reader, range, (header) => header.time >= time), genesis)
+}
+
+interface HeightRange {
+  readonly above: number
+  readonly upTo: number
+}
+
+/** Finds the block from which on `isReached` holds. It must hold at `upTo`. */
+export async function findFirstBlock(
+  reader: ChainReader,
+  { above, upTo }: HeightRange,
+  isReached: (header: BlockHeader) => boolean,
+): Promise<SignedHead> {
   let low = above
   let high = await readHeader(reader, upTo)
   while (high.header.height - low > 1) {
     const middle = await readHeader(reader, low + Math.floor((high.header.height - low) / 2))
-    if (middle.header.time >= time) high = middle
+    if (isReached(middle.header)) high = middle
     else low = middle.header.height
   }
-  return provingBlock(high, genesis)
+  return high
 }

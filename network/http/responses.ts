@@ -14,7 +14,7 @@ import { encodeLengthPrefix, prefixFramesWithLengths } from './frames.ts'
 export const WEB_PROTOCOLS: readonly Protocol[] = [
   ...(['submit', 'elections', 'election', 'summary', 'growth', 'validators', 'governance'] as const),
   ...(['ballot', 'envelopes', 'transactions', 'archive', 'left-out', 'acts', 'blocks', 'light'] as const),
-  ...(['voter', 'voters', 'cast', 'watch'] as const),
+  ...(['voter', 'voters', 'cast', 'watch', 'records', 'count-end'] as const),
 ]
 
 /** The protocols of which only one chunk is costly, so that their responses need no further turns. */

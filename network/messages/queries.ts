@@ -65,6 +65,18 @@ export const ELECTIONS_REQUEST: MessageCodec<ElectionsRequest> = defineMessageCo
 export const encodeElectionsRequest: ssz.SszEncode<ElectionsRequest> = ELECTIONS_REQUEST.encode
 export const decodeElectionsRequest: ssz.SszDecode<ElectionsRequest> = ELECTIONS_REQUEST.decode
 
+/** Request of `records`: asks for the records from position `from` on that changed above the height `since`. */
+export interface RecordsRequest extends ElectionsRequest {
+  readonly since: number
+}
+
+export const RECORDS_REQUEST: MessageCodec<RecordsRequest> = defineMessageCodec(
+  'records request',
+  ssz.container({ from: ssz.SAFE_UINT64, since: ssz.SAFE_UINT64 }),
+)
+export const encodeRecordsRequest: ssz.SszEncode<RecordsRequest> = RECORDS_REQUEST.encode
+export const decodeRecordsRequest: ssz.SszDecode<RecordsRequest> = RECORDS_REQUEST.decode
+
 /**
  * Request of `ballot`: whether a ballot is on the board, and which ballot counts for a credential. `ballotId`
  * and `credential` are each optional.

@@ -41,6 +41,7 @@ import type { EnvelopeHandler } from '../trustee/envelopes.ts'
 import { createArchiveHandler } from './archive.ts'
 import { createCastHandler } from './cast.ts'
 import { buildVoterProofChunks, requireWellFormed, serveElectionQueries } from './election-queries.ts'
+import { serveEventProofs } from './event-proofs.ts'
 import { streamLeftOutBallots } from './left-out.ts'
 import { streamLightBlocks } from './light-blocks.ts'
 import { streamTransactionBatches } from './offered.ts'
@@ -48,7 +49,10 @@ import { createEnvelopeRelayHandler, createHeightQueryRelayHandler, type RelayDe
 import { createElectionWatchHandler, type WatchDependencies } from './watch.ts'
 
 export interface RpcDependencies extends Omit<CommonDependencies, 'logger' | 'onFailure'>, RelayDependencies {
-  readonly store: Pick<ChainStore, 'findHeightsBySubject' | 'findHeightsByIdPrefix'>
+  readonly store: Pick<
+    ChainStore,
+    'findHeightsBySubject' | 'findHeightsByIdPrefix' | 'findTransactionLocations'
+  >
   readonly blocks: StoredBlocks
   readonly ballots: BoardArchive
   readonly mempool: Mempool
@@ -67,6 +71,7 @@ export interface RpcDependencies extends Omit<CommonDependencies, 'logger' | 'on
 export function registerRpcHandlers(dependencies: RpcDependencies): void {
   const { transport, chain, blocks } = dependencies
   serveElectionQueries(transport, dependencies)
+  serveEventProofs(transport, dependencies)
   serveBlocksAndTransactions(dependencies)
   serveNodeStatusAndVotes(dependencies)
 

@@ -145,6 +145,7 @@ export const MAX_HELD_HOST_BYTES: number = MAX_HELD_BYTES / 4
  * - `ballots` has many slots, because a ballot keeps its slot until it is final.
  * - `envelopes` is for return codes, which wait for the trustee's thread (`../trustee/envelopes.ts`).
  * - `watch` is for clients that wait for a change. A client that finds no slot asks again and again instead.
+ * - `events` is for the proofs from which clients derive events.
  * - `long` is for responses that take as long as the client needs to read them, such as archives. The node
  *   serves sixteen archives at once, and drops a slow reader when another client asks for an archive. So
  *   `long` must let more than sixteen queries through, or the node would never learn that other clients are
@@ -163,6 +164,7 @@ export const RPC_QUEUES = {
   ballots: { atOnce: 1024, atOncePerHost: 768, waiting: 4096, waitingPerHost: 2048 },
   envelopes: { atOnce: 256, atOncePerHost: 32, waiting: 4096, waitingPerHost: 2048 },
   watch: { atOnce: 4096, atOncePerHost: 3072, waiting: 0, waitingPerHost: 0 },
+  events: { atOnce: 2, atOncePerHost: 1, waiting: 2048, waitingPerHost: 256 },
   long: { atOnce: 64, atOncePerHost: 8, waiting: 256, waitingPerHost: 64 },
 } as const
 /** How long a refused browser should wait before it asks again. */
@@ -190,6 +192,12 @@ export const API_QUEUES = {
   blocks: { atOnce: 1, atOncePerHost: 1, waiting: 1024, waitingPerHost: 256 },
   ballots: { atOnce: 2, atOncePerHost: 1, waiting: 1024, waitingPerHost: 256 },
 } as const
+/** Maximum number of listeners to `api/events`. At the limit, a newcomer displaces one of the host that has most. */
+export const LISTENERS = { atOnce: 2048, atOncePerHost: 64, waiting: 0, waitingPerHost: 0 } as const
+/** How long a listener gets nothing at most: less than `silenceMs`, and than the time limits of proxies. */
+export const LISTENER_PING_MS = 20_000
+/** Maximum number of past events that are sent to a listener before it has read the earlier ones. */
+export const LISTENER_PART_EVENTS = 64
 /** Maximum number of a block's transactions that are described between two pauses. */
 export const TRANSACTIONS_PER_SLICE = 16
 /**

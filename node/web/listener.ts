@@ -106,7 +106,10 @@ export async function startHttpListener(
     close: async (graceMs) => {
       clearInterval(checks)
       const closed = closer.close(graceMs)
-      for (const call of table.listCalls()) if (call.isWatch) sendBusyResponse(call)
+      for (const call of table.listCalls()) {
+        if (call.isListener) call.abort()
+        else if (call.isWatch) sendBusyResponse(call)
+      }
       await closed
     },
   }

@@ -6,6 +6,7 @@ import { hash } from 'node:crypto'
 import { isIP } from 'node:net'
 import { buildProtocolUrlPath, hostOfIp, WEB_PROTOCOLS } from '../../network/index.ts'
 import { sendGzippedElectionArchive } from './api/download.ts'
+import type { EventStreams } from './api/events.ts'
 import type { Api } from './api/routes.ts'
 import type { CallConnection, CallHandler, HttpCall } from './connections/call.ts'
 import { type HttpHeaders, PREFLIGHT_HEADERS } from './headers.ts'
@@ -36,6 +37,7 @@ export interface ServedSite {
   readonly home: string
   /** Answers requests for URLs below `api/`. */
   readonly api: Api
+  readonly events: Pick<EventStreams, 'serve'>
   /**
    * The secret key used to derive a pseudonym for each client host, so that a pseudonym does not reveal the
    * IP address.
@@ -122,9 +124,13 @@ function stripBasePathAndQuery(basePath: string, url: string): string {
 }
 
 async function serveApi(site: ServedSite, path: string, call: HttpCall): Promise<RpcOutcome> {
-  const { api, rpc } = site
+  const { api, events, rpc } = site
   const host = deriveClientIpPseudonym(site, call)
-  const response = await api(path.slice(API_PREFIX.length), isGetOrHead(call), host)
+  const [address, isRead] = [path.slice(API_PREFIX.length), isGetOrHead(call)]
+  const response = await (address === 'events' && isRead
+    ? events.serve(host, call)
+    : api(address, isRead, host))
+  if (typeof response === 'string') return response
   if ('archive' in response) return sendGzippedElectionArchive(response.archive, host, call, rpc)
 
   const { file, status } = response

@@ -46,6 +46,7 @@ type QueueName = keyof typeof RPC_QUEUES
  */
 const SHARED_PROTOCOLS: ReadonlySet<Protocol> = new Set<Protocol>([
   ...(['elections', 'election', 'summary', 'growth', 'validators', 'governance', 'light'] as const),
+  ...(['records', 'count-end'] as const),
 ])
 /** A page's last query on the connection of its files, and on its other one. */
 const LAST_PROTOCOLS: ReadonlySet<Protocol> = new Set<Protocol>(['election', 'elections', 'cast'])
@@ -65,6 +66,8 @@ const QUEUE_BY_PROTOCOL: Readonly<Partial<Record<Protocol, QueueName>>> = {
   cast: 'ballots',
   envelopes: 'envelopes',
   watch: 'watch',
+  records: 'events',
+  'count-end': 'events',
 }
 const ONE_ID_BYTES = encodeIds([new Uint8Array(32)]).length
 const HEADERS = { ...DATA_HEADERS, 'content-type': RESPONSE_TYPE, 'cache-control': 'no-store, no-transform' }
@@ -82,6 +85,7 @@ export class WebRpc {
     ballots: new RequestQueue(RPC_QUEUES.ballots),
     envelopes: new RequestQueue(RPC_QUEUES.envelopes),
     watch: new RequestQueue(RPC_QUEUES.watch),
+    events: new RequestQueue(RPC_QUEUES.events),
     own: new RequestQueue(RPC_QUEUES.own),
     long: new RequestQueue(RPC_QUEUES.long),
   }

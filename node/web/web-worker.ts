@@ -7,10 +7,11 @@ import { randomBytes } from 'node:crypto'
 import { getPriority, setPriority } from 'node:os'
 import { parentPort, workerData } from 'node:worker_threads'
 import { OWN_HOST, type SiteSettings } from '../../client/site.ts'
-import { addTo, assert, present, reasonOf, toHex } from '../../core/base/index.ts'
+import { addTo, assert, ok, present, reasonOf, toHex } from '../../core/base/index.ts'
 import { parseListenAddressOrThrow } from '../system/listen-address.ts'
 import { systemClock } from '../system/time/clock.ts'
 import { openApiReader } from './api/chain-reader.ts'
+import { EventStreams } from './api/events.ts'
 import { createPublicApiHandler } from './api/routes.ts'
 import type { CallHandler } from './connections/call.ts'
 import { loadSiteFiles } from './files.ts'
@@ -56,6 +57,11 @@ async function startServingPages(options: WebThreadOptions): Promise<void> {
   const rpc = new WebRpc(bridge)
   const requestCounts = new Map<string, number>()
   const isProxied = settings.certificate === undefined && settings.acme === undefined
+  const read = await openApiReader({ genesis, networkId }, (...query) => rpc.queryNodeForApi(...query))
+  const { value: feed } = await read(async (client) => ok(client.eventFeed()))
+  const events = new EventStreams(feed, toHex(networkId), (error) =>
+    log('error', 'the events cannot be read', { reason: reasonOf(error) }),
+  )
   const site: ServedSite = {
     networkId,
     ...(await loadSiteFilesAndHeaders(options, { hosts: settings.hosts ?? [], checkpoint })),
@@ -63,9 +69,8 @@ async function startServingPages(options: WebThreadOptions): Promise<void> {
     isProxied,
     rpc,
     home: directory,
-    api: createPublicApiHandler(
-      await openApiReader({ genesis, networkId }, (...query) => rpc.queryNodeForApi(...query)),
-    ),
+    api: createPublicApiHandler(read),
+    events,
     secret: randomBytes(32).toString('hex'),
     countRequest: (kind, outcome) => {
       const key = `${kind} ${outcome}`
@@ -86,6 +91,7 @@ async function startServingPages(options: WebThreadOptions): Promise<void> {
     else {
       isNodeBusy = message.isBusy
       rpc.clearSharedResponses()
+      events.afterBlock()
     }
   }
 

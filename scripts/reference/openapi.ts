@@ -40,6 +40,8 @@ const TAGS: Readonly<Record<RouteTag, string>> = {
     spreadsheet would take for a formula begins with an apostrophe.`,
   Chain: `The rules of the results apply to these paths, too, but no ballot or archive is kept. Base64 has no padding.
     [The specification](../specification/json.md) says how to verify each answer against the genesis file.`,
+  Events:
+    'A node sends its [events](../specification/events.md) as Server-Sent Events, relative to the pages. They have no proofs.',
   Health: `A node answers these requests of its operator at the address \`httpListen\`. It also serves its
     dashboard there, at \`/\`. A browser gives the token as the password of Basic authentication.`,
   Pages: `Browsers load these files below the address of the pages. Any website may read the genesis file and
@@ -102,6 +104,7 @@ export function openApi(compiler: TypeCompiler): OpenApi {
     paths: Object.assign(
       {},
       ...results(compiler, schemas),
+      events(compiler, schemas),
       ...health(compiler, schemas),
       ...pages(compiler, schemas),
       ...others(),
@@ -147,6 +150,27 @@ function results({ typeOf }: TypeCompiler, schemas: TypeSchemas): readonly Route
       405: response(NOT_READ, failure),
       503: response('The node cannot answer now. If it is overloaded, the body is empty.', failure),
     }),
+  )
+}
+
+function events({ typeOf }: TypeCompiler, schemas: TypeSchemas): RoutePaths {
+  const failure = schemas.of(typeOf('node/web/api/types.ts', 'ApiFailure'))
+  const options = schemas.propertiesOf(typeOf('client/api/events.ts', 'EventOptions'))
+  return route(
+    'Events',
+    '/api/events',
+    'Streams the events. Each has its cursor as `id`, and its JSON as `data`. The header `Last-Event-ID` replaces `after`.',
+    {
+      200: response('The stream, which never ends.', TEXT, 'text/event-stream'),
+      400: response('A parameter is malformed, or the cursor is of another network.', failure),
+      405: response(NOT_READ, failure),
+      503: response('The node cannot answer now, or has too many listeners.', failure),
+    },
+    {
+      parameters: Object.entries(options).map(([name, { description = '' }]) =>
+        query(name, 'optional', description),
+      ),
+    },
   )
 }
 

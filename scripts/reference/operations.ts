@@ -14,6 +14,7 @@ export const OPERATIONS: Readonly<Record<string, readonly [id: string, summary: 
   '/api/elections/{uuid}/ballots/{tracker}.json': ['getBallot', 'Look up a ballot'],
   '/api/polls/{id}.json': ['getPoll', 'Read a poll'],
   '/api/polls/{id}.csv': ['getPollCsv', 'Read a poll as a table'],
+  '/api/events': ['followEvents', 'Follow the events'],
   '/api/head.json': ['getHead', 'Read the newest header'],
   '/api/blocks/{height}.json': ['getBlock', 'Read a block'],
   '/api/validators/{height}.json': ['getValidators', 'List the validators of a height'],

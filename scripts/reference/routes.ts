@@ -5,7 +5,15 @@ import { oneLine } from './markdown.ts'
 import { OPERATIONS } from './operations.ts'
 import type { JsonSchema } from './schema-tables.ts'
 
-export type RouteTag = 'Results' | 'Chain' | 'Health' | 'Pages' | 'Clients' | 'Certificates' | 'Enrolment'
+export type RouteTag =
+  | 'Results'
+  | 'Chain'
+  | 'Events'
+  | 'Health'
+  | 'Pages'
+  | 'Clients'
+  | 'Certificates'
+  | 'Enrolment'
 
 export interface RouteBody {
   readonly content?: Readonly<Record<string, { readonly schema?: JsonSchema }>>

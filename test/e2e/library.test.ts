@@ -4,8 +4,12 @@
  */
 import { strict as assert } from 'node:assert'
 import { execFile } from 'node:child_process'
+import { once } from 'node:events'
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
+import { text } from 'node:stream/consumers'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { build } from 'esbuild'
@@ -13,7 +17,7 @@ import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { aTownWithPages } from '../support/browser/town.ts'
-import { psephosJson, requireBuild, until } from '../support/processes/processes.ts'
+import { psephos, psephosJson, requireBuild, until } from '../support/processes/processes.ts'
 import { anElectionOpenAtOnce, skipToClosing } from '../support/processes/town.ts'
 import { ROOT } from '../support/source/source-files.ts'
 
@@ -27,8 +31,8 @@ function examples(guide: string): readonly string[] {
 }
 
 /** A project of somebody's with the package and the programs in it. */
-function aProject(directory: string): Readonly<Record<'voter' | 'page', string>> {
-  const [voter = '', page = ''] = examples('programmers')
+function aProject(directory: string): Readonly<Record<'hook' | 'voter' | 'page', string>> {
+  const [hook = '', voter = '', page = ''] = examples('programmers')
   mkdirSync(join(directory, 'node_modules'), { recursive: true })
   symlinkSync(ROOT, join(directory, 'node_modules', 'psephos'))
   writeFileSync(join(directory, 'package.json'), '{ "type": "module" }')
@@ -47,6 +51,7 @@ function aProject(directory: string): Readonly<Record<'voter' | 'page', string>>
     return join(directory, name)
   }
   return {
+    hook: file('hook.ts', hook),
     voter: file('voter.ts', voter),
     page: file('page.ts', page),
   }
@@ -56,6 +61,26 @@ function aProject(directory: string): Readonly<Record<'voter' | 'page', string>>
 async function outputOf(program: string, ...words: readonly string[]): Promise<string> {
   const loader = pathToFileURL(join(ROOT, 'node_modules/tsx/dist/loader.mjs')).href
   return (await run(process.execPath, ['--import', loader, program, ...words], LIMIT)).stdout
+}
+
+/** Runs the guide's first program until its webhook refuses an event of this type. Returns what the webhook got. */
+async function hookedUntil(
+  type: string,
+  program: string,
+  genesis: string,
+  cursor: string,
+): Promise<string[]> {
+  const events: string[] = []
+  const server = createServer(async (request, response) => {
+    events.push(await text(request))
+    response.writeHead(JSON.parse(events.at(-1)!).type === type ? 500 : 204).end()
+  })
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const webhook = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
+  await assert
+    .rejects(outputOf(program, genesis, webhook, cursor), /has refused/)
+    .finally(() => server.close())
+  return events
 }
 
 describe('the programs in the guides', () => {
@@ -89,9 +114,9 @@ describe('the programs in the guides', () => {
       assert.ok(!inputs.some((path) => path.includes('dist/library/node/')))
     }))
 
-  it('cast a ballot, write a receipt that the command verifies, and verify the result', () =>
+  it('cast a ballot, write a receipt that the command verifies, verify the result, and pass on the events', () =>
     withDirectoryAndClock(async (directory, skipTo) => {
-      const { voter } = aProject(join(directory, 'project'))
+      const { hook, voter } = aProject(join(directory, 'project'))
       const town = await aTownWithPages(join(directory, 'town'), 1)
       try {
         const { uuid, letters } = await anElectionOpenAtOnce(town, 1, skipTo)
@@ -128,6 +153,23 @@ describe('the programs in the guides', () => {
         const verifier = join(directory, 'project/verify.ts')
         writeFileSync(verifier, examples('pages')[0] ?? '')
         assert.equal(await outputOf(verifier, site, uuid, town.genesis), 'The bridge: 1,0\n')
+
+        const cursor = join(directory, 'cursor')
+        const runs = [await hookedUntil('closed', hook, town.genesis, cursor)]
+        runs.push(await hookedUntil('counted', hook, town.genesis, cursor))
+        const types = runs.map((events) => events.map((event) => JSON.parse(event).type).join())
+        assert.deepEqual(types, ['drafted,opened,closed', 'closed,counted'])
+        const events = [...new Set(runs.flat())]
+        const { stdout } = await psephos(['light', 'events', '--genesis', town.genesis], {
+          onStdout: (text, child) => text.includes('"counted"') && !child.killed && child.kill('SIGINT'),
+        })
+        assert.deepEqual(stdout.trimEnd().split('\n'), events)
+        let stream = ''
+        for await (const chunk of (await fetch(`${site}api/events`)).body!) {
+          stream += Buffer.from(chunk)
+          if (/"counted".*\n\n/.test(stream)) break
+        }
+        assert.deepEqual(stream.match(/(?<=^data: ).*/gm), events)
       } finally {
         await town.close()
       }

@@ -9,12 +9,20 @@ import { runTown, type TownRun } from '../tools/town/town.ts'
 
 /** Reading the task lists after each step takes longer than the rest of a seed. */
 const SEEDS_WITH_DESKS = 12
+const SEEDS_WITH_LISTENER = byDepth(4, 40)
 
 function runAll(seeds: readonly number[], rules: TownRules): Promise<readonly TownRun[]> {
   return inTemporaryDirectory(async (folder) => {
     const runs: TownRun[] = []
     for (const seed of seeds)
-      runs.push(await withMemoized(() => runTown(seed, rules, folder, seed <= SEEDS_WITH_DESKS)))
+      runs.push(
+        await withMemoized(() =>
+          runTown(seed, rules, folder, {
+            hasDesks: seed <= SEEDS_WITH_DESKS,
+            hasListener: seed <= SEEDS_WITH_LISTENER,
+          }),
+        ),
+      )
     return runs
   })
 }

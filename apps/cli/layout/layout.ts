@@ -71,6 +71,8 @@ export interface OutputSink {
   write(text: string): unknown
   readonly isTTY?: boolean
   readonly columns?: number
+  /** Set if the last write has failed. */
+  readonly errored?: unknown
 }
 
 /** Returns the present width of a stream's terminal, or undefined if the stream is no terminal. */

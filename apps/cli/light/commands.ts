@@ -1,4 +1,4 @@
-/** Defines the commands `light sync`, `watch`, `block`, `show` and `check`. */
+/** Defines the commands `light sync`, `watch`, `events`, `block`, `show` and `check`. */
 import { type Command, wholeNumber } from '../command.ts'
 import { HEIGHT_MAX, TRUSTING_DAYS_MAX } from '../limits.ts'
 
@@ -38,6 +38,7 @@ follow from there, and a fork that former validators have signed no longer stops
     .examples('psephos light watch --genesis genesis.json --store ./light')
     .runs(async () => (await import('./light.ts')).runLightWatch)
 
+  defineEvents(light)
   defineBlock(light)
 
   light
@@ -53,6 +54,25 @@ The exit code is 1 if a fork was found.`)
     .runs(async () => (await import('./light.ts')).runLightShow)
 
   defineCheck(light)
+}
+
+function defineEvents(light: Command): void {
+  addFollowOptions(light.command('events'))
+    .description('print what happens to elections and offices until SIGINT, as one line of JSON an event')
+    .option(
+      '--after <cursor>',
+      'the cursor of the last event that was handled, or "now" (default: all events)',
+    )
+    .option('--election <id>', 'only the events of this election, poll or series')
+    .option(
+      '--organiser <key>',
+      "only the events of the elections that this administrator's public key drafted",
+    )
+    .explain(`
+The client derives the events from certified state, so no peer can invent one. It downloads no ballots. The
+programmers' guide lists the types of events.`)
+    .examples('psephos light events --genesis genesis.json --after now')
+    .runs(async () => (await import('./light.ts')).runLightEvents)
 }
 
 function defineBlock(light: Command): void {

@@ -1,5 +1,5 @@
 /**
- * Implements `psephos light sync`, `watch`, `block`, `show` and `check`. These commands follow the chain by
+ * Implements `psephos light sync`, `watch`, `events`, `block`, `show` and `check`. These commands follow the chain by
  * its block headers, and trust a header only if a quorum has signed it.
  */
 
@@ -21,6 +21,7 @@ import {
   type TrustRoot,
   verifyForkFile,
 } from '../../../client/index.ts'
+import type { EventOptions } from '../../../client/records/index.ts'
 import { durationText, isoTime, shell, toHex } from '../../../core/base/index.ts'
 import { longestRestMs } from '../../../core/ledger/index.ts'
 import { type BlockDetails, buildBlockJson } from '../../../node/web/index.ts'
@@ -136,6 +137,24 @@ export async function runLightWatch(options: LightOptions, context: CommandConte
     }
 
     context.end({ ok: true, network: toHex(trust.networkId), heads, ...(last && { head: headJson(last) }) })
+  })
+}
+
+export async function runLightEvents(
+  options: LightOptions & EventOptions,
+  context: CommandContext,
+): Promise<void> {
+  const signal = context.signal()
+  await withLight(options, context, async ({ client }) => {
+    try {
+      for await (const event of client.events({ ...options, signal })) if (!context.emit(event)) return
+    } catch (error) {
+      if (error instanceof RangeError)
+        throw new OfficeError('usage', error.message.replace(/^"(\w+)"/, '--$1'))
+      if (signal.aborted) return
+      await saveFork(client.light.fork(), options, context)
+      throw error
+    }
   })
 }
 

@@ -21,6 +21,15 @@ export function isElectionAct(transaction: Transaction): transaction is Election
   return 'uuid' in transaction && !['filePiece', 'mixingPiece', 'finding'].includes(transaction.kind)
 }
 
+/** Whether a transaction is of a kind with which this election's count can end. */
+export function isCountWork(transaction: Transaction, uuid: string): boolean {
+  const { kind } = transaction
+  return (
+    (kind === 'partialDecryption' || kind === 'mixingPart' || kind === 'mixingPiece') &&
+    transaction.uuid === uuid
+  )
+}
+
 export function subjectOf(uuid: string): Uint8Array {
   return sha256(utf8(uuid))
 }

@@ -9,7 +9,6 @@ import {
   copyWith,
   equalBytes,
   getOrInsert,
-  isSameValue,
   ok,
   type Result,
   refuse,
@@ -24,7 +23,7 @@ import { dependsOnState, electionUuidOf, rulesOfKind } from '../kinds/kinds.ts'
 import { encodeCeremony } from '../record/ceremony-ssz.ts'
 import { encodeRecord } from '../record/record.ts'
 import { hasEnded } from '../record/status.ts'
-import { turnoutCodec, turnoutFieldsOf, withTurnoutFields } from '../record/turnout.ts'
+import { isOnlyTurnoutChanged, turnoutCodec, turnoutFieldsOf } from '../record/turnout.ts'
 import {
   type ElectionEntry,
   type FindElection,
@@ -200,9 +199,8 @@ function writeElectionToChangeLog(
   if (ceremony !== before.ceremony) log.put(encodeCeremonyDbKey(index), encodeCeremony(ceremony))
 
   const wasOpen = before.record.phase === 'open'
-  const turnout = wasOpen && record.ballots > before.record.ballots ? turnoutFieldsOf(record) : undefined
-  if (turnout !== undefined && isSameValue(withTurnoutFields(before.record, turnout), record)) {
-    log.put(encodeTurnoutDbKey(index), turnoutCodec.encode(turnout))
+  if (isOnlyTurnoutChanged(before.record, record)) {
+    log.put(encodeTurnoutDbKey(index), turnoutCodec.encode(turnoutFieldsOf(record)))
     return
   }
 

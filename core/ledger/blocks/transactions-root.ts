@@ -8,13 +8,20 @@
  * three times as fast.
  */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
-import { appendTo, assert } from '../../base/index.ts'
+import { appendTo, assert, splitBytes } from '../../base/index.ts'
 import { MAX_BLOCK_TRANSACTIONS, MAX_TRANSACTION_BYTES } from '../limits.ts'
-import { encodeSszLengthChunk, hashLevel, hashPair, ROOT_BYTES } from '../trees/merkle.ts'
+import { buildListBranch, buildMerkleListFromValues } from '../trees/list-tree.ts'
+import {
+  encodeSszLengthChunk,
+  hashLevel,
+  hashPair,
+  isProvedInMerkleList,
+  ROOT_BYTES,
+} from '../trees/merkle.ts'
 
 /** The depth of one transaction's Merkle tree, and the depth of the tree of a block's transactions. */
 const TRANSACTION_DEPTH = Math.log2(MAX_TRANSACTION_BYTES / ROOT_BYTES)
-const LIST_DEPTH = Math.log2(MAX_BLOCK_TRANSACTIONS)
+export const LIST_DEPTH: number = Math.log2(MAX_BLOCK_TRANSACTIONS)
 assert(Number.isInteger(TRANSACTION_DEPTH) && Number.isInteger(LIST_DEPTH), 'both limits are whole trees')
 
 export function transactionsRoot(transactions: readonly Uint8Array[]): Uint8Array {
@@ -24,6 +31,27 @@ export function transactionsRoot(transactions: readonly Uint8Array[]): Uint8Arra
   for (let level = 0; level < LIST_DEPTH; level++) nodes = hashLevel(nodes, level)
   const root = transactions.length === 0 ? zeroHash(LIST_DEPTH) : nodes
   return hashPair(root, encodeSszLengthChunk(transactions.length))
+}
+
+/** A transaction, with its Merkle branch to the root of its block's transactions. */
+export interface TransactionProof {
+  readonly transaction: Uint8Array
+  readonly index: number
+  readonly branch: readonly Uint8Array[]
+}
+
+export function proveTransaction(transactions: readonly Uint8Array[], index: number): TransactionProof {
+  const roots = splitBytes(computeRootOfEachTransaction(transactions), ROOT_BYTES)
+  const branch = buildListBranch(buildMerkleListFromValues(LIST_DEPTH, roots), index)
+  return { transaction: transactions[index]!, index, branch }
+}
+
+/** Whether the block with this root of transactions has the proof's transaction. */
+export function isTransactionProved(
+  root: Uint8Array,
+  { transaction, index, branch }: TransactionProof,
+): boolean {
+  return isProvedInMerkleList(root, LIST_DEPTH, index, computeRootOfEachTransaction([transaction]), branch)
 }
 
 /**

@@ -22,7 +22,7 @@ import {
   withElectionRecordFields,
 } from '../state/election-state.ts'
 import { NO_RECENT_BALLOTS } from '../state/recent-ballots.ts'
-import type { ElectionDraft, Safeguards } from '../types.ts'
+import type { ElectionDraft, ElectionRecord, Safeguards } from '../types.ts'
 
 /** Returns the safeguards for a new draft. `draftedAt` is the time of the block that contains the draft. */
 export function createNewDraftSafeguards(draft: ElectionDraft, draftedAt: number): Safeguards {
@@ -54,4 +54,9 @@ function createSafeguardsAtStep(draft: ElectionDraft, draftedAt: number, step: n
     minute: 0,
     minuteFrom: 0,
   }
+}
+
+/** Returns the time of the block with an election's draft; undefined if that was before protocol version 4. */
+export function draftTimeOf({ safeguards }: Pick<ElectionRecord, 'safeguards'>): number | undefined {
+  return safeguards?.draftedAt || undefined
 }

@@ -3,6 +3,7 @@
  * decoders check only the format, and queries.ts verifies the content.
  */
 import * as ssz from '../../base/ssz/index.ts'
+import { LIST_DEPTH, type TransactionProof } from '../blocks/transactions-root.ts'
 import * as limits from '../limits.ts'
 import { RECORD_BRANCH_LENGTH, STATE_DEPTH } from '../state/state.ts'
 import { MAX_BUCKET_IDS, MAX_TRIE_SIBLINGS } from '../trees/id-trie.ts'
@@ -17,6 +18,7 @@ import type {
   SummaryProof,
   VotersProof,
 } from './queries.ts'
+import { RANGE_RECORDS, type RecordRangeProof } from './record-range.ts'
 
 const createHashListSchema = (limit: number): ssz.SszSchema<readonly Uint8Array[]> =>
   ssz.listOf(ssz.BYTES32, limit)
@@ -124,3 +126,34 @@ export const encodeValidatorsProof: ssz.SszEncode<ValidatorsProof> = validators.
 export const decodeValidatorsProof: ssz.SszDecode<ValidatorsProof> = validators.decode
 export const encodeGovernanceProof: ssz.SszEncode<GovernanceProof> = governances.encode
 export const decodeGovernanceProof: ssz.SszDecode<GovernanceProof> = governances.decode
+
+const ranges: ssz.SszCodec<RecordRangeProof> = ssz.codecOf(
+  ssz.container({
+    updates: ssz.listOf(
+      ssz.container({
+        index: ssz.UINT32,
+        isTurnout: ssz.BOOLEAN,
+        bytes: ssz.bytesUpTo(limits.MAX_RECORD_BYTES),
+      }),
+      RANGE_RECORDS,
+    ),
+    end: ssz.UINT32,
+    first: createHashListSchema(RECORD_BRANCH_LENGTH),
+    last: createHashListSchema(RECORD_BRANCH_LENGTH),
+    absence: OUTLINED.absence,
+  }),
+  limits.MAX_ELECTION_PROOF_BYTES,
+)
+export const encodeRecordRangeProof: ssz.SszEncode<RecordRangeProof> = ranges.encode
+export const decodeRecordRangeProof: ssz.SszDecode<RecordRangeProof> = ranges.decode
+
+const inclusions: ssz.SszCodec<TransactionProof> = ssz.codecOf(
+  ssz.container({
+    transaction: ssz.bytesUpTo(limits.MAX_TRANSACTION_BYTES),
+    index: ssz.UINT32,
+    branch: createHashListSchema(LIST_DEPTH + 1),
+  }),
+  limits.MAX_BLOCK_BYTES,
+)
+export const encodeTransactionProof: ssz.SszEncode<TransactionProof> = inclusions.encode
+export const decodeTransactionProof: ssz.SszDecode<TransactionProof> = inclusions.decode

@@ -2,7 +2,7 @@
  * Defines an election's *turnout*: the fields of its record that ballots change. A block that changes nothing
  * else stores only these, and not the whole record with its draft (state/image.ts).
  */
-import { assert, copyWith } from '../../base/index.ts'
+import { assert, copyWith, isSameValue } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { MAX_RECORD_BYTES } from '../limits.ts'
 import { ZERO_ROOT } from '../trees/merkle.ts'
@@ -74,4 +74,10 @@ export function withTurnoutFields(
   if (safeguards) next.safeguards = copyWith(safeguards, { minute, minuteFrom })
   if (mixing) next.mixing = copyWith(mixing, { numbersRoot })
   return next
+}
+
+/** Whether an open election has got ballots, and is otherwise the same. */
+export function isOnlyTurnoutChanged(before: ElectionRecord, after: ElectionRecord): boolean {
+  if (before.phase !== 'open' || after.ballots <= before.ballots) return false
+  return isSameValue(withTurnoutFields(before, turnoutFieldsOf(after)), after)
 }

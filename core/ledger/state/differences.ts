@@ -2,12 +2,15 @@
  * Finds the elections that blocks have changed, for clients that wait for a change. No rule depends on it.
  */
 import { formatStatusAndTimesKey } from '../record/status.ts'
+import { isOnlyTurnoutChanged } from '../record/turnout.ts'
 import { elementAt, findChangedIndexes } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
 import type { State } from './state.ts'
 
 export interface ChangedElection {
   readonly uuid: string
+  readonly index: number
+  readonly isOnlyTurnout: boolean
   /** Whether the election is new, or has another `formatStatusAndTimesKey`. */
   readonly isCourseChanged: boolean
 }
@@ -17,12 +20,14 @@ export function findChangedElections(before: State, after: State): readonly Chan
   const [oldElections, newElections] = [before.inside.elections, after.inside.elections]
   return findChangedIndexes(oldElections, newElections).flatMap((index) => {
     const { record } = elementAt(newElections, index)
-    const isNew = index >= oldElections.length
+    const old = index < oldElections.length ? elementAt(oldElections, index).record : undefined
     // An eviction changes the entry, but not the record.
-    if (!isNew && elementAt(oldElections, index).record === record) return []
+    if (old === record) return []
     return {
       uuid: record.draft.uuid,
-      isCourseChanged: isNew || haveStatusOrTimesChanged(elementAt(oldElections, index).record, record),
+      index,
+      isOnlyTurnout: old !== undefined && isOnlyTurnoutChanged(old, record),
+      isCourseChanged: old === undefined || haveStatusOrTimesChanged(old, record),
     }
   })
 }

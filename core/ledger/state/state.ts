@@ -119,7 +119,7 @@ export interface KeyRoots {
 
 /** Depth of the tree above the state's fields, and the indexes of the fields that proofs need. */
 export const STATE_DEPTH = 3
-const ELECTIONS_FIELD = 3
+export const ELECTIONS_FIELD = 3
 export const CONVICTIONS_FIELD = 4
 export const UUIDS_FIELD = 5
 /**

@@ -110,7 +110,7 @@ const ROUTES = Object.entries(ADDRESSES).map(([path, fetchContent]) => {
   }
 })
 
-const UNKNOWN_ADDRESS = `there is no such address; below api/ there are ${Object.keys(ADDRESSES).join(', ')}`
+const UNKNOWN_ADDRESS = `there is no such address; below api/ there are events, ${Object.keys(ADDRESSES).join(', ')}`
 /** The message for every error that is caused by this node or its network, and not by the request. */
 const UNAVAILABLE =
   'this node cannot answer now; try again in a minute, or ask the node of another institution'
@@ -198,7 +198,7 @@ async function fetchApiRouteResponse(
   }
 }
 
-async function createErrorResponse(code: ApiErrorCode, message: string): Promise<ApiResponse> {
+export async function createErrorResponse(code: ApiErrorCode, message: string): Promise<ApiResponse> {
   const failure: ApiFailure = { error: { code, message } }
   return { ...(await createResponse(STATUS[code], failure)), code }
 }

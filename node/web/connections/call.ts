@@ -43,6 +43,8 @@ export class HttpCall {
   hasBallot = false
   /** A handler sets this if the response waits for a change. A server that stops refuses it at once. */
   isWatch = false
+  /** A handler sets this at once if the response never ends. Its connection gives way to all others. */
+  isListener = false
   /** A handler sets this if a client usually asks nothing more on this connection. */
   isLast = false
   readonly #wire: CallWire

@@ -6,7 +6,8 @@
  *    ballot. A connection is *spent* after these, and the table keeps only a few spent ones. A crowded port
  *    closes those too, then those that have been idle for long, and then those that have just become idle. If
  *    the longest idle always went, each voter of a crowd would lose the connection just before the next request.
- * 2. A full port takes a connection from the host that has most.
+ * 2. A full port takes the connection of a listener to events, or else one from the host that has most. Listeners
+ *    do not make a port crowded.
  * 3. If too many requests run in parallel, the host that has most of them loses its busiest connection.
  *
  * No rule closes a connection on which the node works on a ballot.
@@ -45,6 +46,7 @@ export class ConnectionTable {
   readonly #reading: IdleList = new Map()
   /** The connections whose clients were asked to leave. */
   readonly #closing: IdleList = new Map()
+  readonly #listening = new Set<WebConnection>()
   #parallelCalls = 0
   #refusedCount = 0
 
@@ -98,6 +100,10 @@ export class ConnectionTable {
     }
 
     if (!call.isClosed) handler(call)
+    if (call.isListener) {
+      this.#listening.add(connection)
+      call.onClose(() => this.#listening.delete(connection))
+    }
     return call
   }
 
@@ -166,7 +172,8 @@ export class ConnectionTable {
     const { maxConnections, crowdedConnections, idleMs } = this.#limits
     const maxUncrowded = Math.min(crowdedConnections, CROWDED_SHARE * maxConnections)
     for (const [connection, since] of idle) {
-      const isCrowded = idle.size > maxIdle || this.#connections.size - this.#closing.size > maxUncrowded
+      const used = this.#connections.size - this.#closing.size - this.#listening.size
+      const isCrowded = idle.size > maxIdle || used > maxUncrowded
       if (now - since < (isCrowded ? crowdedMs : idleMs)) break
 
       idle.delete(connection)
@@ -185,11 +192,23 @@ export class ConnectionTable {
     const largest = isOverShare ? entry : maxBy(this.#hosts.values(), ({ connections }) => connections.size)
     assert(largest !== undefined, 'a full port has a host with connections')
     const hasMore = largest.connections.size > entry.connections.size + 1
-    const evictable = this.#findEvictableConnection(largest, hasMore)
+    const evictable =
+      this.#findListener(isOverShare ? host : undefined) ?? this.#findEvictableConnection(largest, hasMore)
     if (evictable === undefined) return false
 
     this.#evict(evictable)
     return true
+  }
+
+  /** Returns the oldest connection that only listens: that of a host, or of any. */
+  #findListener(host: string | undefined): WebConnection | undefined {
+    for (const connection of this.#listening)
+      if (
+        (host ?? connection.host) === connection.host &&
+        [...connection.calls].every((call) => call.isListener)
+      )
+        return connection
+    return undefined
   }
 
   /**

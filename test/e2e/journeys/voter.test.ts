@@ -48,6 +48,7 @@ describe('the guide to voting with commands', () => {
     await ada.sees(/height +1\b.*signed by +\d of \d/)
     const watch = await ada.starts('psephos light watch --genesis genesis.json --store ./light', /\d\d:\d\d/)
     await watch.interrupt()
+    await (await ada.starts('psephos light events --genesis genesis.json', /"type":"turnout"/)).interrupt()
 
     await town.closes()
     await colleague.follows('ending', 'election result')

@@ -13,6 +13,8 @@ import {
   type BlockHeader,
   type BoardGrowthProof,
   decodeBlock,
+  decodeHeader,
+  decodeRecordRangeProof,
   decodeTransaction,
   type ElectionProof,
   electionRecord,
@@ -22,6 +24,7 @@ import {
   encodeElectionProof,
   encodeGovernanceProof,
   encodeHeader,
+  encodeRecordRangeProof,
   encodeSummaryProof,
   encodeTransaction,
   encodeValidatorsProof,
@@ -36,6 +39,7 @@ import {
   proveListing,
   proveSummary,
   proveValidators,
+  type RecordRangeProof,
   type State,
   type SummaryProof,
   setEnds,
@@ -54,6 +58,7 @@ import {
   decodeBallotRequest,
   decodeBlocksRequest,
   decodeCastRequest,
+  decodeCertifiedResponse,
   decodeElectionsRequest,
   decodeGrowthRequest,
   decodeIds,
@@ -75,10 +80,13 @@ import {
   NetworkError,
   type OfferedTransaction,
   PROTOCOL_LIMITS,
+  type Protocol,
+  type RequestHandler,
   type SentLightBlock,
   type SubmitOutcome,
   type Transport,
 } from '../../../network/index.ts'
+import { type EventProofSource, serveEventProofs } from '../../../node/rpc/event-proofs.ts'
 import { aCertificate } from '../ledger/certificates.ts'
 import type { TestChain } from '../ledger/ledger-builders.ts'
 import { pieceLoader } from '../ledger/review-builders.ts'
@@ -169,6 +177,9 @@ export interface PeerLies {
   readonly blocks?: (blocks: readonly CertifiedBlock[], from: number) => readonly CertifiedBlock[]
   /** The heights of the blocks with acts of an election. */
   readonly acts?: (heights: readonly number[], from: number) => readonly number[]
+  readonly records?: (proof: RecordRangeProof) => RecordRangeProof
+  /** The height above which the peer hides the transactions of counts. */
+  readonly countUpTo?: number
   readonly election?: (answer: ElectionResponse, uuid: string) => ElectionResponse
   readonly ballot?: (answer: BallotResponse, request: BallotRequest) => BallotResponse
   readonly archive?: (
@@ -304,6 +315,7 @@ export async function startPeer(
     yield encodeOutcomes(await take(unwrap(decodeTransactionBatch(request))))
   })
   serveVoters(transport, view, lies, take)
+  serveEvents(transport, view, lies)
   await transport.start()
   const name = transport.self
   return { name, transport, submitted, address: transport.addresses()[0] ?? name }
@@ -350,6 +362,45 @@ function serveVoters(
     const answer = ballot(view(), { uuid, ballotId, credential })
     if (answer.onBoard !== undefined || lies.ballot !== undefined) yield sent(answer, encodeBallotProof)
   })
+}
+
+/** Serves `records` and `count-end` with a node's handlers, which learn of new blocks at the next request. */
+function serveEvents(transport: Transport, view: () => PeerView, lies: PeerLies): void {
+  const handlers = new Map<Protocol, RequestHandler>()
+  let onCommit = (): void => {}
+  const source: EventProofSource = {
+    chain: {
+      state: () => view().state,
+      head: () => ({
+        header: unwrap(decodeHeader(view().head.header)),
+        certificate: view().head.certificate,
+      }),
+      onCommit: (listener) => {
+        onCommit = listener
+      },
+    },
+    blocks: { loadBlock: async (height) => view().certified[height - 1] },
+    store: {
+      // The handler looks through these blocks by itself.
+      findHeightsBySubject: async (_, from, limit) =>
+        view()
+          .blocks.map((_, i) => i + 1)
+          .filter((height) => height >= from && height <= (lies.countUpTo ?? height))
+          .slice(0, limit),
+      findTransactionLocations: async () => [],
+    },
+  }
+  for (const protocol of ['records', 'count-end'] as const)
+    transport.handle(protocol, async function* (...request) {
+      if (handlers.size === 0)
+        serveEventProofs({ handle: (name, handler) => handlers.set(name, handler) }, source)
+      onCommit()
+      for await (const chunk of handlers.get(protocol)!(...request)) {
+        if (protocol !== 'records' || lies.records === undefined) return yield chunk
+        const { head, proof } = unwrap(decodeCertifiedResponse(chunk))
+        yield sent({ head, ...lies.records(unwrap(decodeRecordRangeProof(proof))) }, encodeRecordRangeProof)
+      }
+    })
 }
 
 const HOLD_STEP_MS = 10

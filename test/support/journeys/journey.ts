@@ -11,7 +11,7 @@ export const JOURNEYS: Readonly<Record<string, readonly string[]>> = {
     credentials letters, mail, load prepare, load run, load crowd, credentials forget, election result,
     election declare, verify, export, audit, records`),
   voter: list(`credentials enrol, credentials collect, credentials check, receipt verify, receipt check,
-    challenge check, compare, light sync, light watch, light block, count, print`),
+    challenge check, compare, light sync, light watch, light events, light block, count, print`),
   paper: list(`roll check, roll sign, roll strike, roll unstrike, change closing, change list, change retract,
     change withdraw, change sign, election paper, election release, roll voted`),
   corrections:

@@ -51,6 +51,7 @@ export interface ProcessRunOptions {
   readonly program?: string
   /** Called with all of stderr so far, whenever there is more. */
   readonly onStderr?: (text: string, child: ChildProcess) => void
+  readonly onStdout?: ProcessRunOptions['onStderr']
 }
 
 /** Commands that start other processes, or run until a signal ends them. */
@@ -71,7 +72,10 @@ function runAlone(args: readonly string[], options: ProcessRunOptions): Promise<
     })
     let stdout = ''
     let stderr = ''
-    child.stdout.setEncoding('utf8').on('data', (text: string) => (stdout += text))
+    child.stdout.setEncoding('utf8').on('data', (text: string) => {
+      stdout += text
+      options.onStdout?.(stdout, child)
+    })
     child.stderr.setEncoding('utf8').on('data', (text: string) => {
       stderr += text
       options.onStderr?.(stderr, child)

@@ -20,8 +20,8 @@ export const ADDED: Readonly<Record<LibraryEntry, readonly string[]>> = {
     'ViewPart',
     'VoterChange',
   ],
-  client: [],
-  'client (browser)': [],
+  client: ['ElectionEvent', 'EventOptions', 'NetworkEvent'],
+  'client (browser)': ['ElectionEvent', 'EventOptions', 'NetworkEvent'],
 }
 
 /** Returns the sorted names of the values and types that a source file exports. */

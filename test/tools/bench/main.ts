@@ -53,6 +53,21 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     options: { voters: 2000 },
     load: () => import('./hall.ts'),
   },
+  events: {
+    what: 'the next two',
+    options: { voters: 2000, rate: 100, seconds: 20, scale: 100 },
+    load: () => import('./events.ts'),
+  },
+  'events-listeners': {
+    what: '--voters listeners at one node: their delay, and the receipts beside those without them',
+    options: { voters: 2000, rate: 100, seconds: 20 },
+    load: async () => ({ run: (await import('./events.ts')).runListeners }),
+  },
+  'events-catch-up': {
+    what: "the bytes of ten years' events, beside those of the chain",
+    options: { scale: 100 },
+    load: async () => ({ run: (await import('./events.ts')).runCatchUp }),
+  },
   batches: {
     what: 'the cost of ballots that are sent in batches, beside the release',
     options: { rate: 1000, seconds: 30, rounds: 3 },

@@ -48,7 +48,7 @@ function printCounts(heading: string, lines: readonly string[]): void {
 await tryEnableNativeHasher()
 await inTemporaryDirectory(async (folder) => {
   for (const seed of seeds) {
-    const run = await withMemoized(() => runTown(seed, rules, folder, !values['no-desks']))
+    const run = await withMemoized(() => runTown(seed, rules, folder, { hasDesks: !values['no-desks'] }))
     ends.push(run.isFault ? `FAULT: ${run.end}` : run.end)
     events.push(...run.town.events)
     findings.push(...run.town.warnings.listFindings())

@@ -17,6 +17,7 @@ import type { SubmitOutcome } from '../../../network/index.ts'
 import { memoizeByKey } from '../../support/basics/memoized-arithmetic.ts'
 import { aHub, aPeer, type PeerView, viewOf } from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'
+import { RecordedChain } from '../../support/client/listeners.ts'
 import * as ledger from '../../support/ledger/ledger-builders.ts'
 import { aLongDecryption, aShuffle } from '../../support/ledger/mixing-builders.ts'
 import { buildBlock } from '../../support/ledger/plain-transactions.ts'
@@ -27,6 +28,7 @@ const BLOCK_MS = 100
 
 export class TownNetwork {
   readonly chain: ledger.TestChain
+  readonly recorded: RecordedChain
   /** The registrars' transactions, also refused ones. A cheat can send them again. */
   readonly overheard: Transaction[] = []
   #view: PeerView | undefined
@@ -34,6 +36,7 @@ export class TownNetwork {
   constructor() {
     const genesis = ledger.aGenesis({ noticeBlocks: 2, heartbeatMs: 10 * MINUTE_MS })
     this.chain = ledger.aChain(genesis)
+    this.recorded = new RecordedChain(this.chain)
   }
 
   get time(): number {

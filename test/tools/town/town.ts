@@ -16,6 +16,7 @@ import {
   verdictOf,
   visibleCauses,
 } from './judge.ts'
+import { checkEvents, replaceValidator } from './listener.ts'
 import { TownNetwork } from './network.ts'
 import { CHOICES } from './people.ts'
 import { drawSetting, type TownRules } from './setting.ts'
@@ -37,7 +38,7 @@ export async function runTown(
   seed: number,
   rules: TownRules,
   folder: string,
-  hasDesks = true,
+  { hasDesks = true, hasListener = true } = {},
 ): Promise<TownRun> {
   const story: string[] = []
   const town = await foundTown(seed, rules, folder, hasDesks, (line) => story.push(line))
@@ -45,7 +46,9 @@ export async function runTown(
   // The clerks' computers have the time of the network.
   Date.now = () => town.network.time
   try {
-    return { end: await holdElection(town), isFault: false, town, story }
+    const end = await holdElection(town)
+    if (hasListener) await checkEvents(town)
+    return { end, isFault: false, town, story }
   } catch (error) {
     if (!(error instanceof AssertionError)) throw new Error(`seed ${seed} crashed`, { cause: error })
     return { end: error.message.split('\n')[0]!, isFault: true, town, story: [...story, error.message] }
@@ -138,6 +141,7 @@ async function declare(town: TownModel, acceptsDifference: boolean): Promise<boo
   const tied = clerks.tiedAnswers(wards)
   const lot = dice.pick(CHOICES.ranking).filter((answer) => tied.includes(answer))
   if (lot.length > 0) town.happens('a lot', 1)
+  replaceValidator(town)
   await clerks.declare(wards, lot, acceptsDifference)
   for (const { uuid } of wards)
     assert.ok(statusOf(network.record(uuid)) === 'declared', 'dead end: no declaration')

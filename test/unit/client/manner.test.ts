@@ -128,6 +128,7 @@ const METHODS: Record<
   askStanding: [[], (voter, _, more) => voter.askStanding({ desk, entry: '', token: '', ...more })],
   sync: [[], ({ light }, _, more) => light.sync(more)],
   blocks: [[], ({ light }, _, more) => first(light.blocks(more))],
+  events: [[], ({ light }, _, more) => first(light.events(more))],
   transactions: [[], ({ light }, _, more) => light.transactions(1, more)],
 }
 

@@ -17,6 +17,7 @@ function aPort(
     { ...CONNECTION_LIMITS, maxConnections, crowdedIdleMs, crowdedReadingMs: MAX_WAIT_MS },
     (call) => {
       call.hasBallot = call.url === '/cast'
+      call.isListener = call.url === '/events'
       if (call.url === '/over') call.abort()
     },
   )
@@ -43,6 +44,13 @@ describe('a full port', () => {
     ])
   })
 
+  it("takes a listener's connection first, even for a host that has most", () => {
+    const connect = aPort(4)
+    const held = ['/watch', undefined, '/watch'].map((url) => connect('127.0.0.1', url))
+    const sockets = [...held, connect('192.0.2.1', '/events'), connect('127.0.0.1')]
+    assert.equal(sockets.map(({ destroyed }) => Number(destroyed)).join(''), '00010')
+  })
+
   it('gives a host on another machine only half of its connections', () => {
     const connect = aPort(4)
     assert.deepEqual(
@@ -53,6 +61,13 @@ describe('a full port', () => {
 })
 
 describe('a crowded port', () => {
+  it('is not one that has many listeners', () => {
+    const connect = aPort(8, 0)
+    for (const host of [1, 2, 3, 4]) connect(`192.0.2.${host}`, '/events')
+    const sockets = [5, 6, 7].map((host) => connect(`192.0.2.${host}`, '/over'))
+    assert.ok(sockets.every(({ destroyed }) => !destroyed))
+  })
+
   it('keeps the connections of voters who already read, and closes those that become idle later', () => {
     const connect = aPort(4, 0)
     const sockets = [1, 2, 3, 4].map((host) => connect(`192.0.2.${host}`, '/over'))

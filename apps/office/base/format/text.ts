@@ -14,7 +14,7 @@ export function toJson(value: object): string {
   return 'sheets' in value ? json.replace(/[^ -~]/g, jsonEscape) : json
 }
 
-function jsonEscape(codeUnit: string): string {
+export function jsonEscape(codeUnit: string): string {
   return `\\u${codeUnit.charCodeAt(0).toString(16).padStart(4, '0')}`
 }
 

@@ -413,6 +413,24 @@ function answerDecoders(): readonly FuzzTarget[] {
     ),
     ofBytes(
       {
+        name: 'proof of changed records',
+        covers: 'core/ledger/proofs/queries-ssz.ts decodeRecordRangeProof',
+        samples: [ledger.encodeRecordRangeProof(ledger.proveRecordRange(state, 0, () => 'record')!)],
+      },
+      ledger.decodeRecordRangeProof,
+      ledger.encodeRecordRangeProof,
+    ),
+    ofBytes(
+      {
+        name: 'proof of a transaction',
+        covers: 'core/ledger/proofs/queries-ssz.ts decodeTransactionProof',
+        samples: [ledger.encodeTransactionProof(ledger.proveTransaction([ballotId, credential], 1))],
+      },
+      ledger.decodeTransactionProof,
+      ledger.encodeTransactionProof,
+    ),
+    ofBytes(
+      {
         name: 'proof of the validators',
         covers: 'core/ledger/proofs/queries-ssz.ts decodeValidatorsProof',
         samples: [ledger.encodeValidatorsProof(ledger.proveValidators(state))],

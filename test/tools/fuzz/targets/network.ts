@@ -338,6 +338,15 @@ export function responses(): readonly FuzzTarget[] {
     ),
     ofBytes(
       {
+        name: 'question about changed records',
+        covers: 'network/messages/queries.ts decodeRecordsRequest',
+        samples: [network.encodeRecordsRequest({ from: 3, since: 7 })],
+      },
+      network.decodeRecordsRequest,
+      network.encodeRecordsRequest,
+    ),
+    ofBytes(
+      {
         name: 'question about the acts of an election',
         covers: 'network/messages/queries.ts decodeActsRequest',
         samples: [network.encodeActsRequest({ uuid, from: 3 })],

@@ -1,0 +1,57 @@
+/** The events of a network, as `LightClient.events`, `psephos light events` and `api/events` give them. */
+
+/** Which events a listener gets. With a filter, it gets no events of offices or of the protocol. */
+export interface EventOptions {
+  /** The cursor of the last event that was handled, or `now`. Default: all events since the genesis. */
+  readonly after?: string | undefined
+  /** The id of an election, poll or series, which also selects its corrected copies. It need not exist yet. */
+  readonly election?: string | undefined
+  /** The public key of the administrator that drafted the elections, in hexadecimal. */
+  readonly organiser?: string | undefined
+}
+
+/** Something that happened on a network. Later releases may add types. */
+export type NetworkEvent = {
+  /** The uuid of the election, the public key of the office holder, or the id of the network. */
+  readonly subject: string
+  /** The block time at which it took effect, in milliseconds since 1970. */
+  readonly time: number
+  /** Store it, and pass it as `after` to go on behind this event. It works at every node of the network. */
+  readonly cursor: string
+} & (
+  | (ElectionEvent & { readonly name: string; readonly organiser: string })
+  | {
+      readonly type: 'joined' | 'left'
+      readonly office: 'validator' | 'administrator' | 'registrar' | 'trustee'
+      readonly name: string
+    }
+  | { readonly type: 'upgraded'; readonly version: number }
+)
+
+/** What happened to an election. */
+export type ElectionEvent =
+  /** `corrects` is the uuid of the election whose corrected copy this is. */
+  | {
+      readonly type: 'drafted'
+      readonly opensAt: number
+      readonly closesAt: number
+      readonly corrects?: string
+    }
+  /** An election that the registrars reopen is `opened` and `closed` again. A meeting's roster is `closed` at its end. */
+  | { readonly type: 'opened' | 'closed' | 'declared' }
+  /**
+   * `voted` of the `voters` have an online ballot that counts. This is the present figure, and no history: a
+   * listener gets it at each start and when it has changed, until the count begins. It repeats the last cursor.
+   */
+  | { readonly type: 'turnout'; readonly voted: number; readonly voters: number }
+  /** The registrars changed the plans. `closesAt` is set for `move`. */
+  | {
+      readonly type: 'changed'
+      readonly change: 'close' | 'move' | 'withdraw' | 'replace' | 'proxy' | 'add' | 'remove'
+      readonly reason: string
+      readonly closesAt?: number
+    }
+  /** The online ballots are counted. `voted` is their number. */
+  | { readonly type: 'counted'; readonly voted: number }
+  /** The election has no result. */
+  | { readonly type: 'cancelled' | 'failed'; readonly reason: string }

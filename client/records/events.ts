@@ -1,0 +1,153 @@
+/**
+ * Derives an election's events from its certified record, as `timeline.ts` derives its acts. A later record gives
+ * the same events with the same times, and further ones only at later times. So a listener that reads each block
+ * gets the same stream as one that reads years later.
+ *
+ * The record lacks some times:
+ * - The count ends in the block of its last transaction, which the caller looks up.
+ * - An election that fails in its key ceremony or amid its count gets the time by which it would have failed
+ *   anyway, or that of its copy's draft. A draft from before protocol version 4 gets the time of its opening.
+ * - If the validators cannot compute a large count of protocol version 4, it fails at the time of its closing.
+ *   Only a listener that starts before that time gets this event.
+ * - An election with too few ballots fails at a deadline that outages and other members can delay. Its event has
+ *   the earliest such time, and is *late*. Until it comes, cursors name the election as owed.
+ */
+import { equalBytes, present } from '../../core/base/index.ts'
+import {
+  cancellationOf,
+  canKeepTooFewBallotsSealed,
+  closingOf,
+  companionOf,
+  draftTimeOf,
+  type ElectionRecord,
+  hasEndedWithoutResult,
+  isCountWork,
+  isRoster,
+  type MadeChange,
+  madeChanges,
+  maxWaitBeforeCountMsOf,
+  openingOf,
+  provisionsOf,
+  statusOf,
+  type Transaction,
+} from '../../core/ledger/index.ts'
+import type { ElectionEvent } from '../api.ts'
+
+/** An event with its time, and its rank among the election's events of that time. */
+export interface DatedEvent {
+  readonly time: number
+  readonly rank: number
+  readonly isLate?: boolean
+  readonly event: ElectionEvent
+}
+
+/** Each change has two ranks from `change` on. Cursors contain ranks, so never alter them. */
+const RANKS = { drafted: 0, opened: 1, closed: 2, change: 3, counted: 9_000_000, ended: 9_000_001 }
+
+/** Whether the election has ended with a transaction of its count, whose time the record lacks. */
+export function hasEndedByCountWork(record: ElectionRecord): boolean {
+  const hasOldCountFailed =
+    statusOf(record) === 'abandoned' && record.decryptions.length > 0 && !record.review
+  return record.result !== undefined || hasOldCountFailed
+}
+
+/** Whether a transaction completes the last decryption of an ended count, or is a piece of a large count's votes. */
+export function canEndCount(record: ElectionRecord, work: Transaction): boolean {
+  const last = record.decryptions.at(-1)!.decryption
+  if (!isCountWork(work, record.draft.uuid)) return false
+  if (work.kind === 'partialDecryption') return equalBytes(work.decryption, last)
+  if (work.kind === 'mixingPiece') return work.owner === 0
+
+  const needsProof = record.safeguards?.factorProofs.some(
+    ({ owner }) => owner === record.decryptions.at(-1)!.owner,
+  )
+  const isLastPart =
+    work.kind === 'mixingPart' && equalBytes(work.hash, last) && (!needsProof || !!work.factorProof)
+  return isLastPart && record.review === undefined
+}
+
+/** The times that a record lacks: of the last transaction of its count, and of its first copy's draft. */
+export interface OutsideTimes {
+  readonly countEnd?: number | undefined
+  readonly copiedAt?: number | undefined
+}
+
+/** Lists an election's events, with those that are only planned. */
+export function listElectionEvents(
+  record: ElectionRecord,
+  { countEnd = 0, copiedAt = Infinity }: OutsideTimes,
+): readonly DatedEvent[] {
+  const { draft, board, course, ending, reason = '' } = record
+  const changes = madeChanges(record)
+  const events: DatedEvent[] = changes.flatMap((made, i) => listChangeEvents(made, RANKS.change + 2 * i))
+  const add = (time: number, rank: number, event: ElectionEvent): void =>
+    void events.push({ time, rank, event })
+
+  const { opensAt, closesAt } = draft
+  const draftedAt = draftTimeOf(record) ?? Math.min(opensAt, changes[0]?.time ?? opensAt)
+  const { corrects } = companionOf(record)
+  add(draftedAt, RANKS.drafted, { type: 'drafted', opensAt, closesAt, ...present({ corrects }) })
+
+  if (board !== undefined && course?.openedAt === undefined)
+    add(openingOf(record), RANKS.opened, { type: 'opened' })
+  const cancelledAt = course?.cancelledAt ?? Infinity
+  if (board !== undefined && closingOf(record) <= cancelledAt)
+    add(closingOf(record), RANKS.closed, { type: 'closed' })
+  if (record.result !== undefined) add(countEnd, RANKS.counted, { type: 'counted', voted: record.voted })
+
+  if (ending?.declaration) add(ending.declaration.time, RANKS.ended, { type: 'declared' })
+  if (!hasEndedWithoutResult(record)) return events
+  // A meeting ends when its roster expires or is cancelled.
+  if (isRoster(record) && record.roll !== undefined)
+    add(Math.min(cancelledAt, closingOf(record)), RANKS.ended, { type: 'closed' })
+  else if (course?.cancelledAt !== undefined)
+    add(cancelledAt, RANKS.ended, { type: 'cancelled', reason: cancellationOf(record)?.request.reason ?? '' })
+  else {
+    const { time, isLate = false } = dateFailure(record, countEnd)
+    events.push({
+      time: Math.min(time, copiedAt),
+      isLate,
+      rank: RANKS.ended,
+      event: { type: 'failed', reason },
+    })
+  }
+  return events
+}
+
+function listChangeEvents(
+  { request: { change, reason }, time }: MadeChange,
+  rank: number,
+): readonly DatedEvent[] {
+  if (change.kind === 'cancel') return []
+  if (change.kind === 'open') return [{ time, rank, event: { type: 'opened' } }]
+
+  const event = { type: 'changed', change: change.kind, reason } as const
+  if (change.kind !== 'move') return [{ time, rank, event }]
+  const moved = { time, rank, event: { ...event, closesAt: change.to } }
+  if (time < change.from) return [moved]
+  return [
+    { time: change.from, rank: RANKS.closed, event: { type: 'closed' } },
+    moved,
+    { time, rank: rank + 1, event: { type: 'opened' } },
+  ]
+}
+
+function dateFailure(record: ElectionRecord, countEnd: number): Pick<DatedEvent, 'time' | 'isLate'> {
+  const { board, course, ending } = record
+  if (board === undefined) return { time: course?.awaitsOpening ? closingOf(record) : openingOf(record) }
+  if (ending === undefined) return { time: Math.max(countEnd, closingOf(record)) }
+  if (ending.cause?.code === 'countGivenUp') return { time: madeChanges(record).at(-1)!.time }
+  return ending.count ? { time: ending.count.failsAt } : { time: earliestDeadlineOf(record), isLate: true }
+}
+
+function earliestDeadlineOf(record: ElectionRecord): number {
+  return closingOf(record) + maxWaitBeforeCountMsOf(record)
+}
+
+/** Returns the time that a late failure of this election would have; undefined if it cannot have one. */
+export function owedFrom(record: ElectionRecord): number | undefined {
+  // Registrars can still take their strikes back.
+  const { paper: _, tickets: __, ...unstruck } = record
+  const canFail = provisionsOf(record).leastBallots !== undefined && !canKeepTooFewBallotsSealed(unstruck)
+  return statusOf(record) === 'closed' && canFail ? earliestDeadlineOf(record) : undefined
+}

@@ -1,0 +1,84 @@
+/** Derives the events of offices from the certified amendments, and those of the protocol from headers. */
+import { equalBytes, toHex } from '../../core/base/index.ts'
+import type { BlockHeader } from '../../core/ledger/index.ts'
+import type { NetworkEvent } from '../api.ts'
+import { isVacancy } from '../governance/vacancy.ts'
+import { readHeader } from '../queries/blocks.ts'
+import type { ChainReader } from '../queries/certified-reads.ts'
+import { certifiedGenesis, readGovernance } from '../queries/offices.ts'
+import type { CertifiedGovernance } from '../types.ts'
+import type { PlacedEvent } from './event-cursor.ts'
+import { findFirstBlock } from './proving-block.ts'
+
+type Unsent<Event> = Event extends unknown ? Omit<Event, 'time' | 'cursor'> : never
+export type UnsentEvent = Unsent<NetworkEvent>
+
+/** The ranks of offices begin after those of the protocol's versions. */
+const FIRST_OFFICE_RANK = 1000
+
+export class NetworkEvents {
+  readonly #reader: ChainReader
+  /** The time of each event, by its rank. */
+  readonly #times = new Map<number, number>()
+  #decisions: { readonly hash: Uint8Array | undefined; readonly governance: CertifiedGovernance } | undefined
+
+  constructor(reader: ChainReader) {
+    this.#reader = reader
+  }
+
+  /** Lists at least the events from the time `since` up to a header. `hash` changes with each decision. */
+  async read(
+    header: BlockHeader,
+    hash: Uint8Array | undefined,
+    since: number,
+  ): Promise<PlacedEvent<UnsentEvent>[]> {
+    const reader = this.#reader
+    const { genesis } = reader.trust
+    if (!hash || !this.#decisions?.hash || !equalBytes(hash, this.#decisions.hash))
+      this.#decisions = { hash, governance: await readGovernance({ ...reader, minHeight: header.height }) }
+
+    const placed: PlacedEvent<UnsentEvent>[] = []
+    /** Returns whether earlier events can be wanted. */
+    const place = async (event: UnsentEvent, rank: number, find: () => Promise<{ header: BlockHeader }>) => {
+      const time = this.#times.get(rank) ?? (await find()).header.time
+      this.#times.set(rank, time)
+      placed.push({ place: [time, 0, rank], event, names: [] })
+      return time >= since
+    }
+
+    const range = { above: 0, upTo: header.height }
+    for (let version = header.version ?? 1; version > (genesis.protocolVersion ?? 1); version--) {
+      const event = { type: 'upgraded', subject: toHex(header.networkId), version } as const
+      const find = () => findFirstBlock(reader, range, (other) => (other.version ?? 1) >= version)
+      if (!(await place(event, version, find))) break
+    }
+    for (const [i, { event, height }] of [...this.#listOfficeEvents(header.height).entries()].reverse())
+      if (!(await place(event, FIRST_OFFICE_RANK + i, () => readHeader(reader, height)))) break
+    return placed
+  }
+
+  #listOfficeEvents(upTo: number): readonly { readonly event: UnsentEvent; readonly height: number }[] {
+    const { governance } = this.#decisions!
+    const offices = certifiedGenesis(this.#reader.trust.genesis, governance)
+    return governance.amendments.flatMap(({ measure, isAccepted }) => {
+      const height = measure.from
+      if (!isAccepted || height > upTo || measure.kind !== 'offices') return []
+      return measure.changes.flatMap(({ office, leaving, joining }) => {
+        const left = leaving && {
+          publicKey: leaving,
+          name: offices.nameOf(office, leaving, height - 1) ?? '',
+        }
+        return (
+          [
+            ['left', left],
+            ['joined', joining],
+          ] as const
+        ).flatMap(([type, party]) =>
+          party === undefined || isVacancy(party)
+            ? []
+            : { height, event: { type, office, subject: toHex(party.publicKey), name: party.name } },
+        )
+      })
+    })
+  }
+}

@@ -1,0 +1,146 @@
+/**
+ * Proves which records have changed, to a client that keeps the root of each record. The proof has the changed
+ * records of a range of the list of elections, and the branches of the range's first and last record. The client
+ * hashes the whole range itself. So it reaches the state root only if no change is left out or invented.
+ */
+import { concatAll, ok, refuse, sumOf } from '../../base/index.ts'
+import { ELECTIONS_DEPTH } from '../limits.ts'
+import { hashElectionRecordCached } from '../record/field-roots.ts'
+import { decodeRecord, encodeRecord } from '../record/record.ts'
+import { turnoutCodec, turnoutFieldsOf, withTurnoutFields } from '../record/turnout.ts'
+import {
+  buildRecordBranch,
+  ELECTIONS_FIELD,
+  RECORD_BRANCH_LENGTH,
+  STATE_DEPTH,
+  type State,
+} from '../state/state.ts'
+import { hashLevel, isValidBranch, isWellFormedBranch, type ProofResult } from '../trees/merkle.ts'
+import { elementAt } from '../trees/vector.ts'
+import type { ElectionRecord } from '../types.ts'
+import { type NoElectionProof, proveNoElection, verifyNoElections } from './absence.ts'
+
+/** Maximum number of records in a proof. It also ends with the record that reaches `RANGE_BYTES`. */
+export const RANGE_RECORDS = 64
+const RANGE_BYTES = 262_144
+
+export interface RecordRangeProof {
+  /** Each is a whole record, or only the fields that ballots change. */
+  readonly updates: readonly {
+    readonly index: number
+    readonly isTurnout: boolean
+    readonly bytes: Uint8Array
+  }[]
+  /** The position after the range. */
+  readonly end: number
+  readonly first: readonly Uint8Array[]
+  readonly last: readonly Uint8Array[]
+  /** Takes the place of the branches if the network has no elections. */
+  readonly absence?: NoElectionProof
+}
+
+function isFull(updates: RecordRangeProof['updates']): boolean {
+  return updates.length >= RANGE_RECORDS || sumOf(updates, ({ bytes }) => bytes.length) >= RANGE_BYTES
+}
+
+/** Proves a range that begins at `from`; undefined if the list is shorter. */
+export function proveRecordRange(
+  state: State,
+  from: number,
+  changeOf: (index: number) => 'record' | 'turnout' | undefined,
+): RecordRangeProof | undefined {
+  const { elections } = state.inside
+  if (from > 0 && from >= elections.length) return undefined
+  if (elections.length === 0)
+    return { updates: [], end: 0, first: [], last: [], absence: proveNoElection(state, '')! }
+
+  const updates: RecordRangeProof['updates'][number][] = []
+  let end = from
+  while (end < elections.length) {
+    const index = end++
+    const change = changeOf(index)
+    if (change === undefined) continue
+    const { record } = elementAt(elections, index)
+    const isTurnout = change === 'turnout'
+    updates.push({
+      index,
+      isTurnout,
+      bytes: isTurnout ? turnoutCodec.encode(turnoutFieldsOf(record)) : encodeRecord(record),
+    })
+    if (isFull(updates)) break
+  }
+  return { updates, end, first: buildRecordBranch(state, from), last: buildRecordBranch(state, end - 1) }
+}
+
+/** A record's root, with the record if the client still needs it. */
+export interface KnownRecord {
+  readonly root: Uint8Array
+  readonly record?: ElectionRecord | undefined
+}
+
+export interface RecordRange {
+  readonly changed: ReadonlyMap<number, { readonly root: Uint8Array; readonly record: ElectionRecord }>
+  /** The position at which the next range begins; undefined at the end of the list. */
+  readonly next: number | undefined
+  /** A hash that changes with the validators' decisions; undefined if the proof has none. */
+  readonly decisionsHash: Uint8Array | undefined
+}
+
+/** Verifies that the state has the `known` records, apart from the proof's. Safe to call with a hostile proof. */
+export function verifyRecordRange(
+  stateRoot: Uint8Array,
+  from: number,
+  known: readonly KnownRecord[],
+  { updates, end, first, last, absence }: RecordRangeProof,
+): ProofResult<RecordRange> {
+  const changed = new Map<number, { root: Uint8Array; record: ElectionRecord }>()
+  if (absence !== undefined) {
+    const verified = verifyNoElections(stateRoot, absence)
+    return verified.ok ? ok({ changed, next: undefined, decisionsHash: undefined }) : verified
+  }
+
+  for (const { index, isTurnout, bytes } of updates) {
+    const record = isTurnout ? applyTurnout(known[index]?.record, bytes) : decodeRecord(bytes)
+    if (!record.ok || index < from || index >= end || changed.has(index))
+      return refuse('bad-proof', `the record at place ${index} is malformed or out of place`)
+    changed.set(index, { record: record.value, root: hashElectionRecordCached(record.value) })
+  }
+
+  const roots: Uint8Array[] = []
+  for (let index = from; index < end; index++) {
+    const root = (changed.get(index) ?? known[index])?.root
+    if (root === undefined) return refuse('bad-proof', `the election at place ${index} is left out`)
+    roots.push(root)
+  }
+  if (
+    roots.length === 0 ||
+    ![first, last].every((branch) => isWellFormedBranch(branch, RECORD_BRANCH_LENGTH))
+  )
+    return refuse('bad-proof', 'the range of records is malformed')
+
+  let nodes = concatAll(roots)
+  for (let level = 0; level < ELECTIONS_DEPTH; level++) {
+    const left = (from >> level) % 2 === 1 ? [first[level]!] : []
+    const right = ((end - 1) >> level) % 2 === 0 ? [last[level]!] : []
+    nodes = hashLevel(concatAll([...left, nodes, ...right]), level)
+  }
+  // The list's length is the first sibling above its tree.
+  const upper = last.slice(ELECTIONS_DEPTH)
+  if (!isValidBranch(stateRoot, 1 + STATE_DEPTH, 2 * ELECTIONS_FIELD, nodes, upper))
+    return refuse(
+      'bad-proof',
+      'the state root does not commit to these records: a change is left out or false',
+    )
+
+  const length = new DataView(upper[0]!.buffer, upper[0]!.byteOffset).getUint32(0, true)
+  if (end < length && !isFull(updates))
+    return refuse('bad-proof', `the range ends early, at ${end} of ${length}`)
+  return ok({ changed, next: end < length ? end : undefined, decisionsHash: upper.at(-1) })
+}
+
+function applyTurnout(record: ElectionRecord | undefined, bytes: Uint8Array): ProofResult<ElectionRecord> {
+  const turnout = turnoutCodec.decode(bytes)
+  return record && turnout.ok
+    ? ok(withTurnoutFields(record, turnout.value))
+    : refuse('bad-proof', 'no turnout')
+}

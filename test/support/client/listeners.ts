@@ -1,0 +1,182 @@
+/** Replays a chain to listeners of its events, and says independently which events its blocks had. */
+import { strict as assert } from 'node:assert'
+import { createReader } from '../../../client/connection/connect.ts'
+import type { ChainReader } from '../../../client/queries/certified-reads.ts'
+import { EventFeed } from '../../../client/records/event-feed.ts'
+import { type EventOptions, type NetworkEvent, selectEvents } from '../../../client/records/index.ts'
+import { equalBytes, toHex } from '../../../core/base/index.ts'
+import * as ledger from '../../../core/ledger/index.ts'
+import type { TestChain } from '../ledger/ledger-builders.ts'
+import { aHub, aPeer, aSleepClock, type PeerLies, type PeerView, viewOf } from './certified-peers.ts'
+
+export class RecordedChain {
+  readonly chain: TestChain
+  /** The height that the peers show. By default, they show the newest. */
+  shown: number | undefined
+  readonly warnings: string[] = []
+  /** By height. */
+  readonly #states: ledger.State[]
+
+  /** Records a chain's states from its present one on. */
+  constructor(chain: TestChain) {
+    this.chain = chain
+    const states: ledger.State[] = []
+    states[chain.state.head.height] = chain.state
+    this.#states = states
+    Object.defineProperty(chain, 'state', {
+      enumerable: true,
+      get: () => states.at(-1),
+      set: (state: ledger.State) => {
+        states[state.head.height] = state
+      },
+    })
+  }
+
+  view(): PeerView {
+    const height = this.shown ?? this.chain.blocks.length
+    return viewOf({ ...this.chain, state: this.#states[height]!, blocks: this.chain.blocks.slice(0, height) })
+  }
+
+  /** Connects a new client to one peer for each set of lies. */
+  async connect(...peers: readonly PeerLies[]): Promise<ChainReader> {
+    const { hub, transport } = await aHub()
+    let last: PeerView | undefined
+    const view = (): PeerView => {
+      if (last?.blocks.length !== (this.shown ?? this.chain.blocks.length)) last = this.view()
+      return last
+    }
+    const started = await Promise.all(peers.map((lies, i) => aPeer(hub, `peer ${i + 1}`, view, lies)))
+    const options = { trust: this.chain, peers: started.map(({ address }) => address) }
+    return createReader(options, {
+      transport,
+      ...aSleepClock(),
+      onWarning: (line) => this.warnings.push(line),
+    })
+  }
+
+  /** Returns a function that reads the next events of a new listener. */
+  async listen(
+    options: EventOptions = {},
+    peers: readonly PeerLies[] = [{}],
+  ): Promise<() => Promise<NetworkEvent[]>> {
+    const feed = new EventFeed(
+      await this.connect(...peers),
+      selectEvents(toHex(this.chain.networkId), options),
+    )
+    const told = new Set<unknown>()
+    return async () => {
+      const { events, turnouts } = await feed.read()
+      return [...events, ...turnouts.filter((one) => !told.has(one) && told.add(one))].map(
+        ({ event }) => event,
+      )
+    }
+  }
+
+  /**
+   * Listens from the first block to the last, with `step` blocks between two reads. Before each event, `isCut` may
+   * end the listener, and a new one goes on from the cursor. Checks each turnout, and returns the other events.
+   */
+  async replay(
+    step: () => number,
+    isCut: () => boolean,
+    options: EventOptions = {},
+  ): Promise<NetworkEvent[]> {
+    const heard: NetworkEvent[] = []
+    let after: string | undefined
+    let read = await this.listen(options)
+    for (this.shown = 0; this.shown < this.chain.blocks.length; ) {
+      this.shown = Math.min(this.shown + step(), this.chain.blocks.length)
+      const state = this.#states[this.shown]!
+      for (let events = await read(); events.length > 0; ) {
+        const event = events.shift()!
+        if (event.type !== 'turnout') heard.push(event)
+        else
+          assert.equal(event.voted, ledger.electionRecord(state, event.subject)!.voted, 'a turnout is false')
+        after = event.cursor
+        if (!isCut()) continue
+        read = await this.listen({ ...options, after })
+        events = (await read()).filter(({ type }) => type !== 'turnout')
+      }
+    }
+    this.shown = undefined
+    return heard
+  }
+
+  /** Lists what each block changed, by comparing its state with the one before. */
+  witness(): readonly Happening[] {
+    return this.#states.slice(1).flatMap((state, height) => {
+      const before = this.#states[height]!
+      const happened = [...changesOfOffices(before, state), ...changesOfElections(before, state)]
+      return happened.map(([subject, type]) => ({
+        subject,
+        type,
+        after: before.head.time,
+        time: state.head.time,
+      }))
+    })
+  }
+
+  /** Fails unless each subject's events are those of the blocks, each with a time that falls to its block. */
+  assertWitnessed(events: readonly NetworkEvent[]): void {
+    const bySubject = <T extends { subject: string }>(all: readonly T[]): T[] =>
+      all.toSorted((a, b) => a.subject.localeCompare(b.subject))
+    const [heard, seen] = [bySubject(events), bySubject(this.witness())]
+    const lineOf = ({ subject, type }: NetworkEvent | Happening): string => `${subject} ${type}`
+    assert.deepEqual(heard.map(lineOf), seen.map(lineOf), 'the events differ from the blocks')
+    for (const [i, { type, time }] of heard.entries()) {
+      const earliest = type === 'opened' || type === 'closed' ? seen[i]!.after + 1 : seen[i]!.time
+      assert.ok(
+        type === 'failed' || (time >= earliest && time <= seen[i]!.time),
+        `"${type}" has a false time`,
+      )
+    }
+  }
+}
+
+interface Happening {
+  readonly subject: string
+  readonly type: string
+  /** The times of the previous block and of this one. */
+  readonly after: number
+  readonly time: number
+}
+
+function changesOfOffices(before: ledger.State, state: ledger.State): (readonly [string, string])[] {
+  const [old, now] = [before, state].map((one) => ledger.genesisAt(one, one.head.height))
+  const missing = (from: ledger.Genesis, to: ledger.Genesis, type: string) =>
+    ledger.OFFICES.flatMap((office) =>
+      ledger
+        .holdersOf(from, office)
+        .filter(
+          ({ publicKey }) =>
+            !ledger.holdersOf(to, office).some((one) => equalBytes(one.publicKey, publicKey)),
+        )
+        .map(({ publicKey }) => [toHex(publicKey), type] as const),
+    )
+  const isUpgraded = ledger.governance(state).version > ledger.governance(before).version
+  const upgrades = isUpgraded ? [[toHex(state.networkId), 'upgraded'] as const] : []
+  return [...missing(old!, now!, 'left'), ...missing(now!, old!, 'joined'), ...upgrades]
+}
+
+const ENDS: Partial<Record<ledger.ElectionStatus, string>> = {
+  tallied: 'counted',
+  declared: 'declared',
+  cancelled: 'cancelled',
+  abandoned: 'failed',
+  failed: 'failed',
+}
+
+function changesOfElections(before: ledger.State, state: ledger.State): (readonly [string, string])[] {
+  return ledger.elections(state).flatMap((record) => {
+    const old = ledger.electionRecord(before, record.draft.uuid)
+    const [was, is] = [old && ledger.statusOf(old), ledger.statusOf(record)]
+    const made = ledger.madeChanges(record).slice(old && ledger.madeChanges(old).length)
+    const types = [
+      was === undefined && 'drafted',
+      was === 'open' && is !== 'open' && is !== 'cancelled' && 'closed',
+      ...made.map(({ request }) => !['cancel', 'open'].includes(request.change.kind) && 'changed'),
+      was !== is && (is === 'open' ? 'opened' : ENDS[is]),
+    ]
+    return types.flatMap((type) => (type ? [[record.draft.uuid, type] as const] : []))
+  })
+}

@@ -1,0 +1,140 @@
+/** `api/events` over real connections. */
+import { strict as assert } from 'node:assert'
+import { once } from 'node:events'
+import { get, type IncomingMessage } from 'node:http'
+import { createInterface } from 'node:readline'
+import { setImmediate as turn } from 'node:timers/promises'
+import { createEventFeed, type EventFeed } from '../../../client/records/event-feed.ts'
+import type { NetworkEvent } from '../../../client/records/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { EventStreams } from '../../../node/web/api/events.ts'
+import { type ConnectionLimits, LISTENERS } from '../../../node/web/limits.ts'
+import { startHttpListener } from '../../../node/web/listener.ts'
+import { sendFile } from '../../../node/web/static.ts'
+import { RecordedChain } from '../../support/client/listeners.ts'
+import { castVotes, decryptBy } from '../../support/ledger/endings.ts'
+import { aChain, anOpenElection, closeElection } from '../../support/ledger/ledger-builders.ts'
+
+interface Served {
+  readonly streams: EventStreams
+  /** Resolves when the node has ended a stream. */
+  readonly ended: Promise<unknown>
+  readonly open: (query?: string, headers?: Record<string, string>) => Promise<IncomingMessage>
+}
+
+async function serving(
+  { chain }: RecordedChain,
+  feed: Pick<EventFeed, 'read'>,
+  use: (served: Served) => Promise<void>,
+  limits: Partial<ConnectionLimits> = {},
+): Promise<void> {
+  const streams = new EventStreams(feed, toHex(chain.networkId), assert.ifError)
+  let end = (_: unknown): void => {}
+  const ended = new Promise((resolve) => (end = resolve))
+  const server = await startHttpListener(
+    '127.0.0.1:0',
+    undefined,
+    async (call) => {
+      const answer = await streams.serve(String(call.headers['x-host']), call)
+      if (typeof answer === 'string') end(answer)
+      else sendFile(answer.file, call, answer.status)
+    },
+    limits,
+  )
+  const open: Served['open'] = async (query = '', headers = {}) => {
+    const [response] = await once(
+      get(`http://127.0.0.1:${server.port}/?${query}`, { headers, agent: false }),
+      'response',
+    )
+    return response.on('error', () => {})
+  }
+  await use({ streams, ended, open }).finally(() => server.close())
+}
+
+/** Returns a function that reads the next events of a response, and checks their ids. */
+function reading(response: IncomingMessage): (count: number) => Promise<NetworkEvent[]> {
+  const lines = createInterface({ input: response })
+    .on('error', () => {})
+    [Symbol.asyncIterator]()
+  return async (count) => {
+    const events: NetworkEvent[] = []
+    for (let before = ''; events.length < count; ) {
+      const { value: line } = await lines.next()
+      if (line.startsWith('data: ')) {
+        events.push(JSON.parse(line.slice(6)))
+        assert.equal(before, `id: ${events.at(-1)!.cursor}`)
+      }
+      before = line
+    }
+    return events
+  }
+}
+
+async function anElection() {
+  const recorded = new RecordedChain(aChain())
+  const uuid = anOpenElection(recorded.chain)
+  return { recorded, uuid, feed: createEventFeed(await recorded.connect({})) }
+}
+
+describe('api/events', () => {
+  it("gives all listeners the library's events from one read a block, and goes on after Last-Event-ID", async () => {
+    const { recorded, uuid, feed } = await anElection()
+    const { chain } = recorded
+    let reads = 0
+    const counted = { read: () => feed.read().finally(() => reads++) }
+    await serving(recorded, counted, async ({ streams, open }) => {
+      streams.afterBlock()
+      await turn()
+      assert.equal(reads, 0)
+
+      const [all, fresh] = [reading(await open(`election=${uuid}`)), reading(await open('after=now'))]
+      const first = await all(3)
+      assert.deepEqual(first, await (await recorded.listen())())
+      assert.deepEqual(await fresh(1), first.slice(2))
+
+      castVotes(chain, uuid, 0)
+      streams.afterBlock()
+      const turnouts = [await all(1), await fresh(1)].flat()
+      assert.deepEqual(
+        turnouts.map((event) => event.type === 'turnout' && event.voted),
+        [1, 1],
+      )
+
+      closeElection(chain, uuid)
+      decryptBy(chain, uuid)
+      streams.afterBlock()
+      const later = await (await recorded.listen())()
+      assert.deepEqual(await all(2), later.slice(2))
+      const resumed = reading(await open('after=now', { 'last-event-id': first[0]!.cursor }))
+      assert.deepEqual(await resumed(3), later.slice(1))
+      assert.equal(reads, 3)
+    })
+  })
+
+  it("refuses another network's cursor, and a host's listeners beyond its share", async () => {
+    const { recorded, feed } = await anElection()
+    await serving(recorded, feed, async ({ open }) => {
+      assert.equal((await open('after=0123456789abcdef-1-1-1')).statusCode, 400)
+      const share = await Promise.all(Array.from({ length: LISTENERS.atOncePerHost }, () => open()))
+      assert.deepEqual(new Set(share.map(({ statusCode }) => statusCode)), new Set([200]))
+      assert.equal((await open()).statusCode, 503)
+      assert.equal((await open('', { 'x-host': 'other' })).statusCode, 200)
+    })
+  })
+
+  it('drops a listener that stops reading', async () => {
+    const { recorded, feed } = await anElection()
+    const { turnouts } = await feed.read()
+    // Each turnout is so long that a few fill the buffers of the connection.
+    const event = { ...turnouts[0]!.event, name: 'x'.repeat(1_000_000) }
+    const long = { read: async () => ({ events: [], turnouts: [{ event, names: [] }] }) }
+    const use = async ({ streams, ended, open }: Served): Promise<void> => {
+      const response = await open()
+      const blocks = setInterval(() => streams.afterBlock(), 5)
+      await ended.finally(() => clearInterval(blocks))
+      await new Promise((resolve) => response.resume().on('close', resolve))
+      assert.equal(response.complete, false)
+    }
+    await serving(recorded, long, use, { silenceMs: 200, checkMs: 20 })
+  })
+})

@@ -40,9 +40,13 @@ export function explainCount(counted: CountedNumbers, locale: CountLocale): read
 }
 
 /** Returns a sentence for each tie of a count, which says what decided it. */
-export function tieLines(counted: CountedNumbers, locale: CountLocale): readonly string[] {
+export function tieLines(
+  counted: CountedNumbers,
+  locale: CountLocale,
+  ties: readonly BrokenTie[] = counted.outcome.ties,
+): readonly string[] {
   const named = { ...counted, answers: counted.answers.map(locale.name) }
-  return counted.outcome.ties.map((tie) => tieText(tie, named, locale))
+  return ties.map((tie) => tieText(tie, named, locale))
 }
 
 /**

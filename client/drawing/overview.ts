@@ -59,7 +59,6 @@ function drawCells(row: OverviewRow, labels: readonly string[], width: number): 
   ]
 
   if (chart === undefined || labels.length > 0) return draw('td', { colspan: `${width}` }, outcome)
-  if (call.lines.length + notes.length === 0) return draw('td', { colspan: `${width}` }, drawChart(chart))
   return [draw('td', {}, outcome), draw('td', {}, drawChart(chart))]
 }
 

@@ -1,7 +1,13 @@
 /** Gives the verdict on a ranked or graded question, with the lot if the question has one for its ties. */
-import { type BrokenTie, type DecisiveTie, findDecisiveTie } from '../../core/election/counting/index.ts'
+import { memoize } from '../../core/base/index.ts'
+import {
+  type BrokenTie,
+  type DecisiveTie,
+  findDecisiveTie,
+  testMargin,
+} from '../../core/election/counting/index.ts'
 import { statedMethod } from '../../core/election/internal.ts'
-import { type CountedNumbers, countNumbers } from '../counting/count-numbers.ts'
+import { type CountedNumbers, countNumbers, isByLot } from '../counting/count-numbers.ts'
 import { withdrawnAnswers } from './rows.ts'
 import type { CountVerdict, DecidedNumbers } from './types.ts'
 
@@ -42,6 +48,20 @@ function countWithLot(ruled: RuledNumbers, first: CountedNumbers, drawn: readonl
   if (lot.length < tie.answers.length) return cutAtTie(first, tie)
   return { ...countByRule(ruled, [...new Set([...lot, ...first.answers.keys()])])!, lot }
 }
+
+/** Returns the ties of a count that a result speaks of: all that may have changed who wins. */
+export const listDecidingTies: (decided: DecidedNumbers) => readonly BrokenTie[] = memoize(
+  ({ verdict, ballots }: DecidedNumbers) => {
+    if (verdict.kind !== 'count') return []
+    const { counted } = verdict
+    const { lot, openTie, outcome } = counted
+    // The search for the lot has already told the ties by order apart.
+    const ties = outcome.ties.filter((tie) => lot === undefined || tie.by !== 'order' || isByLot(tie, lot))
+    if (ties.length === 0 || openTie || outcome.kind !== 'rounds') return ties
+    // The test follows every choice at every tie, and is not firm if that takes too many steps.
+    return testMargin(counted, ballots, { tooMany: 0, tooFew: 0 }) === 'firm' ? [] : ties
+  },
+)
 
 /** Cuts a count off at its open tie, so that no screen shows what the order of the answers would decide. */
 export function cutAtTie(counted: CountedNumbers, { certain, ...tie }: DecisiveTie): CountedNumbers {

@@ -5,6 +5,7 @@
  */
 import { answerNames } from '../rules/index.ts'
 import { buildChart, type ChartLimit, type VerdictChart } from './chart.ts'
+import { listDecidingTies } from './count.ts'
 import { openTieOf } from './lots.ts'
 import type { VerdictLocale } from './texts.ts'
 import type { DecidedElection, DecidedQuestion, QuestionVerdict } from './types.ts'
@@ -109,11 +110,12 @@ function winnersOf(verdict: QuestionVerdict): readonly number[] | undefined {
 }
 
 function callOutcome(
-  { question, verdict }: DecidedQuestion,
+  decided: DecidedQuestion,
   { headline }: QuestionView,
   { finality }: DecidedElection,
   { verdict: { overview: t }, format, name }: VerdictLocale,
 ): OverviewCall {
+  const { question, verdict } = decided
   if (verdict.kind === 'withheld' || verdict.kind === 'none') return { tone: 'open', lines: headline }
 
   const isProvisional = finality?.status === 'provisional'
@@ -125,7 +127,7 @@ function callOutcome(
   const tie = openTieOf(verdict)
 
   // The winner of a tie has no lead.
-  const undeclared = findTieBreaker(verdict) ? t.provisional : t.leading
+  const undeclared = findTieBreaker(decided) ? t.provisional : t.leading
   if (winners?.length) return { tone, label: isProvisional ? undeclared : t.elected, lines: named(winners) }
   if (winners && tie) return { tone: 'open', label: t.tie, lines: named(tie.answers) }
   const isOpen = ['nobody', 'no-quorum'].includes(verdict.status)
@@ -133,11 +135,12 @@ function callOutcome(
 }
 
 function listNotes(
-  { verdict, isUncertain, isInconclusive }: DecidedQuestion,
+  decided: DecidedQuestion,
   { headline }: QuestionView,
   { verdict: t }: VerdictLocale,
 ): readonly string[] {
-  const breaker = findTieBreaker(verdict)
+  const { verdict, isUncertain, isInconclusive } = decided
+  const breaker = findTieBreaker(decided)
   return [
     // The first sentence names the winners. Further ones are about tied or empty seats.
     ...(winnersOf(verdict)?.length ? headline.slice(1) : []),
@@ -152,14 +155,13 @@ function listNotes(
   ]
 }
 
-function findTieBreaker(verdict: QuestionVerdict): 'byLot' | 'byRule' | undefined {
-  if (verdict.kind === 'count') {
-    const { lot, outcome } = verdict.counted
-    if (lot?.length) return 'byLot'
-    // If a lot is provided for but not needed, the ties by order change no winner.
-    return outcome.ties.some(({ by }) => lot === undefined || by !== 'order') ? 'byRule' : undefined
+function findTieBreaker(decided: DecidedQuestion): 'byLot' | 'byRule' | undefined {
+  if (decided.kind !== 'votes') {
+    if (decided.verdict.kind === 'count' && decided.verdict.counted.lot?.length) return 'byLot'
+    return listDecidingTies(decided).length > 0 ? 'byRule' : undefined
   }
 
+  const { verdict } = decided
   const ties = verdict.kind === 'budget' ? verdict.ties : ['tie' in verdict ? verdict.tie : undefined]
   if (ties.some((tie) => tie?.isByLot)) return 'byLot'
   return ties.some((tie) => tie?.chosen) ? 'byRule' : undefined

@@ -1,6 +1,5 @@
 /** Turns a decision into the sentences, tables and pictures that every screen draws. */
 
-import { isByLot } from '../counting/count-numbers.ts'
 import {
   explainDetails,
   explainNumbers,
@@ -11,6 +10,7 @@ import {
 import { type CountPart, textPart, winnerLines } from '../counting/parts.ts'
 import { votesText } from '../format/index.ts'
 import { answerNames, localeForRules, quorumLines, ruleLines } from '../rules/index.ts'
+import { listDecidingTies } from './count.ts'
 import { withdrawnNames } from './rows.ts'
 import { decidedTieLines, verdictSentences } from './sentences.ts'
 import { buildVotesTable } from './table.ts'
@@ -123,7 +123,7 @@ function numbersContent(
   if (verdict.kind === 'count')
     return {
       headline: winnersPart(verdict.counted, countWords).lines,
-      reasons: [...tieLines(verdict.counted, countWords), ...sources],
+      reasons: [...tieCaveats(decided, locale), ...sources],
       details: explainDetails(verdict.counted, countWords),
     }
   const parts = explainNumbers(question, ballots, countWords)
@@ -207,11 +207,10 @@ function quorumFigureLines(
 }
 
 /** Says which ties have decided a question. A signer must know these beside the winners. */
-export function tieCaveats({ question, verdict }: DecidedQuestion, locale: VerdictLocale): readonly string[] {
-  if (verdict.kind !== 'count') return decidedTieLines(question, verdict, locale)
-  const { lot, outcome } = verdict.counted
-  const isIdle = outcome.ties.map((tie) => lot !== undefined && tie.by === 'order' && !isByLot(tie, lot))
-  return tieLines(verdict.counted, countLocaleOf(locale)).filter((_, i) => !isIdle[i])
+export function tieCaveats(decided: DecidedQuestion, locale: VerdictLocale): readonly string[] {
+  if (decided.kind === 'votes') return decidedTieLines(decided.question, decided.verdict, locale)
+  if (decided.verdict.kind !== 'count') return []
+  return tieLines(decided.verdict.counted, countLocaleOf(locale), listDecidingTies(decided))
 }
 
 /** Says how many ballots are uncertain, and why. */

@@ -2,12 +2,15 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import { addFigures, type ElectionFigures } from '../../../client/index.ts'
+import { listDecidingTies } from '../../../client/verdict/count.ts'
 import { decide, openTieOf, type QuestionVerdict } from '../../../client/verdict/index.ts'
+import type { DecidedNumbers } from '../../../client/verdict/types.ts'
 import { present } from '../../../core/base/index.ts'
 import {
   type CountingMethod,
   countBallots,
   findDecisiveTie,
+  listPreferences,
   METHODS,
   MISTAKES,
   type NumbersBallot,
@@ -230,6 +233,60 @@ function kindsOf(method: CountingMethod): readonly NumbersBallot[] {
   return [...rows(4, 0, 3).filter(isRanking), [1, 2, 2, 3]]
 }
 
+/** Counts rankings in rounds, tries every choice at every tie, and returns the winners of each course. */
+function winnersOfAllCourses(
+  rankings: readonly (readonly number[])[],
+  seats: number,
+  quota: number,
+  isScottish: boolean,
+): readonly string[] {
+  type Papers = readonly { readonly at: number | undefined; readonly weight: bigint }[]
+  const follow = (
+    papers: Papers,
+    unit: bigint,
+    before: number[],
+    held: number[],
+    earlier: number[],
+  ): string[] => {
+    const votes = (one: number): bigint =>
+      papers.reduce((sum, { at, weight }) => (at === one ? sum + weight : sum), 0n)
+    const most = (among: number[]) =>
+      among.filter((one) => among.every((rival) => votes(one) >= votes(rival)))
+    const needed = BigInt(quota) * unit
+    const reached = before.filter((one) => votes(one) >= needed)
+    const open = isScottish ? before.filter((one) => !reached.includes(one)) : before
+    const won = isScottish ? [...earlier, ...reached] : earlier
+    if (won.length === seats) return [sorted(won)]
+    if (open.length <= seats - won.length) return [sorted([...won, ...open])]
+
+    const waiting = isScottish ? [...held, ...reached.filter((one) => votes(one) > needed)] : reached
+    const fewest = open.filter((one) => open.every((rival) => votes(one) <= votes(rival)))
+    const isSurplus = waiting.length > 0
+    return (isSurplus ? most(waiting) : fewest).flatMap((one) => {
+      const left = open.filter((other) => other !== one)
+      const scale = isSurplus && !isScottish ? votes(one) : 1n
+      const moved = papers.map(({ at, weight }, i) =>
+        at !== one
+          ? { at, weight: weight * scale }
+          : {
+              at: rankings[i]!.find((next) => left.includes(next)),
+              weight: isSurplus ? (weight * scale * (votes(one) - needed)) / votes(one) : weight,
+            },
+      )
+      const elected = isSurplus && !isScottish ? [...won, one] : won
+      return follow(
+        moved,
+        unit * scale,
+        left,
+        waiting.filter((other) => other !== one),
+        elected,
+      )
+    })
+  }
+  const papers = rankings.map(([at]) => ({ at, weight: 100_000n }))
+  return follow(papers, 100_000n, [...new Set(rankings.flat())], [], [])
+}
+
 for (const method of METHODS)
   describe(`a count by ${method}`, () => {
     const kinds = kindsOf(method)
@@ -275,6 +332,30 @@ for (const method of METHODS)
       })
       fc.assert(property, RUNS)
     })
+
+    if (/stv|runoff/.test(method))
+      it('has a result that speaks of ties only if some choice at them changes who wins', () => {
+        const seen = { hidden: 0, spoken: 0, needless: 0 }
+        const property = fc.property(settingsOf, boxOf(kinds, 2, 9), (settings, ballots) => {
+          const outcome = countBallots(method, ballots, settings)
+          if (outcome.kind !== 'rounds' || outcome.ties.length === 0) return
+          const verdict = { kind: 'count', counted: { method, settings, outcome } }
+          const isSpoken = listDecidingTies({ ballots, verdict } as unknown as DecidedNumbers).length > 0
+
+          const rankings = ballots
+            .map((ballot) => listPreferences(ballot, settings.mistakes, settings.withdrawn))
+            .filter((ranking) => ranking !== undefined)
+          const all = new Set(
+            winnersOfAllCourses(rankings, outcome.seats, outcome.quota, method === 'scottish-stv'),
+          )
+          assert.ok(all.has(sorted(outcome.winners)))
+          assert.ok(isSpoken || all.size === 1, 'a tie that changes who wins is hidden')
+          seen[!isSpoken ? 'hidden' : all.size > 1 ? 'spoken' : 'needless']++
+        })
+        fc.assert(property, { numRuns: byDepth(500, 5000) })
+        // Rounded weights can hide that a tie is harmless.
+        assert.ok(seen.spoken > 0 && seen.needless < seen.hidden / 20, JSON.stringify(seen))
+      })
 
     it('lets a clear lead stand, although it needs transfers and sixteen small answers are tied', () => {
       const numberFor = (place: number): number => {

@@ -4,7 +4,13 @@ import { TEXTS } from '../../../../apps/locales/compiled/results.ts'
 import { layoutLocale } from '../../../../apps/office/documents/report/layout-1/locale.ts'
 import { figuresOf } from '../../../../apps/office/documents/report/layout-2/figures.ts'
 import { type ElectionFigures, recordFigures } from '../../../../client/index.ts'
-import { decide, ENGLISH_VERDICTS, type OverviewRow, overviewRows } from '../../../../client/verdict/index.ts'
+import {
+  decide,
+  ENGLISH_VERDICTS,
+  type OverviewRow,
+  overviewRows,
+  resultView,
+} from '../../../../client/verdict/index.ts'
 import { aRunoff, figuresWith, SAMPLES } from '../../../support/client/sample-results.ts'
 import { aTiedRanking } from '../../../support/client/uncertain-scenes.ts'
 import { aChain, recordOf } from '../../../support/ledger/ledger-builders.ts'
@@ -106,6 +112,23 @@ describe('the table of a vote', () => {
     const ruled = rowOf({ ...tied, rules: { questions: [{ ...rule, tieOrder: [1, 0] }] } })
     const { byLot, byRule } = ENGLISH_VERDICTS.verdict.overview
     assert.deepEqual([drawn.notes.at(-1), ruled.notes.at(-1)], [byLot, byRule])
+  })
+
+  it('speaks of a tie only if it changed who wins', () => {
+    const tiesOf = (answers: number, ...rankings: readonly (readonly number[])[]): readonly number[] => {
+      const names = Array.from({ length: answers }, (_, i) => `No. ${i}`)
+      const piles = rankings.map((order) => ({
+        numbers: names.map((_, i) => order.indexOf(i) + 1),
+        count: 1,
+      }))
+      const runoff = aRunoff(names, piles)
+      const extra = JSON.stringify({ type: 'PreferentialVoting', method: 'STV', seats: 2 })
+      const figures = { ...runoff, questions: [{ ...runoff.questions[0]!, extra }] }
+      const [view] = resultView(decide(figures), ENGLISH_VERDICTS).questions
+      return [rowOf(figures).notes.length, view!.reasons.filter((line) => line.startsWith('Tie')).length]
+    }
+    assert.deepEqual(tiesOf(5, [0, 1, 2], [0, 3, 4], [1, 4, 2]), [0, 0])
+    assert.deepEqual(tiesOf(3, [0], [0], [1], [2]), [1, 1])
   })
 
   for (const [extra, caption, bars, printed] of [

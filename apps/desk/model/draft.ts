@@ -163,7 +163,7 @@ export function translatableTexts(draft: DraftContent): readonly string[] {
     ...profilesOf(question).flatMap(({ name, statement }) => [name, statement]),
     question.document?.name,
   ])
-  const names = (draft.paperHeads ?? [draft]).map(({ name }) => name)
+  const names = [draft, ...(draft.paperHeads ?? [])].map(({ name }) => name)
   const texts = [draft.organiser?.name, ...names, draft.description, ...ofQuestions]
   return [...new Set(texts.flatMap((text) => text || []))]
 }

@@ -15,6 +15,7 @@ import {
   createView,
   drawCertificate,
   drawMembers,
+  drawName,
   drawParagraphs,
   drawProgress,
   drawStanding,
@@ -48,7 +49,7 @@ export function drawGroup(
   const [description, ...others] = new Set(contests.map(({ figures }) => figures.description))
   const votingId = group.kind === 'poll' ? undefined : (only?.draft.uuid ?? group.id)
   const body = [
-    element('h1', {}, userText(group.name)),
+    element('h1', {}, drawName(group)),
     ...overview,
     isOpen ? drawButton(votingAddress(votingId), locale.texts.toVoting) : drawRecount(view),
     element(

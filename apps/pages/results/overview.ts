@@ -166,3 +166,9 @@ function isFinal(record: ElectionRecord): boolean {
   if (record.ending !== undefined) return statusOf(record) === 'declared'
   return hasResult(record) && record.paper === undefined
 }
+
+/** Draws the name of a group. Each paper of a series translates it, except a corrected copy. */
+export function drawName({ name, series, members }: GroupResult): HTMLElement {
+  const signed = members.find(({ read: { record } }) => record.roll && companionOf(record).series)
+  return userText(name, { translations: series && signed && companionOf(signed.read.record).translations })
+}

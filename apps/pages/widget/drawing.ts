@@ -5,12 +5,13 @@ import { decide, type VerdictLocale } from '../../../client/verdict/index.ts'
 import { companionOf, hasResult } from '../../../core/ledger/index.ts'
 import { type Language, localeOf } from '../../locales/index.ts'
 import { custodyLocale } from '../parts/custody-locale.ts'
-import { type ElementChild, element, inOrder, userText } from '../parts/element.ts'
+import { type ElementChild, element, inOrder } from '../parts/element.ts'
 import { setLanguage, setTranslations } from '../parts/original.ts'
 import { loneWarning } from '../results/lone.ts'
 import {
   createView,
   drawCertificate,
+  drawName,
   drawParagraphs,
   drawProgress,
   drawStanding,
@@ -78,7 +79,7 @@ function drawGroup(
     : [drawProgress(view)]
   return [
     ...warnings.map((text) => text && element('p', { class: 'panel' }, text)),
-    element('p', { class: 'name' }, userText(group.name)),
+    element('p', { class: 'name' }, drawName(group)),
     ...drawStanding(view),
     ...(view.isExchange ? [] : figure),
     element(

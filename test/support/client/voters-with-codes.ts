@@ -111,8 +111,14 @@ export function aVotingDay(chain: TestChain): string {
     papers: Object.keys(rolls),
   }
   const id = idOf(chain, series)
+  const translations = { ar: { 'Voting day': 'يوم التصويت' } }
   for (const [number, [name, codes]] of Object.entries(rolls).entries())
-    withCodes(chain, { series, provisions: { spares: 1 } }, { uuid: memberUuid(id, number), name }, codes)
+    withCodes(
+      chain,
+      { series, provisions: { spares: 1 }, translations },
+      { uuid: memberUuid(id, number), name },
+      codes,
+    )
   extend(chain, [], atSecond(10))
   return id
 }

@@ -2,10 +2,10 @@
 
 import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
 import { present } from '../../../../core/base/index.ts'
-import { type ElectionRecord, isRoster } from '../../../../core/ledger/index.ts'
+import { companionOf, type ElectionRecord, isRoster } from '../../../../core/ledger/index.ts'
 import { zoneOfElection } from '../../../office/acts/index.ts'
 import { fieldTime } from '../../../office/base/index.ts'
-import { contentFields, copyWithFiles } from '../../../office/importing/index.ts'
+import { contentFields, copyWithFiles, selectTranslations } from '../../../office/importing/index.ts'
 import { isPaperGroup, type PaperGroup } from '../../../office/network/index.ts'
 import { audienceOf } from '../../../office/register/index.ts'
 import { loadSentGroups } from '../../model/groups.ts'
@@ -95,13 +95,19 @@ export function recordToDraft(record: ElectionRecord): DraftContent | undefined 
   return draftContent.safeParse({ ...fields, ...Object.fromEntries(times), uuid: '', timeZone }).data
 }
 
-function joinPapers({ series }: PaperGroup, drafts: readonly DraftContent[]): DraftContent {
+function joinPapers(group: PaperGroup, drafts: readonly DraftContent[]): DraftContent {
+  const { series } = group
   const paperHeads = drafts.flatMap(({ name, questions }, paper) =>
     questions.map((_, i) => (i === 0 ? { ...NO_HEAD, name, ...audienceOf(series, paper) } : NO_HEAD)),
   )
 
+  const ofName = currentRecords(group).map((record) =>
+    selectTranslations(new Set([series.name]), companionOf(record).translations),
+  )
   let translations: DraftContent['translations']
-  for (const [tag, pairs] of drafts.flatMap((draft) => Object.entries(draft.translations ?? {})))
+  for (const [tag, pairs] of [...ofName, ...drafts.map((draft) => draft.translations)].flatMap((part) =>
+    Object.entries(part ?? {}),
+  ))
     translations = { ...translations, [tag]: { ...translations?.[tag], ...pairs } }
 
   return {

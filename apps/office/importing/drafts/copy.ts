@@ -39,6 +39,7 @@ import { writtenEligible } from './eligible.ts'
 import { writtenDuration } from './provisions.ts'
 import { SWITCH_NAMES } from './schema.ts'
 import { COMPARISON_WORDS, QUORUM_WORDS, writtenBase, writtenVotes } from './shares.ts'
+import { selectTranslations, shortTexts } from './translations.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 type Parties = Pick<Genesis, 'registrars' | 'trustees'>
@@ -138,11 +139,15 @@ function keptFields(record: ElectionRecord): Fields {
 /** Returns the fields of a draft file that say what is asked, and when. */
 export function contentFields(record: ElectionRecord): Fields {
   const { draft } = record
-  const { rules, translations, timeZone } = companionOf(record)
+  const { rules, timeZone, series, appearance, translations: all } = companionOf(record)
+  const { text } = readDescription(draft.description)
+  // A copy belongs to no series, so it cannot translate the series' name.
+  const texts = new Set(shortTexts({ ...draft, description: text }, appearance))
+  const translations = series ? selectTranslations(texts, all) : all
   const provisions = provisionsOf(record)
   const { spares, returnCodes, paper, release, releaseMs, countMs, leastBallots, reconcile, maker } =
     provisions
-  const { description, telephone } = splitTelephone(readDescription(draft.description).text)
+  const { description, telephone } = splitTelephone(text)
   const { weightScale } = rules ?? {}
 
   return present({

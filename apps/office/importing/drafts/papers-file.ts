@@ -79,7 +79,7 @@ export function planPapers(
   const alone = readPaperDrafts(untranslated, () => context)
   if (!alone.ok) return alone
 
-  const texts = untranslated.map((file, i) => listTexts(file, alone.value[i]!))
+  const texts = untranslated.map((file, i) => new Set([name, ...listTexts(file, alone.value[i]!)]))
   const originals = Object.values(translations ?? {}).flatMap(Object.keys)
   const stray = originals.find((original) => !texts.some((paperTexts) => paperTexts.has(original)))
   if (stray !== undefined)
@@ -135,11 +135,11 @@ function readPaperDrafts(
 function listTexts(
   { description = '' }: { readonly description?: string | undefined },
   draft: AccompaniedDraft,
-): ReadonlySet<string> {
+): readonly string[] {
   const statements =
     bookletIn(draft)
       ?.profiles.flat()
       .flatMap(({ statement }) => statement ?? []) ?? []
   const { appearance } = companionOf({ ...draft, draft })
-  return new Set([...shortTexts({ ...draft, description }, appearance), ...statements])
+  return [...shortTexts({ ...draft, description }, appearance), ...statements]
 }

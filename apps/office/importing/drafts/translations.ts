@@ -107,8 +107,8 @@ export function attachCompanion(
   if (lacksCompanion({ draft }))
     return refuse('draft-invalid', '"description": remove its last line; psephos adds "Companion:" itself')
 
-  const { translations, appearance } = attachments
-  const texts = shortTexts(draft, appearance)
+  const { translations, appearance, series } = attachments
+  const texts = [...shortTexts(draft, appearance), ...(series ? [series.name] : [])]
   const description = certifyDescription(draft.description, new Set([...texts, ...statements]), translations)
   if (!description.ok) return description
 

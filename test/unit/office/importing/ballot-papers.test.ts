@@ -1,16 +1,18 @@
 /** The draft file of several ballot papers, and who gets which. */
+
 import { strict as assert } from 'node:assert'
 import { truncate, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { textOf } from '../../../../apps/office/base/diagnostics/message.ts'
 import { REGISTERS_BYTES_MAX } from '../../../../apps/office/base/limits.ts'
+import { contentFields } from '../../../../apps/office/importing/drafts/copy.ts'
 import { planPapers } from '../../../../apps/office/importing/drafts/papers-file.ts'
 import { readVoterList } from '../../../../apps/office/importing/voters/voter-list.ts'
 import { allot } from '../../../../apps/office/register/rolls/series/allot.ts'
 import { withRegisters } from '../../../../apps/office/register/rolls/series/registers.ts'
 import { unwrap, utf8 } from '../../../../core/base/index.ts'
 import { MAX_SERIES } from '../../../../core/election/rules/index.ts'
-import { companionOf } from '../../../../core/ledger/index.ts'
+import { companionOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aGenesis, aTrustee, keyOf, QUESTIONS as questions } from '../../../support/ledger/ledger-builders.ts'
 
@@ -60,6 +62,10 @@ describe('the draft of several ballot papers', () => {
     const { drafts } = unwrap(plan({ translations: { de: { North: 'Nord', Yes: 'Ja' } } }))
     const [mayor, north] = drafts.map((draft) => ({ ...companionOf({ ...draft, draft }).translations?.de }))
     assert.deepEqual([mayor, north], [{ Yes: 'Ja' }, { North: 'Nord', Yes: 'Ja' }])
+    const named = unwrap(plan({ name: 'Day', translations: { de: { Day: 'Tag', Yes: 'Ja' } } })).drafts[1]!
+    const record = { ...named, draft: named } as unknown as ElectionRecord
+    assert.deepEqual({ ...companionOf(record).translations?.de }, { Day: 'Tag', Yes: 'Ja' })
+    assert.deepEqual(contentFields(record).translations, { de: { Yes: 'Ja' } }, 'a copy has no series')
     assert.match(faultOf({ translations: { de: { East: 'Ost' } } }), /no ballot paper has the text "East"/)
   })
 

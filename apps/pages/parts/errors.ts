@@ -38,6 +38,12 @@ function findBrowserLack(error: unknown): string | undefined {
   return isLack ? message : undefined
 }
 
+/** Whether an error can pass by itself, because the network or the connection to it is down or behind. */
+export function isOutage(error: unknown): boolean {
+  const isPassing = ['no-peer', 'untrusted-answer', 'not-final-in-time'].includes(codeOf(error) ?? '')
+  return isPassing && findBrowserLack(error) === undefined
+}
+
 /** Returns the text for an error: what happened, then what to do. */
 export function errorText(error: unknown, texts: CommonTexts): string {
   const code = codeOf(error)

@@ -184,7 +184,12 @@ function drawProblem(error: unknown): PageScreen {
     title: words().texts.elections,
     body: [
       element('p', {}, errorText(error, common)),
-      element('p', { class: 'actions' }, button(common.tryAgain, show)),
+      element(
+        'p',
+        { class: 'actions' },
+        button(common.tryAgain, show),
+        element('a', { href: '#' }, words().texts.toAll),
+      ),
       errorDetails(error, common),
     ],
   }

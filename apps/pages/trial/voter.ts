@@ -49,6 +49,7 @@ export function createTrialVoter(file: () => TrialFile, ownBallots: OwnBallots):
   return {
     ...TRIAL_FILES,
     election,
+    peek: election,
     find,
     // A trial has only one voting code, so all ballots have the same owner.
     ownerOf: () => 'trial',

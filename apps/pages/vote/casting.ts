@@ -11,12 +11,13 @@ import type {
   PsephosErrorCode,
 } from '../../../client/pages.ts'
 import { codeOf } from '../parts/errors.ts'
+import { fetchAnswer } from './answer.ts'
 import { encodeChoice, NO_CHOICE } from './choices.ts'
 import type { ArrivedBallot, OwnBallot } from './receipts.ts'
 import {
+  type BallotAnswer,
   type CastingState,
   type CastOutcome,
-  currentElection,
   electionOf,
   emptyMemory,
   type SessionMemory,
@@ -130,6 +131,7 @@ export async function castTogether(
       markStored[index]!()
       return explainFailure(session, caster, error)
     })
+    caster.memory.mayResend = (await session.voter()).mayResend?.(electionOf(paper))
     onOutcome(outcome, index)
   }
 
@@ -241,12 +243,21 @@ async function explainFailure(session: VoterSession, caster: Caster, error: unkn
     keepSent(session, caster, undefined)
   }
 
-  // Find out whether the election has ended, is on hold or was cancelled.
-  const ended = codeOf(error) === 'not-open' ? await currentElection(session, election) : undefined
+  const instead =
+    codeOf(error) === 'not-open' ? await fetchInstead(session, caster).catch(() => undefined) : undefined
   // The next screen tells the voter about this ballot, and does not go on by itself.
   if (codeOf(error) === 'other-ballot')
     Object.assign(memory, { standing: 'voted', replaces: (error as PsephosError).tracker })
-  return { kind: 'refused', error, ended }
+  return { kind: 'refused', error, instead }
+}
+
+/** Finds out what counts for the voter's code, and whether the election has ended or was cancelled. */
+async function fetchInstead(
+  session: VoterSession,
+  { election, owner, memory }: Caster,
+): Promise<BallotAnswer> {
+  const status = await (await session.voter()).ballotOf({ election, credential: memory.typed })
+  return fetchAnswer(session, status, session.ownBallots.of(election, owner)?.arrived?.tracker)
 }
 
 /** Returns the ballot that counts if it is an earlier one of this tab, whose check numbers are due. */

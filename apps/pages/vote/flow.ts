@@ -9,7 +9,7 @@ import { codeOf } from '../parts/errors.ts'
 import type { PageScreen } from '../parts/frame.ts'
 import { laterPart } from '../parts/load-site.ts'
 import { writeTime } from '../parts/times.ts'
-import { castNow } from './casting.ts'
+import { fetchOwnAnswer } from './answer.ts'
 import { findUnfinished } from './choices.ts'
 import { removesKey } from './enrolment/needed.ts'
 import { endTask, IDLE_MS, loadOwner, mayEndIdleTask, saveOwner } from './forgetting.ts'
@@ -68,6 +68,8 @@ export function createSession(dependencies: SessionDependencies): VoterSession {
   let openingTimer: ReturnType<typeof setTimeout> | undefined
   const show = (wanted: VoteStep): void => {
     const step = session.guide?.possible(wanted) ?? choosePossibleStep(session, wanted)
+    // The election was read before the vote, so its turnout is out of date.
+    if (step.name === 'start' && session.step.name === 'done') return void session.begin(shownId(session))
     if (step.name === 'start' && session.step.name !== 'start') endTask(session)
     saveOwner(session)
     session.step = step
@@ -75,13 +77,17 @@ export function createSession(dependencies: SessionDependencies): VoterSession {
     frame.show(() => session.guide?.draw(step, () => draw(session, step)) ?? draw(session, step))
     session.guide?.shown(step)
     watchOpening(step)
-    watchIdleness()
+    if (!session.isUnattended) watchIdleness()
   }
 
   let idleTimer: ReturnType<typeof setTimeout> | undefined
   const watchIdleness = (): void => {
     clearTimeout(idleTimer)
-    idleTimer = setTimeout(() => mayEndIdleTask(session) && session.replace(START), IDLE_MS)
+    session.isIdle = false
+    idleTimer = setTimeout(() => {
+      session.isIdle = true
+      if (mayEndIdleTask(session)) session.replace(START)
+    }, IDLE_MS)
   }
 
   // The start screen of an election that has not opened is read again, until its status changes.
@@ -147,10 +153,11 @@ export function createSession(dependencies: SessionDependencies): VoterSession {
     if (!session.isBegun || history.state?.election !== shownId(session)) endTask(session)
     void showEntry()
   })
-  for (const event of ['input', 'keydown', 'pointerdown']) addEventListener(event, watchIdleness)
-  addEventListener('online', () => {
-    if (session.memory.casting?.kind === 'unknown') void (session.guide?.cast() ?? castNow(session))
-  })
+  for (const event of ['input', 'keydown', 'pointerdown'])
+    addEventListener(event, () => {
+      session.isUnattended = false
+      watchIdleness()
+    })
   // Redraw when another tab has cast a ballot or removed a receipt. Forget the key if that tab has removed
   // it.
   addEventListener('storage', (event) => {
@@ -199,6 +206,9 @@ async function load(session: VoterSession, wanted?: WantedElection, step: VoteSt
     const hasArrived = guide
       ? await guide.resume(step)
       : uuid !== undefined && (await findSent(session, voter, uuid)) && hasOwnArrived(session, uuid)
+    const linked = session.memory.isFromLink && !guide && !hasArrived && takesBallots(election)
+    const arrived = linked ? session.ownBallots.of(election!.uuid, session.owner)?.arrived : undefined
+    const own = arrived && (await fetchOwnAnswer(session, election!.uuid, arrived).catch(() => undefined))
     const exchange = election?.uuid === uuid ? undefined : uuid
     const enrolment = election && !guide ? await session.enrolments?.open(election, exchange) : undefined
     if (session.step !== opening) return
@@ -207,6 +217,7 @@ async function load(session: VoterSession, wanted?: WantedElection, step: VoteSt
     session.enrolment = enrolment
     session.guide = guide
     session.isBegun = true
+    session.memory.own = own
     frame.setLetterhead(election && session.appearance?.letterhead(election))
     frame.setHelp(election)
     warnIfAlone(session, voter)

@@ -25,7 +25,10 @@ export function endTask(session: VoterSession): void {
 export function mayEndIdleTask(session: VoterSession): boolean {
   // A series has its own limit for its overview, and a member of a meeting waits for hours.
   const screens = session.guide ? ['code', 'receipt'] : ['code', 'receipt', 'standing', 'casting']
-  return session.memory.typed !== '' && screens.includes(session.step.name) && !isVoteUnfinished(session)
+  // The voter may have left during an outage, after which the page went on to a question.
+  const hasLimit =
+    screens.includes(session.step.name) || (session.isUnattended && session.step.name === 'question')
+  return session.memory.typed !== '' && hasLimit === true && !isVoteUnfinished(session)
 }
 
 export function saveOwner({ owner }: VoterSession): void {

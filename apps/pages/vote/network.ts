@@ -2,7 +2,14 @@
  * The client, including all the cryptography. The page loads this module after it has drawn the first screen.
  */
 
-import { joinReceipts, methodOf, parseLetterLink, splitReceipts } from '../../../client/index.ts'
+import {
+  ballotRuleOf,
+  joinReceipts,
+  methodOf,
+  parseLetterLink,
+  recordBehind,
+  splitReceipts,
+} from '../../../client/index.ts'
 import { type Election, type LogInVoter, type OpenOptions, Voter } from '../../../client/pages.ts'
 import { toHex, utf8 } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
@@ -63,6 +70,13 @@ export async function openVoter(
       return paperCodeText(createPaperCode(election, station, credential, random))
     },
     election: async (uuid) => applyTranslations(await voter.election(uuid)),
+    mayResend: (election) => ballotRuleOf(recordBehind(election)!) !== 'last',
+    peek: async (uuid) => {
+      const election = await voter.election(uuid)
+      return Object.assign(election, {
+        isSealed: recordBehind(election)?.reconciliation?.sealed !== undefined,
+      })
+    },
     papers: async (letter) => {
       const papers = await voter.papers(letter)
       for (const { election } of papers.papers)

@@ -38,13 +38,31 @@ export type VoteStep =
  */
 export type TextPicker = (texts: Texts) => string
 
+/** What is true of a ballot or a voting code. Each value is also the name of the text that says so. */
+export type BallotState =
+  | ('counts' | 'replaced' | 'missing' | 'struckOffBallot')
+  | ('earlierCounts' | 'codeCounts' | 'noBallot' | 'struckOff')
+  | ('cancelled' | 'noResult' | 'revoked' | 'sealed')
+
+/** The network's answer about a ballot or a voting code (`answer.ts`). */
+export interface BallotAnswer {
+  readonly election: Election
+  readonly state: BallotState
+  readonly tracker: string | undefined
+  /** The time of the block that proves the state. */
+  readonly time: number
+  readonly finality: keyof Texts['finality']
+  /** Whether the voter has a reason to vote, and the election would take the ballot. */
+  readonly canVote: boolean
+}
+
 /** The state of a ballot that is being cast. */
 export type CastingState =
   | { readonly kind: 'under-way'; readonly step: keyof Texts['steps'] }
   /** The ballot was sent, but the page does not know whether it has arrived. */
   | { readonly kind: 'unknown'; readonly error: unknown }
-  /** `ended` is the election as it was after it refused the ballot as too late. */
-  | { readonly kind: 'refused'; readonly error: unknown; readonly ended?: Election | undefined }
+  /** `instead` says what counts for the voting code, if the ballot was refused as too late. */
+  | { readonly kind: 'refused'; readonly error: unknown; readonly instead?: BallotAnswer | undefined }
 
 /** How an attempt to cast a ballot has ended. */
 export type CastOutcome =
@@ -75,8 +93,12 @@ export interface SessionMemory {
   /** Resolves to a function that says who can decrypt. */
   custody?: Promise<() => CustodyLines> | undefined
   casting?: CastingState | undefined
+  /** Whether the page may repeat a failed attempt by itself. */
+  mayResend?: boolean | undefined
   /** The ballot's tracker, set once the ballot has been sent. */
   sent?: string | undefined
+  /** The answer about the ballot that the code of the letter's link cast on this device. */
+  own?: BallotAnswer | undefined
   /** Whether the network has just certified that the ballot counts, and no screen has said so yet. */
   hasJustArrived?: boolean
 }
@@ -107,11 +129,15 @@ export type VotersClient = Pick<
   // These methods are missing when a draft is being tried out, because a draft has no trustees or exchanges
   // yet.
   Partial<Pick<Voter, 'custody' | 'exchanges'>> & {
+    /** Reads an election, but keeps the page's translations. `isSealed`: no ballot was decrypted. */
+    peek(uuid: string): Promise<Election & { readonly isSealed?: boolean }>
     readonly methodOf: MethodOf
     /** Whether the genesis file has only one validator. */
     readonly hasBegunAlone?: boolean
     /** Returns the hash under which this device stores the ballots of a voting code. */
     ownerOf(code: string): string
+    /** Whether the ledger keeps a late ballot from replacing a newer one. */
+    mayResend?(election: Election): boolean
     splitReceipts?(file: string): readonly string[]
   }
 
@@ -203,8 +229,6 @@ export interface SeriesGuide {
   resume(step: VoteStep): Promise<boolean>
   /** Returns the step to show in place of `step`; undefined if the rules of a single election apply. */
   possible(step: VoteStep): VoteStep | undefined
-  /** Casts the ballots that the voter has reviewed and that have not arrived. */
-  cast(): Promise<void>
   /** Draws a step. `ordinary` draws it as for a single election. */
   draw(step: VoteStep, ordinary: () => PageScreen): PageScreen
   shown(step: VoteStep): void
@@ -251,6 +275,10 @@ export interface VoterSession {
   /** Whether the network has answered, so that `election` or `elections` is set. */
   isBegun: boolean
   isPractice?: boolean
+  /** Whether the page has gone on by itself after an outage, and has not been touched since. */
+  isUnattended?: boolean
+  /** Whether the page has not been touched for `IDLE_MS`. */
+  isIdle?: boolean
   /** How far the device's clock was ahead of the block at which the election was read. */
   clockAheadMs?: number
   election?: Election | undefined

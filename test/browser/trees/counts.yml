@@ -1,5 +1,10 @@
 - main:
   - heading "Your ballot counts" [level=1]
-  - paragraph: It has arrived and is on the public list of ballots. This answer is final only when the vote has a result.
+  - term: Vote
+  - definition: Town vote 2027
+  - term: Tracking number
+  - definition: TRACKER
+  - paragraph: It has arrived and is on the public list of ballots.
+  - paragraph: As of TIME. This answer is final only when the vote has a result.
   - button "Check another ballot"
   - button "Go to the first page"

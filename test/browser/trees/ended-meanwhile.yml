@@ -1,6 +1,10 @@
 - main:
   - heading "Your ballot was not cast" [level=1]
   - paragraph: Your ballot came too late. The vote ended before it arrived.
-  - paragraph: Call the office and ask whether you can still vote on paper.
+  - paragraph:
+    - strong: No ballot has arrived with this voting code
+  - paragraph: As of TIME. The ballots are counted. This answer is final, unless the office cancels the vote.
+  - term: Vote
+  - definition: Short vote
   - button "Go to the first page"
   - group: Details for the office that helps you

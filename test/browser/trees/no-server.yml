@@ -1,6 +1,7 @@
 - main:
   - heading "This did not work" [level=1]
   - paragraph: No server answers. Check that this device is connected to the internet, then try again.
+  - paragraph: This page tries again by itself.
   - button "Try again"
   - button "Go to the first page"
   - group: Details for the office that helps you

@@ -3,4 +3,6 @@
   - paragraph: This vote was not found. Check that the address is complete, or choose the vote from the list.
   - paragraph:
     - button "Try again"
+    - link "All elections":
+      - /url: "#"
   - group: Details for the office that helps you

@@ -1,7 +1,12 @@
 - main:
   - heading "A later ballot counts instead of this one" [level=1]
+  - term: Vote
+  - definition: Town vote 2027
+  - term: Tracking number
+  - definition: TRACKER
   - paragraph: If you have voted again since, there is nothing to do.
   - paragraph: If you have not, somebody else has used your voting code. Vote again while the vote is open, and call the office.
+  - paragraph: As of TIME. This answer is final only when the vote has a result.
   - button "Check another ballot"
   - button "Vote again"
   - button "Go to the first page"

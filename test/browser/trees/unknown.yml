@@ -2,6 +2,7 @@
   - heading "We do not know yet whether you have voted" [level=1]
   - paragraph: No server has confirmed your ballot yet. This device keeps it.
   - paragraph: Checking again resends it if needed. It counts only once.
+  - paragraph: This page tries again by itself.
   - button "Check again"
   - paragraph: The servers may be busy, or your internet connection may be poor. If it still fails, call the office before the vote ends.
   - group: Details for the office that helps you

@@ -85,6 +85,7 @@ describe("the voters' page when plans change", () => {
       await castYes(page)
       await sees(page, 'You have voted', 'Corrected')
       await press(page, 'Go to the first page')
+      await sees(page, 'Voted online: 1 of 2')
       assert.doesNotMatch(await textOf(page), /vote again/)
     }))
 
@@ -172,6 +173,54 @@ describe("the voters' page when plans change", () => {
       declareMayor(chain, uuid)
       await open(uuid)
       await sees(page, 'Result declared', 'See the result')
+    }))
+
+  it('says of each ballot what counts now: by its link, after a late change, and after the result', () =>
+    visiting(async (chain, page, open) => {
+      const uuid = openWithCodes(chain, { provisions: { paper: true, release: true } }, { name: 'Bridge' })
+      const voteAs = async (code: string): Promise<string> => {
+        await open(`${uuid}/${code}`)
+        await start(page)
+        await castYes(page)
+        await atHeading(page, 'You have voted')
+        return page.locator('.tracker').innerText()
+      }
+      const replaced = await voteAs(BEN)
+      const other = await aVoterOn(chain)
+      await other.cast({ election: uuid, credential: BEN, answers: [[0, 1]] }).finally(other.close)
+      await open(`${uuid}/${BEN}`)
+      await sees(page, 'A later ballot counts instead', 'Vote again while the vote is open', 'As of')
+      await assertVotersScreen(page, 'replaced-at-start')
+
+      const counting = await voteAs(ADA)
+      await open(`${uuid}/${ADA}`)
+      for (const name of ['Change my vote', 'Continue', 'Change my vote']) await press(page, name)
+      await chooseYes(page)
+      closeElection(chain, uuid)
+      await press(page, 'Cast my ballot')
+      await sees(page, 'came too late', 'Your earlier ballot still counts', 'Bridge', counting)
+      assert.doesNotMatch(await textOf(page), /on paper/)
+      await assertVotersScreen(page, 'late-change')
+
+      releaseAndCount(chain, uuid)
+      const check = async (tracker: string): Promise<void> => {
+        await open()
+        await press(page, 'Check my ballot')
+        await page.locator('#receipt-text').fill(tracker)
+        await page.locator('main form .actions button').first().click()
+      }
+      await check(counting)
+      await sees(page, 'Your ballot counts', 'Bridge', 'As of', 'This answer is final, unless')
+      await check(replaced)
+      await sees(page, 'A later ballot counts instead')
+      assert.doesNotMatch(await textOf(page), /Vote again/)
+      for (const typo of [
+        counting.replace(/^./, (letter) => (letter === 'A' ? 'B' : 'A')),
+        counting.slice(1),
+      ]) {
+        await check(typo)
+        await page.getByRole('link', { name: 'Look for a typing error' }).waitFor()
+      }
     }))
 
   it('names the minimum before the casting, and later says that the ballot stayed sealed', () =>

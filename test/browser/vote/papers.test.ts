@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import type { Page } from 'playwright-core'
 import { IDLE_MS } from '../../../apps/pages/vote/forgetting.ts'
+import { OUTAGE_PAUSE_MS } from '../../../apps/pages/vote/outage.ts'
 import { CAST_TIMEOUT_MS, splitReceipts, verifyChallenge, verifyReceipt } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { memberUuid } from '../../../core/ledger/index.ts'
@@ -83,13 +84,15 @@ describe('a voter with three ballot papers', () => {
       await atHeading(page, 'Your receipt')
       assert.match(
         await textOf(page),
-        /Mayor\s+Your ballot counts\s+North\s+This vote was cancelled.*Referendum/s,
+        /ballot counts\s+Vote\s+Voting day · Mayor.*was cancelled\s+Vote\s+Voting day · North.*Referendum/s,
       )
 
       closeElection(chain, memberUuid(id, 0))
       await open(id)
       await sees(page, 'Voting ended on', 'Mayor · Voted online: 1 of 2')
       assert.equal(await page.locator('#start').count(), 0)
+      await page.locator('#language').selectOption('ar')
+      await atHeading(page, 'يوم التصويت Voting day')
     }))
 
   it('changes and tests one paper, skips one for later, and votes again', () =>
@@ -152,7 +155,7 @@ describe('a voter with three ballot papers', () => {
       await sees(page, 'has forgotten your voting code')
     }))
 
-  for (const way of ['a button', 'a reload'])
+  for (const way of ['no help', 'a reload'])
     it(`learns which ballot is missing, and finishes it with ${way}`, () =>
       visiting(async (chain, page, open) => {
         const id = aVotingDay(chain)
@@ -162,7 +165,7 @@ describe('a voter with three ballot papers', () => {
         await swallow(page, memberUuid(id, 0))
         await press(page, 'Cast my ballots')
         for (const uuid of papersOf(id).slice(1)) await says(page, uuid, 'has arrived')
-        if (way === 'a button') {
+        if (way === 'no help') {
           await page.clock.fastForward(2 * CAST_TIMEOUT_MS)
           await atHeading(page, PARTLY)
           await says(page, memberUuid(id, 0), 'not confirmed')
@@ -171,7 +174,7 @@ describe('a voter with three ballot papers', () => {
         }
         assert.deepEqual(ballotsIn(chain, id), [0, 1, 1])
         await page.route(/\/(?:cast|submit)\//, (route) => route.continue())
-        await (way === 'a button' ? press(page, 'Send the missing ballots') : page.reload())
+        await (way === 'no help' ? page.clock.fastForward(2 * OUTAGE_PAUSE_MS) : page.reload())
         await atHeading(page, 'You have voted')
         assert.deepEqual(ballotsIn(chain, id), [1, 1, 1])
         assert.deepEqual(await savedElections(page, chain), papersOf(id))

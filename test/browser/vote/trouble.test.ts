@@ -1,7 +1,10 @@
 /** What voters read when something is wrong: mistakes, lost connections, and votes that are not open. */
 import assert from 'node:assert/strict'
 import type { Page } from 'playwright-core'
+import { IDLE_MS } from '../../../apps/pages/vote/forgetting.ts'
+import { OUTAGE_PAUSE_MS } from '../../../apps/pages/vote/outage.ts'
 import { asResult, verifyReceipt } from '../../../client/index.ts'
+import { READ_AWAY_MS } from '../../../client/limits.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { skippingPages } from '../../support/browser/clock.ts'
@@ -115,7 +118,7 @@ describe("the voters' page in trouble", () => {
     await assertScreen(page, 'We do not know yet whether you have voted', 'unknown')
     assert.equal(await press(page, 'Tab'), 'Check again')
     await page.context().setOffline(false)
-    await atHeading(page, 'You have voted')
+    await page.locator('.done').waitFor()
     await page.context().close()
   })
 
@@ -163,10 +166,11 @@ describe("the voters' page in trouble", () => {
       await page.clock.fastForward(60_000)
       await atHeading(page, 'We do not know yet whether you have voted')
       assert.equal(await press(page, 'Tab'), 'Check again')
-      await town.start(0)
       await page.unrouteAll()
-      await page.keyboard.press('Enter')
-      await atHeading(page, 'You have voted')
+      await town.start(0)
+      // The page goes on by itself.
+      await page.clock.fastForward(2 * OUTAGE_PAUSE_MS)
+      await page.locator('.done').waitFor()
       assert.deepEqual(await counted(), [ballots + 1, voted + 1])
       await page.context().close()
     }
@@ -242,6 +246,7 @@ describe("the voters' page in trouble", () => {
     await page.getByLabel('Or the text of the receipt').fill(`${tracker.slice(0, 20)} ${tracker.slice(20)}`)
     await page.getByRole('button', { name: 'Check', exact: true }).first().click()
     await atHeading(page, 'A later ballot counts instead of this one')
+    await page.getByText('Town vote 2027').waitFor()
     await page.getByRole('button', { name: 'Check another ballot' }).click()
     await page.getByLabel('Your voting code').fill(code)
     await page.keyboard.press('Enter')
@@ -280,15 +285,27 @@ describe("the voters' page in trouble", () => {
     await page.context().close()
   })
 
-  it('says what to do when no server answers, and when the site belongs to another network', async () => {
+  it('goes on by itself when the servers answer again, and names a site of another network', async () => {
     const { page } = await aBrowser(stage)
+    await page.clock.install()
     const address = `${stage.town.pages[0]}#${stage.open.uuid}`
     await page.route(/\/psephos\//, (route) => route.abort())
     await page.goto(address)
     await page.getByText('No server answers.').waitFor()
     await assertScreen(page, 'This did not work', 'no-server')
     await page.unrouteAll()
-    await page.getByRole('button', { name: 'Try again' }).click()
+    await page.clock.fastForward(2 * OUTAGE_PAUSE_MS)
+    await page.getByRole('button', { name: 'Start' }).click()
+    await page.getByLabel('Your voting code').fill(stage.code())
+    await page.route(/\/psephos\//, (route) => route.abort())
+    await page.keyboard.press('Enter')
+    while (!(await page.locator('#outage').isVisible())) await page.clock.fastForward(READ_AWAY_MS / 10)
+    await assertScreen(page, 'Your voting code', 'code-in-outage')
+    await page.unrouteAll()
+    await page.clock.fastForward(2 * OUTAGE_PAUSE_MS)
+    await atHeading(page, 'Shall the bridge be built?')
+    // The voter may have left meanwhile, so the page does not keep the code.
+    await page.clock.fastForward(IDLE_MS)
     await atHeading(page, 'Town vote')
     await page.route(/\/site\.json/, async (route) => {
       const site = (await (await route.fetch()).json()) as object

@@ -2,13 +2,14 @@
  * The screens for a ballot that is being sent, was refused, or might not have arrived. The success screen is
  * in `done.ts`.
  */
-import type { Election } from '../../../../client/pages.ts'
 import { button, type ElementChild, element } from '../../parts/element.ts'
 import { codeOf, errorDetails, errorText } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
+import { drawAsOf, drawState, drawSubject } from '../answer.ts'
 import { castNow } from '../casting.ts'
-import { forgetBallot, type VoterSession } from '../session.ts'
-import { actions, drawReason, lead, paragraph } from './parts.ts'
+import { drawResuming } from '../outage.ts'
+import { type BallotAnswer, forgetBallot, type VoterSession } from '../session.ts'
+import { actions, drawReason, lead, paragraph, strong } from './parts.ts'
 
 /** Shows the progress of casting the ballot, or why casting failed. */
 export function drawCasting(session: VoterSession): PageScreen {
@@ -26,6 +27,7 @@ export function drawCasting(session: VoterSession): PageScreen {
   const again = button(kind === 'unknown' ? texts.lookAgain : session.common().tryAgain, () =>
     castNow(session),
   )
+  const resuming = session.memory.mayResend && drawResuming(session, error, () => castNow(session))
   const details = errorDetails(error, session.common())
   const choices = button(texts.backToChoices, () => session.go({ name: 'check' }), { class: 'plain' })
   if (casting.kind === 'unknown')
@@ -34,6 +36,7 @@ export function drawCasting(session: VoterSession): PageScreen {
       body: [
         lead(texts.unknownWhy),
         paragraph(texts.unknownHow),
+        resuming,
         actions(again),
         session.digits?.reminder() || paragraph(texts.unknownHelp),
         details,
@@ -54,7 +57,9 @@ export function drawCasting(session: VoterSession): PageScreen {
   return {
     title: texts.refused,
     body: [
-      ...drawRefusal(session, error, casting.ended),
+      ...drawRefusal(session, error, casting.instead),
+      casting.instead && drawSubject(session, casting.instead),
+      resuming,
       code === 'already-voted' && session.digits?.reminder(),
       isFinal(error) ? actions(restart) : actions(again, choices),
       details,
@@ -75,20 +80,32 @@ export function isFinal(error: unknown): boolean {
   return ['not-open', 'code-invalid', 'already-voted', 'board-full'].includes(codeOf(error) ?? '')
 }
 
-/** Explains a refusal. `election` was read after it. */
+/** Explains a refusal, and says what counts instead. */
 export function drawRefusal(
   session: VoterSession,
   error: unknown,
-  election: Election | undefined,
+  instead: BallotAnswer | undefined,
 ): readonly ElementChild[] {
   if (codeOf(error) !== 'not-open') return [lead(errorText(error, session.common()))]
-  const { cancelled, cancelledHelp, refusedClosed, refusedPaper } = session.texts()
-  if (election?.cancelled !== undefined)
-    return [lead(cancelled), paragraph(cancelledHelp), drawReason(session, election.cancelled.reason)]
-  const waiting = election && session.notices?.waiting(election)
+  const { refusedClosed, refusedPaper, noBallot } = session.texts()
+  if (instead === undefined) return [lead(refusedClosed)]
+
+  const { election, state } = instead
+  if (state === 'cancelled')
+    return [...drawState(session, instead), drawReason(session, election.cancelled?.reason)]
+  const waiting = session.notices?.waiting(election)
   if (waiting && election.awaitsOpening) return waiting
-  // The notice's first line only says that the vote has ended.
-  return [lead(refusedClosed), ...(waiting?.slice(1) ?? [paragraph(refusedPaper)])]
+
+  const mayTakePaper = !waiting && election.provisions?.paper !== false && instead.finality === 'pending'
+  return [
+    lead(refusedClosed),
+    ...(state === 'noBallot'
+      ? [strong(noBallot), mayTakePaper && paragraph(refusedPaper)]
+      : drawState(session, instead)),
+    drawAsOf(session, instead),
+    // The notice's first line only says that the vote has ended.
+    ...(waiting?.slice(1) ?? []),
+  ]
 }
 
 /** Returns the screen that is shown after a reload, while the page looks for a sent ballot. */

@@ -4,8 +4,9 @@
  */
 import { hasEndedWithoutResult, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { button, type ElementAttributes, type ElementChild, element, form } from '../../parts/element.ts'
-import { codeOf, ERROR_SUMMARY_ID, errorText } from '../../parts/errors.ts'
+import { codeOf, ERROR_SUMMARY_ID } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
+import { showFormError } from '../outage.ts'
 import { electionOf, emptyMemory, forgetBallot, isOneBallot, type VoterSession } from '../session.ts'
 import { describeTypo, findTypo } from '../typing.ts'
 import { fetchCustody } from './custody.ts'
@@ -100,7 +101,7 @@ export async function admit(session: VoterSession, typed: string): Promise<void>
   // Reset `session.memory` if the voting code has changed, so that the new code does not inherit the previous
   // code's choices and ballot.
   if (typed !== session.memory.typed) session.memory = { ...emptyMemory(), typed }
-  const { memory, texts, common, frame } = session
+  const { memory, texts, frame } = session
   const refuse = (mistake: () => string): void => frame.show(() => drawCodeForm(session, mistake))
   const typo = findTypo(typed)
   if (typo !== undefined) return refuse(() => describeTypo(texts(), typo))
@@ -145,7 +146,12 @@ export async function admit(session: VoterSession, typed: string): Promise<void>
     session.go(memory.standing === undefined ? { name: 'question', place: 0 } : { name: 'standing' })
   } catch (error) {
     if (isGone()) return
-    refuse(() => (codeOf(error) === 'unknown-credential' ? texts().notOnRoll : errorText(error, common())))
+    if (codeOf(error) === 'unknown-credential') return refuse(() => texts().notOnRoll)
+    showFormError(session, error, {
+      draw: () => drawCodeForm(session),
+      refuse,
+      submit: () => admit(session, typed),
+    })
   }
 }
 

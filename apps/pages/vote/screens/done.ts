@@ -5,19 +5,28 @@
  * not compared the check numbers.
  */
 import { isOpenOrAwaitingCount, takesBallots } from '../../../../core/ledger/record/status.ts'
-import { button, type ElementChild, element, userText } from '../../parts/element.ts'
+import { button, element, userText } from '../../parts/element.ts'
 import { errorText } from '../../parts/errors.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
 import type { PageScreen } from '../../parts/frame.ts'
+import { drawAdvice, drawAsOf, fetchOwnAnswer } from '../answer.ts'
+import { drawResuming } from '../outage.ts'
 import type { ArrivedBallot } from '../receipts.ts'
-import { electionOf, isOneBallot, removeReceipt, type VoterSession, type VoteStep } from '../session.ts'
-import { actions, drawReason, folded, paragraph } from './parts.ts'
-import { type ReceiptState, receiptStateOf } from './receipt.ts'
+import {
+  type BallotAnswer,
+  electionOf,
+  isOneBallot,
+  removeReceipt,
+  type VoterSession,
+  type VoteStep,
+} from '../session.ts'
+import { actions, drawFacts, drawReason, folded, paragraph } from './parts.ts'
 import { drawTracker } from './tracker.ts'
 
-/** The network's answer about the ballot. Neither field is set until the answer arrives. */
+/** The network's answer about the ballot. `isNew` is set if the ballot has just arrived, and counts. */
 interface Finding {
-  readonly verdict?: ReceiptState
+  readonly isNew?: boolean
+  readonly answer?: BallotAnswer
   readonly error?: unknown
 }
 
@@ -39,27 +48,28 @@ export function drawDone(session: VoterSession, arrival: ArrivedBallot): PageScr
     receipt !== undefined &&
     button(texts.saveReceipt, () => saveFile(fileName(name, `-${texts.receiptFile}.json`), receipt))
 
-  const { verdict, error } = resolveFinding(session, arrival)
-  const counts = verdict === 'counts'
-  const isVoting = counts && takesBallots(election)
+  const { isNew, answer, error } = resolveFinding(session, arrival)
+  const state = isNew ? 'counts' : answer?.state
+  const counts = state === 'counts'
+  const isVoting = counts && takesBallots(answer?.election ?? election)
   const canChange = isVoting && !isOneBallot(session)
   const reminder = session.digits?.reminder()
   const isDone = counts && !reminder
 
-  const title = isDone ? texts.done : texts[verdict ?? 'receipt']
+  const title = isDone ? texts.done : texts[state ?? 'receipt']
   const pendingText = error === undefined ? texts.checking : errorText(error, session.common())
-  const help = verdict === undefined ? pendingText : texts[counts ? 'doneHelp' : (`${verdict}Help` as const)]
-  // After a cancellation, read the election again, because it may have a corrected copy.
-  const toStart = verdict === 'cancelled' ? session.restart : (): void => session.go({ name: 'start' })
+  const help =
+    answer && !counts ? drawAdvice(session, answer) : [paragraph(counts ? texts.doneHelp : pendingText)]
 
   return {
     title,
     body: [
-      element('div', { class: isDone && 'done' }, element('h1', {}, title), paragraph(help)),
-      (counts || verdict === undefined) && reminder,
-      verdict === 'replaced' && paragraph(texts.replacedWrong),
-      drawReason(session, election.cancelled?.reason),
-      verdict !== undefined && element('h2', {}, texts.receipt),
+      element('div', { class: isDone && 'done' }, element('h1', {}, title), ...help),
+      drawResuming(session, error, () => session.replace({ name: 'done' })),
+      (counts || state === undefined) && reminder,
+      drawReason(session, answer?.election.cancelled?.reason),
+      answer && drawAsOf(session, answer),
+      state !== undefined && element('h2', {}, texts.receipt),
       isDone && element('p', { class: 'unprinted' }, texts.receiptWhy),
       drawFacts([
         [texts.election, userText(name)],
@@ -84,7 +94,7 @@ export function drawDone(session: VoterSession, arrival: ArrivedBallot): PageScr
       ),
       // Offer a button that leads to the start screen, because Safari returns to this screen when the voter
       // opens the page's address again.
-      paragraph(button(texts.toStart, toStart, { class: 'plain' })),
+      paragraph(button(texts.toStart, () => session.go({ name: 'start' }), { class: 'plain' })),
     ],
   }
 }
@@ -98,26 +108,19 @@ function resolveFinding(session: VoterSession, arrival: ArrivedBallot): Finding 
   const known = findings.get(step)
   if (known !== undefined) return known
 
-  const first: Finding = memory.hasJustArrived === true ? { verdict: 'counts' } : {}
+  const first: Finding = { isNew: memory.hasJustArrived === true }
   memory.hasJustArrived = false
   findings.set(step, first)
-  if (first.verdict === undefined)
-    void fetchFinding(session, arrival).then((finding) => {
-      findings.set(step, finding)
-      if (session.step === step) session.frame.show(() => drawDone(session, arrival))
-    })
-  return first
-}
-
-async function fetchFinding(session: VoterSession, { receipt, tracker }: ArrivedBallot): Promise<Finding> {
-  const election = electionOf(session).uuid
-  try {
-    const voter = await session.voter()
-    const standing = receipt === undefined ? voter.find({ election, tracker }) : voter.check(receipt)
-    return { verdict: receiptStateOf(await standing) }
-  } catch (error) {
-    return { error }
+  const show = (finding: Finding): void => {
+    findings.set(step, finding)
+    if (session.step === step) session.frame.show(() => drawDone(session, arrival))
   }
+  if (!first.isNew)
+    fetchOwnAnswer(session, electionOf(session).uuid, arrival).then(
+      (answer) => show({ answer }),
+      (error: unknown) => show({ error }),
+    )
+  return first
 }
 
 /** Returns the address at which the voter can check the ballot later. */
@@ -125,19 +128,9 @@ function pageAddress(): string {
   return location.origin + location.pathname
 }
 
-function remove(session: VoterSession): void {
-  removeReceipt(session, electionOf(session).uuid)
-  session.replace({ name: 'start' })
+async function remove(session: VoterSession): Promise<void> {
+  const { uuid } = electionOf(session)
+  removeReceipt(session, uuid)
+  await session.begin(uuid)
   session.frame.say(session.texts().removed)
-}
-
-/** Draws a list of names and values. */
-function drawFacts(rows: readonly (readonly [name: string, ...value: ElementChild[]])[]): HTMLElement {
-  return element(
-    'dl',
-    { class: 'facts' },
-    ...rows.map(([name, ...value]) =>
-      element('div', {}, element('dt', {}, name), element('dd', {}, ...value)),
-    ),
-  )
 }

@@ -18,6 +18,16 @@ export const background = (...lines: readonly ElementChild[]): HTMLElement =>
 export const actions = (...content: readonly ElementChild[]): HTMLElement =>
   element('div', { class: 'actions' }, ...content)
 
+export type Fact = readonly [name: string, ...value: ElementChild[]]
+
+/** Draws a list of names and values. */
+export function drawFacts(facts: readonly Fact[]): HTMLElement {
+  const rows = facts.map(([name, ...value]) =>
+    element('div', {}, element('dt', {}, name), element('dd', {}, ...value)),
+  )
+  return element('dl', { class: 'facts' }, ...rows)
+}
+
 /** Shows the reason for a change as the text of its author. */
 export function drawReason({ texts }: VoterSession, reason: string | undefined): ElementChild {
   return reason !== undefined && paragraph(texts().reason, ' ', userText(reason))

@@ -3,19 +3,20 @@
  * by its receipt, its tracking number or the voting code. Each result tells the voter what to do next.
  */
 
-import type { Translations } from '../../../../client/index.ts'
-import type { Standing } from '../../../../client/pages.ts'
-import { hasEndedWithoutResult, takesBallots } from '../../../../core/ledger/record/status.ts'
-import { button, type ElementChild, element, form, userText } from '../../parts/element.ts'
-import { errorText } from '../../parts/errors.ts'
+import { button, type ElementChild, element, form } from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
-import { allTranslations, setTranslations } from '../../parts/original.ts'
+import { drawAdvice, drawAsOf, drawSubject, fetchAnswer } from '../answer.ts'
 import { endTask } from '../forgetting.ts'
+import { showFormError } from '../outage.ts'
 import { searchVotes } from '../search.ts'
-import { isOneBallot, type TextPicker, type VoterSession } from '../session.ts'
+import { type BallotAnswer, shownId, type TextPicker, type VoterSession } from '../session.ts'
 import { describeTypo, findTypo } from '../typing.ts'
 import { admit, drawCodeField, drawCodeLabel } from './code.ts'
-import { actions, drawFormScreen, lead, paragraph, strong } from './parts.ts'
+import { actions, drawFormScreen } from './parts.ts'
+
+/** Matches a tracking number, and a text that is probably a mistyped one. A receipt is far longer. */
+const TRACKER = /^[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]=?$/
+const LIKE_TRACKER = /^[^{["]{30,60}$/
 
 /** An error message, and the field that it belongs to. */
 interface Mistake {
@@ -40,12 +41,12 @@ export function drawReceiptForm(session: VoterSession, wrong?: Mistake): PageScr
     ...content: readonly ElementChild[]
   ): HTMLElement => {
     const progress = element('p', { class: 'waiting', hidden: true }, texts.checking)
-    const check = (): unknown => {
+    const submit = (): unknown => {
       progress.hidden = false
       session.frame.say(texts.checking)
       return act()
     }
-    return form(check, ...content, progress, actions(element('button', {}, label)))
+    return form(submit, ...content, progress, actions(element('button', {}, label)))
   }
 
   const file = element('input', { id: 'receipt-file', type: 'file' })
@@ -90,142 +91,90 @@ export function drawReceiptForm(session: VoterSession, wrong?: Mistake): PageScr
   return drawFormScreen(session, texts.check, wrong && { text: wrong.say(texts), field: wrong.field }, body)
 }
 
-async function checkReceipt(session: VoterSession, text: string): Promise<void> {
-  const refuse = (say: TextPicker): void =>
-    session.frame.show(() => drawReceiptForm(session, { field: 'receipt-text', say }))
-  if (text.trim() === '') return refuse((texts) => texts.giveReceipt)
-
-  const { step } = session
+/** Asks the network, and shows its answers or the mistake in a field. */
+async function check(
+  session: VoterSession,
+  field: Mistake['field'],
+  ask: () => Promise<readonly BallotAnswer[] | TextPicker>,
+): Promise<void> {
+  const { step, frame } = session
+  const refuse = (say: TextPicker): void => frame.show(() => drawReceiptForm(session, { field, say }))
   try {
-    const voter = await session.voter()
-    const receipts = voter.splitReceipts?.(text) ?? [text]
-    if (receipts.length > 1) {
-      const checked: CheckedPaper[] = []
-      const pageTranslations = allTranslations()
-      for (const receipt of receipts) {
-        const standing = await voter.check(receipt)
-        const { name } = await voter.election(standing.election)
-        checked.push({ name, translations: allTranslations(), kind: receiptStateOf(standing) })
-        setTranslations(pageTranslations)
-      }
-      if (session.step === step) session.frame.show(() => drawVerdicts(session, checked))
-      return
-    }
+    const found = await ask()
+    if (session.step !== step) return
+    if (typeof found === 'function') return refuse(found)
+    if (field === 'code') endTask(session)
+    frame.show(() => drawAnswers(session, found))
+  } catch (error) {
+    const submit = (): unknown => check(session, field, ask)
+    if (session.step === step)
+      showFormError(session, error, { draw: () => drawReceiptForm(session), refuse, submit })
+  }
+}
 
+function checkReceipt(session: VoterSession, text: string): Promise<void> {
+  return check(session, 'receipt-text', async () => {
     // A tracking number that was copied from paper may contain spaces.
     const tracker = text.replace(/\s/g, '')
-    const standing = /^[A-Za-z0-9+/]{43}=?$/.test(tracker)
-      ? await searchVotes(session, async (_, election) => {
-          const found = await voter.find({ election, tracker })
-          return found.isOnBoard ? found : undefined
-        })
-      : await voter.check(receipts[0]!)
-    if (session.step === step) session.frame.show(() => drawVerdict(session, receiptStateOf(standing)))
-  } catch (error) {
-    if (session.step === step) refuse(() => errorText(error, session.common()))
-  }
+    if (tracker === '') return (texts) => texts.giveReceipt
+
+    const voter = await session.voter()
+    if (!LIKE_TRACKER.test(tracker)) {
+      const answers: BallotAnswer[] = []
+      for (const receipt of voter.splitReceipts?.(text) ?? [text])
+        answers.push(await fetchAnswer(session, await voter.check(receipt)))
+      return answers
+    }
+
+    const standing =
+      TRACKER.test(tracker) &&
+      (await searchVotes(session, async (_, election) => {
+        const found = await voter.find({ election, tracker })
+        return found.isOnBoard ? found : undefined
+      }))
+    return standing ? [await fetchAnswer(session, standing)] : (texts) => texts.trackerUnknown
+  })
 }
 
-async function checkCode(session: VoterSession, credential: string): Promise<void> {
-  const refuse = (say: TextPicker): void =>
-    session.frame.show(() => drawReceiptForm(session, { field: 'code', say }))
+function checkCode(session: VoterSession, credential: string): Promise<void> {
   const typo = findTypo(credential)
-  if (typo !== undefined) return refuse((texts) => describeTypo(texts, typo))
   // The overview of a series shows the ballots of all its papers.
-  if (session.guide !== undefined) return admit(session, credential)
+  if (typo === undefined && session.guide !== undefined) return admit(session, credential)
 
-  const { step } = session
-  try {
-    const ballot = await searchVotes(session, async (voter, election) => {
-      const ballot = await voter.ballotOf({ election, credential })
-      return ballot.isOnRoll || ballot.whyInvalid ? ballot : undefined
+  return check(session, 'code', async () => {
+    if (typo !== undefined) return (texts) => describeTypo(texts, typo)
+    const status = await searchVotes(session, async (voter, election) => {
+      const found = await voter.ballotOf({ election, credential })
+      return found.isOnRoll || found.whyInvalid ? found : undefined
     })
-
-    if (session.step !== step) return
-    if (ballot === undefined) return refuse((texts) => texts.notOnRoll)
-    const { isStruckOff, tracker, whyInvalid } = ballot
-    if (whyInvalid !== undefined) return refuse((texts) => texts.invalid[whyInvalid])
-    const kind = isStruckOff ? 'struckOffBallot' : tracker === undefined ? 'noBallot' : 'codeCounts'
-    endTask(session)
-    session.frame.show(() =>
-      drawVerdict(session, hasEndedWithoutResult(ballot) ? 'cancelled' : ballot.isSealed ? 'sealed' : kind),
-    )
-  } catch (error) {
-    if (session.step === step) refuse(() => errorText(error, session.common()))
-  }
+    const why = status?.whyInvalid
+    if (status === undefined || why) return (texts) => (why ? texts.invalid[why] : texts.notOnRoll)
+    return [await fetchAnswer(session, status)]
+  })
 }
 
-/** The state of a ballot. Each value is also the name of the text that the page shows for that state. */
-export type ReceiptState =
-  | 'counts'
-  | 'replaced'
-  | 'struckOffBallot'
-  | 'missing'
-  | 'cancelled'
-  | 'revoked'
-  | 'sealed'
-
-/** Returns whether a ballot counts, or why it does not, according to the network's certified answer. */
-export function receiptStateOf(standing: Standing | undefined): ReceiptState {
-  if (hasEndedWithoutResult(standing)) return 'cancelled'
-  if (standing?.whyInvalid !== undefined) return 'revoked'
-  if (standing?.isStruckOff === true) return 'struckOffBallot'
-  if (standing?.isOnBoard !== true) return 'missing'
-  if (standing.isSealed) return 'sealed'
-  return standing.counts ? 'counts' : 'replaced'
-}
-
-interface CheckedPaper {
-  readonly name: string
-  readonly translations: Translations
-  readonly kind: ReceiptState
-}
-
-/** Shows a verdict for each receipt of a file. */
-function drawVerdicts(session: VoterSession, checked: readonly CheckedPaper[]): PageScreen {
+/** Shows one answer, or one for each receipt of a file. */
+function drawAnswers(session: VoterSession, answers: readonly BallotAnswer[]): PageScreen {
   const texts = session.texts()
-  const section = ({ name, translations, kind }: CheckedPaper): HTMLElement =>
-    element(
-      'section',
-      { class: 'paper' },
-      element('h2', {}, userText(name, { translations })),
-      strong(texts[kind]),
-      kind !== 'counts' && paragraph(texts[`${kind}Help`]),
-      kind === 'replaced' && paragraph(texts.replacedWrong),
-    )
+  const drawLines = (answer: BallotAnswer): readonly ElementChild[] => [
+    drawSubject(session, answer),
+    ...drawAdvice(session, answer),
+    drawAsOf(session, answer),
+  ]
+  const drawSection = (answer: BallotAnswer): HTMLElement =>
+    element('section', { class: 'paper' }, element('h2', {}, texts[answer.state]), ...drawLines(answer))
 
+  const only = answers.length === 1 ? answers[0] : undefined
+  const open = answers.find(({ canVote }) => canVote)
+  const id = open?.election.seriesId ?? open?.election.uuid
+  const vote = (): unknown => (id === shownId(session) ? session.go({ name: 'code' }) : session.begin(id))
   return {
-    title: texts.receipt,
+    title: texts[only?.state ?? 'receipt'],
     body: [
-      ...checked.map(section),
-      checked.every(({ kind }) => kind === 'counts') && paragraph(texts.countsHelp),
+      ...(only ? drawLines(only) : answers.map(drawSection)),
       actions(
         button(texts.checkAnother, () => session.replace({ name: 'receipt' }), { class: 'secondary' }),
-        button(texts.toStart, session.restart, { class: 'plain' }),
-      ),
-    ],
-  }
-}
-
-type Answer = ReceiptState | 'noBallot' | 'codeCounts'
-
-function drawVerdict(session: VoterSession, kind: Answer): PageScreen {
-  const texts = session.texts()
-  const { election } = session
-  const canReplace = !isOneBallot(session) && (kind === 'replaced' || kind === 'codeCounts')
-  const canVote =
-    election !== undefined &&
-    takesBallots(election) &&
-    (canReplace || kind === 'missing' || kind === 'noBallot')
-
-  return {
-    title: texts[kind],
-    body: [
-      lead(texts[`${kind}Help`]),
-      kind === 'replaced' && paragraph(texts.replacedWrong),
-      actions(
-        button(texts.checkAnother, () => session.replace({ name: 'receipt' }), { class: 'secondary' }),
-        canVote && button(texts.voteAgain, () => session.go({ name: 'code' }), { class: 'plain' }),
+        open && button(open.state === 'noBallot' ? texts.voteNow : texts.voteAgain, vote, { class: 'plain' }),
         button(texts.toStart, session.restart, { class: 'plain' }),
       ),
     ],

@@ -11,6 +11,8 @@ import { errorDetails, errorText } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
 import { prose } from '../../parts/prose.ts'
+import { drawAsOf, drawState } from '../answer.ts'
+import { drawResuming } from '../outage.ts'
 import { type OwnBallot, UNKNOWN_OWNER } from '../receipts.ts'
 import { electionOf, isOneBallot, ownBallot, promptOtherCode, type VoterSession } from '../session.ts'
 import { plainCode } from '../typing.ts'
@@ -40,15 +42,13 @@ export function drawOpening({ texts, enrolments }: VoterSession): PageScreen {
 }
 
 /** Shows an error that occurred before the voter could begin. */
-export function drawFailure(
-  { texts, common, begin }: VoterSession,
-  error: unknown,
-  again: () => unknown,
-): PageScreen {
+export function drawFailure(session: VoterSession, error: unknown, again: () => unknown): PageScreen {
+  const { texts, common, begin } = session
   return {
     title: texts().failed,
     body: [
       lead(errorText(error, common())),
+      drawResuming(session, error, again),
       actions(
         button(common().tryAgain, again),
         button(texts().toStart, () => begin(), { class: 'plain' }),
@@ -101,9 +101,9 @@ export function drawStart(session: VoterSession): PageScreen {
     title: name,
     // The description can have any length, so it follows the main button.
     body: [
-      element('h1', {}, userText(name)),
+      element('h1', {}, userText(name, { translations: guide && electionOf(session).translations })),
       again && notice('act', again),
-      ...(ownState ?? drawState(session, election)),
+      ...(ownState ?? drawStatus(session, election)),
       isCounting && actions(drawCheckButton(session)),
       description !== '' && prose(description),
       enrolment?.end(),
@@ -113,7 +113,7 @@ export function drawStart(session: VoterSession): PageScreen {
   }
 }
 
-function drawState(session: VoterSession, election: Election): readonly ElementChild[] {
+function drawStatus(session: VoterSession, election: Election): readonly ElementChild[] {
   const texts = session.texts()
   const { uuid, name, opensAt, closesAt, cancelled } = election
   const turnout = drawTurnout(session, election, session.guide && name)
@@ -229,15 +229,18 @@ function drawKeyOffer(session: VoterSession): HTMLElement {
 }
 
 /** Shows the state of the ballots that this voter cast on this device. */
-function drawOwnPanels(
-  { texts, digits }: VoterSession,
-  { sent, arrived }: OwnBallot,
-): readonly ElementChild[] {
-  const { notArrived, notArrivedHelp, votedHere } = texts()
+function drawOwnPanels(session: VoterSession, { sent, arrived }: OwnBallot): readonly ElementChild[] {
+  const { notArrived, notArrivedHelp, votedHere } = session.texts()
+  const { own } = session.memory
+  // Another tab may have cast a ballot since the page asked.
+  const lines =
+    own && own.tracker === arrived?.tracker
+      ? [...drawState(session, own), drawAsOf(session, { time: own.time })]
+      : []
   return [
     sent !== undefined && notice('act', element('h2', {}, notArrived), paragraph(notArrivedHelp)),
-    arrived !== undefined && notice('know', paragraph(votedHere)),
-    arrived !== undefined && digits?.reminder(),
+    arrived !== undefined && notice(own?.state === 'counts' ? 'know' : 'act', paragraph(votedHere), ...lines),
+    arrived !== undefined && session.digits?.reminder(),
   ]
 }
 

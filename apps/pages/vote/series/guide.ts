@@ -7,7 +7,6 @@ import type { Election, OwnPaper } from '../../../../client/pages.ts'
 import { isBeforeClosing, isDraft } from '../../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-series.ts'
 import type { PageScreen } from '../../parts/frame.ts'
-import { castNow } from '../casting.ts'
 import { IDLE_MS } from '../forgetting.ts'
 import { addCount, addDigits } from '../reading.ts'
 import { drawQuestion } from '../screens/question.ts'
@@ -27,7 +26,7 @@ import { translateAs } from './parts.ts'
 import { resume, sendStored } from './resume.ts'
 import { drawPapersReview } from './review.ts'
 import { drawMeeting, drawOnMotion, drawPanels } from './screens.ts'
-import { castRest, drawSending } from './sending.ts'
+import { drawSending } from './sending.ts'
 import {
   canVote,
   createProgress,
@@ -63,8 +62,6 @@ export async function startGuide(session: VoterSession, id: string, first: Elect
     admit: (code, isGone) => admit(context, code, isGone),
     resume: (step) => resume(context, step),
     possible: (step) => (context.isMeeting ? undefined : choosePossibleStep(context, step)),
-    cast: async () =>
-      context.isMeeting ? castNow(session) : context.progress && castRest(context, context.progress),
     draw: (step, ordinary) => draw(context, step, ordinary),
     shown: (step) => {
       const { progress } = context

@@ -12,6 +12,7 @@ import { errorText } from '../../parts/errors.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
+import { drawAsOf, drawState, stateOfCode } from '../answer.ts'
 import { actions, drawReason, folded, lead, paragraph, resultsAddress, strong } from '../screens/parts.ts'
 import { drawTracker } from '../screens/tracker.ts'
 import { removeReceipt } from '../session.ts'
@@ -119,7 +120,10 @@ function drawPapersState(context: SeriesContext, progress: VoterProgress): reado
   const buttons = [
     hasRest && button(texts.sendRest, context.session.restart, { id: 'send-rest' }),
     count > 0 &&
-      button(texts.vote, () => vote(context, progress, isDue), { id: 'vote', class: hasRest && 'secondary' }),
+      button(context.session.texts().voteNow, () => vote(context, progress, isDue), {
+        id: 'vote',
+        class: hasRest && 'secondary',
+      }),
   ]
   return [
     count > 0 && !progress.isRestored && lead(texts.due({ count })),
@@ -159,6 +163,7 @@ function drawPapers(
   return [
     element('div', { class: 'papers' }, ...sections),
     ...shared,
+    drawAsOf(context.session, { time: Math.min(...papers.map(({ status }) => status.time)) }),
     papers.some(canChange) &&
       paragraph(button(texts.change, () => vote(context, progress, canChange), { id: 'change', ...PLAIN })),
     papers.some(({ election }) => hasResult(election)) && drawResultLink(context, context.id),
@@ -171,7 +176,7 @@ function drawMotions(context: SeriesContext, progress: VoterProgress): readonly 
   const motions = [...(progress.papers ?? [])].sort((a, b) => opening(b) - opening(a))
   return motions.map((motion) => {
     const { election } = motion
-    const label = isDue(motion) ? context.texts().vote : context.session.texts().change
+    const label = isDue(motion) ? context.session.texts().voteNow : context.session.texts().change
     return drawPaperSection(
       election,
       ...(progress.verdicts.get(election.uuid)?.() ?? []),
@@ -211,19 +216,19 @@ function drawBallotStatus(
   if (status.whyInvalid !== undefined) return [strong(common.invalid[status.whyInvalid])]
   const again = context.session.notices?.voteAgain(election)
   if (!status.isOnRoll) return [again && strong(again), strong(texts.notListed)]
-  if (status.isStruckOff) return [strong(common.struckOff), paragraph(common.struckOffWrong)]
-  if (status.isSealed) return [strong(common.sealed), paragraph(common.sealedHelp)]
-  if (ownCounts(context, paper)) return [strong(common.doneHelp)]
+  const arrived = storedBallot(context, election)?.arrived
+  const state = stateOfCode(status, arrived?.tracker)
+  if (ownCounts(context, paper) && state !== 'struckOff' && state !== 'sealed')
+    return [strong(common.doneHelp)]
 
   const pending =
     isPending(context, paper) && strong(mayArrive(context, paper) ? texts.unconfirmed : common.notArrived)
-  const arrived = storedBallot(context, election)?.arrived
-  if (status.tracker === undefined) {
+  if (state === 'noBallot') {
     const none = progress.isRestored ? texts.noneFromHere : isDue(paper) ? common.notYet : common.noBallot
     return [again && strong(again), pending || (!isUpcoming(election) && strong(none))]
   }
-  if (status.tracker === arrived?.tracker) return [pending, paragraph(texts.earlierCounts)]
-  return [pending, strong(arrived ? common.replaced : common.codeCounts), paragraph(texts.notFromHere)]
+  const shown = state === 'codeCounts' && arrived ? 'replaced' : state
+  return [pending, ...drawState(context.session, { state: shown, canVote: canVote(paper) })]
 }
 
 function drawElectionState({ session, isMeeting }: SeriesContext, paper: OwnPaper): readonly ElementChild[] {

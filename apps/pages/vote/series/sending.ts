@@ -3,6 +3,7 @@ import { button, type ElementChild, element } from '../../parts/element.ts'
 import { codeOf, errorDetails } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { castTogether } from '../casting.ts'
+import { drawResuming } from '../outage.ts'
 import { drawCasting, drawRefusal, isFinal } from '../screens/casting.ts'
 import { actions, paragraph, strong } from '../screens/parts.ts'
 import { emptyMemory } from '../session.ts'
@@ -47,7 +48,7 @@ export async function castForms(
 }
 
 /** Sends the ballots again for which another attempt can succeed. */
-export function castRest(context: SeriesContext, progress: VoterProgress): Promise<void> {
+function castRest(context: SeriesContext, progress: VoterProgress): Promise<void> {
   return castForms(context, progress, filledForms(progress).filter(canRetry))
 }
 
@@ -84,6 +85,9 @@ export function drawSending(context: SeriesContext, progress: VoterProgress): Pa
     title: has('arrived') ? texts.partly : common[casting.kind],
     body: [
       drawOutcomes(context, progress),
+      hasRest &&
+        forms.filter(canRetry).every(({ view }) => view.memory.mayResend) &&
+        drawResuming(session, casting.error, () => castRest(context, progress)),
       actions(
         hasRest && button(texts.sendRest, () => castRest(context, progress), { id: 'send-rest' }),
         button(hasDigits ? texts.toDigits : texts.overview, toOverview, hasRest ? PLAIN : {}),
@@ -116,7 +120,7 @@ function drawOutcome(
     codeOf(outcome.error) === 'other-ballot' && context.session.memory.casting?.kind !== 'under-way'
   return [
     strong(texts.refused),
-    ...drawRefusal(view, outcome.error, outcome.ended),
+    ...drawRefusal(view, outcome.error, outcome.instead),
     canReplace &&
       paragraph(
         button(texts.replaceOther, () => castForms(context, progress, [form]), ofPaper('replace', election)),

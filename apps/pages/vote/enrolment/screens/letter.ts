@@ -6,8 +6,9 @@
 import { joinSentences } from '../../../../../client/format/index.ts'
 import type { PsephosError } from '../../../../../client/pages.ts'
 import { button, type ElementChild, element, form } from '../../../parts/element.ts'
-import { codeOf, errorDetails, errorText } from '../../../parts/errors.ts'
+import { codeOf, errorDetails, errorText, isOutage } from '../../../parts/errors.ts'
 import type { PageScreen } from '../../../parts/frame.ts'
+import { showFormError } from '../../outage.ts'
 import { drawCodeField, drawCodeLabel } from '../../screens/code.ts'
 import { drawCustodyWarning, drawRulesFold } from '../../screens/custody.ts'
 import { actions, background, drawFormActions, drawFormScreen, lead, paragraph } from '../../screens/parts.ts'
@@ -110,6 +111,8 @@ async function submitLetter(state: EnrolmentState): Promise<void> {
     }
     await finish()
   } catch (error) {
+    const form = { draw: () => drawLetterForm(state), refuse, submit: () => submitLetter(state) }
+    if (isOutage(error) && session.step === step) return showFormError(session, error, form)
     const mistake = await explainLetterError(state, error).catch((next: unknown) =>
       explainLetterError(state, next),
     )

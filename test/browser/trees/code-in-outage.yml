@@ -1,0 +1,8 @@
+- main:
+  - paragraph: No server answers. Check that this device is connected to the internet, then try again.
+  - paragraph: This page tries again by itself.
+  - heading "Your voting code" [level=1]
+  - paragraph: It looks like XXXXX-XXXXXX-XXXXX-XXXXXX. Type capital and small letters exactly as shown.
+  - textbox "Your voting code": CODE
+  - button "Continue"
+  - button "Back"

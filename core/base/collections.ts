@@ -48,7 +48,10 @@ export function getOrInsert<K, V>(
 
 /** Appends an item to the list of a key. */
 export function appendTo<K, T>(lists: Map<K, T[]>, key: K, item: T): void {
-  getOrInsert(lists, key, () => []).push(item)
+  // A push to an empty array would reserve room for 17 items, and most lists keep one.
+  const list = lists.get(key)
+  if (list === undefined) lists.set(key, [item])
+  else list.push(item)
 }
 
 /** Adds an amount to the count of a key. */

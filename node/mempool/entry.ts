@@ -43,7 +43,7 @@ export interface QuotaClaim {
   readonly share: string | undefined
 }
 
-/** A key for transactions that compete with each other, such as one voter's ballots. See {@link mempoolSlotOf}. */
+/** A key for transactions that compete with each other. Only a voter's is a number. See {@link mempoolSlotOf}. */
 export type MempoolSlot = string | number
 
 export interface MempoolEntry extends Decoded {

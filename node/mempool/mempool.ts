@@ -10,7 +10,7 @@
  * takes the transaction with `selectBlockTransactions`, and `afterCommit` removes it once `../chain/chain.ts`
  * has stored the block.
  */
-import { assert, LruMap } from '../../core/base/index.ts'
+import { assert, groupBy, LruMap } from '../../core/base/index.ts'
 import type { Decoded, FindBelenios, Rejection, Transaction } from '../../core/ledger/index.ts'
 import { attachId, beleniosElection, decodeLazily } from '../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../network/index.ts'
@@ -79,6 +79,8 @@ interface BatchOrigin {
   readonly isOurs: boolean
   /** Whether the sender's rate limit covered the whole batch. */
   readonly isWithinRate: boolean
+  /** When the batch arrived, by the wall clock. */
+  readonly time: number
 }
 
 export interface MempoolDependencies extends VerificationDependencies {
@@ -244,7 +246,8 @@ export class Mempool {
     // Count the outcomes on a separate promise, so that the metrics neither delay the caller nor hide a
     // failure from it.
     const countOutcomes = (settled: readonly MempoolOutcome[]): void => {
-      for (const { code } of settled) this.#dependencies.meter.countOfferedTransaction(code)
+      for (const [code, { length }] of groupBy(settled, ({ code }) => code))
+        this.#dependencies.meter.countOfferedTransactions(code, length)
     }
     outcomes.then(countOutcomes, () => undefined)
     return outcomes
@@ -256,7 +259,7 @@ export class Mempool {
     isOurs: boolean,
   ): Promise<readonly MempoolOutcome[]> {
     const isWithinRate = this.#rateLimits.tryCharge(from, transactions.length)
-    const origin: BatchOrigin = { from, isOurs, isWithinRate }
+    const origin: BatchOrigin = { from, isOurs, isWithinRate, time: this.#dependencies.clock.now() }
 
     // Use a loop instead of `map`. V8 discards a callback's optimised code at each full garbage collection,
     // and recompiling this callback would be slow, because all checks are inlined into it.
@@ -356,9 +359,9 @@ export class Mempool {
     decoded: Decoded,
     accelerator: MempoolEntry['accelerator'],
     minimumGroup: string | undefined,
-    { from, isOurs }: BatchOrigin,
+    { from, isOurs, time }: BatchOrigin,
   ): MempoolOutcome | HeldTransaction {
-    const admission = this.#store.checkAdmission(decoded)
+    const admission = this.#store.checkAdmission(decoded, time)
     if (admission.code !== 'accepted') return admission
 
     const { transaction, bytes, hash, id } = decoded
@@ -373,7 +376,7 @@ export class Mempool {
     const held: HeldTransaction = {
       entry,
       height: this.#chain.height(),
-      time: this.#dependencies.clock.now(),
+      time,
       admission,
       minimumGroup,
       isVerifying: true,

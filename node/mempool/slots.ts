@@ -9,12 +9,15 @@ import { MAX_MEMPOOL_EVIDENCE, MAX_MEMPOOL_PER_SLOT } from './limits.ts'
 
 const NONE: readonly MempoolEntry[] = []
 
+/** A set of voters' numbers, with 32 bits in each entry. A `Set` of a minute's voters would not fit the cache. */
+type VoterBits = Map<number, number>
+
 export class MempoolSlots {
   readonly #waiting = new Map<MempoolSlot, MempoolEntry[]>()
   /** The voters whose ballots became final in the same minute as the last block. */
-  #voters = new Set<MempoolSlot>()
+  #voters: VoterBits = new Map()
   /** The voters whose ballots became final in the minute before `#minute`. */
-  #earlierVoters = new Set<MempoolSlot>()
+  #earlierVoters: VoterBits = new Map()
   #minute = 0
 
   /** The transactions that wait in a slot, the oldest first. */
@@ -32,20 +35,25 @@ export class MempoolSlots {
    * ballots is waiting in the mempool or has recently become final.
    */
   hasWaitingOrRecentBallot(voter: MempoolSlot | undefined): boolean {
-    if (voter === undefined) return false
-    return this.#waiting.has(voter) || this.#voters.has(voter) || this.#earlierVoters.has(voter)
+    if (typeof voter !== 'number') return false
+    const word = Math.floor(voter / 32)
+    const recent = (this.#voters.get(word) ?? 0) | (this.#earlierVoters.get(word) ?? 0)
+    return (recent & (1 << (voter % 32))) !== 0 || this.#waiting.has(voter)
   }
 
   /** Records the voters who have a ballot in a final block. `time` is the block's time. */
-  recordRecentVoters(voters: readonly MempoolSlot[], time: number): void {
+  recordRecentVoters(voters: readonly number[], time: number): void {
     const minute = Math.floor(time / MINUTE_MS)
     if (minute !== this.#minute) {
-      this.#earlierVoters = minute === this.#minute + 1 ? this.#voters : new Set()
-      this.#voters = new Set()
+      this.#earlierVoters = minute === this.#minute + 1 ? this.#voters : new Map()
+      this.#voters = new Map()
       this.#minute = minute
     }
 
-    for (const voter of voters) this.#voters.add(voter)
+    for (const voter of voters) {
+      const word = Math.floor(voter / 32)
+      this.#voters.set(word, (this.#voters.get(word) ?? 0) | (1 << (voter % 32)))
+    }
   }
 
   add(entry: MempoolEntry): void {

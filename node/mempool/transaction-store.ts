@@ -111,8 +111,8 @@ export class MempoolStore {
     if (held.link !== undefined) for (const listener of this.#adoptedListeners) listener(held.entry)
   }
 
-  checkAdmission(decoded: Decoded): MempoolOutcome {
-    return checkMempoolAdmission(decoded, this.#chain.state(), this.#clock.now())
+  checkAdmission(decoded: Decoded, time: number = this.#clock.now()): MempoolOutcome {
+    return checkMempoolAdmission(decoded, this.#chain.state(), time)
   }
 
   /** Checks a transaction again after a block. It keeps its time of arrival, so that a ballot stays punctual. */
@@ -221,9 +221,9 @@ export class MempoolStore {
    */
   afterCommit({ block: { transactions }, state }: CommittedBlock): void {
     const { shares, slots } = this.space
-    const { blockShares, voters } = this.#findSharesAndVoters(transactions, state)
+    const { blockShares, otherIds, voters } = this.#findSharesAndVoters(transactions, state)
 
-    shares.moveServedSharesToBack(new Set(transactions.map(({ id }) => id)), blockShares)
+    shares.moveServedSharesToBack(otherIds, blockShares)
     for (const { id } of transactions) this.#remove(id)
 
     slots.recordRecentVoters(voters, state.head.time)
@@ -240,28 +240,34 @@ export class MempoolStore {
   /**
    * Finds a block's voters, and the shares (`shares.ts`) that had a turn in it: the share of its first
    * transaction (`block-candidates.ts`), and the shares of all its ballots. Every ballot counts, because a
-   * block sorts ballots by id, which hides the order in which the proposer chose them.
+   * block sorts ballots by id, which hides the order in which the proposer chose them. `otherIds` has the
+   * transactions that are no ballots.
    */
   #findSharesAndVoters(
     transactions: readonly Decoded[],
     state: State,
-  ): { readonly blockShares: ReadonlyMap<string, Transaction>; readonly voters: readonly MempoolSlot[] } {
+  ): {
+    blockShares: ReadonlyMap<string, Transaction>
+    otherIds: ReadonlySet<string>
+    voters: readonly number[]
+  } {
     const { shares, slots } = this.space
     const blockShares = new Map<string, Transaction>()
-    const voters: MempoolSlot[] = []
+    const otherIds = new Set<string>()
+    const voters: number[] = []
 
     for (const [i, { id, transaction }] of transactions.entries()) {
+      if (transaction.kind !== 'ballot') otherIds.add(id)
       if (i > 0 && transaction.kind !== 'ballot') continue
 
       const entry = this.#held.get(id)?.link?.value
-      const voter =
-        transaction.kind === 'ballot' ? (entry?.slot ?? mempoolSlotOf(transaction, state)) : undefined
-      if (voter !== undefined) voters.push(voter)
+      const voter = entry?.slot ?? mempoolSlotOf(transaction, state)
+      if (typeof voter === 'number') voters.push(voter)
 
       const isRepeat = entry === undefined ? slots.hasWaitingOrRecentBallot(voter) : entry.isRepeat
       blockShares.set(shares.shareOf(transaction, isRepeat), transaction)
     }
-    return { blockShares, voters }
+    return { blockShares, otherIds, voters }
   }
 }
 

@@ -28,7 +28,7 @@ export interface Meter {
   /** Reports the step that consensus has reached, or `undefined` if this node is not taking part. */
   enterConsensusStep(step: ConsensusStep | undefined): void
   countLateVote(kind: StatementKind): void
-  countOfferedTransaction(code: string): void
+  countOfferedTransactions(code: string, count: number): void
   recordVerifiedBatch(batch: VerifiedBatch): void
   /** Reports ballots that were refused because the queue for verification is full. */
   countRefusedBallots(ballots: number): void
@@ -39,7 +39,7 @@ const ignore = (): void => {}
 export const NO_METER: Meter = {
   enterConsensusStep: ignore,
   countLateVote: ignore,
-  countOfferedTransaction: ignore,
+  countOfferedTransactions: ignore,
   recordVerifiedBatch: ignore,
   countRefusedBallots: ignore,
 }

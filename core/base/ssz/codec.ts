@@ -122,7 +122,7 @@ export function checkedCodecOf<V>(what: string, schema: SszSchema<V>, maxBytes: 
 // biome-ignore lint/suspicious/noExplicitAny: the plain value of any type
 function isWithin(type: Type<unknown>, plain: any): boolean {
   if (type instanceof ContainerType)
-    return Object.entries<Type<unknown>>(type.fields).every(([name, field]) => isWithin(field, plain[name]))
+    return type.fieldsEntries.every(({ fieldName, fieldType }) => isWithin(fieldType, plain[fieldName]))
   if (type instanceof ByteVectorType) return plain.length === type.lengthBytes
   if (type instanceof ByteListType) return plain.length <= type.limitBytes
   if (type instanceof ListCompositeType || type instanceof ListBasicType)

@@ -142,7 +142,13 @@ function addBallotToBlock(
 
   const innerId = findReplacingBallotBeleniosId(decoded)
   const { hash, id, accelerator } = decoded
-  cast.ballots.push({ ballot, hash: innerId ?? hash, id: innerId ? toHex(innerId) : id, accelerator })
+  cast.ballots.push({
+    ballot,
+    rollIndex,
+    hash: innerId ?? hash,
+    id: innerId ? toHex(innerId) : id,
+    accelerator,
+  })
   cast.counts.set(rollIndex, ballotsInBlock + 1)
   block.cast.set(election.index, cast)
   return ok(election)
@@ -173,12 +179,7 @@ export function applyBallots(
   assert(roll !== undefined && record.board !== undefined, 'an open election has a roll and a board')
 
   const lastBallots = new Map<number, CheckedBallot>()
-  const rollIndexes = ballots.map((cast) => {
-    const rollIndex = findBallotRollIndex(roll, cast.ballot)
-    assert(rollIndex !== undefined, "a checked ballot's credential is on the roll")
-    lastBallots.set(rollIndex, cast)
-    return rollIndex
-  })
+  for (const cast of ballots) lastBallots.set(cast.rollIndex, cast)
 
   const { time } = moment
   const recentCounts = applies('replacements', record) ? undefined : counts
@@ -201,6 +202,7 @@ export function applyBallots(
   }
 
   const ids = ballots.map(({ hash }) => hash)
+  const rollIndexes = ballots.map(({ rollIndex }) => rollIndex)
   const board = headAfterBallots(
     record.board,
     ballots.map(({ id }) => id),

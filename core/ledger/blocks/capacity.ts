@@ -1,6 +1,6 @@
 /** Checks the size, the cost and the order of a block's transactions. */
 
-import { addTo, compareBytes, ok, type Result, refuse } from '../../base/index.ts'
+import { addTo, ok, type Result, refuse } from '../../base/index.ts'
 import { rulesOfKind } from '../kinds/kinds.ts'
 import * as limits from '../limits.ts'
 import { applies } from '../protocol-version.ts'
@@ -96,5 +96,5 @@ export function checkArrangement(
 
 function isTransactionPairInOrder(previous: Decoded, next: Decoded): boolean {
   if (previous.transaction.kind !== 'ballot') return true
-  return next.transaction.kind === 'ballot' && compareBytes(previous.hash, next.hash) < 0
+  return next.transaction.kind === 'ballot' && previous.id < next.id
 }

@@ -162,7 +162,11 @@ function applyChangesToListSubtree(
 
   const branch = tree as ListBranch | undefined
   let split = from
-  while (split < to && !isRightChild(changes[split]![0], level - 1)) split++
+  for (let end = to; split < end; ) {
+    const middle = (split + end) >>> 1
+    if (isRightChild(changes[middle]![0], level - 1)) end = middle
+    else split = middle + 1
+  }
   return new ListBranch(
     applyChangesToListSubtree(branch?.left, level - 1, changes, from, split),
     applyChangesToListSubtree(branch?.right, level - 1, changes, split, to),

@@ -16,12 +16,7 @@
  */
 import type { Worker } from 'node:worker_threads'
 import { appendTo, assert, concatAll, equalBytes, ok, toHex } from '../../../core/base/index.ts'
-import type {
-  AnyElection,
-  BallotOutcome,
-  BallotRefusal,
-  BallotReplacement,
-} from '../../../core/election/index.ts'
+import type { AnyElection, BallotOutcome, BallotReplacement } from '../../../core/election/index.ts'
 import { NodeError } from '../../system/error.ts'
 import type { Logger } from '../../system/log/logger.ts'
 import type { VerificationPriority } from '../../system/meter.ts'
@@ -103,6 +98,7 @@ interface Thread {
   batchStartedAt: number
 }
 
+const VALID: BallotOutcome = { verdict: ok(undefined), accelerator: 'right' }
 const NO_ACCELERATOR = new Uint8Array()
 const URGENCIES: readonly VerificationPriority[] = ['urgent', 'normal', 'background']
 
@@ -335,21 +331,19 @@ class VerifierPool implements BallotVerifier {
     worker.on('exit', (code) => this.#replaceThread(thread, `it ended with code ${code}`))
   }
 
-  #receiveResults(thread: Thread, { number, faults, accelerators, made }: BatchResults): void {
+  #receiveResults(thread: Thread, { number, outcomes }: BatchResults): void {
     const ballots = thread.batches.get(number)
     if (ballots === undefined) return
 
-    assert(ballots.length === faults.length, 'a verdict comes for each ballot')
+    assert(ballots.length === outcomes.length, 'a verdict comes for each ballot')
     thread.batches.delete(number)
     this.#deaths = 0
     this.#recordBatchTime(thread, ballots)
 
     for (const [index, ballot] of ballots.entries()) {
       this.#pending.delete(ballot.job.id)
-      deliverBallotResult(
-        ballot,
-        buildBallotOutcome(faults[index] ?? null, accelerators[index] ?? 'none', made[index] ?? null),
-      )
+      const outcome = outcomes[index] ?? 'busy'
+      deliverBallotResult(ballot, outcome === true ? VALID : outcome)
     }
 
     this.#dispatchBatches()
@@ -438,15 +432,6 @@ function chooseBatchSize(
     if (!fits || count === MAX_VERIFIER_BATCH) return { count, isFull: true }
   }
   return { count: queue.length, isFull: queue.length === MAX_VERIFIER_BATCH }
-}
-
-function buildBallotOutcome(
-  fault: BallotRefusal | null,
-  accelerator: BallotOutcome['accelerator'],
-  made: Uint8Array | null,
-): BallotOutcome {
-  const verdict: BallotOutcome['verdict'] = fault === null ? ok(undefined) : { ok: false, error: fault }
-  return made === null ? { verdict, accelerator } : { verdict, accelerator, made }
 }
 
 /** Groups ballots by election, because a batch names each election only once. */

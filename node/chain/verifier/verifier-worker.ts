@@ -10,7 +10,6 @@ import { arithmetic } from '../../../core/crypto/index.ts'
 import type {
   AnyElection,
   BallotOutcome,
-  BallotRefusal,
   BallotReplacement,
   SentBallot,
 } from '../../../core/election/index.ts'
@@ -55,12 +54,11 @@ export interface VerifierBatch {
   readonly replacements: ReadonlyMap<number, BallotReplacement>
 }
 
-/** The results for a batch, one list entry for each ballot. `faults` has null for a valid ballot. */
+/** The results for a batch. */
 export interface BatchResults {
   readonly number: number
-  readonly faults: readonly (BallotRefusal | null)[]
-  readonly accelerators: readonly BallotOutcome['accelerator'][]
-  readonly made: readonly (Uint8Array | null)[]
+  /** An entry for each ballot. `true` stands for the usual outcome: a valid ballot with a right accelerator. */
+  readonly outcomes: readonly (BallotOutcome | true)[]
 }
 
 /** Lowers this thread's priority, but only on Linux. Elsewhere the call would affect the whole process. */
@@ -97,9 +95,7 @@ function verifyBallotBatch(batch: VerifierBatch): BatchResults {
 
   return {
     number: batch.number,
-    faults: outcomes.map(({ verdict }) => (verdict.ok ? null : verdict.error)),
-    accelerators: outcomes.map(({ accelerator }) => accelerator),
-    made: outcomes.map((outcome) => outcome.made ?? null),
+    outcomes: outcomes.map((outcome) => (outcome.verdict.ok && outcome.accelerator === 'right') || outcome),
   }
 }
 

@@ -55,7 +55,7 @@ export function createNodeEventMeter(instruments: Instruments, now: () => number
       current = step && { step, since: at }
     },
     countLateVote: (kind) => lateVotes.inc({ kind }),
-    countOfferedTransaction: (outcome) => offered.inc({ outcome }),
+    countOfferedTransactions: (outcome, count) => offered.inc({ outcome }, count),
     recordVerifiedBatch: ({ ballots: count, urgency, waitedMs, tookMs }) => {
       ballots.inc(count)
       waits.observe({ urgency }, waitedMs / MS_PER_SECOND)

@@ -34,7 +34,10 @@ parentPort?.on('message', async (batch: VerifierBatch) => {
     process.exit(1)
   const election = parseElection(json)
   assert(election.ok, 'the pool sends elections')
-  const faults = verifyBallots(election.value, ballots).map((verdict) => (verdict.ok ? null : verdict.error))
-  const verdicts: BatchResults = { number: batch.number, faults, accelerators: [], made: [] }
+  const outcomes = verifyBallots(election.value, ballots).map((verdict) => ({
+    verdict,
+    accelerator: 'none' as const,
+  }))
+  const verdicts: BatchResults = { number: batch.number, outcomes }
   parentPort?.postMessage(verdicts)
 })

@@ -14,6 +14,7 @@
     - rowgroup:
       - row "⁨Shall it be built?⁩ ⁨Yes⁩ 3 100.0% ⁨No⁩ 0 0.0%":
         - rowheader "⁨Shall it be built?⁩"
+        - cell
         - cell "⁨Yes⁩ 3 100.0% ⁨No⁩ 0 0.0%"
   - paragraph:
     - link "Recount here":

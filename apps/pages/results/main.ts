@@ -26,13 +26,9 @@ import { errorDetails, errorText, PageError } from '../parts/errors.ts'
 import { createFrame, type PageScreen } from '../parts/frame.ts'
 import { connectEarly, loadSite } from '../parts/load-site.ts'
 import { commonTexts, openTranslation } from '../parts/translation.ts'
+import { READ_ANYWAY_MS, REFRESH_MS } from './limits.ts'
 import type { ObserverNetwork } from './network.ts'
 import type { ObserverLocale } from './parts.ts'
-
-/** How long a page waits at least before it asks the network again for new figures and results. */
-const REFRESH_MS = 20_000
-/** How long it waits if no election changes. It also shows the time of a block, and the network's offices. */
-const READ_ANYWAY_MS = 120_000
 
 const [site, translation] = await Promise.all([
   loadSite().catch(() => undefined),

@@ -20,7 +20,7 @@ import { toHex } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
 import { READ_ANYWAY_MS, REFRESH_MS } from '../results/limits.ts'
 import { canChange } from '../results/overview.ts'
-import { openNetwork } from './network.ts'
+import { connectOnce } from './network.ts'
 
 /** Maximum number of rankings or grades that a visitor of another site downloads and counts. */
 const BALLOTS_MAX = 10_000
@@ -57,7 +57,7 @@ export async function follow(
   while (!signal.aborted) {
     try {
       if (!isUuid(id)) throw new PsephosError('unknown-election', `"${id}" is not the id of an election`)
-      const { reader, site } = await openNetwork(network)
+      const { reader, site } = await connectOnce(network)
       // Reads never go back, so the group is at least as new as this height.
       const genesis = await readGenesis(reader)
       const group = await unlessUnknown(readCurrentGroup(reader, id))

@@ -30,7 +30,7 @@ export interface WidgetNetwork {
 const networks = new Map<string, Promise<WidgetNetwork>>()
 
 /** Returns the page's client of a network. After a failure, the next call tries again. */
-export function openNetwork(attribute: string): Promise<WidgetNetwork> {
+export function connectOnce(attribute: string): Promise<WidgetNetwork> {
   const opening = networks.get(attribute) ?? open(attribute)
   networks.set(attribute, opening)
   opening.catch(() => networks.delete(attribute))

@@ -58,7 +58,7 @@ describe('the packed library', () => {
 
       const bytes = loadedScripts.reduce((sum, url) => sum + gzipSync(readFileSync(new URL(url))).length, 0)
       const [, stated] =
-        /(\d+)\s+kB/.exec(readFileSync(join(ROOT, 'docs/guides/programmers.md'), 'utf8')) ?? []
+        /loads at most (\d+)\s+kB/.exec(readFileSync(join(ROOT, 'docs/guides/programmers.md'), 'utf8')) ?? []
       assert.ok(bytes <= READING_BYTES_MAX, `${bytes} bytes`)
       assert.equal(Number(stated) * 1000, READING_BYTES_MAX)
     }))

@@ -34,6 +34,8 @@ export class PeerAddresses {
   readonly #formerPages = new Set<string>()
   /** Whether the settings lack what {@link stored} would write. */
   isUnsaved = false
+  /** The first voters' page that the network has admitted on a card. A validator cannot set this one alone. */
+  admittedPage: string | undefined
 
   /** If `peers` is empty, the desk asks the validators of the checkpoint or the genesis file. */
   constructor(trust: TrustRoot, { peers, page = [], followed = [], validators }: StoredAddresses) {
@@ -82,6 +84,7 @@ export class PeerAddresses {
     this.isUnsaved ||= formerPages.length > 0 || followed.join() !== this.#followed.join()
     this.#followed = followed
     this.#former = former
+    this.admittedPage = listValidatorPageUrls(validators).find((page) => onCards.includes(page))
     this.#validators = validators
     for (const page of formerPages) this.#formerPages.add(page)
 

@@ -41,7 +41,12 @@ export async function saveLetterSettings(folder: ElectionFolder, settings: Lette
   if (hasDraft && (await folder.draft.read()).paperPlace !== paperPlace)
     await folder.draft.set({ paperPlace })
 
-  await folder.progress.set({ letters: hasDraft ? others : settings })
+  await folder.progress.change((progress) => ({
+    ...progress,
+    letters: hasDraft ? others : settings,
+    // Letters with another address must be printed again.
+    printed: (progress.letters?.page || settings.page) === settings.page ? progress.printed : [],
+  }))
 }
 
 /** Returns the wording and the settings for a copy, which has its own date and place. */

@@ -128,18 +128,20 @@ describe('a desk whose validator moves', () => {
       }
     }))
 
-  it('presets neither the old nor the new page in the next letters', () =>
+  it('presets the admitted page in the next letters, but neither it nor the new one after the move', () =>
     withTownLetters('Name\nAda\nBen\n', async ({ chain, folder, peer, uuid, restart }) => {
       const moved = await aWebPeer(chain.networkId, () => viewOf(chain))
       try {
         seat(chain, 'third', peer, 'validator 2')
+        let browser = await restart()
+        const preset = async (): Promise<string | undefined> =>
+          formFields((await browser.open(`letters?election=${uuid}`)).text).page
+        assert.equal(await preset(), peer)
         await writeFile(
           join(folder, 'desk.json'),
           JSON.stringify({ version: 1, peers: [peer], page: [peer] }),
         )
-        const browser = await restart()
-        const preset = async (): Promise<string | undefined> =>
-          formFields((await browser.open(`letters?election=${uuid}`)).text).page
+        browser = await restart()
         assert.equal(await preset(), peer)
         extend(chain, [aPublication(chain, 'third', addressesOf(moved.address))])
         await until('the form asks for a page', async () => (await preset()) === '' || undefined)

@@ -132,7 +132,7 @@ describe('a meeting at the desk', () => {
     'shows the wording, and signs only with the right file and an unlocked key',
     atAMeeting(async (scene) => {
       const { press, sees, word, act, record, vote, count } = scene
-      await word('Raise the <b>dues</b>?')
+      await word('Raise the <b>dues</b>?', '--quorum', 'at least 3 voters')
       await act(1, 'sign', 1)
       assert.match((await scene.browser.open('elections')).text, /To do.*Hold the meeting: /)
       assert.match((await press('bring', { motions: Buffer.from('[]') })).text, /not the sealed file/)
@@ -148,10 +148,10 @@ describe('a meeting at the desk', () => {
       await press('open')
       await sees(/For opening the vote: (?:<[^>]*>)*registrar 2.*You have signed/s)
       await act(1, 'open', 1)
-      assert.doesNotMatch(await sees(/0 of 4 have voted/), /value="close"/)
+      assert.doesNotMatch(await sees(/0 of 4 have voted.*Quorum: 3\. Still needed: 3\./s), /value="close"/)
       for (const member of [0, 1, 2]) vote(1, member)
       await act(1, 'close', 1)
-      await sees(/3 of 4 have voted.*For closing.*value="close"/s)
+      await sees(/3 of 4 have voted.*It is reached.*For closing.*value="close"/s)
       await press('close')
       await sees(/being counted/)
       count(1)

@@ -92,6 +92,24 @@ describe('the review of a draft', () => {
     )
   })
 
+  it('refuses a quorum above the list, and names the voters and too few choices', () =>
+    atADesk(async (scene) => {
+      const questions = [
+        { question: 'Who?', answers: ['A', 'B', 'C', 'D'], blank: false, min: 1, max: 2, seats: 3 },
+      ]
+      await review(scene, ORIGINAL)
+      await bringList(scene.browser, ORIGINAL, 'Name\nAda\nBen\nCy\n')
+      const refused = await review(scene, ORIGINAL, { quorum: 'at least 4 voters' })
+      assert.match(refused.text, /The quorum is 4, but the list has only 3 voters/)
+      assert.doesNotMatch(refused.text, /name="plan"/)
+
+      const { text } = await review(scene, ORIGINAL, { questions, quorum: 'at least 3 voters' })
+      assert.match(
+        text,
+        /fills 3 seats, but each voter may choose only 2.*<dt>Voters<\/dt><dd><bdi>3<.*name="plan"/s,
+      )
+    }))
+
   it("shows a copy's differences, and the whole ballot unless they speak for themselves", () =>
     atADesk(async (scene) => {
       const { browser, chain } = scene

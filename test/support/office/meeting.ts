@@ -42,7 +42,7 @@ export interface TestMeeting extends ChainCommands {
   readonly chairKey: string
   record(motion: number): ElectionRecord
   /** Words the next motion, and lets the trustee make its key. */
-  word(question: string): Promise<CommandRun>
+  word(question: string, ...more: readonly string[]): Promise<CommandRun>
   /** Runs `meeting sign`, `open`, `close` or `cancel` as a registrar. */
   act(registrar: 1 | 2, verb: string, motion: number, ...more: readonly string[]): Promise<CommandRun>
   /** Casts a Yes. Returns whether the ledger takes it. */
@@ -82,12 +82,13 @@ export function inAMeeting(chain: TestChain, use: (meeting: TestMeeting) => Prom
       motions,
       chairKey: keys[0],
       record,
-      word: async (question) => {
+      word: async (question, ...more) => {
         const ran = await run(
           'meeting',
           'word',
           id,
           question,
+          ...more,
           '--majority',
           'at least 2/3 of valid votes',
           '--key',

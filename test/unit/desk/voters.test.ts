@@ -142,6 +142,7 @@ async function checkLetters(browser: DeskBrowser, codes: string): Promise<void> 
   const page = 'http://127.0.0.1/vote/'
   const settings = { election, does: 'settings', language: 'de', page, contact: 'Rathaus <1>' }
   assert.match((await browser.send('letters', { ...settings, page: '' })).text, /Type the address/)
+  assert.equal((await browser.send('letters', { ...settings, page: 'vote.example.org' })).status, 422)
   const ready = await browser.send('letters', settings)
   assert.match(ready.text, /class="button"[^>]*>Print letters 1 to 3.*I have printed them/s)
   const all = await browser.open(`letters-file?election=${election}&batch=1`)
@@ -153,6 +154,11 @@ async function checkLetters(browser: DeskBrowser, codes: string): Promise<void> 
   assert.ok(one.text.includes(codeOf('Ben')) && !one.text.includes(codeOf('Cy')))
   await browser.send('letters', { election, does: 'printed', batch: '1' })
   assert.match((await browser.open(`election?election=${election}`)).text, /Print the letters<.*>Done</)
+  assert.match((await browser.send('letters', { ...settings, contact: 'Amt' })).text, /value="undo"/)
+  assert.doesNotMatch(
+    (await browser.send('letters', { ...settings, page: `${page}b/` })).text,
+    /value="undo"/,
+  )
 }
 
 describe('voting codes at the desk', () => {

@@ -113,7 +113,8 @@ export function drawRejection(
 ): PageContent {
   const reason = paragraph(texts.reasons.draft[obstacle ?? 'other'])
   const exact = paragraph(detail, { ...IN_ENGLISH, class: 'exact' })
-  return [paragraph(texts.publish.refused), reasonHtml(texts, reason, exact)]
+  // The network knows no list of voters, and would take such a quorum.
+  return [obstacle !== 'quorum' && paragraph(texts.publish.refused), reasonHtml(texts, reason, exact)]
 }
 
 /** Leads to the files that are still missing, or else to the codes if this desk can make them now. */

@@ -99,14 +99,20 @@ function turnoutHtml(texts: LocalTexts, election: DeskElection): PageContent {
   )
 }
 
+type JointVote = Partial<Pick<DeskElection, 'joint'>>
+
 /** Measures an election's quorum while more voters can still count. That of a poll is for all its electorates. */
-export function findQuorum({ joint }: DeskElection, record: ElectionRecord): QuorumProgress | undefined {
+export function findQuorum({ joint }: JointVote, record: ElectionRecord): QuorumProgress | undefined {
   if (!hasTurnout(record) || !isBeforeCount(record)) return undefined
   const electorates = joint?.kind === 'poll' ? currentRecords(joint) : [record]
   return measureQuorum(electorates.map(turnoutFigures))
 }
 
-function quorumText(texts: LocalTexts, election: DeskElection, record: ElectionRecord): string | undefined {
+export function quorumText(
+  texts: LocalTexts,
+  election: JointVote,
+  record: ElectionRecord,
+): string | undefined {
   const quorum = findQuorum(election, record)
   if (quorum === undefined) return undefined
 

@@ -7,6 +7,7 @@ import {
   electionJson,
   fetchOrganiserField,
   hasTelephone,
+  isBareAddress,
   isDay,
   sheetsField,
 } from '../../../office/documents/index.ts'
@@ -67,15 +68,17 @@ export async function proposeSettings(
 }
 
 export function settingsForm(
-  { texts }: DeskPageRequest,
+  { texts, network }: DeskPageRequest,
   election: DeskElection,
   { stored, preset }: { readonly stored: LetterSettings | undefined; readonly preset: LetterSettings },
   errors: FieldErrors,
   form?: SubmittedForm,
 ): Html {
   const t = texts.letters
+  // Only this form proposes a validator's page, because the clerk must see who will get the voters' codes.
+  const shown = { ...preset, page: preset.page || network!.addresses.admittedPage }
   const shownValue = (name: Exclude<keyof LetterSettings, 'isPreprinted'>): string =>
-    form?.text(name) ?? preset[name] ?? ''
+    form?.text(name) ?? shown[name] ?? ''
   const drawField = (
     name: 'page' | 'contact' | 'sender' | 'date',
     kind?: Pick<FormField, 'type' | 'more'>,
@@ -126,7 +129,8 @@ export async function takeSettings(
 
   const { page, sender, date } = letters
   if (page === '') return { page: t.noPage }
-  if (/^http/i.test(page) && !parsePageAddress(page).ok)
+  const isLink = parsePageAddress(page).ok
+  if (!isLink && (/^http/i.test(page) || isBareAddress(page)))
     return { page: texts.network.siteErrors['page-invalid']! }
   if (hasDigits(election.snapshot) && !hasTelephone(letters.contact))
     return { contact: texts.digits.letters.telephone }
@@ -144,6 +148,7 @@ export async function takeSettings(
   if (warnings.length > 0 && !letters.isPreprinted) return { '': t.noLogo }
 
   await saveLetterSettings(folder, letters)
+  if (isLink && page !== election.progress.letters?.page) await request.folder.settings.set({ page: [page] })
   await folder.keepShown({
     ...(papers && papersJson(papers)),
     ...electionJson(slowest, genesis),

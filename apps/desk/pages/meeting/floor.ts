@@ -36,6 +36,7 @@ import {
 import { html, say, userText } from '../../../office/base/index.ts'
 import type { RollFile } from '../../../office/register/index.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
+import { quorumText } from '../elections/standing.ts'
 import {
   actions,
   block,
@@ -90,15 +91,20 @@ async function drawWait(texts: Texts, record: ElectionRecord): Promise<PageConte
   ]
 }
 
-/** Draws the turnout, which the page updates without reloading. */
-export function drawMotionTurnout({ tag }: Texts, motion: MeetingMotion): PageContent {
+/** Draws the turnout and the quorum, which the page updates without reloading. */
+export function drawMotionTurnout(texts: Texts, motion: MeetingMotion): PageContent {
   const turnout = sayTurnout(motion)
   if (turnout === undefined) return undefined
 
   const { roll = 0, voters } = turnoutOf(recordFigures(motion.record))
-  const voted = translate(turnout, tag)
+  const voted = translate(turnout, texts.tag)
+  const quorum = quorumText(texts, {}, motion.record)
   const bar = html`<progress max="${roll}" value="${Number(voters.sum)}" aria-label="${voted}"></progress>`
-  return block({ id: 'turnout', 'data-live': true }, [lead(voted), paragraph(bar)])
+  return block({ id: 'turnout', 'data-live': true }, [
+    lead(voted),
+    paragraph(bar),
+    quorum && paragraph(quorum),
+  ])
 }
 
 /** A registrar in front of a motion. */

@@ -26,12 +26,7 @@ import {
   withWeightedRelease,
 } from '../../importing/drafts/default-terms.ts'
 import { type DraftFileContext, readDraft, timeZoneOf } from '../../importing/drafts/draft-file.ts'
-import {
-  checkEligible,
-  checkQuorumUnit,
-  eligibleOn,
-  writtenEligible,
-} from '../../importing/drafts/eligible.ts'
+import { checkEligible, checkQuorum, eligibleOn, writtenEligible } from '../../importing/drafts/eligible.ts'
 import {
   deriveUuid,
   exchangeDrafts,
@@ -69,7 +64,14 @@ import { allot } from '../../register/rolls/series/allot.ts'
 import type { ActPlan } from '../plan.ts'
 import { custodyProblems } from './custody.ts'
 import { rulesIn } from './preview.ts'
-import { findNamesakes, namesakeWarnings, signerWarnings, timeWarnings, zoneWarnings } from './warnings.ts'
+import {
+  findNamesakes,
+  namesakeWarnings,
+  seatWarnings,
+  signerWarnings,
+  timeWarnings,
+  zoneWarnings,
+} from './warnings.ts'
 
 interface Elections {
   /** One election, the electorates of a poll, several ballot papers, or the roster of a meeting. */
@@ -96,8 +98,9 @@ export interface PublicationPlan extends ActPlan<Publication>, Omit<Elections, '
   readonly namesakes: readonly ElectionSummary[]
   /** How many voters of the list get each ballot paper. */
   readonly allotted?: readonly number[] | undefined
-  /** What only a front end knows: the size of its list, its polling place, and where it serves documents. */
+  /** The size of the list of voters. */
   readonly voters?: number | undefined
+  /** What only a front end knows: its polling place, and where it serves documents. */
   readonly paperPlace?: string | undefined
   readonly documentAt?: (question: number) => string
 }
@@ -153,7 +156,7 @@ export async function planPublication(
 
   const plan = publicationOf({ ...elections.value, json }, context)
   const draft = plan.content.drafts[0]!
-  if (corrects === undefined) return ok(plan)
+  if (corrects === undefined) return findQuorumFault(plan, context) ?? ok(plan)
   if (original === undefined)
     return refuse('unknown-election', `"corrects": there is no election ${corrects}`)
 
@@ -166,6 +169,21 @@ export async function planPublication(
     original,
     problems: [...plan.problems, ...findMakerProblems(original, draft, context)],
   })
+}
+
+/** Compares each quorum with the voters who get its ballot paper. The list of a poll can be that of one electorate. */
+function findQuorumFault(
+  { content, poll, papers }: PublicationPlan,
+  context: PlanContext,
+): Planned<never> | undefined {
+  const { list, listed = list?.voters.map(({ weight }) => weight), listedScale } = context
+  if (listed === undefined || poll) return undefined
+  const places = papers && list && allot(papers.series, list).places
+  return content.drafts
+    .map((draft, i) =>
+      checkQuorum(rulesIn(draft), places?.[i]?.map((k) => listed[k]!) ?? listed, listedScale),
+    )
+    .find((check) => !check.ok)
 }
 
 /**
@@ -289,12 +307,14 @@ export function publicationOf({ drafts, ...more }: Elections, context: PlanConte
     ],
     warnings: [
       ...namesakeWarnings(namesakes, first),
+      ...drafts.flatMap(seatWarnings),
       ...signerWarnings(drafts, poll?.names ?? [], context.genesis),
       ...(isMeeting ? [] : timeWarnings(more, first, timeZone, now)),
       ...zoneWarnings(timeZone, now),
     ],
     namesakes,
     custodies,
+    voters: poll ? undefined : (context.list?.voters ?? context.listed)?.length,
     allotted: papers && context.list && allot(papers.series, context.list).places.map(({ length }) => length),
   }
 }
@@ -368,8 +388,6 @@ async function readElections(json: unknown, context: Reading): Promise<Planned> 
   const checks = [
     checkSpares(first, enrolments.length > 0),
     checkEligible(rulesIn(first), enrolments, listed),
-    // The list of a poll can be that of one electorate.
-    checkQuorumUnit(rulesIn(first), read.value.poll ? undefined : listed),
   ]
 
   const plan = { json, ...read.value }

@@ -5,6 +5,7 @@
 import { joinSentences } from '../../../../client/format/index.ts'
 import { isVacancy } from '../../../../client/index.ts'
 import {
+  type AccompaniedDraft,
   type ElectionDraft,
   type ElectionSummary,
   type Genesis,
@@ -19,6 +20,7 @@ import { hasCodes } from '../../importing/drafts/default-terms.ts'
 import type { ExchangePlan } from '../../importing/drafts/exchange-plan.ts'
 import { isFields } from '../../importing/drafts/rules.ts'
 import { nameKey } from '../../importing/voters/names.ts'
+import { rulesIn } from './preview.ts'
 
 /** A closing before this hour is rarely meant. */
 const MORNING_HOUR = 6
@@ -62,6 +64,16 @@ export function signerWarnings(
   if (names.length === 0 || genesis.registrars.filter((registrar) => !isVacancy(registrar)).length < 2)
     return []
   return [{ code: 'group-alone', message: (t) => t.draft['group-alone']({ name: someOf(t, names, String) }) }]
+}
+
+/** Warns of questions whose voters cannot choose a candidate for each seat. Some laws want that. */
+export function seatWarnings(draft: AccompaniedDraft): Problem[] {
+  return draft.questions.flatMap((asked, i): Problem[] => {
+    const rule = rulesIn(draft)?.questions[i]
+    if (rule?.kind !== 'seats' || !('max' in asked) || asked.max >= rule.seats) return []
+    const values = { question: asked.question, seats: rule.seats, max: asked.max }
+    return [{ code: 'few-choices', message: (t) => t.publish.fewChoices(values) }]
+  })
 }
 
 /** Returns one warning with a sentence for each doubt about the times, the most serious first. */

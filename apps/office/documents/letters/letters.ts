@@ -285,6 +285,8 @@ async function readContent(
   const where = checkOptionText(options, 'where') ?? ''
   const contact = checkOptionText(options, 'contact')
 
+  if (isBareAddress(where))
+    throw wrongSetting('where', `"${where}" is no link, so no QR code could open it; begin it with https://`)
   if (back && !hasTelephone(contact ?? ''))
     throw new Refusal('usage', say.letters.noTelephone, 'give-telephone')
   if (options.text === undefined) requireFields(options, template, back !== undefined)
@@ -351,6 +353,11 @@ async function loadTemplate(
   const rest = dropLinesOf(template, 'contact')
   if (hasField(rest, 'credential')) return rest
   throw new Refusal('usage', say.letters.contactBesideCode)
+}
+
+/** Whether a place to vote is a web address that lacks its `https://`. */
+export function isBareAddress(place: string): boolean {
+  return /^(?!https?:\/\/)(\S+\.\p{L}{2,}|localhost|[\d.]{7,})(:\d+)?(\/\S*)?$/iu.test(place.trim())
 }
 
 const LENGTHS_MAX = {

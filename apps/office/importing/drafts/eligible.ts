@@ -10,6 +10,7 @@ import { companionOf, type ElectionRecord } from '../../../../core/ledger/index.
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { ExchangeFields } from './exchange-field.ts'
+import type { ExchangePlanRejection } from './exchange-plan.ts'
 import { writtenVotes } from './shares.ts'
 
 /** Returns `eligible` for a list of voters, whose weights are multiplied by `scale`. */
@@ -81,19 +82,25 @@ function hasWeights({ weights = [] }: ExchangeFields): boolean {
   return (Array.isArray(weights) ? weights : Object.keys(weights)).some((weight) => Number(weight) !== 1)
 }
 
-/** Refuses a fixed quorum in another unit than the list, such as 500 for shares that are written 125/1000. */
-export function checkQuorumUnit(
+/** Refuses a fixed quorum that all these voters together cannot reach. Their weights are multiplied by `scale`. */
+export function checkQuorum(
   rules: ElectionRules | undefined,
-  listed: readonly bigint[] | undefined,
-): Result<undefined, CodedError<'draft-invalid'>> {
-  const { quorum, weightScale, eligible } = rules ?? {}
-  if (!listed || !weightScale || quorum?.counts !== 'weights' || typeof quorum.needs !== 'number')
-    return ok(undefined)
-  const total = eligible?.weight ?? listed.reduce((sum, voterWeight) => sum + Number(voterWeight), 0)
+  listed: readonly bigint[],
+  scale = 1n,
+): Result<undefined, ExchangePlanRejection> {
+  const { quorum, weightScale = 1, eligible } = rules ?? {}
+  if (typeof quorum?.needs !== 'number') return ok(undefined)
+  const weight = Number((listed.reduce((sum, votes) => sum + votes, 0n) * BigInt(weightScale)) / scale)
+  const isByWeight = quorum.counts === 'weights'
+  const total = isByWeight
+    ? Math.max(weight, eligible?.weight ?? 0)
+    : Math.max(listed.length, eligible?.people ?? 0)
   if (quorum.needs <= total) return ok(undefined)
-  return refuse(
-    'draft-invalid',
-    `"quorum": all voters together have a weight of only ${writtenVotes(total, weightScale)}; ` +
-      'write a lower number, or a share such as "at least 1/2 of total weight"',
-  )
+
+  const [needs, all] = [quorum.needs, total].map((votes) => writtenVotes(votes, isByWeight ? weightScale : 1))
+  const has = isByWeight
+    ? `all voters together have a weight of only ${all}`
+    : `the list has only ${all} voters`
+  const detail = `The quorum is ${needs}, but ${has}. Lower the quorum, or complete the list.`
+  return { ok: false, error: { code: 'draft-invalid', detail, obstacle: 'quorum' } }
 }

@@ -63,7 +63,7 @@ export interface ElectionWithExchange {
  * The part of a refused draft that the administrator must change. The clerk's desk uses this value to explain
  * the refusal in the clerk's language.
  */
-type Obstacle = 'weights' | 'times'
+type Obstacle = 'weights' | 'times' | 'quorum'
 
 export type ExchangePlanRejection = CodedError<'draft-invalid'> & { readonly obstacle?: Obstacle }
 

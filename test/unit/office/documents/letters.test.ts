@@ -257,6 +257,7 @@ describe('psephos credentials letters', () => {
         '--language',
         'el',
       )
+      await refused(/^error: usage: --where: .* is no link/, '--where', 'vote.example.org/2027')
       await refused(/^error: usage: --time-zone: "Mars" is no/, '--where', 'x', '--time-zone', 'Mars')
       await refused(/^error: file-not-found: .*letter\.txt/, '--template', template)
       writeFileSync(template, '{credential}\n{nobody}')

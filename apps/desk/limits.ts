@@ -49,6 +49,12 @@ export const CACHED_APPEARANCES_MAX = 128
 export const KEYS_OPEN_MS: number = 15 * 60_000
 /** Maximum number of answers to forms that the desk keeps for the browser's "Back". */
 export const ANSWERS_MAX = 32
+/** How long the desk keeps the input of a form that is never sent. */
+export const UNSENT_MS: number = 30 * 86_400_000
+/** Maximum size of all such input. It has room for a pasted list of about a million voters. */
+export const UNSENT_BYTES_MAX: number = 64 * 1024 * 1024
+/** Maximum number of removed questions and answers that a draft can bring back. */
+export const REMOVED_MAX = 20
 /** How long keys stay unlocked for a meeting. */
 export const UNLOCKED_MS: number = 4 * 3_600_000
 /** Maximum number of records in which the list of elections looks for requests. Each is one read. */

@@ -3,9 +3,8 @@
  * "Save" and "Check again" by hand.
  */
 
-import { Mutex } from '../../core/base/index.ts'
 import { connectPicker, sendChosenFiles } from './pages/appearance/upload.ts'
-import { hasChanges, preserveFields } from './pages/frame/preserve-fields.ts'
+import { keepInput } from './pages/frame/keep-input.ts'
 import { leftText } from './pages/frame/time-left.ts'
 import { followForm } from './pages/trial/follow.ts'
 
@@ -54,14 +53,10 @@ for (const form of document.querySelectorAll<HTMLFormElement>('form[data-uploads
   sendChosenFiles(form, say)
 for (const picker of document.querySelectorAll<HTMLInputElement>('[data-picks]')) connectPicker(picker)
 
-for (const form of document.querySelectorAll<HTMLFormElement>('header form.language')) preserveFields(form)
-
-// Let the browser ask before the clerk leaves a form with unsaved changes.
-for (const form of document.querySelectorAll('form[data-warns]')) {
-  const warn = (event: Event): void => event.preventDefault()
-  form.addEventListener('input', () => addEventListener('beforeunload', warn))
-  addEventListener('submit', () => removeEventListener('beforeunload', warn))
-}
+const unsent = document.getElementById('unsent')
+for (const form of document.querySelectorAll<HTMLFormElement>('main [data-form]'))
+  if (unsent) keepInput(form, unsent)
+for (const form of document.querySelectorAll<HTMLFormElement>('form[data-saves]')) followForm(form)
 
 // Show the line of the cursor below a long field, because messages name its lines by number.
 for (const shown of document.querySelectorAll<HTMLElement>('[data-line-of]')) {
@@ -73,70 +68,6 @@ for (const shown of document.querySelectorAll<HTMLElement>('[data-line-of]')) {
       const line = field.value.slice(0, field.selectionStart).split('\n').length
       shown.textContent = first.replace('1', String(line))
     })
-}
-
-/** How long to wait after the last key press before saving the form. */
-const TYPING_MS = 500
-
-/**
- * Saves a form after each change. A conflict with edits in another window is reported only when the clerk
- * presses a button.
- */
-for (const form of document.querySelectorAll<HTMLFormElement>('form[data-saves]')) {
-  const shown = document.getElementById(form.dataset.saves ?? '')
-  // Only a button sends a file or a pasted list.
-  const hasUpload = (): boolean =>
-    [...form.querySelectorAll<HTMLInputElement>('[type=file], #pasted')].some(({ value }) => value !== '')
-
-  const show = (isSaved: boolean): void => {
-    if (shown === null) return
-    shown.textContent = hasUpload() ? '' : ((isSaved ? shown.dataset.saved : shown.dataset.unsaved) ?? '')
-  }
-
-  const saves = new Mutex()
-  const save = async (): Promise<boolean> => {
-    const fields = new FormData(form)
-    for (const [name, value] of [...fields]) if (value instanceof File) fields.delete(name)
-    fields.set('does', 'quietly')
-    const answer = await fetch(form.action, { method: 'POST', body: fields })
-    const { version } = (await answer.json()) as { readonly version?: string }
-    show(version !== undefined)
-    if (version === undefined) return false
-    const field = form.elements.namedItem('version') as HTMLInputElement
-    field.value = version
-    form.dispatchEvent(new Event('saved'))
-    return true
-  }
-
-  let typing: ReturnType<typeof setTimeout> | undefined
-  // A form that is back at its first values can still differ from the last save.
-  let isEdited = false
-  const saveNow = (): void => {
-    isEdited = true
-    clearTimeout(typing)
-    saves.runExclusive(save).catch(() => show(false))
-  }
-  form.addEventListener('change', saveNow)
-  form.addEventListener('input', () => {
-    clearTimeout(typing)
-    typing = setTimeout(saveNow, TYPING_MS)
-  })
-  form.addEventListener('submit', () => clearTimeout(typing))
-
-  // Leaving the step must not cut off the last save.
-  for (const step of document.querySelectorAll<HTMLAnchorElement>('.draft-steps a'))
-    step.addEventListener('click', (event) => {
-      if (!isEdited && !hasChanges(form)) return
-      event.preventDefault()
-      clearTimeout(typing)
-      const leave = (isSaved: boolean): void =>
-        isSaved && !hasUpload() ? location.assign(step.href) : form.requestSubmit()
-      saves.runExclusive(save).then(leave, () => show(false))
-    })
-
-  followForm(form)
-  // The clerk can type before this script has loaded.
-  if (hasChanges(form)) saveNow()
 }
 
 /** Counts down the hours and minutes to the time in `data-until`. */

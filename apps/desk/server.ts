@@ -37,6 +37,7 @@ import { errorHtml, errorText } from './pages/frame/errors.ts'
 import { showUnlocked, submitUnlocked } from './pages/frame/locked.ts'
 import { goToPage, messageScreen } from './pages/frame/patterns.ts'
 import { PLAN_FIELD } from './pages/frame/signing.ts'
+import { settleEdits, takeEdits, withEdits } from './pages/frame/unsent.ts'
 import { workNotice } from './pages/frame/working.ts'
 import { PAGES } from './pages/index.ts'
 import { findNetworkNotices } from './pages/invitation/notices.ts'
@@ -54,6 +55,7 @@ import { cookieOf, createSession, type DeskSession, isAllowed, isForHost, isSecr
 import { isListOfNames, keyKindOf } from './store/files.ts'
 import { DeskFolder } from './store/folder.ts'
 import { findListKind, heldOffices } from './store/keys.ts'
+import { changeUnsent } from './store/unsent.ts'
 
 export interface DeskOptions {
   /** The desk's folder. Default: {@link defaultFolder}. */
@@ -168,7 +170,7 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
     await closer.close()
   } else {
     // A file that cannot be deleted must not keep the desk from starting. The next start tries again.
-    await practice.finishDeleting().catch(() => {})
+    await Promise.allSettled([practice.finishDeleting(), changeUnsent(folder.path, () => false)])
   }
 
   const stop = async (): Promise<void> => {
@@ -423,21 +425,25 @@ async function showPage({ request, page, url }: Visit, answers: FormAnswers): Pr
 
 /** Handles a form. Answers with a file or a redirection, and never with a screen (`answers.ts`). */
 async function takeForm(
-  { request, page, url }: Visit,
+  { request, page, path, url }: Visit,
   answers: FormAnswers,
   http: FastifyRequest,
 ): Promise<PageResponse> {
-  if (page?.submit === undefined || !isAvailable(page, request)) return { goTo: url }
-  const { path, submit } = page
   const type = http.headers['content-type'] ?? ''
-  const form = await readForm(new Uint8Array((http.body as Buffer | undefined) ?? []), type)
+  const posted = await readForm(new Uint8Array((http.body as Buffer | undefined) ?? []), type)
+  if (path === 'unsent') return takeEdits(request, posted)
+  if (page?.submit === undefined || !isAvailable(page, request)) return { goTo: url }
+
+  const { submit } = page
+  const form = { ...posted, names: posted.names.filter((name) => !name.startsWith('unsent')) }
   if (page.onlyReads) return { goTo: answers.keep(path, form, { form }, request.now + KEYS_OPEN_MS) }
 
-  const answer = await submitUnlocked(request, form, (opened) => {
+  const outcome = await submitUnlocked(request, form, (opened) => {
     // A signature needs the plan of the present state.
     if (form.names.includes(PLAN_FIELD)) opened.network?.forgetAll()
     return submit(opened, form)
   }).catch((error: unknown) => drawFailure(request, error))
+  const answer = await settleEdits(request, form, outcome)
 
   if (!('body' in answer)) {
     answers.forgetScreens()
@@ -471,7 +477,10 @@ async function sendScreen(reply: FastifyReply, visit: Visit, screen: DeskScreen)
   }
 
   const status = page === undefined ? 404 : statusOf(screen)
-  reply.code(status).type(HTML_TYPE).send(drawDocument(screen, around))
+  reply
+    .code(status)
+    .type(HTML_TYPE)
+    .send(drawDocument(await withEdits(request, screen, here), around))
 }
 
 /**

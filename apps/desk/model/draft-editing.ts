@@ -8,6 +8,7 @@ import type { DraftContent } from '../store/draft.ts'
 import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder } from '../store/folder.ts'
 import { type JsonFile, versionOf } from '../store/json-file.ts'
+import { changeUnsent } from '../store/unsent.ts'
 import type { DeskElection } from './load-election.ts'
 
 /** Reads a time as the clerk has typed it into a draft; NaN if it is unfinished. */
@@ -83,9 +84,10 @@ export async function saveDraft(
 /** Deletes the folder of a draft, and those of its `groups`. */
 export async function deleteDraft(
   desk: DeskFolder,
-  { path, draft }: ElectionFolder,
+  { path, uuid, draft }: ElectionFolder,
   groups: readonly string[],
 ): Promise<void> {
+  await changeUnsent(desk.path, ({ election }) => election === uuid)
   const others = (await readdir(path)).map((name) => join(path, name)).filter((file) => file !== draft.path)
   // The draft goes last, so that the clerk still finds it if a list of voters cannot be deleted.
   await deletePrivate([...groups.map((id) => new ElectionFolder(desk, id).path), ...others, path])

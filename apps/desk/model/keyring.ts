@@ -19,6 +19,8 @@ export class Keyring {
   readonly #held = new Set<SigningKey>()
   /** The keys of the files that stay open until the clerk locks. */
   readonly #lasting = new Map<SecretKind, Uint8Array>()
+  /** The personal data that was typed into unsent forms since the last locking (`unsent.ts`). */
+  readonly edits: Map<string, { readonly encrypted: string; readonly plain: string }> = new Map()
 
   constructor(folder: DeskFolder, openMs: number = KEYS_OPEN_MS, isNeeded?: OlderNeed) {
     this.#isNeeded = isNeeded
@@ -80,6 +82,7 @@ export class Keyring {
   lock(): void {
     this.#open.clear()
     this.#lasting.clear()
+    this.edits.clear()
     clearReadCaches()
     for (const keyring of this.#separate) keyring.lock()
   }

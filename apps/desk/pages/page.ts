@@ -47,6 +47,8 @@ export interface DeskScreen {
   readonly isWaiting?: boolean
   /** Whether the body states the deadline of the page's task, which the frame then leaves out. */
   readonly statesDeadline?: boolean
+  /** The ids of the forms that have led to this screen (`frame/unsent.ts`). */
+  readonly sent?: string
 }
 
 /** The errors in a form. Maps a field's name to its error message. The key `''` stands for the whole form. */

@@ -20,6 +20,7 @@ import { FILE_GROUPS } from './file-groups.ts'
 import { type FileGroupId, fileIn } from './files.ts'
 import type { DeskFolder } from './folder.ts'
 import { fileSchema, JsonFile, STRINGS_BY_NAME } from './json-file.ts'
+import { deleteUnsent } from './unsent.ts'
 
 const RECOUNT = z.object({
   /** The state of the election when the desk fetched the record ({@link stateOf}). */
@@ -147,6 +148,7 @@ export async function destroyFileGroup(folder: ElectionFolder, id: FileGroupId, 
   // Record the time first, because the desk may be killed. If the disk is full, try again after deleting.
   const noted = await note().catch(() => undefined)
 
+  await deleteUnsent(folder)
   await FILE_GROUPS[id].destroy?.(folder, now)
   await deletePrivate(await FILE_GROUPS[id].find(folder.path))
   if (noted === undefined) await note()

@@ -39,6 +39,7 @@ const ELECTION_FILES = {
   'draft.json': 'kept',
   files: 'kept',
   'checks.json': 'kept',
+  'removed.json': 'kept',
   /** What was published for several groups or ballot papers, or for the practice. */
   'groups.json': 'kept',
   'papers.json': 'kept',

@@ -7,6 +7,7 @@
  *     checkpoint.json             the changes of validators, if there are any
  *     organiser.json, files/      the name, logo and colour for new drafts
  *     columns.json                what the columns of imported lists meant
+ *     unsent.json                 what the clerk has typed into forms that are not sent yet
  *     keys/OFFICE/OFFICE.key      an encrypted key of an administrator or registrar, with its card
  *     keys/old/                   the keys that the clerk has replaced
  *     elections/UUID/             an election's files (see `election.ts`)

@@ -40,6 +40,7 @@ import {
   extend,
 } from '../../support/ledger/ledger-builders.ts'
 import { inAMeeting } from '../../support/office/meeting.ts'
+import type { Typist } from './typing.ts'
 
 export interface DrawnPage {
   readonly path: string
@@ -81,6 +82,11 @@ const PATHS = PAGES.map(({ path }) => path).filter(
 class Album {
   readonly pages: DrawnPage[] = []
   readonly #seen = new Set<string>()
+  readonly #typist: Typist
+
+  constructor(typist: Typist) {
+    this.#typist = typist
+  }
 
   async add(address: string, html: string, translate?: (language: string) => Promise<string>): Promise<void> {
     if (!html.includes('<main id="main"')) return
@@ -95,12 +101,14 @@ class Album {
     this.pages.push({ path, html, kinds, translations })
   }
 
-  async open({ host, place, cookie }: DeskBrowser, address: string): Promise<void> {
+  async open({ host, place, cookie, folder }: DeskBrowser, address: string): Promise<void> {
     const draw = async (language: string): Promise<string> => {
       const headers = { cookie, 'accept-language': language }
       return (await requestPage(`http://${host}/${place}/${address}`, headers)).text
     }
-    await this.add(address, await draw('en'), draw)
+    const html = await draw('en')
+    await this.add(address, html, draw)
+    await this.#typist.visit(folder!, address, html)
   }
 
   /** Opens the pages of an election, with unlocked keys. If only some are `changed`, the usual run opens only these. */
@@ -118,6 +126,7 @@ class Album {
   ): Promise<string> {
     const { page, text } = await browser.post(path, fields)
     await this.add(page, text)
+    if (page.includes('?')) await this.#typist.visit(browser.folder!, page, text)
     return text
   }
 }
@@ -234,7 +243,7 @@ function drawEmptyDesk(album: Album): Promise<void> {
   return inTemporaryDirectory(async (folder) => {
     const desk = await startDesk({ folder })
     try {
-      const browser = await aBrowser(desk.url)
+      const browser = await aBrowser(desk.url, desk)
       for (const path of ['network', 'invitation', 'recover']) await album.open(browser, path)
     } finally {
       await desk.stop()
@@ -262,9 +271,9 @@ const SCENES = [
   drawEnrolment,
 ]
 
-/** Returns the pages of the desk in many states. Fails if a path has no page among them. */
-export async function drawPages(): Promise<readonly DrawnPage[]> {
-  const album = new Album()
+/** Returns the pages of the desk in many states, which `typist` also tries. Fails if a path has no page among them. */
+export async function drawPages(typist: Typist): Promise<readonly DrawnPage[]> {
+  const album = new Album(typist)
   const examples = (language: string): Promise<string> => examplesPage(language, 'An example')
   await album.add('components', await examples('en'), examples)
   for (const draw of SCENES) await draw(album)

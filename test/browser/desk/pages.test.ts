@@ -1,4 +1,4 @@
-/** The pages of the desk have no fault that axe finds, and are no wider than a telephone. */
+/** The pages of the desk keep what is typed, have no fault that axe finds, and are no wider than a telephone. */
 import { strict as assert } from 'node:assert'
 import { isAsset, readAsset } from '../../../apps/desk/assets.ts'
 import { byDepth } from '../../support/basics/depth.ts'
@@ -6,6 +6,7 @@ import { requireChromium, startChromium } from '../../support/browser/chromium.t
 import { axeViolations } from '../../support/browser/screen.ts'
 import { type LoopbackSite, type StaticFiles, serve } from '../site.ts'
 import { type DrawnPage, drawPages } from './drawn-pages.ts'
+import { Typist } from './typing.ts'
 
 /** The number of pages that are also opened in other languages. */
 const LONGEST = byDepth(3, 6)
@@ -78,12 +79,18 @@ describe('the pages of the desk', () => {
     requireChromium(this)
   })
 
-  it('have no fault that axe finds, and fit on a telephone', async () => {
-    const visits = planVisits(await drawPages())
-    const [site, browser] = await Promise.all([serveVisits(visits), startChromium()])
+  it('keep their input over a restart, have no fault that axe finds, and fit on a telephone', async () => {
+    const browser = await startChromium()
+    let site: LoopbackSite | undefined
     try {
+      const typist = new Typist(browser)
+      const visits = planVisits(await drawPages(typist))
+      site = await serveVisits(visits)
+      for (const control of ['draft paste-', 'voters pasted', 'letters page', 'mail-server host'])
+        assert.ok(typist.tried.has(control), control)
+
       const page = await browser.newPage({ viewport: { width: 360, height: 800 }, reducedMotion: 'reduce' })
-      const faults: string[] = []
+      const faults = typist.faults
       for (const { name, rules } of visits) {
         await page.goto(`${site.origin}/${name}`)
         const width = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)
@@ -94,7 +101,7 @@ describe('the pages of the desk', () => {
       assert.deepEqual(faults, [])
     } finally {
       await browser.close()
-      await site.close()
+      await site?.close()
     }
   })
 })

@@ -16,7 +16,7 @@ import { planPublication } from '../../../apps/office/acts/draft/plan.ts'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { DRAFT, formFields, WRITTEN, wholeForm } from '../../support/desk/desk-drafts.ts'
-import { aCopyOf, anEditor, formFor, wrongFields } from '../../support/desk/draft-editor.ts'
+import { aCopyOf, anEditor, editorOf, formFor, wrongFields } from '../../support/desk/draft-editor.ts'
 import { previewList } from '../../support/desk/lists.ts'
 import { keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
 import { aPlanContext } from '../../support/office/publication.ts'
@@ -152,6 +152,36 @@ describe('editing a draft', () => {
     assert.deepEqual(once.questions, [RANKED, PLAIN])
     assert.deepEqual(applyDraftForm(form, once, { texts: TEXTS }), once)
   })
+
+  it('brings back removed answers, questions and papers, also after a restart, and keeps later edits', () =>
+    atADesk(async (scene) => {
+      const { election, path, press, stored } = await anEditor(scene)
+      const motion = {
+        ...PLAIN,
+        motion: { for: 'A', against: 'B' },
+        majority: ['more than 1/2 of valid votes'],
+      }
+      const questions = [{ ...BUDGET, question: 'Money' }, motion, RANKED, { ...PLAIN, question: 'Last' }]
+      const paperHeads = [
+        { ...NO_HEAD, name: 'Town' },
+        NO_HEAD,
+        { name: 'North', column: 'Ward', values: ['1'] },
+        NO_HEAD,
+      ]
+      writeFileSync(join(path, 'draft.json'), JSON.stringify({ ...stored(), questions, paperHeads }))
+
+      const removals = ['answer-1-2', 'answer-2-2', 'question-4', 'question-2', 'question-1']
+      for (const item of removals) await press(`remove-${item}`)
+      await press('save', { 'question-1': 'Edited' })
+      assert.equal(stored().questions.length, 1)
+
+      const later = { ...scene, browser: await scene.restart() }
+      assert.match(await wholeForm(later.browser, election), /value="restore".*Money/)
+      for (const _ of removals) await editorOf(later, election).press('restore')
+      assert.deepEqual(stored().questions, questions.with(2, { ...RANKED, question: 'Edited' }))
+      assert.deepEqual(stored().paperHeads, paperHeads)
+      assert.doesNotMatch(await wholeForm(later.browser, election), /value="restore"/)
+    }))
 
   it('never moves a question to the voters of another ballot paper', () => {
     const draft = draftWith(

@@ -156,15 +156,6 @@ describe('paper rankings at the desk', () => {
       assert.equal(agreedTotals(recordOf(chain, election)), undefined)
     }))
 
-  it('are saved while a person types, but not by an outdated window', () =>
-    atADesk(async ({ browser, chain, restart }) => {
-      aPaperElection(chain)
-      const { text } = await browser.open(PAGE)
-      assert.match(await send(browser, { does: 'quietly', 'lines-1': '123\n32' }, text), /version/)
-      assert.equal(await send(browser, { does: 'quietly', 'lines-1': '' }, text), '{}')
-      assert.match((await (await restart()).open(PAGE)).text, />123\n32<\/textarea>/)
-    }))
-
   it('go on from a folder of release 0.5', () =>
     atADesk(async ({ browser, chain, folder }) => {
       const path = join(folder, 'elections', aPaperElection(chain))

@@ -56,6 +56,8 @@ export interface DeskBrowser {
   readonly host: string
   readonly place: string
   readonly cookie: string
+  /** The desk's folder, if it is watched. */
+  readonly folder?: string | undefined
   /** Opens a page. Its HTML must be valid. */
   open(page: string): Promise<DeskReply>
   /** Sends a form, and stops at a signing page. */
@@ -147,7 +149,7 @@ export async function aBrowser(url: string, watched?: WatchedDesk, unlocks = tru
     const isPreview = plan === undefined && reply.status === 200 && signingForm(reply.text) !== undefined
     return isPreview && typeof passphrase === 'string' ? sign(reply, passphrase) : reply
   }
-  return { host, place, cookie, open, post, sign, send }
+  return { host, place, cookie, folder: watched?.folder, open, post, sign, send }
 }
 
 /** A desk and its network. */

@@ -11,7 +11,7 @@ import { type TypedTotals, typedFile } from '../../store/totals.ts'
 import { singleMember } from '../members.ts'
 import { totalsTask } from '../tasks/after.ts'
 import { type ElectionSnapshot, isRegistrar } from '../tasks/task.ts'
-import { areBlank, hasEntries, personOf, progressOf, stepOf, type TotalsStep } from './double-entry.ts'
+import { areBlank, hasEntries, progressOf, stepOf, type TotalsStep } from './double-entry.ts'
 
 /** This registrar's progress in typing and signing the totals of one ballot paper. */
 export interface TotalsProgress {
@@ -73,13 +73,7 @@ export function papersToType(papers: readonly TotalsProgress[]): readonly Totals
   return isBegun || at('sign').length === 0 ? at('first') : []
 }
 
-/** Returns the hashes by which a form notices another window's steps (`seen`) and its typing (`version`). */
-export function formVersions(papers: readonly TotalsProgress[]): {
-  readonly seen: string
-  readonly version: string
-} {
-  return {
-    seen: versionOf(papers.map(({ record, typed }) => [record.draft.uuid, progressOf(typed)])),
-    version: versionOf(papers.map(({ typed }) => typed.drafts?.[personOf(typed)] ?? {})),
-  }
+/** Returns the hash by which a form notices another window's steps. */
+export function versionOfStep(papers: readonly TotalsProgress[]): string {
+  return versionOf(papers.map(({ record, typed }) => [record.draft.uuid, progressOf(typed)]))
 }

@@ -54,7 +54,7 @@ export async function storeList(
   content: Uint8Array,
   kind: ListKind = 'voters',
 ): Promise<string> {
-  const ending = /\.(?:xlsx|ods|csv|tsv|txt)$/i.exec(name)?.[0].toLowerCase() ?? '.csv'
+  const ending = /\.(?:xlsx|ods|csv|tsv|txt)$/i.exec(name)?.[0].toLowerCase() ?? (name ? '.csv' : PASTED)
   await makePrivateDirectory(path)
   const pattern = new RegExp(`^${kind}-(\\d+)\\.`)
   // The journal still names the lists that lie aside with an old key, so their numbers are taken.
@@ -63,6 +63,9 @@ export async function storeList(
   await writeNewFile(join(path, file), content, 0o600)
   return file
 }
+
+/** The ending of a list that has no file name. */
+export const PASTED = '.pasted.csv'
 
 /** Caches the last list, because a long one takes seconds to read. */
 const cache = createReadCache<ListView>()

@@ -5,6 +5,7 @@
 import { deletePrivate } from '../../../office/register/index.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import { FILE_GROUPS } from '../../store/file-groups.ts'
+import { deleteUnsent } from '../../store/unsent.ts'
 import { copyVoters } from './copy-voters.ts'
 
 /** Moves the accepted list, unless `to` has one, and deletes all lists of `from`. */
@@ -15,6 +16,7 @@ export async function moveVoters(from: ElectionFolder, to: ElectionFolder): Prom
 
 /** Deletes the lists in a folder that has no voting codes. */
 export async function deleteLists(folder: ElectionFolder): Promise<void> {
+  await deleteUnsent(folder)
   const paths = await FILE_GROUPS.lists.find(folder.path)
   if (paths.length === 0 || (await folder.roll()) !== undefined) return
   await folder.progress.set({ voters: undefined, offered: undefined })

@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto'
 import { present } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { LANGUAGES, type Language } from '../../../locales/index.ts'
-import type { Html } from '../../../office/base/index.ts'
+import { type Html, userText } from '../../../office/base/index.ts'
 import { selectTranslations } from '../../../office/importing/index.ts'
 import { translatableTexts } from '../../model/draft.ts'
 import { followDates } from '../../model/draft-editing.ts'
@@ -54,6 +54,8 @@ export interface FormLocation {
 export interface DraftView extends ProvisionsView, FormLocation {
   /** The version (`versionOf`) of the stored draft when the form was drawn. */
   readonly version: string
+  /** The text of the question or answer that was removed last. */
+  readonly removed?: string | undefined
 }
 
 type Context = { readonly texts: Texts }
@@ -91,7 +93,9 @@ export function drawDraftForm(texts: Texts, view: DraftView): Html {
 
   // The list of voters is sent with a button, because it leads away from the step's other fields.
   const uploads = step === 'voters' ? { enctype: 'multipart/form-data' } : uploading(texts)
-  return electionForm('draft', draft.uuid, content, { 'data-saves': 'saving', ...uploads })
+  // The hidden fields change with each save.
+  const id = `${into ?? step}-${draft.uuid}`
+  return electionForm('draft', draft.uuid, content, { 'data-form': id, 'data-saves': true, ...uploads })
 }
 
 /** Reads the form of one step into the draft. A form that names no step has the fields of all steps. */
@@ -143,7 +147,7 @@ function readDetails(form: SubmittedForm, draft: DraftContent): Partial<DraftCon
 }
 
 function drawBallot(texts: Texts, view: DraftView): PageContent {
-  const { draft } = view
+  const { draft, removed } = view
   const options = TEMPLATES.map((value) => ({
     value,
     text: texts.elections.templates[value].name,
@@ -153,6 +157,8 @@ function drawBallot(texts: Texts, view: DraftView): PageContent {
 
   return [
     drawQuestions(texts, view),
+    removed !== undefined &&
+      paragraph(button([texts.unsent.bringBack, ': ', userText(removed || '…')], 'restore', 'plain')),
     selectField({ name: 'template', label: texts.editor.kind, chosen, options }),
     submitRow(texts.draft.addQuestion, 'add-question', 'secondary'),
     draft.paperHeads && hidden('lists', 'papers'),

@@ -89,6 +89,7 @@ function listPapers(form: SubmittedForm): readonly PaperOrder[] {
  */
 export function chooseFocus(form: SubmittedForm, { questions }: DraftContent): string | undefined {
   const does = form.does
+  if (does.startsWith('restored-')) return does.replace('restored-', '')
   if (does === 'add-question') return `question-${questions.length}`
   if (/^(upload|drop)-(picture|document)/.test(does)) return `${does.replace(/^\w+-/, '')}-file`
 

@@ -44,6 +44,7 @@ import { applyDraftForm, type DraftView, drawDraftForm, formLocationOf } from '.
 import { chooseFocus } from './order.ts'
 import { type AmendedForm, addPastedAnswers } from './paste.ts'
 import { loadPrinters } from './provision-fields.ts'
+import { loadRemoved, noteRemoval, restoreItem } from './removed.ts'
 import { type DraftStep, drawSteps, type FormStep, STEPS, stepLink } from './steps.ts'
 
 export const draftPage: DeskPage = electionPage({
@@ -99,6 +100,7 @@ async function showForm(
     printers: await loadPrinters(request, draft),
     voters: progress.voters?.voters,
     wards: list && wardColumns(list),
+    removed: (await loadRemoved(folder))?.text,
   })
 
   const hasPreview = step === 'details' || step === 'ballot'
@@ -145,8 +147,10 @@ async function submit(
     : await amendForm(request, election.folder, posted)
   const pictures = await collectPictures(posted)
   // Mistakes and pictures refer to the numbers in the form, so with them a button only saves.
-  const form =
-    Object.keys(errors).length + pictures.length > 0 ? withFields(filled, { does: 'save' }) : filled
+  const isHeldUp = hasErrors(errors) || pictures.length > 0
+  const removed = posted.does === 'restore' ? await loadRemoved(election.folder) : undefined
+  const pressed = removed ? restoreItem(filled, removed) : filled
+  const form = isHeldUp ? withFields(filled, { does: 'save' }) : pressed
 
   const context = { texts, voters: election.progress.voters?.voters }
   const edit = (draft: DraftContent): DraftContent =>
@@ -175,6 +179,7 @@ async function submit(
   }
   if (hasErrors(errors)) return showAgain(saved, errors)
 
+  await noteRemoval(election.folder, form)
   if (pictures.length > 0) await addPictures(request, election.folder, pictures)
   const focus = chooseFocus(form, saved)
   // The first number in an element's id is that of its question.
@@ -192,13 +197,14 @@ async function leaveForm(
   draft: DraftContent,
 ): Promise<PageResponse | undefined> {
   const { uuid } = election
-  const [does, language = ''] = form.does.split('-')
+  const [does, detail = ''] = form.does.split('-')
   if (does === 'look') return goToPage('draft-look', uuid)
 
   const offered = draft.electorates ? undefined : await storeUploadedList(request, election, 'voters', form)
   if (offered) await offerList(election, offered)
   if (offered || does === 'voters') return goToPage('voters', uuid)
-  if (does === 'translate') return goToPage('draft', uuid, { into: language })
+  if (does === 'translate') return goToPage('draft', uuid, { into: detail })
+  if (does === 'step') return { goTo: stepLink(uuid, STEPS[Number(detail)] ?? 'details') }
   if (does !== 'check') return undefined
 
   const { step = 'letters', into } = formLocationOf(form.text('step'), form.text('into'))

@@ -78,15 +78,19 @@ async function drawCopyForm(request: DeskPageRequest, from: string): Promise<Des
 
   return {
     ...frame,
-    body: postForm('new', [
-      lead(userText(source.name || texts.elections.unnamed)),
-      paragraph(t.story),
-      !source.isOwn && paragraph(t.fromNetwork),
-      newId(),
-      hidden('from', from),
-      hasList && checkbox('voters', t.voters({ count: voters.voters }), false),
-      submitRow(t.make),
-    ]),
+    body: postForm(
+      'new',
+      [
+        lead(userText(source.name || texts.elections.unnamed)),
+        paragraph(t.story),
+        !source.isOwn && paragraph(t.fromNetwork),
+        newId(),
+        hidden('from', from),
+        hasList && checkbox('voters', t.voters({ count: voters.voters }), false),
+        submitRow(t.make),
+      ],
+      { 'data-form': `copy-${folder.uuid}` },
+    ),
   }
 }
 

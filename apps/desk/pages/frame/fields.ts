@@ -2,6 +2,7 @@
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, type HtmlPart, html, typed } from '../../../office/base/index.ts'
+import { versionOf } from '../../store/json-file.ts'
 import type { FieldErrors } from '../page.ts'
 import {
   attributesOf,
@@ -16,17 +17,26 @@ import {
   withDetailBelow,
 } from './components.ts'
 
-/** Draws a form that is posted to the desk page at the path `to`. */
+/**
+ * Draws a form that is posted to the desk page at the path `to`. Its hidden fields and its first button give it the
+ * id under which the desk keeps its input. So a form about another person or an older state has other input.
+ */
 export function postForm(to: string, content: PageContent, more: TagAttributes = {}): Html {
-  return html`<form method="post" action="${to}" novalidate${attributesOf(more)}>
-${stack(content)}
+  const fields = stack(content)
+  const id = versionOf([
+    to,
+    fields.text.match(/<input type="hidden".*?>/gs),
+    /name="does" value="[^"]*/.exec(fields.text),
+  ])
+  return html`<form method="post" action="${to}" novalidate${attributesOf({ 'data-form': id, ...more })}>
+${fields}
 </form>`
 }
 
 const WITH_FILES: TagAttributes = { enctype: 'multipart/form-data' }
 
-export function fileForm(to: string, content: PageContent): Html {
-  return postForm(to, content, WITH_FILES)
+export function fileForm(to: string, content: PageContent, more: TagAttributes = {}): Html {
+  return postForm(to, content, { ...WITH_FILES, ...more })
 }
 
 /** Draws a form for an `electionPage`, with the hidden field that names the election. */

@@ -67,7 +67,7 @@ export function isolatedParagraphs(lines: readonly string[]): readonly Html[] {
   return paragraphs(lines.map(lineHtml))
 }
 
-/** Draws the line in which the script says whether it has saved a form with `data-saves="saving"`. */
+/** Draws the line in which the script says whether it has saved the form around it. */
 export function drawSavingStatus({ saved, unsaved }: Texts): Html {
   return paragraph('', { role: 'status', id: 'saving', 'data-saved': saved, 'data-unsaved': unsaved })
 }

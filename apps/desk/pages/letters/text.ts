@@ -170,7 +170,7 @@ function drawEditor(
           ),
           actions(button(t.save, 'save'), button(texts.resetText, 'reset', 'plain')),
         ],
-        { id: PATH, 'data-warns': true },
+        { id: PATH },
       ),
       text === stored && [
         heading(t.sample, { id: 'sample' }),

@@ -165,7 +165,9 @@ async function drawMeetingForm(
     submitRow(texts.continue),
   ]
 
-  return { ...frame, body: [paragraph(t.story), fileForm('new-meeting', fields)] }
+  // The id of a new meeting differs at each visit.
+  const id = { 'data-form': `meeting-${form.text('election') || form.text('from')}` }
+  return { ...frame, body: [paragraph(t.story), fileForm('new-meeting', fields, id)] }
 }
 
 async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {

@@ -25,16 +25,18 @@ import { versionOf } from '../../store/json-file.ts'
 import { type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { countedLines, details, facts, heading, type PageContent, paragraph } from '../frame/components.ts'
-import { electionFileForm, electionForm, hidden } from '../frame/fields.ts'
+import { electionForm, hidden } from '../frame/fields.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
 import { answerButtons, paragraphs, submitRow } from '../frame/patterns.ts'
 import type { DeskPageRequest, DeskScreen, FieldErrors } from '../page.ts'
 import { describeRows } from '../voters/mapping/rows.ts'
 import {
   drawListFields,
+  drawListForm,
   drawWaysBack,
   type ListImport,
   loadImport,
+  returnPastedList,
   showMapping,
   storeUploadedList,
   submitMapping,
@@ -96,7 +98,7 @@ export function drawImportForm({ texts }: DeskPageRequest, uuid: string, errors:
     t.byList,
     [
       paragraph(t.listStory),
-      electionFileForm('paper', uuid, [
+      drawListForm('paper', uuid, [
         drawListFields(texts, errors),
         submitRow(texts.continue, 'bring', 'secondary'),
       ]),
@@ -186,7 +188,10 @@ export async function submitList(
   const paper = paperFileOf(election.folder)
   const offer = async (offered?: OfferedList): Promise<undefined> => void (await paper.set({ offered }))
 
-  if (does === 'discard') return offer()
+  if (does === 'discard') {
+    await returnPastedList(request, election.folder, 'paper', (await paper.read()).offered)
+    return offer()
+  }
   if (does === 'bring') {
     const uploaded = await storeUploadedList(request, election, 'paper', form)
     return uploaded ? offer(uploaded) : texts.voters.nothing

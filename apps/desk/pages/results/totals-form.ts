@@ -17,7 +17,7 @@ import {
 } from '../../../office/counting/index.ts'
 import { isRefused, totalsWarnings } from '../../../office/network/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { formVersions, type TotalsProgress } from '../../model/paper/counting.ts'
+import { type TotalsProgress, versionOfStep } from '../../model/paper/counting.ts'
 import {
   numberIn,
   personOf,
@@ -54,15 +54,7 @@ import {
   verbatim,
   withDetailBelow,
 } from '../frame/components.ts'
-import {
-  button,
-  electionForm,
-  field,
-  fieldGroup,
-  fileField,
-  foldedFields,
-  hiddenFields,
-} from '../frame/fields.ts'
+import { button, electionForm, field, fieldGroup, fileField, foldedFields, hidden } from '../frame/fields.ts'
 import { translate } from '../frame/message.ts'
 import { drawSavingStatus, submitRow } from '../frame/patterns.ts'
 import { type DeskPageRequest, type FieldErrors, hasErrors } from '../page.ts'
@@ -84,7 +76,7 @@ export function drawTypingForm(
   const isCorrecting = !isOnce && withLines.some(({ typed }) => typed.compared !== undefined)
 
   const form = [
-    hiddenFields({ ...formVersions(papers) }),
+    hidden('seen', versionOfStep(papers)),
     papers.map((paper) => [paperHeading(paper), sheetFields(texts, paper, errors)]),
     actions(
       button(isOnce ? t.check : t[`${person}Done`], 'type'),
@@ -106,7 +98,6 @@ export function drawTypingForm(
     electionForm('totals', uuid, form, {
       autocomplete: 'off',
       enctype: 'multipart/form-data',
-      'data-saves': isLong && 'saving',
     }),
   ])
 }

@@ -2,7 +2,7 @@
  * The page for the totals of the paper ballots, with all ballot papers on one form. All registrars must state
  * the same totals. A registrar sees the figures of the others only after typing its own.
  *
- * The handlers take turns, because an autosave and a button can send the form at the same time.
+ * The handlers take turns, because two windows can send the form at the same time.
  */
 
 import { agreedTotals, statusOf } from '../../../../core/ledger/index.ts'
@@ -10,7 +10,12 @@ import { inTurn } from '../../../office/base/index.ts'
 import { readPaperRankings } from '../../../office/counting/index.ts'
 import { lastTotals } from '../../../office/network/index.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
-import { formVersions, loadCountings, papersToType, type TotalsProgress } from '../../model/paper/counting.ts'
+import {
+  loadCountings,
+  papersToType,
+  type TotalsProgress,
+  versionOfStep,
+} from '../../model/paper/counting.ts'
 import {
   areBlank,
   hasEntries,
@@ -27,13 +32,11 @@ import {
 import { hasNoPaper } from '../../model/paper/strike.ts'
 import { linesOf } from '../../model/paper/typed-lines.ts'
 import { findTask } from '../../model/tasks/index.ts'
-import { versionOf } from '../../store/json-file.ts'
 import type { BroughtFile, TotalsFields } from '../../store/totals.ts'
 import { electionPage, type FormOutcome } from '../elections/election-page.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, link, type PageContent, paragraph } from '../frame/components.ts'
-import { autosaveResponse } from '../frame/downloads.ts'
 import { errorText } from '../frame/errors.ts'
 import { linkToPage } from '../frame/patterns.ts'
 import {
@@ -54,7 +57,7 @@ const OUTCOMES = ['totals', 'paper', 'release']
 export const totalsPage: DeskPage = electionPage({
   path: 'totals',
   show: showTotals,
-  actions: { restart, sign, quietly: autosave },
+  actions: { restart, sign },
   submit: takeTyped,
   waitsFor: OUTCOMES,
 })
@@ -133,26 +136,12 @@ async function loadSeenPapers(
   form: SubmittedForm,
 ): Promise<readonly TotalsProgress[]> {
   const open = papersToType(await loadCountings(folder, snapshot))
-  return form.text('seen') === formVersions(open).seen ? open : []
+  return form.text('seen') === versionOfStep(open) ? open : []
 }
 
 function fieldsOf({ sheet, typed, prefix }: TotalsProgress, form: SubmittedForm): TotalsFields {
   const open = [...rowsLeft(sheet, typed), ...rankedLeft(sheet, typed)]
   return Object.fromEntries(open.map(({ key }) => [key, form.exact(prefix + key)]))
-}
-
-/** Saves the form while a person types. The answer has no version if another window has saved since. */
-function autosave(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
-  return inTurn(request.folder.path, async () => {
-    const open = await loadSeenPapers(request, election, form)
-    if (open.length === 0 || form.text('version') !== formVersions(open).version) return autosaveResponse()
-    const saved = open.map(async (paper) => {
-      const typed = withDraft(paper.typed, fieldsOf(paper, form))
-      if (versionOf(typed) !== versionOf(paper.typed)) await paper.file.change(() => typed)
-      return { ...paper, typed }
-    })
-    return autosaveResponse(formVersions(await Promise.all(saved)).version)
-  })
 }
 
 async function takeTyped(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {

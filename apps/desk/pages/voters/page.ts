@@ -47,7 +47,7 @@ import {
   panelOf,
   paragraph,
 } from '../frame/components.ts'
-import { electionFileForm, electionForm, hidden } from '../frame/fields.ts'
+import { electionForm, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { translate } from '../frame/message.ts'
 import { buttonLine, submitRow } from '../frame/patterns.ts'
@@ -65,9 +65,11 @@ import { drawMeanings, shortenCell } from './mapping/columns.ts'
 import { describeRows } from './mapping/rows.ts'
 import {
   drawListFields,
+  drawListForm,
   drawWaysBack,
   type ListImport,
   loadImport,
+  returnPastedList,
   showMapping,
   storeUploadedList,
   submitMapping,
@@ -83,7 +85,10 @@ export const votersPage: DeskPage = electionPage({
   submit: unlessFixed(answerMapping),
   actions: {
     bring: unlessFixed(uploadList),
-    discard: unlessFixed((_, election) => offerList(election, undefined)),
+    discard: unlessFixed(async (request, election) => {
+      await returnPastedList(request, election.folder, 'voters', election.progress.offered)
+      return offerList(election, undefined)
+    }),
     take: unlessFixed(acceptList),
   },
 })
@@ -107,7 +112,7 @@ async function showVoters(
     return { title: t.isRight, errors, body: [await drawPreview(current, ready), drawWaysBack(current)] }
   }
 
-  const upload = electionFileForm('voters', uuid, [
+  const upload = drawListForm('voters', uuid, [
     drawListFields(texts, errors),
     submitRow(texts.continue, 'bring'),
   ])

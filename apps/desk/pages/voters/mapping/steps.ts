@@ -5,10 +5,11 @@
  * a column may say which lines are meant, a station's list always passes that question.
  */
 
+import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { ok, utf8 } from '../../../../../core/base/index.ts'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { type Html, optionOf } from '../../../../office/base/index.ts'
+import { type Html, optionOf, readInput, VOTERS_BYTES_MAX } from '../../../../office/base/index.ts'
 import {
   findValueColumns,
   openColumns,
@@ -16,13 +17,21 @@ import {
   type VoterListLayout,
 } from '../../../../office/importing/index.ts'
 import type { DeskElection } from '../../../model/load-election.ts'
-import { hashList, type ListView, loadFileChoices, storeList, viewList } from '../../../model/voters/list.ts'
+import { keepEdits } from '../../../model/unsent.ts'
+import {
+  hashList,
+  type ListView,
+  loadFileChoices,
+  PASTED,
+  storeList,
+  viewList,
+} from '../../../model/voters/list.ts'
 import { proposeColumns, withRoles, withRows } from '../../../model/voters/mapping.ts'
-import type { OfferedList } from '../../../store/election.ts'
+import type { ElectionFolder, OfferedList } from '../../../store/election.ts'
 import type { ListKind } from '../../../store/known-columns.ts'
 import type { SubmittedForm } from '../../forms.ts'
 import { actions, details, type PageContent, paragraph } from '../../frame/components.ts'
-import { button, choices, electionForm, field, hidden } from '../../frame/fields.ts'
+import { button, choices, electionForm, field, fileForm, hidden } from '../../frame/fields.ts'
 import { submitRow } from '../../frame/patterns.ts'
 import type { DeskPageRequest, DeskScreen, FieldErrors } from '../../page.ts'
 import { drawColumnFields, takeColumns } from './columns.ts'
@@ -104,6 +113,28 @@ export function drawListFields({ voters: t }: Texts, errors: FieldErrors): PageC
     field({ name: 'list', label: t.file, hint: t.fileHint, type: 'file', more }, errors),
     field({ name: 'pasted', label: t.pasted, lines: 4 }, errors),
   ]
+}
+
+/** Draws the form of the page `kind` that takes a list. */
+export function drawListForm(kind: ListKind, uuid: string, content: PageContent): Html {
+  return fileForm(kind, [hidden('election', uuid), content], { 'data-form': `list-${kind}-${uuid}` })
+}
+
+/** Puts a list that the clerk rejects back into the field of {@link drawListForm}, if it was pasted. */
+export async function returnPastedList(
+  request: DeskPageRequest,
+  { uuid, path }: ElectionFolder,
+  kind: ListKind,
+  offered: OfferedList | undefined,
+): Promise<void> {
+  if (!offered?.file.endsWith(PASTED)) return
+  const text = Buffer.from(await readInput(join(path, offered.file), VOTERS_BYTES_MAX)).toString()
+  await keepEdits(request, {
+    form: `list-${kind}-${uuid}`,
+    path: kind,
+    election: uuid,
+    edits: { pasted: ['', text] },
+  })
 }
 
 /** Stores the list of {@link drawListFields}; undefined if the form has none. */

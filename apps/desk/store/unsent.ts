@@ -1,0 +1,66 @@
+/** Declares `unsent.json`, which has the controls that the clerk has changed in forms that are not sent yet. */
+import { existsSync } from 'node:fs'
+import { rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import * as z from 'zod'
+import { utf8 } from '../../../core/base/index.ts'
+import { inTurn, OfficeError, replaceFile } from '../../office/base/index.ts'
+import { UNSENT_BYTES_MAX, UNSENT_MS } from '../limits.ts'
+import { fileSchema, JsonFile } from './json-file.ts'
+
+const CONTROL = z.object({
+  form: z.string(),
+  name: z.string(),
+  election: z.string(),
+  until: z.number(),
+  /** The JSON of the drawn and the typed value, or its encryption. */
+  edit: z.string(),
+  /** The public key for which `edit` is encrypted. Empty if the desk had no key, and has not stored the edit. */
+  key: z.string().optional(),
+})
+export type UnsentControl = z.infer<typeof CONTROL>
+
+const UNSENT = fileSchema({ controls: z.array(CONTROL).default([]) })
+
+const pathIn = (desk: string): string => join(desk, 'unsent.json')
+
+async function read(desk: string): Promise<readonly UnsentControl[]> {
+  // Each page reads this file, so its damage must not stop the desk.
+  const file = await new JsonFile(pathIn(desk), UNSENT, undefined, UNSENT_BYTES_MAX).read().catch(() => {})
+  return file?.controls ?? []
+}
+
+/** Reads the controls, after the changes that have begun. `desk` is the path of the desk's folder. */
+export async function loadUnsent(desk: string): Promise<readonly UnsentControl[]> {
+  return (await inTurn(pathIn(desk), () => read(desk))).filter(({ until }) => until > Date.now())
+}
+
+/** Drops the controls that are expired or `isGone`, and adds others. */
+export function changeUnsent(
+  desk: string,
+  isGone: (control: UnsentControl) => boolean,
+  makeNew: () => Promise<readonly Omit<UnsentControl, 'until'>[]> = async () => [],
+): Promise<void> {
+  const path = pathIn(desk)
+  return inTurn(path, async () => {
+    const [before, added, now] = [await read(desk), await makeNew(), Date.now()]
+    const kept = before.filter((control) => control.until > now && !isGone(control))
+    const controls = [...kept, ...added.map((control) => ({ ...control, until: now + UNSENT_MS }))]
+    if (controls.length === 0) return rm(path, { force: true })
+    if (added.length === 0 && kept.length === before.length) return
+
+    const bytes = utf8(JSON.stringify({ version: 1, controls }))
+    if (bytes.length > UNSENT_BYTES_MAX) throw new OfficeError('file-too-large', `${path} is full`)
+    await replaceFile(path, bytes, 0o600)
+  })
+}
+
+/** Drops the personal data of an election, and that of forms whose election has no folder. */
+export function deleteUnsent(folder: { readonly path: string; readonly uuid: string }): Promise<void> {
+  return changeUnsent(
+    join(folder.path, '../..'),
+    ({ election, key }) =>
+      key !== undefined &&
+      (election === folder.uuid || !existsSync(join(folder.path, '..', election || '-'))),
+  )
+}

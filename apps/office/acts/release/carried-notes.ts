@@ -13,7 +13,7 @@ import {
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
 import { changeFile } from '../../base/files/change-file.ts'
-import { readLinesIfAny } from '../../base/files/read-write.ts'
+import { loadLinesIfAny } from '../../base/files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../base/limits.ts'
 import { recordsIn } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'
@@ -32,7 +32,7 @@ async function loadNotes(
   { keyFile }: SigningSession,
   file: NotesFile,
 ): Promise<readonly (readonly string[])[]> {
-  const lines = keyFile === undefined ? [] : await readLinesIfAny(`${keyFile}.${file}`, ROLL_BYTES_MAX)
+  const lines = keyFile === undefined ? [] : await loadLinesIfAny(`${keyFile}.${file}`, ROLL_BYTES_MAX)
   return lines.map((line) => line.split(' '))
 }
 

@@ -216,6 +216,6 @@ function codeOf(error: unknown): string {
 }
 
 /** Reads the lines of a text file that are not empty. A missing file has none. */
-export async function readLinesIfAny(path: string, bytesMax: number): Promise<readonly string[]> {
+export async function loadLinesIfAny(path: string, bytesMax: number): Promise<readonly string[]> {
   return (await pathExists(path)) ? (await readText(path, bytesMax)).split('\n').filter(Boolean) : []
 }

@@ -24,7 +24,7 @@ import { say, warn } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { changeFile } from '../../base/files/change-file.ts'
-import { readLinesIfAny } from '../../base/files/read-write.ts'
+import { loadLinesIfAny } from '../../base/files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../base/limits.ts'
 import { personKey } from '../../importing/voters/directory.ts'
 import type { SigningKey } from '../../network/session.ts'
@@ -70,7 +70,7 @@ export function fingerprintOf(register: readonly RegisterEntry[], { privateKey }
 }
 
 async function loadNotes(key: string): Promise<readonly string[]> {
-  return readLinesIfAny(`${key}.registers`, ROLL_BYTES_MAX)
+  return loadLinesIfAny(`${key}.registers`, ROLL_BYTES_MAX)
 }
 
 /**

@@ -116,8 +116,9 @@ export function lightClientOf({ network, reader, close }: Session): LightClient 
       ))
         yield headOf(head)
     },
-    events: async function* (options = {}) {
-      yield* (await awaitModule(import('./records/follow-events.ts'))).followEvents(reader, options)
+    // `library/opener.ts` adds this method, so that our own pages are built without its code.
+    events: () => {
+      throw new TypeError('only psephos/client has events')
     },
     transactions: async (height) =>
       (await awaitModule(import('./queries/block-transactions.ts'))).readBlockTransactions(reader(), height),
@@ -325,7 +326,7 @@ function loadFiles(): Promise<typeof import('./queries/files.ts')> {
 }
 
 /** Awaits a module that web pages load on demand. Throws `no-peer` if it fails to load. */
-async function awaitModule<T>(part: Promise<T>): Promise<T> {
+export async function awaitModule<T>(part: Promise<T>): Promise<T> {
   try {
     return await part
   } catch (error) {

@@ -5,7 +5,14 @@
 import type { LightClient, Opener, Voter } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { untilAborted } from '../rpc/until-aborted.ts'
-import { type ClientPlatform, lightClientOf, openSession, type Session, voterOf } from '../voter.ts'
+import {
+  awaitModule,
+  type ClientPlatform,
+  lightClientOf,
+  openSession,
+  type Session,
+  voterOf,
+} from '../voter.ts'
 import { abortableCast } from './aborted-cast.ts'
 import {
   type Argument,
@@ -63,7 +70,12 @@ function createOpener<T>(platform: ClientPlatform, wrap: (session: Session, warn
 }
 
 function wrapLightClient(session: Session, warn: Warn): LightClient {
-  const light = lightClientOf(session)
+  const light: LightClient = {
+    ...lightClientOf(session),
+    events: async function* (options = {}) {
+      yield* (await awaitModule(import('../records/follow-events.ts'))).followEvents(session.reader, options)
+    },
+  }
   return wrapMethods(light, LIGHT, warn, ({ name, args, signal }) => {
     const call = () => invoke(light, name, args)
     return LOOPS.includes(name) ? call() : untilAborted(signal, async () => call())

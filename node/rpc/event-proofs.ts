@@ -64,10 +64,13 @@ export function serveEventProofs(
     const uuid = requireWellFormed(decodeUuid(request))
     const isWork = (bytes: Uint8Array): boolean =>
       !isEncodedBallot(bytes) && isCountWork(unwrap(decodeTransaction(bytes)), uuid)
+    const takeTurn = () => transport.takeTurn?.(peer, 'requests', signal)
 
     for (const height of (await loadCountHeights(source, uuid)).sort((a, b) => b - a)) {
-      const stored = await blocks.loadBlock(height, () => transport.takeTurn?.(peer, 'requests', signal))
+      const stored = await blocks.loadBlock(height, takeTurn)
       if (stored === undefined) continue
+      // The wait for the disk has ended the peer's turn, and the proof hashes the whole block.
+      await takeTurn()
       const { header, transactions } = unwrap(decodeBlock(stored.block))
       const index = transactions.findLastIndex(isWork)
       if (index < 0) continue
